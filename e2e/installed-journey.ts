@@ -31,6 +31,16 @@ export const WORKER_STEPS: Record<keyof typeof CLUSTER_WORKERS | keyof typeof AP
   },
   messageReader: async ({ loupe }) =>
     assert.equal(await loupe('consume', 'Aux', '--format=raw'), '{"total":2,"name":"Zoë"}'),
+  // The condition takes two milliseconds for each record, so the search wants a second core.
+  prefilter: async ({ dataDirectory, loupe }) => {
+    const lines = Array.from({ length: 800 }, (_, index) => `{"n":${index}}`)
+    fs.writeFileSync(path.join(dataDirectory, 'slow.ndjson'), lines.join('\n'))
+    await loupe('topics', 'create', 'slow', '--partitions=1', '--yes')
+    await loupe('import', 'slow.ndjson', 'slow', '--yes')
+    const condition =
+      'const end = Date.now() + 2; while (Math.sign(end - Date.now()) === 1); return value.n === 799'
+    assert.equal(await loupe('consume', 'slow', '--where', condition, '--format=raw'), '{"n":799}')
+  },
   exactCopier: async ({ loupe }) => {
     const words = 'local-copy local --record aux-0@1 --exact --to-file moment.loupe --format=json'.split(' ')
     assert.equal(JSON.parse(await loupe(...words)).recordCount, 2)

@@ -17,8 +17,8 @@ export interface RunningWorker {
    * crashed.
    */
   readonly whenEnded: Promise<unknown>
-  /** Stops the service and ends the thread. */
-  stop(): Promise<void>
+  /** Stops the service and ends the thread. After `timeoutMs`, the thread is terminated. */
+  stop(timeoutMs?: number): Promise<void>
 }
 
 /**
@@ -52,9 +52,9 @@ export async function startWorker<Data>(
   return {
     port,
     whenEnded,
-    stop: async () => {
+    stop: async (timeoutMs = STOP_TIMEOUT_MS) => {
       isStopping = true
-      const timeout = setTimeout(() => void worker.terminate(), STOP_TIMEOUT_MS)
+      const timeout = setTimeout(() => void worker.terminate(), timeoutMs)
       worker.postMessage(STOP_MESSAGE)
       await whenEnded
       clearTimeout(timeout)

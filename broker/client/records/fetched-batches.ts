@@ -32,6 +32,15 @@ export interface UnreadableBatch {
   readonly isPartlyReadable: boolean
 }
 
+/** Batches that follow each other in a response. A `RecordVisitor` later receives the same header objects. */
+export interface LentBatches {
+  readonly batches: readonly BatchHeader[]
+  readonly bytes: Buffer
+}
+
+/** A loan ends with the batch that reaches one of these. */
+export type LoanLimits = Pick<BatchHeader, 'recordCount' | 'sizeBytes'>
+
 /** For a smaller batch, the way to another thread costs more than the decompression. */
 const MIN_POOLED_BYTES = 16 * KIB
 /** The memory that is set aside for a decompressed batch, relative to its size. A larger one waits until it is read. */
@@ -60,6 +69,8 @@ export class FetchedBatches {
   readonly #markAbortedRecords: boolean
   readonly #decompressed = new Map<BatchHeader, Buffer>()
   #nextBatchIndex = 0
+  /** The batches from this index on have been offered to `lendLast`. */
+  #lentIndex: number
   #openBatch: OpenBatch | null = null
   #nextOffset: number
 
@@ -75,6 +86,7 @@ export class FetchedBatches {
   ) {
     this.#bytes = partition.records
     this.#batches = splitLogEntries(partition.records)
+    this.#lentIndex = this.#batches.length
     this.#abortedTransactionFilter =
       options.isolation === 'readCommitted'
         ? new AbortedTransactionFilter(partition.abortedTransactions)
@@ -172,6 +184,26 @@ export class FetchedBatches {
     this.isDecompressing = tasks.length > 0
     await Promise.all(tasks)
     this.isDecompressing = false
+  }
+
+  /**
+   * Returns the last batches below `endOffset` that are neither read nor lent, or null. Another thread can look at them before
+   * `read` gets there, which returns their records as usual.
+   */
+  lendLast(endOffset: number, limits: LoanLimits): LentBatches | null {
+    const batches: BatchHeader[] = []
+    let [recordCount, sizeBytes] = [0, 0]
+    while (recordCount < limits.recordCount && sizeBytes < limits.sizeBytes) {
+      const batch = this.#lentIndex > this.#nextBatchIndex ? this.#batches[this.#lentIndex - 1] : undefined
+      if (batch === undefined || 'isLegacy' in batch) break
+      this.#lentIndex -= 1
+      if (batches.length === 0 && batch.baseOffset >= endOffset) continue
+      batches.push(batch)
+      recordCount += batch.recordCount
+      sizeBytes += batch.sizeBytes
+    }
+    const start = batches.at(-1)?.position
+    return start === undefined ? null : { batches, bytes: this.#bytes.subarray(start, start + sizeBytes) }
   }
 
   /** Skips the batch that `read` could not decode. */

@@ -1,5 +1,12 @@
 import type { TopicPartition } from '../client-types.ts'
-import type { BatchFilter, FetchedBatches, RecordVisitor, UnreadableBatch } from './fetched-batches.ts'
+import type {
+  BatchFilter,
+  FetchedBatches,
+  LentBatches,
+  LoanLimits,
+  RecordVisitor,
+  UnreadableBatch,
+} from './fetched-batches.ts'
 
 /**
  * Maximum number of buffered responses per partition. The caller reads one response while the next response is
@@ -122,6 +129,15 @@ export class PartitionReader implements TopicPartition {
       }
     }
     if (this.isAtEnd) this.#bufferedResponses = []
+  }
+
+  /** Returns the buffered batches that `read` will reach last, each only once. Returns null if none are left. */
+  lendLastBatches(limits: LoanLimits): LentBatches | null {
+    for (const response of this.#bufferedResponses.toReversed()) {
+      const lent = response.lendLast(this.#endOffset, limits)
+      if (lent !== null) return lent
+    }
+    return null
   }
 
   /** Skips the batch that `read` could not decode. */

@@ -2,6 +2,7 @@
 import { systemRuntime } from '#broker'
 import { ClientCache } from '../shared/cluster/client-cache.ts'
 import { createSchemaCache } from '../shared/payloads/schema-decoders.ts'
+import { createSpareThreads } from './prefilter-pool.ts'
 import { createRecordsService, type RecordsService } from './records-service.ts'
 
 export interface Reader {
@@ -15,6 +16,7 @@ export function openReader(): Reader {
     ...systemRuntime,
     clientFor: (address) => clients.clientFor(address),
     schemasFor: createSchemaCache(systemRuntime.clock),
+    spareThreads: createSpareThreads(),
   })
   return { records, dispose: () => clients.close() }
 }

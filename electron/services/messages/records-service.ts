@@ -24,6 +24,7 @@ import { createRowWithBytes, isExportRow, toExportRow } from './export-row.ts'
 import { HEADER_ROW_CREATORS } from './header-row.ts'
 import { maskDetail, maskPayload } from './mask-records.ts'
 import { splitPayload, toPayload } from './payload.ts'
+import type { SpareThreads } from './prefilter-pool.ts'
 import type { readerContract } from './reader-contract.ts'
 import { createPayloadReader } from './record-payload.ts'
 import { headersSizeBytes } from './record-rows.ts'
@@ -39,6 +40,7 @@ export interface RecordsServiceOptions {
   readonly clientFor: (address: ClusterAddress) => KafkaClient
   /** Returns the schema decoders for a cluster, or null if it has no schema registry. */
   readonly schemasFor: (address: ClusterAddress) => SchemaDecoders | null
+  readonly spareThreads?: SpareThreads
 }
 
 export type RecordsService = ImplementsArea<typeof readerContract.records>

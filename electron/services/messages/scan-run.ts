@@ -24,6 +24,7 @@ import { type Masker } from '#broker/serde/masker'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { AUTOMATIC_FORMATS, type RecordPreview, type ScanInput } from '#contract/messages'
 import { MAX_CLUSTER_OUTAGE_MS, type OffsetSource, shouldWaitFor } from '../shared/cluster/outage.ts'
+import { isDecoder } from '../shared/payloads/decoder-plugin.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import { type SchemaLoader, waitForSchemas } from '../shared/payloads/waiting-schemas.ts'
 import { DecodedRecord } from '../shared/records/decoded-record.ts'
@@ -37,6 +38,7 @@ import { EndOffsetPoller } from './end-offset-poller.ts'
 import { createMatchLocator, type MatchLocator } from './locate-match.ts'
 import { maskRow } from './mask-records.ts'
 import { PageSizer } from './page-sizer.ts'
+import { PrefilterPool, type SpareThreads } from './prefilter-pool.ts'
 import { toRecordRow } from './record-rows.ts'
 import { FIRST_BUDGET_WINDOW_OFFSETS } from './scan-budget.ts'
 import { type CursorOptions, PartitionCursor } from './scan-cursor.ts'
@@ -106,6 +108,8 @@ export interface ScanRunOptions {
   readonly isAssistant?: boolean
   /** If true, a page of records fetches little more than it needs, at the price of more round trips. */
   readonly isRemote?: boolean
+  /** If omitted, a search uses only this thread. */
+  readonly spareThreads?: SpareThreads | undefined
 }
 
 export class ScanRun {
@@ -139,6 +143,10 @@ export class ScanRun {
   readonly #cursorOptions: CursorOptions
   /** Null unless the scan reads a page from a remote cluster. */
   readonly #sizer: PageSizer | null
+  /** Null if other threads cannot test the records of this scan. */
+  readonly #prefilters: PrefilterPool | null
+  /** The records that this thread has decoded and tested in vain. */
+  #missCount = 0
   readonly #cursors = new Map<PartitionReader, PartitionCursor>()
   /** Partitions that were unreadable when the scan started. The value is the start offset, or null if it is unknown. */
   readonly #unreadablePartitions: Map<number, number | null>
@@ -180,15 +188,35 @@ export class ScanRun {
       schemas !== null && input.waitsForRegistry
         ? waitForSchemas(schemas, { signal, onWait: (reason) => (this.#registryWait = reason) })
         : schemas
-    this.#decodedRecord = new DecodedRecord(
-      { ...(input.formats ?? AUTOMATIC_FORMATS), topic: input.topic },
-      this.#schemas,
-    )
+    const formats = { ...(input.formats ?? AUTOMATIC_FORMATS), topic: input.topic }
+    this.#decodedRecord = new DecodedRecord(formats, this.#schemas)
     this.#onChange = options.onChange
     this.#masker = options.masker ?? null
     this.#filterMasker = options.isAssistant === true && this.#matcher.isFiltering ? this.#masker : null
     this.#toRow = options.toRow ?? toRecordRow
     this.#locateMatch = input.readsWideValues ? createMatchLocator(input.filters, this.#masker) : null
+    const { spareThreads } = options
+    // A decoder plug-in can keep state too, and an assistant is told whether masking has changed a record that was missed.
+    const needsAllRecords =
+      this.#matcher.keepsState ||
+      isDecoder(formats.key) ||
+      isDecoder(formats.value) ||
+      this.#filterMasker !== null
+    this.#prefilters =
+      spareThreads === undefined || isLive || needsAllRecords
+        ? null
+        : new PrefilterPool({
+            job: {
+              filters: input.filters,
+              predicate: input.predicate,
+              formats,
+              hasRegistry: schemas !== null,
+            },
+            spareThreads,
+            schemas: this.#decodedRecord.decoder.usedSchemas,
+            clock,
+            listCursors: () => this.cursors,
+          })
     // A bulk read is a long, unfiltered read of whole records, oldest first.
     const isBulk =
       options.toRow !== undefined &&
@@ -289,6 +317,7 @@ export class ScanRun {
   fetchAndDecode(): boolean {
     const deadlineMs = this.#clock.monotonicMs() + DECODE_TIME_SLICE_MS
     const { cursors } = this
+    this.#prefilters?.sendRequests()
     this.#roundRobinIndex += 1
     let hasUndecodedRecords = false
     for (let index = 0; index < cursors.length; index += 1) {
@@ -310,9 +339,10 @@ export class ScanRun {
     return hasUndecodedRecords
   }
 
-  close(): void {
+  async close(): Promise<void> {
     this.#closeController.abort()
     this.#reader.close()
+    await this.#prefilters?.stop()
   }
 
   #openCursor(range: ScanPlan['ranges'][number], predecessor?: PartitionCursor): PartitionCursor {
@@ -329,6 +359,11 @@ export class ScanRun {
   }
 
   #decode(cursor: PartitionCursor, deadlineMs: number): void {
+    const [startMs, scannedCount, missCount] = [
+      this.#clock.monotonicMs(),
+      cursor.scannedRecords,
+      this.#missCount,
+    ]
     try {
       this.#matcher.runWithTimeLimit(() => {
         while (
@@ -346,6 +381,11 @@ export class ScanRun {
       const consequence = skippedBatch.isPartlyReadable ? 'the rest of it was skipped' : 'it was skipped'
       cursor.addSkippedBatch(skippedBatch, `the batch cannot be decoded (${error.message}); ${consequence}`)
     }
+    this.#prefilters?.noteSlice({
+      busyMs: this.#clock.monotonicMs() - startMs,
+      scannedCount: cursor.scannedRecords - scannedCount,
+      missCount: this.#missCount - missCount,
+    })
   }
 
   /** Reads until the time slice ends, the cursor’s buffer is full, or a schema must be loaded. */
@@ -353,6 +393,7 @@ export class ScanRun {
     let recordsSinceCheck = 0
     let bytesSinceCheck = 0
     let lastBatch: BatchHeader | null = null
+    let candidates: ReadonlySet<number> | undefined
     const { formats = AUTOMATIC_FORMATS } = this.#input
     const { decoder } = this.#decodedRecord
     const hasTimeLeft = () => {
@@ -364,7 +405,11 @@ export class ScanRun {
     const isOutside = (timestampMs: Int64) => this.#isInTimeRange?.(timestampMs) === false
     const visit: RecordVisitor = (record, batch, isAborted) => {
       const isInRange = !isOutside(record.timestampMs)
-      const canMatch = isInRange && (this.#filterMasker !== null || this.#matcher.canMatch(record, decoder))
+      if (batch !== lastBatch) candidates = this.#prefilters?.findCandidates(batch)
+      const canMatch =
+        isInRange &&
+        candidates?.has(record.offset) !== false &&
+        (this.#filterMasker !== null || this.#matcher.canMatch(record, decoder))
       const missingSchema = canMatch ? this.#decodedRecord.resolveSchemasOrGetMissingId(record) : null
       if (missingSchema !== null) {
         this.#loadSchema(missingSchema, cursor)
@@ -386,8 +431,8 @@ export class ScanRun {
         this.#filterMasker === null
           ? this.#matcher.matches(decodedRecord, cursor.partition)
           : this.#matchesMasked(new MaskedView(decodedRecord, this.#filterMasker), cursor.partition)
-      const undecodedReason =
-        decodedRecord === record ? null : findDecodingFailure(this.#decodedRecord, isMatch)
+      if (!isMatch) this.#missCount += 1
+      const undecodedReason = this.#decodedRecord.findFailure(isMatch)
       const isUndecoded = undecodedReason !== null
       if (isUndecoded) {
         cursor.undecodedRecords += 1
@@ -511,18 +556,6 @@ export function isLongScan({ from, filters, predicate, limit }: ScanInput): bool
 /** Returns true if the scan reads backward. A live tail always reads forward and ignores `order`. */
 export function isNewestFirst({ from, order }: Pick<ScanInput, 'from' | 'order'>): boolean {
   return order === 'newest' && from.type !== 'live'
-}
-
-/** Returns why the key or value of the current record cannot be decoded, or null. */
-function findDecodingFailure(record: DecodedRecord, isMatch: boolean): string | null {
-  for (const part of ['value', 'key'] as const) {
-    if (record.decoder.envelopeOf(part) !== null) continue // an envelope that does not decode is shown as text
-    // Filters rule out most records without decoding them, and decoding them here would undo that gain.
-    const schema = isMatch || record.isDecoded(part) ? null : record.getPayloadWithDecoder(part)
-    const payload = schema === null || 'reason' in schema.decoder ? record.getDecodedPayload(part) : null
-    if (payload !== null && 'reason' in payload) return payload.reason
-  }
-  return null
 }
 
 function cursorOptionsFor(input: ScanInput, partitionCount: number, isBulk: boolean): CursorOptions {

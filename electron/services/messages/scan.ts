@@ -36,7 +36,16 @@ const FIRST_SCREEN_ROWS = 64
 export interface ScanOptions
   extends Pick<
     ScanRunOptions,
-    'client' | 'input' | 'clock' | 'random' | 'toRow' | 'masker' | 'isAssistant' | 'isRemote' | 'schemas'
+    | 'client'
+    | 'input'
+    | 'clock'
+    | 'random'
+    | 'toRow'
+    | 'masker'
+    | 'isAssistant'
+    | 'isRemote'
+    | 'schemas'
+    | 'spareThreads'
   > {
   readonly signal: AbortSignal
 }
@@ -86,7 +95,7 @@ export async function* scan(options: ScanOptions): AsyncGenerator<ScanEvent> {
     }
   } finally {
     closeController.abort()
-    run.close()
+    await run.close()
   }
 }
 

@@ -19,7 +19,7 @@ import {
   windowSizeBytes,
 } from '#broker/serde/formats/windowed-key'
 import { ConnectEnvelopeCodec } from '#broker/serde/model/connect-envelope'
-import type { SchemaCodec } from '#broker/serde/schema-codec'
+import type { SchemaCodec, SchemaText } from '#broker/serde/schema-codec'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { readMessageName } from '#broker/serde/vendor-frame'
 import type { RecordView } from '#broker/wire/record'
@@ -87,6 +87,8 @@ export class RecordDecoder {
   readonly #isAutomatic: boolean
   readonly #parts: Readonly<Record<PayloadPart, PartState>>
   readonly envelopes = new ConnectEnvelopeCodec()
+  /** What a decoder in another thread needs to read the topic as this one does. It only grows, in the order of first use. */
+  readonly usedSchemas = new Map<SchemaIdOrGuid, SchemaText>()
 
   constructor({ topic, ...formats }: TopicFormats, schemas: Schemas | null) {
     this.#formats = formats
@@ -225,6 +227,15 @@ export class RecordDecoder {
       const { decoder, isCertain } = schema
       if ('text' in (state.decoded ?? {})) state.provenSchemas.set(id, { decoder, isCertain })
     }
+    // A schema that can be proven is passed on only after that, or the other thread would take away the records that prove it.
+    const isSettled = payload.key !== id || state.provenSchemas.has(id)
+    if (
+      isSettled &&
+      schema !== null &&
+      'codec' in schema.decoder &&
+      this.usedSchemas.size < MAX_PROVEN_SCHEMAS
+    )
+      this.usedSchemas.set(payload.key, schema.decoder.schema)
     return null
   }
 

@@ -1,10 +1,12 @@
-/** Refuses two slips in a JavaScript condition that would find the wrong records without an error. */
+/** Looks at a JavaScript condition before it runs, and refuses two slips that would find the wrong records without an error. */
 import type { AnyNode, AssignmentExpression } from 'acorn'
 import { AppError } from '#contract/errors'
 import { listChildren } from './syntax-tree.ts'
 
 const RECORD_PARTS = ['key', 'value', 'headers', 'partition', 'offset', 'timestamp']
 const TESTING_METHOD = /[.](some|every|filter|find(Last)?(Index)?)$/
+/** Besides an assignment, these names let a condition draw lots, or reach and change an object that outlives its call. */
+const STATEFUL_NAME = /^(random|globalThis|Reflect|assign|define\w+|\w*[pP]rototype\w*|__proto__|call|apply)$/
 
 interface Scope {
   readonly textOf: (node: AnyNode) => string
@@ -19,11 +21,27 @@ interface Scope {
 /** `root` is the syntax tree of the function body `code`. @throws AppError with code `invalid-input`. */
 export function checkCondition(code: string, root: AnyNode): void {
   const textOf = ({ start, end }: AnyNode) => code.slice(start, end)
-  const nodes = [root]
-  for (const node of nodes) nodes.push(...listChildren(node))
-  const scope = { textOf, names: RECORD_PARTS, isTest: true, nodes }
+  const scope = { textOf, names: RECORD_PARTS, isTest: true, nodes: listNodes(root) }
   visit(root, scope)
   checkTextEquality(root, scope)
+}
+
+/**
+ * Returns true if the result for a record may depend on earlier records or on chance, as in a condition that looks for repeated
+ * keys or takes a sample. The variables of a condition end with its call, so it can keep something only in a global object.
+ */
+export function mayKeepState(root: AnyNode): boolean {
+  return listNodes(root).some((node) => {
+    if (node.type === 'AssignmentExpression') return node.left.type !== 'Identifier'
+    if (node.type === 'UpdateExpression') return node.argument.type !== 'Identifier'
+    return node.type === 'ThisExpression' || (node.type === 'Identifier' && STATEFUL_NAME.test(node.name))
+  })
+}
+
+function listNodes(root: AnyNode): AnyNode[] {
+  const nodes = [root]
+  for (const node of nodes) nodes.push(...listChildren(node))
+  return nodes
 }
 
 /** A variable or a parameter hides the part of the record with the same name. */

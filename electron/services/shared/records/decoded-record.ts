@@ -6,6 +6,8 @@ import { RecordDecoder, type TopicFormats } from '../payloads/record-decoder.ts'
 import type { PayloadWithDecoder, Schemas } from '../payloads/schema-matcher.ts'
 import type { DecodedPayload, PayloadPart } from '../payloads/schema-payload.ts'
 
+const PARTS = ['value', 'key'] as const
+
 /**
  * A record with its key and value decoded as the UI shows them. Filters match against the decoded text. A scan reuses
  * one instance for all records.
@@ -40,11 +42,6 @@ export class DecodedRecord extends RecordView {
     return this
   }
 
-  /** Returns the schema of a payload whose text comes from the schema alone, so that filters can take shortcuts. */
-  getPayloadWithDecoder(part: PayloadPart): PayloadWithDecoder | null {
-    return this.decoder.mayBeWindowed(part) ? null : this.decoder.schemaOf(part)
-  }
-
   /** Returns the schema that may decode a payload, also if the payload is a windowed key. */
   schemaOf(part: PayloadPart): PayloadWithDecoder | null {
     return this.decoder.schemaOf(part)
@@ -53,9 +50,19 @@ export class DecodedRecord extends RecordView {
   /** Returns the decoded payload of the current record, or null if its bytes are shown as they are. */
   readonly getDecodedPayload = (part: PayloadPart): DecodedPayload | null => this.decoder.decode(part)
 
-  /** Returns true if `getDecodedPayload` has already run for the current record, so that another call is free. */
-  isDecoded(part: PayloadPart): boolean {
-    return this.decoder.isDecoded(part)
+  /** Returns why the key or value of the current record cannot be decoded, or null. */
+  findFailure(isMatch: boolean): string | null {
+    const { decoder } = this
+    if (decoder.isPlain) return null
+    for (const part of PARTS) {
+      if (decoder.envelopeOf(part) !== null) continue // an envelope that does not decode is shown as text
+      // Filters rule out most records without decoding them, and decoding them here would undo that gain.
+      const isSpared = !(isMatch || decoder.isDecoded(part) || decoder.mayBeWindowed(part))
+      const schema = isSpared ? decoder.schemaOf(part) : null
+      const payload = schema === null || 'reason' in schema.decoder ? decoder.decode(part) : null
+      if (payload !== null && 'reason' in payload) return payload.reason
+    }
+    return null
   }
 
   override key(): Buffer | null {

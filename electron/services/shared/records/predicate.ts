@@ -6,7 +6,7 @@ import { quoteForeign } from '#broker/base/quoted-text'
 import { FieldSelection } from '#broker/serde/field-selection'
 import { AppError } from '#contract/errors'
 import { readHeaderNumber } from '#contract/logic/header-number'
-import { checkCondition } from './check-condition.ts'
+import { checkCondition, mayKeepState } from './check-condition.ts'
 import { createExactNumbersCode } from './exact-numbers.ts'
 import { FieldReader } from './field-reader.ts'
 import type { RecordTest } from './record-filter.ts'
@@ -20,14 +20,15 @@ import { parseCondition } from './syntax-tree.ts'
  * @throws AppError with code `invalid-input` if the condition is not valid JavaScript.
  */
 export function compilePredicate(source: string): RecordTest {
-  const test = compileOrRefuse(source)
+  const { test, keepsState } = compileOrRefuse(source)
   const usedParts: UsedParts = {
     usesKey: /\bkey\b/.test(source),
     usesValue: /\bvalue\b/.test(source),
     usesHeaders: /\bheaders\b/.test(source),
-    value: new FieldReader({ part: 'value', selection: findUsedFields(source), hasDefaults: false }),
+    value: new FieldReader({ part: 'value', selection: findUsedFields(source), hasDefaults: true }),
   }
   return {
+    keepsState,
     matches: (record, partition) => {
       try {
         return test(...buildConditionArguments(record, partition, usedParts)) === true
@@ -82,7 +83,10 @@ function compileOrRefuse(source: string): ReturnType<typeof compileCondition> {
   }
 }
 
-function compileCondition(source: string): (...args: ConditionArguments) => unknown {
+function compileCondition(source: string): {
+  test: (...args: ConditionArguments) => unknown
+  keepsState: boolean
+} {
   checkRunsAtOnce(source, 'condition')
   // The word can also be in a string or a callback. Only the condition's own `return` is invalid in a script.
   const hasReturn = /\breturn\b/.test(source) && !isValidScript(source)
@@ -119,7 +123,7 @@ function compileCondition(source: string): (...args: ConditionArguments) => unkn
     }
   }
 })()`
-  return compileInSandbox(wrapper, 'condition')
+  return { test: compileInSandbox(wrapper, 'condition'), keepsState: mayKeepState(tree) }
 }
 
 /**

@@ -5,7 +5,7 @@
 import type { RecordView } from '#broker'
 import { readText } from '#broker/serde/text-decoder'
 import { JSON_NUMBER_PATTERN } from '#contract/logic/compare-values'
-import { compileFieldPredicate } from '#contract/logic/field-path'
+import { compileFieldPredicate, type FieldPredicate } from '#contract/logic/field-path'
 import { listTypedTextFilters } from '#contract/logic/filter/typed-text'
 import { readHeaderNumber } from '#contract/logic/header-number'
 import { listByteTexts, parseHexBytes, readInteger } from '#contract/logic/hex-text'
@@ -22,10 +22,15 @@ import { DecodedRecord } from './decoded-record.ts'
 import { FieldReader } from './field-reader.ts'
 import { selectPath } from './select-path.ts'
 
+const MAX_REMEMBERED_TEXTS = 10_000
+const MAX_REMEMBERED_LENGTH = 200
+
 export interface RecordTest {
   /** Returns false if the stored bytes of the record prove that it does not match. Missing if they never do. */
   readonly canMatch?: ((record: RecordView, key: Storage, value: Storage) => boolean) | undefined
   readonly matches: (record: RecordView, partition: number) => boolean
+  /** True if the result can depend on the records that were tested before, or on chance. */
+  readonly keepsState?: boolean
 }
 
 /**
@@ -206,7 +211,9 @@ function compileFieldTest(
 ): RecordTest {
   const { operator } = filter
   const part = target.type === 'field' ? 'value' : 'key'
-  const { inDocument } = compileFieldPredicate(target.path, filter, onUnreadableTime)
+  const predicate = compileFieldPredicate(target.path, filter, onUnreadableTime)
+  // Times seldom repeat, and each one that cannot be read must be reported.
+  const inDocument = filter.time === undefined ? rememberResults(predicate.inDocument) : predicate.inDocument
   // A field with a default has a value although it is not set, but it does not exist.
   const reader = new FieldReader({
     part,
@@ -234,6 +241,22 @@ function compileFieldTest(
       isWorthDecoding(clue, record, part)
         ? (matchesField(record) ?? hasText(record, partition))
         : hasText(record, partition) && matchesField(record) === null,
+  }
+}
+
+/**
+ * The text of the selected fields is short, and a state, a name or an amount repeats in many records. Looking up its result is
+ * much faster than following the path again. A full table takes no more texts, so unique values cost only that lookup.
+ */
+function rememberResults(test: FieldPredicate['inDocument']): FieldPredicate['inDocument'] {
+  const results = new Map<string, { readonly otherNames: unknown; readonly result: boolean | null }>()
+  return (text, otherNames) => {
+    if (text.length > MAX_REMEMBERED_LENGTH) return test(text, otherNames)
+    const known = results.get(text)
+    if (known !== undefined && known.otherNames === otherNames) return known.result
+    const result = test(text, otherNames)
+    if (results.size < MAX_REMEMBERED_TEXTS) results.set(text, { otherNames, result })
+    return result
   }
 }
 

@@ -16,6 +16,8 @@ const RUN_TIMEOUT_MS = 2_000
 export class RecordMatcher {
   /** True if the scan has a condition. */
   readonly isFiltering: boolean
+  /** True if a condition must see each record exactly once, in one thread. */
+  readonly keepsState: boolean
   /** The first record with a value that a condition could not read as a time. */
   unreadableTime: RecordPlace | null = null
   readonly #tests: readonly RecordTest[]
@@ -35,6 +37,7 @@ export class RecordMatcher {
     this.#tests = tests
     this.#byteTests = tests.flatMap(({ canMatch }) => canMatch ?? [])
     this.isFiltering = tests.length > 0
+    this.keepsState = tests.some(({ keepsState }) => keepsState)
     const canHang =
       predicate.trim() !== '' ||
       filters

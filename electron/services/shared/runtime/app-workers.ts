@@ -10,6 +10,7 @@ export const APP_WORKERS = {
     // People come back to their records, and a new thread must log in and compile its code again.
     idleMs: 30 * MINUTE_MS,
   },
+  prefilter: { bundle: 'prefilter', source: 'electron/services/messages/prefilter-worker.ts' },
   balancer: { bundle: 'balancer', source: 'electron/services/balancer/planner-worker.ts', heap: 'large' },
   copier: { bundle: 'copier', source: 'electron/services/copy/copy-worker.ts', heap: 'reader' },
   // The thread keeps a plan for an hour.
