@@ -142,6 +142,8 @@ export const PayloadPreview = z.object({
   /** At most `PREVIEW_CHARACTERS` or `WIDE_PREVIEW_CHARACTERS` characters. Binary payloads are shown as lower-case hex pairs. */
   text: z.string(),
   isTruncated: z.boolean(),
+  /** For the columns of a value: the whole JSON with proto2's declared defaults in the fields that are not set, if it differs. */
+  textWithDefaults: z.string().optional(),
   /** Set only if the payload has a schema. `text` is then the decoded payload as JSON. */
   schemaKey: SchemaKey.optional(),
   /** The selected or detected format. Absent for UTF-8 text, raw bytes, and payloads that need only a schema. */
@@ -322,7 +324,7 @@ export const ScanInput = z.object({
   formats: PayloadFormats.optional(),
   /** If true, the scan waits while the registry is slow, busy or away. Otherwise it reports the records as undecoded. */
   waitsForRegistry: z.boolean().optional(),
-  /** If true, the rows of `scan` contain more of each JSON value, so that a table can show all its fields. */
+  /** If true, the rows of `scan` contain more of each JSON value, so that a table can show all its fields. Those of `read` get what columns need. */
   readsWideValues: z.boolean().optional(),
 })
 export type ScanInput = z.infer<typeof ScanInput>
@@ -414,7 +416,12 @@ export const ScanEvent = z.discriminatedUnion('type', [
 ])
 export type ScanEvent = z.infer<typeof ScanEvent>
 
-const WholePayload = PayloadPreview.pick({ kind: true, text: true }).extend({
+const WholePayload = PayloadPreview.pick({
+  kind: true,
+  text: true,
+  textWithDefaults: true,
+  schemaKey: true,
+}).extend({
   /** With `includesBytes`: set if the text is not the bytes as UTF-8. `base64` is null while masking is on. */
   decodedFrom: z.object({ base64: z.string().nullable(), schemaId: SchemaKey.optional() }).optional(),
 })

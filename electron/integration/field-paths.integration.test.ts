@@ -7,17 +7,18 @@ import '../wiring/attach-services.ts' // Vitest needs longer to load it than a t
 import { Masker } from '#broker/serde/masker'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { readFieldCell } from '#contract/logic/records/cells'
-import type { RecordPreview } from '#contract/messages'
+import type { RecordPreview, WholeRecord } from '#contract/messages'
 import { openBackend } from '../cli/backend.ts'
 import type { Backend } from '../cli/call.ts'
 import { RECORD_TOOLS } from '../cli/mcp/record-tools.ts'
 import { ScratchClusters } from '../cli/mcp/scratch-clusters.ts'
 import { parseFilters } from '../cli/read-records.ts'
 import { startCluster } from '../library.ts'
+import { maskRow } from '../services/messages/mask-records.ts'
 import { toChangeEvent } from '../testing/company/change-events.ts'
 import { drawFacts } from '../testing/company/facts.ts'
 import { registerSchema } from '../testing/company/service-calls.ts'
-import { loadRealData } from '../testing/real-data/real-data.ts'
+import { loadRealData, readRealData } from '../testing/real-data/real-data.ts'
 import { runInProcess } from '../testing/run-in-process.ts'
 import { DEFAULT_SCAN_INPUT } from '../testing/scan-fixture.ts'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../testing/sql-fixture.ts'
@@ -86,6 +87,15 @@ async function search(topic: string, ...texts: string[]): Promise<RecordPreview[
   return rows
 }
 
+/** Reads the records as `loupe consume --view` does. */
+async function readForView(topic: string): Promise<WholeRecord[]> {
+  const input = { ...DEFAULT_SCAN_INPUT, connectionId: app.connectionId, topic, readsWideValues: true }
+  const records: WholeRecord[] = []
+  for await (const event of backend.client.messages.read(input))
+    if (event.type === 'records') records.push(...event.records)
+  return records
+}
+
 async function selectPlaces(topic: string, condition: string): Promise<string[]> {
   const { rows } = await app.run(`SELECT _partition || '@' || _offset FROM "${topic}" t WHERE ${condition}`)
   return rows.map(String).sort()
@@ -118,7 +128,7 @@ const loupe = (line: string) =>
   ])
 
 // In SQL, a list stays a list, and a union has a column for each branch.
-describe.each([
+const PATHS = [
   ['avro.accounts', 'owner'],
   ['avro.parcels', 'note.door'],
   ['business.customers', 'email'],
@@ -136,7 +146,14 @@ describe.each([
   ['spring.orders', 'lines.sku', 'has no SQL'],
   ['spring.orders-dlt', 'id'],
   ['vehicles', 'trip.route_id'],
-])('in %s, the path %s', (topic, field, ...[lacksSql]) => {
+]
+
+it('has a path for each real topic whose values have fields', () => {
+  const others = Object.keys(readRealData().topics).filter((name) => !PATHS.some(([topic]) => topic === name))
+  expect(others).toEqual(['streams-counts-changelog', 'streams.counts', 'streams.visits']) // Longs and plain text
+})
+
+describe.each(PATHS)('in %s, the path %s', (topic, field, ...[lacksSql]) => {
   const names = field.split('.')
   let value = ''
   let condition = ''
@@ -151,7 +168,11 @@ describe.each([
     places = placesOf(cells.filter(({ cell }) => cell.text === value))
   })
 
-  it('finds the records of its column in a filter, a wait, MCP and SQL', async () => {
+  it("finds the records of its column in the command's column, a filter, a wait, MCP and SQL", async () => {
+    const printedRows = await readForView(topic)
+    expect(placesOf(printedRows.filter((row) => readFieldCell(row.value, names).text === value))).toEqual(
+      places,
+    )
     expect(placesOf(await search(topic, condition))).toEqual(places)
     expect(
       placesOf(await cluster.waitForRecords(topic, { filter: condition, count: places.length })),
@@ -180,10 +201,32 @@ describe.each([
   })
 })
 
-it("counts proto2's default in a filter and in SQL, although the field does not exist", async () => {
+it("counts proto2's default in a column, JavaScript, a filter and SQL, although the field does not exist", async () => {
+  for (const rows of [await search('vehicles'), await readForView('vehicles')])
+    expect(rows.map(({ value }) => readFieldCell(value, ['current_status']).text)).toEqual([
+      'IN_TRANSIT_TO',
+      'IN_TRANSIT_TO',
+      'INCOMING_AT',
+    ])
+  expect(await askAssistant('vehicles', 'current_status = IN_TRANSIT_TO')).toEqual(['0@0', '0@1'])
+  const { stdout } = await loupe(
+    "consume vehicles --format json --where value.currentStatus==='IN_TRANSIT_TO'",
+  )
+  expect(
+    stdout
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line).value),
+  ).toEqual([{ trip: { routeId: 'r-1' } }, { trip: { routeId: 'r-2' }, currentStatus: 'IN_TRANSIT_TO' }])
   expect(placesOf(await search('vehicles', 'current_status = IN_TRANSIT_TO'))).toEqual(['0@0', '0@1'])
   expect(await selectPlaces('vehicles', "current_status = 'IN_TRANSIT_TO'")).toEqual(['0@0', '0@1'])
   expect(placesOf(await search('vehicles', 'current_status missing'))).toEqual(['0@0'])
+})
+
+it('hides a masked field also in the text that has the defaults', async () => {
+  const [row = expect.fail('no row')] = await search('vehicles')
+  const masked = maskRow(row, new Masker({ fields: ['route_id'], patterns: [] }))
+  expect(JSON.stringify(masked.value)).toMatch(/^(?!.*r-1).*IN_TRANSIT_TO/)
 })
 
 it('masks both rows of a change event, with values that its schema accepts', async () => {

@@ -138,7 +138,7 @@ export function readFieldCell(value: CellPayload, path: readonly string[]): Cell
 function openView(value: CellPayload): ValueView | null {
   let view = viewsByValue.get(value)
   if (view === undefined) {
-    const { kind, text, isTruncated } = value
+    const { kind, isTruncated, textWithDefaults: text = value.text } = value
     view = kind === 'json' && (isTruncated === true || isValidJson(text)) ? ValueView.open(text) : null
     if (viewsByValue.size >= MAX_CACHED_VALUES) viewsByValue.clear()
     viewsByValue.set(value, view)

@@ -133,7 +133,7 @@ async function printRecords(call: ConsumeCall, scan: ScanInput, view: SavedView 
   const { client } = flags.follow ? call.backend : call
   const sorter = view && createViewSorter(call, view)
   const limit = sorter === null ? scan.limit : (flags.last ?? Number.MAX_SAFE_INTEGER)
-  const input = { ...scan, limit, includesBytes: flags.format === 'json' }
+  const input = { ...scan, limit, includesBytes: flags.format === 'json', readsWideValues: Boolean(view) }
   const viewFormatter = view && createViewFormatter(call, view)
   const reportLoss = createLossReporter(call)
   const isPipedRaw = flags.format === 'raw' && !process.stdout.isTTY

@@ -4,7 +4,7 @@ import { isJson } from '#broker/serde/text-decoder'
 import type { TextRecord } from '#contract/logic/record-text'
 import type { PayloadFormat, PayloadPreview, RecordPreview } from '#contract/messages'
 import type { DecodedPayload, PayloadPart } from '../shared/payloads/schema-payload.ts'
-import { readPlainText } from './payload.ts'
+import { addDefaults, readPlainText } from './payload.ts'
 import { type RowSource, toRecordRow } from './record-rows.ts'
 
 export interface ExportRow extends RecordPreview {
@@ -12,10 +12,13 @@ export interface ExportRow extends RecordPreview {
 }
 
 export function toExportRow(record: RecordView, batch: BatchHeader, source: RowSource): ExportRow {
+  const row = toRecordRow(record, batch, source)
+  const decodedValue = source.getDecodedPayload('value')
+  const value = toFullPayload(record.value(), source.formats.value, decodedValue)
   return {
-    ...toRecordRow(record, batch, source),
+    ...row,
     key: toFullPayload(record.key(), source.formats.key, source.getDecodedPayload('key')),
-    value: toFullPayload(record.value(), source.formats.value, source.getDecodedPayload('value')),
+    value: source.readsWideValues ? addDefaults({ ...row.value, ...value }, decodedValue) : value,
     headers: record
       .headers()
       .map((header) => ({ key: header.key, value: toFullPayload(header.value, 'auto', null) })),

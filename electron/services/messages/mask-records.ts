@@ -52,10 +52,16 @@ function withBytesFromText(payload: Payload & { readonly text: string }): Payloa
 }
 
 function maskPreview<
-  Preview extends Pick<PayloadPreview, 'kind' | 'text'> & { readonly isTruncated?: boolean },
+  Preview extends Pick<PayloadPreview, 'kind' | 'text'> &
+    Partial<Pick<PayloadPreview, 'isTruncated' | 'textWithDefaults'>>,
 >(preview: Preview, masker: Masker): Preview {
   if (preview.kind === 'binary') return { ...preview, ...HIDDEN_PAYLOAD }
-  return { ...preview, text: maskText(preview.text, masker, preview.isTruncated) }
+  const { text, textWithDefaults, isTruncated } = preview
+  return {
+    ...preview,
+    text: maskText(text, masker, isTruncated),
+    ...(textWithDefaults !== undefined && { textWithDefaults: masker.mask(textWithDefaults) }),
+  }
 }
 
 /**

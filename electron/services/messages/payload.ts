@@ -40,6 +40,12 @@ export function widenPreview(
   return { ...preview, text: text.slice(0, WIDE_PREVIEW_CHARACTERS), isTruncated }
 }
 
+/** Adds `textWithDefaults`. A preview that is cut gets none, because its size would have no limit. */
+export function addDefaults(preview: PayloadPreview, decoded: DecodedPayload | null): PayloadPreview {
+  const text = preview.isTruncated ? undefined : decoded?.decodeWithDefaults?.()
+  return text === undefined || text === preview.text ? preview : { ...preview, textWithDefaults: text }
+}
+
 /**
  * Returns the short form of a payload that the message grid shows. For plain text or binary data, decodes only the
  * first bytes.

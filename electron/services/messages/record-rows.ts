@@ -3,7 +3,7 @@ import type { BatchHeader, RecordView } from '#broker'
 import { int64ToJson } from '#broker/base/int64'
 import type { PayloadFormats, RecordPreview } from '#contract/messages'
 import type { DecodedPayload, PayloadPart } from '../shared/payloads/schema-payload.ts'
-import { toPayloadPreview, widenPreview } from './payload.ts'
+import { addDefaults, toPayloadPreview, widenPreview } from './payload.ts'
 
 export interface RowSource extends Pick<RecordPreview, 'topicId' | 'partition'> {
   readonly formats: PayloadFormats
@@ -24,7 +24,9 @@ export function toRecordRow(record: RecordView, batch: BatchHeader, source: RowS
     timestampMs: int64ToJson(record.timestampMs),
     timestampType: batch.timestampType === 'LogAppendTime' ? 'logAppendTime' : 'createTime',
     key: toPayloadPreview(key, source.formats.key, source.getDecodedPayload('key')),
-    value: source.readsWideValues ? widenPreview(valuePreview, value, decodedValue) : valuePreview,
+    value: source.readsWideValues
+      ? addDefaults(widenPreview(valuePreview, value, decodedValue), decodedValue)
+      : valuePreview,
     headerCount: record.headerCount,
     sizeBytes: (key?.length ?? 0) + (value?.length ?? 0) + headersSizeBytes(record),
   }

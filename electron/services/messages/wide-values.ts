@@ -12,11 +12,12 @@ export async function* limitWideValues(
 ): AsyncGenerator<ScanEvent> {
   let remainingCount = from.type === 'live' ? Number.POSITIVE_INFINITY : MAX_WIDE_CHARACTERS
   const limit = (row: RecordPreview): RecordPreview => {
-    const { text } = row.value
+    const { textWithDefaults, ...value } = row.value
+    const { text } = value
     if (text.length <= PREVIEW_CHARACTERS) return row
-    remainingCount -= text.length
+    remainingCount -= text.length + (textWithDefaults?.length ?? 0)
     if (remainingCount >= 0) return row
-    return { ...row, value: { ...row.value, text: text.slice(0, PREVIEW_CHARACTERS), isTruncated: true } }
+    return { ...row, value: { ...value, text: text.slice(0, PREVIEW_CHARACTERS), isTruncated: true } }
   }
   for await (const event of events) {
     if (event.type === 'records') yield* splitRows(event.records.map(limit))
@@ -28,7 +29,7 @@ function* splitRows(rows: readonly RecordPreview[]): Generator<ScanEvent> {
   let start = 0
   let characterCount = 0
   for (const [index, { value }] of rows.entries()) {
-    characterCount += value.text.length
+    characterCount += value.text.length + (value.textWithDefaults?.length ?? 0)
     if (characterCount < MAX_EVENT_CHARACTERS && index < rows.length - 1) continue
     yield { type: 'records', records: rows.slice(start, index + 1) }
     start = index + 1

@@ -26,7 +26,7 @@ import type { FormatName, PayloadFormat } from '#contract/messages'
 import type { ProtoSchema } from '#contract/proto-schema'
 import { openAvroSchema, readContainer } from './avro-payload.ts'
 import { type DecoderContext, isDecoder, openDecoder } from './decoder-plugin.ts'
-import type { DecodedPayload } from './schema-payload.ts'
+import { type DecodedPayload, decodeWithCodec } from './schema-payload.ts'
 
 const JSON_CODECS = { messagepack: messagePackCodec, cbor: cborCodec, 'protobuf-raw': rawProtobufCodec }
 const TEXT_CODECS = { ...CHARACTER_SET_CODECS, gzip: gzipCodec }
@@ -53,8 +53,12 @@ export function decodeAs(
   if (format === 'avro-container') return decodeContainerPayload(bytes)
   if (typeof format === 'object') {
     if ('container' in format && format.container !== undefined) return decodeContainerPayload(bytes)
-    const decoded = tryDecode(() => openSchemaFiles(format).decode(bytes))
-    return 'avroFiles' in format && 'text' in decoded ? { ...decoded, avroSchema: format } : decoded
+    try {
+      const decoded = decodeWithCodec(bytes, openSchemaFiles(format))
+      return 'avroFiles' in format ? { ...decoded, avroSchema: format } : decoded
+    } catch (error) {
+      return toFailure(error)
+    }
   }
   if (isWindowFormat(format)) return { format, ...tryDecode(() => decodeWindowedKey(bytes, format, null)) }
   const codec: FormatCodec = CODECS[format]

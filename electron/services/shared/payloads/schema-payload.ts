@@ -3,6 +3,7 @@
 import { describeError } from '#broker/base/logger'
 import { hasTextAt } from '#broker/serde/json-text/json-bytes'
 import type { ConnectType } from '#broker/serde/model/connect-envelope'
+import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { readSchemaFrame, SCHEMA_HEADERS, type SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { readHeaderKey, readVendorKey } from '#broker/serde/vendor-frame'
 import { KafkaError } from '#broker/wire/kafka-error'
@@ -33,6 +34,8 @@ export type DecodedPayload = {
   readonly format?: DecodedFormat
   /** Set if the payload is Avro without a schema id, and was decoded. Equal schemas are mostly the same object. */
   readonly avroSchema?: AvroSchema
+  /** Set if the schema declares defaults. See `SchemaCodec.decodeWithDefaults`. */
+  readonly decodeWithDefaults?: (() => string) | undefined
 } & (
   | { readonly kind: 'json' | 'text'; readonly text: string; readonly connectType?: ConnectType }
   | { readonly reason: string }
@@ -108,8 +111,18 @@ export function hasSchemaHeader({ headerCount, bytes, headersStart, end }: Recor
 export function decodeWithSchema({ key, bytes }: SchemaPayload, decoder: SchemaDecoder): DecodedPayload {
   if ('reason' in decoder) return { key, reason: decoder.reason }
   try {
-    return { key, kind: 'json', text: decoder.codec.decode(bytes) }
+    return { key, ...decodeWithCodec(bytes, decoder.codec) }
   } catch (error) {
     return { key, reason: `Schema ${key} cannot decode the bytes. ${describeError(error)}` }
+  }
+}
+
+/** @throws PayloadError. */
+export function decodeWithCodec(bytes: Buffer, codec: SchemaCodec): DecodedPayload {
+  const { decodeWithDefaults } = codec
+  return {
+    kind: 'json',
+    text: codec.decode(bytes),
+    ...(decodeWithDefaults && { decodeWithDefaults: () => decodeWithDefaults(bytes) }),
   }
 }
