@@ -6,6 +6,7 @@
 import { RE2JS } from 're2js'
 import { isSecretSetting, replaceSecretParts } from '../base/config-secrets.ts'
 import { describeError } from '../base/logger.ts'
+import { MASK } from '../base/mask.ts'
 import { quoteJavaTrace, replaceQuotes } from '../base/quoted-text.ts'
 import { DataError } from './model/data-error.ts'
 
@@ -14,9 +15,6 @@ export interface MaskerRules {
   readonly fields: readonly string[]
   readonly patterns: readonly string[]
 }
-
-/** The text that replaces a masked value. Its length is fixed, so it does not reveal the length of the value. */
-export const MASK = '••••'
 
 /** Return what replaces the match of a pattern, and the JSON value of a hidden field. */
 type Replacements = Readonly<Record<'text' | 'json', (source: string) => string>>

@@ -5,7 +5,7 @@
 
 import type { AuditRule, LearnedRule } from '#broker/applications/model/audit'
 import { countOf } from '#broker/base/count-of'
-import { MASK } from '#broker/serde/masker'
+import { MASK } from '#broker/base/mask'
 import { quoteStringLiteral } from '#contract/logic/sql-text'
 
 export const MIN_LEARNED_RECORDS = 10

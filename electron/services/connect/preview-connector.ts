@@ -4,9 +4,10 @@
  */
 import { z } from 'zod'
 import { describeError } from '#broker/base/logger'
+import { MASK } from '#broker/base/mask'
 import { splitList } from '#broker/ecosystem/connect/index'
 import { TimeLimiter } from '#broker/ecosystem/time-limit'
-import { MASK, type Masker } from '#broker/serde/masker'
+import type { Masker } from '#broker/serde/masker'
 import { JavaRegex } from '#broker/serde/values/java-regex'
 import { approximate } from '#contract/caveat'
 import {

@@ -2,8 +2,10 @@
  * Lists what stays readable in the records that a copy or an export writes. It looks at the result of all rules, so a
  * value counts as replaced only if the result shows that: it is a mask, or it has changed at a place that a rule names.
  */
+
+import { MASK } from '#broker/base/mask'
 import type { JsonNode } from '#broker/serde/json-text/json-node'
-import { MASK, Masker } from '#broker/serde/masker'
+import { Masker } from '#broker/serde/masker'
 import type { CopyRule } from '#contract/copy'
 import type { MaskedFields } from '#contract/exact-copy'
 import type { TextPayload, TextRecord } from '#contract/logic/record-text'

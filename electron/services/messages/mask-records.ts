@@ -3,7 +3,8 @@
  * only to text.
  */
 
-import { MASK, type Masker } from '#broker/serde/masker'
+import { MASK } from '#broker/base/mask'
+import type { Masker } from '#broker/serde/masker'
 import type { Payload, PayloadPreview, RecordDetail, RecordPreview } from '#contract/messages'
 import { type ExportRow, isExportRow } from './export-row.ts'
 

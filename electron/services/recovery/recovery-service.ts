@@ -1,7 +1,7 @@
 /** The `recovery` service: dead letters, and the record at which a group is stuck. */
 
 import { describeError } from '#broker/base/logger'
-import { MASK } from '#broker/serde/masker'
+import { MASK } from '#broker/base/mask'
 import type { AppServices } from '#contract'
 import { approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'

@@ -4,7 +4,7 @@
  */
 
 import { type KafkaClient, type OffsetRange, planRanges, type RangeStart } from '#broker'
-import { MASK } from '#broker/serde/masker'
+import { MASK } from '#broker/base/mask'
 import { approximate, type Caveat, incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { PayloadFormats } from '#contract/messages'

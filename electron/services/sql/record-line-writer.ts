@@ -2,8 +2,9 @@
 
 import { isUtf8 } from 'node:buffer'
 import type { RecordView } from '#broker'
+import { MASK } from '#broker/base/mask'
 import { fieldsOf } from '#broker/base/objects'
-import { MASK, type Masker } from '#broker/serde/masker'
+import type { Masker } from '#broker/serde/masker'
 import type { ConnectType } from '#broker/serde/model/connect-envelope'
 import { readSchemaFrame } from '#broker/serde/schema-frame'
 import type { AvroSchema } from '#contract/avro-schema'

@@ -1,5 +1,6 @@
 /** Masks a record before the transforms of a preview, which could otherwise rename, move or test a hidden field. */
-import { MASK, type Masker } from '../../../serde/masker.ts'
+import { MASK } from '../../../base/mask.ts'
+import type { Masker } from '../../../serde/masker.ts'
 import {
   type Data,
   isArray,

@@ -5,7 +5,7 @@
  */
 import { assert } from '#broker/base/assert'
 import { readInt64 } from '#broker/base/int64'
-import { MASK } from '#broker/serde/masker'
+import { MASK } from '#broker/base/mask'
 import { readSchemaFrame, SCHEMA_HEADERS } from '#broker/serde/schema-frame'
 import { readText } from '#broker/serde/text-decoder'
 import { isVendorKey } from '#broker/serde/vendor-frame'

@@ -1,6 +1,7 @@
 /** Converts records to the lines of an export. */
 import { int64ToJson } from '#broker/base/int64'
-import { MASK, type Masker } from '#broker/serde/masker'
+import { MASK } from '#broker/base/mask'
+import type { Masker } from '#broker/serde/masker'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { isJson, readText } from '#broker/serde/text-decoder'
 import type { FileTarget } from '#contract/copy'

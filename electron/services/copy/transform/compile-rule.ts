@@ -1,6 +1,8 @@
 /** Compiles the rules of a copy to functions that change a record. */
+
+import { MASK } from '#broker/base/mask'
 import { type JsonNode, parseJsonNode } from '#broker/serde/json-text/json-node'
-import { MASK, Masker } from '#broker/serde/masker'
+import { Masker } from '#broker/serde/masker'
 import { PayloadError } from '#broker/serde/payload-error'
 import { isJson, readText } from '#broker/serde/text-decoder'
 import type { CopyRule } from '#contract/copy'

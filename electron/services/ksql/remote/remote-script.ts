@@ -3,8 +3,8 @@
  * statement are read here. An unknown statement counts as a change.
  */
 import { listSecretParts } from '#broker/base/config-secrets'
+import { MASK } from '#broker/base/mask'
 import { KsqlError, labelOf, type Span, tokenize } from '#broker/ecosystem/ksql/index'
-import { MASK } from '#broker/serde/masker'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { KsqlEvent, KsqlStep, RemoteEngine } from '#contract/ksql'

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { MASK, Masker } from '#broker/serde/masker'
+import { MASK } from '#broker/base/mask'
+import { Masker } from '#broker/serde/masker'
 import { ColumnMasker } from './column-masker.ts'
 
 const masker = new Masker({ fields: ['iban', 'card*', 'authorization'], patterns: [] })

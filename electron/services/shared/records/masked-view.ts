@@ -1,4 +1,5 @@
-import { MASK, type Masker } from '#broker/serde/masker'
+import { MASK } from '#broker/base/mask'
+import type { Masker } from '#broker/serde/masker'
 import { RecordView } from '#broker/wire/record'
 
 /** A record as the filters of an assistant see it. Its key, value and headers contain no byte of a hidden value. */

@@ -3,6 +3,7 @@
  * a live tail, so that columns do not jump.
  */
 
+import { MASK } from '#broker/base/mask'
 import { JSON_NUMBER_PATTERN } from '#contract/logic/compare-values'
 import { findJsonRoot, type JsonSpan, listJsonChildren, readJsonScalar } from '#contract/logic/json-outline'
 import {
@@ -36,8 +37,6 @@ export interface SeenField {
   /** The value of the first row. Null once another row has another value, or none. Masked values only look the same. */
   readonly constantText: string | null
 }
-
-export const MASK = '••••'
 
 export interface SeenFields {
   /** By column id, in the order in which they were found. */

@@ -1,5 +1,6 @@
 /** Counts the values of a column in the loaded records. Each count comes with the conditions that find those records. */
 
+import { MASK } from '#broker/base/mask'
 import { compareValues, JSON_NUMBER_PATTERN } from '#contract/logic/compare-values'
 import type { Comparison, Condition } from '#contract/logic/filter/condition'
 import { parseRecordDuration, SECONDS_PATTERN } from '#contract/logic/filter/duration-value'
@@ -11,7 +12,6 @@ import { parseInstant } from '#contract/logic/records/sort-records'
 import { openEnvelope } from '#contract/logic/records/wrappers'
 import type { RecordPreview } from '#contract/messages'
 import type { FilterTarget } from '#contract/record-filter'
-import { MASK } from './field-catalog.ts'
 
 const MAX_VALUES = 8
 const RANGE_COUNT = 5
