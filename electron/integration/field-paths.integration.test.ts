@@ -187,7 +187,7 @@ describe.each(PATHS)('in %s, the path %s', (topic, field, ...[lacksSql]) => {
     expect(placesOf(await trace(value, [topic]))).toEqual(expect.arrayContaining(places))
     const masker = new Masker({ fields: [names.at(-1) ?? '', field], patterns: [] })
     for (const row of await search(topic, condition))
-      expect(readFieldCell({ ...row.value, text: masker.mask(row.value.text) }, names).text).not.toBe(value)
+      expect(readFieldCell(maskRow(row, masker).value, names).text).not.toBe(value)
     const target = `${topic}.${field}.masked`
     const { exitCode, stderr } = await loupe(
       `copy ${topic} ${target} --mask ${field} --no-transactions --yes`,
