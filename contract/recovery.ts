@@ -115,6 +115,11 @@ export const recovery = {
       formats: PayloadFormats,
     }),
   }),
+  findDeadLetterTopic: query({
+    doc: 'The topic for the copy of a skipped record: the dead letter topic that exists, or else a name for a new one.',
+    input: z.object({ ...TopicFields, groupId: GroupId }),
+    output: z.object({ name: z.string(), exists: z.boolean() }),
+  }),
   skipRecord: mutation({
     doc: 'Copies a record to a dead letter topic, which is created if necessary, and then commits the offset after the record. The group must have no members. `offsets.restore` undoes the commit.',
     effect: 'cluster-change',

@@ -1,7 +1,9 @@
 /** Dead letters, stuck groups and topic statistics, with the app's services and a real cluster. */
 
+import { randomBytes } from 'node:crypto'
+import { isDeepStrictEqual } from 'node:util'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { type RunningCluster, readRecord, systemRuntime } from '#broker'
+import { type ProducerRecord, type RunningCluster, readRecord, systemRuntime } from '#broker'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { toResetInput } from '#contract/logic/single-change'
 import { buildLatestValuesSql, buildStatisticsSql, TopicStatistics } from '#contract/logic/topic-statistics'
@@ -273,7 +275,7 @@ describe('dead letters', () => {
     await app.produce(
       'c.dlq',
       ['small', 'wide'].map((topic) => ({
-        value: Buffer.alloc(5_000),
+        value: randomBytes(5_000),
         headers: toHeaders({ 'original.topic': topic }),
       })),
     )
@@ -342,6 +344,88 @@ describe('a stuck group', () => {
     expect(await committedOffsets(client, 'billing')).toEqual({ 'e-0': 6 })
     await sendAll('e.dlq')
     expect(await read('e', 0, 7)).toEqual(await read('e', 0, 6))
+  })
+})
+
+describe('an awkward record', () => {
+  let topicCount = 0
+  const LIMIT = { 'max.message.bytes': '4000000' }
+  const create = async (name: string, configs: Record<string, string>) => {
+    await app.client.admin.createTopics([
+      { name, partitionCount: 1, replicationFactor: 1, configs: new Map(Object.entries(configs)) },
+    ])
+    await expect
+      .poll(async () => (await app.client.metadata({ topics: [name], fresh: true })).topics.get(name)?.error)
+      .toBeNull()
+  }
+  /** Writes the record compressed, and returns a function that skips it. */
+  async function arrange(record: Partial<ProducerRecord>, configs: Record<string, string> = {}) {
+    const topic = `awkward-${(topicCount += 1)}`
+    await create(topic, configs)
+    const producer = app.client.producer({ compression: 'gzip' })
+    await producer.send({ topic, key: null, value: bytes('x'), ...record }).finally(() => producer.close())
+    await app.client.admin.alterGroupOffsets(topic, [{ topic, partition: 0, offset: 0 }])
+    const place = { connectionId: app.connectionId, topic, partition: 0, offset: 0 }
+    const topicId = (await app.services.recovery.explainPosition(place, CALL_CONTEXT)).record?.topicId ?? null
+    const input = { ...place, topicId, groupId: topic, expectedOffset: 0, deadLetterTopic: `${topic}.DLT` }
+    return { topic, skip: () => app.services.recovery.skipRecord(input, CALL_CONTEXT) }
+  }
+  const headers = [
+    ...toHeaders({
+      a: null,
+      '': '',
+      b: Buffer.from([0xff, 0, 0xc3]),
+      'original.topic': 'older',
+      'error.class': 'X',
+    }),
+    ...toHeaders({ a: '2', ['k'.repeat(5_000)]: '1' }),
+    ...Array.from({ length: 1_100 }, () => ({ key: 'many', value: null })),
+  ]
+
+  it.each<[string, Partial<ProducerRecord>, Record<string, string>, Record<string, string> | null]>([
+    ['a value of 3 MB', { value: randomBytes(3_000_000) }, LIMIT, null],
+    ['a value that fits only compressed', { value: Buffer.alloc(5_000_000, 'a') }, {}, {}],
+    ['no key, for a compacted topic', {}, {}, { 'cleanup.policy': 'compact' }],
+    ['a tombstone with an empty key', { key: Buffer.alloc(0), value: null }, {}, null],
+    ['null, repeated, binary and many headers', { headers }, {}, null],
+    [
+      'bad UTF-8 and an unknown schema',
+      { key: Buffer.from([0xc3]), value: Buffer.from([0, 0, 0, 9, 9, 1]) },
+      {},
+      {},
+    ],
+    ['no timestamp', { timestampMs: -1 }, {}, null],
+    ['a timestamp before 1970', { timestampMs: -5_000 }, {}, null],
+  ])('is skipped and sent back: %s', async (_name, record, configs, letterConfigs) => {
+    const { topic, skip } = await arrange(record, configs)
+    if (letterConfigs !== null) await create(`${topic}.DLT`, letterConfigs)
+    await skip()
+    expect(await committedOffsets(app.client, topic)).toEqual({ [`${topic}-0`]: 1 })
+    expect(await sendAll(`${topic}.DLT`)).toMatchObject({ sentCount: 1, failures: [] })
+    const [original, copy] = [await read(topic, 0, 0), await read(topic, 0, 1)]
+    expect(isDeepStrictEqual({ ...copy, timestampMs: 0 }, { ...original, timestampMs: 0 })).toBe(true)
+  })
+
+  it('leaves nothing behind if the dead letter topic is too small', async () => {
+    const { topic, skip } = await arrange({ value: randomBytes(20_000) })
+    await create(`${topic}.DLT`, { 'max.message.bytes': '10000' })
+    await expect(skip()).rejects.toThrow(/MESSAGE_TOO_LARGE.*not skipped/)
+    expect(await committedOffsets(app.client, topic)).toEqual({ [`${topic}-0`]: 0 })
+    expect(await list(`${topic}.DLT`)).toEqual([])
+  })
+
+  it('deletes the topic that it has created if the copy fails', async () => {
+    const { topic, skip } = await arrange({ value: randomBytes(20_000) }, LIMIT)
+    const setLimit = (value: string | null) =>
+      app.client.admin.alterConfigs({ type: 'broker', name: '' }, [
+        { name: 'message.max.bytes', operation: value === null ? 'delete' : 'set', value },
+      ])
+    await setLimit('10000')
+    onTestFinished(() => setLimit(null))
+    await expect(skip()).rejects.toThrow('not skipped')
+    await expect
+      .poll(async () => (await app.client.metadata({ fresh: true })).topics.has(`${topic}.DLT`))
+      .toBe(false)
   })
 })
 

@@ -193,7 +193,7 @@ export function createFurtherServices(
       database,
       workspace,
       readRows: reader.records.readRows,
-      services: { changes, producing },
+      services: { access: reading.areas.access, changes, producing },
     }),
     history: createHistoryService(historySources),
     flow,

@@ -36,6 +36,9 @@ const springConvention = (prefix: string, pattern: RegExp): Convention => ({
   hasBinaryNumbers: true,
 })
 
+/** Marks a skipped record that had no key, and got one because its dead letter topic is compacted. */
+export const NO_KEY_HEADER = 'original.keyless'
+
 const SPRING_HEADERS =
   /^(kafka_(dlt|original|exception|key-exception)-|retry_topic-|springDeserializerException)/
 
@@ -81,7 +84,7 @@ const CONVENTIONS: readonly Convention[] = [
   },
   // Loupe's copy of a skipped record
   {
-    pattern: /^(original\.(topic|partition|offset|timestamp)|error\.(class|message))$/,
+    pattern: /^(original\.(topic|partition|offset|timestamp|keyless)|error\.(class|message))$/,
     topic: 'original.topic',
     partition: 'original.partition',
     timestamp: 'original.timestamp',
@@ -126,6 +129,7 @@ export function restoreOriginal(headers: readonly Header<Buffer | null>[], names
   const customNames = Object.values(names ?? {}).filter(Boolean)
   return {
     headers: headers.filter((header) => !customNames.includes(header.key) && !addedHeaders.includes(header)),
+    isKeyless: read(NO_KEY_HEADER) !== null,
     topic: read(convention?.topic)?.toString() ?? null,
     partition: readNumber(convention?.partition),
     offset: readNumber(convention?.offset),

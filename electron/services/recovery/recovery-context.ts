@@ -22,7 +22,7 @@ export interface RecoveryContext {
     context: CallContext,
   ) => AsyncIterable<HeaderRowEvent>
   /** Services without write protection. The calling mutation has already passed it. */
-  readonly services: Pick<AppServices, 'changes' | 'producing'>
+  readonly services: Pick<AppServices, 'access' | 'changes' | 'producing'>
 }
 
 export type RowSelection = Pick<ScanInput, 'connectionId' | 'topic' | 'limit'> &

@@ -12,6 +12,7 @@ import { withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { readTopicFormats } from '../shared/payloads/topic-formats.ts'
 import type { HeaderRow } from '../shared/records/header-rows.ts'
 import { describeDeadLetter } from './dead-letter-headers.ts'
+import { chooseDeadLetterTopic } from './dead-letter-topic.ts'
 import { findDecodingProblem, findDifferences } from './find-differences.ts'
 import { findOrigin } from './find-origin.ts'
 import { collectRows, type InputOf, type RecoveryContext } from './recovery-context.ts'
@@ -30,6 +31,12 @@ export function createRecoveryService(context: RecoveryContext): AppServices['re
     findOrigin: (input, { signal }) => findOrigin(context, input, signal),
     sendBack: (input, { signal }) => withAppErrors('Sending back', () => sendBack(context, input, signal)),
     explainPosition: (input, { signal }) => explainPosition(context, input, signal),
+    findDeadLetterTopic: (input, { signal }) =>
+      withAppErrors('Listing topics', async () => {
+        const { topics } = await context.access.client(input.connectionId).metadata({ fresh: true, signal })
+        const name = chooseDeadLetterTopic([...topics.keys()], input)
+        return { name, exists: topics.has(name) }
+      }),
     skipRecord: (input, { signal }) =>
       withAppErrors('Skipping the record', () => skipRecord(context, input, signal)),
   }

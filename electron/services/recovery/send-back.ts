@@ -1,8 +1,10 @@
 /** Sends dead letters back. Each requested record is either sent and remembered, or listed as a failure. */
 
+import { KafkaError } from '#broker'
 import { groupBy } from '#broker/base/group-by'
 import { int64FromJson, int64ToJson } from '#broker/base/int64'
 import { describeError } from '#broker/base/logger'
+import { KIB } from '#broker/base/units'
 import { AppError } from '#contract/errors'
 import {
   describeWriteFailure,
@@ -29,6 +31,8 @@ type Input = InputOf<'sendBack'>
 type Request = Input['records'][number]
 
 const DELIVERY_TIMEOUT_MS = 15_000
+/** A larger value is sent alone, so that it keeps its place if the target takes it only at the second attempt. */
+const MAX_PIPELINED_BYTES = 32 * KIB
 
 export async function sendBack(context: RecoveryContext, input: Input, signal: AbortSignal) {
   const { connectionId, topic, records, editedValue } = input
@@ -77,7 +81,10 @@ async function sendRecords(
   })
   const failures: (Request & { message: string; mayBeWritten?: boolean })[] = []
   const sent: Request[] = []
-  const producer = context.access.client(connectionId).producer({ deliveryTimeoutMs: DELIVERY_TIMEOUT_MS })
+  const client = context.access.client(connectionId)
+  const producer = client.producer({ deliveryTimeoutMs: DELIVERY_TIMEOUT_MS })
+  // A size limit applies to the compressed batch. Not every service accepts compression, so it is the second choice.
+  const compressor = client.producer({ deliveryTimeoutMs: DELIVERY_TIMEOUT_MS, compression: 'gzip' })
   const send = async (row: HeaderRow, sources: SourceRows) => {
     const request = unread.get(positionKey(row))
     if (request === undefined || row.topicId !== topicId) return
@@ -89,8 +96,12 @@ async function sendRecords(
         topic: targetTopic,
         partitionCount: partitionCounts.get(targetTopic) ?? 0,
       })
+      const options = { onWriteStateChange: (isPossible: boolean) => (mayBeWritten = isPossible) }
       if (editedValue === undefined)
-        await producer.send(record, { onWriteStateChange: (isPossible) => (mayBeWritten = isPossible) })
+        await producer.send(record, options).catch((error: unknown) => {
+          if (!(error instanceof KafkaError && error.errorName === 'MESSAGE_TOO_LARGE')) throw error
+          return compressor.send(record, options)
+        })
       else await sendEdited(context, record, { ...input, editedValue })
       sent.push(request)
     } catch (error) {
@@ -116,13 +127,13 @@ async function sendRecords(
       if (event.type === 'records') {
         const rows = event.records.filter((row) => unread.has(positionKey(row)))
         const sources = await readSources(context, connectionId, rows)
-        await Promise.all(rows.map((row) => send(row, sources)))
+        await sendInOrder(rows, (row) => send(row, sources))
       } else if (event.type === 'progress') [readProblem] = listProblems(event)
     }
   } catch (error) {
     readProblem = describeError(error)
   } finally {
-    await producer.close()
+    await Promise.all([producer.close(), compressor.close()])
   }
   for (const request of unread.values())
     failures.push({ ...request, message: readProblem ?? `The record no longer exists in ${topic}.` })
@@ -132,6 +143,17 @@ async function sendRecords(
     sent,
   ).then(() => null, describeError)
   return { sentCount: sent.length, failures, storageProblem }
+}
+
+async function sendInOrder(rows: readonly HeaderRow[], send: (row: HeaderRow) => Promise<void>) {
+  const sends: Promise<void>[] = []
+  for (const row of rows) {
+    const isLarge = row.value.sizeBytes > MAX_PIPELINED_BYTES
+    if (isLarge) await Promise.all(sends.splice(0))
+    sends.push(send(row))
+    if (isLarge) await Promise.all(sends.splice(0))
+  }
+  await Promise.all(sends)
 }
 
 function toOriginalRecord(
@@ -148,7 +170,7 @@ function toOriginalRecord(
   return {
     topic,
     partition: original.topic === topic && partition >= 0 && partition < partitionCount ? partition : null,
-    key: toBytes(row.key),
+    key: original.isKeyless ? null : toBytes(row.key),
     value: toBytes(row.value),
     headers: original.headers,
     ...(keepsTimestamps && timestampMs >= 0 ? { timestampMs } : {}),

@@ -1,6 +1,13 @@
-/** Moves a group past one record. The copy is written first, so a failure never loses the record. */
+/**
+ * Moves a group past one record. The copy is written first, so a failure never loses the record. Kafka cannot take a copy
+ * back, so all that could refuse the commit is checked before.
+ */
 
 import { describeError } from '#broker/base/logger'
+import { KIB, MIB } from '#broker/base/units'
+import { listResetPermissions } from '#contract/access'
+import type { ClusterChange } from '#contract/changes'
+import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { requireDone, requireResetResult, toResetInput } from '#contract/logic/single-change'
 import { toTopicKey } from '../shared/changes/identity.ts'
@@ -9,6 +16,7 @@ import { assertGroupIsEmpty } from '../shared/offsets/change-offsets.ts'
 import { readPositions } from '../shared/offsets/group-positions.ts'
 import type { HeaderRow } from '../shared/records/header-rows.ts'
 import { fetchTopicMetadata } from '../shared/records/scan-ranges.ts'
+import { NO_KEY_HEADER } from './dead-letter-headers.ts'
 import {
   collectRows,
   type InputOf,
@@ -18,6 +26,9 @@ import {
 } from './recovery-context.ts'
 
 type Input = InputOf<'skipRecord'>
+
+/** A larger record may not fit the brokers' default limit, so a new topic gets a limit of its own. */
+const LARGE_RECORD_BYTES = 256 * KIB
 
 export async function skipRecord(context: RecoveryContext, input: Input, signal: AbortSignal) {
   const { connectionId, groupId, topic, partition, offset, expectedOffset, deadLetterTopic } = input
@@ -52,7 +63,12 @@ export async function skipRecord(context: RecoveryContext, input: Input, signal:
       'invalid-input',
       `${topic}-${partition}@${offset} is no longer the next record of ${groupId}. Nothing was skipped.`,
     )
-  if (deadLetterTopic !== null) await copyRecord(context, row, { ...input, deadLetterTopic, signal })
+  if (deadLetterTopic !== null) {
+    const permissions = listResetPermissions(groupId, [topic])
+    const { problem } = await context.services.access.check({ connectionId, permissions }, { signal })
+    if (problem !== null) throw new AppError('broker-error', `${problem} Nothing was skipped.`)
+    await copyRecord(context, row, { ...input, deadLetterTopic, signal })
+  }
   const change = {
     connectionId,
     groupId,
@@ -78,44 +94,88 @@ export async function skipRecord(context: RecoveryContext, input: Input, signal:
     })
 }
 
-async function copyRecord(
-  { access, services }: RecoveryContext,
-  row: HeaderRow,
-  input: Input & { readonly deadLetterTopic: string; readonly signal: AbortSignal },
-): Promise<void> {
+type CopyInput = Input & { readonly deadLetterTopic: string; readonly signal: AbortSignal }
+
+/** Creates the topic if it does not exist, and deletes it again if it stays empty. */
+async function copyRecord(context: RecoveryContext, row: HeaderRow, input: CopyInput): Promise<void> {
   const { connectionId, deadLetterTopic: topic, signal } = input
+  const apply = (change: ClusterChange, callContext: CallContext) =>
+    context.services.changes.apply({ connectionId, changes: [{ change }] }, callContext)
   // Look the topic up first, because a user who may write to it may lack the permission to create it.
   const lookUp = (name: string) =>
-    fetchTopicMetadata(access.client(connectionId), name, { signal, isFresh: true })
-  await lookUp(topic).catch(async (error: unknown) => {
-    const appError = toAppError(error, `Reading ${topic}`)
-    if (!(appError instanceof AppError && appError.code === 'not-found')) throw error
-    const replicationFactor = (await lookUp(input.topic)).partitions[0]?.replicas.length ?? 1
-    const change = { type: 'createTopic', topic, partitionCount: 1, replicationFactor, configs: {} } as const
-    requireDone(await services.changes.apply({ connectionId, changes: [{ change }] }, { signal }))
-  })
+    fetchTopicMetadata(context.access.client(connectionId), name, { signal, isFresh: true })
+  const isCreated = await lookUp(topic).then(
+    () => false,
+    async (error: unknown) => {
+      const appError = toAppError(error, `Reading ${topic}`)
+      if (!(appError instanceof AppError && appError.code === 'not-found')) throw error
+      const replicationFactor = (await lookUp(input.topic)).partitions[0]?.replicas.length ?? 1
+      const payloads = [row.key, row.value, ...row.headers.map(({ value }) => value)]
+      const sizeBytes = payloads.reduce((sum, { text }) => sum + Buffer.byteLength(text, 'base64'), 0)
+      const configs = sizeBytes > LARGE_RECORD_BYTES ? { 'max.message.bytes': String(sizeBytes + MIB) } : {}
+      requireDone(
+        await apply(
+          { type: 'createTopic', topic, partitionCount: 1, replicationFactor, configs },
+          { signal },
+        ),
+      )
+      return true
+    },
+  )
+  try {
+    await sendCopy(context, row, input)
+  } catch (cause) {
+    // The user must see why the copy failed, also if the topic cannot be deleted.
+    if (isCreated)
+      await apply({ type: 'deleteTopic', topic, onlyIfEmpty: true }, new AbortController()).catch(() => {})
+    if (!(cause instanceof AppError)) throw cause
+    const advice = cause.code === 'invalid-input' ? ' Choose another topic, or skip without a copy.' : ''
+    const message = `${cause.message} The record was not skipped.${advice}`
+    throw new AppError(cause.code, message, { detail: cause.detail, cause })
+  }
+}
+
+/** Tries again when the topic refuses the record as it is. Its configs would tell that before, but need a further right. */
+async function sendCopy(
+  context: RecoveryContext,
+  row: HeaderRow,
+  input: CopyInput & { readonly addsKey?: boolean; readonly isCompressed?: boolean },
+): Promise<void> {
+  const { connectionId, deadLetterTopic: topic, addsKey, isCompressed, signal } = input
   const addedHeaders = Object.entries({
     'original.topic': input.topic,
     'original.partition': row.partition,
     'original.offset': row.offset,
     'original.timestamp': row.timestampMs,
+    ...(addsKey && { [NO_KEY_HEADER]: true }),
     'error.class': 'Skipped',
     'error.message': `Skipped for the group ${input.groupId}`,
   }).map(([key, value]) => ({ key, value: { type: 'text', text: String(value) } as const }))
-  await services.producing.send(
-    {
-      connectionId,
-      topic,
-      partition: null,
-      key: toPayloadInput(toBytes(row.key)),
-      value: toPayloadInput(toBytes(row.value)),
-      headers: [
-        ...row.headers.map(({ key, value }) => ({ key, value: toPayloadInput(toBytes(value)) })),
-        ...addedHeaders,
-      ],
-      timestampMs: null, // with an old timestamp, retention could delete the copy at once
-      compression: 'none',
-    },
-    { signal },
-  )
+  const key = addsKey ? Buffer.from(`${input.topic}-${row.partition}@${row.offset}`) : toBytes(row.key)
+  try {
+    await context.services.producing.send(
+      {
+        connectionId,
+        topic,
+        partition: null,
+        key: toPayloadInput(key),
+        value: toPayloadInput(toBytes(row.value)),
+        headers: [
+          ...row.headers.map((header) => ({ key: header.key, value: toPayloadInput(toBytes(header.value)) })),
+          ...addedHeaders,
+        ],
+        timestampMs: null, // with an old timestamp, retention could delete the copy at once
+        compression: isCompressed ? 'gzip' : 'none',
+      },
+      { signal },
+    )
+  } catch (error) {
+    const errorName = error instanceof AppError ? error.detail?.['kafkaError'] : undefined
+    // A compacted topic needs a key, and a limit applies to the compressed size, as it did in the record's own topic.
+    if (errorName === 'INVALID_RECORD' && key === null)
+      await sendCopy(context, row, { ...input, addsKey: true })
+    else if (errorName === 'MESSAGE_TOO_LARGE' && !isCompressed)
+      await sendCopy(context, row, { ...input, isCompressed: true })
+    else throw error
+  }
 }

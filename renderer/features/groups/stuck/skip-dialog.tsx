@@ -1,9 +1,10 @@
-import { useMutation } from '@tanstack/react-query'
+import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { GroupDetail } from '#contract/groups'
 import { plural } from '#contract/logic/format-number'
 import type { OffsetsResult } from '#contract/offsets'
 import { useClient } from '../../../bridge/client-context.tsx'
+import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useConnection } from '../../../domain/connection/connection-context.tsx'
 import { formatLocation, type RecordLocation } from '../../../domain/records/use-record.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
@@ -32,7 +33,16 @@ export function SkipDialog({ target, group, onSkipped, onClose }: SkipDialogProp
   const client = useClient()
   const { guard } = useConnection()
   const [keepsCopy, setKeepsCopy] = useState(true)
-  const [copyTopic, setCopyTopic] = useState(`${target.topic}.dead-letters`)
+  const [typedTopic, setCopyTopic] = useState<string | null>(null)
+  const { data: proposal, error: proposalError } = useQuery(
+    contractQuery(client, 'recovery.findDeadLetterTopic', {
+      connectionId: target.connectionId,
+      topic: target.topic,
+      groupId,
+    }),
+  )
+  const copyTopic = typedTopic ?? proposal?.name ?? ''
+  const lacksTopic = keepsCopy && copyTopic.trim() === ''
   const skip = useMutation({
     mutationFn: async () => {
       const { connectionId, topic, topicId, partition, offset, expectedOffset } = target
@@ -64,10 +74,17 @@ export function SkipDialog({ target, group, onSkipped, onClose }: SkipDialogProp
       title="Skip this record"
       confirmLabel="Skip"
       {...(guard === 'typed' ? { nameToType: groupId } : {})}
-      isBusy={skip.isPending}
-      problem={membersProblem ?? (skip.isError ? errorMessage(skip.error) : null)}
+      isBusy={skip.isPending || (lacksTopic && typedTopic === null && proposalError === null)}
+      problem={
+        membersProblem ??
+        (skip.isError
+          ? errorMessage(skip.error)
+          : lacksTopic && (typedTopic ?? proposalError) !== null
+            ? 'Enter a dead letter topic.'
+            : null)
+      }
       onCancel={onClose}
-      onConfirm={() => membersProblem === null && !skip.isPending && skip.mutate()}
+      onConfirm={() => membersProblem === null && !lacksTopic && !skip.isPending && skip.mutate()}
     >
       <p>
         <span className="mono">{groupId}</span> continues after{' '}
@@ -86,7 +103,11 @@ export function SkipDialog({ target, group, onSkipped, onClose }: SkipDialogProp
       {keepsCopy && (
         <TextField
           label="Dead letter topic"
-          help="Loupe creates the topic if it does not exist."
+          help={
+            proposal?.exists && copyTopic === proposal.name
+              ? 'This topic exists. Its consumers get the copy too.'
+              : 'Loupe creates the topic if it does not exist.'
+          }
           isData
           value={copyTopic}
           onChange={setCopyTopic}
