@@ -81,7 +81,7 @@ export function createOffsetsService(
         const hidden = await access.client(input.connectionId).findGaps(['topics'], signal)
         const gaps = hidden.map((gap) => ({
           ...gap,
-          reason: `${gap.reason} The group keeps its offsets in the other topics.`,
+          reason: `${gap.reason} ${input.strategy.type === 'group' ? 'The offsets in the other topics are not copied' : 'The group keeps its offsets in the other topics'}.`,
         }))
         const members = groupState.members.map(({ clientId, clientHost }) => ({ clientId, host: clientHost }))
         const identityOf = await readIdentities(
