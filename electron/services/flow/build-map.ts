@@ -11,6 +11,7 @@ import {
   findStreamsProblem,
   type QueryHealth,
 } from '#contract/logic/health/workload-problems'
+import { VERDICT_LABELS } from '#contract/verdict'
 import type { GroupTraffic, Traffic } from '../shared/cluster/traffic.ts'
 import { findOwnerByName, listPrefixes, STREAMS_TOPIC } from '../shared/owners/owners.ts'
 import type { FlowConnector, FlowProducer } from './read-sources.ts'
@@ -123,15 +124,10 @@ class Graph {
     this.nodeByGroupId.set(groupId, node)
     node.group = { groupId, delay: group.delay, trend: group.trend }
     for (const topic of group.topics) this.read(node, topic)
-    if (group.trend !== 'rising') return
-    node.problem ??=
-      group.clientIds.length === 0 && !group.topics.some(({ recordsPerSec }) => recordsPerSec)
-        ? {
-            tone: 'notice',
-            label: 'Not reading',
-            text: 'The group has no members, and its lag keeps growing.',
-          }
-        : { tone: 'notice', label: 'Falling behind', text: 'The lag keeps growing.' }
+    if (group.verdict?.needsAttention !== true) return
+    const { kind, reason } = group.verdict
+    const label = kind === 'unknown' ? 'Behind' : VERDICT_LABELS[kind]
+    node.problem ??= { tone: 'notice', label, text: `The group is behind${reason && `: ${reason}`}.` }
   }
 
   finish(unknownDetail: string): { nodes: FlowNode[]; edges: FlowEdge[] } {

@@ -69,6 +69,7 @@ export function createTrafficReader(sources: TrafficSources) {
           groupId,
           delay: statsById.get(groupId)?.delay ?? null,
           trend: statsById.get(groupId)?.forecast.trend ?? 'unclear',
+          verdict: statsById.get(groupId)?.verdict,
           clientIds: members.map(({ clientId }) => clientId),
           topics: [...new Set([...partitionsByTopic.keys(), ...assignedTopics])].map(readTopic),
         }

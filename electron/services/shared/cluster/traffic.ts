@@ -5,6 +5,8 @@ import type { GroupStats } from '#contract/history'
 export interface GroupTraffic extends Pick<GroupStats, 'groupId'> {
   readonly delay: Figure | null
   readonly trend: GroupStats['forecast']['trend']
+  /** Absent until the group has a sample. */
+  readonly verdict?: GroupStats['verdict'] | undefined
   readonly clientIds: readonly string[]
   /** The topics for which the group has an offset or an assignment. */
   readonly topics: readonly {
