@@ -39,7 +39,8 @@ export const KsqlQuery = z.object({
   problem: z.string().nullable(),
   /** Records written per second. */
   recordsPerSec: z.number().nullable(),
-  lagRecords: z.number().nullable(),
+  /** Its lag is the lag of the query. The server of an older Loupe does not name it. */
+  groupId: z.string().optional(),
   stateBytes: z.number().nullable(),
   // The defaults are for the server of an older Loupe.
   lateCount: z.number().default(0),

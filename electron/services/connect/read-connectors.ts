@@ -2,7 +2,6 @@
 
 import { z } from 'zod'
 import type { KafkaClient } from '#broker'
-import { partitionKey } from '#broker/base/partition-key'
 import { quoteForeign, quoteJavaTrace } from '#broker/base/quoted-text'
 import { checkConfig } from '#broker/ecosystem/connect/index'
 import { nullIfNotFound } from '#broker/http/service-error'
@@ -13,12 +12,11 @@ import {
   ConnectorHistory,
   type ConnectWorker,
 } from '#contract/connect'
-import { sumLags } from '#contract/logic/lag'
 import { abortAfter } from '../shared/cluster/link.ts'
 import { ConfigReply, connectorPath, StatusReply } from '../shared/connect/connect-client.ts'
-import { computeLag, readOffsetsOfGroups } from '../shared/offsets/group-offsets.ts'
-import { readEndOffsets, STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
-import { readUncommitted } from '../shared/offsets/uncommitted.ts'
+import { readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
+import { readLags } from '../shared/offsets/read-lags.ts'
+import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
 import type { ConnectCall } from './connect-call.ts'
 import { explainFailure } from './explain-failure.ts'
 
@@ -85,7 +83,7 @@ export async function readConnectors(
     )
     .sort((a, b) => a.name.localeCompare(b.name))
   // The states matter most when the brokers have a problem, so the lag is then unknown.
-  const lags = await readLags(call.client, connectors, call.signal).catch(() => null)
+  const lags = await readSinkLags(call.client, connectors, call.signal).catch(() => null)
   return {
     worker,
     connectors: connectors.map((each) => {
@@ -201,27 +199,11 @@ function quoteTrace(trace: string, isJava: boolean): string {
   return isJava && quoted === trace && !trace.includes('\n\tat ') ? quoteForeign(trace) : quoted
 }
 
-async function readLags(client: KafkaClient, connectors: readonly Connector[], callSignal: AbortSignal) {
+async function readSinkLags(client: KafkaClient, connectors: readonly Connector[], callSignal: AbortSignal) {
   const consumerGroups = [...new Set(connectors.flatMap(({ groupId }) => groupId ?? []))]
   if (consumerGroups.length === 0) return null
   const signal = AbortSignal.any([callSignal, abortAfter(client, STATS_TIMEOUT_MS)])
-  const groups = await readOffsetsOfGroups(client, { consumerGroups, shareGroups: [] }, { signal })
-  const ends = await readEndOffsets(
-    client,
-    [...groups.values()].flatMap(({ offsets }) => offsets),
-    signal,
-  )
-  const uncommitted = await readUncommitted(
-    client,
-    [...groups.values()].map(({ offsets }) => ({ group: { members: [] }, offsets })),
-    { signal },
-  )
-  return new Map(
-    [...groups].map(([groupId, { offsets }], index) => {
-      const lags = offsets.map((row) =>
-        computeLag({ kind: 'consumer' }, row, ends.get(partitionKey(row)) ?? null),
-      )
-      return [groupId, sumLags(lags, Date.now(), uncommitted[index])]
-    }),
-  )
+  const groups = await readGroupsWithOffsets(client, consumerGroups, { signal })
+  const results = await readLags(client, groups, { nowMs: Date.now, signal })
+  return new Map(results.map(({ group, lag }) => [group.groupId, lag]))
 }

@@ -1,12 +1,10 @@
 /** The `groups` service: lists groups, reads the statistics of selected groups, and describes or deletes one group. */
 
 import { type Clock, delay } from '#broker/base/clock'
-import { partitionKey } from '#broker/base/partition-key'
 import type { AppServices } from '#contract'
 import { unknownFigure, withDoubt } from '#contract/figure'
 import { explainGaps } from '#contract/gaps'
 import type { GroupSummary } from '#contract/groups'
-import { sumLags } from '#contract/logic/lag'
 import { computeGroupDetailMs } from '#contract/logic/refresh-pace'
 import {
   type ClusterAccess,
@@ -17,12 +15,10 @@ import {
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import {
   COORDINATOR_TIMEOUT_MS,
-  computeLag,
   findWorstTopic,
   readGroupsWithOffsets,
 } from '../shared/offsets/group-offsets.ts'
-import { readEndOffsets } from '../shared/offsets/read-offsets.ts'
-import { readUncommitted } from '../shared/offsets/uncommitted.ts'
+import { readLags } from '../shared/offsets/read-lags.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
 import { deleteGroup } from './delete-group.ts'
 import { readGroup, toGroupKind } from './group-detail.ts'
@@ -98,43 +94,21 @@ async function readSummaries(
     timeoutMs: COORDINATOR_TIMEOUT_MS,
   })
   const gaps = await client.findGaps(['topics'], signal)
-  // Brokers report the lag of share groups. For other groups, the lag is computed from the end offsets.
-  const committedOffsets = groupsWithOffsets
-    .filter(({ group }) => group.kind !== 'share')
-    .flatMap(({ offsets }) => offsets)
-  const [endOffsets, uncommitted] = await Promise.all([
-    readEndOffsets(
-      client,
-      committedOffsets.filter(({ offset }) => offset !== null),
-      signal,
-    ),
-    readUncommitted(client, groupsWithOffsets, { signal }),
-  ])
-  return groupsWithOffsets.flatMap((groupWithOffsets, index): GroupSummary[] => {
-    const { group, error } = groupWithOffsets
-    const groupOffsets = groupWithOffsets.offsets.filter(({ offset }) => offset !== null)
-    const lags = groupOffsets.map((groupOffset) =>
-      computeLag(group, groupOffset, endOffsets.get(partitionKey(groupOffset)) ?? null),
-    )
-    const assignedTopics = group.members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic))
-    return [
-      {
-        groupId: group.groupId,
-        memberCount: group.error === null ? group.members.length : null,
-        topics: [...new Set([...groupOffsets.map(({ topic }) => topic), ...assignedTopics])].sort(),
-        ...findWorstTopic(groupOffsets.map(({ topic }, at) => ({ topic, lagRecords: lags[at] ?? null }))),
-        lag:
-          error === null
-            ? withDoubt(
-                sumLags(lags, clock.nowMs(), uncommitted[index]),
-                'atLeast',
-                explainGaps(gaps, 'topics'),
-              )
-            : unknownFigure(asSentence(error.message), clock.nowMs()),
-        gaps,
-        coordinatorId: group.coordinatorId < 0 ? null : group.coordinatorId,
-        error: formatItemError(error),
-      },
-    ]
+  const results = await readLags(client, groupsWithOffsets, { nowMs: () => clock.nowMs(), signal })
+  return results.map(({ group, error, lag, partitions }): GroupSummary => {
+    const assignments = group.members.flatMap(({ assignment }) => assignment)
+    return {
+      groupId: group.groupId,
+      memberCount: group.error === null ? group.members.length : null,
+      topics: [...new Set([...partitions, ...assignments].map(({ topic }) => topic))].sort(),
+      ...findWorstTopic(partitions),
+      lag:
+        error === null
+          ? withDoubt(lag, 'atLeast', explainGaps(gaps, 'topics'))
+          : unknownFigure(asSentence(error.message), clock.nowMs()),
+      gaps,
+      coordinatorId: group.coordinatorId < 0 ? null : group.coordinatorId,
+      error: formatItemError(error),
+    }
   })
 }

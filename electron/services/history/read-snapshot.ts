@@ -6,8 +6,8 @@ import type { Figure } from '#contract/figure'
 import { sumLags } from '#contract/logic/lag'
 import { listUnreadGroups } from '../shared/cluster/result-gaps.ts'
 import { computeLag, type GroupWithOffsets, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
-import { readEndOffsets, readEndOffsetsWith } from '../shared/offsets/read-offsets.ts'
-import { readUncommitted, type UncommittedPartition } from '../shared/offsets/uncommitted.ts'
+import { readEndOffsetsWith } from '../shared/offsets/read-offsets.ts'
+import { readLogEnds, readUncommitted, type UncommittedPartition } from '../shared/offsets/uncommitted.ts'
 import type { GroupProgress } from './progress.ts'
 
 /** Maximum number of groups per request. */
@@ -89,7 +89,7 @@ export async function readOffsetsSnapshot(
   }
   // The end offsets are read last, so that they are never below the committed offsets.
   const endOffsets = await readEndOffsetsWith(client, partitions, { metadata, signal })
-  const uncommitted = await readUncommitted(client, groups, { known: { metadata, endOffsets }, signal })
+  const uncommitted = await readUncommitted(client, groups, { metadata, endOffsets, signal })
   return {
     gaps: listUnreadGroups(listing, groups).map(({ reason }) => reason),
     timeMs: nowMs(),
@@ -107,10 +107,7 @@ export async function readGroupsSnapshot(
   // Kafka describes a group that does not exist as dead.
   const groups = results.filter(({ group }) => group.state !== 'Dead')
   const partitions = groups.flatMap(({ offsets }) => offsets)
-  const [endOffsets, uncommitted] = await Promise.all([
-    readEndOffsets(client, partitions, signal),
-    readUncommitted(client, groups, { signal }),
-  ])
+  const { endOffsets, uncommitted } = await readLogEnds(client, groups, signal)
   return { timeMs: nowMs(), ...toOffsets(groups, partitions, { endOffsets, uncommitted }) }
 }
 

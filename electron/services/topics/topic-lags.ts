@@ -2,17 +2,14 @@
 
 import type { Clock } from '#broker/base/clock'
 import { groupBy } from '#broker/base/group-by'
-import { partitionKey } from '#broker/base/partition-key'
 import { numberOf, withDoubt } from '#contract/figure'
 import type { Gap } from '#contract/gaps'
 import { explainGaps } from '#contract/gaps'
-import { sumLags } from '#contract/logic/lag'
 import type { TopicLag } from '#contract/topics'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { listUnreadGroups } from '../shared/cluster/result-gaps.ts'
-import { computeLag, readOffsetsOfGroups } from '../shared/offsets/group-offsets.ts'
-import { readEndOffsets } from '../shared/offsets/read-offsets.ts'
-import { readUncommitted } from '../shared/offsets/uncommitted.ts'
+import { readOffsetsOfGroups } from '../shared/offsets/group-offsets.ts'
+import { readLags } from '../shared/offsets/read-lags.ts'
 
 /** Maximum number of groups to read. */
 const MAX_GROUPS = 20_000
@@ -35,35 +32,18 @@ export async function readTopicLags(
     { consumerGroups: filterGroupIds(false), shareGroups: filterGroupIds(true) },
     { signal },
   )
-  const committedOffsets = [...groupOffsets].flatMap(([groupId, { offsets }]) =>
-    offsets.filter(({ offset }) => offset !== null).map((groupOffset) => ({ groupId, ...groupOffset })),
-  )
-  const endOffsets = await readEndOffsets(
-    client,
-    committedOffsets.filter(({ reportedLag }) => reportedLag === null),
-    signal,
-  )
-  const groupTypes = new Map(checkedGroups.map(({ groupId, groupType }) => [groupId, groupType]))
-  const offsetsByGroupAndTopic = groupBy(committedOffsets, ({ groupId, topic }) => `${groupId}\n${topic}`)
-  const offsetLists = [...offsetsByGroupAndTopic.values()]
-  const uncommitted = await readUncommitted(
-    client,
-    offsetLists.map((offsets) => ({ group: { members: [] }, offsets })),
-    { signal },
-  )
-  const lags = offsetLists.flatMap((offsets, index): GroupLag[] => {
-    const [firstOffset] = offsets
-    if (firstOffset === undefined) return []
-    const kind = isShareType(groupTypes.get(firstOffset.groupId) ?? '') ? 'share' : 'classic'
-    const lag = sumLags(
-      offsets.map((groupOffset) =>
-        computeLag({ kind }, groupOffset, endOffsets.get(partitionKey(groupOffset)) ?? null),
-      ),
-      clock.nowMs(),
-      uncommitted[index],
-    )
-    return [{ topic: firstOffset.topic, groupId: firstOffset.groupId, lag }]
+  const readers = checkedGroups.flatMap(({ groupId, groupType }) => {
+    const committed = (groupOffsets.get(groupId)?.offsets ?? []).filter(({ offset }) => offset !== null)
+    const group = { kind: isShareType(groupType) ? 'share' : 'classic', members: [] } as const
+    return [...groupBy(committed, ({ topic }) => topic)].map(([topic, offsets]) => ({
+      topic,
+      groupId,
+      group,
+      offsets,
+    }))
   })
+  const results = await readLags(client, readers, { nowMs: () => clock.nowMs(), signal })
+  const lags = results.map(({ topic, groupId, lag }): GroupLag => ({ topic, groupId, lag }))
   const gaps = [...hidden, ...listUnreadGroups(listing, [...groupOffsets.values()])]
   const reason = explainGaps(gaps, 'groups')
   return {

@@ -191,6 +191,7 @@ export class PersistentQueries {
         describeFailure(runner?.error) ??
         runner?.waitingFor ??
         (isReadOnly ? 'Queries do not run while the connection is read-only.' : null),
+      groupId: this.applicationIdOf(id),
       recordsPerSec: isActive ? (run?.rate.perSec ?? null) : null,
       lagRecords:
         isActive && metrics?.partitions.every(({ lagRecords }) => lagRecords !== null)

@@ -86,15 +86,21 @@ export async function readEndOffsets(
 }
 
 /** Like `readEndOffsets`, for a caller that has just read the metadata of these partitions. */
-export async function readEndOffsetsWith(
-  client: OffsetSource,
-  partitions: readonly TopicPartition[],
-  { metadata, signal }: { readonly metadata: ClusterMetadata; readonly signal: AbortSignal },
-): Promise<ReadonlyMap<string, number>> {
-  const requests = partitions.map(({ topic, partition }) => ({ topic, partition, timestampMs: LATEST }))
-  return toEndOffsets(
-    await requestOffsets(client, requests, { leaderErrors: toLeaderErrors(metadata, partitions), signal }),
-  )
+export const readEndOffsetsWith = createReader(LATEST)
+/** Like `readEndOffsetsWith`, for the log start offsets. */
+export const readStartOffsetsWith = createReader(EARLIEST)
+
+function createReader(timestampMs: number) {
+  return async (
+    client: OffsetSource,
+    partitions: readonly TopicPartition[],
+    { metadata, signal }: { readonly metadata: ClusterMetadata; readonly signal: AbortSignal },
+  ): Promise<ReadonlyMap<string, number>> => {
+    const requests = partitions.map(({ topic, partition }) => ({ topic, partition, timestampMs }))
+    return toEndOffsets(
+      await requestOffsets(client, requests, { leaderErrors: toLeaderErrors(metadata, partitions), signal }),
+    )
+  }
 }
 
 function toEndOffsets(ends: readonly OffsetResult[]): ReadonlyMap<string, number> {

@@ -3,7 +3,7 @@ import type { ClusterMetadata, GroupDescription, KafkaClient, TopicPartition } f
 import { partitionKey } from '#broker/base/partition-key'
 import { countLogOffsets } from '#contract/logic/lag'
 import type { GroupOffset } from './group-offsets.ts'
-import { readStartAndEndOffsets } from './read-offsets.ts'
+import { readEndOffsetsWith, readStartOffsetsWith } from './read-offsets.ts'
 
 /** The offsets are null if they could not be read. */
 export interface UncommittedPartition extends TopicPartition {
@@ -41,38 +41,51 @@ export function listUncommitted(
   return [...byKey.values()]
 }
 
-/**
- * Returns for each group those of `listUncommitted` that can hold records. With `known`, the end offsets and metadata of
- * the caller save requests.
- */
+/** Reads the end offsets of all partitions of the groups, and what `readUncommitted` returns. */
+export async function readLogEnds(client: KafkaClient, groups: readonly GroupOffsets[], signal: AbortSignal) {
+  const topics = new Set(
+    groups.flatMap(({ group, offsets }) =>
+      [...offsets, ...group.members.flatMap(({ assignment }) => assignment)].map(({ topic }) => topic),
+    ),
+  )
+  if (topics.size === 0) return { endOffsets: new Map<string, number>(), uncommitted: groups.map(() => []) }
+  const metadata = await client.metadata({ topics: [...topics], fresh: true, signal })
+  const partitions = unique(
+    groups.flatMap((group) => [...group.offsets, ...listUncommitted(group, metadata)]),
+  )
+  const endOffsets = await readEndOffsetsWith(client, partitions, { metadata, signal })
+  return { endOffsets, uncommitted: await readUncommitted(client, groups, { metadata, endOffsets, signal }) }
+}
+
+/** Returns for each group those of `listUncommitted` that can hold records. It asks only for their log starts. */
 export async function readUncommitted(
   client: KafkaClient,
   groups: readonly GroupOffsets[],
   {
-    known,
+    metadata,
+    endOffsets,
     signal,
   }: {
-    readonly known?: { readonly metadata: ClusterMetadata; readonly endOffsets: ReadonlyMap<string, number> }
+    readonly metadata: ClusterMetadata
+    readonly endOffsets: ReadonlyMap<string, number>
     readonly signal: AbortSignal
   },
 ): Promise<UncommittedPartition[][]> {
-  const metadata = known?.metadata ?? (await readTopicsOf(client, groups, signal))
   const lists = groups.map((group) =>
-    listUncommitted(group, metadata).filter((row) => known?.endOffsets.get(partitionKey(row)) !== 0),
+    listUncommitted(group, metadata).filter((row) => endOffsets.get(partitionKey(row)) !== 0),
   )
-  const partitions = [...new Map(lists.flat().map((row) => [partitionKey(row), row])).values()]
-  const bounds = await readStartAndEndOffsets(client, partitions, signal)
-  const boundsByKey = new Map(partitions.map((row, index) => [partitionKey(row), bounds[index]]))
+  const startOffsets = await readStartOffsetsWith(client, unique(lists.flat()), { metadata, signal })
   return lists.map((list) =>
     list
-      .map((row) => {
-        const { start, end } = boundsByKey.get(partitionKey(row)) ?? {}
-        return {
-          ...row,
-          startOffset: start?.error === null ? start.offset : null,
-          endOffset: end?.error === null ? end.offset : null,
-        }
-      })
+      .map((row) => ({
+        ...row,
+        startOffset: startOffsets.get(partitionKey(row)) ?? null,
+        endOffset: endOffsets.get(partitionKey(row)) ?? null,
+      }))
       .filter((row) => countLogOffsets(row) !== 0),
   )
+}
+
+function unique(partitions: readonly TopicPartition[]): TopicPartition[] {
+  return [...new Map(partitions.map((row) => [partitionKey(row), row])).values()]
 }

@@ -1,8 +1,10 @@
 import { formatBytes } from '#contract/logic/format-bytes'
 import { formatInteger, plural } from '#contract/logic/format-number'
 import type { QueryReport } from '#contract/stream-debug'
+import { useGroupLags } from '../../../domain/groups/use-group-lags.ts'
 import { GroupLink, TopicLink } from '../../../domain/topics/topic-link.tsx'
-import { Count, Rate } from '../../../domain/values/values.tsx'
+import { FigureValue } from '../../../domain/values/figure-value.tsx'
+import { Rate } from '../../../domain/values/values.tsx'
 import { Figure, Figures } from '../../../ui/figure.tsx'
 import { Properties } from '../../../ui/page.tsx'
 import { PopoverButton } from '../../../ui/popover-button.tsx'
@@ -18,6 +20,7 @@ export function QueryFacts({
   readonly periodLabel: string
 }) {
   const { query, stages, stores, partitions, openWindows, internalTopics } = report
+  const lag = useGroupLags([query.groupId]).get(query.groupId) ?? null
   const timeText = useTimeText()
   const times = partitions.map(({ streamTimeMs }) => streamTimeMs).filter((timeMs) => timeMs >= 0)
   const lostCount = stages
@@ -48,7 +51,7 @@ export function QueryFacts({
     <section className="debug-facts" aria-label="Figures" tabIndex={0}>
       <Figures>
         <Figure label="records behind">
-          <Count value={query.lagRecords} />
+          <FigureValue figure={lag} hasWords />
         </Figure>
         <Figure label="written">
           <Rate value={stages.at(-1)?.recordsPerSec ?? null} />

@@ -64,7 +64,7 @@ const PARTITION_COLUMNS: readonly Column<QueryReport['partitions'][number]>[] = 
   },
   {
     id: 'lag',
-    header: 'Lag',
+    header: 'Unread',
     width: 100,
     isNumeric: true,
     cell: ({ lagRecords }) => <LagBadge value={lagRecords} />,

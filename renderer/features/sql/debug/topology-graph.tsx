@@ -94,7 +94,7 @@ function StageBox({
     .map(({ type, count }) => `${formatInteger(count)} ${DROP_LABELS[type].toLowerCase()}`)
     .join(', ')
   const facts = [
-    lagRecords === undefined ? null : `lag ${formatInteger(lagRecords)}`,
+    lagRecords === undefined ? null : `${formatInteger(lagRecords)} unread`,
     stateBytes === null ? null : formatBytes(stateBytes),
   ].filter((fact) => fact !== null)
   const time = nsPerRecord === null ? '' : `${(nsPerRecord / 1_000).toFixed(nsPerRecord < 10_000 ? 1 : 0)} µs`

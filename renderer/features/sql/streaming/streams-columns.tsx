@@ -1,5 +1,6 @@
 /** The columns of the lists on the page Streams. */
 
+import { type Figure, numberOf } from '#contract/figure'
 import type { KsqlQuery, KsqlSource } from '#contract/ksql'
 import { queryNameOf } from '#contract/ksql'
 import { findQueryProblem } from '#contract/logic/health/workload-problems'
@@ -33,7 +34,7 @@ function QueryLink({ id, sink }: KsqlQuery) {
 
 function numberColumn(
   header: string,
-  field: 'recordsPerSec' | 'lagRecords' | 'stateBytes' | 'errorCount' | 'lateCount',
+  field: 'recordsPerSec' | 'stateBytes' | 'errorCount' | 'lateCount',
   Value: typeof Count,
 ): Column<KsqlQuery> {
   return {
@@ -46,7 +47,7 @@ function numberColumn(
   }
 }
 
-export const QUERY_COLUMNS: readonly Column<KsqlQuery>[] = [
+export const QUERY_COLUMNS: readonly Column<KsqlQuery & { readonly lag: Figure | null }>[] = [
   nameColumn<KsqlQuery>('Query', queryNameOf, {
     width: 200,
     cell: (query) => <QueryLink {...query} />,
@@ -64,8 +65,13 @@ export const QUERY_COLUMNS: readonly Column<KsqlQuery>[] = [
   },
   { ...numberColumn('Rate', 'recordsPerSec', Rate), hint: 'Records written per second' },
   {
-    ...numberColumn('Lag', 'lagRecords', LagBadge),
-    hint: 'Records that the query has not read yet',
+    id: 'lagRecords',
+    header: 'Lag',
+    width: 96,
+    isNumeric: true,
+    cell: ({ lag }) => <LagBadge value={lag} />,
+    sortBy: ({ lag }) => numberOf(lag),
+    hint: 'The lag of the query’s consumer group',
     priority: 2,
   },
   {

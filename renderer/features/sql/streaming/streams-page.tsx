@@ -6,6 +6,7 @@ import { matchesFilter } from '#contract/logic/list-filter'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useConnectionId, useConnections } from '../../../domain/connection/connection-context.tsx'
+import { useGroupLags } from '../../../domain/groups/use-group-lags.ts'
 import { errorMessage, LoadFailure } from '../../../domain/requests/describe-error.tsx'
 import { asText } from '../../../lib/local-store.ts'
 import { useOpenPage } from '../../../navigation/navigation.tsx'
@@ -46,6 +47,7 @@ export function StreamsPage() {
     refetchInterval: POLL_INTERVAL_MS,
   })
   const { sources = [], queries = [] } = catalog.data ?? {}
+  const lags = useGroupLags(queries.map(({ groupId }) => groupId))
   const engines = remoteEnginesOf(useConnections().profiles.find(({ id }) => id === connectionId))
   const [view, setTab] = usePageState('view', 'queries', asText)
   const server = engines.find((engine) => engine === view)
@@ -83,7 +85,9 @@ export function StreamsPage() {
         {...tableProps}
         label="Persistent queries"
         storageKey="ksql-queries"
-        rows={queries.filter((query) => matches(query, query.id))}
+        rows={queries
+          .filter((query) => matches(query, query.id))
+          .map((query) => ({ ...query, lag: lags.get(query.groupId) ?? null }))}
         rowKey={({ id }) => id}
         columns={QUERY_COLUMNS}
         rowTone={({ state, warnings }) =>
