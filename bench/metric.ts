@@ -14,6 +14,7 @@ export interface Metric {
     | 'kB'
     | 'kB/min'
     | 'round trips'
+    | 'requests/min'
     | 'calls/s'
     | 'items'
     | 'items/s'

@@ -16,7 +16,8 @@ const UNPACED_ROUND_MS = 1_000
 const ROUND_SECONDS = [5, 10, 15, 20, 30, 45, 60, 90, 120, 180, 300, 450]
 const MAX_ROUND_MS = 600_000
 
-const MIN_DETAIL_MS = 2_000
+/** One read of a topic or group is about five requests, and a page aims at 120 a minute. */
+const MIN_DETAIL_MS = 4_000
 const MAX_DETAIL_MS = 120_000
 
 /** The size of a cluster, as far as Loupe has read it. */
