@@ -63,7 +63,7 @@ export function StuckPartition({ row: { verdict, position, isOutdated }, onSkip 
   return (
     <section className="stuck-partition" aria-label={`${topic}-${partition}`}>
       <header className="row">
-        <Verdict verdict={verdict} />
+        {isOutdated ? <StateDot tone="unknown" label="Outdated" /> : <Verdict verdict={verdict} />}
         <PageLink
           className="mono"
           to={routes.topic(connectionId, topic, { since: `offset ${offset}`, parts: String(partition) })}

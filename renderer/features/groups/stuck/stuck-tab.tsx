@@ -73,8 +73,13 @@ export function StuckTab({ detail }: { readonly detail: GroupDetail }) {
   const isUnplaced = detail.members.length === 0 && detail.partitions.length === 0
   const verdict = data?.groups[0]?.verdict
   const currentRows = listStuckRows(data?.partitions ?? [], detail)
-  const stuck = pointedRows === null ? currentRows : holdRows(pointedRows, currentRows)
-  if (pointedRows !== null && stuck.length > pointedRows.length) setPointedRows(stuck)
+  // The user expects the skipped record to go, also under the pointer.
+  const isSkipped = ({ position, isOutdated }: StuckRow) =>
+    isOutdated && skipped !== null && partitionKey(position) === partitionKey(skipped.target)
+  const stuck =
+    pointedRows === null ? currentRows : holdRows(pointedRows, currentRows).filter((row) => !isSkipped(row))
+  if (pointedRows !== null && stuck.length !== pointedRows.length)
+    setPointedRows(stuck.length === 0 ? null : stuck)
   const unknownCount = detail.partitions.filter(({ endOffset }) => endOffset === null).length
   return (
     <>
@@ -94,10 +99,10 @@ export function StuckTab({ detail }: { readonly detail: GroupDetail }) {
       ) : stuck.length === 0 ? (
         <EmptyState
           title={
-            verdict === undefined || verdict.kind === 'unknown'
-              ? 'Watching the commits…'
-              : unknownCount > 0
-                ? 'No other partition is stuck'
+            unknownCount > 0
+              ? 'No other partition is stuck'
+              : (verdict?.kind ?? 'unknown') === 'unknown'
+                ? 'Watching the commits…'
                 : 'No partition is stuck'
           }
         >
