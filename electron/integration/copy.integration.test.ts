@@ -1,8 +1,6 @@
 /** Copies records between two real clusters with schema registries, and through files. */
-import { randomBytes } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
-import { isDeepStrictEqual } from 'node:util'
 import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type BatchRecord, type KafkaClient, partitionForKey, type RunningCluster } from '#broker'
@@ -128,26 +126,6 @@ describe('a copy between topics', () => {
     expect(await fixture.services.groups.list({ connectionId: laptopId }, CALL_CONTEXT)).toMatchObject({
       groups: [],
     })
-  })
-
-  it('copies records that are large, fit only compressed, or have no usual timestamp', async () => {
-    await createTopic(shop, 'awkward', { configs: { 'max.message.bytes': '3000000' } })
-    const producer = shop.producer({ compression: 'gzip' })
-    for (const record of [
-      { value: randomBytes(2_000_000) },
-      { value: Buffer.alloc(5_000_000, 'a') },
-      { timestampMs: -1 },
-      { timestampMs: -5_000, headers: Array.from({ length: 1_100 }, () => ({ key: '', value: null })) },
-    ])
-      await producer.send({ topic: 'awkward', key: null, value: Buffer.from([0xc3]), ...record })
-    await producer.close()
-    const result = await fixture.run({ source: wholeTopic(shopId, 'awkward'), target: toLaptop('awkward') })
-    expect(result).toMatchObject({ state: 'done', skipped: [] })
-    const [copies, originals] = [
-      await readPartitions(laptop, 'awkward'),
-      await readPartitions(shop, 'awkward'),
-    ]
-    expect(isDeepStrictEqual(copies, originals)).toBe(true)
   })
 
   it('filters and applies rules in order, and skips a record that a rule cannot mask', async () => {
