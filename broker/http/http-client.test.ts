@@ -27,6 +27,47 @@ it('reuses connections', async () => {
   expect(ports.size).toBeLessThan(4)
 })
 
+it('repeats a repeatable request that meets a closed connection, and gives any other a new connection', async () => {
+  const usedSockets = new WeakSet()
+  const received: string[] = []
+  const client = createClient(
+    await startServer(({ socket, method }, response) => {
+      received.push(`${method} ${usedSockets.has(socket) ? 'dropped' : 'answered'}`)
+      if (usedSockets.has(socket)) return void socket.destroy()
+      usedSockets.add(socket)
+      response.end()
+    }),
+  )
+  for (const request of [
+    {},
+    { method: 'POST' },
+    { method: 'DELETE' },
+    {},
+    {},
+    { method: 'PUT', isRepeatable: true },
+  ]) {
+    expect(await client.send({ ...GET_REQUEST, ...request })).toMatchObject({ status: 200 })
+    await new Promise(setImmediate)
+  }
+  expect(received.join()).toBe(
+    'GET answered,POST answered,DELETE answered,GET dropped,GET answered,GET answered,PUT dropped,PUT answered',
+  )
+})
+
+it('never repeats a write whose answer is lost', async () => {
+  let count = 0
+  const client = createClient(
+    await startServer(({ socket, method }, response) => {
+      if (method === 'GET') return void response.end()
+      count += 1
+      socket.destroy()
+    }),
+  )
+  await client.send(GET_REQUEST)
+  await expect(client.send({ ...GET_REQUEST, method: 'POST' })).rejects.toThrow('socket hang up')
+  expect(count).toBe(1)
+})
+
 it('follows a limited number of redirects, and sends credentials only to the origin of its endpoint', async () => {
   const otherUrl = await startServer(({ headers }, response) =>
     response.end(headers.authorization ?? 'anonymous'),

@@ -28,7 +28,7 @@ const CONNECT_TIMEOUT_MS = 15 * SECOND_MS
 /** Shorter than typical server idle timeouts, so that the client closes an idle connection first. */
 const IDLE_TIMEOUT_MS = 3 * SECOND_MS
 /**
- * The maximum number of connections through a proxy. The limit is low because the proxy can be an SSH server, which by
+ * The maximum number of connections of one pool through a proxy. The limit is low because the proxy can be an SSH server, which by
  * default rejects more than 10 parallel logins.
  */
 const MAX_PROXY_CONNECTIONS = 4
@@ -63,6 +63,8 @@ export interface OutgoingRequest {
   readonly path?: string
   readonly headers?: Readonly<Record<string, string>>
   readonly body?: string | Uint8Array | undefined
+  /** True if applying the request twice does no harm. Default: true for GET. */
+  readonly isRepeatable?: boolean
   /** Default: 64 MiB. */
   readonly maxResponseBytes?: number
   /** Default: true. */
@@ -128,16 +130,24 @@ export function requestAccessToken(
   })
 }
 
-/** Sends requests to one endpoint. Idle connections close after a few seconds, so the client needs no `close`. */
+/**
+ * Sends requests to one endpoint. Idle connections close after a few seconds, so the client needs no `close`.
+ *
+ * A server may close an idle connection just when the next request is on its way (RFC 9112, section 9.5), and the client
+ * cannot tell whether that request was applied. So only a repeatable request uses an idle connection, and it is sent again
+ * on a new one if the old one ends without a response. Any other request gets a new connection from the start.
+ */
 export class HttpClient {
   readonly #runtime: HttpRuntime
   readonly #endpoint: HttpEndpoint
-  readonly #agent: http.Agent
+  readonly #reusingAgent: http.Agent
+  readonly #singleUseAgent: http.Agent
 
   constructor(runtime: HttpRuntime, endpoint: HttpEndpoint) {
     this.#runtime = runtime
     this.#endpoint = endpoint
-    this.#agent = new EndpointAgent(runtime, endpoint)
+    this.#reusingAgent = new EndpointAgent(runtime, endpoint, { keepAlive: true })
+    this.#singleUseAgent = new EndpointAgent(runtime, endpoint)
   }
 
   /**
@@ -147,7 +157,7 @@ export class HttpClient {
   async send(request: OutgoingRequest): Promise<HttpResponse> {
     let url = this.#urlOf(request)
     for (let redirectCount = 0; ; redirectCount += 1) {
-      const response = await this.#sendOnce(url, request)
+      const response = await this.#open(url, request)
       const { statusCode: status = 0, headers } = response
       const isOk = status >= 200 && status < 300
       const { maxResponseBytes = MAX_RESPONSE_BYTES, followsRedirects = true } = request
@@ -170,7 +180,7 @@ export class HttpClient {
 
   /** Sends the request, and returns a binary response. Follows no redirect. */
   async sendForBytes(request: OutgoingRequest): Promise<{ readonly status: number; readonly bytes: Buffer }> {
-    const response = await this.#sendOnce(this.#urlOf(request), request)
+    const response = await this.#open(this.#urlOf(request), request)
     const chunks: Buffer[] = []
     await readBody(response, request.maxResponseBytes ?? MAX_RESPONSE_BYTES, (chunk) => chunks.push(chunk))
     return { status: response.statusCode ?? 0, bytes: Buffer.concat(chunks) }
@@ -185,7 +195,7 @@ export class HttpClient {
   ): Promise<{ readonly status: number; readonly lines: AsyncIterable<string> }> {
     // Callers use one client for each stream. Their idle connections would fill the server's limit.
     const headers = { ...request.headers, connection: 'close' }
-    const response = await this.#sendOnce(this.#urlOf(request), { ...request, headers })
+    const response = await this.#open(this.#urlOf(request), { ...request, headers })
     return {
       status: response.statusCode ?? 0,
       lines: readLines(response, request.maxResponseBytes ?? MAX_RESPONSE_BYTES),
@@ -208,37 +218,35 @@ export class HttpClient {
     return { ...loginHeaders, authorization: `Bearer ${token}` }
   }
 
-  async #sendOnce(
-    url: URL,
-    { method, headers, body, signal }: OutgoingRequest,
-  ): Promise<http.IncomingMessage> {
+  async #open(url: URL, request: OutgoingRequest): Promise<http.IncomingMessage> {
+    const { method, body, signal, isRepeatable = method === 'GET' } = request
     const isSameOrigin = url.origin === new URL(this.#endpoint.url).origin
     const loginHeaders = isSameOrigin ? await this.#getLoginHeaders(signal) : {}
-    return new Promise((resolve, reject) => {
-      signal.throwIfAborted()
-      const options = {
-        agent: isSameOrigin
-          ? this.#agent
-          : new EndpointAgent(this.#runtime, withoutCredentials(this.#endpoint, url)),
-        method,
-        path: url.pathname + url.search,
-        headers: {
-          ...headers,
-          host: url.host,
-          'user-agent': 'loupe',
-          ...loginHeaders,
-        },
-        signal,
-      }
-      // Listen for the abort here, because Node reports an abort only after the request has a connection.
-      const onAbort = () => reject(signal.reason)
-      signal.addEventListener('abort', onAbort, { once: true })
-      nodeHttp
-        .request(options, resolve)
-        .on('error', reject)
-        .on('close', () => signal.removeEventListener('abort', onAbort))
-        .end(body)
-    })
+    const headers = { ...request.headers, host: url.host, 'user-agent': 'loupe', ...loginHeaders }
+    const sendWith = (agent: http.Agent) =>
+      new Promise<http.IncomingMessage>((resolve, reject) => {
+        signal.throwIfAborted()
+        // Listen for the abort here, because Node reports an abort only after the request has a connection.
+        const onAbort = () => reject(signal.reason)
+        signal.addEventListener('abort', onAbort, { once: true })
+        let hasResponse = false
+        const outgoing = nodeHttp.request({ agent, method, path: url.pathname + url.search, headers, signal })
+        outgoing
+          .on('response', (response) => {
+            hasResponse = true
+            resolve(response)
+          })
+          .on('error', (error) =>
+            outgoing.reusedSocket && !hasResponse && !signal.aborted
+              ? resolve(sendWith(this.#singleUseAgent))
+              : reject(error),
+          )
+          .on('close', () => signal.removeEventListener('abort', onAbort))
+          .end(body)
+      })
+    if (!isSameOrigin)
+      return sendWith(new EndpointAgent(this.#runtime, withoutCredentials(this.#endpoint, url)))
+    return sendWith(isRepeatable ? this.#reusingAgent : this.#singleUseAgent)
   }
 }
 
@@ -276,9 +284,9 @@ class EndpointAgent extends nodeHttp.Agent {
   readonly #connect: () => Promise<NetworkConnection>
   readonly #clock: HttpRuntime['clock']
 
-  constructor({ network, clock }: HttpRuntime, endpoint: HttpEndpoint) {
+  constructor({ network, clock }: HttpRuntime, endpoint: HttpEndpoint, { keepAlive = false } = {}) {
     super({
-      keepAlive: true,
+      keepAlive,
       maxSockets: endpoint.proxy === undefined ? MAX_CONNECTIONS : MAX_PROXY_CONNECTIONS,
     })
     this.#clock = clock

@@ -55,18 +55,19 @@ export interface ServiceOptions {
 
 /** One call. */
 export interface ServiceRequest
-  extends Pick<OutgoingRequest, 'path' | 'headers' | 'maxResponseBytes' | 'onText'> {
+  extends Pick<OutgoingRequest, 'path' | 'headers' | 'isRepeatable' | 'maxResponseBytes' | 'onText'> {
   /** Default: POST with a body, and otherwise GET. */
   readonly method?: string
   /** Text and bytes are sent as they are, and other values as JSON. */
   readonly body?: unknown
-  /** True if applying the request twice does no harm. Default: true for GET. */
-  readonly isRepeatable?: boolean
   /** Statuses that `send` returns like a success. */
   readonly expectedStatuses?: readonly number[]
   readonly timeoutMs?: number
   readonly signal?: AbortSignal | undefined
 }
+
+/** An answer with an error status. */
+export type Refusal = Pick<HttpResponse, 'status' | 'text'> & Partial<Pick<HttpResponse, 'headers'>>
 
 /** All methods reject with a `ServiceError` or what `toError` makes of it, or with the reason of the signal. */
 export class ServiceClient {
@@ -119,7 +120,7 @@ export class ServiceClient {
       if (triesOnce || attempt >= maxAttempts) throw this.toError(error)
       const pauseMs = Math.max(
         backoffMs({ firstMs: firstRetryDelayMs, maxMs: MAX_RETRY_DELAY_MS }, attempt - 1, random),
-        Math.min(Number(response.headers['retry-after']) * SECOND_MS || 0, MAX_RETRY_DELAY_MS),
+        Math.min(error.retryAfterMs, MAX_RETRY_DELAY_MS),
       )
       if (isThrottled) pacer?.recordRefused(pauseMs)
       await delay(clock, pauseMs, signal)
@@ -142,7 +143,7 @@ export class ServiceClient {
     }
   }
 
-  describeRefusal({ status, text }: Pick<HttpResponse, 'status' | 'text'>, _path = ''): ServiceError {
+  describeRefusal({ status, text, headers }: Refusal, _path = ''): ServiceError {
     const reply = parseJson(text)
     const { message } = fieldsOf(reply)
     const quote = (typeof message === 'string' ? message : text)
@@ -152,7 +153,7 @@ export class ServiceClient {
     return new ServiceError(
       'refused',
       `${this.label} answered ${status}${quote === '' ? '.' : `: ${quote}`}`,
-      { status, reply },
+      { status, reply, retryAfterMs: readRetryAfterMs(headers, this.#runtime.clock.nowMs()) },
     )
   }
 
@@ -231,6 +232,14 @@ export class ServiceClient {
 
 function methodOf({ method, body }: ServiceRequest): string {
   return method ?? (body === undefined ? 'GET' : 'POST')
+}
+
+/** The header has seconds, or a date by the clock of the server. */
+function readRetryAfterMs(headers: Refusal['headers'], nowMs: number): number {
+  const text = headers?.['retry-after'] ?? ''
+  const waitMs = Number(text) * SECOND_MS
+  const serverNowMs = Date.parse(headers?.date ?? '') || nowMs
+  return Math.max(0, Number.isNaN(waitMs) ? Date.parse(text) - serverNowMs || 0 : waitMs)
 }
 
 function parseJson(text: string): unknown {

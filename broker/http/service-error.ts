@@ -19,6 +19,8 @@ export class ServiceError extends Error {
   readonly status: number
   /** The fields of the JSON with which the call was refused. */
   readonly reply: Readonly<Record<string, unknown>>
+  /** How long the service has asked the caller to wait with `Retry-After`, or 0. */
+  readonly retryAfterMs: number
 
   constructor(
     failure: ServiceFailure,
@@ -26,12 +28,18 @@ export class ServiceError extends Error {
     {
       status = 0,
       reply,
+      retryAfterMs = 0,
       ...options
-    }: ErrorOptions & { readonly status?: number; readonly reply?: unknown } = {},
+    }: ErrorOptions & {
+      readonly status?: number
+      readonly reply?: unknown
+      readonly retryAfterMs?: number
+    } = {},
   ) {
     super(message, options)
     this.failure = failure
     this.status = status
+    this.retryAfterMs = retryAfterMs
     this.reply = fieldsOf(reply)
   }
 

@@ -1,9 +1,14 @@
 /** The only client of the Confluent Schema Registry REST API. Other registries implement the same API. */
 import { z } from 'zod'
 import { BoundedCache } from '../base/bounded-cache.ts'
-import type { HttpEndpoint, HttpResponse } from '../http/http-client.ts'
+import type { HttpEndpoint } from '../http/http-client.ts'
 import { RequestPacer } from '../http/request-pacer.ts'
-import { ServiceClient, type ServiceOptions, type ServiceRuntime } from '../http/service-client.ts'
+import {
+  type Refusal,
+  ServiceClient,
+  type ServiceOptions,
+  type ServiceRuntime,
+} from '../http/service-client.ts'
 import { nullIfNotFound, nullIfStatus, ServiceError } from '../http/service-error.ts'
 import type { SchemaText } from '../serde/schema-codec.ts'
 import type { SchemaIdOrGuid } from '../serde/schema-frame.ts'
@@ -98,7 +103,7 @@ export class RegistryClient extends ServiceClient {
       : null
   }
 
-  override describeRefusal(response: Pick<HttpResponse, 'status' | 'text'>, path = ''): ServiceError {
+  override describeRefusal(response: Refusal, path = ''): ServiceError {
     const error = super.describeRefusal(response)
     const code = Number(error.reply['error_code'])
     const isOwnAnswer = code > (SCHEMA_LOOKUP.test(path) ? 404 : 0)

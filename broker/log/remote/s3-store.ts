@@ -64,6 +64,7 @@ export class S3Store implements ObjectStore {
     const { status, bytes } = await this.#client
       .sendForBytes({
         ...(await signS3Request(this.#bucket, request)),
+        isRepeatable: true, // an object is written or deleted whole
         maxResponseBytes: MAX_STORED_BATCH_BYTES,
         signal,
       })

@@ -105,6 +105,7 @@ export async function validateConfig(call: ConnectCall, draft: ConnectorConfig) 
       method: 'PUT',
       path: `${path}/validate`,
       body: config,
+      isRepeatable: true,
     })
     const settings = configs.flatMap(({ definition, value }) =>
       definition ? toSetting(definition, value, hide) : [],

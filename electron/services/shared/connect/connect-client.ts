@@ -48,7 +48,7 @@ export interface ConnectEndpoint extends HttpEndpoint {
   readonly appToken?: string
 }
 
-interface ConnectRequest extends Pick<ServiceRequest, 'method' | 'path'> {
+interface ConnectRequest extends Pick<ServiceRequest, 'method' | 'path' | 'isRepeatable'> {
   readonly body?: object | string | undefined
 }
 
