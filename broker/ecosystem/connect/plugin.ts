@@ -164,6 +164,8 @@ export interface SinkTask {
    * is true, returns the first one that it keeps of each partition.
    */
   flush?(isFinal: boolean): void | readonly RecordOrigin[] | Promise<void | readonly RecordOrigin[]>
+  /** Drops the records that it keeps back. The task has lost its partitions, and their next owner reads these records again. */
+  discard?(): void
   close?(): void | Promise<void>
 }
 

@@ -1,7 +1,9 @@
 /** Runs a sink task. An offset is committed only after the sink and the dead letter topic have the records before it. */
 
 import { partitionKey } from '../../../base/partition-key.ts'
-import type { Consumer } from '../../../client/index.ts'
+import { isKafkaError } from '../../../client/failures.ts'
+import type { Consumer, TopicPartition } from '../../../client/index.ts'
+import type { KafkaError } from '../../../wire/kafka-error.ts'
 import { beforeRecords } from '../errors.ts'
 import type { RecordOrigin, SinkPlugin, SinkRecord, SinkTask } from '../plugin.ts'
 import { DeadLetters } from './dead-letters.ts'
@@ -15,6 +17,14 @@ const SESSION_TIMEOUT_MS = 10_000
 /** A sink is often created before its topic, and its first records should not wait long. */
 const METADATA_REFRESH_MS = 2_000
 const MAX_POLL_RECORDS = 2_000
+/** The group has gone on without this member, or is rebalancing. The consumer joins again at its next poll. */
+const REJOIN_ERRORS = new Set<KafkaError['errorName']>([
+  'REBALANCE_IN_PROGRESS',
+  'UNKNOWN_MEMBER_ID',
+  'ILLEGAL_GENERATION',
+])
+/** A sink whose every write outlasts `max.poll.interval.ms` writes the same records forever, so this many losses in a row are a warning. */
+const MAX_QUIET_LOSSES = 3
 
 /** Returns the consumer group of a sink. */
 export function sinkGroupId(config: Readonly<Record<string, string>>): string {
@@ -52,8 +62,8 @@ export async function runSinkTask(connector: SinkPlugin, context: TaskContext): 
     const topics =
       settings.text('topics.regex') === '' ? settings.list('topics') : settings.pattern('topics.regex')
     await consumer.subscribe(topics, {
-      onRevoked: () => loop.commit(task, true),
-      onLost: () => loop.forget(),
+      onRevoked: (partitions) => loop.release(task, partitions),
+      onLost: () => loop.lose(task),
     })
     await loop.run(task)
   } finally {
@@ -75,6 +85,8 @@ class SinkLoop {
   readonly #knownTopics = new Set<string>()
   /** True if the consumer has returned records that were not passed on. */
   #hasUndeliveredRecords = false
+  /** How often the task has lost its partitions since its last commit. */
+  #lossCount = 0
 
   constructor(consumer: Consumer, context: TaskContext) {
     this.#consumer = consumer
@@ -133,9 +145,37 @@ class SinkLoop {
         offset: (isAtPosition ? this.#consumer.position(topic, partition) : null) ?? offset,
       }
     })
-    await this.#consumer.commit(offsets)
+    try {
+      await this.#consumer.commit(offsets)
+    } catch (error) {
+      if (!isKafkaError(error, REJOIN_ERRORS)) throw error
+      // As in Java's WorkerSinkTask, the next owner of the partitions starts at the last commit, so no record is lost.
+      return this.#context.send({
+        type: 'log',
+        text: `The offsets were not committed (${error.errorName}). The task joins its group again, and can write some records twice.`,
+      })
+    }
+    this.#lossCount = 0
     for (const key of this.#lastRecords.keys()) if (!keptRecords.has(key)) this.#lastRecords.delete(key)
     this.#context.counts.unflushedCount = unflushedCount
+  }
+
+  async release(task: SinkTask, partitions: readonly TopicPartition[]): Promise<void> {
+    await this.commit(task, true)
+    // If the commit was refused, a later one must not overwrite the offsets of the next owner.
+    for (const partition of partitions) this.#lastRecords.delete(partitionKey(partition))
+  }
+
+  lose(task: SinkTask): void {
+    this.forget()
+    task.discard?.()
+    this.#context.counts.unflushedCount = 0
+    this.#lossCount += 1
+    if (this.#lossCount === MAX_QUIET_LOSSES)
+      this.#context.send({
+        type: 'warning',
+        text: `The task has lost its partitions ${MAX_QUIET_LOSSES} times without a commit, so it writes the same records again. If its writes are slow, raise consumer.override.max.poll.interval.ms or lower consumer.override.max.poll.records.`,
+      })
   }
 
   forget(): void {

@@ -236,6 +236,10 @@ function openTask(settings: Settings, context: SinkContext, putObject: PutObject
       archived.save()
       return [...windows.values()].map(({ origin }) => origin)
     },
+    discard: () => {
+      windows.clear()
+      totalBytes = 0
+    },
   }
 }
 
