@@ -144,13 +144,25 @@ export const RuleBreach = Alert.pick({ subject: true, value: true, isUpperBound:
 })
 export type RuleBreach = z.infer<typeof RuleBreach>
 
+/** The product that receives the alerts, which decides the body. `json` is Loupe's own format. */
+export const WebhookKind = z.enum([
+  'slack',
+  'teams',
+  'discord',
+  'googleChat',
+  'pagerDuty',
+  'alertmanager',
+  'json',
+])
+export type WebhookKind = z.infer<typeof WebhookKind>
+
 /** The rules and alerts of a cluster. */
 export const AlertListing = z.object({
   rules: z.array(AlertRule.extend({ state: RuleState, breach: RuleBreach.nullable() })),
   /** Newest first. */
   history: z.array(Alert),
   /** Null if no webhook is set. Only the host is returned, because the full URL of a webhook is a secret. */
-  webhook: z.object({ host: z.string(), problem: z.string().nullable() }).nullable(),
+  webhook: z.object({ host: z.string(), kind: WebhookKind, problem: z.string().nullable() }).nullable(),
   hasDesktopNotifications: z.boolean(),
 })
 export type AlertListing = z.infer<typeof AlertListing>
@@ -254,7 +266,14 @@ export const metrics = {
   setWebhook: mutation({
     doc: 'Sends a test message to a webhook, and stores its URL in encrypted form. A null `url` removes the webhook.',
     effect: 'local-setting',
-    input: ConnectionRequest.extend({ url: WebAddress.nullable() }),
+    input: ConnectionRequest.extend({
+      /** Default: the saved address. */
+      url: WebAddress.nullable().optional(),
+      /** Default: the kind that the address suggests. */
+      kind: WebhookKind.optional(),
+      /** PagerDuty's integration key. Default: the one in the address, or the saved one. */
+      routingKey: z.string().trim().max(200).optional(),
+    }),
     output: z.object({}),
   }),
   exportRules: query({

@@ -60,7 +60,12 @@ export class AlertChecker {
     return worst && { ...worst, ...(breaches.size > 1 && { otherCount: breaches.size - 1 }) }
   }
 
-  /** Returns the alerts that fired or resolved in this check, except those of silenced rules, and those that outlast a silence. */
+  /** Returns the firing alerts of a rule, except those that have started during its present silence. */
+  listAnnounced(ruleId: string): Alert[] {
+    return this.#listFiring(ruleId).filter((alert) => !this.#unannounced.has(alert))
+  }
+
+  /** Returns the alerts that fired or resolved in this check. One that starts during a silence is returned when the silence ends. */
   check(rules: readonly AlertRule[], samples: readonly Sample[], nowMs: number): AlertChange[] {
     // After a long gap between checks, or if the clock moved backward, restart the pending period of every rule.
     if (nowMs < this.#checkedAtMs || nowMs - this.#checkedAtMs > MAX_SAMPLING_GAP_MS)
@@ -68,7 +73,7 @@ export class AlertChecker {
     this.#checkedAtMs = nowMs
     return rules.flatMap((rule) => {
       const ended = rule.isEnabled ? this.#checkRule(rule, samples, nowMs) : []
-      if (nowMs < rule.silencedUntilMs) return []
+      if (nowMs < rule.silencedUntilMs) return ended
       return [...ended, ...this.#listFiring(rule.id).filter((alert) => this.#unannounced.delete(alert))]
     })
   }

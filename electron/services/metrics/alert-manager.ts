@@ -1,26 +1,21 @@
 /** Checks alert rules, stores the alert history, and sends notifications. */
 
-import { type Clock, delay } from '#broker/base/clock'
+import type { Clock } from '#broker/base/clock'
 import { groupBy } from '#broker/base/group-by'
 import { describeError, type Logger } from '#broker/base/logger'
-import { MIB } from '#broker/base/units'
-import { splitLogin } from '#broker/http/http-client'
 import type { AppServices } from '#contract'
+import { AppError } from '#contract/errors'
+import { findRoutingKey, findWebhookKind } from '#contract/logic/webhook-kind'
 import type { AlertRule } from '#contract/metrics'
 import type { ConnectionId } from '#contract/values'
 import type { Platform } from '../../platform/platform.ts'
 import { type AlertChange, AlertChecker } from './alert-checker.ts'
-import { requestText } from './http-text.ts'
+import { describeAlerts } from './describe-alerts.ts'
 import type { MetricsSettings } from './metrics-settings.ts'
 import { toPrometheusRuleFile } from './promql.ts'
-import { getMetricDefinition, type Sample, UNREACHABLE_METRIC } from './sample.ts'
-
-const WEBHOOK_RETRY_DELAYS_MS = [2_000, 5_000] as const
-/** While an alert fires, a message that has failed is sent again at this pace, for about an hour. */
-const RESEND_DELAY_MS = 60_000
-const MAX_RESEND_COUNT = 60
-/** The text of a message names this many series. Its field `alerts` has all. */
-const MAX_NAMED_ALERTS = 10
+import type { Sample } from './sample.ts'
+import { postOnce, WebhookOutbox } from './webhooks/webhook-outbox.ts'
+import { ALERTMANAGER_REFRESH_MS, keepsAlerts, type Receiver, toPosts } from './webhooks/webhook-posts.ts'
 
 export interface AlertManagerOptions {
   readonly settings: MetricsSettings
@@ -31,12 +26,14 @@ export interface AlertManagerOptions {
   readonly signal: AbortSignal
 }
 
+type WebhookInput = Parameters<AppServices['metrics']['setWebhook']>[0]
+
 export class AlertManager {
   readonly #options: AlertManagerOptions
   readonly #checkers = new Map<ConnectionId, AlertChecker>()
-  readonly #webhookProblems = new Map<ConnectionId, string>()
-  /** The newest webhook message of each rule, until it is delivered or has failed. */
-  readonly #deliveries = new Map<string, Promise<unknown>>()
+  readonly #outboxes = new Map<ConnectionId, WebhookOutbox>()
+  /** When Alertmanager was last told which alerts still fire. */
+  readonly #refreshedAtMs = new Map<ConnectionId, number>()
 
   constructor(options: AlertManagerOptions) {
     this.#options = options
@@ -56,7 +53,11 @@ export class AlertManager {
           breach: checker.breachOf(rule),
         })),
         history: checker.history,
-        webhook: webhook && { host: webhook.host, problem: this.#webhookProblems.get(connectionId) ?? null },
+        webhook: webhook && {
+          host: webhook.host,
+          kind: webhook.kind,
+          problem: this.#outboxes.get(connectionId)?.problem ?? null,
+        },
         hasDesktopNotifications: this.#options.platform.notify !== null,
       }
     },
@@ -82,21 +83,13 @@ export class AlertManager {
       if (deletedRule !== undefined) this.#resetRule(connectionId, deletedRule)
       return {}
     },
-    setWebhook: async ({ connectionId, url }) => {
-      const { settings, platform, connectionNameOf } = this.#options
-      if (url !== null)
-        await this.#post(url, {
-          status: 'test',
-          text: `Loupe will send the alerts of ${connectionNameOf(connectionId)} here.`,
-        })
-      const webhook =
-        url === null
-          ? null
-          : { host: new URL(url).host, encryptedUrl: await platform.secretCipher.encrypt(url) }
-      settings.update(connectionId, { webhook })
-      this.#webhookProblems.delete(connectionId)
+    setWebhook: async ({ connectionId, url, ...choice }) => {
+      const webhook = url === null ? null : await this.#testWebhook(connectionId, { url, ...choice })
+      this.#options.settings.update(connectionId, { webhook })
+      this.#outboxes.get(connectionId)?.close()
+      this.#outboxes.delete(connectionId)
       // A new receiver would otherwise get only the end of an alert that already fires.
-      this.#announceAgain(connectionId, this.#getOrCreateChecker(connectionId).history, 0)
+      this.#sendFiring(connectionId)
       return {}
     },
     exportRules: async ({ connectionId }) => ({
@@ -111,66 +104,95 @@ export class AlertManager {
   check(id: ConnectionId, samples: readonly Sample[], timeMs: number): void {
     const checker = this.#getOrCreateChecker(id)
     const { history } = checker
-    const changes = checker.check(this.#options.settings.get(id).rules, samples, timeMs)
+    const { rules, webhook } = this.#options.settings.get(id)
+    const changes = checker.check(rules, samples, timeMs)
     const keyOf = (alert: AlertChange) => `${alert.ruleId} ${alert.endedAtMs === null} ${alert.endReason}`
-    for (const alerts of groupBy(changes, keyOf).values()) this.#announce(id, alerts)
+    for (const alerts of groupBy(changes, keyOf).values())
+      this.#announce(
+        id,
+        alerts,
+        isSilenced(
+          rules.find((rule) => rule.id === alerts[0]?.ruleId),
+          timeMs,
+        ),
+      )
+    const isRefreshDue = Math.abs(timeMs - (this.#refreshedAtMs.get(id) ?? 0)) >= ALERTMANAGER_REFRESH_MS
+    if (webhook?.kind === 'alertmanager' && isRefreshDue && this.#outboxes.get(id)?.isEmpty !== false)
+      this.#sendFiring(id)
     if (checker.history !== history) this.#saveHistory(id)
   }
 
-  /** Sends those of `alerts` that still fire, and are not silenced, to the webhook. */
-  #announceAgain(id: ConnectionId, alerts: readonly AlertChange[], resendCount: number): void {
-    const history = new Set(this.#getOrCreateChecker(id).history)
-    const firingAlerts = alerts.filter((alert) => alert.endedAtMs === null && history.has(alert))
-    for (const rule of this.#options.settings.get(id).rules)
-      if (this.#options.clock.nowMs() >= rule.silencedUntilMs)
-        this.#announce(
-          id,
-          firingAlerts.filter(({ ruleId }) => ruleId === rule.id),
-          resendCount,
-        )
+  /** Sends the alerts that still fire to the webhook. Alertmanager would take a silence for the end of an alert. */
+  #sendFiring(id: ConnectionId): void {
+    const { rules, webhook } = this.#options.settings.get(id)
+    const nowMs = this.#options.clock.nowMs()
+    this.#refreshedAtMs.set(id, nowMs)
+    for (const rule of rules)
+      if (webhook?.kind === 'alertmanager' || !isSilenced(rule, nowMs))
+        this.#send(id, this.#getOrCreateChecker(id).listAnnounced(rule.id))
   }
 
-  /** Sends one message for alerts of one rule that have changed in the same way. The first is the worst. With `resendCount`, only the webhook gets it. */
-  #announce(id: ConnectionId, alerts: readonly AlertChange[], resendCount?: number): void {
-    const { platform, clock, signal } = this.#options
+  /** Takes alerts of one rule that have changed in the same way, the worst first. */
+  #announce(id: ConnectionId, alerts: readonly AlertChange[], isQuiet: boolean): void {
+    const { settings, platform, connectionNameOf } = this.#options
     const [alert] = alerts
     if (alert === undefined) return
-    const clusterName = this.#options.connectionNameOf(id)
-    const { title, body } = formatNotification(alert, alerts, clusterName)
-    if (resendCount === undefined) platform.notify?.({ title, body, connectionId: id })
-    const status = alert.endedAtMs === null ? 'firing' : 'resolved'
-    const message = {
-      status,
-      text: `${title}. ${body}`,
-      cluster: clusterName,
-      ...alert,
-      alerts: alerts.map(({ subject, value }) => ({ subject, value })),
+    if (!isQuiet)
+      platform.notify?.({ ...describeAlerts(alert, alerts, connectionNameOf(id)), connectionId: id })
+    // An incident would stay open if the end of its alert fell into a silence.
+    if (!isQuiet || keepsAlerts(settings.get(id).webhook?.kind ?? 'json')) this.#send(id, alerts)
+  }
+
+  #send(id: ConnectionId, alerts: readonly AlertChange[]): void {
+    const { settings, clock, signal, connectionNameOf } = this.#options
+    if (alerts.length === 0 || settings.get(id).webhook === null) return
+    const outbox =
+      this.#outboxes.get(id) ??
+      new WebhookOutbox({ clock, signal, readReceiver: () => this.#readReceiver(id) })
+    this.#outboxes.set(id, outbox)
+    outbox.add({ connectionId: id, clusterName: connectionNameOf(id), alerts })
+  }
+
+  async #readReceiver(id: ConnectionId): Promise<Receiver> {
+    const { settings, platform } = this.#options
+    const { webhook } = settings.get(id)
+    if (webhook === null) throw new AppError('invalid-input', 'Enter the address of the webhook.')
+    const { kind, encryptedUrl, encryptedRoutingKey } = webhook
+    return {
+      kind,
+      url: await platform.secretCipher.decrypt(encryptedUrl),
+      routingKey:
+        encryptedRoutingKey === undefined ? null : await platform.secretCipher.decrypt(encryptedRoutingKey),
     }
-    // The messages of a rule stay in order. Otherwise, a retried `resolved` could end a later alert at the receiver.
-    const key = `${id}\n${alert.ruleId}`
-    const isNewest = (): boolean => this.#deliveries.get(key) === delivery
-    const delivery = Promise.resolve(this.#deliveries.get(key))
-      .then(() => this.#sendToWebhook(id, message, isNewest()))
-      .then(
-        () => this.#webhookProblems.delete(id),
-        (error: unknown) => {
-          this.#webhookProblems.set(id, describeError(error))
-          const count = (resendCount ?? 0) + 1
-          if (status === 'firing' && count <= MAX_RESEND_COUNT)
-            delay(clock, RESEND_DELAY_MS, signal).then(
-              () => this.#announceAgain(id, alerts, count),
-              () => {}, // the app closes
-            )
-        },
-      )
-      .finally(() => isNewest() && this.#deliveries.delete(key))
-    this.#deliveries.set(key, delivery)
+  }
+
+  /** Sends the test message, and returns what to store. */
+  async #testWebhook(
+    id: ConnectionId,
+    input: Omit<WebhookInput, 'connectionId' | 'url'> & { url?: string | undefined },
+  ) {
+    const { platform, clock, signal, connectionNameOf } = this.#options
+    const { url, ...known } =
+      input.url === undefined
+        ? await this.#readReceiver(id)
+        : { url: input.url, kind: findWebhookKind(input.url), routingKey: findRoutingKey(input.url) }
+    const kind = input.kind ?? known.kind
+    const routingKey = kind === 'pagerDuty' ? input.routingKey || known.routingKey : null
+    if (kind === 'pagerDuty' && routingKey === null)
+      throw new AppError('invalid-input', 'Enter the integration key of the PagerDuty service.')
+    const test = { connectionId: id, clusterName: connectionNameOf(id), alerts: [] }
+    for (const post of toPosts({ kind, url, routingKey }, test, clock.nowMs())) await postOnce(post, signal)
+    return {
+      kind,
+      host: new URL(url).host,
+      encryptedUrl: await platform.secretCipher.encrypt(url),
+      ...(routingKey !== null && { encryptedRoutingKey: await platform.secretCipher.encrypt(routingKey) }),
+    }
   }
 
   #resetRule(id: ConnectionId, rule: AlertRule): void {
     const nowMs = this.#options.clock.nowMs()
-    const alerts = this.#getOrCreateChecker(id).reset(rule.id, nowMs)
-    if (nowMs >= rule.silencedUntilMs) this.#announce(id, alerts)
+    this.#announce(id, this.#getOrCreateChecker(id).reset(rule.id, nowMs), isSilenced(rule, nowMs))
     this.#saveHistory(id)
   }
 
@@ -187,57 +209,12 @@ export class AlertManager {
     this.#checkers.set(id, checker)
     return checker
   }
+}
 
-  /** An outdated message gets one attempt. That takes less than a sampling interval, so the queue stays short. */
-  async #sendToWebhook(id: ConnectionId, message: object, isNewest: boolean): Promise<void> {
-    const { settings, platform, clock, signal } = this.#options
-    const { webhook } = settings.get(id)
-    if (webhook === null) return
-    const url = await platform.secretCipher.decrypt(webhook.encryptedUrl)
-    for (const delayMs of isNewest ? WEBHOOK_RETRY_DELAYS_MS : []) {
-      try {
-        return await this.#post(url, message)
-      } catch {
-        await delay(clock, delayMs, signal) // only the error of the last attempt is reported
-      }
-    }
-    await this.#post(url, message)
-  }
-
-  #post(url: string, json: object): Promise<void> {
-    return requestText({ ...splitLogin(url), json, maxBytes: MIB, signal: this.#options.signal }, () => {})
-  }
+function isSilenced(rule: AlertRule | undefined, nowMs: number): boolean {
+  return nowMs < (rule?.silencedUntilMs ?? 0)
 }
 
 function conditionKey({ metric, item, comparison, threshold, isEnabled }: AlertRule): string {
   return JSON.stringify([metric, item, comparison, threshold, isEnabled])
-}
-
-function formatNotification(
-  { name, metric, severity, endedAtMs, endReason }: AlertChange,
-  alerts: readonly AlertChange[],
-  clusterName: string,
-) {
-  const list = (describe: (alert: AlertChange) => string) => {
-    const otherCount = alerts.length - MAX_NAMED_ALERTS
-    const texts = alerts.slice(0, MAX_NAMED_ALERTS).map(describe).join('')
-    return `${clusterName}${texts}${otherCount > 0 ? ` and ${otherCount} more` : ''}`
-  }
-  const nameOf = ({ subject }: AlertChange) => (subject === '' ? '' : `, ${subject}`)
-  if (endReason !== undefined) return { title: `Ended: ${name}`, body: `${list(nameOf)}: ${endReason}` }
-  if (endedAtMs !== null) {
-    const state =
-      metric === UNREACHABLE_METRIC ? 'answers' : `${alerts.length > 1 ? 'are' : 'is'} within the threshold`
-    return { title: `Resolved: ${name}`, body: `${list(nameOf)} ${state} again.` }
-  }
-  const { unit } = getMetricDefinition(metric)
-  const amountOf = ({ value, isUpperBound }: AlertChange) =>
-    `${isUpperBound ? 'up to ' : ''}${Number(Math.abs(value) < 1 ? value.toPrecision(2) : value.toFixed(2))}${unit === 'count' ? '' : ` ${unit}`}${isUpperBound ? ', with those without a commit' : ''}`
-  return {
-    title: `${severity === 'critical' ? 'Critical' : 'Warning'}: ${name}`,
-    body:
-      metric === UNREACHABLE_METRIC
-        ? `Loupe cannot reach ${clusterName}.`
-        : list((alert) => `${nameOf(alert)}: ${amountOf(alert)}`),
-  }
 }

@@ -17,7 +17,10 @@ it('adds the rule for tiered storage to a file of version 0, but not again after
     rules: [...rules, { name: 'Tiered storage fails' }],
   })
   settings.update(LOCAL_CONNECTION_ID, { rules })
-  expect(new MetricsSettings(folder, silentLogger).get(LOCAL_CONNECTION_ID)).toEqual(local)
+  expect(new MetricsSettings(folder, silentLogger).get(LOCAL_CONNECTION_ID)).toEqual({
+    ...local,
+    webhook: { ...local.webhook, kind: 'json' },
+  })
 })
 
 it('adds the rule for a cluster that does not answer to a file of version 1', () => {

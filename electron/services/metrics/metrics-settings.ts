@@ -6,7 +6,7 @@ import { z } from 'zod'
 import type { Logger } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import type { MetricId } from '#contract/metric-catalog'
-import { Alert, AlertRule, MetricsEndpoint, PinnedChart } from '#contract/metrics'
+import { Alert, AlertRule, MetricsEndpoint, PinnedChart, WebhookKind } from '#contract/metrics'
 import { ConnectionId, isLocalId } from '#contract/values'
 import { JsonStore } from '../../store/json-store.ts'
 
@@ -21,7 +21,14 @@ const ClusterSettings = z.object({
   pins: z.array(PinnedChart),
   rules: z.array(AlertRule),
   history: z.array(Alert),
-  webhook: z.object({ host: z.string(), encryptedUrl: z.string() }).nullable(),
+  webhook: z
+    .object({
+      kind: WebhookKind.default('json'),
+      host: z.string(),
+      encryptedUrl: z.string(),
+      encryptedRoutingKey: z.string().optional(),
+    })
+    .nullable(),
 })
 type ClusterSettings = z.infer<typeof ClusterSettings>
 
@@ -109,6 +116,8 @@ export class MetricsSettings {
       migrations: [
         (data) => addRules(data, (id) => [tieringRule(id)]),
         (data) => addRules(data, listUnreachableRule),
+        // Version 3 has the kind of a webhook. The schema gives an older one the kind whose body it has always had.
+        (data) => data,
       ],
       logger,
     })

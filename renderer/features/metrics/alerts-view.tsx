@@ -100,7 +100,7 @@ export function AlertsView({
           )}
         </tbody>
       </PlainTable>
-      {isEditingWebhook && <WebhookDialog host={webhook?.host} onClose={() => setIsEditingWebhook(false)} />}
+      {isEditingWebhook && <WebhookDialog saved={webhook} onClose={() => setIsEditingWebhook(false)} />}
     </PageScroll>
   )
 }

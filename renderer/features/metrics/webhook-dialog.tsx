@@ -1,28 +1,39 @@
 import { useState } from 'react'
-import { WebAddress } from '#contract/metrics'
+import { findRoutingKey, findWebhookKind, WEBHOOK_LABELS } from '#contract/logic/webhook-kind'
+import { type AlertListing, WebAddress, WebhookKind } from '#contract/metrics'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
+import { SelectField } from '../../ui/select-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import { useAction } from './queries.ts'
 
-/** Sets or removes the webhook that receives alerts. The `host` prop is undefined if no webhook is saved yet. */
+const KIND_OPTIONS = WebhookKind.options.map((value) => ({ value, label: WEBHOOK_LABELS[value] }))
+
+/** Sets or removes the webhook that receives alerts. */
 export function WebhookDialog({
-  host,
+  saved,
   onClose,
 }: {
-  readonly host: string | undefined
+  readonly saved: AlertListing['webhook']
   readonly onClose: () => void
 }) {
   const [text, setText] = useState('')
+  const [chosenKind, setChosenKind] = useState<WebhookKind | null>(null)
+  const [routingKey, setRoutingKey] = useState('')
   const [problem, setProblem] = useState<string>()
   const action = useAction(onClose)
-  const save = (url: string | null) =>
-    action.mutate(({ client, connectionId }) => client.metrics.setWebhook({ connectionId, url }))
+  const address = text.trim()
+  const keepsAddress = saved !== null && address === ''
+  const kind = chosenKind ?? (keepsAddress ? saved.kind : findWebhookKind(address))
+  const save = (url: string | null | undefined) =>
+    action.mutate(({ client, connectionId }) =>
+      client.metrics.setWebhook({ connectionId, url, kind, routingKey }),
+    )
   const submit = () => {
-    const { data, error } = WebAddress.safeParse(text.trim())
+    const error = keepsAddress ? undefined : WebAddress.safeParse(address).error
     setProblem(error?.issues[0]?.message)
-    if (data !== undefined) save(data)
+    if (error === undefined) save(keepsAddress ? undefined : address)
   }
   return (
     <Dialog
@@ -37,24 +48,31 @@ export function WebhookDialog({
           confirmLabel="Test and save"
           isBusy={action.isPending}
           onCancel={onClose}
-          aside={host !== undefined && <Button onClick={() => save(null)}>Remove webhook</Button>}
+          aside={saved !== null && <Button onClick={() => save(null)}>Remove webhook</Button>}
         />
       }
     >
-      <p className="secondary">
-        Loupe posts JSON when an alert starts or ends. The payload is Slack-compatible: the message is in its
-        “text” property.
-      </p>
       <TextField
         autoFocus
         isData
         label="Address"
         help="Loupe stores the address encrypted, and shows only its host."
-        placeholder={`https://${host ?? 'hooks.example.com'}/…`}
+        placeholder={saved === null ? 'https://hooks.example.com/…' : `The saved address on ${saved.host}`}
         value={text}
         onChange={setText}
         error={problem}
       />
+      <SelectField label="Receiver" value={kind} options={KIND_OPTIONS} onChange={setChosenKind} />
+      {kind === 'pagerDuty' && findRoutingKey(address) === null && (
+        <TextField
+          isData
+          label="Integration key"
+          help="The test opens an alert in PagerDuty, and resolves it at once."
+          placeholder={keepsAddress && saved.kind === kind ? 'The saved key' : ''}
+          value={routingKey}
+          onChange={setRoutingKey}
+        />
+      )}
     </Dialog>
   )
 }

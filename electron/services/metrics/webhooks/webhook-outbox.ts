@@ -1,0 +1,90 @@
+/**
+ * Delivers the notifications of one connection to its webhook, one at a time and in order: a repeated "resolved" that
+ * overtook a later "firing" would end that alert at the receiver. The queue is only in memory.
+ */
+import { type Clock, delay } from '#broker/base/clock'
+import { describeError } from '#broker/base/logger'
+import { HOUR_MS, MIB, MINUTE_MS, SECOND_MS } from '#broker/base/units'
+import { splitLogin } from '#broker/http/http-client'
+import { findServiceError } from '#broker/http/service-error'
+import { requestText } from '../http-text.ts'
+import { type Notification, type Receiver, toPosts } from './webhook-posts.ts'
+
+const FIRST_RETRY_DELAYS_MS = [2 * SECOND_MS, 5 * SECOND_MS, 20 * SECOND_MS]
+const LATER_RETRY_DELAY_MS = MINUTE_MS
+/** A notification is given up at its first failure after this time. */
+const MAX_AGE_MS = HOUR_MS
+const MAX_WAITING_COUNT = 500
+/** The receiver refuses this one body, so another attempt would only hold up the others. */
+const BODY_REFUSALS = [400, 413, 422]
+
+export interface OutboxOptions {
+  readonly readReceiver: () => Promise<Receiver>
+  readonly clock: Clock
+  readonly signal: AbortSignal
+}
+
+/** @throws AppError that names only the host. */
+export async function postOnce(
+  { url, json }: ReturnType<typeof toPosts>[number],
+  signal: AbortSignal,
+): Promise<void> {
+  await requestText({ ...splitLogin(url), json, maxBytes: MIB, signal }, () => {})
+}
+
+export class WebhookOutbox {
+  /** Why the latest attempt has failed, or null. */
+  problem: string | null = null
+  readonly #options: OutboxOptions
+  readonly #closing = new AbortController()
+  /** The first one is being delivered. */
+  readonly #waiting: { readonly notification: Notification; readonly addedAtMs: number }[] = []
+
+  constructor(options: OutboxOptions) {
+    this.#options = { ...options, signal: AbortSignal.any([options.signal, this.#closing.signal]) }
+  }
+
+  get isEmpty(): boolean {
+    return this.#waiting.length === 0
+  }
+
+  /** If too many wait, the oldest is dropped: the receiver needs the latest state most. */
+  add(notification: Notification): void {
+    if (this.#waiting.length === MAX_WAITING_COUNT) this.#waiting.splice(1, 1)
+    this.#waiting.push({ notification, addedAtMs: this.#options.clock.nowMs() })
+    if (this.#waiting.length === 1) void this.#deliverAll()
+  }
+
+  close(): void {
+    this.#closing.abort()
+  }
+
+  async #deliverAll(): Promise<void> {
+    for (let next = this.#waiting[0]; next && !this.#options.signal.aborted; next = this.#waiting[0]) {
+      await this.#deliver(next.notification, next.addedAtMs + MAX_AGE_MS)
+      this.#waiting.shift()
+    }
+  }
+
+  async #deliver(notification: Notification, deadlineMs: number): Promise<void> {
+    const { readReceiver, clock, signal } = this.#options
+    let sentCount = 0
+    for (let retryIndex = 0; !signal.aborted; retryIndex += 1) {
+      try {
+        // The posts are made for each attempt, because one for Alertmanager says until when its alerts are valid.
+        for (const post of toPosts(await readReceiver(), notification, clock.nowMs()).slice(sentCount)) {
+          await postOnce(post, signal)
+          sentCount += 1
+        }
+        this.problem = null
+        return
+      } catch (error) {
+        this.problem = describeError(error)
+        const { status = 0, retryAfterMs = 0 } = findServiceError(error) ?? {}
+        if (BODY_REFUSALS.includes(status) || clock.nowMs() >= deadlineMs) return
+        const pauseMs = Math.max(FIRST_RETRY_DELAYS_MS[retryIndex] ?? LATER_RETRY_DELAY_MS, retryAfterMs)
+        await delay(clock, Math.min(pauseMs, MAX_AGE_MS), signal).catch(() => {}) // the loop ends when it is aborted
+      }
+    }
+  }
+}
