@@ -60,7 +60,7 @@ export type MirrorSide = z.infer<typeof MirrorSide>
 /** A source connector, and the checkpoint and heartbeat connectors that belong to it. */
 export const Mirror = z.object({
   name: z.string(),
-  /** The name of the source connector, which identifies the mirror. */
+  /** Identifies the mirror: the name of the source connector, or of the checkpoint connector if the source connector is missing. */
   connector: z.string(),
   source: MirrorSide,
   target: MirrorSide,
@@ -68,6 +68,8 @@ export const Mirror = z.object({
   syncsGroupOffsets: z.boolean(),
   readsSourceOnly: z.boolean(),
   connectors: z.array(z.object({ name: z.string(), state: z.string(), failure: z.string().nullable() })),
+  /** The connectors that were created with the others, and no longer exist. */
+  missingRoles: z.array(z.enum(['source', 'checkpoint', 'heartbeat'])),
 })
 export type Mirror = z.infer<typeof Mirror>
 
@@ -226,6 +228,13 @@ export const mirror = {
     effect: 'cluster-change',
     input: MirrorAddress.extend({ confirmation: Confirmation }),
     label: ({ connector }) => ({ action: 'resume the mirror', objectName: connector }),
+    output: z.object({}),
+  }),
+  complete: mutation({
+    doc: 'Creates the missing connectors from the settings of the remaining ones, with the write protection of `create`.',
+    effect: 'cluster-change',
+    input: MirrorAddress.extend({ confirmation: Confirmation }),
+    label: ({ connector }) => ({ action: 'complete the mirror', objectName: connector }),
     output: z.object({}),
   }),
   copySchemas: mutation({

@@ -28,7 +28,7 @@ const WITHOUT_COMMAND = {
   'the command manages the plugin folder itself, and `connect` runs a worker':
     'javaPlugins.configure javaPlugins.control javaPlugins.upload javaPlugins.add javaPlugins.remove javaPlugins.setOwnWorker',
   '`mirror` and `apply` take a file, and `promote` copies schemas':
-    'mirror.create mirror.resume mirror.copySchemas',
+    'mirror.create mirror.resume mirror.complete mirror.copySchemas',
   'it saves a file; a command prints': 'streamDebug.exportState sql.export configFiles.save',
 }
 

@@ -462,3 +462,30 @@ it('says that a group skips the copies that only the target has deleted', async 
   await west.admin.deleteRecords('tx.ledger', [{ partition: 0, offset: 40 }])
   expect((await status({ connector: 'tx-source' })).groups[0]?.positions[0]?.translation).toBe('skips')
 })
+
+it.for(['heartbeat', 'checkpoint', 'source'])(
+  'says that a mirror lacks its %s connector, and completes it',
+  async (role) => {
+    const name = `lacks-${role}`
+    await east.create(name, 1)
+    await create({ name, topics: name })
+    const whole = { ...worker, connector: `${name}-source` }
+    expect((await app.services.mirror.describe(whole, context)).missingRoles).toEqual([])
+    await app.services.changes.apply(
+      { ...worker, changes: [{ change: { type: 'deleteConnector', connector: `${name}-${role}` } }] },
+      context,
+    )
+    const mirrors = await app.services.mirror.list(worker, context)
+    expect(mirrors.filter(({ missingRoles }) => missingRoles.length > 0)).toMatchObject([
+      { name, missingRoles: [role] },
+    ])
+    await east.write(name, ['later'])
+    await app.services.mirror.complete(whole, context)
+    await expect
+      .poll(() => app.services.mirror.describe(whole, context), POLL)
+      .toMatchObject({ missingRoles: [], connectors: Array(3).fill({ state: 'RUNNING' }) })
+    await expect
+      .poll(async () => (await readLast(app.services.mirror.verify(whole, context)))?.topics, POLL)
+      .toMatchObject([{ topic: name, equal: 1 }])
+  },
+)

@@ -13,12 +13,14 @@ export {
   decodeCheckpoint,
   decodeHeartbeat,
   decodeOffsetSync,
+  expectsMirrorRole,
   explainIdleGroupSync,
   findMirrorRole,
   HEARTBEATS_TOPIC,
   MirrorNames,
   OffsetTranslator,
   toMirrorConfigs,
+  toSiblingConfig,
 } from './connectors/mirror/index.ts'
 export { readSettingValues, withoutNulls } from './rest/rest-body.ts'
 export { splitList } from './settings.ts'

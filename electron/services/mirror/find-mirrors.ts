@@ -1,5 +1,5 @@
 /** Groups the connectors of a worker into mirrors, and finds the connections of their clusters. */
-import { findMirrorRole } from '#broker/ecosystem/connect/index'
+import { expectsMirrorRole, findMirrorRole } from '#broker/ecosystem/connect/index'
 import type { Connector, ConnectorConfig, ServerFinding } from '#contract/connect'
 import type { ConnectionProfile } from '#contract/connections'
 import type { Mirror, MirrorAddress, MirrorSide } from '#contract/mirror'
@@ -12,6 +12,8 @@ export interface FoundMirror {
   readonly findings: readonly ServerFinding[]
 }
 
+const ROLES = ['source', 'checkpoint', 'heartbeat'] as const
+
 type Place = Omit<MirrorAddress, 'connector'>
 
 /** Two connectors belong together if their aliases are equal, and their names too if that is not enough. */
@@ -23,8 +25,16 @@ export function findMirrors(
   const withRole = (role: string) => connectors.filter(({ config }) => findMirrorRole(config) === role)
   const flowOf = ({ config }: Connector) => `${aliasOf(config, 'source')}->${aliasOf(config, 'target')}`
   const sources = withRole('source')
-  return sources.map((source) => {
-    const isAlone = sources.filter((other) => flowOf(other) === flowOf(source)).length === 1
+  const isOfSource = (checkpoint: Connector) =>
+    sources.some(
+      (source) =>
+        flowOf(source) === flowOf(checkpoint) &&
+        (toStem(source.name) === toStem(checkpoint.name) || !expects(source, 'checkpoint')),
+    )
+  const orphans = withRole('checkpoint').filter((each) => expects(each, 'source') && !isOfSource(each))
+  const heads = [...sources, ...orphans]
+  return heads.map((source) => {
+    const isAlone = heads.filter((other) => flowOf(other) === flowOf(source)).length === 1
     const [checkpoint, heartbeat] = ['checkpoint', 'heartbeat'].map((role) => {
       const ofFlow = withRole(role).filter((other) => flowOf(other) === flowOf(source))
       return (
@@ -35,6 +45,7 @@ export function findMirrors(
       /^groups(\.|$)/.test(name),
     )
     const { config } = source
+    const parts = { source: orphans.includes(source) ? undefined : source, checkpoint, heartbeat }
     return {
       config: { ...config, ...Object.fromEntries(groupSettings) },
       findings: compareTopics(source, checkpoint),
@@ -46,7 +57,8 @@ export function findMirrors(
         topics: config['topics'] ?? '.*',
         syncsGroupOffsets: checkpoint?.config['sync.group.offsets.enabled']?.trim().toLowerCase() === 'true',
         readsSourceOnly: config['offset-syncs.topic.location']?.trim() === 'target',
-        connectors: [source, checkpoint, heartbeat].flatMap((each) =>
+        missingRoles: ROLES.filter((role) => parts[role] === undefined && expects(source, role)),
+        connectors: Object.values(parts).flatMap((each) =>
           each === undefined
             ? []
             : { name: each.name, state: each.state, failure: each.failure?.cause ?? null },
@@ -54,6 +66,10 @@ export function findMirrors(
       },
     }
   })
+}
+
+function expects({ name, config }: Connector, role: (typeof ROLES)[number]): boolean {
+  return expectsMirrorRole({ ...config, name }, role)
 }
 
 function compareTopics(source: Connector, checkpoint: Connector | undefined): ServerFinding[] {

@@ -4,6 +4,7 @@ import { z } from 'zod'
 import { type Clock, delay } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { partitionKey } from '#broker/base/partition-key'
+import { toSiblingConfig } from '#broker/ecosystem/connect/index'
 import type { AppServices } from '#contract'
 import { type ClusterChange, getConfirmationText } from '#contract/changes'
 import type { ServerFinding } from '#contract/connect'
@@ -111,11 +112,7 @@ export function createMirrorService(dependencies: MirrorDependencies): AppServic
       return { connector: configs[0]?.['name'] ?? '' }
     },
     resume: async (input, context) => {
-      const { mirror } = await findMirror(dependencies, input, context)
-      for (const { connectionId } of mirror.readsSourceOnly
-        ? [mirror.target]
-        : [mirror.target, mirror.source])
-        if (connectionId !== null) checkWriteProtection(access, methods.resume, { ...input, connectionId })
+      const mirror = await findWritableMirror(dependencies, { ...input, method: methods.resume }, context)
       const changes = mirror.connectors.flatMap(({ name, state }): ClusterChange[] => {
         const connector = { connector: name, connectUrl: input.connectUrl }
         const resume = { type: 'connectorState', ...connector, state: 'RUNNING' } as const
@@ -124,6 +121,23 @@ export function createMirrorService(dependencies: MirrorDependencies): AppServic
           : [resume]
       })
       await apply(dependencies, input, changes)
+      return {}
+    },
+    complete: async (input, context) => {
+      const { connectionId, connectUrl } = input
+      const mirror = await findWritableMirror(dependencies, { ...input, method: methods.complete }, context)
+      const connect = access.connect(connectionId)
+      const stored = await connect.open(connectUrl, context.signal).readConfig(mirror.connector)
+      if (stored === null) throw new AppError('not-found', `The mirror ${input.connector} does not exist.`)
+      // A reference to a stored password is valid for only one connector, so the change stores the password again.
+      const template = connect.resolve({ ...stored, name: mirror.connector })
+      const state = mirror.connectors[0]?.state
+      const createAs = state === 'PAUSED' || state === 'STOPPED' ? state : 'RUNNING'
+      const changes = mirror.missingRoles.map((role): ClusterChange => {
+        const config = toSiblingConfig(template, role)
+        return { type: 'saveConnector', connector: config['name'] ?? '', connectUrl, config, createAs }
+      })
+      if (changes.length > 0) await apply(dependencies, input, changes)
       return {}
     },
     copySchemas: async ({ connectionId, sourceId, ids }) => {
@@ -142,10 +156,10 @@ export function createMirrorService(dependencies: MirrorDependencies): AppServic
       return runLoggedChange(access, { connectionId, objectName: `ids ${ids.join(', ')}`, log }, run)
     },
     status: async (input, context) => {
-      const { call, isLoupe, findings: ofConnectors } = await openMirror(dependencies, input, context)
+      const { mirror, call, isLoupe, findings: ofConnectors } = await openMirror(dependencies, input, context)
       const [status, details] = await Promise.all([
         (await thread.client()).mirrors.status(call, context),
-        isLoupe ? services().connect.describe(input, context) : null,
+        isLoupe ? services().connect.describe({ ...input, connector: mirror.connector }, context) : null,
       ])
       const gaps = (details?.tasks ?? []).flatMap(({ log }) =>
         log.filter(({ text }) => GAP_LOG_LINE.test(text)),
@@ -179,9 +193,25 @@ async function listMirrors(
 
 async function findMirror(dependencies: MirrorDependencies, input: MirrorAddress, context: CallContext) {
   const { worker, mirrors } = await listMirrors(dependencies, input, context)
-  const found = mirrors.find(({ mirror }) => mirror.connector === input.connector)
+  // The page of a mirror stays open when its source connector is deleted or created again.
+  const toName = (connector: string) => connector.replace(/-(source|checkpoint)$/, '')
+  const found =
+    mirrors.find(({ mirror }) => mirror.connector === input.connector) ??
+    mirrors.find(({ mirror }) => toName(mirror.connector) === toName(input.connector))
   if (found === undefined) throw new AppError('not-found', `The mirror ${input.connector} does not exist.`)
   return { ...found, isLoupe: worker.isLoupe }
+}
+
+/** Checks the write protection of each cluster to which the mirror writes. */
+async function findWritableMirror(
+  dependencies: MirrorDependencies,
+  { method, ...input }: MirrorAddress & { readonly method: typeof methods.resume },
+  context: CallContext,
+) {
+  const { mirror } = await findMirror(dependencies, input, context)
+  for (const { connectionId } of mirror.readsSourceOnly ? [mirror.target] : [mirror.target, mirror.source])
+    if (connectionId !== null) checkWriteProtection(dependencies.access, method, { ...input, connectionId })
+  return mirror
 }
 
 async function openMirror(dependencies: MirrorDependencies, input: MirrorAddress, context: CallContext) {
@@ -190,7 +220,7 @@ async function openMirror(dependencies: MirrorDependencies, input: MirrorAddress
   // Before Kafka 3.5, a worker does not tell its offsets. The offset syncs then have to do.
   const offsets = await dependencies
     .services()
-    .connect.offsets(input, context)
+    .connect.offsets({ ...input, connector: mirror.connector }, context)
     .catch(() => [])
   const positions = offsets.flatMap(({ partition, offset }) => {
     const { data } = StoredOffset.safeParse({

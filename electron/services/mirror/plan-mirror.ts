@@ -126,6 +126,7 @@ export function findConflicts(
   others: readonly FoundMirror[],
 ): ServerFinding[] {
   const mirrors = others.flatMap(({ mirror, config }) => {
+    if (mirror.missingRoles.includes('source')) return []
     try {
       return [{ ...mirror, names: readNames(config) }]
     } catch {

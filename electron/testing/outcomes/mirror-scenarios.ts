@@ -19,23 +19,26 @@ async function readStates({ witness }: Case): Promise<string[]> {
   return states
 }
 
-const withStoppedMirror: Action = async (testCase) => {
-  const { witness, name, mirror } = testCase
-  for (const role of ROLES)
-    await witness.call('connect', 'POST connectors', {
-      name: name(`m-${role.toLowerCase()}`),
-      initial_state: 'STOPPED',
-      config: {
-        'connector.class': `org.apache.kafka.connect.mirror.Mirror${role}Connector`,
-        'source.cluster.alias': name('east'),
-        'target.cluster.alias': 'west',
-        'source.cluster.bootstrap.servers': mirror.bootstrap,
-        topics: name('none'),
-        groups: name('none'),
-      },
-    })
-  await poll(async () => (await readStates(testCase)).every((state) => state === 'STOPPED'))
-}
+const withStopped =
+  (roles: readonly string[]): Action =>
+  async (testCase) => {
+    const { witness, name, mirror } = testCase
+    for (const role of roles)
+      await witness.call('connect', 'POST connectors', {
+        name: name(`m-${role.toLowerCase()}`),
+        initial_state: 'STOPPED',
+        config: {
+          'connector.class': `org.apache.kafka.connect.mirror.Mirror${role}Connector`,
+          'source.cluster.alias': name('east'),
+          'target.cluster.alias': 'west',
+          'source.cluster.bootstrap.servers': mirror.bootstrap,
+          topics: name('none'),
+          groups: name('none'),
+          'errors.retry.delay.max.ms': '10000',
+        },
+      })
+    await poll(async () => (await readStates(testCase)).every((state) => state === 'STOPPED'))
+  }
 
 const countConnectors =
   (isCounted: (state: string) => boolean) =>
@@ -80,12 +83,22 @@ export const MIRROR_SCENARIOS: Readonly<Record<string, Scenario>> = {
   },
   'mirror.resume': {
     ...OF_MIRROR,
-    arrange: withStoppedMirror,
+    arrange: withStopped(ROLES),
     read: countConnectors((state) => state !== 'STOPPED'),
     plan:
       async ({ app, connectionId, name }) =>
       () =>
         report(app.mirror.resume({ connectionId, connector: name('m-source') })),
+    effect: { connectors: String(ROLES.length) },
+  },
+  'mirror.complete': {
+    ...OF_MIRROR,
+    arrange: withStopped(['Source', 'Checkpoint']),
+    read: countConnectors(() => true),
+    plan:
+      async ({ app, connectionId, name }) =>
+      () =>
+        report(app.mirror.complete({ connectionId, connector: name('m-source') })),
     effect: { connectors: String(ROLES.length) },
   },
   'mirror.copySchemas': {

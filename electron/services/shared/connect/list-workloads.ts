@@ -1,4 +1,5 @@
 import type { AppServices } from '#contract'
+import { describeMissingRoles } from '#contract/logic/health/mirror-problems'
 import { findWorstProblem } from '#contract/logic/health/workload-problems'
 import type { ConnectionId } from '#contract/values'
 
@@ -9,7 +10,9 @@ export async function listWorkloads(
   signal: AbortSignal,
 ) {
   const { connectors } = await services.connect.list(worker, { signal })
-  const hasMirrors = connectors.some(({ config }) => config['connector.class']?.includes('MirrorSource'))
+  const hasMirrors = connectors.some(({ config }) =>
+    /Mirror(Source|Checkpoint)/.test(config['connector.class'] ?? ''),
+  )
   const mirrors = hasMirrors ? await services.mirror.list(worker, { signal }) : []
   const mirrorByName = new Map(
     mirrors.flatMap((mirror) => mirror.connectors.map(({ name }) => [name, mirror])),
@@ -19,6 +22,8 @@ export async function listWorkloads(
     if (mirror !== undefined && mirror.connector !== connector.name) return []
     const others =
       mirror === undefined ? [] : connectors.filter(({ name }) => mirrorByName.get(name) === mirror)
-    return { ...connector, mirror, problem: findWorstProblem([connector, ...others]) }
+    const problem = findWorstProblem([connector, ...others])
+    const lack = mirror === undefined ? null : describeMissingRoles(mirror)
+    return { ...connector, mirror, problem: problem?.tone === 'bad' ? problem : (lack ?? problem) }
   })
 }

@@ -17,7 +17,7 @@ import { NumberField } from '../../../ui/text-field.tsx'
 import { linkToConnect, useConnectCluster } from '../connect-cluster.ts'
 import { useSideName } from './mirror-parts.tsx'
 import type { Drills } from './use-drills.ts'
-import { useMirrorGuard } from './use-mirror-guard.ts'
+import { useWritingGuard } from './use-mirror-guard.ts'
 
 const DEFAULT_STOP_SECONDS = 10
 
@@ -39,9 +39,7 @@ export function MirrorActions({ mirror, address, drills }: MirrorActionsProps) {
   const { source, target, connectors } = mirror
   const [dialog, setDialog] = useState<keyof typeof CHANGES | 'drill' | null>(null)
   const { readOnlyReason } = useGuardedAction()
-  const guard = useMirrorGuard(
-    (mirror.readsSourceOnly ? [target] : [target, source]).map(({ connectionId }) => connectionId),
-  )
+  const guard = useWritingGuard(mirror)
   const resume = useMutation({
     mutationFn: async () => {
       const description = `${mirror.name} continues at its offsets.`

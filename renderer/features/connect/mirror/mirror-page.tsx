@@ -19,6 +19,7 @@ import { TabPanel } from '../../../ui/tabs.tsx'
 import { linkToConnect, POLL_INTERVAL_MS, useConnectCluster } from '../connect-cluster.ts'
 import { ConnectFailure, LastKnownState } from '../connect-failure.tsx'
 import { ConnectorState, capitalize } from '../connector-state.tsx'
+import { CompleteMirror } from './complete-mirror.tsx'
 import { DrillPane } from './drill-pane.tsx'
 import { DrillsTab } from './drills-tab.tsx'
 import { MirrorActions } from './mirror-actions.tsx'
@@ -129,6 +130,7 @@ function MirrorView({ mirror, address, storageKey, query, onChoose }: MirrorView
       <LastKnownState query={query} />
       <div className="mirror-layout fill-row">
         <div className="mirror-main" tabIndex={0} role="group" aria-label="Page content">
+          <CompleteMirror mirror={mirror} address={address} />
           <TabPanel id="mirror" value={tab}>
             {(tab === 'connectors' ||
               mirror.source.connectionId === null ||

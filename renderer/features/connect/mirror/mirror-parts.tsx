@@ -2,6 +2,7 @@
 import { ArrowRight, ChevronDown, ChevronRight } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { plural } from '#contract/logic/format-number'
+import { describeMissingRoles } from '#contract/logic/health/mirror-problems'
 import type { Mirror, MirrorSide } from '#contract/mirror'
 import type { ConnectionId } from '#contract/values'
 import { useConnections } from '../../../domain/connection/connection-context.tsx'
@@ -42,12 +43,15 @@ function SideChip(side: MirrorSide) {
   )
 }
 
-export function MirrorState({ connector, connectors }: Pick<Mirror, 'connector' | 'connectors'>) {
+export function MirrorState(mirror: Pick<Mirror, 'connector' | 'connectors' | 'missingRoles'>) {
+  const { connector, connectors } = mirror
   const problem = useServiceHealth().data?.items.find(
     ({ destination }) => destination.page === 'mirror' && destination.id === connector,
   )
   const others = connectors.filter(({ state }) => state !== 'RUNNING')
   const [worst] = [...others.filter(({ state }) => state === 'FAILED'), ...others]
+  const lack = describeMissingRoles(mirror)
+  if (lack !== null && worst?.state !== 'FAILED') return <StateDot tone={lack.tone} label={lack.label} />
   if (worst === undefined)
     return (
       <StateDot tone={problem?.tone ?? 'good'} label={`${plural(connectors.length, 'connector')} running`} />

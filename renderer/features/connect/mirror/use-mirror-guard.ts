@@ -1,4 +1,5 @@
 import { GuardMode } from '#contract/connections'
+import type { Mirror } from '#contract/mirror'
 import type { ConnectionId } from '#contract/values'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnections } from '../../../domain/connection/connection-context.tsx'
@@ -10,4 +11,11 @@ export function useMirrorGuard(otherIds: readonly (ConnectionId | null)[]) {
     .filter(({ id }) => id === currentId || otherIds.includes(id))
     .sort((a, b) => GuardMode.options.indexOf(b.guard) - GuardMode.options.indexOf(a.guard))
   return useGuardedAction(strictest?.id)
+}
+
+/** The write protection of the clusters to which an existing mirror writes. */
+export function useWritingGuard({ source, target, readsSourceOnly }: Mirror) {
+  return useMirrorGuard(
+    (readsSourceOnly ? [target] : [target, source]).map(({ connectionId }) => connectionId),
+  )
 }

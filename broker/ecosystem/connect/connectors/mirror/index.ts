@@ -1,9 +1,11 @@
 /** What other code needs to create a mirror and to read its state. None of it does I/O. */
 export {
+  expectsMirrorRole,
   explainIdleGroupSync,
   findMirrorRole,
   type MirrorDefinition,
   toMirrorConfigs,
+  toSiblingConfig,
 } from './mirror-configs.ts'
 export { HEARTBEATS_TOPIC, MirrorNames } from './mirror-names.ts'
 export {

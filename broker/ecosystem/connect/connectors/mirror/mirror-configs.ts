@@ -40,6 +40,17 @@ const BYTES_CONVERTER = 'org.apache.kafka.connect.converters.ByteArrayConverter'
 /** When a cluster is back, the mirror continues within seconds, and not after the worker's minute. */
 export const QUICK_RETRIES: Config = { 'errors.retry.delay.max.ms': '10000' }
 
+/** A replication factor of -1 is the default of the brokers. Java's own defaults fail on a cluster with one broker. */
+const ROLE_DEFAULTS: Readonly<Record<MirrorRole, Config>> = {
+  source: {
+    'replication.factor': '-1',
+    'offset-syncs.topic.replication.factor': '-1',
+    'source.consumer.isolation.level': 'read_committed',
+  },
+  checkpoint: { 'checkpoints.topic.replication.factor': '-1' },
+  heartbeat: { 'heartbeats.topic.replication.factor': '-1' },
+}
+
 /** Each config contains its `name`. */
 export function toMirrorConfigs(mirror: MirrorDefinition): Record<MirrorRole, Config> {
   const { source, target, topics, groups } = mirror
@@ -58,22 +69,45 @@ export function toMirrorConfigs(mirror: MirrorDefinition): Record<MirrorRole, Co
     ...mirror.settings,
   })
   const selection = topics === undefined ? {} : { topics: topics.join(',') }
-  // -1 is the default of the brokers. Java's own defaults fail on a cluster with one broker.
   return {
     source: create('source', {
       ...selection,
-      'replication.factor': '-1',
-      'offset-syncs.topic.replication.factor': '-1',
-      'source.consumer.isolation.level': 'read_committed',
+      ...ROLE_DEFAULTS.source,
       ...(mirror.isExactlyOnce === true ? { 'exactly.once.support': 'required' } : {}),
     }),
     checkpoint: create('checkpoint', {
       ...selection,
       ...(groups === undefined ? {} : { groups: groups.join(',') }),
-      'checkpoints.topic.replication.factor': '-1',
+      ...ROLE_DEFAULTS.checkpoint,
       'sync.group.offsets.enabled': String(mirror.syncsGroupOffsets === true),
     }),
-    heartbeat: create('heartbeat', { 'heartbeats.topic.replication.factor': '-1' }),
+    heartbeat: create('heartbeat', ROLE_DEFAULTS.heartbeat),
+  }
+}
+
+/**
+ * True if the connector was created together with one of this role. Many people run MirrorMaker without checkpoints or
+ * heartbeats on purpose, so this needs the name and the retry setting that Loupe gives a connector.
+ */
+export function expectsMirrorRole(config: Config, role: MirrorRole): boolean {
+  return (
+    config['name']?.endsWith(`-${findMirrorRole(config)}`) === true &&
+    Object.keys(QUICK_RETRIES).every((setting) => setting in config) &&
+    config[`emit.${role}s.enabled`]?.trim().toLowerCase() !== 'false'
+  )
+}
+
+/** Returns the config for a missing connector, from that of another connector of its mirror. */
+export function toSiblingConfig(config: Config, role: MirrorRole): Config {
+  // A transform that the user has given the source connector must not rewrite checkpoints or heartbeats.
+  const settings = Object.entries(config).filter(
+    ([setting]) => role === 'source' || !/^(exactly\.once|transaction\.|transforms|predicates)/.test(setting),
+  )
+  return {
+    ...ROLE_DEFAULTS[role],
+    ...Object.fromEntries(settings),
+    name: (config['name'] ?? '').replace(/(source|checkpoint)$/, role),
+    'connector.class': MIRROR_CLASSES[role],
   }
 }
 

@@ -1,0 +1,61 @@
+import { useMutation } from '@tanstack/react-query'
+import { describeMissingRoles } from '#contract/logic/health/mirror-problems'
+import type { Mirror, MirrorAddress } from '#contract/mirror'
+import { useClient } from '../../../bridge/client-context.tsx'
+import { errorMessage } from '../../../domain/requests/describe-error.tsx'
+import { Button } from '../../../ui/button.tsx'
+import { Notice } from '../../../ui/notice.tsx'
+import { useWritingGuard } from './use-mirror-guard.ts'
+
+/** Says which connectors a mirror lacks, and creates them. */
+export function CompleteMirror({
+  mirror,
+  address,
+}: {
+  readonly mirror: Mirror
+  readonly address: MirrorAddress
+}) {
+  const client = useClient()
+  const guard = useWritingGuard(mirror)
+  const complete = useMutation({
+    mutationFn: async () => {
+      // These settings were only in the config that is gone.
+      const effects = {
+        source: `It copies the topics ${mirror.topics}, without exactly-once.`,
+        checkpoint: 'It translates the offsets of all groups, and does not commit them on the target.',
+        heartbeat: '',
+      }
+      const description = mirror.missingRoles
+        .map(
+          (role) =>
+            `Loupe creates ${mirror.name}-${role} from the settings of ${mirror.connector}. ${effects[role]}`,
+        )
+        .join(' ')
+      const answer = await guard.confirm({
+        title: 'Complete mirror',
+        alwaysNeedsConfirmation: true,
+        description,
+        confirmLabel: 'Complete',
+        objectName: mirror.connector,
+      })
+      if (answer !== null) await client.mirror.complete({ ...address, ...answer })
+    },
+  })
+  const problem = describeMissingRoles(mirror)
+  if (problem === null) return null
+  return (
+    <div className="mirror-block">
+      <Notice tone={complete.isError ? 'bad' : problem.tone}>
+        {problem.text} {complete.isError && errorMessage(complete.error)}{' '}
+        <Button
+          isSmall
+          isBusy={complete.isPending}
+          disabledReason={guard.readOnlyReason}
+          onClick={() => complete.mutate()}
+        >
+          Complete mirror
+        </Button>
+      </Notice>
+    </div>
+  )
+}
