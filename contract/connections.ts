@@ -400,9 +400,14 @@ export const ConnectionState = z.object({
 })
 export type ConnectionState = z.infer<typeof ConnectionState>
 
+/** A setting that a pasted configuration lacks, with the value that Loupe uses for it. */
+export const SuppliedSetting = z.object({ name: z.string().max(100), value: z.string().max(100) })
+export type SuppliedSetting = z.infer<typeof SuppliedSetting>
+
 /** One step of a connection test. */
 export const TestStep = z.object({
   step: z.enum([
+    'settings',
     'kubernetes',
     'token',
     'resolve',
@@ -534,6 +539,7 @@ export const connections = {
       schemaRegistry: RegistryUrl.nullable().default(null),
       security: ConnectionSecurity.default(NO_CONNECTION_SECURITY),
       secrets: ConnectionSecrets.default({}),
+      supplied: z.array(SuppliedSetting).max(20).optional(),
     }),
     item: TestStep,
   }),

@@ -10,8 +10,10 @@ import {
   GuardMode,
   NO_CONNECTION_SECURITY,
   SecurityProtocol,
+  type SuppliedSetting,
 } from '#contract/connections'
 import { AppError } from '#contract/errors'
+import { describeSuppliedSettings } from '#contract/logic/client-config/supplied-settings'
 import { listServers } from '#contract/logic/list-servers'
 import { listLocalActions } from '#contract/logic/local-actions'
 import { findNearestName } from '#contract/logic/nearest-name'
@@ -178,10 +180,16 @@ export async function findSavedConnection({ client }: Backend, name: string): Pr
   throw new AppError('not-found', `The connection ${name} does not exist. ${hint}`)
 }
 
+interface AddressOptions {
+  readonly needsBrokers?: boolean
+  /** Gets the settings that the file lacks. Default: prints a note. */
+  readonly onSupplied?: (supplied: readonly SuppliedSetting[]) => void
+}
+
 /** Returns null if the flags contain no address. @throws UsageError; AppError for a file that cannot be read. */
 export async function readAddress(
   call: Call<typeof ADDRESS_FLAGS>,
-  { needsBrokers = true } = {},
+  { needsBrokers = true, onSupplied }: AddressOptions = {},
 ): Promise<Address | null> {
   const { 'command-config': file, 'schema-registry': registry } = call.flags
   // Kafka's tools accept a listener as an address. Any other protocol needs --command-config.
@@ -198,6 +206,9 @@ export async function readAddress(
   if (bootstrap !== undefined && !BootstrapServers.safeParse(bootstrap).success)
     throw new UsageError(`--bootstrap must be HOST:PORT, not "${bootstrap}".`)
   const settings = file === undefined ? null : await readCommandConfig(file, call)
+  const supplied = settings?.supplied ?? []
+  if (onSupplied !== undefined) onSupplied(supplied)
+  else if (supplied.length > 0) call.terminal.note(`${file}: ${describeSuppliedSettings(supplied)}`)
   const route = await readKubernetesFlags(call.flags)
   const command = call.flags['token-command']
   const schemaRegistry = registry ?? settings?.schemaRegistry ?? null
@@ -270,7 +281,7 @@ async function readCommandConfig(file: string, { terminal, flags }: Call<typeof 
     '#contract/logic/client-config/setting-readers'
   )
   const settings = readSettings(await readUserFile(file, terminal))
-  if (settings === null) return createEmptySettings()
+  if (settings === null) return { ...createEmptySettings(), supplied: [] }
   if ('problem' in settings) throw new AppError('invalid-input', `${file}: ${settings.problem}`)
   if (settings.otherClusters.length > 0)
     throw new AppError(

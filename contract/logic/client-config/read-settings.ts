@@ -2,7 +2,7 @@
 
 import { groupBy } from '#broker/base/group-by'
 import { isStackOverflow } from '#broker/base/is-stack-overflow'
-import { SecurityProtocol } from '../../connections.ts'
+import { SecurityProtocol, type SuppliedSetting } from '../../connections.ts'
 import { markForAcceptance } from '../local-actions.ts'
 import { unwrapText } from '../text-file.ts'
 import { GOOGLE_LOGIN, toAzureLogin } from '../token-presets.ts'
@@ -17,6 +17,7 @@ import {
   createEmptySettings,
 } from './setting-readers.ts'
 import { BOOTSTRAP_NAMES, splitClusters } from './split-clusters.ts'
+import { listSuppliedSettings } from './supplied-settings.ts'
 
 const MAX_TEXT_CHARACTERS = 200_000
 /** Maximum number of clusters that the dialog offers. */
@@ -42,6 +43,7 @@ export interface PastedSettings extends Readonly<CollectedSettings> {
   /** The name of the cluster, profile or service in the text. It can be empty. */
   readonly label: string
   readonly unused: readonly UnusedSetting[]
+  readonly supplied: readonly SuppliedSetting[]
 }
 
 /** The settings of the first cluster in a text. If there are other clusters, the user must choose one. */
@@ -133,9 +135,9 @@ function toSettings({ label, entries, nestedNames = [] }: ConfigSection): Pasted
   for (const [name, reason] of readLogin(loginEntries, settings)) unused.push({ name, reason })
   for (const name of nestedNames) unused.push({ name, reason: 'Loupe does not read the items of this list' })
   clearPlaceholders(settings)
-  addImpliedSettings(settings, entries)
+  const supplied = [...addImpliedSettings(settings, entries), ...listSuppliedSettings(settings, entries)]
   addCloudLogin(settings)
-  return { ...settings, security: markForAcceptance(settings.security), label, unused }
+  return { ...settings, security: markForAcceptance(settings.security), label, unused, supplied }
 }
 
 /** The switches of kafkactl and Redpanda Console for the brokers, and not those for a registry. */
@@ -146,8 +148,12 @@ const toSwitch = (name: string) => (name === 'kafka.ssl' ? 'tls.enabled' : name)
 
 /**
  * Infers missing settings: the security protocol (rpk has no such setting), and the AWS region from an MSK host name.
+ * Returns the protocol if nothing in the text turns it on.
  */
-function addImpliedSettings({ bootstrapServers, security }: CollectedSettings, entries: ConfigEntries): void {
+function addImpliedSettings(
+  { bootstrapServers, security }: CollectedSettings,
+  entries: ConfigEntries,
+): SuppliedSetting[] {
   const isSwitchedOff = (part: 'tls' | 'sasl') =>
     entries.some(([name, value]) => BROKER_SWITCH.exec(toSwitch(name))?.[1] === part && value === 'false')
   const usesSasl = (security.mechanism ?? security.username) !== undefined && !isSwitchedOff('sasl')
@@ -156,12 +162,17 @@ function addImpliedSettings({ bootstrapServers, security }: CollectedSettings, e
   if (hasTls) security.protocol ??= usesSasl ? 'SASL_SSL' : 'SSL'
   const region = /\.kafka(?:-serverless)?\.([\w-]+)\.amazonaws\./.exec(bootstrapServers ?? '')?.[1]
   if (region !== undefined) security.region ??= region
+  const isProtocolStated = security.protocol !== undefined
   // Default to TLS, so that the password is not sent in plain text.
   if (usesSasl) security.protocol ??= 'SASL_SSL'
   const servers =
     entries.findLast(([name]) => BOOTSTRAP_NAMES.some((known) => name.endsWith(known)))?.[1] ?? ''
   const [firstScheme] = servers.matchAll(SECURE_SCHEME)
   if (firstScheme !== undefined) security.protocol ??= SecurityProtocol.parse(firstScheme[1])
+  // An address alone is no configuration of a client.
+  return isProtocolStated || security.protocol === undefined || entries.length === 1
+    ? []
+    : [{ name: 'security.protocol', value: security.protocol }]
 }
 
 /** Applications log in to Google and Azure with a library. A person uses the command of that cloud. */

@@ -1,5 +1,5 @@
 /** `loupe connections` */
-import { Environment } from '#contract/connections'
+import { Environment, type SuppliedSetting } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { UsageError } from '../../flags/options.ts'
@@ -94,15 +94,16 @@ const test = backendCommand({
   examples: ['connections test Staging', 'connections test --command-config client.properties'],
   flags: { ...ADDRESS_FLAGS, ...FORMAT_FLAGS },
   run: async (call) => {
+    const supplied: SuppliedSetting[] = []
     const settings =
-      (await readAddress(call)) ??
+      (await readAddress(call, { onSupplied: (each) => supplied.push(...each) })) ??
       (await (call.args[0] === undefined
         ? findRunningCluster(call)
         : findConnection(call.backend, call.args[0])))
     if (settings.bootstrapServers === '')
       throw new AppError('not-connected', 'The local cluster is not running.')
     const steps = []
-    for await (const step of call.client.connections.test(settings, call.options)) {
+    for await (const step of call.client.connections.test({ ...settings, supplied }, call.options)) {
       steps.push(step)
       call.terminal.progress(`${step.step} ${step.target}: ${step.outcome}`)
     }

@@ -69,6 +69,7 @@ const SILENCE_ADVICE =
  * to change.
  */
 const ADVICE: Readonly<Record<TestStep['step'], string>> = {
+  settings: '',
   kubernetes: '',
   token: '',
   resolve: 'Check the spelling. The name might resolve only inside a VPN.',

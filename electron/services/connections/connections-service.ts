@@ -123,7 +123,13 @@ export class Connections implements ClusterAccess {
         const { id, secrets, ...settings } = separateSecrets(input)
         const savedSecrets = id === undefined ? {} : this.#secretsOf(id)
         const { runtime } = this.#options
-        return testConnection({ ...settings, secrets: mergeSecrets(savedSecrets, secrets), runtime, signal })
+        return testConnection({
+          ...settings,
+          supplied: input.supplied,
+          secrets: mergeSecrets(savedSecrets, secrets),
+          runtime,
+          signal,
+        })
       },
       logIn: async ({ connectionId }, { signal }) => {
         const kubernetes = this.profileOf(connectionId).security.kubernetes

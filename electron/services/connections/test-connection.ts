@@ -20,8 +20,10 @@ import {
   type ConnectionSecurity,
   LOGIN_LABELS,
   type SaslMechanism,
+  type SuppliedSetting,
   type TestStep,
 } from '#contract/connections'
+import { describeSuppliedSettings } from '#contract/logic/client-config/supplied-settings'
 import { ConnectClient } from '../shared/connect/connect-client.ts'
 import { EngineClient } from '../shared/engines/engine-client.ts'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
@@ -60,6 +62,7 @@ export interface TestSettings {
   readonly schemaRegistry: string | null
   readonly security: ConnectionSecurity
   readonly secrets: ConnectionSecrets
+  readonly supplied?: readonly SuppliedSetting[] | undefined
 }
 
 interface TestContext extends StepContext {
@@ -76,6 +79,7 @@ export async function* testConnection(input: TestSettings & StepContext): AsyncG
   const { runtime, signal } = input
   requireAcceptance(input.security)
   forgetAccessTokens()
+  yield* testSuppliedSettings(input)
   const settings = yield* testKubernetes(input)
   if (settings === null) return
   const access = buildClientAccess(settings.security, settings.secrets)
@@ -99,6 +103,20 @@ export async function* testConnection(input: TestSettings & StepContext): AsyncG
         new EngineClient(step, endpoint).describe({ signal, timeoutMs: STEP_TIMEOUT_MS }),
       )
   }
+}
+
+/** A green test would otherwise vouch for a file with which the user's application cannot connect. */
+async function* testSuppliedSettings(input: TestSettings & StepContext): AsyncGenerator<TestStep> {
+  const { protocol, mechanism } = input.security
+  // The user can have changed these two in the form since the paste.
+  const values: Record<string, string> = { 'security.protocol': protocol, 'sasl.mechanism': mechanism }
+  const supplied = (input.supplied ?? [])
+    .map(({ name, value }) => ({ name, value: values[name] ?? value }))
+    .filter(({ name }) => protocol !== 'PLAINTEXT' || !(name in values))
+  if (supplied.length > 0)
+    yield await runStep(input, { step: 'settings', target: input.bootstrapServers }, async () => ({
+      warning: describeSuppliedSettings(supplied),
+    }))
 }
 
 /** Returns the settings with the credentials from Strimzi, or null after a failure. */

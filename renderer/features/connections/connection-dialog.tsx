@@ -63,6 +63,7 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
   const [testedSettings, setTestedSettings] = useState<TestedSettings | null>(null)
   const formRef = useRef<HTMLDivElement>(null)
   const hasPastedCluster = useRef(false)
+  const supplied = useRef<PastedSettings['supplied']>([])
   const testView = useConnectionTest(testedSettings)
   const save = useSaveConnection()
   const openPage = useOpenPage()
@@ -76,7 +77,7 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
     const isValid = Object.keys(visibleProblems(newDraft, 'test')).length === 0
     setTestedSettings(
       isValid && !newDraft.security.needsAcceptance
-        ? { ...newDraft, ...(profile === null ? {} : { id: profile.id }) }
+        ? { ...newDraft, supplied: [...supplied.current], ...(profile === null ? {} : { id: profile.id }) }
         : null,
     )
   }
@@ -104,6 +105,7 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
       : draft
     const newDraft = mergePastedSettings(baseDraft, settings)
     if (settings.isReadOnly) setIsGuardChosen(true)
+    supplied.current = settings.supplied
     setDraft(newDraft)
     startTest(newDraft)
   }

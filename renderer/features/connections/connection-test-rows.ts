@@ -21,6 +21,7 @@ export interface TestPlan {
 
 /** The label of each step, in the order in which the steps run. */
 export const STEP_LABELS: ReadonlyMap<StepName, string> = new Map([
+  ['settings', 'Settings'],
   ['kubernetes', 'Kubernetes'],
   ['token', 'Token'],
   ['resolve', 'DNS'],
@@ -55,6 +56,7 @@ export function buildTestRows(steps: readonly TestStep[], plan: TestPlan): reado
   const stepNames = [...STEP_LABELS.keys()].filter(
     (name) =>
       urls[name]?.trim() !== '' &&
+      (name !== 'settings' || steps.some(({ step }) => step === name)) &&
       (name !== 'kubernetes' || plan.hasKubernetes) &&
       (name !== 'token' || plan.hasToken),
   )

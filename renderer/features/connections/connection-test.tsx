@@ -1,6 +1,6 @@
 import { type ReactNode, useCallback, useState } from 'react'
 import type { UnknownCertificate } from '#contract/certificates'
-import type { TestStep } from '#contract/connections'
+import type { SuppliedSetting, TestStep } from '#contract/connections'
 import { formatDuration } from '#contract/logic/format-duration'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -37,7 +37,7 @@ export type ConnectionTestView = StreamView<TestStep>
 export type TestedSettings = Pick<
   ConnectionDraft,
   'bootstrapServers' | 'schemaRegistry' | 'security' | 'secrets'
-> & { readonly id?: ConnectionId }
+> & { readonly id?: ConnectionId; readonly supplied?: SuppliedSetting[] }
 
 /** Tests a connection with these settings. Pass null to stop the test. */
 export function useConnectionTest(settings: TestedSettings | null): ConnectionTestView {

@@ -76,6 +76,7 @@ describe('readSettings', () => {
     expect(settings).toEqual({
       bootstrapServers: 'kafka-1.shop.example:9093,kafka-2.shop.example:9093',
       label: '',
+      supplied: [],
       otherClusters: [],
       schemaRegistry: null,
       security: {
@@ -394,4 +395,28 @@ services:
   ])('says that %j is invalid', (text, problem) => {
     expect(readSettings(text)).toEqual({ problem: expect.stringContaining(problem) })
   })
+})
+
+const SCRAM_JAAS =
+  'sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="u" password="p";'
+
+it.for([
+  [`sasl.mechanism=SCRAM-SHA-512\n${SCRAM_JAAS}`, 'security.protocol=SASL_SSL'],
+  [`security.protocol=SASL_SSL\n${SCRAM_JAAS}`, 'sasl.mechanism=SCRAM-SHA-256'],
+  ['sasl.username=u\nsasl.password=p', 'security.protocol=SASL_SSL,sasl.mechanism=PLAIN'],
+  ['security.protocol=SSL\nssl.truststore.location=/etc/ca.pem', 'ssl.truststore.type=PEM'],
+  [
+    `security.protocol=SASL_SSL\nsasl.mechanism=PLAIN\n${SCRAM_JAAS}\nbasic.auth.user.info=a:b`,
+    'basic.auth.credentials.source=USER_INFO',
+  ],
+  [
+    `security.protocol=SASL_SSL\nsasl.mechanism=SCRAM-SHA-512\n${SCRAM_JAAS}\nssl.truststore.location=ca.jks`,
+    '',
+  ],
+  ['security.protocol=SSL\nssl.ca.location=/etc/ca.pem', ''],
+  ['acks=all', ''],
+])('names the settings that it supplies for %s', ([text, expected]) => {
+  const settings = readSettings(`bootstrap.servers=kafka:9093\n${text}`)
+  const supplied = settings !== null && 'supplied' in settings ? settings.supplied : null
+  expect(supplied?.map(({ name, value }) => `${name}=${value}`).join()).toBe(expected)
 })
