@@ -280,9 +280,9 @@ export const ChangePreview = z.object({
   use: z.string().optional(),
   /** Equals `problem` if the only obstacle is that the object of an undo has changed since. The user can override it. */
   conflict: z.string().optional(),
-  /** What the change may leave out. `consequence` repeats it. */
+  /** What the change may leave out. `caveats` and the activity log repeat it. */
   caveat: z.string().optional(),
-  /** How the change can do harm, although Kafka accepts it. */
+  /** How the change can do harm, although Kafka accepts it. Whatever shows a change shows all of them. */
   caveats: Caveats,
   /** The objects that the preview describes. */
   identity: Identity.optional(),
@@ -339,7 +339,7 @@ export const changes = {
     output: z.array(ChangePreview),
   }),
   risks: query({
-    doc: 'Only the caveats of a preview. It is cheap enough to ask while the user types.',
+    doc: 'Only the caveats of a preview, and what a cluster-wide change affects. It is cheap enough to ask while the user types.',
     input: z.object({ connectionId: ConnectionId, changes: Changes }),
     output: z.object({ caveats: Caveats }),
   }),

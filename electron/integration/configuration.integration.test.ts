@@ -196,7 +196,7 @@ it('promotes no min.insync.replicas above the replicas, and says what a scope mi
   const strictTopic = topic({ config: { 'min.insync.replicas': 2 } })
   await apply(topic({}))
   await apply(strictTopic, LOCAL)
-  expect((await plan(strictTopic)).warnings).toEqual([expect.stringContaining('acks=all may fail')])
+  expect((await plan(strictTopic)).steps[0]?.preview.caveats).toMatchObject([{ code: 'risk' }])
   const patterns = ['single', 'singel', '_sch*']
   expect(await compare(patterns.map((pattern) => ({ kind: 'topic', pattern })))).toMatchObject({
     differences: [{ property: 'min.insync.replicas', change: null }],

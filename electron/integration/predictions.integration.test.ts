@@ -124,8 +124,10 @@ it('says that the first ACL of a topic locks others out, and that deleting it le
   expect(stderr).toContain('everyone may use the topic invoices now. The first ACL locks out')
   await grant(owner, 'finance', [['ALLOW', 'READ', 'TOPIC', 'invoices']])
   const second = await preview({ type: 'createAcl', acl: { ...acl, operation: 'WRITE' } })
-  expect(second?.consequence).toBe('Applies immediately.')
-  expect((await preview({ type: 'deleteAcl', acl }))?.consequence).toMatch(/^Because .* afterwards\.$/)
+  expect(second?.caveats).toEqual([])
+  expect((await preview({ type: 'deleteAcl', acl }))?.caveats[0]?.message).toMatch(
+    /^Because .* afterwards\.$/,
+  )
 })
 
 it('adds the ACLs that do not exist yet, each once, and names the others', async () => {

@@ -392,10 +392,9 @@ it.each([
   ['listener.name.plaintext.ssl.client.auth', 'required', 'does not apply it'],
   ['max.connections', '100', 'Applies immediately'],
 ])('the plan says whether the broker applies %s', async (config, value, text) => {
-  expect(await preview({ type: 'brokerConfig', brokerId: 1, config, value })).toMatchObject({
-    problem: null,
-    consequence: expect.stringContaining(text),
-  })
+  const plan = await preview({ type: 'brokerConfig', brokerId: 1, config, value })
+  expect(plan?.problem).toBeNull()
+  expect(plan?.caveats[0]?.message ?? plan?.consequence).toContain(text)
 })
 
 it('a config of a listener can be set, although the broker does not list it', async () => {

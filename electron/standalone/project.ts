@@ -1,8 +1,9 @@
 /** The configuration files with which a local cluster starts: `loupe cluster --apply`, and the library's option `apply`. */
-import fs from 'node:fs'
 
+import fs from 'node:fs'
 import path from 'node:path'
 import type { LocalCluster } from '#broker'
+import { listMessages } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { applySteps } from '../cli/apply-steps.ts'
 import { fillSecrets, savePasswords } from '../cli/fill-secrets.ts'
@@ -65,6 +66,11 @@ export async function openProject(
           localBrokerCount: cluster.brokers.length,
         })
         warn([...plan.warnings.filter((text) => !parsed.warnings.includes(text)), ...plan.manualSteps])
+        warn(
+          listMessages(
+            plan.steps.flatMap(({ preview }) => preview.caveats).filter(({ effect }) => effect !== 'advice'),
+          ),
+        )
         const { steps, generated, problems } = fillSecrets(plan.steps, true)
         refuse([...plan.problems, ...problems])
         if (generated.size > 0) savePasswords(passwordsFile, generated)

@@ -53,7 +53,7 @@ export function createReadingServices(context: AppContext, core: Core, services:
       access: connections,
       clock,
       findPrincipalNames: async (login) => {
-        const { findOwnPrincipal } = await import('../services/config-files/own-principal.ts')
+        const { findOwnPrincipal } = await import('../services/shared/rights/own-principal.ts')
         return (await findOwnPrincipal(login, new Map())).names
       },
     }),

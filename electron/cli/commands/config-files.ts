@@ -2,7 +2,6 @@
 
 import path from 'node:path'
 import { countOf } from '#broker/base/count-of'
-import { START_ONLY_NOTE } from '#broker/config/without-effect'
 import { MAX_ACTIVITY_ENTRIES } from '#contract/activity'
 import { getConfirmationText } from '#contract/changes'
 import { type ConfigPlan, ObjectKind, type ObjectScope, parseScope } from '#contract/config-files'
@@ -98,6 +97,7 @@ async function readPlan(call: ClusterCall<typeof PLAN_FLAGS>): Promise<ConfigPla
   const input = { connectionId, connectUrl: flags['connect-url'], files, paths, prune: flags.prune }
   const result = await client.configFiles.plan(input, call.options)
   for (const note of [...result.warnings, ...result.manualSteps]) terminal.note(note)
+  terminal.report(listCaveats(result.steps))
   refuseProblems(call, result.problems)
   if (result.steps.length + result.manualSteps.length === 0)
     terminal.note(`No changes: ${call.connection.name} matches the files.`)
@@ -113,20 +113,18 @@ export function refuseProblems(
     throw new AppError('invalid-input', `${countOf(problems.length, 'problem')}. Nothing was changed.`)
 }
 
+function listCaveats(steps: readonly Step[]) {
+  return steps.flatMap(({ preview }) => preview.caveats)
+}
+
 function toRow({ preview: { action, objectName, property, before, after }, source }: Step) {
   return { action, object: objectName, property, before, after, source }
 }
 
-/** The table lacks the configs of a new topic, what cannot be undone, and what has no effect. */
+/** The table lacks the configs of a new topic, and what cannot be undone. */
 function listNotes(steps: readonly Step[]): string[] {
   const notes = steps
-    .filter(
-      ({ change, preview }) =>
-        preview.isPermanent ||
-        preview.consequence === START_ONLY_NOTE ||
-        preview.property === 'cleanup.policy' ||
-        change.type === 'createTopic',
-    )
+    .filter(({ change, preview }) => preview.isPermanent || change.type === 'createTopic')
     .map(({ preview }) => `${preview.objectName}: ${preview.consequence}`)
   return [...new Set(notes), ...listClusterWideNotes(steps.map(({ preview }) => preview))]
 }
@@ -145,7 +143,14 @@ export async function confirmAndApply(
     steps.map(({ change }) => change),
     connection.name,
   )
-  if ((await confirmPlan(call, { rows: steps.map(toRow), notes: listNotes(steps), objectName })) === null)
+  if (
+    (await confirmPlan(call, {
+      rows: steps.map(toRow),
+      notes: listNotes(steps),
+      caveats: listCaveats(steps),
+      objectName,
+    })) === null
+  )
     return 0
   if (passwordFile !== undefined && generated.size > 0) savePasswords(passwordFile, generated)
   const results = await terminal.withoutInterruption(() => applySteps(call, steps))

@@ -59,7 +59,12 @@ export const deleteRecords = changeCommand({
     const [preview] = await client.changes.preview({ connectionId, changes: [change] }, call.options)
     if (preview?.problem) throw new AppError('invalid-input', `${preview.problem} Nothing was changed.`)
     const notes = [preview?.use ?? [], 'There is no undo.'].flat()
-    const confirmation = await confirmPlan(call, { rows, notes, objectName: name })
+    const confirmation = await confirmPlan(call, {
+      rows,
+      notes,
+      caveats: preview?.caveats ?? [],
+      objectName: name,
+    })
     if (confirmation === null) return 0
     const results = await terminal.withoutInterruption(() =>
       client.topics.deleteRecords({ connectionId, name, topicId, partitions: rows, confirmation }),

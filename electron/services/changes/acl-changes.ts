@@ -59,10 +59,9 @@ async function describeAclChanges(
   return changes.map((change) => {
     const description = describeAclChange(change, aclKeys, context)
     const lockout = checkLockout(toAclChanges([change]))
-    if (lockout === null) return description
     // If everyone is known to get in, nobody loses access.
-    const isOpening = change.type === 'deleteAcl' && allowsWithoutAcl === true
-    return { ...description, consequence: isOpening ? lockout : `${description.consequence} ${lockout}` }
+    const isOpening = lockout !== null && change.type === 'deleteAcl' && allowsWithoutAcl === true
+    return { ...description, risk: lockout, ...(isOpening && { consequence: 'Applies immediately.' }) }
   })
 }
 

@@ -7,7 +7,6 @@ import { isDeepStrictEqual } from 'node:util'
 import { assert } from '#broker/base/assert'
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
-import { mergeCaveats } from '#contract/caveat'
 import { type ClusterChange, MAX_CHANGES } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { toRawConfigValue } from '#contract/logic/config-units'
@@ -21,7 +20,7 @@ import { watchValue } from '../shared/runtime/watch.ts'
 import { applyChanges } from './apply-changes.ts'
 import { targetOf } from './change-handlers.ts'
 import { describeChanges, toPreview } from './describe-changes.ts'
-import { findClusterWideRisks, findRisks } from './find-risks.ts'
+import { findRisks, listWarnings } from './find-risks.ts'
 import { Settler } from './settler.ts'
 import { StagedPasswords } from './staged-passwords.ts'
 import { storeSecrets } from './undo-changes.ts'
@@ -106,15 +105,13 @@ export function createChangesService(
     preview: ({ connectionId, changes }, { signal }) =>
       withAppErrors('Reading the current values', async () => {
         const context = { ...createContext(connectionId, changes, signal), isPreview: true }
-        const [steps, risks] = await Promise.all([describeChanges(context), findRisks(context)])
+        const steps = await describeChanges(context)
+        const risks = await findRisks(context, steps)
         return steps.map((step, index) => toPreview(step, risks[index] ?? []))
       }),
     risks: ({ connectionId, changes }, { signal }) =>
       withAppErrors('Checking the changes', async () => ({
-        caveats: mergeCaveats([
-          ...findClusterWideRisks(changes),
-          ...(await findRisks(createContext(connectionId, changes, signal))).flat(),
-        ]),
+        caveats: await listWarnings({ ...createContext(connectionId, changes, signal), isPreview: true }),
       })),
     apply: (input, { signal }) =>
       withAppErrors('Applying the changes', async () => {

@@ -107,20 +107,23 @@ async function describeResource(changes: readonly ConfigChange[], context: Chang
       const after = value ?? effects?.after(config) ?? null
       const endsCompaction =
         config.endsWith('cleanup.policy') && before?.includes('compact') && !after?.includes('compact')
-      const consequences = [
-        ...(losses.length > 0 ? [await describeDataLoss(losses, context)] : []),
-        ...(endsCompaction ? ['Compaction ends.'] : []),
-        ...(isLoupeBroker && START_ONLY_CONFIG.test(config) ? [START_ONLY_NOTE] : []),
-      ]
+      const objectName = getChangedObjectName(change) ?? 'all brokers'
+      const isStartOnly = isLoupeBroker === true && START_ONLY_CONFIG.test(config)
+      const effect = isStartOnly ? `${config} is stored.` : 'Applies immediately.'
       return [
         change,
         {
           action: value === null ? 'Reset config' : 'Change config',
-          objectName: getChangedObjectName(change) ?? 'all brokers',
+          objectName,
           property: config,
           before,
           after,
-          consequence: consequences.join(' ') || 'Applies immediately.',
+          consequence: losses.length > 0 ? await describeDataLoss(losses, context) : effect,
+          risk: isStartOnly
+            ? `${config}: ${START_ONLY_NOTE}`
+            : endsCompaction
+              ? `Compaction ends for ${objectName}.`
+              : null,
           isPermanent: losses.length > 0,
           destroysData: losses.length > 0,
           affects: effects?.affects?.(config),

@@ -335,8 +335,7 @@ function toHandler<Change extends ConnectorChange>(definition: Definition<Change
         : []
     if (nullNames.length === 0) return values
     const caveat = `Loupe cannot write null, so these settings lose that value, also in an undo: ${nullNames.join(', ')}.`
-    const { consequence } = { ...definition.outline(change), ...values }
-    return { ...values, caveat, consequence: `${consequence} ${caveat}` }
+    return { ...values, caveat }
   }
   const describe = async (change: Change, context: ChangeContext): Promise<ChangeDescription> => {
     const values = await resultOrErrorMessage('Reading the connector', read(change, context), context.signal)

@@ -67,7 +67,7 @@ export async function describeChanges(context: ChangeContext): Promise<Step[]> {
 }
 
 export function toPreview({ change, description }: Step, caveats: readonly Caveat[]): ChangePreview {
-  const { undo: _undo, state: _state, forcedChange: _forcedChange, ...fields } = description
+  const { undo: _undo, state: _state, forcedChange: _forcedChange, risk: _risk, ...fields } = description
   return { target: targetOf(change), ...fields, caveats, problem: fields.problem ?? fields.conflict ?? null }
 }
 

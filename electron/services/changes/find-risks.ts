@@ -1,24 +1,57 @@
 /** Finds changes that Kafka accepts, but that do harm or do not do what the user means. It blocks none of them. */
 import { KafkaError } from '#broker'
-import { advice, approximate, type Caveat } from '#contract/caveat'
+import { advice, approximate, type Caveat, mergeCaveats } from '#contract/caveat'
 import type { ClusterChange } from '#contract/changes'
 import { checkTopicName } from '#contract/logic/topic-name'
+import { expandRole } from '#contract/roles'
 import type { ChangeContext } from '../shared/changes/change-handler.ts'
+import { findOwnPrincipal } from '../shared/rights/own-principal.ts'
 import { listAclMistakes } from './acl-mistakes.ts'
-import { describeQuotaReach } from './quota.ts'
+import { describeChanges, type Step } from './describe-changes.ts'
 
 const MIN_IN_SYNC = 'min.insync.replicas'
 
-/** Returns the caveats of each change. It reads from the cluster only for a password or a minimum of replicas. */
-export function findRisks(context: ChangeContext): Promise<Caveat[][]> {
+/** Describing these costs many requests, and their handlers report no risk. So a dialog does without it while the user types. */
+const COSTLY_TYPES: ReadonlySet<ClusterChange['type']> = new Set([
+  'createTopic',
+  'deleteTopic',
+  'deleteRecords',
+  'reassign',
+  'registerSchema',
+])
+
+/** Returns the warnings of a dialog that shows no preview. */
+export async function listWarnings(context: ChangeContext): Promise<Caveat[]> {
+  const steps = await describeChanges({
+    ...context,
+    changes: context.changes.filter(({ type }) => !COSTLY_TYPES.has(type)),
+  })
+  const reaches = steps.flatMap(({ description: { affects } }) =>
+    affects === undefined ? [] : toRisk(`This change is cluster-wide. It affects ${affects}.`),
+  )
+  return mergeCaveats([...reaches, ...(await findRisks(context, steps)).flat()])
+}
+
+/** Returns the caveats of each change: those of its description among `steps`, and those that need further reading. */
+export function findRisks(context: ChangeContext, steps: readonly Step[]): Promise<Caveat[][]> {
   const { client, signal, changes } = context
   let users: ReturnType<typeof client.admin.listScramUsers> | undefined
   const names = changes.flatMap((each) =>
     each.type === 'topicConfig' && each.config === MIN_IN_SYNC ? each.topic : [],
   )
   let metadata: ReturnType<typeof client.metadata> | undefined
+  let ownNames: Promise<readonly string[]> | undefined
+  const descriptions = new Map(steps.map(({ change, description }) => [change, description]))
 
   const find = async (change: ClusterChange): Promise<Caveat[]> => {
+    const losers = listLosers(change, descriptions.get(change)?.undo)
+    if (losers.length > 0) {
+      const own = ['*', ...(await (ownNames ??= readOwnNames(context)))].map((name) => `User:${name}`)
+      const loser = losers.find((each) => own.includes(each))
+      return loser === undefined
+        ? []
+        : [toRisk(`This takes access from ${loser}, which can lock this connection out.`)]
+    }
     if (change.type === 'createAcl') return listAclMistakes(change.acl).map(toRisk)
     if (change.type === 'quota' && change.value !== null && /^user:/i.test(change.entity.user ?? ''))
       return [
@@ -62,21 +95,41 @@ export function findRisks(context: ChangeContext): Promise<Caveat[][]> {
     return []
   }
   return Promise.all(
-    changes.map((change) =>
-      find(change).catch((error: unknown) => {
+    changes.map(async (change) => {
+      const { risk, caveat } = descriptions.get(change) ?? {}
+      const found = await find(change).catch((error: unknown) => {
         if (!(error instanceof KafkaError)) throw error
         return [advice(`Loupe cannot check the effect of this change: ${error.message}`, 'unknown')]
-      }),
-    ),
+      })
+      return [...[risk ?? [], caveat ?? []].flat().map(toRisk), ...found]
+    }),
   )
 }
 
-/** For a dialog that shows no preview, in which `affects` would say this. */
-export function findClusterWideRisks(changes: readonly ClusterChange[]): Caveat[] {
-  return changes.flatMap((change) => {
-    const reach = change.type === 'quota' ? describeQuotaReach(change) : undefined
-    return reach === undefined ? [] : toRisk(`This change is cluster-wide. It affects ${reach}.`)
-  })
+/** Returns the principals that lose an ACL that allows something. The undo of a role has its present ACLs. */
+function listLosers(change: ClusterChange, undo: ClusterChange | null | undefined): string[] {
+  if (change.type === 'deleteAcl') return change.acl.permission === 'ALLOW' ? [change.acl.principal] : []
+  if (change.type !== 'role' || undo?.type !== 'role' || undo.definition === null) return []
+  const kept = change.definition && expandRole(change.definition)
+  return [...expandRole(undo.definition)].flatMap(([key, acl]) => (kept?.has(key) ? [] : acl.principal))
+}
+
+/** The rules of the brokers decide the principal only of a certificate or a token. */
+async function readOwnNames({
+  client,
+  address: { access },
+  signal,
+}: ChangeContext): Promise<readonly string[]> {
+  const hasRules = access !== null && (access.sasl === null || access.sasl.mechanism === 'OAUTHBEARER')
+  const [broker] = hasRules ? (await client.metadata({ topics: [], signal })).brokers : []
+  const [result] = broker
+    ? await client.admin.describeConfigs(
+        [{ type: 'broker', name: String(broker.brokerId), omitsDetails: true }],
+        { signal },
+      )
+    : []
+  return (await findOwnPrincipal(access, new Map(result?.configs.map(({ name, value }) => [name, value]))))
+    .names
 }
 
 function checkMinInSync(topic: string, minCount: number, replicaCount: number): Caveat[] {

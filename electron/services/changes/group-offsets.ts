@@ -35,12 +35,7 @@ export const groupOffsets: ChangeHandler<Change> = {
         property: 'offsets',
         before: formatOffsets(before),
         after: formatOffsets(after),
-        consequence: [
-          'The consumers continue at the new offsets, so they skip records or read them again.',
-          caveat,
-        ]
-          .filter(Boolean)
-          .join(' '),
+        consequence: 'The consumers continue at the new offsets, so they skip records or read them again.',
         caveat,
         isPermanent: false,
         command: formatKafkaCommand(context.address, [

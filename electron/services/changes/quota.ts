@@ -73,7 +73,7 @@ export const quota: ChangeHandler<QuotaChange> = {
 }
 
 /** Says whom a default quota affects. Returns undefined for the quota of a named user, client or address. */
-export function describeQuotaReach({ entity }: QuotaChange): string | undefined {
+function describeQuotaReach({ entity }: QuotaChange): string | undefined {
   return Object.values(entity).every((name) => name === null)
     ? 'every client without a more specific quota'
     : undefined

@@ -160,7 +160,7 @@ async function describeVersions(
     identity: toVersionIdentity(subject, schemas),
     state: toVersionState(subject, { before, after: versions }),
     problem: await predictReadOnly(registry, change, context),
-    ...(caveat !== undefined && { caveat, conflict: caveat, consequence: `${CONSEQUENCE} ${caveat}` }),
+    ...(caveat !== undefined && { caveat, conflict: caveat }),
     forcedChange: {
       ...change,
       keptLevel: settings === null ? undefined : (settings.level ?? change.level ?? null),

@@ -55,7 +55,7 @@ export const schemaMode: ChangeHandler<SchemaMode> = {
             after: mode ?? (subject === null ? 'READWRITE' : null),
           }),
           ...(mode === 'READONLY' &&
-            registry.client.apicurio !== null && { caveat: APICURIO_CAVEAT, consequence: APICURIO_CAVEAT }),
+            registry.client.apicurio !== null && { caveat: APICURIO_CAVEAT, consequence: '' }),
           affects: subject === null ? 'every subject without its own mode' : undefined,
           problem:
             mode === 'IMPORT' && ownMode !== mode ? await predictImport(registry, subject, context) : null,

@@ -28,7 +28,8 @@ export const setPassword: ChangeHandler<Extract<ClusterChange, { type: 'setPassw
         property: mechanism,
         before: getMechanisms(user).includes(mechanism) ? 'old' : null,
         after: 'new password',
-        consequence: `${exists ? `${NO_UNDO_WARNING} ` : ''}Clients need this password the next time they connect.${describeOwnLogin({ user, mechanism }, context)}`,
+        consequence: `${exists ? `${NO_UNDO_WARNING} ` : ''}Clients need this password the next time they connect.`,
+        risk: describeOwnLogin({ user, mechanism }, context),
         isPermanent: exists,
         command: buildUserConfigCommand(context, user, ['--add-config', `${mechanism}=[password=PASSWORD]`]),
         state: toPropertyState(`user/${user}`, 'mechanisms', {
@@ -63,7 +64,8 @@ export const deleteUser: ChangeHandler<Extract<ClusterChange, { type: 'deleteUse
         property: 'passwords',
         before: mechanisms.join(', ') || null,
         after: null,
-        consequence: `${NO_UNDO_WARNING} Clients can no longer connect as this user. The ACLs and quotas of the user remain.${describeOwnLogin({ user }, context)}`,
+        consequence: `${NO_UNDO_WARNING} Clients can no longer connect as this user. This step deletes no ACL or quota.`,
+        risk: describeOwnLogin({ user }, context),
         isPermanent: true,
         command: mechanisms
           .map((mechanism) => buildUserConfigCommand(context, user, ['--delete-config', mechanism]))
@@ -92,11 +94,11 @@ export const deleteUser: ChangeHandler<Extract<ClusterChange, { type: 'deleteUse
 function describeOwnLogin(
   { user, mechanism }: { readonly user: string; readonly mechanism?: string },
   { address }: ChangeContext,
-): string {
+): string | null {
   const sasl = address.access?.sasl
   const isOwn =
     sasl && 'username' in sasl && sasl.username === user && sasl.mechanism.startsWith(mechanism ?? 'SCRAM')
-  return isOwn ? ' This connection logs in as this user, so its saved password stops working.' : ''
+  return isOwn ? `This connection logs in as ${user}, so its saved password stops working.` : null
 }
 
 async function readMechanisms(user: string, { client, signal }: ChangeContext) {

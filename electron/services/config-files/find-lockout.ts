@@ -2,13 +2,14 @@
 import type { Acl } from '#contract/acls'
 import type { ClusterChange } from '#contract/changes'
 import { expandRole } from '#contract/roles'
+import type { OwnPrincipal } from '../shared/rights/own-principal.ts'
 import type { ClusterState } from './cluster-state.ts'
-import type { OwnPrincipal } from './own-principal.ts'
 
 export interface Lockout {
   /** The principal of the connection that loses something. Null if the change is only a risk. */
   readonly principal: string | null
-  readonly warning: string
+  /** Says that Loupe may not have recognised the principal of the connection. The change itself warns of the rest. */
+  readonly doubt: string | null
 }
 
 export function findLockout(
@@ -21,12 +22,11 @@ export function findLockout(
       ? [`User:${change.user}`]
       : listLostAcls(change, actual).map(({ principal }) => principal)
   const principal = losers.find((each) => names.some((name) => each === `User:${name}`)) ?? null
-  if (principal !== null || losers.includes('User:*'))
-    return { principal, warning: `Removing ACLs of ${principal ?? 'User:*'} can lock this connection out.` }
+  if (principal !== null || losers.includes('User:*')) return { principal, doubt: null }
   if (doubt === null || losers.length === 0) return null
   return {
     principal,
-    warning: `Removing a password or an ACL can lock this connection out. Loupe cannot be sure of its principal (${doubt}).`,
+    doubt: `Removing a password or an ACL can lock this connection out. Loupe cannot be sure of its principal (${doubt}).`,
   }
 }
 

@@ -5,19 +5,13 @@ import { type ConfigPlan, ObjectKind, type ObjectScope } from '#contract/config-
 import { splitIntoBatches } from '#contract/logic/change-batches'
 import { findNearestName } from '#contract/logic/nearest-name'
 import { THROTTLE_CONFIG } from '../shared/cluster/config-entries.ts'
-import {
-  type ClusterState,
-  findMinInSyncRisk,
-  type ObjectFilter,
-  toScopeFilter,
-  toSecretPlaceholder,
-} from './cluster-state.ts'
+import { findOwnPrincipal, type OwnPrincipal } from '../shared/rights/own-principal.ts'
+import { type ClusterState, type ObjectFilter, toScopeFilter, toSecretPlaceholder } from './cluster-state.ts'
 import { type Difference, diffStates } from './diff-states.ts'
 import { findKeptObjects } from './find-kept-objects.ts'
 import { findLockout } from './find-lockout.ts'
 import { findSkippedFiles } from './find-skipped-files.ts'
 import { fitTopic } from './fit-topic.ts'
-import { findOwnPrincipal, type OwnPrincipal } from './own-principal.ts'
 import { readBrokerConfigs } from './read-broker-configs.ts'
 import type { ConfigFiles } from './read-files.ts'
 import { describeRefusedTopics, type LiveCluster, readLiveState } from './read-live-state.ts'
@@ -86,9 +80,7 @@ export async function planFiles(
     else if ('manualStep' in difference) plan.manualSteps.push(`${source}: ${difference.manualStep}`)
     else {
       const { change } = difference
-      if (lockout !== null) plan.warnings.push(`${source}: ${lockout.warning}`)
-      const risk = findWriteRisk(change, actual)
-      if (risk !== null) plan.warnings.push(`${source}: ${name}: ${risk}`)
+      if (source === 'prune' && lockout?.doubt) plan.warnings.push(lockout.doubt)
       const [issue] = ClusterChange.safeParse(change).error?.issues ?? []
       if (issue !== undefined) plan.problems.push(`${source}: ${issue.path.join('.')}: ${issue.message}`)
       else if (
@@ -153,13 +145,6 @@ async function previewChanges(
     }
   }
   return { steps, refusals }
-}
-
-function findWriteRisk(change: ClusterChange, actual: ClusterState): string | null {
-  if (change.type === 'createTopic') return findMinInSyncRisk(change, change.configs['min.insync.replicas'])
-  if (change.type !== 'topicConfig' || change.config !== 'min.insync.replicas') return null
-  const topic = actual.topic.get(change.topic)
-  return topic === undefined ? null : findMinInSyncRisk(topic, change.value)
 }
 
 /** Strimzi deletes such a password, and sets one that differs. Loupe does neither, because it cannot be restored. */

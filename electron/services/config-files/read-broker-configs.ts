@@ -1,10 +1,8 @@
 /** Reads the configs of every running broker. */
 import { formatItemError } from '../shared/cluster/cluster-access.ts'
 import { toConfigEntries } from '../shared/cluster/config-entries.ts'
+import type { BrokerValues } from '../shared/rights/own-principal.ts'
 import type { LiveCluster } from './read-live-state.ts'
-
-/** A value is null if it is not set, and undefined if it is hidden. Kafka hides secrets, and configs such as `super.users`. */
-export type BrokerValues = ReadonlyMap<string, string | null | undefined>
 
 export interface BrokerConfigs {
   readonly brokerId: number

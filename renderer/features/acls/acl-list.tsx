@@ -76,7 +76,7 @@ export function AclList({ listing, roles, isMatrix, principals, updatedAtMs }: A
         result={checkResult}
         problem={checkRequest !== null && checkQuery.isError ? errorMessage(checkQuery.error) : null}
       >
-        <ReversalButton listing={listing} reversal={reversal} />
+        <ReversalButton reversal={reversal} />
       </PermissionCheckBar>
       <div className="fill-row">
         {isMatrix && listing !== undefined && listing.acls.length > 0 ? (
@@ -162,7 +162,6 @@ export function AclList({ listing, roles, isMatrix, principals, updatedAtMs }: A
       )}
       {aclsToDelete.length > 0 && (
         <DeleteDialog
-          listing={listing}
           acls={aclsToDelete}
           onClose={() => setAclsToDelete(NO_ACLS)}
           onDeleted={() => setSelectedKeys(NO_SELECTION)}

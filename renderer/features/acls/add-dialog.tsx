@@ -1,6 +1,14 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { ACL_WILDCARD, type Acl, aclKey, resourceText, toKafkaCliName, toPrincipal } from '#contract/acls'
+import {
+  ACL_WILDCARD,
+  type Acl,
+  aclKey,
+  type ListedAcls,
+  resourceText,
+  toKafkaCliName,
+  toPrincipal,
+} from '#contract/acls'
 import { plural } from '#contract/logic/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
@@ -9,12 +17,11 @@ import { groupQueries, topicQueries } from '../../domain/requests/queries.ts'
 import { SelectField } from '../../ui/select-field.tsx'
 import { SuggestField } from '../../ui/suggest-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'
-import { type LockoutListing, LockoutWarning } from './lockout-warning.tsx'
 import { EMPTY_RULE, type RuleDraft, SingleRuleFields, toRules } from './single-rule.tsx'
 import { type AclRule, TEMPLATES, type Template } from './templates.ts'
 
 export interface AddDialogProps {
-  readonly listing: LockoutListing
+  readonly listing: Pick<ListedAcls, 'acls'>
   readonly principals: readonly string[]
   readonly onClose: () => void
 }
@@ -91,7 +98,6 @@ export function AddDialog({ listing, principals, onClose }: AddDialogProps) {
         onChange={setHost}
       />
       <NewAclList acls={acls} existingKeys={existingKeys} />
-      <LockoutWarning listing={listing} created={newAcls} />
     </ChangeDialog>
   )
 }

@@ -2,16 +2,14 @@ import type { Acl } from '#contract/acls'
 import { plural } from '#contract/logic/format-number'
 import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
 import { AclPreview } from './acl-preview.tsx'
-import { type LockoutListing, LockoutWarning } from './lockout-warning.tsx'
 
 export interface DeleteDialogProps {
-  readonly listing: LockoutListing | undefined
   readonly acls: readonly Acl[]
   readonly onClose: () => void
   readonly onDeleted: () => void
 }
 
-export function DeleteDialog({ listing, acls, onClose, onDeleted }: DeleteDialogProps) {
+export function DeleteDialog({ acls, onClose, onDeleted }: DeleteDialogProps) {
   const aclCountText = acls.length === 1 ? 'ACL' : plural(acls.length, 'ACL')
   const hasAllowAcl = acls.some(({ permission }) => permission === 'ALLOW')
   return (
@@ -29,7 +27,6 @@ export function DeleteDialog({ listing, acls, onClose, onDeleted }: DeleteDialog
         You can undo the deletion while you may change ACLs.
       </p>
       <AclPreview label="ACLs to delete" acls={acls} />
-      <LockoutWarning listing={listing} deleted={acls} />
     </ChangeDialog>
   )
 }

@@ -1,7 +1,6 @@
 import { useState } from 'react'
 import { ScramMechanism, type ScramUser } from '#contract/users'
 import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
-import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { Button } from '../../ui/button.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
@@ -24,7 +23,6 @@ export function PasswordDialog({ user, users, onClose }: PasswordDialogProps) {
   const mechanisms = choice === 'both' ? ScramMechanism.options : [choice]
   const [password, setPassword] = useState('')
   const name = user?.name ?? typedName.trim()
-  const isOwnUser = useConnection().profile?.security.username === name
   const title = user === null ? 'Add user' : 'Change password'
   const isNameTaken = user === null && users.some((existingUser) => existingUser.name === name)
   const missingInputMessage = name === '' ? 'Enter a name.' : password === '' ? 'Enter a password.' : null
@@ -58,9 +56,6 @@ export function PasswordDialog({ user, users, onClose }: PasswordDialogProps) {
           Clients that authenticate as <span className="mono">{name}</span> need the new password the next
           time they connect. You cannot undo this change, because Loupe cannot read the old password from
           Kafka.
-          {isOwnUser && (
-            <strong> This connection logs in as this user, so edit its password afterwards.</strong>
-          )}
         </p>
       )}
       <SelectField

@@ -4,20 +4,13 @@ import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { Button } from '../../ui/button.tsx'
 import { AclPreview } from './acl-preview.tsx'
 import { DeleteDialog } from './delete-dialog.tsx'
-import { type LockoutListing, LockoutWarning } from './lockout-warning.tsx'
 import type { Reversal } from './reversal.ts'
 
 /**
  * A button that reverses the result of a permission check. It deletes the ACL that decided the result, or adds the
  * missing Allow ACL.
  */
-export function ReversalButton({
-  listing,
-  reversal,
-}: {
-  readonly listing: LockoutListing | undefined
-  readonly reversal: Reversal | null
-}) {
+export function ReversalButton({ reversal }: { readonly reversal: Reversal | null }) {
   const { readOnlyReason } = useGuardedAction()
   // Keep a copy of the change, because the result of the permission check can change while the dialog is open.
   const [dialogChange, setDialogChange] = useState<Reversal | null>(null)
@@ -30,12 +23,11 @@ export function ReversalButton({
         </Button>
       )}
       {dialogChange?.type === 'deleteAcl' && (
-        <DeleteDialog listing={listing} acls={[dialogChange.acl]} onClose={close} onDeleted={close} />
+        <DeleteDialog acls={[dialogChange.acl]} onClose={close} onDeleted={close} />
       )}
       {dialogChange?.type === 'createAcl' && (
         <ChangeDialog title="Add ACL" confirmLabel="Add ACL" changes={[dialogChange]} onClose={close}>
           <AclPreview label="ACL to create" acls={[dialogChange.acl]} />
-          <LockoutWarning listing={listing} created={[dialogChange.acl]} />
         </ChangeDialog>
       )}
     </>

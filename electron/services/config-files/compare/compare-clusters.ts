@@ -1,10 +1,10 @@
 /** Compares two clusters, and adapts each change to the target. */
 
 import type { ClusterDifference, ObjectScope } from '#contract/config-files'
+import { findOwnPrincipal } from '../../shared/rights/own-principal.ts'
 import { findMinInSyncRisk } from '../cluster-state.ts'
 import { findKeptObjects, getPrunedTopic } from '../find-kept-objects.ts'
 import { findLockout } from '../find-lockout.ts'
-import { findOwnPrincipal } from '../own-principal.ts'
 import { readBrokerConfigs } from '../read-broker-configs.ts'
 import type { LiveCluster } from '../read-live-state.ts'
 import { compareSettings } from './compare-settings.ts'
@@ -47,7 +47,7 @@ export async function compareClusters(
         note: `It stays, because the connection logs in as ${lockout.principal}.`,
       }
     if (lockout !== null) {
-      if (!notes.includes(lockout.warning)) notes.push(lockout.warning)
+      if (lockout.doubt !== null && !notes.includes(lockout.doubt)) notes.push(lockout.doubt)
       return difference
     }
     if (change?.type === 'registerSchema' && obstacles.has(name))

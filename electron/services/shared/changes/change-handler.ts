@@ -77,6 +77,8 @@ export function toPropertyState(
 export interface ChangeDescription
   extends Pick<ChangePreview, 'destroysData' | 'affects' | 'conflict' | 'use' | 'caveat' | 'identity'> {
   readonly state?: ObjectState
+  /** The harm that the handler has found while it read the object. The preview has it among its caveats. */
+  readonly risk?: string | null | undefined
   /** What is applied instead: the change that overrides `conflict`, or one with the state that a retry needs. */
   readonly forcedChange?: ClusterChange
   /** For example `Change config`. */

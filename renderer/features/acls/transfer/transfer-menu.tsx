@@ -1,6 +1,6 @@
 import { Ellipsis } from 'lucide-react'
 import { useMemo, useState } from 'react'
-import { aclKey } from '#contract/acls'
+import { aclKey, type ListedAcls } from '#contract/acls'
 import { MAX_CHANGES } from '#contract/changes'
 import type { CsvForm } from '#contract/logic/csv-text'
 import { plural } from '#contract/logic/format-number'
@@ -12,11 +12,10 @@ import { IconButton } from '../../../ui/button.tsx'
 import { MenuButton, type MenuEntry } from '../../../ui/menu.tsx'
 import { TextArea } from '../../../ui/text-field.tsx'
 import { AclPreview } from '../acl-preview.tsx'
-import { type LockoutListing, LockoutWarning } from '../lockout-warning.tsx'
 import { type AclFormat, formatAcls, parseAcls } from './acl-file.ts'
 
 /** Imports and exports ACLs. */
-export function TransferMenu({ listing }: { readonly listing: LockoutListing }) {
+export function TransferMenu({ listing }: { readonly listing: Pick<ListedAcls, 'acls'> }) {
   const { acls } = listing
   const [isImporting, setIsImporting] = useState(false)
   const { readOnlyReason } = useGuardedAction()
@@ -56,7 +55,7 @@ function ImportDialog({
   listing,
   onClose,
 }: {
-  readonly listing: LockoutListing
+  readonly listing: Pick<ListedAcls, 'acls'>
   readonly onClose: () => void
 }) {
   const [text, setText] = useState('')
@@ -92,7 +91,6 @@ function ImportDialog({
       )}
       {note !== undefined && <p className="secondary">{note}</p>}
       {aclsToAdd.length > 0 && <AclPreview label="ACLs to add" acls={aclsToAdd} />}
-      <LockoutWarning listing={listing} created={aclsToAdd} />
     </ChangeDialog>
   )
 }

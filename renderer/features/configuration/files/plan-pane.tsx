@@ -1,6 +1,7 @@
 import { MAX_CHANGES } from '#contract/changes'
 import type { ConfigPlan } from '#contract/config-files'
 import { plural } from '#contract/logic/format-number'
+import { describeEffect } from '../../../domain/changes/describe-effect.ts'
 import { ValueChange } from '../../../domain/changes/value-change.tsx'
 import { useConnection } from '../../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
@@ -127,7 +128,9 @@ function PlanLines({
             <span className="secondary nowrap">{preview.property}</span>
             <ValueChange {...preview} />
           </span>
-          {preview.isPermanent && <span className="secondary">{preview.consequence}</span>}
+          {(preview.isPermanent || preview.affects !== undefined || preview.caveats.length > 0) && (
+            <span className="secondary">{describeEffect(preview)}</span>
+          )}
         </button>
       ))}
       {hiddenCount > 0 && <p className="configuration-line">And {plural(hiddenCount, 'more line')}.</p>}

@@ -9,7 +9,9 @@ import { requestOauthToken } from '#broker/net/oauth-token'
 import { secureContextOptions } from '#broker/node/system/tls-sockets'
 import { toDistinguishedName } from '#broker/security/distinguished-name'
 import { parsePrincipalMapping } from '#broker/security/principal-mapping'
-import type { BrokerValues } from './read-broker-configs.ts'
+
+/** A value is null if it is not set, and undefined if it is hidden. Kafka hides secrets, and configs such as `super.users`. */
+export type BrokerValues = ReadonlyMap<string, string | null | undefined>
 
 export interface OwnPrincipal {
   /** Without `User:`. There are several if listeners have different rules, because a client does not know its listener. */
