@@ -1,7 +1,7 @@
 /** The metrics that Loupe samples. The ids are stored in the database, so they must not change. */
 
 /** The unit of a metric. `count` means a plain number without a unit. */
-export type MetricUnit = 'count' | 'records' | 'records/s' | '/s' | 'bytes' | 'bytes/s' | 'ms' | '%'
+export type MetricUnit = 'count' | 'records' | 'records/s' | '/s' | 'bytes' | 'bytes/s' | 'ms' | 's' | '%'
 
 /** An attribute of one MBean, or of all MBeans that match a pattern. */
 export interface MBeanSource {
@@ -111,6 +111,9 @@ export const METRICS = {
     'records',
     fromAdminApi('kafka_consumergroup_lag', { itemKey: 'consumergroup' }),
   ),
+  /** These two come from the verdict of a group, and are sampled only for an alert rule. */
+  group_delay: max('Consumer delay', 's'),
+  group_stuck: max('Group is stuck', 'count'),
   group_records_out: sum(
     'Records consumed',
     'records/s',

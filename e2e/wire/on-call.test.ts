@@ -306,6 +306,15 @@ describe.each(Object.entries(CLUSTERS))('on %s', (_name, startCluster) => {
     await expect
       .poll(() => texts.join(), POLL)
       .toContain(`stuck: up to ${listWaiting('stuck').length} records`)
+    for (const [metric, threshold] of [
+      ['group_delay', 60],
+      ['group_stuck', 0],
+    ] as const)
+      await client.metrics.saveRule({
+        connectionId,
+        rule: { ...rule, id: metric, name: metric, metric, item: '', threshold },
+      })
+    await expect.poll(() => texts.join(), POLL).toMatch(/Warning: group_delay\. Far, [^:]+: (up to )?\d+ \w+/)
     proxy.close()
     await expect
       .poll(() => texts.join(), POLL)

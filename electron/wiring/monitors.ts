@@ -89,6 +89,7 @@ export function createMonitors(
     intervalMs: sampleIntervalMs,
     connections,
     readProblems: (connectionId, signal) => services().health.services({ connectionId }, { signal }),
+    readGroups: (connectionId, signal) => services().history.groups({ connectionId }, { signal }),
     localNodes: (id) => clusters.find(id)?.host.metricsNodes ?? [],
   })
   resources.defer(() => collector.dispose())

@@ -56,6 +56,7 @@ export interface ClusterFacts extends HealthFacts {
 export function findAttentionItems(facts: ClusterFacts): readonly AttentionItem[] {
   const leaderless = leaderlessItems(facts)
   const underReplicated = [...brokerItems(facts), ...outOfSyncItems(facts)]
+  const groups = groupItems(facts)
   const disks = diskItems(facts.summary.brokers)
   const services = [...(facts.services?.items ?? [])]
   // A rule is not listed again if its problem already has an item that is at least as serious.
@@ -63,6 +64,7 @@ export function findAttentionItems(facts: ClusterFacts): readonly AttentionItem[
     ['offline_partitions', leaderless],
     ['under_replicated_partitions', underReplicated],
     ['disk_used', disks],
+    ['group_stuck', groups],
     ['service_problems', services],
     ['remote_failing_replicas', services.filter(({ id }) => id.startsWith('tier-'))],
   ])
@@ -78,7 +80,7 @@ export function findAttentionItems(facts: ClusterFacts): readonly AttentionItem[
     ...underReplicated,
     ...services,
     ...ruleItems(otherRules),
-    ...groupItems(facts),
+    ...groups,
     ...disks,
   ]
   return [...items.filter(({ tone }) => tone === 'bad'), ...items.filter(({ tone }) => tone === 'notice')]

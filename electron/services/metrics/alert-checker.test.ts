@@ -1,8 +1,12 @@
 import { expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
 import { listSeeds } from '#broker/testing/case-counts'
+import { exactFigure, unknownFigure } from '#contract/figure'
+import type { GroupStats } from '#contract/history'
 import { AlertRule } from '#contract/metrics'
 import { AlertChecker } from './alert-checker.ts'
+import { describeAlerts } from './describe-alerts.ts'
+import { toVerdictSamples } from './verdict-samples.ts'
 
 const STEP_MS = 10_000
 const GROUPS = ['bill', 'billing', 'billing-eu', 'rebill', 'mail']
@@ -48,4 +52,35 @@ it.each(listSeeds(20))('tells a receiver of each series that stays beyond the th
     }
     expect(heard).toEqual(new Set(watched.filter((group) => (highCounts.get(group) ?? 0) > stepCount)))
   }
+})
+
+it('names the record of a stuck group, and does not resolve its alert while the verdict is unknown', () => {
+  const base = {
+    item: '',
+    comparison: 'above',
+    forMs: 0,
+    severity: 'warning',
+    isEnabled: true,
+    silencedUntilMs: 0,
+  } as const
+  const rules = [
+    { ...base, id: 'stuck', name: 'Stuck', metric: 'group_stuck', threshold: 0 },
+    { ...base, id: 'delay', name: 'Delay', metric: 'group_delay', threshold: 300 },
+  ] as const
+  const checker = new AlertChecker([])
+  const check = (verdict: Partial<GroupStats['verdict']>, seconds: number | null) => {
+    const delay = seconds === null ? unknownFigure('', 0) : exactFigure(seconds, 0)
+    const group = { groupId: 'billing', delay, verdict } as GroupStats // the samples need no other field
+    return checker
+      .check(rules, toVerdictSamples([group]), 0)
+      .map((alert) => describeAlerts(alert, [alert], 'Far').body)
+  }
+  expect(check({ kind: 'slow' }, 299)).toEqual([])
+  expect(check({ kind: 'stuck', stuckAt: { topic: 'orders', partition: 2, offset: 7 } }, 600)).toEqual([
+    'Far, billing: stuck at offset 7 of orders-2',
+    'Far, billing: 10 min',
+  ])
+  expect(check({ kind: 'unknown' }, null)).toEqual([])
+  expect(check({ kind: 'stopped' }, 700)).toEqual(['Far, billing: stopped'])
+  expect(check({ kind: 'keepsUp' }, 0)).toEqual(['Far, billing is within the threshold again.'])
 })

@@ -93,7 +93,11 @@ export class AlertChecker {
     const query = { metric, item: rule.item || undefined }
     const series = samples
       .filter((sample) => matchesQuery(query, sample))
-      .map((sample) => ({ subject: describeSubject(sample), ...judge(rule, sample) }))
+      .map((sample) => ({
+        subject: describeSubject(sample),
+        ...(sample.detail && { detail: sample.detail }),
+        ...judge(rule, sample),
+      }))
       .sort((a, b) => (comparison === 'above' ? b.value - a.value : a.value - b.value))
     const verdicts = new Map(series.map(({ subject, isBreach }) => [subject, isBreach]))
     const breaches = new Map<string, RuleBreach>()
@@ -109,7 +113,10 @@ export class AlertChecker {
       // A problem of a service that has ended while the app was closed has no series.
       const hasEnded = metric === PROBLEMS_METRIC && previous === undefined && series.length > 0
       const isBreach = breaches.has(subject) || (verdicts.has(subject) ? verdicts.get(subject) : !hasEnded)
-      if (isBreach === false) return this.#resolve(alert, nowMs)
+      if (isBreach === false) {
+        const { detail } = series.find((each) => each.subject === subject) ?? {}
+        return this.#resolve(alert, nowMs).map((ended) => ({ ...ended, ...(detail && { detail }) }))
+      }
       const lastAtMs = verdicts.has(subject) ? nowMs : (previous?.sampledAtMs.get(subject) ?? nowMs)
       if (nowMs - lastAtMs > MAX_NO_DATA_MS)
         return this.#resolve(alert, lastAtMs, 'There are no more samples. The problem may still exist.')
@@ -120,7 +127,7 @@ export class AlertChecker {
     const started = [...breaches.values()]
       .filter(({ subject, sinceMs }) => !sampledAtMs.has(subject) && nowMs - sinceMs >= rule.forMs)
       .slice(0, Math.max(0, MAX_FIRING_PER_RULE - sampledAtMs.size))
-      .map(({ subject, value, isUpperBound }) => ({
+      .map(({ subject, value, isUpperBound, detail }) => ({
         ruleId: id,
         name,
         metric,
@@ -128,6 +135,7 @@ export class AlertChecker {
         subject,
         value,
         ...(isUpperBound && { isUpperBound }),
+        ...(detail && { detail }),
         startedAtMs: nowMs,
         endedAtMs: null,
       }))

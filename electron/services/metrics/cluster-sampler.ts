@@ -4,6 +4,7 @@
  */
 import type { KafkaClient } from '#broker'
 import { describeError } from '#broker/base/logger'
+import type { GroupStats } from '#contract/history'
 import { METRICS_INTERVAL_MS } from '#contract/metrics'
 import {
   type HistorySample,
@@ -19,6 +20,7 @@ import { EndpointSampler, type EndpointSources } from './endpoint-sampler.ts'
 import type { TimedSample } from './metric-store.ts'
 import { PROBLEMS_METRIC, type ProblemReading, ProblemSamples } from './problem-samples.ts'
 import { largestSamples, type Sample, seriesKey } from './sample.ts'
+import { DELAY_METRIC, STUCK_METRIC, toVerdictSamples } from './verdict-samples.ts'
 
 const ADMIN_TIMEOUT_MS = 4_000
 
@@ -57,6 +59,7 @@ export interface ClusterSources extends EndpointSources {
   /** Default: true. */
   readonly watchesConfigs?: () => boolean
   readonly readProblems?: () => Promise<ProblemReading> | undefined
+  readonly readGroups?: () => Promise<readonly GroupStats[]> | undefined
 }
 
 export class ClusterSampler {
@@ -116,15 +119,17 @@ export class ClusterSampler {
       this.#configWatcher = new ConfigWatcher()
     }
     const events: UntimedEvent[] = []
-    const [adminSamples, endpointSamples, problemSamples] = await Promise.all([
+    const [adminSamples, endpointSamples, problemSamples, verdictSamples] = await Promise.all([
       this.#readAdmin(events),
       this.endpoints.sample(events),
       this.#readProblems(),
+      this.#readVerdicts(),
     ])
     const newSamples = new Map([
       ...adminSamples,
       ['endpoints', endpointSamples],
       ['problems', problemSamples],
+      ['verdicts', verdictSamples],
     ])
     if (this.#pendingLagSample !== null) {
       newSamples.set(
@@ -217,6 +222,12 @@ export class ClusterSampler {
       for (const source of ['metadata', 'sizes', 'history']) this.#latestBySource.delete(source)
     }
     return newSamples
+  }
+
+  async #readVerdicts(): Promise<Sample[]> {
+    if (!this.#sources.watchedMetricIds().some((id) => id === DELAY_METRIC || id === STUCK_METRIC)) return []
+    // If the cluster does not answer, the rules get no samples, and `clusterProblem` has the cause.
+    return toVerdictSamples((await this.#sources.readGroups?.()?.catch(() => [])) ?? [])
   }
 
   async #readProblems(): Promise<Sample[]> {

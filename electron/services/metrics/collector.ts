@@ -4,6 +4,7 @@ import { setMaxListeners } from 'node:events'
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
+import type { GroupStats } from '#contract/history'
 import { joinNames } from '#contract/logic/health/attention'
 import { METRICS_INTERVAL_MS } from '#contract/metrics'
 import { type ConnectionId, isLocalId } from '#contract/values'
@@ -50,6 +51,7 @@ export interface CollectorOptions {
   readonly isUnreachable?: (id: ConnectionId) => boolean
   readonly roundMsOf?: (id: ConnectionId) => number
   readonly readProblems?: (id: ConnectionId, signal: AbortSignal) => Promise<ProblemReading>
+  readonly readGroups?: (id: ConnectionId, signal: AbortSignal) => Promise<readonly GroupStats[]>
   readonly localNodes: (id: ConnectionId) => readonly {
     readonly nodeId: number
     readonly isBroker: boolean
@@ -112,6 +114,7 @@ export class Collector {
         endpoints: () => this.endpointsOf(id),
         marksEndpointFailures: !isLocalId(id),
         readProblems: () => this.options.readProblems?.(id, this.#abortController.signal),
+        readGroups: () => this.options.readGroups?.(id, this.#abortController.signal),
         watchedMetricIds: () => {
           const { pins, rules } = this.settings.get(id)
           return [...pins.map(({ chart }) => chart), ...rules.map(({ metric }) => metric)]

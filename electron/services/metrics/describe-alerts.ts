@@ -1,3 +1,4 @@
+import { formatRoughDuration } from '#contract/logic/health/forecast-text'
 import type { AlertChange } from './alert-checker.ts'
 import { getMetricDefinition, UNREACHABLE_METRIC } from './sample.ts'
 
@@ -6,7 +7,7 @@ const MAX_NAMED_ALERTS = 10
 
 /** Returns the text of a notification for alerts of one rule that have changed in the same way as the first argument. */
 export function describeAlerts(
-  { name, metric, severity, endedAtMs, endReason }: AlertChange,
+  { name, metric, severity, endedAtMs, endReason, detail }: AlertChange,
   alerts: readonly AlertChange[],
   clusterName: string,
 ): { title: string; body: string } {
@@ -17,6 +18,8 @@ export function describeAlerts(
   }
   const nameOf = ({ subject }: AlertChange) => (subject === '' ? '' : `, ${subject}`)
   if (endReason !== undefined) return { title: `Ended: ${name}`, body: `${list(nameOf)}: ${endReason}` }
+  if (endedAtMs !== null && detail !== undefined)
+    return { title: `Resolved: ${name}`, body: list((alert) => `${nameOf(alert)}: ${alert.detail}`) }
   if (endedAtMs !== null) {
     const state =
       metric === UNREACHABLE_METRIC ? 'answers' : `${alerts.length > 1 ? 'are' : 'is'} within the threshold`
@@ -24,12 +27,14 @@ export function describeAlerts(
   }
   const { unit } = getMetricDefinition(metric)
   const amountOf = ({ value, isUpperBound }: AlertChange) =>
-    `${isUpperBound ? 'up to ' : ''}${Number(Math.abs(value) < 1 ? value.toPrecision(2) : value.toFixed(2))}${unit === 'count' ? '' : ` ${unit}`}${isUpperBound ? ', with those without a commit' : ''}`
+    unit === 's'
+      ? `${isUpperBound ? 'up to ' : ''}${formatRoughDuration(value)}`
+      : `${isUpperBound ? 'up to ' : ''}${Number(Math.abs(value) < 1 ? value.toPrecision(2) : value.toFixed(2))}${unit === 'count' ? '' : ` ${unit}`}${isUpperBound ? ', with those without a commit' : ''}`
   return {
     title: `${severity === 'critical' ? 'Critical' : 'Warning'}: ${name}`,
     body:
       metric === UNREACHABLE_METRIC
         ? `Loupe cannot reach ${clusterName}.`
-        : list((alert) => `${nameOf(alert)}: ${amountOf(alert)}`),
+        : list((alert) => `${nameOf(alert)}: ${alert.detail ?? amountOf(alert)}`),
   }
 }

@@ -14,8 +14,10 @@ export interface Sample {
   readonly value: number
   /** True if a part of the sum could not be read. Charts leave it out, and a rule uses it only above its threshold. */
   readonly isLowerBound?: boolean
-  /** For a lag: the records in partitions without a commit, which `value` leaves out. */
+  /** For a lag or a delay: that of partitions without a commit, which `value` leaves out. */
   readonly uncommittedCount?: number
+  /** Says in words what `value` means. */
+  readonly detail?: string
 }
 
 export const UNREACHABLE_METRIC = 'cluster_unreachable'

@@ -130,9 +130,9 @@ function RuleRow({
         </div>
       </td>
       <td>
-        {title}
-        {rule.item !== '' && ` of ${rule.item}`} {rule.comparison === 'above' ? '>' : '<'}{' '}
-        {formatExactValue(rule.threshold, unit)}
+        {rule.metric === 'group_stuck'
+          ? `${rule.item || 'A group'} is stuck`
+          : `${title}${rule.item && ` of ${rule.item}`} ${rule.comparison === 'above' ? '>' : '<'} ${formatExactValue(rule.threshold, unit)}`}
         {rule.forMs > 0 && ` for ${formatDuration(rule.forMs)}`}
       </td>
       <td>{SEVERITY_LABELS[rule.severity]}</td>
@@ -193,7 +193,7 @@ function HistoryRow({ alert, chartContext }: { readonly alert: Alert; readonly c
       </td>
       <td>
         {alert.isUpperBound && 'up to '}
-        {formatValue(alert.value, resolveMetricDefinition(alert.metric)?.unit ?? 'count')}
+        {alert.detail ?? formatValue(alert.value, resolveMetricDefinition(alert.metric)?.unit ?? 'count')}
         {subject !== '' && `, ${subject}`}
       </td>
       <td>{SEVERITY_LABELS[alert.severity]}</td>

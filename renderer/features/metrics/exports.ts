@@ -9,6 +9,7 @@ const GRAFANA_UNITS: Readonly<Record<MetricUnit, string>> = {
   count: 'short',
   records: 'short',
   'records/s': 'cps',
+  s: 's',
   '/s': 'ops',
   bytes: 'bytes',
   'bytes/s': 'binBps',

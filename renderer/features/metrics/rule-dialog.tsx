@@ -42,14 +42,19 @@ export function RuleDialog({
   const saveMutation = useAction(onClose)
   const updateRule = (fields: Partial<AlertRule>) => setRule({ ...rule, ...fields })
   const definition = resolveMetricDefinition(rule.metric) ?? METRICS.group_lag
-  const itemLabel = getItemTypeLabel(definition)
-  const threshold = parseCompact(thresholdText, ['count', 'records'].includes(definition.unit))
+  const itemLabel = /^group_(delay|stuck)$/.test(rule.metric) ? 'Group' : getItemTypeLabel(definition)
+  /** A verdict is yes or no, so the rule needs no condition. */
+  const isVerdict = rule.metric === 'group_stuck'
+  const threshold = isVerdict
+    ? 0
+    : parseCompact(thresholdText, ['count', 'records'].includes(definition.unit))
   const currentValueText = useCurrentValueText(rule, definition)
   const submit = () => {
     setIsSubmitted(true)
     const ruleToSave = {
       ...rule,
       threshold,
+      comparison: isVerdict ? 'above' : rule.comparison,
       item: rule.item.trim(),
       name: rule.name.trim() || definition.title.slice(0, 200),
     }
@@ -92,23 +97,29 @@ export function RuleDialog({
         />
       )}
       <div className="metric-fields">
-        <SelectField
-          label="Condition"
-          value={rule.comparison}
-          options={[
-            { value: 'above', label: 'Above' },
-            { value: 'below', label: 'Below' },
-          ]}
-          onChange={(comparison) => updateRule({ comparison })}
-        />
-        <TextField
-          autoFocus
-          label={definition.unit === 'count' ? 'Threshold' : `Threshold (${definition.unit})`}
-          help={currentValueText}
-          value={thresholdText}
-          onChange={setThresholdText}
-          error={isSubmitted && !Number.isFinite(threshold) ? 'Enter a number, such as 2.5 or 10k.' : null}
-        />
+        {!isVerdict && (
+          <>
+            <SelectField
+              label="Condition"
+              value={rule.comparison}
+              options={[
+                { value: 'above', label: 'Above' },
+                { value: 'below', label: 'Below' },
+              ]}
+              onChange={(comparison) => updateRule({ comparison })}
+            />
+            <TextField
+              autoFocus
+              label={definition.unit === 'count' ? 'Threshold' : `Threshold (${definition.unit})`}
+              help={currentValueText}
+              value={thresholdText}
+              onChange={setThresholdText}
+              error={
+                isSubmitted && !Number.isFinite(threshold) ? 'Enter a number, such as 2.5 or 10k.' : null
+              }
+            />
+          </>
+        )}
         <SelectField
           label="Duration"
           value={String(rule.forMs)}
