@@ -5,11 +5,12 @@ import { ACCURACY_MARKS, type Figure, numberOf } from '#contract/figure'
 import type { Gap } from '#contract/gaps'
 import { formatCsvText } from '#contract/logic/csv-text'
 import type { Call } from './call.ts'
+import { fitTable } from './fit-table.ts'
 import type { FORMAT_FLAGS } from './flags.ts'
 import { EXIT_CODES, toPrintableText } from './terminal.ts'
 import { hasFailedRead } from './watch-caveats.ts'
 
-/** A longer value is printed in full, but does not widen its column. */
+/** Outside a terminal, a longer value is printed in full, but does not widen its column. */
 const MAX_COLUMN_WIDTH = 60
 const MARKED_NUMBER = /^[≥≤≈]\d+$/
 
@@ -62,7 +63,11 @@ export function formatTable<Field extends string>(
   const isNumber = fields.map((field) =>
     rows.some((row) => typeof row[field] === 'number' || MARKED_NUMBER.test(String(row[field]))),
   )
-  return lines.map(createLineFormatter(lines, isNumber)).join('')
+  // A script that reads a table through a pipe expects one line for each row.
+  const { isTTY, columns } = process.stdout
+  return isTTY && columns > 0 && fields.length > 0
+    ? fitTable(lines, isNumber, columns)
+    : lines.map(createLineFormatter(lines, isNumber)).join('')
 }
 
 /** Returns a function that pads cells to the column widths of `sampleLines`. */

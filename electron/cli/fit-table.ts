@@ -1,0 +1,60 @@
+/** Lays a table out for a terminal. A cell that is too long continues on the next lines of its own column. */
+import { toPrintableText } from './terminal.ts'
+
+const COLUMN_GAP = '  '
+/** A narrower column cannot be read, so a table with very many columns is wider than the terminal instead. */
+const MIN_WRAPPED_WIDTH = 16
+/** A cell is cut after this many lines, except in the last column, which often explains the row. JSON and CSV have it whole. */
+const MAX_CELL_LINES = 4
+
+/** The first of `rows` has the headings. */
+export function fitTable(
+  rows: readonly (readonly string[])[],
+  isRightAligned: readonly boolean[],
+  terminalWidth: number,
+): string {
+  const texts = rows.map((cells) => cells.map(toPrintableText))
+  const widths = chooseWidths(
+    isRightAligned.map((_, index) =>
+      texts.reduce((width, cells) => Math.max(width, cells[index]?.length ?? 0), 1),
+    ),
+    terminalWidth - COLUMN_GAP.length * (isRightAligned.length - 1),
+  )
+  return texts
+    .flatMap((cells) => {
+      const columns = widths.map((width, index) =>
+        wrap(cells[index] ?? '', width, index === widths.length - 1 ? Infinity : MAX_CELL_LINES),
+      )
+      return Array.from({ length: Math.max(...columns.map(({ length }) => length)) }, (_, line) => {
+        const padded = columns.map((lines, index) =>
+          (lines[line] ?? '')[isRightAligned[index] ? 'padStart' : 'padEnd'](widths[index] ?? 0),
+        )
+        return `${padded.join(COLUMN_GAP).trimEnd()}\n`
+      })
+    })
+    .join('')
+}
+
+/** Narrows the widest columns to one common width, so that the short ones stay whole. */
+function chooseWidths(fullWidths: readonly number[], roomWidth: number): number[] {
+  const limitTo = (limit: number) => fullWidths.map((width) => Math.min(width, limit))
+  let limit = Math.max(MIN_WRAPPED_WIDTH, roomWidth)
+  while (limit > MIN_WRAPPED_WIDTH && limitTo(limit).reduce((sum, width) => sum + width, 0) > roomWidth)
+    limit -= 1
+  return limitTo(limit)
+}
+
+/** Breaks after a space or a separator in the second half of a line, and otherwise at its end. */
+function wrap(text: string, width: number, maxLineCount: number): string[] {
+  const lines: string[] = []
+  let rest = text
+  while (rest.length > width) {
+    const start = rest.slice(0, width)
+    if (lines.length === maxLineCount - 1) return [...lines, `${start.slice(0, -1)}…`]
+    const breakIndex = Math.max(...[' ', ',', '.', '-'].map((separator) => start.lastIndexOf(separator))) + 1
+    const end = breakIndex > width / 2 ? breakIndex : width - (/[\uD800-\uDBFF]$/.test(start) ? 1 : 0)
+    lines.push(rest.slice(0, end))
+    rest = rest.slice(end)
+  }
+  return [...lines, rest]
+}
