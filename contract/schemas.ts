@@ -108,6 +108,8 @@ export const FieldChange = z.object({
   change: z.enum(['added', 'removed', 'renamed', 'number', 'type', 'default', 'doc']),
   before: z.string().nullable(),
   after: z.string().nullable(),
+  /** The path of the record or message that is added or removed as a whole, and contains this field. */
+  partOf: z.string().optional(),
 })
 export type FieldChange = z.infer<typeof FieldChange>
 

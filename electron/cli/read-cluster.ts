@@ -9,6 +9,7 @@ import { type Figure, numberOf } from '#contract/figure'
 import type { Gap, ListSubject } from '#contract/gaps'
 import { MAX_SUMMARY_GROUPS } from '#contract/groups'
 import type { GroupStats } from '#contract/history'
+import { foldFieldChanges } from '#contract/logic/fold-field-changes'
 import { UNKNOWN_LAG_REASON } from '#contract/logic/lag'
 import type { ResetStrategy } from '#contract/offsets'
 import type { SchemaText, SchemaType } from '#contract/schemas'
@@ -258,6 +259,7 @@ export async function checkSchema(
     schema,
     ...target
   }: { subject: string; schema: SchemaText; latestReferences?: { name: string; subject: string }[] },
+  { listsEveryField = false } = {},
 ) {
   const check = await client.schemas.check(
     { connectionId, ...target, draft: schema, mayInheritReferences: true },
@@ -295,7 +297,9 @@ export async function checkSchema(
       })),
       ...reasons.map((problem) => ({ version: null, line: null, problem, fix: null })),
     ],
-    changes: check.changes,
+    changes: listsEveryField
+      ? check.changes.map(({ partOf: _partOf, ...change }) => change)
+      : foldFieldChanges(check.changes),
     warnings: [
       ...warnings.map(
         ({ version, position, message }) =>
@@ -366,7 +370,7 @@ export async function checkHealth({ client, connectionId, options }: ClusterCont
     })),
     ...caveats
       .filter(({ effect }) => effect === 'incomplete')
-      .map(({ message }) => ({ level: 'unknown', problem: 'A check has failed', reason: message })),
+      .map(({ message }) => ({ level: 'unknown', problem: 'Not checked', reason: message })),
   ]
   return {
     problems,

@@ -54,7 +54,9 @@ const check = readCommand({
   flags: DRAFT_FLAGS,
   needsBrokers: false,
   run: async (call) => {
-    const { facts, warnings, ...lists } = await checkSchema(call, await readDraft(call))
+    const { facts, warnings, ...lists } = await checkSchema(call, await readDraft(call), {
+      listsEveryField: call.flags.format !== 'table',
+    })
     const { isNewSubject, ...columns } = facts
     const table = isNewSubject ? { ...columns, isCompatible: 'new subject' } : columns
     await printObject(call, { json: { ...facts, warnings }, table, csv: columns }[call.flags.format], lists)

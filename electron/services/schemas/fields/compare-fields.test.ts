@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
 import { listSeeds } from '#broker/testing/case-counts'
+import { foldFieldChanges } from '#contract/logic/fold-field-changes'
 import { schemas } from '#contract/schemas'
 import { compareVersions } from './compare-fields.ts'
 
@@ -98,4 +99,21 @@ it('lists the change of a Protobuf enum that no field uses', () => {
   const user = 'message M { S s = 1; }'
   expect(listChanges('PROTOBUF', state + user, swapped + user)).toEqual([`s ${change}`])
   expect(listChanges('PROTOBUF', state, state + user)).toEqual(['s added null enum of 3'])
+})
+
+it('folds a new message, and a field of a new type, into one change each', () => {
+  const toSchema = (text: string) => ({
+    type: 'PROTOBUF' as const,
+    text: `syntax = "proto3"; ${text}`,
+    references: [],
+  })
+  const previous = 'message Order { string id = 1; }'
+  const next = `message Order { string id = 1; Money total = 2; string note = 3; }
+    message Money { string currency = 1; int64 units = 2; } message Refund { string id = 1; Money amount = 2; }`
+  const fold = (a: string, b: string) =>
+    foldFieldChanges(compareVersions(toSchema(a), toSchema(b)).changes).map(
+      ({ path, change }) => `${path} ${change}`,
+    )
+  expect(fold(previous, next)).toEqual(['total added', 'note added', 'Refund added'])
+  expect(fold(next, previous)).toEqual(['total removed', 'note removed', 'Refund removed'])
 })

@@ -29,7 +29,28 @@ export function compareVersions(previous: Schema | undefined, next: Schema) {
   // A Protobuf serializer registers a descriptor, which has lost the comments of its file.
   const ignoresDocs = isProtobuf && [oldFields, fields].some((list) => list.every(({ doc }) => doc === null))
   const changes = compareFields(oldFields, fields).filter(({ change }) => change !== 'doc' || !ignoresDocs)
-  return { fields, changes }
+  const [oldPaths, newPaths] = [oldFields, fields].map(
+    (list) => new Set(list.flatMap(({ path }) => listPrefixes(path))),
+  )
+  // A renamed parent has its path in only one version, but its fields continue.
+  for (const { path, change, before } of changes)
+    if (change === 'renamed') for (const paths of [oldPaths, newPaths]) paths?.add(path).add(before ?? path)
+  const withWhole = (change: FieldChange): FieldChange => {
+    const otherPaths =
+      change.change === 'added' ? oldPaths : change.change === 'removed' ? newPaths : undefined
+    const partOf =
+      otherPaths &&
+      listPrefixes(change.path)
+        .slice(0, -1)
+        .find((prefix) => !otherPaths.has(prefix))
+    return partOf === undefined ? change : { ...change, partOf }
+  }
+  return { fields, changes: changes.map(withWhole) }
+}
+
+/** Returns `a`, `a.b` and `a.b.c` for `a.b.c`. */
+function listPrefixes(path: string): string[] {
+  return path.split('.').map((_, index, names) => names.slice(0, index + 1).join('.'))
 }
 
 /** Returns the changes in the order of the fields. Removed fields come last. */
