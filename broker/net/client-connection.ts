@@ -36,6 +36,7 @@ export const MAX_PENDING_REQUESTS = 256
  * The timeout of a request is extended while its response is still arriving. Data must then arrive every
  * `TRANSFER_CHECK_MS`, and the extension is limited to `MAX_TRANSFER_MS`.
  */
+const MIN_NAMED_TIMEOUT_MS = 50
 const TRANSFER_CHECK_MS = 2_000
 const MAX_TRANSFER_MS = 120_000
 
@@ -197,7 +198,9 @@ export class ClientConnection {
           return
         }
         const timeoutMs = Math.round(waitedMs)
-        fail(new KafkaError('REQUEST_TIMED_OUT', `No response to ${api.name} within ${timeoutMs} ms`))
+        // The last request of a call gets only the time that the earlier ones have left, which can be almost none.
+        const limit = timeoutMs < MIN_NAMED_TIMEOUT_MS ? 'in time' : `within ${timeoutMs} ms`
+        fail(new KafkaError('REQUEST_TIMED_OUT', `No response to ${api.name} ${limit}`))
       }
       let cancelTimer = clock.after(options.timeoutMs, onTimeout)
       const onAbort = () => fail(options.signal?.reason)

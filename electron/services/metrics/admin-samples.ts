@@ -155,7 +155,8 @@ export function historySamples(
     hasUnexplainedAdvance,
   } of samples) {
     if (partition >= 0) continue
-    if (topic !== '') producedByTopic.set(topic, producedCount ?? 0)
+    // The commits of groups and the markers of transactions are no records that an application has produced.
+    if (topic !== '' && !topic.startsWith('__')) producedByTopic.set(topic, producedCount ?? 0)
     if (item === '') continue
     const counts = (uncommittedById.get(item) ?? []).map(countLogOffsets)
     const isLowerBound = unreadGroupIds.has(item) || counts.includes(null)

@@ -39,7 +39,7 @@ export function HealthVerdict({ facts, isFailed, namesProblems = false }: Health
   if (mostSeriousItem === undefined && caveatsText !== '')
     return (
       <span title={caveatsText}>
-        <StateDot tone="unknown" label={`${partitionsText}. Some checks are missing`} />
+        <StateDot tone="unknown" label={`${partitionsText}. Not everything could be checked`} />
       </span>
     )
   if (mostSeriousItem === undefined) return <StateDot tone="good" label={partitionsText} />

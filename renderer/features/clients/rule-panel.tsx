@@ -113,13 +113,13 @@ export function RulePanel({ match, application, cause, audit, onEdit }: RulePane
           ) : (
             <PlainTable
               label="Fault rules"
-              headers={['On', 'Match', 'Trigger', 'Effect', '#Hits', 'Last hit', '']}
+              headers={['Rule', 'Match', 'Trigger', 'Effect', '#Hits', 'Last hit', '']}
             >
               {rules.map((rule) => (
                 <tr key={rule.id}>
                   <td>
                     {rule.state === 'ended' || rule.state === 'paused' ? (
-                      `${rule.id}, ${rule.state}`
+                      `${rule.id} (${rule.state})`
                     ) : (
                       <Checkbox
                         label={rule.id}
