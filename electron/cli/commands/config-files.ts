@@ -3,6 +3,7 @@
 import path from 'node:path'
 import { countOf } from '#broker/base/count-of'
 import { MAX_ACTIVITY_ENTRIES } from '#contract/activity'
+import { advice } from '#contract/caveat'
 import { getConfirmationText } from '#contract/changes'
 import { type ConfigPlan, ObjectKind, type ObjectScope, parseScope } from '#contract/config-files'
 import { AppError } from '#contract/errors'
@@ -114,7 +115,7 @@ export function refuseProblems(
 }
 
 function listCaveats(steps: readonly Step[]) {
-  return steps.flatMap(({ preview }) => preview.caveats)
+  return [...listNotes(steps).map((note) => advice(note)), ...steps.flatMap(({ preview }) => preview.caveats)]
 }
 
 function toRow({ preview: { action, objectName, property, before, after }, source }: Step) {
@@ -146,7 +147,6 @@ export async function confirmAndApply(
   if (
     (await confirmPlan(call, {
       rows: steps.map(toRow),
-      notes: listNotes(steps),
       caveats: listCaveats(steps),
       objectName,
     })) === null
