@@ -90,7 +90,7 @@ it.concurrent.for(listSeeds(2))(
     }
     const readCommittedCount = async () => {
       const [group] = await connect.client.admin.listGroupOffsets([`connect-${name}`])
-      return group?.partitions.reduce((sum, { offset }) => sum + offset, 0)
+      return group?.partitions.reduce((sum, { offset }) => sum + Number(offset), 0)
     }
     await expect.poll(readCommittedCount, SOON).toBe(sent.size)
     expect(new Set(await readStates())).toEqual(new Set(['RUNNING']))
