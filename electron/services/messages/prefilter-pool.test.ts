@@ -1,4 +1,5 @@
 /** A search gives the same rows, counts, warnings and errors with prefilters as without them. */
+import { once } from 'node:events'
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
 import { MessageChannel } from 'node:worker_threads'
 import { expect, it, vi } from 'vitest'
@@ -11,7 +12,7 @@ import type { SchemaText } from '#broker/serde/schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
 import { listSeeds } from '#broker/testing/case-counts'
 import { encodeBatch } from '#broker/wire/record-batch-records'
-import type { ScanEvent, ScanInput } from '#contract/messages'
+import { AUTOMATIC_FORMATS, type ScanEvent, type ScanInput } from '#contract/messages'
 import { parseFilters } from '../../cli/read-records.ts'
 import { createFakeClient, DEFAULT_SCAN_INPUT } from '../../testing/scan-fixture.ts'
 import { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
@@ -187,6 +188,35 @@ it.each(listSeeds(21))('finds and reports the same with prefilters (seed %i)', a
   expect(await search(client, input, { masker, spareThreads })).toEqual(expected)
   expect(spareThreads.freeCount).toBe(2)
   if ('done' in expected && input.order === 'oldest') expect(spareThreads.answerCount).toBeGreaterThan(0)
+})
+
+it.each<[string, Partial<ScanInput>, Buffer]>([
+  [
+    'a time that cannot be read',
+    { filters: parseFilters(['at > 2026-03-09'], true) },
+    Buffer.from('{"at":"03/02/2026"}'),
+  ],
+  [
+    'eight bytes, which can be a Long',
+    { predicate: 'value.kg > 1' },
+    withSchemaFrame(3, Buffer.of(2, 2, 0x78)),
+  ],
+  [
+    'a record for which the condition is slow',
+    { predicate: 'const end = Date.now() + (value.waitMs ?? 0); while (end > Date.now()); return false' },
+    Buffer.from('{"waitMs":40}'),
+  ],
+])('leaves to the scan %s', async (_name, input, value) => {
+  const { port1, port2 } = new MessageChannel()
+  await servePrefilter(
+    { filters: [], predicate: '', ...input, formats: AUTOMATIC_FORMATS, hasRegistry: true },
+    port2,
+  )
+  const bytes = encodeBatch({ records: [{ timestampMs: 1, key: null, value }], baseOffset: 7 })
+  port1.postMessage({ partition: 0, bytes, schemas: [[3, SCHEMAS[3]]] })
+  const [answer] = await once(port1, 'message')
+  port1.close()
+  expect(answer).toEqual(new Set([7]))
 })
 
 it.each<[string, Partial<ScanInput>, Partial<ScanOptions>?]>([

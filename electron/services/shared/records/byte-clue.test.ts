@@ -375,6 +375,16 @@ it.each([
     expect(runFilter(values, decoder, filter)).toEqual([false, 'ruled out', true, 'ruled out'])
 })
 
+// Generated conditions meet these letters too seldom.
+it.each([
+  ['\u212aelvin', 'kelvin'],
+  ['AD\u0130', 'adi'],
+  ['\u017fo far', 'so far'],
+])('does not rule out %s, in which a letter beyond ASCII is another case of one in %s', (stored, value) => {
+  const filter: RecordFilter = { ...createSearchFilter(value), target: { type: 'field', path: ['a'] } }
+  expect(runFilter([Buffer.from(JSON.stringify({ a: stored }))], null, filter)).not.toEqual(['ruled out'])
+})
+
 it('gives a JavaScript condition every field that it reads', () => {
   const uses = [
     ' === 12',
