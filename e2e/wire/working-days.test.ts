@@ -259,7 +259,7 @@ it.each(listSeeds(2))(
       const port = pick(desk.ports)
       const choice = (['take', 'take', 'move', undefined] as const)[random.below(4)]
       const kind = pick(['switch', 'switch', 'switch', 'snapshot', 'snapshot', 'edit', 'create', 'command'])
-      if (desk.clusters.length === 1 || (kind === 'create' && desk.clusters.length < MAX_CLUSTERS))
+      if (kind === 'create' && desk.clusters.length < MAX_CLUSTERS)
         return run(`create at ${port}, ${choice}`, async () => desk.start(await desk.create(port), choice))
       if (kind === 'snapshot') return run(`snapshot of ${name}`, () => desk.useSnapshot(cluster))
       if (kind === 'command') return run('command', () => desk.checkCommand())
@@ -269,6 +269,10 @@ it.each(listSeeds(2))(
       return run(`start ${name}, ${choice}`, () => desk.start(cluster, choice))
     }
     await run('open the app', () => desk.openApp())
+    // Every run begins as most users do: the project takes the usual port, and must still have it on the next day.
+    await run('create at the usual port', async () => desk.start(await desk.create(firstPort), 'take'))
+    await run('command', () => desk.checkCommand())
+    await run('SIGINT, and open the app', () => desk.closeApp('SIGINT').then(() => desk.openApp()))
     for (let day = 0; day < DAY_COUNT; day += 1) {
       for (let step = 0; step < STEPS_PER_DAY; step += 1) await takeStep()
       const signal = pick(['SIGINT', 'SIGKILL'] as const)
