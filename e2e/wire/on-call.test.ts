@@ -185,7 +185,7 @@ describe.each(Object.entries(CLUSTERS))('on %s', (_name, startCluster) => {
           ? `behind is ${listWaiting('behind').length} records behind`
           : (Object.keys(reasons).find((title) => title.startsWith('behind is stuck at offset')) ?? 'stuck')]:
           expect.stringMatching(/^About \d+ h delay/),
-        [`held is stuck at offset ${handled.get('held')?.[0]} of held-0`]:
+        [`held is stuck at offset ${handled.get('held')?.[0]} in partition 0`]:
           expect.stringContaining('open transaction'),
         'stuck may be stuck': expect.stringContaining(
           `Up to ${listWaiting('stuck').length} records can wait in 1 partition`,

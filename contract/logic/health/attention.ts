@@ -239,12 +239,16 @@ function groupItems({ groups, lagHistories }: ClusterFacts): AttentionItem[] {
       // Only a partition without a commit gives an upper bound.
       const isBehind = stuckAt !== undefined || delay.kind !== 'atMost'
       const delayText = formatFigure(delay, formatRoughDuration)
-      const causes = [`${delayText} delay`, absenceReason(lagHistory?.absence ?? null), verdict.reason]
+      const causes = [
+        `${delayText} delay${stuckAt ? ` in ${stuckAt.topic}` : ''}`,
+        absenceReason(lagHistory?.absence ?? null),
+        verdict.reason,
+      ]
       return {
         id: `group-${groupId}`,
         tone: 'notice',
         title: stuckAt
-          ? `${groupId} is stuck at offset ${stuckAt.offset} of ${stuckAt.topic}-${stuckAt.partition}`
+          ? `${groupId} is stuck at offset ${stuckAt.offset} in partition ${stuckAt.partition}`
           : isBehind
             ? `${groupId} is ${formatFigure(lag, (count) => plural(count, 'record'))} behind`
             : `${groupId} may be stuck`,

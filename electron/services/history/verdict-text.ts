@@ -19,7 +19,7 @@ export function explainVerdict(cause: VerdictCause, { stats, waitedMs, name }: E
   const wait = () => formatDuration(Math.max(1, Math.round(waitedMs / 1_000)) * 1_000)
   switch (cause) {
     case 'passedOver':
-      return 'has read newer records in other partitions, but not this one'
+      return 'its consumer has read newer records in other partitions'
     case 'noProgress':
       return `its consumer has not got past this record in ${wait()}`
     case 'restarts':

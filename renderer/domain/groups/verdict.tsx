@@ -19,7 +19,7 @@ export function Verdict({
 }) {
   if (verdict === undefined) return <MissingValue reason="not sampled yet" />
   return (
-    <span className="row" title={capitalize(verdict.reason)}>
+    <span title={capitalize(verdict.reason)}>
       <StateDot tone={TONES[verdict.kind]} label={VERDICT_LABELS[verdict.kind]} />
     </span>
   )

@@ -30,8 +30,10 @@ export function trendText(
       : 'No lag in the topics that you see'
   const isNoneWaiting = partitions.length > 0 && partitions.every((row) => !countWaitingOffsets(row))
   if (lag.kind === 'exact' && isNoneWaiting) return 'No record waits'
-  const { stuckAt, reason } = stats?.verdict ?? {}
-  if (stuckAt) return `Stuck at offset ${stuckAt.offset} of ${stuckAt.topic}-${stuckAt.partition}: ${reason}`
+  const { stuckAt, cause } = stats?.verdict ?? {}
+  if (cause === 'transaction') return 'Stuck: the next record is in an open transaction'
+  if (stuckAt)
+    return `Stuck at offset ${stuckAt.offset} in partition ${stuckAt.partition} of ${stuckAt.topic}`
   if (members.length === 0 && stats?.readPerSecond)
     return ['Commits without members', forecastText(stats.forecast)].filter(Boolean).join(', ')
   if (members.length === 0)

@@ -105,7 +105,7 @@ export function SkipDialog({ target, group, onSkipped, onClose }: SkipDialogProp
           label="Dead letter topic"
           help={
             proposal?.exists && copyTopic === proposal.name
-              ? 'This topic exists. Its consumers get the copy too.'
+              ? `${copyTopic} exists. Its consumers get the copy too.`
               : 'Loupe creates the topic if it does not exist.'
           }
           isData

@@ -70,13 +70,7 @@ export function StuckPartition({ row: { verdict, position, isOutdated }, onSkip 
         >
           {formatLocation(location ?? { topic, partition, offset })}
         </PageLink>
-        <span className="muted fill">
-          Lag{' '}
-          {lagRecords === null
-            ? `at most ${formatInteger(countLogOffsets(position) ?? 0)}`
-            : formatInteger(lagRecords)}
-          , delay <Delay delay={verdict.delay} hasWords />
-        </span>
+        <span className="fill" />
         {location && (
           <>
             {previousOffset !== null && (
@@ -96,6 +90,13 @@ export function StuckPartition({ row: { verdict, position, isOutdated }, onSkip 
           </>
         )}
       </header>
+      <p className="muted">
+        Lag{' '}
+        {lagRecords === null
+          ? `at most ${formatInteger(countLogOffsets(position) ?? 0)}`
+          : formatInteger(lagRecords)}
+        , delay <Delay delay={verdict.delay} hasWords />
+      </p>
       {error !== null && (
         <p className="row" role="alert">
           {errorMessage(error)}{' '}
