@@ -36,6 +36,7 @@ export function PortNotice({
       <span className="fill">
         {isNamed && <strong>{status.settings.name} is not running. </strong>}
         {message}
+        {isNamed && ' The pages show old data.'}
       </span>
       {canMove && button('move', 'Start on other ports')}
       {owners.every((owner) => owner.connectionId !== null) &&
