@@ -1,6 +1,7 @@
 /** Formats and parses config values with units. */
 import { formatBytes, parseBytes } from './format-bytes.ts'
-import { formatDuration, parseDuration } from './format-duration.ts'
+import { formatDuration } from './format-duration.ts'
+import { parseDuration } from './time/parse-duration.ts'
 
 /**
  * Java's `Long.MAX_VALUE`. Configs such as `flush.ms` use it for "never". It is a string because a JavaScript number

@@ -4,7 +4,7 @@ import type { FilterOperator } from '../record-filter.ts'
 import { JSON_NUMBER_PATTERN } from './compare-values.ts'
 import { MAX_UNNAMED_STEPS, type PathOptions, ValueView } from './records/value-view.ts'
 import { compileTextPredicate, type TextComparison } from './text-predicate.ts'
-import { isTimeArray } from './time-forms.ts'
+import { isTimeArray } from './time/time-forms.ts'
 
 /** The operators that compare sizes. */
 export const ORDERING_OPERATORS: ReadonlySet<FilterOperator> = new Set([

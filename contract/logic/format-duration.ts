@@ -38,34 +38,3 @@ function formatTwoUnits(ms: number, { unitMs, name, minorUnitMs, minorName }: Un
   const minor = Math.floor((ms % unitMs) / minorUnitMs)
   return minor === 0 ? `${major} ${name}` : `${major} ${name} ${minor} ${minorName}`
 }
-
-const WEEK_MS = 7 * DAY_MS
-
-/**
- * For each time unit: a regular expression that matches its spellings, and its duration in milliseconds. `m` means
- * minutes.
- */
-const UNITS_MS: readonly (readonly [names: string, ms: number])[] = [
-  ['ms|milliseconds?', 1],
-  ['s|secs?|seconds?', SECOND_MS],
-  ['m|mins?|minutes?', MINUTE_MS],
-  ['h|hrs?|hours?', HOUR_MS],
-  ['d|days?', DAY_MS],
-  ['w|weeks?', WEEK_MS],
-]
-
-const AMOUNT_WITH_UNIT_PATTERN = String.raw`(?<!\d)(\d+(?:\.\d+)?)\s*(${UNITS_MS.map(([names]) => names).join('|')})(?![a-z])`
-const DURATION_PATTERN = new RegExp(String.raw`^(?:${AMOUNT_WITH_UNIT_PATTERN}\s*)+$`, 'i')
-
-/** Parses a duration such as `90 minutes` or `1 h 30 min`. Returns milliseconds, or null if the text is invalid. */
-export function parseDuration(text: string): number | null {
-  const trimmedText = text.trim()
-  if (!DURATION_PATTERN.test(trimmedText)) return null
-  const amounts = [...trimmedText.matchAll(new RegExp(AMOUNT_WITH_UNIT_PATTERN, 'gi'))]
-  return Math.round(amounts.reduce((sum, [, amount, unit = '']) => sum + Number(amount) * unitToMs(unit), 0))
-}
-
-function unitToMs(unit: string): number {
-  // Pattern cost: the names are those of `UNITS_MS`, which repeat nothing.
-  return UNITS_MS.find(([names]) => new RegExp(`^(?:${names})$`, 'i').test(unit))?.[1] ?? 0
-}

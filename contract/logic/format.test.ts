@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { formatDateTime, formatIso, formatTimeOfDay, zoneLabel } from '../../renderer/lib/format-time.ts'
 import { formatBytes, formatRate, parseBytes } from './format-bytes.ts'
-import { formatAgo, formatDuration, parseDuration } from './format-duration.ts'
+import { formatAgo, formatDuration } from './format-duration.ts'
 import { formatCompact, formatInteger, formatPercent, plural } from './format-number.ts'
+import { parseDuration } from './time/parse-duration.ts'
 
 const TIMESTAMP_MS = Date.UTC(2026, 10, 21, 14, 3, 22, 118)
 

@@ -2,10 +2,10 @@ import { AppError } from '../errors.ts'
 import type { RecordFilter } from '../record-filter.ts'
 import { compareValues, JSON_NUMBER_PATTERN } from './compare-values.ts'
 import { compileSpellingSearch } from './escaped-text.ts'
-import { parseDurationValue, parseRecordDuration, SECONDS_PATTERN } from './filter/duration-value.ts'
 import { compileTimeComparison } from './filter/time-value.ts'
 import { listByteTexts } from './hex-text.ts'
 import { foldCase } from './letter-case.ts'
+import { parseDurationValue, parseRecordDuration, SECONDS_PATTERN } from './time/parse-duration.ts'
 
 /** The parts of a filter that decide whether a text matches. */
 export type TextComparison = Pick<RecordFilter, 'operator' | 'value' | 'isCaseSensitive' | 'time' | 'isText'>

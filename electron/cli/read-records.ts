@@ -4,10 +4,9 @@ import type { AppClient } from '#contract'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { toRecordFilter } from '#contract/logic/filter/condition'
-import { parseDurationValue } from '#contract/logic/filter/duration-value'
 import { parseExpression, parseFilterText } from '#contract/logic/filter/parse-expression'
 import { findNearestName } from '#contract/logic/nearest-name'
-import { parseTime } from '#contract/logic/parse-time'
+import { parseTime } from '#contract/logic/time/parse-time'
 import type { PayloadFormat, PayloadFormats, ReadEvent, ScanEnd, SeekPosition } from '#contract/messages'
 import type { RecordFilter } from '#contract/record-filter'
 import type { ConnectionId, Int64 } from '#contract/values'
@@ -21,9 +20,6 @@ const TIME_EXAMPLES = '14:30, yesterday, 2h, or 2026-03-01T09:15Z'
 export function parseTimeText(text: string): Int64 {
   const timestampMs = parseTime(text, { timeZone: 'local', nowMs: Date.now() })
   if (timestampMs !== null) return timestampMs
-  // Kafka's `--by-duration` takes the form `PT2H`.
-  const ageNanos = parseDurationValue(text.replace(/ ago$/, '')) ?? -1n
-  if (ageNanos >= 0n) return Math.max(0, Date.now() - Number(ageNanos / 1_000_000n))
   throw new AppError('invalid-input', `"${text}" is not a time, such as ${TIME_EXAMPLES}.`)
 }
 

@@ -17,8 +17,8 @@ import {
 } from '../../record-filter.ts'
 import { JSON_NUMBER_PATTERN } from '../compare-values.ts'
 import { ORDERING_OPERATORS } from '../field-path.ts'
-import { parseTime, type TimeContext } from '../parse-time.ts'
 import { ANY_CHILD } from '../records/value-view.ts'
+import { parseTime, type TimeContext } from '../time/parse-time.ts'
 import { parseTimeValue } from './time-value.ts'
 
 /** Maximum number of characters of a value or a search text. */

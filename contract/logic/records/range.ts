@@ -6,7 +6,7 @@
 import { z } from 'zod'
 import type { ScanEnd, SeekPosition } from '../../messages.ts'
 import { plural } from '../format-number.ts'
-import { parseTime, type TimeContext } from '../parse-time.ts'
+import { parseTime, type TimeContext } from '../time/parse-time.ts'
 
 /** An empty `from` means the beginning of the log, and an empty `to` its end. */
 export const Range = z.object({ from: z.string().max(1_100), to: z.string().max(100) })

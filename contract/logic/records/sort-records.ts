@@ -2,9 +2,9 @@
 
 import type { RecordSort } from '../../views.ts'
 import { compareValues, JSON_NUMBER_PATTERN } from '../compare-values.ts'
-import { parseRecordDuration } from '../filter/duration-value.ts'
-import { parseRecordTime } from '../filter/time-value.ts'
 import { findJsonRoot, listJsonChildren } from '../json-outline.ts'
+import { parseRecordDuration } from '../time/parse-duration.ts'
+import { parseRecordTime } from '../time/record-time.ts'
 import { type Cell, type CellRecord, compileCellReader } from './cells.ts'
 
 const ISO_TIME = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.(\d+))?(Z|[+-]\d\d:\d\d)$/

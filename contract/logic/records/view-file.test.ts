@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { DEFAULT_VIEW } from '../../views.ts'
-import { parseTime } from '../parse-time.ts'
+import { parseTime } from '../time/parse-time.ts'
 import { parseViewFile, toSavedSearch } from './view-file.ts'
 
 it('gives a date its offset, so that it is the same instant in another zone, and leaves relative times alone', () => {

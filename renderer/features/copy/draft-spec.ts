@@ -1,10 +1,10 @@
 /** Converts between the form and the definition of a copy. */
 import { type CopyRule, type CopySource, type CopySpec, TopicTarget } from '#contract/copy'
 import { Condition, targetText, toRecordFilter } from '#contract/logic/filter/condition'
-import type { TimeContext } from '#contract/logic/parse-time'
 import { formatPartitions, parsePartitions } from '#contract/logic/records/partition-text'
 import { parseEnd, parseStart, withLogEnd } from '#contract/logic/records/range'
 import { parseRuleTarget } from '#contract/logic/rule-target'
+import type { TimeContext } from '#contract/logic/time/parse-time'
 import { getFormatsStorageKey, PayloadFormats, type ScanEnd, type SeekPosition } from '#contract/messages'
 import type { ConnectionId } from '#contract/values'
 import { type CopyDraft, createDraft, type DraftStart, type RuleDraft } from '../../domain/copy/copy-draft.ts'

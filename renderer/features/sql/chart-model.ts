@@ -4,6 +4,7 @@
  */
 
 import { classifySqlType } from '#contract/logic/sql-text'
+import { parseIsoTimeMs } from '#contract/logic/time/record-time'
 import type { SqlColumn, SqlRow } from '#contract/sql'
 
 const MAX_LINE_POINTS = 1_000
@@ -69,7 +70,7 @@ export function buildChartModel(
   const cells = rows
     .map((row) => ({
       label: row[xIndex] ?? 'NULL',
-      atMs: hasTimeAxis ? parseTime(row[xIndex] ?? '') : 0,
+      atMs: hasTimeAxis ? (parseIsoTimeMs(row[xIndex] ?? '') ?? Number.NaN) : 0,
       name: seriesIndex < 0 ? axes.y : (row[seriesIndex] ?? 'NULL'),
       value: Number(row[yIndex] ?? Number.NaN),
     }))
@@ -103,9 +104,4 @@ export function buildChartModel(
     points: [...points.values()].slice(0, maxPoints).sort((a, b) => a.atMs - b.atMs),
     note: notes.filter(Boolean).join(' '),
   }
-}
-
-/** Parses a date or timestamp from a query result. All timestamps in results are in UTC. */
-function parseTime(text: string): number {
-  return Date.parse(text.includes(' ') ? `${text.replace(' ', 'T').replace(/\+00$/, '')}Z` : text)
 }

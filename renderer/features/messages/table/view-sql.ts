@@ -2,12 +2,12 @@
 
 import { JSON_NUMBER_PATTERN } from '#contract/logic/compare-values'
 import { targetText } from '#contract/logic/filter/condition'
-import { parseDurationValue } from '#contract/logic/filter/duration-value'
 import { listByteTexts, parseHexBytes } from '#contract/logic/hex-text'
 import { fieldColumnId, pathOfColumn } from '#contract/logic/records/cells'
 import { ANY_CHILD, isIndex } from '#contract/logic/records/value-view'
 import { findEnvelope } from '#contract/logic/records/wrappers'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql-text'
+import { parseDurationValue } from '#contract/logic/time/parse-duration'
 import type { PayloadPreview, ScanInput } from '#contract/messages'
 import type { RecordFilter } from '#contract/record-filter'
 import type { RecordSort } from '#contract/views'

@@ -1,0 +1,71 @@
+/**
+ * Parses times that the user enters: `14:30`, `yesterday`, `yesterday 9:00`, `2026-03-01 09:15:30`, `2 h ago`, ISO
+ * 8601, epoch milliseconds, and the forms of logs (`time-forms.ts`).
+ */
+
+import { DAY_MS, SECOND_MS } from '#broker/base/units'
+import { openDisplayZone, toInstantMs } from '#broker/base/zone-offset'
+import type { Settings } from '../../settings.ts'
+import type { Int64 } from '../../values.ts'
+import { parseDuration } from './parse-duration.ts'
+import { NANOS_PER_MS, parseRecordTime } from './record-time.ts'
+
+/** Ten digits are the seconds of a time between 2001 and 2286. */
+const EPOCH_SECONDS_DIGITS = 10
+
+/** Shorter numbers are not accepted as epoch milliseconds. The smallest 12-digit timestamp is in 1973. */
+const MIN_EPOCH_DIGITS = 12
+
+/** Maximum number of digits of a 64-bit integer. */
+const MAX_EPOCH_DIGITS = 19
+
+/** What a relative time, or a time without a zone, refers to. */
+export interface TimeContext {
+  readonly timeZone: Settings['timeZone']
+  readonly nowMs: number
+}
+
+/**
+ * Returns epoch milliseconds, or null if the text is not a time. A number of 10 digits is in seconds. One of 12 to 19 digits
+ * is returned unchanged, even if it is in microseconds or nanoseconds, because records can have such timestamps. A time without a date refers to
+ * the current day.
+ */
+export function parseTime(text: string, context: TimeContext): Int64 | null {
+  const bareText = text.trim().replace(/^["'[(]([^,]*(?:,[^,]*)?)["'\])]$/, '$1')
+  if (bareText === 'now') return context.nowMs
+  const ageMs = parseDuration(bareText.replace(/(?<!\s)\s+ago$/, ''))
+  if (ageMs !== null) return Math.max(0, context.nowMs - ageMs)
+  if (/^\d+$/.test(bareText)) return parseTimestamp(bareText)
+  const zone = openDisplayZone(context.timeZone)
+  const [dayAndSpace = '', day = 'today'] = /^(?:(today|yesterday)[ T]?|(?=\d\d?:\d\d))/.exec(bareText) ?? [
+    undefined,
+    '',
+  ]
+  const clock = bareText.slice(dayAndSpace.length)
+  const fullText =
+    day === ''
+      ? bareText
+      : `${resolveDate(day, context.nowMs + zone.offsetMsAt(context.nowMs))}${/^\d/.test(clock) ? ' ' : ''}${clock}`
+  const time = parseRecordTime(fullText, { year: new Date(context.nowMs).getUTCFullYear() })
+  // The name of a zone is not applied, so it counts only after an offset.
+  if (time === null || (!time.hasZone && /[a-z]\]$/i.test(fullText))) return null
+  const timeMs = Number(time.nanos / NANOS_PER_MS)
+  return time.hasZone ? timeMs : toInstantMs(timeMs, zone)
+}
+
+function resolveDate(day: string, wallClockMs: number): string {
+  // On the wall clock, every day has 24 hours.
+  return new Date(wallClockMs - (day === 'today' ? 0 : DAY_MS)).toISOString().slice(0, 10)
+}
+
+/**
+ * Parses an epoch timestamp. Returns large values as strings, because a JavaScript number cannot represent all
+ * timestamps in nanoseconds.
+ */
+function parseTimestamp(digits: string): Int64 | null {
+  if (digits.length === EPOCH_SECONDS_DIGITS) return Number(digits) * SECOND_MS
+  if (digits.length < MIN_EPOCH_DIGITS || digits.length > MAX_EPOCH_DIGITS) return null
+  const value = BigInt(digits)
+  if (BigInt.asIntN(64, value) !== value) return null
+  return Number.isSafeInteger(Number(value)) ? Number(value) : String(value)
+}
