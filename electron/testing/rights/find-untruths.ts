@@ -27,9 +27,13 @@ const REMARKS = new Set([
 const FLAGS = new Set(['isPartial', 'isLagPartial', 'unreadCount'])
 /** Fields that depend on the moment or on the connection. */
 const VOLATILE =
-  /^(sampledAtMs|readAtMs|checkedAtMs|elapsedMs|durationMs|runId|command|connectionId|recordsPerSec|\w*[uU]sableBytes|port|fromMs|toMs|trend|delay|isLoading)$/
-/** A group becomes late while the questions are asked, so only a later answer has this notice. */
-const LATE_GROUP = /"(title|problem)":"[^"]* behind"/
+  /^(sampledAtMs|readAtMs|checkedAtMs|elapsedMs|durationMs|runId|command|connectionId|recordsPerSec|\w*[uU]sableBytes|port|fromMs|toMs|trend|delay(Seconds|Accuracy)?|verdict|isLoading)$/
+/**
+ * A group becomes late while the questions are asked, so only a later answer has this notice. The findings about its
+ * verdict and its rates depend on how long the connection has watched it.
+ */
+const LATE_GROUP =
+  /"(title|problem)":"[^"]* behind"|^"(Stuck|Stopped|Slow|Unknown|Keeps up)(\.| in )|^"In (up to )?\d+ s, the group committed/
 /** What Loupe concludes from the entries that it sees: the worst of them, or that a group reads only plumbing. */
 const DERIVED = /\.lags\[[^\]]*\]\.groupId$|\.worstTopic$|\.nodes\[.*\]\.isInternal$/
 const IDENTITY = [
