@@ -6,7 +6,7 @@ import { partitionKey } from '#broker/base/partition-key'
 import { formatFigure } from '#contract/figure'
 import type { GroupDetail } from '#contract/groups'
 import type { GroupStats } from '#contract/history'
-import { capitalize, forecastText, formatRoughDuration } from '#contract/logic/health/forecast-text'
+import { capitalize, forecastText } from '#contract/logic/health/forecast-text'
 import { describeLagParts } from '#contract/logic/lag'
 import { type PartitionVerdict, VERDICT_LABELS } from '#contract/verdict'
 import { type ClusterContext, describeGroup, toVerdictFields } from '../read-cluster.ts'
@@ -32,7 +32,7 @@ export async function explainLag(context: ClusterContext, groupId: string, secon
     ...facts,
     ...toVerdictFields(stats),
     findings: [
-      `${VERDICT_LABELS[stats?.verdict.kind ?? 'unknown']}. The lag is ${formatFigure(detail.lag, String)}, and the delay is ${stats ? formatFigure(stats.delay, (value) => (value === 0 ? '0 s' : formatRoughDuration(value))) : 'unknown'}.`,
+      `${VERDICT_LABELS[stats?.verdict.kind ?? 'unknown']}. The lag is ${formatFigure(detail.lag, String)}.`,
       ...describePartitions(verdicts),
       ...describeRates(before.detail, detail, stats),
       ...listFacts(detail),

@@ -94,7 +94,7 @@ it('starts, uses, breaks and stops a throw-away cluster without the app', async 
   ])
   await call('reset_group_offsets', { connection, group: 'billing', to: 'earliest', topics: ['orders'] })
   expect((await call('explain_group_lag', { connection, group: 'billing', seconds: 1 })).findings).toEqual([
-    expect.stringMatching(/^Unknown\. The lag is 1, and the delay is about /),
+    'Unknown. The lag is 1.',
     expect.stringMatching(/^Unknown in orders-0 \(offset 0\): has no members/),
     expect.stringContaining('the group committed 0.0 records/s'),
   ])
