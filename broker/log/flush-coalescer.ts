@@ -48,12 +48,17 @@ export class FlushCoalescer {
  * closed segments, because recovery does not rebuild the indexes of segments below the recovery point.
  * @throws DiskError.
  */
-export async function syncSegments(disk: Disk, segments: readonly Segment[]): Promise<void> {
+export async function syncSegments(
+  disk: Disk,
+  segments: readonly Segment[],
+  isLogClosed: () => boolean,
+): Promise<void> {
   for (const [index, segment] of segments.entries()) {
     if (segment.sizeBytes === 0 || segment.isRetired) continue
     const isClosed = index < segments.length - 1
     try {
-      segment.persist()
+      // The log can be deleted during a slow sync. Its folder may then belong to a new topic of the same name.
+      if (!isLogClosed()) segment.persist()
       await syncFile(disk, segment.path)
       if (!isClosed) continue
       for (const path of segment.unsyncedIndexPaths()) await syncFile(disk, path)

@@ -56,6 +56,16 @@ describe('flush.messages', () => {
   })
 })
 
+it('writes no file for a log that is closed during a sync', async () => {
+  const { log, disk } = openTestLog({ config: { segmentBytes: 400, indexIntervalBytes: 1 } })
+  for (let index = 0; index < 13; index += 1) append(log, [`value-${index}`])
+  const flush = log.flush()
+  await Promise.resolve()
+  log.closeWithoutWriting()
+  await flush
+  expect([...disk.openFiles]).toEqual([])
+})
+
 describe('a log after a power failure', () => {
   it('loses at most the records that were not synced, and has no gap', async () => {
     for (const seed of listSeeds(caseCount(200))) {

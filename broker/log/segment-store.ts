@@ -51,6 +51,7 @@ export class SegmentStore {
   readonly #fileRemover: FileRemover
   #segmentsWithLoadedIndexes: Segment[] = []
   #hasIncompleteSwap = false
+  #isClosed = false
 
   constructor(options: SegmentStoreOptions) {
     this.#options = options
@@ -255,7 +256,7 @@ export class SegmentStore {
   /** Syncs all batches at or after `fromOffset`. */
   async sync(fromOffset: number): Promise<void> {
     const { runtime, directory } = this.#options
-    await syncSegments(runtime.disk, this.#segmentList.fromOffset(fromOffset))
+    await syncSegments(runtime.disk, this.#segmentList.fromOffset(fromOffset), () => this.#isClosed)
     if (fromOffset === 0 && this.sizeBytes > 0) await syncTopicId(runtime.disk, directory)
   }
 
@@ -271,6 +272,7 @@ export class SegmentStore {
 
   /** Releases files and timers. Files whose deletion is still pending are deleted at the next startup. */
   close(): void {
+    this.#isClosed = true
     this.#fileRemover.close()
     for (const segment of this.#segmentList.all()) segment.closeFiles()
   }
