@@ -153,6 +153,7 @@ async function findProblem(
   const unknown = changes.find((change) => !isKnown(change))
   if (unknown !== undefined)
     return `This cluster has no ${toResource(unknown).type} config ${unknown.config}.`
+  if (context.isDraft === true) return null
   const result = await resultOrErrorMessage(
     'The check',
     alter(changes, { ...context, validateOnly: true }).then(() => ({})),

@@ -24,6 +24,7 @@ const COSTLY_TYPES: ReadonlySet<ClusterChange['type']> = new Set([
 export async function listWarnings(context: ChangeContext): Promise<Caveat[]> {
   const steps = await describeChanges({
     ...context,
+    isDraft: true,
     changes: context.changes.filter(({ type }) => !COSTLY_TYPES.has(type)),
   })
   const reaches = steps.flatMap(({ description: { affects } }) =>

@@ -82,8 +82,9 @@ function describeQuotaReach({ entity }: QuotaChange): string | undefined {
 /** The cluster decides, because the ranges differ between products. A check that fails for another reason blocks nothing. */
 async function validate(
   { entity, quota: key, value }: QuotaChange,
-  { client, signal }: ChangeContext,
+  { client, signal, isDraft }: ChangeContext,
 ): Promise<string | null> {
+  if (isDraft === true) return null
   const options = { validateOnly: true, signal, timeoutMs: STATS_TIMEOUT_MS }
   try {
     await client.admin.alterQuota({ entity: getEntityComponents(entity), key, value }, options)
