@@ -227,7 +227,11 @@ it('starts with the app only if it ran, with its security, Connect and streaming
   await local().create({ ...SETTINGS, name: 'unused' }, context)
   await app.dispose()
   app = await loupe.startApp()
-  await app.startLocalCluster()
+  const started = app.startLocalCluster()
+  // `staging` waits for `local`, and a call that comes this early waits for `staging`.
+  expect(await local().status(of, context)).toMatchObject({ state: 'starting', isActive: true })
+  await app.services.topics.list(of, context)
+  await started
   expect(await readFirst(local().watch({}, context), () => true)).toMatchObject([
     { connectionId: 'local', state: 'running', securityFolder: null },
     { ...of, state: 'running', settings: { name: 'staging', isSecured: true } },

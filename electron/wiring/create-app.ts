@@ -63,8 +63,7 @@ export async function createApp(options: AppOptions): Promise<App> {
     flushActivity: () => core.activity.close(),
     startLocalCluster: async ({ hasWindow = false } = {}) => {
       void clusters.deleteLeftovers()
-      if (settings.value.startsLocalCluster)
-        await clusters.startWithApp(hasWindow ? startOrder.waitForPage() : undefined)
+      if (settings.value.startsLocalCluster) await clusters.startWithApp(startOrder.begin({ hasWindow }))
       further.balancer.resumeInterrupted()
       await further.copies.resumeInterrupted()
     },

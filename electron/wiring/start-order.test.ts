@@ -11,7 +11,7 @@ function launch(coreCount: number) {
   const host = { pendingStart: new Promise<void>((resolve) => (finishStart = resolve)) }
   const clusters = { list: () => [{ id: 'local', host }] } as unknown as LocalClusters // the order reads no more
   const order = createStartOrder(clusters, clock)
-  void order.waitForPage(coreCount).then(() => events.push('start'))
+  void order.begin({ coreCount }).then(() => events.push('start'))
   const call = (connectionId: string) =>
     order.call(contract.topics.list, { connectionId }, () => events.push(connectionId))
   return { clock, events, order, call, finishStart }

@@ -1,6 +1,6 @@
 /**
  * The order of a launch with a window: its first page comes before the local clusters, whose nodes would take the cores
- * from it. The page's calls to such a cluster wait for its start, because they would fail with "not running".
+ * from it. In each launch, calls to such a cluster wait for its start, because they would fail with "not running".
  */
 import os from 'node:os'
 import type { Clock } from '#broker/base/clock'
@@ -19,12 +19,16 @@ const MAX_CALL_WAIT_MS = 20_000
 export function createStartOrder(clusters: Pick<LocalClusters, 'list'>, clock: Clock) {
   let allowClusters = () => {}
   let whenOverdue: Promise<void> | null = null
+  let cancelTimer = () => {}
   return {
-    dispose: () => allowClusters(),
+    dispose(): void {
+      cancelTimer()
+      allowClusters()
+    },
     /** Resolves when the clusters may start. */
-    waitForPage(coreCount = os.availableParallelism()): Promise<void> {
-      whenOverdue = new Promise((resolve) => clock.after(MAX_CALL_WAIT_MS, resolve))
-      if (coreCount >= ENOUGH_CORES) return Promise.resolve()
+    begin({ hasWindow = true, coreCount = os.availableParallelism() }): Promise<void> {
+      whenOverdue = new Promise((resolve) => (cancelTimer = clock.after(MAX_CALL_WAIT_MS, resolve)))
+      if (!hasWindow || coreCount >= ENOUGH_CORES) return Promise.resolve()
       return new Promise((resolve) => {
         allowClusters = resolve
         clock.after(MAX_PAGE_WAIT_MS, resolve)

@@ -245,18 +245,21 @@ export class LocalClusters {
     this.notify(cluster.id)
   }
 
-  /** Starts the clusters that ran when the app closed. The status of a cluster shows why it did not start. */
-  async startWithApp(whenAllowed?: Promise<void>): Promise<void> {
+  /**
+   * Starts the clusters that ran when the app closed, one after another. All count as starting at once, so that an early
+   * command neither fails nor takes the first for the only one. The status of a cluster shows why it did not start.
+   */
+  async startWithApp(whenAllowed: Promise<void>): Promise<void> {
     // Those that were up come first, so that each port serves the same data as before.
     const rankOf = ({ state }: ManagedCluster) => (state.read().wasUp ? 0 : 1)
+    let previous = whenAllowed
     for (const { id, state, host } of this.list().sort((a, b) => rankOf(a) - rankOf(b)))
       if (!this.#isDisposed && state.read().startsWithApp)
-        await (whenAllowed ? host.startAfter(whenAllowed) : host.start(undefined, { mayMove: true })).catch(
-          (error: unknown) => {
-            state.update({ wasUp: false })
-            this.#options.logger.error('the local cluster did not start', { id, error: describeError(error) })
-          },
-        )
+        previous = host.startAfter(previous).catch((error: unknown) => {
+          state.update({ wasUp: false })
+          this.#options.logger.error('the local cluster did not start', { id, error: describeError(error) })
+        })
+    await previous
   }
 
   /** Deletes the files of operations that a crash has interrupted. Call it before any snapshot is saved. */
