@@ -98,7 +98,7 @@ export function clusterCommand<F extends Flags>(
       const name = definition.nameConnection?.(call.args, flags) ?? flags.connection
       const connection = await selectConnection(
         { ...rest, flags: { ...flags, connection: name } },
-        definition,
+        { ...definition, prefersSaved: definition.nameConnection !== undefined },
       )
       // A command is a new question, so it must not get what the app remembers.
       if (call.backend.isApp) await call.client.access.refresh({ connectionId: connection.id }, call.options)

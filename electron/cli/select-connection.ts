@@ -41,7 +41,7 @@ const DEFAULT_ADDRESS = {
 /** @throws UsageError; AppError with code `not-found`. */
 export async function selectConnection(
   call: BackendCall<typeof CONNECTION_FLAGS>,
-  { needsBrokers = true } = {},
+  { needsBrokers = true, prefersSaved = false } = {},
 ): Promise<ConnectionProfile> {
   const { backend, flags, terminal } = call
   if (
@@ -67,7 +67,9 @@ export async function selectConnection(
     if (!isLocal) return backend.client.connections.attach(address)
   }
   const name = address === null ? flags.connection : LOCAL_CONNECTION_ID
-  const connection = await (name === undefined ? findRunningCluster(call) : findConnection(backend, name))
+  const connection = await (name === undefined
+    ? findRunningCluster(call)
+    : findConnection(backend, name, { prefersSaved }))
   if (backend.needsKeychain(connection.id))
     terminal.note(
       `Only the app can read the keychain. If ${connection.name} needs a password, open the app first.`,
@@ -136,12 +138,23 @@ export function addStartHint(
     : error
 }
 
-/** Finds a saved connection by name or id. The local cluster is reachable even if `loupe cluster` runs it. */
-export async function findConnection(backend: Backend, name: string): Promise<ConnectionProfile> {
+/**
+ * Finds a saved connection by name or id. The local cluster is reachable even if `loupe cluster` runs it.
+ * A project of `--keep-data` and the app's cluster of the same Compose file are both named after its folder. The name
+ * means the one that runs, unless the command starts, stops or deletes the app's cluster (`prefersSaved`).
+ */
+export async function findConnection(
+  backend: Backend,
+  name: string,
+  { prefersSaved = false } = {},
+): Promise<ConnectionProfile> {
   const [project, namesake] = backend.projects.filter((each) => each.name === name)
-  if (project !== undefined) {
-    const profiles = await backend.client.connections.list({})
-    if (namesake === undefined && !profiles.some((saved) => saved.name === name || saved.id === name))
+  if (project !== undefined && namesake === undefined) {
+    const { client, isApp } = backend
+    const saved = (await client.connections.list({})).find((each) => each.name === name || each.id === name)
+    if (saved === undefined) return attachProject(backend, project)
+    const mayYield = !prefersSaved && saved.id !== name && isLocalId(saved.id)
+    if (mayYield && !(isApp && (await client.localCluster.status({ connectionId: saved.id })).isActive))
       return attachProject(backend, project)
   }
   const profile = await findSavedConnection(backend, name)
