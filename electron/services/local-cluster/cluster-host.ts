@@ -522,7 +522,7 @@ export class ClusterHost {
     if (isFullStart) this.#portNotice = [clash?.message, moved].filter(Boolean).join(' ') || undefined
     if (this.#deployment === undefined || (!isFullStart && this.#report !== undefined)) return
     const { finishDeployment } = await import('../shared/compose-files/finish-deployment.ts')
-    this.#report = await finishDeployment(cluster, this.services.running, this.#deployment)
+    this.#report = await finishDeployment(cluster, this.services.running, this.#deployment, { isInApp: true })
   }
 
   async #stopDemoAndServices(): Promise<void> {

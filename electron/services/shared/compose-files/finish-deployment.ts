@@ -22,6 +22,7 @@ export async function finishDeployment(
   cluster: LocalCluster,
   services: ClusterServices | null,
   deployment: Deployment,
+  { isInApp = false } = {},
 ): Promise<DeploymentReport> {
   const refusals = await createResources(cluster, deployment)
   const problems = [...refusals].map(
@@ -39,7 +40,7 @@ export async function finishDeployment(
       ksql: services?.ksql?.containerUrl,
       restProxy: services?.restProxy?.containerUrl,
     },
-    { refusedTopics: [...refusals.keys()], actualId: cluster.clusterId },
+    { refusedTopics: [...refusals.keys()], actualId: cluster.clusterId, isInApp },
   )
   return {
     ...report,

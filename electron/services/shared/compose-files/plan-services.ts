@@ -195,6 +195,7 @@ export function describeDocker(
     readonly uses: readonly AddressUse[]
   },
   addresses: Partial<Record<AddressUse['target'], string | undefined>>,
+  isInApp = false,
 ): string[] {
   if (names.length === 0) return []
   const command = [
@@ -209,13 +210,16 @@ export function describeDocker(
     const replacement = addresses[target]?.replace(/^https?:\/\//, '') ?? "Loupe's address for containers"
     return `${service}: in ${variable}, replace ${address} with ${replacement}.`
   })
+  const bind = isInApp
+    ? 'turn on "Reachable from containers"'
+    : 'start Loupe with --container-bind 172.17.0.1'
   return [
     `${names.join(', ')}: ${formatShellCommand(command)}`,
     ...new Set(changes),
     ...(addresses.bootstrap === undefined
       ? []
       : [
-          `Containers reach Kafka at ${addresses.bootstrap}. With Docker Engine on Linux, give them extra_hosts: ["host.docker.internal:host-gateway"], and start Loupe with --container-bind 172.17.0.1.`,
+          `Containers reach Kafka at ${addresses.bootstrap}. With Docker Engine on Linux, give them extra_hosts: ["host.docker.internal:host-gateway"], and ${bind}.`,
         ]),
   ]
 }

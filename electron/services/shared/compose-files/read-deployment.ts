@@ -57,7 +57,11 @@ export interface Deployment extends DeploymentAccess, Omit<ServicePlan, 'ports'>
   /** The arguments are known after the start. `addresses` are those for containers. */
   describe(
     addresses?: Parameters<typeof describeDocker>[1],
-    outcome?: { readonly refusedTopics?: readonly string[]; readonly actualId?: string | undefined },
+    outcome?: {
+      readonly refusedTopics?: readonly string[]
+      readonly actualId?: string | undefined
+      readonly isInApp?: boolean
+    },
   ): DeploymentReport
 }
 
@@ -140,7 +144,7 @@ export async function readDeployment(
     servicePorts: ports,
     topics,
     acls: hasAuthorizer ? setup.acls : [],
-    describe: (addresses = {}, { refusedTopics = [], actualId = clusterId } = {}) => {
+    describe: (addresses = {}, { refusedTopics = [], actualId = clusterId, isInApp } = {}) => {
       const names = topics.map(({ name }) => name).filter((name) => !refusedTopics.includes(name))
       const hasOtherId = clusterId !== undefined && actualId !== clusterId
       return {
@@ -153,7 +157,7 @@ export async function readDeployment(
           ...(hasOtherId ? [`The cluster id ${clusterId}: the stored data has the id ${actualId}.`] : []),
           ...notes.leftOut,
         ],
-        docker: describeDocker(docker, addresses),
+        docker: describeDocker(docker, addresses, isInApp),
       }
     },
   }
