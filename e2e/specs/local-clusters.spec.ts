@@ -97,6 +97,7 @@ test('starts the cluster of a Compose file, says what it left out, and hands its
   await page.keyboard.press('Enter')
   await expect(page.getByRole('button', { name: 'Connection: shop' })).toBeVisible()
   await expect(page.getByText('zookeeper: not needed.')).toBeVisible(START)
+  await expect(page.getByText('and turn on "Reachable from containers".')).toBeAttached()
   await saveScreenshotVariants(page, 'local-clusters-compose')
   await expectAccessible(page)
   await withKafkaClient(`localhost:${port}`, async (client) =>
@@ -114,6 +115,7 @@ test('starts the cluster of a Compose file, says what it left out, and hands its
   await expect(page.getByRole('radio', { name: /Running.*prod/ })).toBeChecked(START)
   await page.getByRole('radio', { name: /Stopped.*shop/ }).click()
   await saveScreenshot(page, 'local-clusters-stopped')
+  await expect(page.getByRole('button', { name: 'Experiments' })).toBeInViewport({ ratio: 1 })
   await click(page, 'Start cluster')
   await expect(page.getByText(`The port ${port} belongs to ${name}.`)).toHaveCount(1)
   await saveScreenshot(page, 'local-clusters-refused')

@@ -21,7 +21,6 @@ import { formatDateTime } from '../../lib/format-time.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
-import { EmptyState } from '../../ui/empty-state.tsx'
 import { MenuButton, type MenuEntry } from '../../ui/menu.tsx'
 import { Page } from '../../ui/page.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
@@ -146,11 +145,7 @@ function ClusterPage() {
       {status?.state === 'running' && <IdleBrokersNotice connectionId={connectionId} />}
       {status !== undefined && <ComposeReport status={status} />}
       {status !== undefined && <RackStrip status={status} onEdit={() => setDialog('racks')} />}
-      {status !== undefined && nodes.length === 0 ? (
-        <EmptyState title="The local cluster is stopped">
-          The local cluster is a Kafka cluster that runs inside Loupe. It needs no installation or download.
-        </EmptyState>
-      ) : (
+      {(status === undefined || nodes.length > 0) && (
         <div className="nodes-scroll" tabIndex={0} role="group" aria-label="Nodes">
           <NodeTable
             nodes={nodes}
