@@ -21,7 +21,7 @@ export function createStartOrder(clusters: Pick<LocalClusters, 'list'>, clock: C
   let whenOverdue: Promise<void> | null = null
   let cancelTimer = () => {}
   return {
-    dispose(): void {
+    dispose: () => {
       cancelTimer()
       allowClusters()
     },
