@@ -36,8 +36,8 @@ export interface GroupTableProps {
 }
 
 /**
- * Lists the consumer groups with the highest lag. Each row shows the age of the oldest unread record and the time until
- * the lag is zero.
+ * Lists the consumer groups with the highest lag. Each row shows the age of the oldest unread record, the verdict, and
+ * the time until the lag is zero.
  */
 export function GroupTable({ stats, error, groups, unreachableBrokerIds, gaps, maxRows }: GroupTableProps) {
   const connectionId = useConnectionId()
@@ -56,10 +56,10 @@ export function GroupTable({ stats, error, groups, unreachableBrokerIds, gaps, m
         className="overview-table"
         label="Consumer groups by lag"
         isIncomplete={rows.length > maxRows || refusal !== null || missingGroupsNote !== null}
-        headers={['Consumer groups', 'Members', 'Lag', 'Delay', 'Catches up in']}
+        headers={['Consumer groups', 'Members', 'Lag', 'Delay', 'Progress', 'Catches up in']}
       >
         {isLoading ? (
-          <SkeletonRows count={3} columnCount={5} />
+          <SkeletonRows count={3} columnCount={6} />
         ) : (
           rows
             .slice(0, maxRows)
@@ -112,17 +112,14 @@ function GroupRow({
         <Delay delay={delay} hiddenReason={hiddenReason} />
       </td>
       <td>
-        {verdict.kind === 'stuck' ? (
-          <Verdict verdict={verdict} />
-        ) : (
-          <CatchUpTime
-            forecast={
-              hiddenReason !== null && forecast.trend === 'noLag'
-                ? { ...forecast, trend: 'unclear' }
-                : forecast
-            }
-          />
-        )}
+        <Verdict verdict={verdict} />
+      </td>
+      <td>
+        <CatchUpTime
+          forecast={
+            hiddenReason !== null && forecast.trend === 'noLag' ? { ...forecast, trend: 'unclear' } : forecast
+          }
+        />
       </td>
     </tr>
   )
