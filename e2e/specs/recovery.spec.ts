@@ -23,6 +23,10 @@ test('skips a broken record, undoes the skip, and sends the repaired copy back',
     ])
   })
   const dialog = page.getByRole('dialog')
+  await goToRoute(page, '#/c/local/overview')
+  await expect(page.getByRole('table', { name: 'Consumer groups by lag' })).toContainText(/Stopped|Unknown/, {
+    timeout: 30_000,
+  })
   await goToRoute(page, '#/c/local/groups/billing?tab=stuck')
   const partition = page.getByRole('region', { name: 'invoices-0' })
   await expect(partition).toContainText('The value is not valid JSON.')

@@ -17,6 +17,8 @@ export interface StreamView<T> {
   readonly droppedCount: number
   /** Closes the stream, clears the buffer and opens the stream again. */
   readonly restart: () => void
+  /** Opens the stream again, and keeps its items. A stream that polls then answers at once. */
+  readonly refresh: () => void
   /** Clears the buffer. The stream stays open. */
   readonly clear: () => void
 }
@@ -41,7 +43,7 @@ export type OpenStream<T> = (signal: AbortSignal) => AsyncIterable<T>
 
 const REOPEN_BACKOFF = { firstMs: 500, maxMs: 10_000 }
 
-type Snapshot<T> = Omit<StreamView<T>, 'restart' | 'clear'>
+type Snapshot<T> = Omit<StreamView<T>, 'restart' | 'refresh' | 'clear'>
 
 const IDLE_SNAPSHOT: Snapshot<never> = {
   items: [],
@@ -83,11 +85,12 @@ export function useStream<T>(open: OpenStream<T>, options: StreamOptions): Strea
     return () => controller.abort()
   }, [open, capacity, isEnabled, shouldReopen, restartCount, clear])
 
+  const refresh = useCallback(() => setRestartCount((count) => count + 1), [])
   const restart = useCallback(() => {
     clear()
-    setRestartCount((count) => count + 1)
-  }, [clear])
-  return { ...view, restart, clear }
+    refresh()
+  }, [clear, refresh])
+  return { ...view, restart, refresh, clear }
 }
 
 /** Returns the latest item of a stream. Reopens the stream automatically. */

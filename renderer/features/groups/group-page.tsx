@@ -163,7 +163,7 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
         ) : tab !== 'lag' ? (
           <>
             <GroupNotice detailStream={detailStream} />
-            {detail && tab === 'stuck' && <StuckTab detail={detail} />}
+            {detail && tab === 'stuck' && <StuckTab detail={detail} onMoved={detailStream.refresh} />}
             {detail?.topology && tab === 'topology' && (
               <TopologyTab topology={detail.topology} members={detail.members} />
             )}

@@ -54,7 +54,9 @@ export function StuckPartition({ row: { verdict, position, isOutdated }, onSkip 
   const findings = [
     verdict.kind === 'stopped' && verdict.isSuspect
       ? 'The group has read its other partitions further than this one.'
-      : `${capitalize(verdict.reason)}.`,
+      : verdict.cause === 'noMembers'
+        ? `The group ${verdict.reason}.`
+        : `${capitalize(verdict.reason)}.`,
     ...(offset < (startOffset ?? 0)
       ? [`The committed offset ${offset} was deleted. The consumer follows its auto.offset.reset, or fails.`]
       : []),

@@ -42,7 +42,13 @@ const HEADLINES: Readonly<Record<VerdictKind, string>> = {
   keepsUp: 'The group keeps up.',
 }
 
-export function StuckTab({ detail }: { readonly detail: GroupDetail }) {
+interface StuckTabProps {
+  readonly detail: GroupDetail
+  /** Called after a skip and after its undo, because a remote group is otherwise read only every few seconds. */
+  readonly onMoved: () => void
+}
+
+export function StuckTab({ detail, onMoved }: StuckTabProps) {
   const { data, error, refetch } = useQuery({
     ...contractQuery(useClient(), 'history.verdicts', {
       connectionId: useConnectionId(),
@@ -84,7 +90,12 @@ export function StuckTab({ detail }: { readonly detail: GroupDetail }) {
   return (
     <>
       {skipped !== null && (
-        <SkippedNotice key={skipped.result.snapshotId} skipped={skipped} groupId={detail.groupId} />
+        <SkippedNotice
+          key={skipped.result.snapshotId}
+          skipped={skipped}
+          groupId={detail.groupId}
+          onUndone={onMoved}
+        />
       )}
       {error !== null && <Notice role="alert">{errorMessage(error)}</Notice>}
       {unknownCount > 0 && (
@@ -136,7 +147,15 @@ export function StuckTab({ detail }: { readonly detail: GroupDetail }) {
         </PageScroll>
       )}
       {target !== null && (
-        <SkipDialog target={target} group={detail} onSkipped={setSkipped} onClose={() => setTarget(null)} />
+        <SkipDialog
+          target={target}
+          group={detail}
+          onSkipped={(record) => {
+            setSkipped(record)
+            onMoved()
+          }}
+          onClose={() => setTarget(null)}
+        />
       )}
     </>
   )
@@ -149,7 +168,15 @@ function describeVerdict({ kind, reason }: GroupVerdict): string {
   return kind === 'stuck' ? '' : `${capitalize(reason)}.`
 }
 
-function SkippedNotice({ skipped, groupId }: { readonly skipped: SkippedRecord; readonly groupId: string }) {
+function SkippedNotice({
+  skipped,
+  groupId,
+  onUndone,
+}: {
+  readonly skipped: SkippedRecord
+  readonly groupId: string
+  readonly onUndone: () => void
+}) {
   const { target, deadLetterTopic, result } = skipped
   const client = useClient()
   const connectionId = useConnectionId()
@@ -174,6 +201,7 @@ function SkippedNotice({ skipped, groupId }: { readonly skipped: SkippedRecord; 
         })
       )
     },
+    onSuccess: onUndone,
   })
   const isUndone = Boolean(undo.data)
   return (

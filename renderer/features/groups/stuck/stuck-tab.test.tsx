@@ -1,0 +1,39 @@
+import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } from '@tanstack/react-router'
+import { expect, it, vi } from 'vitest'
+import { exactFigure } from '#contract/figure'
+import { renderWithClient } from '../../../testing/render-with-client.tsx'
+import { StuckTab } from './stuck-tab.tsx'
+
+const PLACE = { topic: 'orders', partition: 2 }
+const VERDICT = { kind: 'stuck', cause: 'restarts', reason: '', isSuspect: true, delay: exactFigure(60, 0) }
+const PAYLOAD = { text: '{', format: 'string', sizeBytes: 1 }
+/** The tab reads only these fields of each answer. */
+const partly = (value: object) => value as never
+
+it('has the group read again after a skip, so that the skipped record is not offered twice', async () => {
+  const onMoved = vi.fn()
+  const partitions = [{ ...PLACE, committedOffset: 6, startOffset: 0, endOffset: 9, lagRecords: 3 }]
+  const detail = partly({ groupId: 'billing', kind: 'classic', members: [], gaps: [], partitions })
+  const routeTree = createRootRoute({ component: () => <StuckTab detail={detail} onMoved={onMoved} /> })
+  const router = createRouter({ routeTree, history: createMemoryHistory() })
+  const record = { ...PLACE, offset: 6, timestampMs: 0, key: PAYLOAD, value: PAYLOAD }
+  const screen = await renderWithClient(<RouterProvider router={router} />, {
+    history: {
+      verdicts: async () =>
+        partly({
+          groups: [{ verdict: VERDICT }],
+          partitions: [{ ...PLACE, ...VERDICT, offset: 6, nextOffset: 6 }],
+        }),
+    },
+    recovery: {
+      explainPosition: async () =>
+        partly({ record, caveats: [], differences: [], decodingProblem: 'No JSON.' }),
+      findDeadLetterTopic: async () => partly({ name: 'orders.DLT', exists: true }),
+      skipRecord: async () => partly({ snapshotId: '1', partitions: [] }),
+    },
+  })
+  await screen.getByRole('button', { name: 'Skip this record…' }).click()
+  await expect.element(screen.getByText(/DLT exists/)).toBeVisible()
+  await screen.getByRole('button', { name: 'Skip', exact: true }).click()
+  await expect.poll(() => onMoved).toHaveBeenCalledOnce()
+})
