@@ -48,6 +48,19 @@ test('charts an MBean, fires an alert, and zooms in on a time range', { tag: '@e
   await expect(
     page.getByRole('table', { name: 'History' }).getByRole('row', { name: /BrokerState/ }),
   ).toContainText('Firing')
+  // A long subject wraps, and leaves the time and the severity on one line each.
+  const lineCounts = await page
+    .getByRole('table', { name: 'History' })
+    .getByRole('row', { name: /BrokerState/ })
+    .evaluate((row) => {
+      row.children[3]?.append(' prod.billing-service.customer-account-listener'.repeat(8))
+      return [1, 4].map((index) => {
+        const range = document.createRange()
+        range.selectNodeContents(row.children[index] ?? row)
+        return range.getClientRects().length
+      })
+    })
+  expect(lineCounts).toEqual([1, 1])
   await selectMenuItem(page, 'BrokerState Value actions', 'Silence for 1 hour')
   await expect(page.getByText(/Silenced until/)).toBeVisible()
   await openView(page, 'Pinned')

@@ -120,7 +120,9 @@ function RuleRow({
   const isSilenced = rule.silencedUntilMs > nowMs()
   return (
     <tr>
-      <th scope="row">{rule.name}</th>
+      <th scope="row" data-wraps>
+        {rule.name}
+      </th>
       <td>
         <div className="row">
           <StateDot {...STATE_DOTS[rule.state]} />
@@ -129,7 +131,7 @@ function RuleRow({
           )}
         </div>
       </td>
-      <td>
+      <td data-wraps>
         {rule.metric === 'group_stuck'
           ? `${rule.item || 'A group'} is stuck`
           : `${title}${rule.item && ` of ${rule.item}`} ${rule.comparison === 'above' ? '>' : '<'} ${formatExactValue(rule.threshold, unit)}`}
@@ -182,7 +184,9 @@ function HistoryRow({ alert, chartContext }: { readonly alert: Alert; readonly c
   const { startedAtMs, endedAtMs, subject } = alert
   return (
     <tr>
-      <th scope="row">{alert.name}</th>
+      <th scope="row" data-wraps>
+        {alert.name}
+      </th>
       <td>{formatTimeOrDateTime(startedAtMs, chartContext.timeZone)}</td>
       <td>
         {endedAtMs === null ? (
@@ -191,7 +195,7 @@ function HistoryRow({ alert, chartContext }: { readonly alert: Alert; readonly c
           formatDuration(Math.max(1, Math.round((endedAtMs - startedAtMs) / 1_000)) * 1_000)
         )}
       </td>
-      <td>
+      <td data-wraps>
         {alert.isUpperBound && 'up to '}
         {alert.detail ?? formatValue(alert.value, resolveMetricDefinition(alert.metric)?.unit ?? 'count')}
         {subject !== '' && `, ${subject}`}

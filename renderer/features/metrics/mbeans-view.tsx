@@ -163,8 +163,10 @@ function MBeanAttributes({
                 const isPinned = pinnedCharts.some(({ id }) => id === pin.chart)
                 return (
                   <tr key={attribute}>
-                    <th scope="row">{attribute}</th>
-                    <td className="mono" title={text}>
+                    <th scope="row" data-wraps>
+                      {attribute}
+                    </th>
+                    <td className="mono" title={text} data-wraps>
                       {isNumber ? text.replace(/(\.(?=\d+$)0*\d{3})\d+/, '$1') : text}
                     </td>
                     <td className="metric-actions">
