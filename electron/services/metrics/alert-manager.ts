@@ -85,9 +85,12 @@ export class AlertManager {
     },
     setWebhook: async ({ connectionId, url, ...choice }) => {
       const webhook = url === null ? null : await this.#testWebhook(connectionId, { url, ...choice })
+      // An address that can no longer be decrypted must not keep the user from replacing it.
+      const previous = await this.#readReceiver(connectionId).catch(() => null)
       this.#options.settings.update(connectionId, { webhook })
       this.#outboxes.get(connectionId)?.close()
       this.#outboxes.delete(connectionId)
+      if (previous?.kind === 'pagerDuty') await this.#resolveAtPrevious(connectionId, previous)
       // A new receiver would otherwise get only the end of an alert that already fires.
       this.#sendFiring(connectionId)
       return {}
@@ -130,6 +133,31 @@ export class AlertManager {
     for (const rule of rules)
       if (webhook?.kind === 'alertmanager' || !isSilenced(rule, nowMs))
         this.#send(id, this.#getOrCreateChecker(id).listAnnounced(rule.id))
+  }
+
+  /**
+   * PagerDuty keeps an incident open until it is told of its end, which it would not hear once the webhook has changed. There
+   * is only one attempt: the new key may belong to the same service, where a late repetition would end an alert that fires.
+   */
+  async #resolveAtPrevious(id: ConnectionId, previous: Receiver): Promise<void> {
+    const { settings, clock, signal, logger, connectionNameOf } = this.#options
+    const { rules, webhook } = settings.get(id)
+    const nowMs = clock.nowMs()
+    const alerts = rules
+      .flatMap((rule) => this.#getOrCreateChecker(id).listAnnounced(rule.id))
+      .map((alert) => ({ ...alert, endedAtMs: nowMs }))
+    try {
+      const current = webhook && (await this.#readReceiver(id))
+      if (alerts.length === 0 || current?.routingKey === previous.routingKey) return
+      for (const post of toPosts(
+        previous,
+        { connectionId: id, clusterName: connectionNameOf(id), alerts },
+        nowMs,
+      ))
+        await postOnce(post, signal)
+    } catch (error) {
+      logger.warn('failed to resolve the alerts at the previous webhook', { error: describeError(error) })
+    }
   }
 
   /** Takes alerts of one rule that have changed in the same way, the worst first. */
