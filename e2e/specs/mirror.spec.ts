@@ -6,6 +6,7 @@ import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'
 import { saveScreenshot, saveScreenshotVariants } from '../screens/screenshot.ts'
 import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
+import { callLocal } from '../screens/workloads.ts'
 
 const START = { timeout: 60_000 }
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
@@ -75,6 +76,13 @@ test('creates a mirror, verifies it, runs a drill and deletes it', async ({ loup
   await goTo(page, 'Connect')
   await expect(page.getByRole('row', { name: /local-cluster-to-standby/ })).toHaveCount(1)
   await saveScreenshot(page, 'mirror-list')
+  await callLocal(page, 'changes.apply', {
+    connectionId: /#\/c\/([^/]+)/.exec(page.url())?.[1],
+    changes: [{ change: { type: 'deleteConnector', connector: 'local-cluster-to-standby-source' } }],
+  })
+  await expect(page.getByRole('row', { name: /Incomplete.*The source connector is missing/ })).toBeVisible(
+    START,
+  )
   await page.getByRole('link', { name: 'local-cluster-to-standby', exact: true }).click()
   await click(page, 'Mirror menu')
   await page.getByRole('menuitem', { name: 'Delete' }).click()

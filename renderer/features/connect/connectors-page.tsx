@@ -38,8 +38,8 @@ import { SelectedConnectors } from './selected-connectors.tsx'
 import { useConnectorActions } from './use-connector-actions.tsx'
 import { type ConnectorRow, useConnectorRows } from './use-connector-rows.ts'
 
-const detailsOf = (row: ConnectorRow) =>
-  row.failure?.cause ?? findConnectorProblem(row)?.text ?? describeTopics(row)
+const problemOf = (row: ConnectorRow) => row.lack ?? findConnectorProblem(row)
+const detailsOf = (row: ConnectorRow) => row.failure?.cause ?? problemOf(row)?.text ?? describeTopics(row)
 
 const COLUMNS: readonly Column<ConnectorRow>[] = [
   {
@@ -60,7 +60,8 @@ const COLUMNS: readonly Column<ConnectorRow>[] = [
     header: 'State',
     width: 170,
     priority: 4,
-    cell: (row) => <ConnectorState {...row} />,
+    cell: (row) =>
+      row.lack ? <StateDot tone={row.lack.tone} label={row.lack.label} /> : <ConnectorState {...row} />,
     sortBy: ({ state }) => state,
   },
   { id: 'type', header: 'Type', width: 76, cell: ({ type }) => capitalize(type), sortBy: ({ type }) => type },
@@ -97,9 +98,9 @@ const COLUMNS: readonly Column<ConnectorRow>[] = [
     priority: 3,
     minWidth: 200,
     isFlexible: true,
-    nameOf: (row) => (findConnectorProblem(row) === null ? detailsOf(row) : null),
+    nameOf: (row) => (problemOf(row) === null ? detailsOf(row) : null),
     cell: (row) =>
-      findConnectorProblem(row) === null ? (
+      problemOf(row) === null ? (
         <Name text={detailsOf(row)} />
       ) : (
         <span className="truncate" title={detailsOf(row)}>

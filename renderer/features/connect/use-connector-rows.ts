@@ -1,19 +1,24 @@
 import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import { type Connector } from '#contract/connect'
+import { describeMissingRoles } from '#contract/logic/health/mirror-problems'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { type Target } from '../../navigation/routes.ts'
 import { linkToConnect, POLL_INTERVAL_MS, useConnectCluster } from './connect-cluster.ts'
 import { linkToMirror } from './mirror/mirror-links.ts'
 
-export type ConnectorRow = Connector & { readonly title: string; readonly link: Target }
+export type ConnectorRow = Connector & {
+  readonly title: string
+  readonly link: Target
+  /** Set for a mirror that lacks a connector, unless another one has failed. */
+  readonly lack?: ReturnType<typeof describeMissingRoles>
+}
 
 /** The connectors of a mirror become one row of the type `mirror`, with their worst state. */
 export function useConnectorRows(connectors: readonly Connector[] | undefined): ConnectorRow[] | undefined {
   const { connectionId, connectUrl } = useConnectCluster()
-  const hasMirrors =
-    connectors?.some(({ config }) => config['connector.class']?.includes('MirrorSource')) ?? false
+  const hasMirrors = connectors?.some(({ config }) => config['connector.class']?.includes('Mirror')) ?? false
   const { data: mirrors } = useQuery({
     ...contractQuery(useClient(), 'mirror.list', { connectionId, connectUrl }),
     enabled: hasMirrors,
@@ -42,6 +47,7 @@ export function useConnectorRows(connectors: readonly Connector[] | undefined): 
         state,
         failure,
         type: 'mirror',
+        lack: state === 'FAILED' ? null : describeMissingRoles(mirror),
         tasks: parts.flatMap(({ tasks }) => tasks),
         title: mirror.name,
         link: linkToMirror(cluster, connector.name),
