@@ -39,3 +39,8 @@ it('lists the topics without ACLs if `allow.everyone.if.no.acl.found` is true', 
     /all users: clicks$/,
   )
 })
+
+it('does not call an ACL for all topics unused while the cluster has no topic', () => {
+  const acls = [{ ...READ_ACL, resourceName: '*' }]
+  expect(findAclProblems({ acls, allowsWithoutAcl: false }, { ...existingNames, topics: [] })).toEqual([])
+})

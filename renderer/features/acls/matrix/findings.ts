@@ -71,6 +71,7 @@ export function findAclProblems(
           : topicAcls.filter(
               (acl) =>
                 acl.permission === 'ALLOW' &&
+                !isWildcard(acl) &&
                 (isExact(acl)
                   ? !topicNames.has(acl.resourceName)
                   : !topics.some((name) => matchesResourceName(acl, name))),
