@@ -32,7 +32,7 @@ it.for(listSeeds(20))('keeps each cell in its column, and loses no character, se
   ).toEqual(cells)
 })
 
-it('marks a cell that it cuts', () => {
+it('marks a cell that it cuts, and keeps its end', () => {
   const offsets = Array.from({ length: 500 }, (_, partition) => `orders-${partition}=1200`).join(', ')
   const lines = fitTable(
     [
@@ -45,5 +45,5 @@ it('marks a cell that it cuts', () => {
     .trimEnd()
     .split('\n')
   expect(lines).toHaveLength(5)
-  expect(lines.at(-1)).toMatch(/…$/)
+  expect(lines.at(-1)).toMatch(/^….*orders-499=1200$/)
 })

@@ -4,7 +4,10 @@ import { toPrintableText } from './terminal.ts'
 const COLUMN_GAP = '  '
 /** A narrower column cannot be read, so a table with very many columns is wider than the terminal instead. */
 const MIN_WRAPPED_WIDTH = 16
-/** A cell is cut after this many lines, except in the last column, which often explains the row. JSON and CSV have it whole. */
+/**
+ * A longer cell loses its middle, because names differ and values stand at the end. The last column often explains the row,
+ * and is never cut. JSON and CSV have each cell whole.
+ */
 const MAX_CELL_LINES = 4
 
 /** The first of `rows` has the headings. */
@@ -50,7 +53,8 @@ function wrap(text: string, width: number, maxLineCount: number): string[] {
   let rest = text
   while (rest.length > width) {
     const start = rest.slice(0, width)
-    if (lines.length === maxLineCount - 1) return [...lines, `${start.slice(0, -1)}…`]
+    if (lines.length === maxLineCount - 1)
+      return [...lines, `…${rest.slice(1 - width).replace(/^[\uDC00-\uDFFF]/, '')}`]
     const breakIndex = Math.max(...[' ', ',', '.', '-'].map((separator) => start.lastIndexOf(separator))) + 1
     const end = breakIndex > width / 2 ? breakIndex : width - (/[\uD800-\uDBFF]$/.test(start) ? 1 : 0)
     lines.push(rest.slice(0, end))
