@@ -93,6 +93,11 @@ export class Terminal {
     this.printToStderr(`loupe: ${toPrintableText(line.replace(/(?<!\s)\s*\n\s*/g, ' '))}\n`)
   }
 
+  /** Keeps `report` from repeating caveats that the result itself shows. */
+  markReported(messages: readonly string[]): void {
+    for (const message of messages) this.#reportedMessages.add(message)
+  }
+
   /** Prints the caveats that it has not printed yet, each with the next step. */
   report(caveats: readonly Caveat[]): void {
     for (const caveat of caveats) {

@@ -21,6 +21,7 @@ export const health = readCommand({
     )
       throw new UsageError('--connect-url requires --bootstrap or --command-config.')
     const { problems, isComplete } = await checkHealth(call)
+    if (call.flags.format === 'table') call.terminal.markReported(problems.map(({ reason }) => reason))
     if (problems.length === 0)
       call.terminal.note(isComplete ? 'Nothing needs attention.' : 'No problem was found so far.')
     if (problems.length > 0 || call.flags.format !== 'table')
