@@ -9,6 +9,7 @@ import { type RunningCluster } from '#broker'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { scaleTimeout, WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import type { Acl } from '#contract/acls'
+import { listMessages } from '#contract/caveat'
 import { type ClusterChange, getChangedObjectName } from '#contract/changes'
 import type { ObjectScope } from '#contract/config-files'
 import { ConnectionInput, type ConnectionSecurity } from '#contract/connections'
@@ -72,7 +73,12 @@ async function expectKept(connectionId: ConnectionId, names: readonly string[]):
     context,
   )
   expect([listKept(steps), listKept(differences)]).toEqual([names, names])
-  return [warnings.join(), notes.join()]
+  const changes = differences.flatMap(({ change }) => change ?? [])
+  const previews = await app.services.changes.preview({ connectionId, changes }, context)
+  return [
+    [...warnings, ...listMessages(steps.flatMap(({ preview }) => preview.caveats))].join(),
+    [...notes, ...listMessages(previews.flatMap(({ caveats }) => caveats))].join(),
+  ]
 }
 
 beforeAll(async () => {
@@ -155,11 +161,17 @@ it('keeps ANONYMOUS for a connection without a login, and warns about the ACLs o
 
 it('warns if a file takes ACLs from the principal of the connection', async () => {
   expect(await plan(adminId, [], 'admin')).toMatchObject({
-    steps: [{ change: { type: 'deleteAcl' } }],
-    warnings: [
-      expect.stringContaining('keeps its password'),
-      expect.stringMatching(/^f:1: .*User:admin.*lock/),
+    steps: [
+      {
+        change: { type: 'deleteAcl' },
+        preview: {
+          caveats: expect.arrayContaining([
+            expect.objectContaining({ message: expect.stringMatching(/User:admin.*lock/) }),
+          ]),
+        },
+      },
     ],
+    warnings: [expect.stringContaining('keeps its password')],
   })
 })
 
