@@ -21,7 +21,14 @@ describe('validateDraft', () => {
 
 it('keeps form values that the pasted text does not set', () => {
   const draft = { ...createDraft(null), name: 'Shop', bootstrapServers: 'a:1', secrets: { password: 'old' } }
-  const pastedSettings = { label: '', bootstrapServers: null, schemaRegistry: null, secrets: {}, unused: [], supplied: [] }
+  const pastedSettings = {
+    label: '',
+    bootstrapServers: null,
+    schemaRegistry: null,
+    secrets: {},
+    unused: [],
+    supplied: [],
+  }
   const mergedDraft = mergePastedSettings(draft, { ...pastedSettings, security: { protocol: 'SSL' } })
   expect(mergedDraft).toEqual({ ...draft, security: { ...draft.security, protocol: 'SSL' } })
 })
