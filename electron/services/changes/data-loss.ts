@@ -84,7 +84,7 @@ function toLimits(read: ReadValue): Record<DataLoss['reason'], number> {
 
 export async function describeDataLoss(losses: readonly DataLoss[], context: ChangeContext): Promise<string> {
   const victims = [...new Set(losses.map(({ reason }) => VICTIMS[reason]))].join(', and ')
-  if (!context.isPreview) return `Deletes ${victims}.`
+  if (!context.isPreview || context.isDraft === true) return `Deletes ${victims}.`
   const visibleLosses = losses.filter(({ topic }) => topic !== HIDDEN_TOPICS)
   const hiddenText =
     visibleLosses.length < losses.length ? ' This does not count the topics that your user may not see.' : ''

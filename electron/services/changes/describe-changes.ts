@@ -26,7 +26,9 @@ export async function describeChanges(context: ChangeContext): Promise<Step[]> {
   const topicLists = changes.map(listTopics).filter((topics) => topics !== null)
   // The ids are read first. A topic that is replaced meanwhile then has an outdated id, and not an outdated description.
   const identityOf =
-    topicLists.length === 0 ? null : await readIdentities(context.client, topicLists.flat(), context.signal)
+    topicLists.length === 0 || context.isDraft === true
+      ? null
+      : await readIdentities(context.client, topicLists.flat(), context.signal)
   const descriptions = new Map<ClusterChange, ChangeDescription>()
   await Promise.all(
     Object.keys(HANDLERS).map(async (type) => {

@@ -16,6 +16,8 @@ const COSTLY_TYPES: ReadonlySet<ClusterChange['type']> = new Set([
   'createTopic',
   'deleteTopic',
   'deleteRecords',
+  'addPartitions',
+  'groupOffsets',
   'reassign',
   'registerSchema',
 ])

@@ -51,7 +51,7 @@ export interface ChangeContext {
   readonly changes: readonly ClusterChange[]
   /** False while the changes are applied. Nobody reads the consequences then, so they need no estimates. */
   readonly isPreview: boolean
-  /** True while the user types. The broker is then not asked to validate the change, because it would log each refusal. */
+  /** True while the user types. The change is then neither validated nor estimated, because a broker logs each refused request. */
   readonly isDraft?: boolean
   readonly clock: Clock
   readonly signal: AbortSignal
