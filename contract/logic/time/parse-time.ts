@@ -46,7 +46,11 @@ export function parseTime(text: string, context: TimeContext): Int64 | null {
     day === ''
       ? bareText
       : `${resolveDate(day, context.nowMs + zone.offsetMsAt(context.nowMs))}${/^\d/.test(clock) ? ' ' : ''}${clock}`
-  const time = parseRecordTime(fullText, { year: new Date(context.nowMs).getUTCFullYear() })
+  // A typed time may lack the space before its clock, or the clock itself. In a record, `2026-03-01-0500` is a name.
+  const timeText = fullText
+    .replace(/^(\d{4}-\d\d-\d\d)(?=\d\d?:)/, '$1 ')
+    .replace(/^(\d{4}-\d\d-\d\d)[ T]? ?(Z|UTC|GMT|[+-]\d\d:?\d\d(?:\[.*\])?|Z\[.*\])?$/, '$1T00:00$2')
+  const time = parseRecordTime(timeText, { year: new Date(context.nowMs).getUTCFullYear() })
   // The name of a zone is not applied, so it counts only after an offset.
   if (time === null || (!time.hasZone && /[a-z]\]$/i.test(fullText))) return null
   const timeMs = Number(time.nanos / NANOS_PER_MS)
