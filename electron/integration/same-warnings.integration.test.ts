@@ -42,7 +42,7 @@ const ACL = {
 const ADMIN_OPERATIONS = ['CREATE', 'ALTER', 'ALTER_CONFIGS', 'DELETE'] as const
 const STRICT = { 'min.insync.replicas': '2' }
 
-/** A new kind of change needs a line here. The kinds with null take the same way, but have no warning on this cluster. */
+/** A new kind of change needs a line here. The kinds with null take the same way, and have no sample yet. */
 const RISKY_CHANGES: Record<ClusterChange['type'], RiskyChange[] | null> = {
   createTopic: [
     {
