@@ -12,8 +12,8 @@ import type { Page } from 'playwright'
 import { KafkaClient, systemRuntime } from '#broker'
 import type { AppClient } from '#contract'
 import { goToRoute } from '../e2e/screens/shell.ts'
-import { openBackend } from '../electron/cli/backend.ts'
-import { readRecords } from '../electron/cli/text-records.ts'
+import { openBackend } from '../electron/cli/connection/backend.ts'
+import { readRecords } from '../electron/cli/records/text-records.ts'
 import { type Exchange, startCountingProxy, sumBytes } from '../electron/testing/counting-proxy.ts'
 import {
   grant,

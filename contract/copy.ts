@@ -4,7 +4,7 @@ import { z } from 'zod'
 import { Caveats } from './caveat.ts'
 import { mutation, query, stream } from './define.ts'
 import { Figure } from './figure.ts'
-import { CsvForm } from './logic/csv-text.ts'
+import { CsvForm } from './logic/text/csv-text.ts'
 import { ExportFormat, RangeInput, ScanInput, SchemaKey } from './messages.ts'
 import { FieldPath } from './record-filter.ts'
 import {

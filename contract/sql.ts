@@ -5,7 +5,7 @@
 import { z } from 'zod'
 import { Caveats } from './caveat.ts'
 import { mutation, query, stream } from './define.ts'
-import { CsvForm } from './logic/csv-text.ts'
+import { CsvForm } from './logic/text/csv-text.ts'
 import { PlannedTopic } from './producing.ts'
 import { Confirmation, ConnectionId, IgnoredRules, TimestampMs, TopicName } from './values.ts'
 

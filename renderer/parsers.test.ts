@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { type FuzzedParser, fuzzParser } from '#broker/base/testing/fuzz-parser'
+import { parseQuota } from '#contract/logic/access/parse-quota'
 import { MAX_LINK_CHARACTERS } from '#contract/logic/app-links'
-import { parseQuota } from '#contract/logic/parse-quota'
 import { parseLink } from './domain/links/app-link.ts'
 import { parseAcls } from './features/acls/transfer/acl-file.ts'
 import { parseConfig } from './features/connect/editor/config-text.ts'

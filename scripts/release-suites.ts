@@ -38,7 +38,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
       'broker/cluster/',
       'electron/launcher/',
       'electron/platform/',
-      'contract/logic/powershell',
+      'contract/logic/shell/powershell',
     ],
   },
   installs: {
@@ -65,7 +65,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
       'electron/control/',
       'electron/standalone/',
       'scripts/archives.ts',
-      'contract/logic/test-snippets.ts',
+      'contract/logic/shell/test-snippets.ts',
     ],
   },
   electron: {
@@ -115,7 +115,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     files: app('kubernetes'),
     guards: [
       'broker/node/tunnels/',
-      'electron/cli/kubernetes-flags.ts',
+      'electron/cli/connection/kubernetes-flags.ts',
       ...services('connections/kubernetes'),
     ],
   },

@@ -5,7 +5,7 @@ import { expect, type Page } from '@playwright/test'
 import type { KafkaClient } from '#broker'
 import { STREAMS_JOIN } from '#broker/testing/streams-topology'
 import { streamsGroupHeartbeat } from '#broker/wire/generated/streams-group-heartbeat'
-import { openBackend } from '../../electron/cli/backend.ts'
+import { openBackend } from '../../electron/cli/connection/backend.ts'
 import {
   fillCluster,
   grant,

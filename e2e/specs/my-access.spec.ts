@@ -1,7 +1,7 @@
 /** A developer with the rights of one team opens a shared cluster, asks for more, and disconnects. */
 import type { KafkaClient } from '#broker'
 import { scaleTimeout } from '#broker/testing/time-limits'
-import { openBackend } from '../../electron/cli/backend.ts'
+import { openBackend } from '../../electron/cli/connection/backend.ts'
 import { type CountingProxy, startCountingProxy } from '../../electron/testing/counting-proxy.ts'
 import {
   fillCluster,

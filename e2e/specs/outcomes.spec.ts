@@ -1,6 +1,6 @@
 /** The link to a remote cluster drops while topics are deleted and changed. */
 import { scaleTimeout } from '#broker/testing/time-limits'
-import { openBackend } from '../../electron/cli/backend.ts'
+import { openBackend } from '../../electron/cli/connection/backend.ts'
 import { FaultyLink } from '../../electron/testing/outcomes/faulty-link.ts'
 import {
   fillCluster,

@@ -10,7 +10,7 @@ import { KafkaClient, systemRuntime } from '#broker'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import type { VerdictKind } from '#contract/verdict'
-import { openBackend } from '../../electron/cli/backend.ts'
+import { openBackend } from '../../electron/cli/connection/backend.ts'
 import { createCommandFixture } from '../../electron/testing/command-fixture.ts'
 import { saveConnection } from '../../electron/testing/rights/shared-cluster.ts'
 

@@ -13,7 +13,7 @@ import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import type { AppClient } from '#contract'
 import type { LocalClusterStatus, PortChoice } from '#contract/local-cluster'
 import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
-import { openBackend } from '../../electron/cli/backend.ts'
+import { openBackend } from '../../electron/cli/connection/backend.ts'
 import { createCommandFixture } from '../../electron/testing/command-fixture.ts'
 import { commandScript } from '../../electron/testing/command-script.ts'
 

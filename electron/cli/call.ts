@@ -4,7 +4,7 @@ import type { ConnectionProfile } from '#contract/connections'
 import type { ConnectionId } from '#contract/values'
 import type { LocalAddress, ProjectCluster } from '../platform/local-address.ts'
 import type { CHANGE_FLAGS, DATA_DIRECTORY_FLAGS, Flags, FlagValues, FORMAT_FLAGS } from './flags.ts'
-import type { Terminal } from './terminal.ts'
+import type { Terminal } from './terminal/terminal.ts'
 
 /**
  * What a command does. `change` needs the activity log. `save` writes connections or staged changes, which two commands

@@ -2,8 +2,10 @@
 
 import { parseDataDirectoryOption } from '../flags/options.ts'
 import { defaultDataDirectory } from '../platform/data-directory.ts'
-import { openBackend } from './backend.ts'
 import type { BackendCall, BackendUse, Call, ChangeCall, ClusterCall } from './call.ts'
+import { openBackend } from './connection/backend.ts'
+import { printLoginPrompts } from './connection/print-login-prompts.ts'
+import { addStartHint, selectConnection } from './connection/select-connection.ts'
 import {
   CHANGE_FLAGS,
   CONNECTION_FLAGS,
@@ -12,9 +14,7 @@ import {
   type FlagValues,
   FORMAT_FLAGS,
 } from './flags.ts'
-import { reportCaveats } from './output.ts'
-import { printLoginPrompts } from './print-login-prompts.ts'
-import { addStartHint, selectConnection } from './select-connection.ts'
+import { reportCaveats } from './terminal/output.ts'
 import { watchCaveats } from './watch-caveats.ts'
 
 interface Description {

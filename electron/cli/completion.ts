@@ -1,7 +1,7 @@
 /** Shell completion. The scripts call `loupe __complete WORDS…`, so they stay valid when commands are added. */
 import { defaultDataDirectory } from '../platform/data-directory.ts'
-import { openBackend } from './backend.ts'
 import { type Command, type CommandGroup, plainCommand } from './command.ts'
+import { openBackend } from './connection/backend.ts'
 import { parseChoice } from './flags.ts'
 
 /** The last word is the one to complete. PowerShell 5 drops an empty argument, so each script puts `=` before it. */

@@ -8,7 +8,7 @@ import type { Command, CommandGroup } from './command.ts'
 import { loadCommands } from './commands.ts'
 import { complete } from './completion.ts'
 import { CONNECTION_FLAGS, DATA_DIRECTORY_FLAGS, FORMAT_FLAGS } from './flags.ts'
-import { EXIT_CODES, Terminal } from './terminal.ts'
+import { EXIT_CODES, Terminal } from './terminal/terminal.ts'
 
 const HELP_FOOTER = `
 Without a command, loupe opens the app. Commands use the local cluster, unless you pass

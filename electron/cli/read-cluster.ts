@@ -9,13 +9,13 @@ import { type Figure, numberOf } from '#contract/figure'
 import type { Gap, ListSubject } from '#contract/gaps'
 import { MAX_SUMMARY_GROUPS } from '#contract/groups'
 import type { GroupStats } from '#contract/history'
-import { foldFieldChanges } from '#contract/logic/fold-field-changes'
-import { UNKNOWN_LAG_REASON } from '#contract/logic/lag'
+import { foldFieldChanges } from '#contract/logic/changes/fold-field-changes'
+import { UNKNOWN_LAG_REASON } from '#contract/logic/health/lag'
 import type { ResetStrategy } from '#contract/offsets'
 import type { SchemaText, SchemaType } from '#contract/schemas'
 import type { PartitionTiers } from '#contract/topics'
 import type { ConnectionId } from '#contract/values'
-import { parseStart, withTopicSuggestion } from './read-records.ts'
+import { parseStart, withTopicSuggestion } from './records/read-records.ts'
 
 export interface ClusterContext {
   readonly client: AppClient

@@ -5,7 +5,7 @@ import { compileTopicRegex } from '#broker/group/consumer/topic-regex'
 import { decodeSubscribedTopics } from '#broker/wire/consumer-protocol'
 import { describeGroups } from '#broker/wire/generated/describe-groups'
 import { AppError } from '#contract/errors'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import { formatNames } from '../services/shared/runtime/sentence.ts'
 import { runOnBrokers, type TestCluster } from './test-cluster.ts'
 

@@ -8,8 +8,8 @@ import { z } from 'zod'
 import { describeError } from '#broker/base/logger'
 import { isObject } from '#broker/base/objects'
 import { readLines } from '#broker/http/read-lines'
-import type { Check } from '../cli/check-findings.ts'
-import { toPrintableText } from '../cli/terminal.ts'
+import type { Check } from '../cli/lab/check-findings.ts'
+import { toPrintableText } from '../cli/terminal/terminal.ts'
 import { USAGE_EXIT_CODE } from '../flags/options.ts'
 import { LONG_RUNNING_NODE_FLAGS } from '../launcher/run-program.mjs'
 import type { Baseline } from './baseline.ts'
@@ -78,7 +78,7 @@ export async function runWithCluster(clusterScript: string, args: readonly strin
   let check: Check | undefined
   try {
     if (flags.includes('--check') || Object.values(checkFlags).flat().length > 0)
-      check = await (await import('../cli/check-findings.ts')).readCheck(checkFlags)
+      check = await (await import('../cli/lab/check-findings.ts')).readCheck(checkFlags)
   } catch (error) {
     note(describeError(error))
     return USAGE_EXIT_CODE
@@ -102,7 +102,7 @@ export async function runWithCluster(clusterScript: string, args: readonly strin
       LOUPE_CONTROL_URL: `http://127.0.0.1:${addresses.controlPort}`,
     })
     const call = async <Reply>(request: { path: string; body?: object }) =>
-      (await import('../cli/reach-lab.ts'))
+      (await import('../cli/lab/reach-lab.ts'))
         .openControlClient({ port: addresses.controlPort, token })
         .request(z.custom<Reply>(isObject), request)
     const report = async () => printReport(await call<Report>({ path: 'findings?all' }), { check, exitCode })

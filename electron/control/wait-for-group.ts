@@ -4,7 +4,7 @@ import { partitionKey } from '#broker/base/partition-key'
 import type { ClusterMetadata, GroupDescription } from '#broker/client/index'
 import type { WaitOptions } from '#broker/launch/test-control'
 import { AppError } from '#contract/errors'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import {
   describeGroup,
   describeState,

@@ -1,7 +1,7 @@
 /** Parses command-line options with Node's `parseArgs` and validates their values. */
 import path from 'node:path'
 import { type ParseArgsConfig, parseArgs } from 'node:util'
-import { findNearestName } from '#contract/logic/nearest-name'
+import { findNearestName } from '#contract/logic/text/nearest-name'
 import { asSentence } from '../services/shared/runtime/sentence.ts'
 
 /** Exit code for an invalid command line. */

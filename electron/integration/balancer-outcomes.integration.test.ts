@@ -10,7 +10,7 @@ import { scaleTimeout } from '#broker/testing/time-limits'
 import { BalanceRequest } from '#contract/balancer'
 import { NO_CONNECTION_SECURITY } from '#contract/connections'
 import type { ConnectionId } from '#contract/values'
-import { startOwnServices } from '../cli/own-services.ts'
+import { startOwnServices } from '../cli/connection/own-services.ts'
 import { FaultyLink } from '../testing/outcomes/faulty-link.ts'
 
 const WRITES = ['IncrementalAlterConfigs', 'AlterPartitionReassignments', 'ElectLeaders']

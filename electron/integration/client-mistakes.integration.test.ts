@@ -10,8 +10,8 @@ import { type RunningCluster } from '#broker'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
-import { formatAcceptedFindings } from '#contract/logic/accepted-findings'
-import { readCheck } from '../cli/check-findings.ts'
+import { formatAcceptedFindings } from '#contract/logic/health/accepted-findings'
+import { readCheck } from '../cli/lab/check-findings.ts'
 import { formatPermissions } from '../services/config-files/format-permissions.ts'
 
 const WAIT = { timeout: WAIT_TIMEOUT_MS }

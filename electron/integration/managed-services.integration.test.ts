@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { IS_FULL_RUN } from '#broker/testing/full-run'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
-import { openBackend } from '../cli/backend.ts'
+import { openBackend } from '../cli/connection/backend.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import { startCountingProxy } from '../testing/counting-proxy.ts'
 import { imitate, listVersions, MANAGED_PROFILES } from '../testing/managed-profiles.ts'

@@ -14,7 +14,7 @@ import { type ClusterChange, getChangedObjectName } from '#contract/changes'
 import type { ObjectScope } from '#contract/config-files'
 import { ConnectionInput, type ConnectionSecurity } from '#contract/connections'
 import { ConnectionId } from '#contract/values'
-import { toLocalSettings } from '../cli/select-connection.ts'
+import { toLocalSettings } from '../cli/connection/select-connection.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import type { App } from '../wiring/create-app.ts'
 

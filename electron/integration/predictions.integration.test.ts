@@ -5,7 +5,7 @@ import { startTestCluster } from '#broker/testing/start-test-cluster'
 import type { AppClient } from '#contract'
 import type { ClusterChange } from '#contract/changes'
 import type { ConnectionId } from '#contract/values'
-import { openBackend } from '../cli/backend.ts'
+import { openBackend } from '../cli/connection/backend.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import { grant, saveConnection } from '../testing/rights/shared-cluster.ts'
 

@@ -2,7 +2,7 @@
 import { assert } from '#broker/base/assert'
 import { silentLogger } from '#broker/base/logger'
 import type { DeploymentAccess } from '#broker/launch/deployment'
-import { formatShellCommand } from '#contract/logic/shell-command'
+import { formatShellCommand } from '#contract/logic/shell/shell-command'
 import type { ClusterSettings } from '../flags/cluster-flags.ts'
 import { defaultDataDirectory } from '../platform/data-directory.ts'
 import { listProjectClusters, readLocalAddress, toPortOwner } from '../platform/local-address.ts'

@@ -2,7 +2,7 @@
 import { systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
-import { requireDone } from '#contract/logic/single-change'
+import { requireDone } from '#contract/logic/changes/single-change'
 import type { ConnectionId } from '#contract/values'
 import { createChangesService } from '../services/changes/changes-service.ts'
 import type { ChangeRunners } from '../services/shared/changes/change-handler.ts'

@@ -1,7 +1,7 @@
 /** Runs the `loupe` command in the test's own process, which saves the time of a start. */
 import type { Caveat } from '#contract/caveat'
 import { runCommandLine } from '../cli/program.ts'
-import { Terminal } from '../cli/terminal.ts'
+import { Terminal } from '../cli/terminal/terminal.ts'
 
 class RecordingTerminal extends Terminal {
   output = { stdout: '', stderr: '', caveats: new Array<Caveat>() }

@@ -2,7 +2,7 @@
 import { type Caveat, Caveats } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { ConnectionId } from '#contract/values'
-import { openBackend } from '../cli/backend.ts'
+import { openBackend } from '../cli/connection/backend.ts'
 import { runTool } from '../cli/mcp/run-tool.ts'
 import { ScratchClusters } from '../cli/mcp/scratch-clusters.ts'
 import { TOOLS } from '../cli/mcp/server.ts'

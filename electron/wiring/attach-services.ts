@@ -2,8 +2,8 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import type { LocalCluster, RunningCluster } from '#broker'
-import { startOwnServices } from '../cli/own-services.ts'
-import { toLocalSettings } from '../cli/select-connection.ts'
+import { startOwnServices } from '../cli/connection/own-services.ts'
+import { toLocalSettings } from '../cli/connection/select-connection.ts'
 
 export type ServiceUrls = Partial<Pick<RunningCluster, 'schemaRegistry' | 'connect' | 'ksql'>>
 

@@ -1,7 +1,7 @@
 /** Reads YAML and JSON, and flattens nested keys. */
 import { type Document, isCollection, parseAllDocuments, visit } from 'yaml'
 import { fieldsOf } from '#broker/base/objects'
-import { lineNumberAt } from '../text-file.ts'
+import { lineNumberAt } from '../text/text-file.ts'
 import {
   applyProfiles,
   type ConfigEntries,

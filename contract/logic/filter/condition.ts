@@ -15,10 +15,10 @@ import {
   MAX_FILTER_ALTERNATIVES,
   type RecordFilter,
 } from '../../record-filter.ts'
-import { JSON_NUMBER_PATTERN } from '../compare-values.ts'
-import { ORDERING_OPERATORS } from '../field-path.ts'
 import { ANY_CHILD } from '../records/value-view.ts'
 import { parseTime, type TimeContext } from '../time/parse-time.ts'
+import { JSON_NUMBER_PATTERN } from './compare-values.ts'
+import { ORDERING_OPERATORS } from './field-path.ts'
 import { parseTimeValue } from './time-value.ts'
 
 /** Maximum number of characters of a value or a search text. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { compileFieldPredicate } from '../field-path.ts'
 import { parseCondition, toRecordFilter } from './condition.ts'
+import { compileFieldPredicate } from './field-path.ts'
 import { convertCondition, pinTime } from './pinned-time.ts'
 
 /** Compiles a condition as a tab does, which stores a time with its offset. */

@@ -2,11 +2,11 @@
 import { openDisplayZone, toInstantMs } from '#broker/base/zone-offset'
 import type { RecordPlace } from '../../messages.ts'
 import type { RecordFilter } from '../../record-filter.ts'
-import { compareValues } from '../compare-values.ts'
 import { parseDurationValue } from '../time/parse-duration.ts'
 import { parseTime, type TimeContext } from '../time/parse-time.ts'
 import { fractionNanos, NANOS_PER_MS, parseEpoch, parseRecordTime } from '../time/record-time.ts'
 import { findDayOrder, toIsoForm } from '../time/time-forms.ts'
+import { compareValues } from './compare-values.ts'
 
 type TimeValue = NonNullable<RecordFilter['time']>
 

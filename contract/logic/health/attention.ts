@@ -9,12 +9,12 @@ import type { AlertListing } from '#contract/metrics'
 import { approximate, type Caveat } from '../../caveat.ts'
 import { formatFigure, numberOf } from '../../figure.ts'
 import type { AttentionItem } from '../../health.ts'
-import { formatBytes } from '../format-bytes.ts'
-import { formatDuration } from '../format-duration.ts'
-import { formatInteger, formatPercent, plural } from '../format-number.ts'
-import { formatExactValue, formatValue } from '../metric-value.ts'
+import { formatBytes } from '../text/format-bytes.ts'
+import { formatDuration } from '../text/format-duration.ts'
+import { formatInteger, formatPercent, plural } from '../text/format-number.ts'
 import { capitalize, formatRoughDuration } from './forecast-text.ts'
 import type { Absence, Since } from './lag-history.ts'
+import { formatExactValue, formatValue } from './metric-value.ts'
 
 const DISK_NOTICE_RATIO = 0.85
 const DISK_CRITICAL_RATIO = 0.95

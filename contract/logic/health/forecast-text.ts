@@ -1,7 +1,7 @@
 /** Words for the lag forecast of the back end. They are empty if the trend is unclear. */
 import type { LagForecast } from '#contract/history'
-import { formatRate } from '../format-bytes.ts'
-import { formatDuration } from '../format-duration.ts'
+import { formatRate } from '../text/format-bytes.ts'
+import { formatDuration } from '../text/format-duration.ts'
 
 /** Why a table shows no catch-up time. */
 export const NO_ESTIMATE_REASONS: Readonly<Record<LagForecast['trend'], string>> = {

@@ -5,7 +5,7 @@ import type { FlowProblem } from '../../flow.ts'
 import type { GroupDetail } from '../../groups.ts'
 import type { KsqlQuery } from '../../ksql.ts'
 import type { LocalClusterStatus } from '../../local-cluster.ts'
-import { formatInteger, plural } from '../format-number.ts'
+import { formatInteger, plural } from '../text/format-number.ts'
 
 /** The usual names of topics for records that a consumer has given up on. */
 export const DEAD_LETTER_TOPIC_PATTERN =

@@ -4,8 +4,8 @@
  */
 
 import type { RecordPreview } from '../../messages.ts'
-import { findJsonRoot, type JsonSpan, listJsonChildren, readJsonScalar } from '../json-outline.ts'
-import { findNearestName } from '../nearest-name.ts'
+import { findNearestName } from '../text/nearest-name.ts'
+import { findJsonRoot, type JsonSpan, listJsonChildren, readJsonScalar } from './json-outline.ts'
 import { ANY_CHILD, isIndex } from './value-view.ts'
 import { findUnionValue, findWrappedPath, openEnvelope, readEmbeddedJson } from './wrappers.ts'
 

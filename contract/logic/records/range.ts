@@ -5,7 +5,7 @@
 
 import { z } from 'zod'
 import type { ScanEnd, SeekPosition } from '../../messages.ts'
-import { plural } from '../format-number.ts'
+import { plural } from '../text/format-number.ts'
 import { parseTime, type TimeContext } from '../time/parse-time.ts'
 
 /** An empty `from` means the beginning of the log, and an empty `to` its end. */

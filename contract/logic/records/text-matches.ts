@@ -1,5 +1,5 @@
 /** Finds a search text in a key, value or header, to show where it is. */
-import { buildSearchPatterns } from '../escaped-text.ts'
+import { buildSearchPatterns } from '../filter/escaped-text.ts'
 
 /** The range of a match in a text: `start` is inclusive, `end` is exclusive. */
 export interface Match {

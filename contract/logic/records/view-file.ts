@@ -4,7 +4,7 @@ import { z } from 'zod'
 import { AppError } from '../../errors.ts'
 import { type MessagesView, SavedView } from '../../views.ts'
 import { convertCondition, convertRange, pinTime } from '../filter/pinned-time.ts'
-import { parseJsonFile } from '../text-file.ts'
+import { parseJsonFile } from '../text/text-file.ts'
 
 const FORMAT_VERSION = 1
 const Envelope = z.object({ loupeView: z.int() })

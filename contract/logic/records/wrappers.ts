@@ -3,7 +3,7 @@
  * and the table opens them. The text of a record stays as it is.
  */
 import { isEnvelope } from '#broker/base/is-envelope'
-import { findJsonRoot, type JsonChild, type JsonSpan, listJsonChildren } from '../json-outline.ts'
+import { findJsonRoot, type JsonChild, type JsonSpan, listJsonChildren } from './json-outline.ts'
 
 /** The `op` of Debezium's change events. */
 export const OPERATIONS: ReadonlyMap<string, string> = new Map([

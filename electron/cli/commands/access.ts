@@ -5,11 +5,11 @@ import {
   formatAccessRequest,
   formatPattern,
   REQUEST_FORMATS,
-} from '#contract/logic/access-text'
+} from '#contract/logic/access/access-text'
 import { UsageError } from '../../flags/options.ts'
 import { readCommand } from '../command.ts'
 import { choiceFlag, listFlag } from '../flags.ts'
-import { printObject, reportGaps, toGapList } from '../output.ts'
+import { printObject, reportGaps, toGapList } from '../terminal/output.ts'
 
 export const access = readCommand({
   usage: 'access',

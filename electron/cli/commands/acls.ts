@@ -3,11 +3,11 @@ import { Acl, AclOperation, aclText, CLUSTER_RESOURCE_NAME } from '#contract/acl
 import type { ClusterChange } from '#contract/changes'
 import { UsageError } from '../../flags/options.ts'
 import type { ChangeCall } from '../call.ts'
+import { applyChanges } from '../changes/confirm-plan.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
-import { applyChanges } from '../confirm-plan.ts'
 import { type FlagValues, listFlag, parseChoice, switchFlag, textFlag } from '../flags.ts'
-import { printObject, printRows, reportWarnings } from '../output.ts'
 import { checkAccess, listAcls } from '../read-cluster.ts'
+import { printObject, printRows, reportWarnings } from '../terminal/output.ts'
 
 const ACCESS_FLAGS = {
   principal: textFlag('NAME', 'the principal, such as User:billing'),

@@ -3,12 +3,12 @@ import { countOf } from '#broker/base/count-of'
 import { listEntriesInEffect, MAX_ACTIVITY_ENTRIES } from '#contract/activity'
 import { AppError } from '#contract/errors'
 import { UsageError } from '../../flags/options.ts'
+import { applyChanges } from '../changes/confirm-plan.ts'
 import { changeCommand, readCommand } from '../command.ts'
-import { applyChanges } from '../confirm-plan.ts'
 import { integerFlag, switchFlag, textFlag } from '../flags.ts'
-import { printRows } from '../output.ts'
 import type { ClusterContext } from '../read-cluster.ts'
-import { EXIT_CODES } from '../terminal.ts'
+import { printRows } from '../terminal/output.ts'
+import { EXIT_CODES } from '../terminal/terminal.ts'
 
 const DEFAULT_ENTRY_COUNT = 20
 

@@ -4,13 +4,13 @@ import { describeOffsets } from '#broker/applications/model/describe-audit'
 import { SECOND_MS } from '#broker/base/units'
 import { MAX_LISTED_AUDIT_RECORDS } from '#contract/audit'
 import { UsageError } from '../../flags/options.ts'
-import { AUDIT_RULE_FLAGS, readAuditRule } from '../audit-flags.ts'
 import { readCommand } from '../command.ts'
 import { integerFlag, listFlag, parseAsUsage, parseChoice, textFlag } from '../flags.ts'
-import { printRows } from '../output.ts'
-import { parseTimeText } from '../read-records.ts'
-import { runAudit } from '../run-audit.ts'
-import { EXIT_CODES } from '../terminal.ts'
+import { AUDIT_RULE_FLAGS, readAuditRule } from '../lab/audit-flags.ts'
+import { runAudit } from '../lab/run-audit.ts'
+import { parseTimeText } from '../records/read-records.ts'
+import { printRows } from '../terminal/output.ts'
+import { EXIT_CODES } from '../terminal/terminal.ts'
 
 const SECONDS = { min: 0, max: 3_600, placeholder: 'SECONDS' }
 

@@ -18,15 +18,15 @@ import {
   readReassignmentFile,
   toReassignChange,
   writeReassignmentFile,
-} from '#contract/logic/reassignment'
+} from '#contract/logic/changes/reassignment'
 import { parseIntegerOption, UsageError } from '../../flags/options.ts'
 import type { ChangeCall, ClusterCall } from '../call.ts'
+import { confirmPlan } from '../changes/confirm-plan.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
-import { confirmPlan } from '../confirm-plan.ts'
 import { integerFlag, listFlag, switchFlag } from '../flags.ts'
-import { printObject, printRows } from '../output.ts'
-import { readUserFile } from '../read-input.ts'
-import { EXIT_CODES } from '../terminal.ts'
+import { printObject, printRows } from '../terminal/output.ts'
+import { readUserFile } from '../terminal/read-input.ts'
+import { EXIT_CODES } from '../terminal/terminal.ts'
 
 const MIB = 2 ** 20
 const INTERRUPTED_ADVICE =

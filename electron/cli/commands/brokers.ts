@@ -1,10 +1,10 @@
 /** `loupe brokers` */
 import { ELECTION_CONFIRMATION_TEXT } from '#contract/brokers'
 import { UsageError } from '../../flags/options.ts'
+import { applyChanges, confirmPlan } from '../changes/confirm-plan.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
-import { applyChanges, confirmPlan } from '../confirm-plan.ts'
 import { listFlag, pairsFlag, switchFlag } from '../flags.ts'
-import { printObject, printRows, reportGaps, reportWarnings } from '../output.ts'
+import { printObject, printRows, reportGaps, reportWarnings } from '../terminal/output.ts'
 
 export const brokers: CommandGroup = {
   usage: 'brokers',

@@ -4,11 +4,11 @@ import { once } from 'node:events'
 import { parseProperties } from '#broker/base/java-properties'
 import { toConnectOptions } from '../../flags/connect-flags.ts'
 import { UsageError } from '../../flags/options.ts'
-import { approveService, SERVICE_FLAGS } from '../approve-service.ts'
+import { approveService, SERVICE_FLAGS } from '../changes/approve-service.ts'
 import { plainCommand } from '../command.ts'
+import { readAddress } from '../connection/select-connection.ts'
 import { ADDRESS_FLAGS, integerFlag, listFlag, textFlag } from '../flags.ts'
-import { readUserFile } from '../read-input.ts'
-import { readAddress } from '../select-connection.ts'
+import { readUserFile } from '../terminal/read-input.ts'
 
 export const connect = plainCommand({
   usage: 'connect [worker.properties]',
@@ -52,7 +52,7 @@ export const connect = plainCommand({
     await approveService(call, [{ ...address, action: 'Run connectors, and store their state in topics' }])
     // Imported here, because they load the Kafka client.
     const { startConnect } = await import('#broker')
-    const { toServiceAccess } = await import('../service-access.ts')
+    const { toServiceAccess } = await import('../connection/service-access.ts')
     const { schemaRegistry, ...access } = toServiceAccess(address)
     const properties = file === undefined ? {} : parseProperties(await readUserFile(file, terminal))
     const worker = await startConnect({

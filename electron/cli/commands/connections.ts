@@ -3,8 +3,15 @@ import { Environment, type SuppliedSetting } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { UsageError } from '../../flags/options.ts'
+import { confirmPlan } from '../changes/confirm-plan.ts'
 import { backendCommand, type CommandGroup } from '../command.ts'
-import { confirmPlan } from '../confirm-plan.ts'
+import { readKubernetesScope } from '../connection/kubernetes-flags.ts'
+import {
+  findConnection,
+  findRunningCluster,
+  findSavedConnection,
+  readAddress,
+} from '../connection/select-connection.ts'
 import {
   ADDRESS_FLAGS,
   CHANGE_FLAGS,
@@ -13,9 +20,7 @@ import {
   KUBERNETES_FLAGS,
   textFlag,
 } from '../flags.ts'
-import { readKubernetesScope } from '../kubernetes-flags.ts'
-import { printRows, reportWarnings } from '../output.ts'
-import { findConnection, findRunningCluster, findSavedConnection, readAddress } from '../select-connection.ts'
+import { printRows, reportWarnings } from '../terminal/output.ts'
 
 const GUARDS = { allow: 'open', confirm: 'ask', 'type-name': 'typed', 'read-only': 'readOnly' } as const
 const GUARD_NAMES = { open: 'allow', ask: 'confirm', typed: 'type-name', readOnly: 'read-only' } as const

@@ -2,13 +2,13 @@
 import path from 'node:path'
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
-import { formatBytes } from '#contract/logic/format-bytes'
+import { formatBytes } from '#contract/logic/text/format-bytes'
 import { javaFolderOf } from '../../flags/connect-flags.ts'
 import { parseDataDirectoryOption } from '../../flags/options.ts'
 import { defaultDataDirectory } from '../../platform/data-directory.ts'
 import { plainCommand } from '../command.ts'
 import { CHANGE_FLAGS, DATA_DIRECTORY_FLAGS, FORMAT_FLAGS, integerFlag, textFlag } from '../flags.ts'
-import { printRows } from '../output.ts'
+import { printRows } from '../terminal/output.ts'
 
 const folderOf = (option: string | undefined) =>
   javaFolderOf(parseDataDirectoryOption(option, defaultDataDirectory))

@@ -2,16 +2,17 @@
 
 import { countOf } from '#broker/base/count-of'
 import { type Caveat, lacksNothing } from '#contract/caveat'
-import { CSV_HEADER, recordAsCsv } from '#contract/logic/record-text'
 import { withLogEnd } from '#contract/logic/records/range'
+import { CSV_HEADER, recordAsCsv } from '#contract/logic/records/record-text'
 import { describeUnknownFields } from '#contract/logic/records/unknown-fields'
-import { toValueLines } from '#contract/logic/value-lines'
+import { toValueLines } from '#contract/logic/records/value-lines'
 import { FormatName, MAX_SCAN_RECORDS, type ScanInput, type WholeRecord } from '#contract/messages'
 import { MAX_DATE_MS } from '#contract/values'
 import type { SavedView } from '#contract/views'
 import { parseIntegerOption, UsageError } from '../../flags/options.ts'
 import type { ClusterCall } from '../call.ts'
 import { clusterCommand } from '../command.ts'
+import { createWaitReporter } from '../connection/wait-for-registry.ts'
 import {
   choiceFlag,
   FORMAT_FLAGS,
@@ -21,10 +22,9 @@ import {
   switchFlag,
   textFlag,
 } from '../flags.ts'
-import { OWN_FORMAT_FLAGS, readFormatFlags } from '../format-flags.ts'
-import { createJsonFormatter } from '../json-lines.ts'
-import { createLineFormatter, reportCaveats } from '../output.ts'
-import { createViewFormatter, createViewSorter } from '../print-view.ts'
+import { OWN_FORMAT_FLAGS, readFormatFlags } from '../records/format-flags.ts'
+import { createJsonFormatter } from '../records/json-lines.ts'
+import { createViewFormatter, createViewSorter } from '../records/print-view.ts'
 import {
   chooseFormats,
   describeTextSearches,
@@ -34,10 +34,10 @@ import {
   parseStart,
   type ReadProgress,
   withTopicSuggestion,
-} from '../read-records.ts'
-import { applyView, findView } from '../read-view.ts'
-import { toPrintableText } from '../terminal.ts'
-import { createWaitReporter } from '../wait-for-registry.ts'
+} from '../records/read-records.ts'
+import { applyView, findView } from '../records/read-view.ts'
+import { createLineFormatter, reportCaveats } from '../terminal/output.ts'
+import { toPrintableText } from '../terminal/terminal.ts'
 import { describeCaveat } from '../watch-caveats.ts'
 
 export const CONSUME_FLAGS = {

@@ -14,16 +14,19 @@ import {
 } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import { numberOf } from '#contract/figure'
-import { describeLayout } from '#contract/logic/file-layout'
+import { describeLayout } from '#contract/logic/copies/file-layout'
+import { parseRuleTarget } from '#contract/logic/copies/rule-target'
 import { describeUnknownFields } from '#contract/logic/records/unknown-fields'
-import { parseRuleTarget } from '#contract/logic/rule-target'
 import { ExportFormat } from '#contract/messages'
 import { TopicName } from '#contract/values'
 import { UsageError } from '../../flags/options.ts'
 import type { ChangeCall, ClusterCall } from '../call.ts'
+import { confirmPlan } from '../changes/confirm-plan.ts'
 import { changeCommand, clusterCommand } from '../command.ts'
-import { confirmPlan } from '../confirm-plan.ts'
-import { PARTITIONER_FLAG } from '../encode-records.ts'
+import { selectConnection } from '../connection/select-connection.ts'
+import { waitForRegistry } from '../connection/wait-for-registry.ts'
+import { describeSkipped, followCopy } from '../copies/follow-copy.ts'
+import { withInputFile } from '../copies/stage-input.ts'
 import {
   choiceFlag,
   type FlagValues,
@@ -37,11 +40,8 @@ import {
   switchFlag,
   textFlag,
 } from '../flags.ts'
-import { describeSkipped, followCopy } from '../follow-copy.ts'
-import { parseFilters, withTopicSuggestion } from '../read-records.ts'
-import { selectConnection } from '../select-connection.ts'
-import { withInputFile } from '../stage-input.ts'
-import { waitForRegistry } from '../wait-for-registry.ts'
+import { PARTITIONER_FLAG } from '../records/encode-records.ts'
+import { parseFilters, withTopicSuggestion } from '../records/read-records.ts'
 import { CONSUME_FLAGS, toScanInput } from './consume.ts'
 
 const pick = <Name extends keyof typeof CONSUME_FLAGS>(...names: readonly Name[]) =>

@@ -6,10 +6,10 @@ import { AppError } from '#contract/errors'
 import { PREVIEW_CHARACTERS, type ScanRange } from '#contract/messages'
 import { type DeadLetter, MAX_SEND_BACK_RECORDS } from '#contract/recovery'
 import type { ClusterCall } from '../call.ts'
+import { confirmPlan } from '../changes/confirm-plan.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
-import { confirmPlan } from '../confirm-plan.ts'
 import { listFlag, switchFlag, textFlag } from '../flags.ts'
-import { printObject, printRows, reportCaveats, reportWarnings } from '../output.ts'
+import { printObject, printRows, reportCaveats, reportWarnings } from '../terminal/output.ts'
 
 type Page = Awaited<ReturnType<ClusterCall['client']['recovery']['deadLetters']>>
 

@@ -3,11 +3,11 @@ import { describeRule } from '#broker/applications/model/describe-fault'
 import { FaultError, type FaultRule } from '#broker/applications/model/fault'
 import { parseFaultAction, parseFaultRule } from '#broker/applications/model/parse-fault'
 import { parseIntegerOption, UsageError } from '../../flags/options.ts'
+import { confirmPlan } from '../changes/confirm-plan.ts'
 import { type Command, type CommandGroup, changeCommand, clusterCommand, readCommand } from '../command.ts'
-import { confirmPlan } from '../confirm-plan.ts'
 import { integerFlag, switchFlag, textFlag } from '../flags.ts'
-import { LAB_FLAGS, labOfCall } from '../lab-flags.ts'
-import { type OutputCall, printObject, printRows } from '../output.ts'
+import { LAB_FLAGS, labOfCall } from '../lab/lab-flags.ts'
+import { type OutputCall, printObject, printRows } from '../terminal/output.ts'
 
 const WHOLE_NUMBER = { min: 0, max: 2 ** 31 - 1 }
 

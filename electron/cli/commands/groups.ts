@@ -3,16 +3,18 @@
 import { countOf } from '#broker/base/count-of'
 import { AppError } from '#contract/errors'
 import { ACCURACY_MARKS, type Figure, numberOf } from '#contract/figure'
+import { parseOffsetsFile } from '#contract/logic/changes/offsets-file'
+import { requireResetResult, toResetInput } from '#contract/logic/changes/single-change'
 import { formatRoughDuration } from '#contract/logic/health/forecast-text'
-import { describeLagParts, describeUncommitted, isUncommitted } from '#contract/logic/lag'
-import { parseOffsetsFile } from '#contract/logic/offsets-file'
-import { requireResetResult, toResetInput } from '#contract/logic/single-change'
+import { describeLagParts, describeUncommitted, isUncommitted } from '#contract/logic/health/lag'
 import type { ResetStrategy } from '#contract/offsets'
 import { VERDICT_LABELS } from '#contract/verdict'
 import { UsageError } from '../../flags/options.ts'
+import { confirmPlan } from '../changes/confirm-plan.ts'
+import { planReset, requirePermissions } from '../changes/plan-changes.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
-import { confirmPlan } from '../confirm-plan.ts'
 import { listFlag, parseAsUsage, textFlag } from '../flags.ts'
+import { describeGroup, listGroups, parseResetTarget } from '../read-cluster.ts'
 import {
   listJsonFields,
   listOwnerField,
@@ -22,11 +24,9 @@ import {
   reportWarnings,
   toFigureCell,
   toGapList,
-} from '../output.ts'
-import { planReset, requirePermissions } from '../plan-changes.ts'
-import { describeGroup, listGroups, parseResetTarget } from '../read-cluster.ts'
-import { readUserFile } from '../read-input.ts'
-import type { Terminal } from '../terminal.ts'
+} from '../terminal/output.ts'
+import { readUserFile } from '../terminal/read-input.ts'
+import type { Terminal } from '../terminal/terminal.ts'
 
 const list = readCommand({
   usage: 'list',

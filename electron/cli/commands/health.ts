@@ -3,9 +3,9 @@
 import { UsageError } from '../../flags/options.ts'
 import { readCommand } from '../command.ts'
 import { textFlag } from '../flags.ts'
-import { printRows } from '../output.ts'
 import { checkHealth } from '../read-cluster.ts'
-import { EXIT_CODES } from '../terminal.ts'
+import { printRows } from '../terminal/output.ts'
+import { EXIT_CODES } from '../terminal/terminal.ts'
 
 export const health = readCommand({
   usage: 'health',

@@ -5,13 +5,13 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { toKsqlOptions } from '../../flags/ksql-flags.ts'
 import { UsageError } from '../../flags/options.ts'
-import { approveService, SERVICE_FLAGS } from '../approve-service.ts'
+import { approveService, SERVICE_FLAGS } from '../changes/approve-service.ts'
 import { type CommandGroup, changeCommand, plainCommand } from '../command.ts'
+import { readAddress } from '../connection/select-connection.ts'
 import { ADDRESS_FLAGS, integerFlag, textFlag } from '../flags.ts'
-import { readUserFile } from '../read-input.ts'
-import { KSQL_FLAGS, runKsql } from '../run-ksql.ts'
-import { readAddress } from '../select-connection.ts'
-import { EXIT_CODES, toPrintableText } from '../terminal.ts'
+import { KSQL_FLAGS, runKsql } from '../sql/run-ksql.ts'
+import { readUserFile } from '../terminal/read-input.ts'
+import { EXIT_CODES, toPrintableText } from '../terminal/terminal.ts'
 
 const FUNCTION_FLAGS = { functions: textFlag('DIR', 'a folder with SQL functions in JavaScript') }
 
@@ -28,7 +28,7 @@ const run = changeCommand({
     const [statements] = call.args
     const file = statements === '-' ? statements : call.flags.file
     if (statements === undefined && file === undefined && process.stdin.isTTY)
-      return (await import('../ksql-shell.ts')).runKsqlShell(call)
+      return (await import('../sql/ksql-shell.ts')).runKsqlShell(call)
     if ((statements === undefined) === (call.flags.file === undefined))
       throw new UsageError('Pass either statements or --file. The shell needs a terminal.')
     return runKsql(call, file === undefined ? (statements ?? '') : await readUserFile(file, call.terminal))
@@ -95,7 +95,7 @@ const serve = plainCommand({
     ])
     // Imported here, because they load the Kafka client.
     const { startKsql } = await import('#broker')
-    const { toServiceAccess } = await import('../service-access.ts')
+    const { toServiceAccess } = await import('../connection/service-access.ts')
     const { schemaRegistry, ...access } = toServiceAccess(address)
     const server = await startKsql({
       ...access,

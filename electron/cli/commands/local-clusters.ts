@@ -3,14 +3,14 @@ import path from 'node:path'
 import { KAFKA_RELEASES, NEWEST_RELEASE } from '#broker/base/kafka-releases'
 import { AppError } from '#contract/errors'
 import type { LocalClusterStatus, PortClash } from '#contract/local-cluster'
-import { formatShellCommand } from '#contract/logic/shell-command'
+import { formatShellCommand } from '#contract/logic/shell/shell-command'
 import { isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { UsageError } from '../../flags/options.ts'
 import type { BackendCall, ChangeCall } from '../call.ts'
+import { confirmPlan } from '../changes/confirm-plan.ts'
 import { backendCommand, type CommandGroup, changeCommand, readCommand } from '../command.ts'
-import { confirmPlan } from '../confirm-plan.ts'
 import { choiceFlag, FORMAT_FLAGS, integerFlag, switchFlag, textFlag } from '../flags.ts'
-import { printRows } from '../output.ts'
+import { printRows } from '../terminal/output.ts'
 
 type ConnectionFlags = { readonly connection: string | undefined; readonly bootstrap: string | undefined }
 type AppCall = BackendCall<typeof FORMAT_FLAGS>

@@ -1,9 +1,9 @@
 /** `loupe mirror` */
-import { approveService, SERVICE_FLAGS } from '../approve-service.ts'
+import { approveService, SERVICE_FLAGS } from '../changes/approve-service.ts'
 import { plainCommand } from '../command.ts'
 import { FORMAT_FLAGS, listFlag, switchFlag } from '../flags.ts'
-import { printRows } from '../output.ts'
-import { readUserFile } from '../read-input.ts'
+import { printRows } from '../terminal/output.ts'
+import { readUserFile } from '../terminal/read-input.ts'
 
 export const mirror = plainCommand({
   usage: 'mirror <mm2.properties>',

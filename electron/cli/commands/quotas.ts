@@ -1,11 +1,11 @@
 /** `loupe quotas` */
-import { parseQuota } from '#contract/logic/parse-quota'
+import { parseQuota } from '#contract/logic/access/parse-quota'
 import { formatQuotaEntity, QuotaEntityType, QuotaName } from '#contract/quotas'
 import { UsageError } from '../../flags/options.ts'
+import { applyChanges } from '../changes/confirm-plan.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
-import { applyChanges } from '../confirm-plan.ts'
 import { listFlag, pairsFlag, parseChoice, textFlag } from '../flags.ts'
-import { printRows, reportWarnings } from '../output.ts'
+import { printRows, reportWarnings } from '../terminal/output.ts'
 
 export const quotas: CommandGroup = {
   usage: 'quotas',

@@ -3,10 +3,10 @@
 import { once } from 'node:events'
 import { DIALECTS } from '#broker/ecosystem/rest-proxy/index'
 import { UsageError } from '../../flags/options.ts'
-import { approveService, SERVICE_FLAGS } from '../approve-service.ts'
+import { approveService, SERVICE_FLAGS } from '../changes/approve-service.ts'
 import { plainCommand } from '../command.ts'
+import { readAddress } from '../connection/select-connection.ts'
 import { ADDRESS_FLAGS, choiceFlag, integerFlag, switchFlag } from '../flags.ts'
-import { readAddress } from '../select-connection.ts'
 
 export const restProxy = plainCommand({
   usage: 'rest-proxy',
@@ -34,7 +34,7 @@ export const restProxy = plainCommand({
     ])
     // Imported here, because they load the Kafka client.
     const { startRestProxy } = await import('#broker')
-    const { toServiceAccess } = await import('../service-access.ts')
+    const { toServiceAccess } = await import('../connection/service-access.ts')
     const { schemaRegistry, ...access } = toServiceAccess(address)
     const server = await startRestProxy({
       ...access,

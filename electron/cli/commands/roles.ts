@@ -2,7 +2,7 @@
 import { Acl, toPrincipal } from '#contract/acls'
 import { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
-import { findNearestName } from '#contract/logic/nearest-name'
+import { findNearestName } from '#contract/logic/text/nearest-name'
 import {
   expandRole,
   formatBindings,
@@ -14,10 +14,10 @@ import {
 import { UsageError } from '../../flags/options.ts'
 import { ROLES_DENIED } from '../../services/shared/rights/role-topic.ts'
 import type { ChangeCall, ClusterCall } from '../call.ts'
+import { applyChanges } from '../changes/confirm-plan.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
-import { applyChanges } from '../confirm-plan.ts'
 import { listFlag, parseChoice } from '../flags.ts'
-import { printRows } from '../output.ts'
+import { printRows } from '../terminal/output.ts'
 
 export const roles: CommandGroup = {
   usage: 'roles',

@@ -3,12 +3,12 @@
 import { CompatibilityLevel, SchemaType } from '#contract/schemas'
 import { UsageError } from '../../flags/options.ts'
 import type { Call } from '../call.ts'
+import { applyChanges } from '../changes/confirm-plan.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
-import { applyChanges } from '../confirm-plan.ts'
 import { choiceFlag, integerFlag, pairsFlag, parseChoice, switchFlag } from '../flags.ts'
-import { printObject, printRows, reportWarnings } from '../output.ts'
 import { checkSchema, getSchema, guessSchemaType, listSubjects } from '../read-cluster.ts'
-import { readUserFile } from '../read-input.ts'
+import { printObject, printRows, reportWarnings } from '../terminal/output.ts'
+import { readUserFile } from '../terminal/read-input.ts'
 
 const VERSION_LIMITS = { min: 1, max: 2_147_483_647 }
 

@@ -1,15 +1,15 @@
 /** `loupe sql` and `npm run sql` */
 
 import { MIB } from '#broker/base/units'
-import { classifySqlType, createCsvFormatter, formatRowAsJson } from '#contract/logic/sql-text'
+import { classifySqlType, createCsvFormatter, formatRowAsJson } from '#contract/logic/sql/sql-text'
 import type { SqlColumn, SqlRow } from '#contract/sql'
 import type { Call } from '../call.ts'
 import { readCommand } from '../command.ts'
+import { createWaitReporter } from '../connection/wait-for-registry.ts'
 import { type FORMAT_FLAGS, integerFlag, pairsFlag, switchFlag } from '../flags.ts'
-import { createLineFormatter } from '../output.ts'
-import { readUserFile } from '../read-input.ts'
-import { runSql } from '../run-sql.ts'
-import { createWaitReporter } from '../wait-for-registry.ts'
+import { runSql } from '../sql/run-sql.ts'
+import { createLineFormatter } from '../terminal/output.ts'
+import { readUserFile } from '../terminal/read-input.ts'
 
 const MAX_ROWS = 100_000_000
 

@@ -8,14 +8,14 @@ import {
 } from '#broker/applications/model/fault'
 import { SECOND_MS } from '#broker/base/units'
 import { UsageError } from '../../flags/options.ts'
-import { AUDIT_RULE_FLAGS, readAuditRule } from '../audit-flags.ts'
+import { confirmPlan } from '../changes/confirm-plan.ts'
 import { changeCommand } from '../command.ts'
-import { confirmPlan } from '../confirm-plan.ts'
 import { integerFlag, listFlag, parseChoice, textFlag } from '../flags.ts'
-import { LAB_FLAGS, labOfCall } from '../lab-flags.ts'
-import { printSurvivalRows } from '../print-survival-rows.ts'
-import { superviseApplication } from '../supervise-application.ts'
-import { EXIT_CODES, type Terminal } from '../terminal.ts'
+import { AUDIT_RULE_FLAGS, readAuditRule } from '../lab/audit-flags.ts'
+import { LAB_FLAGS, labOfCall } from '../lab/lab-flags.ts'
+import { printSurvivalRows } from '../lab/print-survival-rows.ts'
+import { superviseApplication } from '../lab/supervise-application.ts'
+import { EXIT_CODES, type Terminal } from '../terminal/terminal.ts'
 
 const DEFAULT_TIMEOUT_SECONDS = 120
 /** These verdicts of a row prove nothing, but give exit code 0 unless --fail-on names them. */

@@ -1,13 +1,17 @@
 /** `loupe topics delete-records` and `loupe topics statistics` */
 
 import { AppError } from '#contract/errors'
-import { buildStatisticsSql, RECORD_COLUMN_PATTERN, TopicStatistics } from '#contract/logic/topic-statistics'
+import {
+  buildStatisticsSql,
+  RECORD_COLUMN_PATTERN,
+  TopicStatistics,
+} from '#contract/logic/sql/topic-statistics'
 import { parseIntegerOption } from '../../flags/options.ts'
+import { confirmPlan } from '../changes/confirm-plan.ts'
 import { changeCommand, readCommand } from '../command.ts'
-import { confirmPlan } from '../confirm-plan.ts'
 import { integerFlag, listFlag } from '../flags.ts'
-import { printObject, printRows, reportWarnings } from '../output.ts'
-import { runSql } from '../run-sql.ts'
+import { runSql } from '../sql/run-sql.ts'
+import { printObject, printRows, reportWarnings } from '../terminal/output.ts'
 
 export const deleteRecords = changeCommand({
   usage: 'delete-records <topic>',

@@ -1,14 +1,14 @@
 /** `loupe topics` */
 
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import { TopicName } from '#contract/values'
 import { UsageError } from '../../flags/options.ts'
+import { applyChanges } from '../changes/confirm-plan.ts'
+import { planTopicChanges } from '../changes/plan-changes.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
-import { applyChanges } from '../confirm-plan.ts'
 import { integerFlag, listFlag, pairsFlag, parseAsUsage, switchFlag } from '../flags.ts'
-import { listOwnerField, printObject, printRows, reportGaps, toGapList } from '../output.ts'
-import { planTopicChanges } from '../plan-changes.ts'
 import { describeTopic, findGaps, listTopics } from '../read-cluster.ts'
+import { listOwnerField, printObject, printRows, reportGaps, toGapList } from '../terminal/output.ts'
 import { deleteRecords, statistics } from './topic-records.ts'
 
 const PARTITION_LIMITS = { min: 1, max: 10_000 }

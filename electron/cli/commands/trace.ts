@@ -5,8 +5,8 @@ import { lacksNothing } from '#contract/caveat'
 import type { TraceEvent } from '#contract/flow'
 import { readCommand } from '../command.ts'
 import { listFlag, switchFlag, textFlag } from '../flags.ts'
-import { printRows, reportGaps } from '../output.ts'
-import { traceValue } from '../trace-value.ts'
+import { traceValue } from '../records/trace-value.ts'
+import { printRows, reportGaps } from '../terminal/output.ts'
 
 export const trace = readCommand({
   usage: 'trace <value>',

@@ -3,9 +3,9 @@
 import { countOf } from '#broker/base/count-of'
 import { AppError } from '#contract/errors'
 import { explainGaps } from '#contract/gaps'
+import { confirmPlan } from '../changes/confirm-plan.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
-import { confirmPlan } from '../confirm-plan.ts'
-import { printObject, printRows, reportGaps, toGapList } from '../output.ts'
+import { printObject, printRows, reportGaps, toGapList } from '../terminal/output.ts'
 
 export const transactions: CommandGroup = {
   usage: 'transactions',

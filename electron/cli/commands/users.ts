@@ -1,11 +1,11 @@
 /** `loupe users` */
 import { AppError } from '#contract/errors'
 import { UsageError } from '../../flags/options.ts'
+import { applyChanges } from '../changes/confirm-plan.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
-import { applyChanges } from '../confirm-plan.ts'
 import { choiceFlag, textFlag } from '../flags.ts'
-import { printRows } from '../output.ts'
-import { readUserFile } from '../read-input.ts'
+import { printRows } from '../terminal/output.ts'
+import { readUserFile } from '../terminal/read-input.ts'
 
 export const users: CommandGroup = {
   usage: 'users',

@@ -5,7 +5,7 @@ import { describeSurvivalEffects, SURVIVAL_FAULTS } from '#broker/applications/m
 import { parseFaultAction, parseFaultRule } from '#broker/applications/model/parse-fault'
 import { AppError } from '#contract/errors'
 import { withFaultErrors } from '../../services/shared/cluster/with-fault-errors.ts'
-import { type ReachedLab, reachLab } from '../reach-lab.ts'
+import { type ReachedLab, reachLab } from '../lab/reach-lab.ts'
 import { clusterTool, type Target, type Tool } from './tool.ts'
 
 export const CLIENT_TOOLS: readonly Tool[] = [

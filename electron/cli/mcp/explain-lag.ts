@@ -7,7 +7,7 @@ import { formatFigure } from '#contract/figure'
 import type { GroupDetail } from '#contract/groups'
 import type { GroupStats } from '#contract/history'
 import { capitalize, forecastText } from '#contract/logic/health/forecast-text'
-import { describeLagParts } from '#contract/logic/lag'
+import { describeLagParts } from '#contract/logic/health/lag'
 import { type PartitionVerdict, VERDICT_LABELS } from '#contract/verdict'
 import { type ClusterContext, describeGroup, toVerdictFields } from '../read-cluster.ts'
 

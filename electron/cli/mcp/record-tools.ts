@@ -9,6 +9,7 @@ import { AUDIT_FIELDS, AUDIT_RULE_FIELDS } from '#contract/audit'
 import { incomplete, listMessages } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { withLogEnd } from '#contract/logic/records/range'
+import { runAudit } from '../lab/run-audit.ts'
 import {
   describeTextSearches,
   isReversedRange,
@@ -16,11 +17,10 @@ import {
   parseFilters,
   parseStart,
   parseTimeText,
-} from '../read-records.ts'
-import { runAudit } from '../run-audit.ts'
-import { runSql } from '../run-sql.ts'
-import { readRecords, toTextRecord } from '../text-records.ts'
-import { traceValue } from '../trace-value.ts'
+} from '../records/read-records.ts'
+import { readRecords, toTextRecord } from '../records/text-records.ts'
+import { traceValue } from '../records/trace-value.ts'
+import { runSql } from '../sql/run-sql.ts'
 import { clusterTool, type Tool } from './tool.ts'
 
 const MAX_RECORDS = 200

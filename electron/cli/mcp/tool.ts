@@ -5,8 +5,8 @@ import type { ConnectionProfile } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { type ConnectionId, toAssistantId, withoutVariant } from '#contract/values'
 import type { Backend } from '../call.ts'
+import { findConnection } from '../connection/select-connection.ts'
 import type { ClusterContext } from '../read-cluster.ts'
-import { findConnection } from '../select-connection.ts'
 import type { ScratchClusters } from './scratch-clusters.ts'
 
 export interface ToolContext {

@@ -1,6 +1,6 @@
 import type { AccessLimit, AccessReport, Right } from '#contract/access'
-import { formatPattern } from '#contract/logic/access-text'
-import { plural } from '#contract/logic/format-number'
+import { formatPattern } from '#contract/logic/access/access-text'
+import { plural } from '#contract/logic/text/format-number'
 
 type Facts = Pick<AccessReport, 'topics' | 'groups' | 'gaps' | 'clusterOperations'> & {
   readonly areBrokerConfigsRefused: boolean

@@ -5,7 +5,7 @@
 import { z } from 'zod'
 import { AUDIT_OUTCOMES, type AuditRole } from '#broker/applications/model/audit'
 import { MASK } from '#broker/base/mask'
-import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql-text'
+import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import type { SqlRow } from '#contract/sql'
 import { SINCE_MARGIN_MS } from './audit-ranges.ts'
 import { listReadFields, type Match } from './parse-match.ts'

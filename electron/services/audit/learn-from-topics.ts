@@ -3,7 +3,7 @@
 import type { LearnedRule, LearnOptions } from '#broker/applications/model/audit'
 import { delay } from '#broker/base/clock'
 import { type JsonNode, parseJsonNode } from '#broker/serde/json-text/json-node'
-import { classifySqlType, quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql-text'
+import { classifySqlType, quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import type { AuditedCluster } from './audited-cluster.ts'
 import { type Fields, learnRule, MIN_LEARNED_RECORDS } from './learn-rule.ts'
 import { LogReader, type Offsets, offsetOf, toOffsets } from './read-logs.ts'

@@ -12,7 +12,7 @@ import {
   type ClusterMap,
   MAX_RETAINED_EVENTS,
 } from '#contract/cluster-map'
-import { nextRoundAtMs } from '#contract/logic/refresh-pace'
+import { nextRoundAtMs } from '#contract/logic/connections/refresh-pace'
 import type { WatchedNode, WatchedNodes } from '../shared/cluster/watched-nodes.ts'
 import { type ClusterSnapshot, compareSnapshots, toClusterSnapshot } from './compare-snapshots.ts'
 import { CoordinatorTracker } from './coordinator-tracker.ts'

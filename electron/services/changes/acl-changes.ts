@@ -3,7 +3,7 @@
 import { CLUSTER_RESOURCE_NAME } from '#broker/security/acl'
 import { ACL_WILDCARD, type Acl, aclCommand, aclKey, resourceText, toKafkaCliName } from '#contract/acls'
 import type { ClusterChange } from '#contract/changes'
-import { type AclChanges, createLockoutCheck } from '#contract/logic/acl-lockout'
+import { type AclChanges, createLockoutCheck } from '#contract/logic/access/acl-lockout'
 import { compareValue, sentOnce } from '../shared/changes/carry-out.ts'
 import type { ChangeContext, ChangeDescription, ChangeHandler } from '../shared/changes/change-handler.ts'
 import { toOutcome } from '../shared/changes/outcome.ts'

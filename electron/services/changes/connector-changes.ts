@@ -8,9 +8,9 @@ import { parseJsonNode } from '#broker/serde/json-text/json-node'
 import type { ClusterChange } from '#contract/changes'
 import { type ConnectorConfig, type ConnectorOffset, UNCHANGED_CONFIG } from '#contract/connect'
 import { AppError } from '#contract/errors'
-import { PASSWORDS_KEY_PREFIX } from '#contract/logic/change-batches'
-import { CONNECTOR_MASK, listChangedSettings } from '#contract/logic/connector-secrets'
-import { formatShellCommand } from '#contract/logic/shell-command'
+import { PASSWORDS_KEY_PREFIX } from '#contract/logic/changes/change-batches'
+import { CONNECTOR_MASK, listChangedSettings } from '#contract/logic/connect/connector-secrets'
+import { formatShellCommand } from '#contract/logic/shell/shell-command'
 import { combineReadings, compareValue, type Reading } from '../shared/changes/carry-out.ts'
 import {
   type ChangeContext,

@@ -2,7 +2,7 @@
 import { KafkaError } from '#broker'
 import { advice, approximate, type Caveat, mergeCaveats } from '#contract/caveat'
 import type { ClusterChange } from '#contract/changes'
-import { checkTopicName } from '#contract/logic/topic-name'
+import { checkTopicName } from '#contract/logic/changes/topic-name'
 import { expandRole } from '#contract/roles'
 import type { ChangeContext } from '../shared/changes/change-handler.ts'
 import { findOwnPrincipal } from '../shared/rights/own-principal.ts'

@@ -2,7 +2,7 @@
 
 import { MIB } from '#broker/base/units'
 import type { ClusterChange } from '#contract/changes'
-import { bytesToCopy } from '#contract/logic/reassignment'
+import { bytesToCopy } from '#contract/logic/changes/reassignment'
 import type { ChangeHandler } from '../shared/changes/change-handler.ts'
 import { APPLIED, notApplied } from '../shared/changes/outcome.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'

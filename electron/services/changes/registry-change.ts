@@ -12,7 +12,7 @@ import {
 import { describeLoss } from '#broker/registry-client/subject-versions'
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
-import { formatShellCommand } from '#contract/logic/shell-command'
+import { formatShellCommand } from '#contract/logic/shell/shell-command'
 import type { Identity } from '#contract/values'
 import {
   type ChangeContext,

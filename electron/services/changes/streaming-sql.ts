@@ -3,7 +3,7 @@
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { KsqlEvent, ksql } from '#contract/ksql'
-import { formatShellCommand } from '#contract/logic/shell-command'
+import { formatShellCommand } from '#contract/logic/shell/shell-command'
 import { type ChangeContext, type ChangeHandler, toPropertyState } from '../shared/changes/change-handler.ts'
 import { APPLIED } from '../shared/changes/outcome.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'

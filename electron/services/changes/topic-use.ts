@@ -1,6 +1,6 @@
 /** Finds the signs that topics are in use: groups that read them, and recent records. */
 import type { TopicMetadata } from '#broker'
-import { formatInteger } from '#contract/logic/format-number'
+import { formatInteger } from '#contract/logic/text/format-number'
 import type { ChangeContext } from '../shared/changes/change-handler.ts'
 import { abortAfter } from '../shared/cluster/link.ts'
 import { readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'

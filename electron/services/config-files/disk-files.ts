@@ -7,7 +7,7 @@ import { describeError } from '#broker/base/logger'
 import { MIB } from '#broker/base/units'
 import { MAX_CONFIG_FILES } from '#contract/config-files'
 import { AppError } from '#contract/errors'
-import { decodeTextFile } from '#contract/logic/text-file'
+import { decodeTextFile } from '#contract/logic/text/text-file'
 
 const MAX_TOTAL_BYTES = 32 * MIB
 /** Ends the search in a wrong folder, such as the home folder. */

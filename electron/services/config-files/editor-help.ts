@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { topicConfigs } from '#broker/config/topic-configs'
 import type { Completions, ConfigPlan } from '#contract/config-files'
-import { findNearestName } from '#contract/logic/nearest-name'
+import { findNearestName } from '#contract/logic/text/nearest-name'
 import { KafkaMirrorMaker2 } from './mirror-resource.ts'
 import { ConfigFiles } from './read-files.ts'
 import {

@@ -3,7 +3,7 @@ import { stringify } from 'yaml'
 import { groupBy } from '#broker/base/group-by'
 import { toComparable } from '#broker/registry-client/open-fields'
 import { type Acl, toKafkaCliName } from '#contract/acls'
-import { CONNECTOR_MASK, replaceSecrets, STORED_SECRET } from '#contract/logic/connector-secrets'
+import { CONNECTOR_MASK, replaceSecrets, STORED_SECRET } from '#contract/logic/connect/connector-secrets'
 import { RoleResourceType } from '#contract/roles'
 import {
   type ClusterState,

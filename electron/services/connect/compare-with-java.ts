@@ -9,7 +9,7 @@ import {
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import type { ConfigFix, Connector, ConnectorConfig, ConnectorSetting } from '#contract/connect'
 import { AppError } from '#contract/errors'
-import { CONNECTOR_MASK, STORED_SECRET } from '#contract/logic/connector-secrets'
+import { CONNECTOR_MASK, STORED_SECRET } from '#contract/logic/connect/connector-secrets'
 import type { ConnectCall } from './connect-call.ts'
 import { readWarnings } from './read-connectors.ts'
 

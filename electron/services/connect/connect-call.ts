@@ -1,7 +1,7 @@
 import type { KafkaClient } from '#broker'
 import type { Masker } from '#broker/serde/masker'
 import type { ConnectorConfig } from '#contract/connect'
-import { CONNECTOR_MASK } from '#contract/logic/connector-secrets'
+import { CONNECTOR_MASK } from '#contract/logic/connect/connector-secrets'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import type { ConnectAccess } from '../shared/connect/connect-access.ts'
 import type { ConnectClient } from '../shared/connect/connect-client.ts'

@@ -2,8 +2,8 @@
 import dns from 'node:dns/promises'
 import { toPortableConfig } from '#broker/ecosystem/connect/index'
 import type { ConfigFix, ConnectorConfig } from '#contract/connect'
-import { listChangedSettings } from '#contract/logic/connector-secrets'
-import { suggestPlugin } from '#contract/logic/tested-plugins'
+import { listChangedSettings } from '#contract/logic/connect/connector-secrets'
+import { suggestPlugin } from '#contract/logic/connect/tested-plugins'
 
 const MAX_LOOKUPS = 8
 const LOOKUP_TIMEOUT_MS = 2_000

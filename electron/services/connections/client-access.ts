@@ -21,8 +21,8 @@ import {
 } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import type { KubernetesSettings } from '#contract/kubernetes'
-import { listLocalActions } from '#contract/logic/local-actions'
-import { CREDENTIAL_LABELS } from '#contract/logic/token-presets'
+import { listLocalActions } from '#contract/logic/connections/local-actions'
+import { CREDENTIAL_LABELS } from '#contract/logic/connections/token-presets'
 import type { EngineService } from '../shared/engines/engine-client.ts'
 import { toKubectlEnvironment } from './kubernetes/kubectl.ts'
 

@@ -7,7 +7,7 @@ import { z } from 'zod'
 import { splitUrls } from '#broker/base/split-urls'
 import { ConnectionInput, ConnectionSecrets, ConnectionSecurity } from '#contract/connections'
 import { AppError } from '#contract/errors'
-import { parseJsonFile } from '#contract/logic/text-file'
+import { parseJsonFile } from '#contract/logic/text/text-file'
 import { MAX_PROFILES } from '../../store/profile-store.ts'
 
 export const PortableConnection = ConnectionInput.omit({ id: true })

@@ -5,7 +5,7 @@ import { describeError } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import type { ConnectionProfile, ConnectionSecrets, ImportedConnection } from '#contract/connections'
 import { AppError } from '#contract/errors'
-import { markForAcceptance } from '#contract/logic/local-actions'
+import { markForAcceptance } from '#contract/logic/connections/local-actions'
 import type { ConnectionId } from '#contract/values'
 import { buildExportFilePath } from '../shared/runtime/export-file.ts'
 import {

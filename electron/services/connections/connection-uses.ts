@@ -4,7 +4,7 @@ import type { Clock } from '#broker/base/clock'
 import { waitUntil } from '#broker/base/wait-until'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
-import { listServers } from '#contract/logic/list-servers'
+import { listServers } from '#contract/logic/connections/list-servers'
 import { type ConnectionId, isLocalId, withoutVariant } from '#contract/values'
 import type { Connections } from './connections-service.ts'
 

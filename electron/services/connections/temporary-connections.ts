@@ -5,8 +5,8 @@
 import { createHash } from 'node:crypto'
 import type { AttachInput, ConnectionProfile, ConnectionSecrets } from '#contract/connections'
 import { GuardMode, splitConnectUrls } from '#contract/connections'
-import { listServers } from '#contract/logic/list-servers'
-import { findStrictestProfile } from '#contract/logic/strictest-profile'
+import { listServers } from '#contract/logic/connections/list-servers'
+import { findStrictestProfile } from '#contract/logic/connections/strictest-profile'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { separateSecrets } from './separate-secrets.ts'
 

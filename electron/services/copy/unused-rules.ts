@@ -1,9 +1,9 @@
 /** Reports the rules that find nothing in the sample. A mask with a typing error would copy in clear what it should hide. */
 import type { CopyRule } from '#contract/copy'
 import { pathText } from '#contract/logic/filter/condition'
-import { findNearestName } from '#contract/logic/nearest-name'
-import type { TextRecord } from '#contract/logic/record-text'
 import { findNearestField, sampleFields } from '#contract/logic/records/field-samples'
+import type { TextRecord } from '#contract/logic/records/record-text'
+import { findNearestName } from '#contract/logic/text/nearest-name'
 
 export type PartRule = Extract<CopyRule, { readonly target: unknown }>
 

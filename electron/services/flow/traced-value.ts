@@ -3,9 +3,9 @@
  * the matches that are chance: `order-104` is not in `order-1042`, and the order 5 is not every quantity of 5.
  */
 import type { TracedRecord } from '#contract/flow'
-import { buildEscapedTextPattern } from '#contract/logic/escaped-text'
 import { pathText } from '#contract/logic/filter/condition'
-import { listByteTexts, readInteger } from '#contract/logic/hex-text'
+import { buildEscapedTextPattern } from '#contract/logic/filter/escaped-text'
+import { listByteTexts, readInteger } from '#contract/logic/records/hex-text'
 import { ValueView } from '#contract/logic/records/value-view'
 import { openEnvelope } from '#contract/logic/records/wrappers'
 import type { WholeRecord } from '#contract/messages'

@@ -5,7 +5,7 @@ import type { AppServices } from '#contract'
 import { unknownFigure, withDoubt } from '#contract/figure'
 import { explainGaps } from '#contract/gaps'
 import type { GroupSummary } from '#contract/groups'
-import { computeGroupDetailMs } from '#contract/logic/refresh-pace'
+import { computeGroupDetailMs } from '#contract/logic/connections/refresh-pace'
 import {
   type ClusterAccess,
   formatItemError,

@@ -9,12 +9,12 @@ import type { FlowProblem } from '#contract/flow'
 import type { AttentionItem, Workload } from '#contract/health'
 import { queryNameOf } from '#contract/ksql'
 import type { LocalClusterStatus } from '#contract/local-cluster'
-import { formatRate } from '#contract/logic/format-bytes'
 import {
   DEAD_LETTER_TOPIC_PATTERN,
   findQueryProblem,
   findStoppedSide,
 } from '#contract/logic/health/workload-problems'
+import { formatRate } from '#contract/logic/text/format-bytes'
 import { type ConnectionId, isLocalId } from '#contract/values'
 import type { Traffic } from '../shared/cluster/traffic.ts'
 import { listWorkloads } from '../shared/connect/list-workloads.ts'

@@ -3,7 +3,7 @@
 import type { KafkaClient, TopicPartition } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
 import type { Figure } from '#contract/figure'
-import { sumLags } from '#contract/logic/lag'
+import { sumLags } from '#contract/logic/health/lag'
 import { listUnreadGroups } from '../shared/cluster/result-gaps.ts'
 import { computeLag, type GroupWithOffsets, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { readEndOffsetsWith } from '../shared/offsets/read-offsets.ts'

@@ -1,9 +1,9 @@
 /** The reason for a verdict, as a clause whose subject is the group. */
 import { assertNever } from '#broker/base/assert'
 import type { GroupStats } from '#contract/history'
-import { formatRate } from '#contract/logic/format-bytes'
-import { formatDuration } from '#contract/logic/format-duration'
 import { forecastText } from '#contract/logic/health/forecast-text'
+import { formatRate } from '#contract/logic/text/format-bytes'
+import { formatDuration } from '#contract/logic/text/format-duration'
 import type { VerdictCause } from '#contract/verdict'
 
 interface Evidence {

@@ -1,7 +1,7 @@
 /** A row of an export: a record with its complete payloads. */
 import type { BatchHeader, RecordView } from '#broker'
 import { isJson } from '#broker/serde/text-decoder'
-import type { TextRecord } from '#contract/logic/record-text'
+import type { TextRecord } from '#contract/logic/records/record-text'
 import type { PayloadFormat, PayloadPreview, RecordPreview } from '#contract/messages'
 import type { DecodedPayload, PayloadPart } from '../shared/payloads/schema-payload.ts'
 import { addDefaults, readPlainText } from './payload.ts'

@@ -7,7 +7,7 @@ import type { Random } from '#broker/base/random'
 import { Masker } from '#broker/serde/masker'
 import type { ImplementsArea } from '#contract/define'
 import { AppError } from '#contract/errors'
-import { toValueLines } from '#contract/logic/value-lines'
+import { toValueLines } from '#contract/logic/records/value-lines'
 import {
   AUTOMATIC_FORMATS,
   MAX_LOADED_HEADERS,

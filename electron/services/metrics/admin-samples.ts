@@ -2,7 +2,7 @@
 
 import type { KafkaClient } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
-import { countLogOffsets } from '#contract/logic/lag'
+import { countLogOffsets } from '#contract/logic/health/lag'
 import type { MetricId } from '#contract/metric-catalog'
 import type { MetricEvent } from '#contract/metrics'
 import { findFullestDisk } from '../shared/cluster/fullest-disk.ts'

@@ -3,7 +3,7 @@
 import { basicAuthorization } from '#broker/http/http-client'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
-import { matchesFilter } from '#contract/logic/list-filter'
+import { matchesFilter } from '#contract/logic/text/list-filter'
 import { combineValues } from '#contract/metric-catalog'
 import { MAX_MBEAN_NAMES, METRICS_INTERVAL_MS, type MetricSeries } from '#contract/metrics'
 import { type ConnectionId, isLocalId } from '#contract/values'

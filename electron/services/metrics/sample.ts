@@ -1,5 +1,5 @@
 import { AppError } from '#contract/errors'
-import { matchesPattern } from '#contract/logic/list-filter'
+import { matchesPattern } from '#contract/logic/text/list-filter'
 import { type MetricDefinition, resolveMetricDefinition } from '#contract/metric-catalog'
 import type { MetricQuery } from '#contract/metrics'
 

@@ -11,9 +11,9 @@ import type { ServerFinding } from '#contract/connect'
 import type { ConnectionProfile } from '#contract/connections'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
-import { requireAllDone } from '#contract/logic/change-results'
-import { maskSecrets } from '#contract/logic/connector-secrets'
-import { plural } from '#contract/logic/format-number'
+import { requireAllDone } from '#contract/logic/changes/change-results'
+import { maskSecrets } from '#contract/logic/connect/connector-secrets'
+import { plural } from '#contract/logic/text/format-number'
 import {
   type Drill,
   type MirrorAddress,

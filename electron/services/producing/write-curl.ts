@@ -1,7 +1,7 @@
 /** Writes a record as a `curl` command for v3 of a REST proxy. */
 import { isUtf8 } from 'node:buffer'
 import { compactJson } from '#broker/serde/json-text/exact-json'
-import { formatShellCommand } from '#contract/logic/shell-command'
+import { formatShellCommand } from '#contract/logic/shell/shell-command'
 import type { PayloadInput, ProduceInput } from '#contract/producing'
 import { buildCurlSecurityOptions } from '../shared/changes/curl-options.ts'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { nullIfNotFound } from '#broker/http/service-error'
 import { AppError } from '#contract/errors'
-import { matchesFilter } from '#contract/logic/list-filter'
+import { matchesFilter } from '#contract/logic/text/list-filter'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { listFields } from './fields/compare-fields.ts'
 import { parseSchema } from './parse-schema.ts'

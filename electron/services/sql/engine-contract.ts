@@ -6,8 +6,8 @@
 import { z } from 'zod'
 import { type Caveat } from '#contract/caveat'
 import { query, stream } from '#contract/define'
-import type { CsvForm } from '#contract/logic/csv-text'
-import type { SqlSpan } from '#contract/logic/sql-text'
+import type { SqlSpan } from '#contract/logic/sql/sql-text'
+import type { CsvForm } from '#contract/logic/text/csv-text'
 import type { PayloadFormats } from '#contract/messages'
 import type {
   SqlColumn,

@@ -4,7 +4,7 @@ import zlib from 'node:zlib'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type RunningCluster } from '#broker'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
-import { CsvForm } from '#contract/logic/csv-text'
+import { CsvForm } from '#contract/logic/text/csv-text'
 import { createPyarrowParquet } from '../../testing/pyarrow-parquet.ts'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'
 

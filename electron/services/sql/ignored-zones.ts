@@ -5,7 +5,7 @@
 import type { DuckDBConnection } from '@duckdb/node-api'
 import { describeError } from '#broker/base/logger'
 import { advice, approximate, type Caveat } from '#contract/caveat'
-import { quoteStringLiteral } from '#contract/logic/sql-text'
+import { quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import { allNodes, argumentsOf, type SyntaxNode } from './syntax-tree.ts'
 import { ZONED_TIME } from './zoned-times.ts'
 

@@ -6,8 +6,8 @@
 import fs from 'node:fs/promises'
 import { approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import { restoreCsvText } from '#contract/logic/csv-text'
-import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql-text'
+import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
+import { restoreCsvText } from '#contract/logic/text/csv-text'
 import {
   checkRowWidth,
   describeTitleRows,
@@ -16,7 +16,7 @@ import {
   readTable,
   type TableRow,
   type TextTable,
-} from '#contract/logic/text-table'
+} from '#contract/logic/text/text-table'
 import { CsvColumn } from './csv-column.ts'
 import type { LoadedTable } from './load-topic.ts'
 

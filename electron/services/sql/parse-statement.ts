@@ -6,7 +6,7 @@ import {
   type SqlSpan,
   splitSqlStatements,
   tokenizeSql,
-} from '#contract/logic/sql-text'
+} from '#contract/logic/sql/sql-text'
 import type { SqlStatement } from '#contract/sql'
 import type { DuckDbSession } from './duckdb-session.ts'
 import { byteToCharOffset, type EditedText, editText } from './edited-text.ts'

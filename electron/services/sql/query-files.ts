@@ -7,7 +7,7 @@ import fs from 'node:fs/promises'
 import path from 'node:path'
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
-import { decodeTextFile } from '#contract/logic/text-file'
+import { decodeTextFile } from '#contract/logic/text/text-file'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { DATA_FILE_PATTERN } from './resolve-tables.ts'
 

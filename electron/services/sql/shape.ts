@@ -1,7 +1,7 @@
 /** The column types of inferred shapes. */
 
 import { emptyShape, Kind, NUMBER_KINDS, numberTypeOf, type Shape } from '#broker/serde/json-text/shape'
-import { quoteIdentifier } from '#contract/logic/sql-text'
+import { quoteIdentifier } from '#contract/logic/sql/sql-text'
 
 const TEXT_KINDS = Kind.text | Kind.date | Kind.timestamp | Kind.nanoseconds | Kind.zoned
 const TYPE_FAMILIES = Object.entries({

@@ -2,8 +2,8 @@
 import { z } from 'zod'
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
-import { findNearestName } from '#contract/logic/nearest-name'
-import { quoteIdentifier, tokenizeSql } from '#contract/logic/sql-text'
+import { quoteIdentifier, tokenizeSql } from '#contract/logic/sql/sql-text'
+import { findNearestName } from '#contract/logic/text/nearest-name'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
 import { byteToCharOffset, type EditedText } from './edited-text.ts'
 

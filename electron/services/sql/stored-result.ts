@@ -9,7 +9,7 @@ import {
   formatValueAsJson,
   quoteIdentifier,
   quoteStringLiteral,
-} from '#contract/logic/sql-text'
+} from '#contract/logic/sql/sql-text'
 import type { SqlColumn, SqlRow } from '#contract/sql'
 import { DuckDbSession } from './duckdb-session.ts'
 import type { ExportCall, StoredResult } from './engine-contract.ts'

@@ -6,7 +6,7 @@
 import { countOf } from '#broker/base/count-of'
 import { emptyShape, type Shape } from '#broker/serde/json-text/shape'
 import { approximate, type Caveat, incomplete } from '#contract/caveat'
-import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql-text'
+import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import type { SqlColumn } from '#contract/sql'
 import { MAX_DATE_MS } from '#contract/values'
 import { sqlTypeOf, structTypeOf, typeConflictWarnings } from './shape.ts'

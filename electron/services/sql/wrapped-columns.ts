@@ -5,7 +5,7 @@
  */
 import { Kind, type Shape } from '#broker/serde/json-text/shape'
 import { BRANCH_NAME } from '#contract/logic/records/wrappers'
-import { quoteIdentifier, quoteStringLiteral, type SqlSpan, tokenizeSql } from '#contract/logic/sql-text'
+import { quoteIdentifier, quoteStringLiteral, type SqlSpan, tokenizeSql } from '#contract/logic/sql/sql-text'
 import { sqlTypeOf } from './shape.ts'
 
 /** A path of a statement that is no stored column. */

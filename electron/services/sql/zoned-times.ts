@@ -2,7 +2,7 @@
  * DuckDB ignores the offset or the zone in a text that it converts to TIMESTAMP. It would compare
  * `_timestamp > '2024-01-01T02:00:00+02:00'` with 02:00 UTC.
  */
-import { quoteIdentifier, quoteStringLiteral, type SqlSpan } from '#contract/logic/sql-text'
+import { quoteIdentifier, quoteStringLiteral, type SqlSpan } from '#contract/logic/sql/sql-text'
 import { byteToCharOffset } from './edited-text.ts'
 import { allNodes, type SyntaxNode } from './syntax-tree.ts'
 

@@ -6,7 +6,7 @@ import { OPERATION, PATTERN, PERMISSION, RESOURCE } from '#broker/security/acl'
 import { findCoordinator } from '#broker/wire/generated/find-coordinator'
 import { joinGroup } from '#broker/wire/generated/join-group'
 import type { Acl } from '#contract/acls'
-import { requireResetResult, toResetInput } from '#contract/logic/single-change'
+import { requireResetResult, toResetInput } from '#contract/logic/changes/single-change'
 import { type Action, type Case, planChange, report, type Scenario } from './scenario.ts'
 import { BROKER_CONFIG } from './witness.ts'
 

@@ -2,7 +2,7 @@
 import type { AppClient } from '#contract'
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
-import { toReviewedChange } from '#contract/logic/change-batches'
+import { toReviewedChange } from '#contract/logic/changes/change-batches'
 import type { ConnectionId } from '#contract/values'
 import type { Area, Facts, Witness } from './witness.ts'
 

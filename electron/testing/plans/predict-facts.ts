@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { OPERATION } from '#broker/security/acl'
 import type { ClusterChange } from '#contract/changes'
-import { CONNECTOR_MASK } from '#contract/logic/connector-secrets'
+import { CONNECTOR_MASK } from '#contract/logic/connect/connector-secrets'
 import type { Facts } from './plain-cluster.ts'
 
 const OPERATION_IDS = new Map(Object.entries(OPERATION))

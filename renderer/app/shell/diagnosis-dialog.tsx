@@ -1,6 +1,6 @@
 import type { BrokerDiagnosis, TestStep } from '#contract/connections'
-import { formatDuration } from '#contract/logic/format-duration'
-import { plural } from '#contract/logic/format-number'
+import { formatDuration } from '#contract/logic/text/format-duration'
+import { plural } from '#contract/logic/text/format-number'
 import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useStream } from '../../bridge/use-stream.ts'
 import { useConnection } from '../../domain/connection/connection-context.tsx'

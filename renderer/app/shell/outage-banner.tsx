@@ -1,7 +1,7 @@
 import { useMutation } from '@tanstack/react-query'
 import { Unplug } from 'lucide-react'
 import { useEffect, useState } from 'react'
-import { formatAgo } from '#contract/logic/format-duration'
+import { formatAgo } from '#contract/logic/text/format-duration'
 import { isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnection } from '../../domain/connection/connection-context.tsx'

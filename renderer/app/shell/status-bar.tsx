@@ -1,4 +1,4 @@
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import { countFiringAlerts } from '#contract/metrics'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { ActiveFaults } from '../../domain/clients/active-faults.tsx'

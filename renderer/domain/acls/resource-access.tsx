@@ -8,7 +8,7 @@ import {
   type OperationDecision,
   toKafkaCliName,
 } from '#contract/acls'
-import { formatInteger } from '#contract/logic/format-number'
+import { formatInteger } from '#contract/logic/text/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'

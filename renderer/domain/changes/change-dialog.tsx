@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
 import { type ClusterChange, getConfirmationText, isPermanentDeletion } from '#contract/changes'
-import { toStagedChange } from '#contract/logic/change-batches'
+import { toStagedChange } from '#contract/logic/changes/change-batches'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { useConnection } from '../connection/connection-context.tsx'
 import { errorMessage } from '../requests/describe-error.tsx'

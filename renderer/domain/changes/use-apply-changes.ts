@@ -1,6 +1,6 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import type { ClusterChange } from '#contract/changes'
-import { requireAllDone } from '#contract/logic/change-results'
+import { requireAllDone } from '#contract/logic/changes/change-results'
 import type { Identity } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'

@@ -1,5 +1,5 @@
-import { readableConfigValue } from '#contract/logic/config-units'
-import { formatInteger } from '#contract/logic/format-number'
+import { readableConfigValue } from '#contract/logic/changes/config-units'
+import { formatInteger } from '#contract/logic/text/format-number'
 
 export interface ValueChangeProps {
   /** The changed property, such as the name of a config. */

@@ -1,5 +1,5 @@
 import type { ClusterEventDetail } from '#contract/cluster-map'
-import { formatDuration } from '#contract/logic/format-duration'
+import { formatDuration } from '#contract/logic/text/format-duration'
 import type { StateTone } from '../../ui/badge.tsx'
 
 export type EventCategory = 'leaders' | 'replicas' | 'brokers'

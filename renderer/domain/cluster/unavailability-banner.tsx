@@ -1,6 +1,6 @@
 import type { ClusterMap } from '#contract/cluster-map'
-import { formatDuration } from '#contract/logic/format-duration'
-import { plural } from '#contract/logic/format-number'
+import { formatDuration } from '#contract/logic/text/format-duration'
+import { plural } from '#contract/logic/text/format-number'
 import { StateDot } from '../../ui/badge.tsx'
 import { Timestamp } from '../values/values.tsx'
 import './cluster-events.css'

@@ -1,7 +1,7 @@
 import { RotateCcw } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import type { ConfigEntry, ConfigSource } from '#contract/brokers'
-import { conversionHint, readableConfigValue, toRawConfigValue } from '#contract/logic/config-units'
+import { conversionHint, readableConfigValue, toRawConfigValue } from '#contract/logic/changes/config-units'
 import { Badge, type Tone } from '../../ui/badge.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { TextField } from '../../ui/text-field.tsx'

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import { fieldsOf } from '#broker/base/objects'
 import { UPLOAD_CHUNK_BYTES } from '#contract/copy'
-import { formatPercent } from '#contract/logic/format-number'
+import { formatPercent } from '#contract/logic/text/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { readBase64 } from '../../lib/read-base64.ts'
 import { errorMessage } from '../requests/describe-error.tsx'

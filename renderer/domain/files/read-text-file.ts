@@ -1,6 +1,6 @@
 import { AppError } from '#contract/errors'
-import { formatBytes } from '#contract/logic/format-bytes'
-import { decodeTextFile, type TextFile } from '#contract/logic/text-file'
+import { formatBytes } from '#contract/logic/text/format-bytes'
+import { decodeTextFile, type TextFile } from '#contract/logic/text/text-file'
 
 const MAX_FILE_BYTES = 4 * 1024 * 1024
 

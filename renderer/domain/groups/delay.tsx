@@ -1,5 +1,5 @@
 import { exactFigure, type Figure, isZero, withDoubt } from '#contract/figure'
-import { formatDuration } from '#contract/logic/format-duration'
+import { formatDuration } from '#contract/logic/text/format-duration'
 import { FigureValue } from '../values/figure-value.tsx'
 import { MissingValue, roundForCsv } from '../values/values.tsx'
 

@@ -1,5 +1,5 @@
 import { AppError } from '#contract/errors'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import type { OffsetsResult } from '#contract/offsets'
 
 /** @throws AppError if the offset change failed for any partition. The message includes the first error. */

@@ -1,13 +1,13 @@
 import { useContext } from 'react'
 import { listMessages } from '#contract/caveat'
 import { explainGaps } from '#contract/gaps'
-import { plural } from '#contract/logic/format-number'
 import {
   type ClusterFacts,
   countLeaderless,
   describePartitionHealth,
   findAttentionItems,
 } from '#contract/logic/health/attention'
+import { plural } from '#contract/logic/text/format-number'
 import { StateDot } from '../../ui/badge.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { OutageContext, StaleContext } from '../../ui/stale-context.ts'

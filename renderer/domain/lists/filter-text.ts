@@ -4,8 +4,8 @@
  * keywords, and operators such as `size:>10MB`.
  */
 
-import { parseBytes } from '#contract/logic/format-bytes'
-import { matchesFilter } from '#contract/logic/list-filter'
+import { parseBytes } from '#contract/logic/text/format-bytes'
+import { matchesFilter } from '#contract/logic/text/list-filter'
 
 /**
  * The result of parsing one filter token (a word, keyword or operator): a row predicate or an error message. An

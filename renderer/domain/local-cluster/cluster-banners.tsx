@@ -4,8 +4,8 @@
  */
 import { useMutation } from '@tanstack/react-query'
 import type { BrokerRemoval, LocalClusterStatus } from '#contract/local-cluster'
-import { formatDuration } from '#contract/logic/format-duration'
-import { plural } from '#contract/logic/format-number'
+import { formatDuration } from '#contract/logic/text/format-duration'
+import { plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { createStore, useStore } from '../../lib/create-store.ts'
 import { nowMs } from '../../lib/now.ts'

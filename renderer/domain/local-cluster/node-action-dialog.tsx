@@ -2,7 +2,7 @@
 import { useMutation } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
 import { type LocalNode, MAX_FREEZE_SECONDS } from '#contract/local-cluster'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { createStore, useStore } from '../../lib/create-store.ts'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'

@@ -1,6 +1,5 @@
 /** Creates suggestions for the text that the user has typed into the filter field. */
 
-import { compileFieldPredicate } from '#contract/logic/field-path'
 import {
   type Condition,
   type ConditionDraft,
@@ -11,6 +10,7 @@ import {
   pathText,
   targetText,
 } from '#contract/logic/filter/condition'
+import { compileFieldPredicate } from '#contract/logic/filter/field-path'
 import { parseExpression, toTextSearch, withTypedText } from '#contract/logic/filter/parse-expression'
 import type { FieldSample, FieldSamples } from '#contract/logic/records/field-samples'
 

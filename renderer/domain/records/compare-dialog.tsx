@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import type { RecordDetail } from '#contract/messages'
 import { Dialog, DialogProblem } from '../../ui/dialog.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'

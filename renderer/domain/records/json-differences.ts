@@ -1,5 +1,10 @@
 /** Compares two JSON texts by structure: white space and the order of properties do not count, and no number is rounded. */
-import { findJsonRoot, type JsonSpan, listJsonChildren, readJsonScalar } from '#contract/logic/json-outline'
+import {
+  findJsonRoot,
+  type JsonSpan,
+  listJsonChildren,
+  readJsonScalar,
+} from '#contract/logic/records/json-outline'
 
 export interface FieldChange {
   readonly path: readonly string[]

@@ -1,6 +1,6 @@
 import type { ExactCopyPlan, MaskingPreview } from '#contract/exact-copy'
-import { describeUndecodable, formatPlace, NEVER_MASKED } from '#contract/logic/describe-copy'
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { describeUndecodable, formatPlace, NEVER_MASKED } from '#contract/logic/copies/describe-copy'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { StateDot } from '../../ui/badge.tsx'
 import { DialogProblem } from '../../ui/dialog.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'

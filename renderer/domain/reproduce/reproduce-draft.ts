@@ -1,7 +1,7 @@
 /** What the user has chosen in "Reproduce locally", and the spec and the command that it stands for. */
 import { type CopyPlace, DEFAULT_RANGE, type ExactCopySpec, type MaskingChoices } from '#contract/exact-copy'
-import { formatPlace } from '#contract/logic/describe-copy'
-import { formatShellCommand } from '#contract/logic/shell-command'
+import { formatPlace } from '#contract/logic/copies/describe-copy'
+import { formatShellCommand } from '#contract/logic/shell/shell-command'
 import { parseTime, type TimeContext } from '#contract/logic/time/parse-time'
 
 /** Where the dialog was opened. */

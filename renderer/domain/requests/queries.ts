@@ -5,7 +5,7 @@
 import { queryOptions } from '@tanstack/react-query'
 import type { AppClient } from '#contract'
 import { AppError } from '#contract/errors'
-import { computeDetailMs } from '#contract/logic/refresh-pace'
+import { computeDetailMs } from '#contract/logic/connections/refresh-pace'
 import type { TopicDetail } from '#contract/topics'
 import { type ConnectionId, isLocalId } from '#contract/values'
 import { connectionKey, contractQuery } from '../../bridge/contract-requests.ts'

@@ -1,7 +1,7 @@
 /** Shows a `Figure` of the contract. A number that is not exact has a mark, whose tooltip gives the reason. */
 import type { ReactNode } from 'react'
 import { ACCURACY_MARKS, type Figure, isZero, numberOf } from '#contract/figure'
-import { formatCompact, plural } from '#contract/logic/format-number'
+import { formatCompact, plural } from '#contract/logic/text/format-number'
 import { Tooltip } from '../../ui/tooltip.tsx'
 import { Count, MissingValue } from './values.tsx'
 import './figure-value.css'

@@ -1,7 +1,7 @@
 import { Copy } from 'lucide-react'
 import { useState } from 'react'
 import type { AccessLimit } from '#contract/access'
-import { formatAccessRequest, type RequestFormat } from '#contract/logic/access-text'
+import { formatAccessRequest, type RequestFormat } from '#contract/logic/access/access-text'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { copyText } from '../../lib/clipboard.ts'
 import { Button } from '../../ui/button.tsx'

@@ -1,7 +1,7 @@
 /** The rows of the ACL list. ACLs that differ only in their operation share a row, if they came from the same roles. */
 
 import { type Acl, aclKey, resourceText, toKafkaCliName } from '#contract/acls'
-import { matchesFilter } from '#contract/logic/list-filter'
+import { matchesFilter } from '#contract/logic/text/list-filter'
 import type { Role } from '#contract/roles'
 
 export interface AclRow {

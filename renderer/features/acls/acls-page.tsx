@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { z } from 'zod'
 import { type ListedAcls, listPrincipals } from '#contract/acls'
-import { formatInteger } from '#contract/logic/format-number'
+import { formatInteger } from '#contract/logic/text/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { aclQueries } from '../../domain/acls/acl-queries.ts'
 import { MissingPermissionNotice, NoAuthorizerNotice } from '../../domain/acls/acl-states.tsx'

@@ -9,7 +9,7 @@ import {
   toKafkaCliName,
   toPrincipal,
 } from '#contract/acls'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'

@@ -1,6 +1,6 @@
 import { type AccessCheckRequest, type AccessCheckResult, type Acl, aclCommand } from '#contract/acls'
 import { getClientConfigFolder } from '#contract/connections'
-import { commandConfigArgs, formatShellCommand } from '#contract/logic/shell-command'
+import { commandConfigArgs, formatShellCommand } from '#contract/logic/shell/shell-command'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { forOwnShell } from '../../domain/values/shell-text.ts'
 import { StateDot } from '../../ui/badge.tsx'

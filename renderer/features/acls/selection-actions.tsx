@@ -1,7 +1,7 @@
 import { useMutation } from '@tanstack/react-query'
 import type { Acl } from '#contract/acls'
 import { MAX_CHANGES } from '#contract/changes'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { Acl } from '#contract/acls'
-import { formatInteger } from '#contract/logic/format-number'
+import { formatInteger } from '#contract/logic/text/format-number'
 import type { ScramUser } from '#contract/users'
 import { useClient } from '../../bridge/client-context.tsx'
 import { aclQueries } from '../../domain/acls/acl-queries.ts'

@@ -1,7 +1,7 @@
 import { useDebouncedValue } from '@mantine/hooks'
 import { useCallback, useRef, useState } from 'react'
 import { ActivityFilter } from '#contract/activity'
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useLatest } from '../../bridge/use-stream.ts'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'

@@ -1,6 +1,6 @@
 import { History } from 'lucide-react'
 import type { Job } from '#contract/jobs'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import { useJobs } from '../../domain/app-state/jobs-context.tsx'
 import { useCurrentPage, useOpenPage } from '../../navigation/navigation.tsx'
 import { pageRoutes, routes } from '../../navigation/routes.ts'

@@ -1,6 +1,6 @@
 import type { Broker } from '#contract/brokers'
 import type { LocalNode } from '#contract/local-cluster'
-import { formatPercent } from '#contract/logic/format-number'
+import { formatPercent } from '#contract/logic/text/format-number'
 import { BrokerChip } from '../../domain/cluster/broker-chip.tsx'
 import { Bytes, Count } from '../../domain/values/values.tsx'
 import { Badge, StateDot } from '../../ui/badge.tsx'

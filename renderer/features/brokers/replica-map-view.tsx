@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
 import type { ClusterMap, MapBroker } from '#contract/cluster-map'
 import { countOfList } from '#contract/figure'
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { useHiddenReason } from '../../domain/access/use-gaps.ts'
 import { UnavailabilityBanner } from '../../domain/cluster/unavailability-banner.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'

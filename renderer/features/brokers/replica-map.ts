@@ -3,7 +3,7 @@
  */
 
 import type { ClusterMap, MapPartition } from '#contract/cluster-map'
-import { matchesFilter } from '#contract/logic/list-filter'
+import { matchesFilter } from '#contract/logic/text/list-filter'
 
 export type ReplicaRole = 'leader' | 'inSync' | 'outOfSync' | 'offline' | 'none'
 

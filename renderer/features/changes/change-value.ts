@@ -1,5 +1,5 @@
 import type { ClusterChange } from '#contract/changes'
-import { toRawConfigValue } from '#contract/logic/config-units'
+import { toRawConfigValue } from '#contract/logic/changes/config-units'
 
 /** The maximum partition count. It equals the limit that the back-end API enforces. */
 const MAX_PARTITIONS = 10_000

@@ -1,6 +1,6 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import type { ChangePreview, ChangeResult, ClusterChange } from '#contract/changes'
-import { toReviewedChange } from '#contract/logic/change-batches'
+import { toReviewedChange } from '#contract/logic/changes/change-batches'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'

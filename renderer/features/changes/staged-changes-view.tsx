@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
 import { type KeyboardEvent, useRef, useState } from 'react'
 import { getConfirmationText, isPermanentDeletion } from '#contract/changes'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useStagedChanges } from '../../domain/changes/staged-changes-context.tsx'
 import { useConnection } from '../../domain/connection/connection-context.tsx'

@@ -1,7 +1,7 @@
 import { useMutation } from '@tanstack/react-query'
 import { type KeyboardEvent, useState } from 'react'
 import type { ClusterChange } from '#contract/changes'
-import { conversionHint } from '#contract/logic/config-units'
+import { conversionHint } from '#contract/logic/changes/config-units'
 import { useStagedChanges } from '../../domain/changes/staged-changes-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { TextField } from '../../ui/text-field.tsx'

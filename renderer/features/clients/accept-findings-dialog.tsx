@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { z } from 'zod'
 import type { Finding } from '#broker/applications/model/application'
-import { formatAcceptedFindings } from '#contract/logic/accepted-findings'
+import { formatAcceptedFindings } from '#contract/logic/health/accepted-findings'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'
 import { readStored, writeStored } from '../../lib/local-store.ts'
 import { saveFile } from '../../lib/save-file.ts'

@@ -1,6 +1,6 @@
 import { type AuditReport, INPUT_OUTCOMES, type InputOutcome } from '#broker/applications/model/audit'
 import { OUTCOME_LABELS } from '#broker/applications/model/describe-audit'
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { Timestamp } from '../../domain/values/values.tsx'
 
 const WIDTH = 1_200

@@ -1,6 +1,6 @@
 import type { AuditRecord } from '#broker/applications/model/audit'
 import { OUTCOME_LABELS } from '#broker/applications/model/describe-audit'
-import { formatInteger } from '#contract/logic/format-number'
+import { formatInteger } from '#contract/logic/text/format-number'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'
 import { MissingValue, Timestamp } from '../../domain/values/values.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { ApplicationDetail, TopicUse } from '#broker/applications/model/application'
-import { formatInteger } from '#contract/logic/format-number'
+import { formatInteger } from '#contract/logic/text/format-number'
 import { FaultText } from '../../domain/clients/active-faults.tsx'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'
 import { GroupLink, TopicLink } from '../../domain/topics/topic-link.tsx'

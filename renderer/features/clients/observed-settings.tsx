@@ -1,7 +1,7 @@
 import type { ApplicationDetail } from '#broker/applications/model/application'
-import { formatBytes } from '#contract/logic/format-bytes'
-import { formatDuration } from '#contract/logic/format-duration'
-import { plural } from '#contract/logic/format-number'
+import { formatBytes } from '#contract/logic/text/format-bytes'
+import { formatDuration } from '#contract/logic/text/format-duration'
+import { plural } from '#contract/logic/text/format-number'
 
 const ACKS_MEANINGS: Readonly<Record<string, string>> = {
   '0': 'Waits for no answer',

@@ -10,7 +10,7 @@ import type {
   NewFaultRule,
   SurvivalRow,
 } from '#broker/applications/model/fault'
-import { formatInteger } from '#contract/logic/format-number'
+import { formatInteger } from '#contract/logic/text/format-number'
 import { useFaultRules } from '../../domain/clients/active-faults.tsx'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'
 import { Timestamp } from '../../domain/values/values.tsx'

@@ -12,7 +12,7 @@ import {
   type SurvivalRun,
 } from '#broker/applications/model/fault'
 import { SECOND_MS } from '#broker/base/units'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'

@@ -1,6 +1,6 @@
 import type { Connector } from '#contract/connect'
-import { plural } from '#contract/logic/format-number'
 import { findConnectorProblem } from '#contract/logic/health/workload-problems'
+import { plural } from '#contract/logic/text/format-number'
 import { StateDot, type StateTone } from '../../ui/badge.tsx'
 
 const TONES: Readonly<Record<string, StateTone>> = { RUNNING: 'good', FAILED: 'bad', RESTARTING: 'notice' }

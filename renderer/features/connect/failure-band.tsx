@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { listMessages } from '#contract/caveat'
 import type { ConfigFix, Connector, ConnectorFailure } from '#contract/connect'
-import { withSettings } from '#contract/logic/connector-secrets'
+import { withSettings } from '#contract/logic/connect/connector-secrets'
 import { findConnectorProblem } from '#contract/logic/health/workload-problems'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { type ConnectorLogEntry } from '#contract/connect'
-import { matchesFilter } from '#contract/logic/list-filter'
+import { matchesFilter } from '#contract/logic/text/list-filter'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { Timestamp } from '../../domain/values/values.tsx'

@@ -1,5 +1,5 @@
 import type { Connector, ConnectorConfig } from '#contract/connect'
-import { listChangedSettings, maskSecrets } from '#contract/logic/connector-secrets'
+import { listChangedSettings, maskSecrets } from '#contract/logic/connect/connector-secrets'
 import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
 import { useConnectCluster } from './connect-cluster.ts'
 

@@ -1,8 +1,8 @@
 import { ConnectionInput, type ConnectionProfile, NO_CONNECTION_SECURITY } from '#contract/connections'
 import { type KubernetesSettings } from '#contract/kubernetes'
 import type { PastedSettings } from '#contract/logic/client-config/read-settings'
-import { markForAcceptance } from '#contract/logic/local-actions'
-import { toAzureLogin } from '#contract/logic/token-presets'
+import { markForAcceptance } from '#contract/logic/connections/local-actions'
+import { toAzureLogin } from '#contract/logic/connections/token-presets'
 
 /** The values of the connection dialog. */
 export type ConnectionDraft = Omit<ConnectionInput, 'id'>

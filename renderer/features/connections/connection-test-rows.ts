@@ -1,6 +1,6 @@
 /** Builds the table rows and the summary that show the result of a connection test. */
 import type { ConnectionSecurity, TestStep } from '#contract/connections'
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 
 type StepName = TestStep['step']
 

@@ -1,7 +1,7 @@
 import { type ReactNode, useCallback, useState } from 'react'
 import type { UnknownCertificate } from '#contract/certificates'
 import type { SuppliedSetting, TestStep } from '#contract/connections'
-import { formatDuration } from '#contract/logic/format-duration'
+import { formatDuration } from '#contract/logic/text/format-duration'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { type StreamView, useStream } from '../../bridge/use-stream.ts'

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { KubernetesCluster, KubernetesSettings } from '#contract/kubernetes'
-import { toListenerSettings } from '#contract/logic/listener-settings'
+import { toListenerSettings } from '#contract/logic/connections/listener-settings'
 import { useClient } from '../../bridge/client-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { Button } from '../../ui/button.tsx'

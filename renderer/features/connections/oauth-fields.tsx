@@ -1,5 +1,5 @@
 import { LOGIN_LABELS } from '#contract/connections'
-import { CREDENTIAL_LABELS, GOOGLE_LOGIN } from '#contract/logic/token-presets'
+import { CREDENTIAL_LABELS, GOOGLE_LOGIN } from '#contract/logic/connections/token-presets'
 import { Fold } from '../../ui/fold.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { NumberField, Switch, TextField } from '../../ui/text-field.tsx'

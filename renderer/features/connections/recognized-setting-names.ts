@@ -1,6 +1,6 @@
 import { splitUrls } from '#broker/base/split-urls'
 import type { PastedSettings } from '#contract/logic/client-config/read-settings'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 
 /**
  * Lists the settings that Loupe recognized in the pasted text. Secrets are listed by name only, never with their

@@ -1,9 +1,9 @@
 /** Converts between the form and the definition of a copy. */
 import { type CopyRule, type CopySource, type CopySpec, TopicTarget } from '#contract/copy'
+import { parseRuleTarget } from '#contract/logic/copies/rule-target'
 import { Condition, targetText, toRecordFilter } from '#contract/logic/filter/condition'
 import { formatPartitions, parsePartitions } from '#contract/logic/records/partition-text'
 import { parseEnd, parseStart, withLogEnd } from '#contract/logic/records/range'
-import { parseRuleTarget } from '#contract/logic/rule-target'
 import type { TimeContext } from '#contract/logic/time/parse-time'
 import { getFormatsStorageKey, PayloadFormats, type ScanEnd, type SeekPosition } from '#contract/messages'
 import type { ConnectionId } from '#contract/values'

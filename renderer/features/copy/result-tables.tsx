@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import type { Caveat } from '#contract/caveat'
 import type { CopySource, SchemaMapping, SkippedRecord } from '#contract/copy'
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'

@@ -1,6 +1,6 @@
 import type { CopySpeed, TopicTarget } from '#contract/copy'
 import { MAX_SKIPPED_RECORDS } from '#contract/copy'
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { ExportFields } from '../../domain/copy/export-fields.tsx'
 import { Badge } from '../../ui/badge.tsx'
 import { Fold } from '../../ui/fold.tsx'

@@ -3,7 +3,7 @@
 import { groupBy } from '#broker/base/group-by'
 import { type Figure, numberOf, sumFigures } from '#contract/figure'
 import type { FlowEdge, FlowNode } from '#contract/flow'
-import { matchesFilter } from '#contract/logic/list-filter'
+import { matchesFilter } from '#contract/logic/text/list-filter'
 
 /** A search shows this many edges upstream and downstream of each match. */
 const SEARCH_HOPS = 2

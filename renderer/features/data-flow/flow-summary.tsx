@@ -1,6 +1,6 @@
 import { groupBy } from '#broker/base/group-by'
 import type { FlowNodeKind } from '#contract/flow'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import { StateDot } from '../../ui/badge.tsx'
 import type { GraphNode } from './flow-graph.ts'
 import { NODE_KINDS } from './node-kinds.ts'

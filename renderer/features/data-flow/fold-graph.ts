@@ -2,7 +2,7 @@
 
 import { groupBy } from '#broker/base/group-by'
 import type { FlowEdge } from '#contract/flow'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import { edgeKey, type FlowGraph, type GraphNode, keepNodes, sumEdgeLags, sumKnown } from './flow-graph.ts'
 import { NODE_KINDS } from './node-kinds.ts'
 

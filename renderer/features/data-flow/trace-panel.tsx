@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
-import { formatDuration } from '#contract/logic/format-duration'
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { formatDuration } from '#contract/logic/text/format-duration'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { OffsetText, Timestamp } from '../../domain/values/values.tsx'
 import { timestampAsText } from '../../lib/record-time.ts'

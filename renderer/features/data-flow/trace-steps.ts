@@ -1,7 +1,7 @@
 /** Turns the results of a trace into the rows of its table and the marks on the map. */
 import { listMessages } from '#contract/caveat'
 import { type FlowNodeKind, type TracedRecord, type TracedTopic, toNodeId } from '#contract/flow'
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { createWalker, edgeKey, type FlowGraph } from './flow-graph.ts'
 
 type TraceState = 'passed' | 'pending'

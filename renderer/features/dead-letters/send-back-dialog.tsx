@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import { groupBy } from '#broker/base/group-by'
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { PayloadInput } from '#contract/producing'
 import { type DeadLetter, type DeadLetterHeaders, MAX_SEND_BACK_RECORDS } from '#contract/recovery'
 import { TopicName } from '#contract/values'

@@ -4,8 +4,8 @@
  */
 import type { ActivityEntry } from '#contract/activity'
 import type { MemberSpan } from '#contract/history'
-import { formatDuration } from '#contract/logic/format-duration'
-import { plural } from '#contract/logic/format-number'
+import { formatDuration } from '#contract/logic/text/format-duration'
+import { plural } from '#contract/logic/text/format-number'
 import { clientsText } from '../../domain/groups/member-segments.ts'
 
 export interface GroupEvent {

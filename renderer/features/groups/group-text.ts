@@ -1,6 +1,6 @@
 /** UI text for consumer groups and share groups. */
 import type { GroupDetail, GroupListing, GroupMember } from '#contract/groups'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import { groupStateIndicator } from '../../domain/groups/group-state.ts'
 
 const KIND_LABELS: Readonly<Record<GroupListing['kind'], string>> = {

@@ -4,7 +4,7 @@ import { exactFigure, type Figure, isZero, numberOf, unknownFigure } from '#cont
 import type { GroupDetail, GroupPartition } from '#contract/groups'
 import type { GroupStats } from '#contract/history'
 import { capitalize, forecastText } from '#contract/logic/health/forecast-text'
-import { countWaitingOffsets, isBeyondLogEnd, isUncommitted, maxDelay } from '#contract/logic/lag'
+import { countWaitingOffsets, isBeyondLogEnd, isUncommitted, maxDelay } from '#contract/logic/health/lag'
 import { VERDICT_LABELS } from '#contract/verdict'
 
 /**

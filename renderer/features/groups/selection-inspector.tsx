@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { GroupDetail, GroupMember, GroupPartition } from '#contract/groups'
-import { sumPartitionLags } from '#contract/logic/lag'
+import { sumPartitionLags } from '#contract/logic/health/lag'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { TopicLink } from '../../domain/topics/topic-link.tsx'
 import { FigureValue } from '../../domain/values/figure-value.tsx'

@@ -1,7 +1,7 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { LocalClusterStatus } from '#contract/local-cluster'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey, contractQuery } from '../../bridge/contract-requests.ts'
 import { CopyAsTest, CopyFacts } from '../../domain/reproduce/copy-facts.tsx'

@@ -3,8 +3,8 @@
  * that failure.
  */
 import type { ClusterEvent, ClusterMap } from '#contract/cluster-map'
-import { formatDuration } from '#contract/logic/format-duration'
-import { plural } from '#contract/logic/format-number'
+import { formatDuration } from '#contract/logic/text/format-duration'
+import { plural } from '#contract/logic/text/format-number'
 
 /** After the failed node has recovered, events still count as part of the failure for this long. */
 const AFTER_RECOVERY_MS = 60_000

@@ -1,7 +1,7 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { LocalClusterStatus } from '#contract/local-cluster'
-import { formatBytes } from '#contract/logic/format-bytes'
+import { formatBytes } from '#contract/logic/text/format-bytes'
 import { useClient } from '../../bridge/client-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { StateDot } from '../../ui/badge.tsx'

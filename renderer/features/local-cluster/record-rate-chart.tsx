@@ -1,5 +1,5 @@
 import type { Traffic } from '#contract/local-cluster'
-import { formatRate } from '#contract/logic/format-bytes'
+import { formatRate } from '#contract/logic/text/format-bytes'
 import { averageRate } from './traffic-text.ts'
 import { BASELINE_DURATION_MS } from './use-traffic.ts'
 

@@ -1,6 +1,6 @@
 /** Builds the timeline of a broker failure. Simultaneous cluster events are grouped into one entry. */
 import type { ClusterEvent, ClusterEventDetail } from '#contract/cluster-map'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import { describeEvent } from '../../domain/cluster/event-text.ts'
 import type { StateTone } from '../../ui/badge.tsx'
 

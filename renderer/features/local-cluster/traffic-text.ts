@@ -1,5 +1,5 @@
 import type { Traffic } from '#contract/local-cluster'
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 
 /** Describes the demo records that had to wait for a partition leader during a failure. Returns null if none waited. */
 export function delayedRecordsText(demo: Traffic['demo']): string | null {

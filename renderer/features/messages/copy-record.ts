@@ -1,7 +1,7 @@
 /** Formats a record as text for the clipboard. */
 
-import type { TextPayload, TextRecord } from '#contract/logic/record-text'
-import { formatShellCommand, kcatSecurityOptions } from '#contract/logic/shell-command'
+import type { TextPayload, TextRecord } from '#contract/logic/records/record-text'
+import { formatShellCommand, kcatSecurityOptions } from '#contract/logic/shell/shell-command'
 import type { Payload, RecordDetail } from '#contract/messages'
 
 /** Converts a record to the input of `recordAsJson` and `recordAsCsv`. */

@@ -5,7 +5,7 @@
 
 import { ArrowUp } from 'lucide-react'
 import { type KeyboardEvent, type Ref, useCallback, useEffect, useMemo, useRef } from 'react'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import type { RecordPreview } from '#contract/messages'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'

@@ -4,8 +4,8 @@
  */
 
 import { type Condition, conditionText, fieldCondition, pathText } from '#contract/logic/filter/condition'
-import { findJsonPathAtPosition, readJsonScalar } from '#contract/logic/json-outline'
 import { pathOfColumn, readFieldCell } from '#contract/logic/records/cells'
+import { findJsonPathAtPosition, readJsonScalar } from '#contract/logic/records/json-outline'
 import { openEnvelope } from '#contract/logic/records/wrappers'
 import { MAX_LOADED_HEADERS, type RecordDetail, type RecordPreview } from '#contract/messages'
 import { openReproduce } from '../../domain/reproduce/reproduce-host.tsx'

@@ -5,10 +5,10 @@
 
 import { useState } from 'react'
 import { describeUnreadableTime } from '#contract/logic/filter/time-value'
-import { formatInteger, plural } from '#contract/logic/format-number'
 import { DEAD_LETTER_TOPIC_PATTERN } from '#contract/logic/health/workload-problems'
 import { formatPartitions } from '#contract/logic/records/partition-text'
 import { describeUnreadTail } from '#contract/logic/records/range'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage, useIsOutageError } from '../../domain/requests/describe-error.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'

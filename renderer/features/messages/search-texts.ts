@@ -1,8 +1,8 @@
 /** Labels for the two search options: up to the budget, or the whole range with its estimated cost. */
 
-import { formatBytes } from '#contract/logic/format-bytes'
-import { formatDuration } from '#contract/logic/format-duration'
-import { plural } from '#contract/logic/format-number'
+import { formatBytes } from '#contract/logic/text/format-bytes'
+import { formatDuration } from '#contract/logic/text/format-duration'
+import { plural } from '#contract/logic/text/format-number'
 import { SEARCH_BUDGET } from '#contract/messages'
 import type { SearchTexts } from '../../domain/record-filter/suggestion-list.tsx'
 

@@ -1,7 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query'
 import { useCallback } from 'react'
 import { getClientConfigFolder } from '#contract/connections'
-import { recordAsCsv, recordAsJson } from '#contract/logic/record-text'
+import { recordAsCsv, recordAsJson } from '#contract/logic/records/record-text'
 import {
   MAX_LOADED_HEADERS,
   type PayloadFormats,

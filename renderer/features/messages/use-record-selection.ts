@@ -1,6 +1,6 @@
 /** The records that the user has selected to copy. The table shows its check boxes only while there are some. */
 import { useCallback, useState } from 'react'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import type { RecordPreview } from '#contract/messages'
 import { useOpenCopy } from '../../domain/copy/copy-draft.ts'
 import type { MenuEntry } from '../../ui/menu.tsx'

@@ -1,5 +1,5 @@
 import { type PointerEvent, useDeferredValue, useMemo, useRef, useState } from 'react'
-import { formatValue } from '#contract/logic/metric-value'
+import { formatValue } from '#contract/logic/health/metric-value'
 import type { AlertRule } from '#contract/metrics'
 import { computeAxisMax } from '../../domain/values/metric-axis.ts'
 import { findMaxValue } from '../../ui/charts/axis.ts'

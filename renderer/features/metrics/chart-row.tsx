@@ -1,6 +1,6 @@
 import { type CSSProperties, useRef, useSyncExternalStore } from 'react'
-import { matchesPattern } from '#contract/logic/list-filter'
-import { formatValue, formatValueParts } from '#contract/logic/metric-value'
+import { formatValue, formatValueParts } from '#contract/logic/health/metric-value'
+import { matchesPattern } from '#contract/logic/text/list-filter'
 import { isLocalId } from '#contract/values'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'

@@ -1,5 +1,5 @@
 /** Decides the dot beside the current value of a chart. */
-import { matchesPattern } from '#contract/logic/list-filter'
+import { matchesPattern } from '#contract/logic/text/list-filter'
 import type { AlertListing } from '#contract/metrics'
 import type { Chart } from './dashboards.ts'
 

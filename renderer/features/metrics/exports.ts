@@ -1,6 +1,6 @@
 /** Exports charts as CSV and as Grafana dashboards. */
 import type { AppClient } from '#contract'
-import { type CsvForm, formatCsvText } from '#contract/logic/csv-text'
+import { type CsvForm, formatCsvText } from '#contract/logic/text/csv-text'
 import type { MetricUnit } from '#contract/metric-catalog'
 import type { TimeSeries } from '../../ui/charts/time-series.ts'
 import { DASHBOARDS, formatChartTitle, withItem } from './dashboards.ts'

@@ -1,6 +1,6 @@
 import { useDebouncedValue } from '@mantine/hooks'
 import { z } from 'zod'
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { getAttributeMetricId } from '#contract/metric-catalog'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { usePageState } from '../../navigation/page-state.ts'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { z } from 'zod'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import { type AlertRule, countFiringAlerts } from '#contract/metrics'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useAlerts } from '../../domain/health/use-cluster-health.ts'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { findRoutingKey, findWebhookKind, WEBHOOK_LABELS } from '#contract/logic/webhook-kind'
+import { findRoutingKey, findWebhookKind, WEBHOOK_LABELS } from '#contract/logic/health/webhook-kind'
 import { type AlertListing, WebAddress, WebhookKind } from '#contract/metrics'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { Button } from '../../ui/button.tsx'

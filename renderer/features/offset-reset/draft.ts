@@ -1,8 +1,8 @@
 /** The settings that the user has entered for an offset reset (the draft). They are saved in the tab's state. */
 import { z } from 'zod'
 import { Condition, conditionText } from '#contract/logic/filter/condition'
-import { formatDuration } from '#contract/logic/format-duration'
-import { formatInteger } from '#contract/logic/format-number'
+import { formatDuration } from '#contract/logic/text/format-duration'
+import { formatInteger } from '#contract/logic/text/format-number'
 import { PartitionOffset, type ResetStrategy } from '#contract/offsets'
 import { PartitionIndex } from '#contract/values'
 import {

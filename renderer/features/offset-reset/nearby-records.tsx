@@ -1,4 +1,4 @@
-import { formatInteger } from '#contract/logic/format-number'
+import { formatInteger } from '#contract/logic/text/format-number'
 import type { RecordPreview } from '#contract/messages'
 import { AbortedMark, PayloadText } from '../../domain/records/payload-text.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { formatInteger } from '#contract/logic/format-number'
+import { formatInteger } from '#contract/logic/text/format-number'
 
 export interface OffsetInputProps {
   readonly label: string

@@ -1,4 +1,4 @@
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import type { OffsetsResult } from '#contract/offsets'
 import { partitionKey } from './draft.ts'
 import { joinNames } from './plan-text.ts'

@@ -1,7 +1,7 @@
 import { TriangleAlert } from 'lucide-react'
 import { type KeyboardEvent, memo, type PointerEvent, useState } from 'react'
 import { type Figure, isZero } from '#contract/figure'
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { RecordPreview } from '#contract/messages'
 import type { PlannedOffset } from '#contract/offsets'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'

@@ -1,7 +1,7 @@
 /** Builds the sentences that describe a planned offset reset. */
 
-import { formatInteger, plural } from '#contract/logic/format-number'
-import { warnOfRepartitions } from '#contract/logic/repartition-warning'
+import { warnOfRepartitions } from '#contract/logic/changes/repartition-warning'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { PlannedOffset } from '#contract/offsets'
 import { type PartitionId, partitionKey } from './draft.ts'
 

@@ -1,6 +1,6 @@
 import { ChevronDown } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
-import { formatDuration } from '#contract/logic/format-duration'
+import { formatDuration } from '#contract/logic/text/format-duration'
 import { parseDuration } from '#contract/logic/time/parse-duration'
 import { parseTime } from '#contract/logic/time/parse-time'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'

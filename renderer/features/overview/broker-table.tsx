@@ -1,6 +1,6 @@
 import type { Broker } from '#contract/brokers'
-import { formatBytes } from '#contract/logic/format-bytes'
-import { formatPercent } from '#contract/logic/format-number'
+import { formatBytes } from '#contract/logic/text/format-bytes'
+import { formatPercent } from '#contract/logic/text/format-number'
 import { BrokerChip } from '../../domain/cluster/broker-chip.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { Bytes, Count, MissingValue } from '../../domain/values/values.tsx'

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { numberOf } from '#contract/figure'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import type { TopicStats, TopicSummary } from '#contract/topics'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import type { LoadedStatsByName } from '../../domain/lists/use-batched-stats.ts'

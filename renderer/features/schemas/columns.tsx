@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { SubjectDetails } from '#contract/schemas'
 import { SubjectLink, TopicLink } from '../../domain/topics/topic-link.tsx'
 import { MissingValue } from '../../domain/values/values.tsx'

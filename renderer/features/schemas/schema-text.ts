@@ -1,6 +1,6 @@
 /** Labels for schema types, compatibility levels and field changes. */
 
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { CompatibilityLevel, FieldChange, SchemaType } from '#contract/schemas'
 
 export const TYPE_LABELS: Readonly<Record<SchemaType, string>> = {

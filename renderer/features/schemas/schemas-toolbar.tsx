@@ -1,4 +1,4 @@
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { type CompatibilityLevel, SchemaType } from '#contract/schemas'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { copyText } from '../../lib/clipboard.ts'

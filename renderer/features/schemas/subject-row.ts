@@ -1,4 +1,4 @@
-import { matchesFilter } from '#contract/logic/list-filter'
+import { matchesFilter } from '#contract/logic/text/list-filter'
 import type { SchemaType, SubjectDetails } from '#contract/schemas'
 
 /** A row of the subject list. `details` is undefined until it has loaded. */

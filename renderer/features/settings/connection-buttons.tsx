@@ -1,7 +1,7 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { ConnectionProfile } from '#contract/connections'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionQueries, useConnections } from '../../domain/connection/connection-context.tsx'
 import { openConnectionDialog } from '../../domain/connection/connection-dialog-store.ts'

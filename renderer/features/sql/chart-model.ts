@@ -3,7 +3,7 @@
  * less precise than the result grid.
  */
 
-import { classifySqlType } from '#contract/logic/sql-text'
+import { classifySqlType } from '#contract/logic/sql/sql-text'
 import { parseIsoTimeMs } from '#contract/logic/time/record-time'
 import type { SqlColumn, SqlRow } from '#contract/sql'
 

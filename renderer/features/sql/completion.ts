@@ -1,6 +1,6 @@
 /** Code completion and hover text for the SQL editor (DuckDB dialect). */
 
-import { quoteIdentifier, tokenizeSql } from '#contract/logic/sql-text'
+import { quoteIdentifier, tokenizeSql } from '#contract/logic/sql/sql-text'
 import type { SqlColumn, SqlFunction } from '#contract/sql'
 import type { Suggestion, Suggestions } from '../../ui/code-editor/code-editor-props.ts'
 

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { listMessages } from '#contract/caveat'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import type { SqlProduceOptions, SqlProducePlan } from '#contract/sql'
 import { isPlumbing } from '#contract/topics'
 import { useClient } from '../../bridge/client-context.tsx'

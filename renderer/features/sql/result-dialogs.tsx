@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import type { SqlExportFormat } from '#contract/sql'
 import { useClient } from '../../bridge/client-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'

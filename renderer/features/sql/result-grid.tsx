@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react'
-import { classifySqlType, formatRowAsJson } from '#contract/logic/sql-text'
+import { classifySqlType, formatRowAsJson } from '#contract/logic/sql/sql-text'
 import type { SqlColumn, SqlRow } from '#contract/sql'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { JsonTree, showLetters } from '../../domain/records/json-tree.tsx'

@@ -1,6 +1,6 @@
 import { CircleAlert } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { NEWEST_RECORD_COUNT, type SqlScope, type TopicScan } from '#contract/sql'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { Button } from '../../ui/button.tsx'

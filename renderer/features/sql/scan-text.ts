@@ -1,8 +1,8 @@
 /** Builds the text of the scan banner, which shows how much data a SQL statement will read. */
 
-import { formatBytes } from '#contract/logic/format-bytes'
-import { formatDuration } from '#contract/logic/format-duration'
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { formatBytes } from '#contract/logic/text/format-bytes'
+import { formatDuration } from '#contract/logic/text/format-duration'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { NEWEST_RECORD_COUNT, type SqlScope, type TopicScan } from '#contract/sql'
 import { formatDate, formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
 

@@ -1,6 +1,6 @@
 import { useQueries, useQuery } from '@tanstack/react-query'
-import { matchesFilter } from '#contract/logic/list-filter'
-import { quoteStringLiteral } from '#contract/logic/sql-text'
+import { quoteStringLiteral } from '#contract/logic/sql/sql-text'
+import { matchesFilter } from '#contract/logic/text/list-filter'
 import type { SqlColumn } from '#contract/sql'
 import { isPlumbing } from '#contract/topics'
 import { useClient } from '../../bridge/client-context.tsx'

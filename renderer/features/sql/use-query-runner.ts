@@ -3,7 +3,7 @@
  * started it.
  */
 import { useQueryClient } from '@tanstack/react-query'
-import { findSqlParameters, type SqlSpan, splitSqlStatements } from '#contract/logic/sql-text'
+import { findSqlParameters, type SqlSpan, splitSqlStatements } from '#contract/logic/sql/sql-text'
 import type { SqlProgress, SqlScope, SqlStatement } from '#contract/sql'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'

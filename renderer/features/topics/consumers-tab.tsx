@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { countOfList, numberOf } from '#contract/figure'
 import { explainGaps } from '#contract/gaps'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import type { TopicConsumer } from '#contract/topics'
 import { isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'

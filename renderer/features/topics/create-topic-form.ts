@@ -1,8 +1,8 @@
-import { toRawConfigValue } from '#contract/logic/config-units'
-import { formatDuration } from '#contract/logic/format-duration'
-import { plural } from '#contract/logic/format-number'
-import { commandConfigArgs, formatShellCommand } from '#contract/logic/shell-command'
-import { checkTopicName } from '#contract/logic/topic-name'
+import { toRawConfigValue } from '#contract/logic/changes/config-units'
+import { checkTopicName } from '#contract/logic/changes/topic-name'
+import { commandConfigArgs, formatShellCommand } from '#contract/logic/shell/shell-command'
+import { formatDuration } from '#contract/logic/text/format-duration'
+import { plural } from '#contract/logic/text/format-number'
 
 /** The form values of the “Create topic” dialog, and their validation. */
 export interface TopicDraft {

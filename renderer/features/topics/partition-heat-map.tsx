@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react'
-import { formatBytes } from '#contract/logic/format-bytes'
+import { formatBytes } from '#contract/logic/text/format-bytes'
 import type { PartitionDetail } from '#contract/topics'
 import { BrokerChip, brokerColor } from '../../domain/cluster/broker-chip.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'

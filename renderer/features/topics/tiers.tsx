@@ -2,7 +2,7 @@
 
 import { useQuery } from '@tanstack/react-query'
 import { sumKnown } from '#contract/figure'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import type { PartitionDetail, TopicDetail } from '#contract/topics'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'

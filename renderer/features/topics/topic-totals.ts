@@ -1,6 +1,6 @@
 import { type Figure, sumKnown, withDoubt } from '#contract/figure'
 import { explainGaps } from '#contract/gaps'
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { TopicDetail } from '#contract/topics'
 import type { StateTone } from '../../ui/badge.tsx'
 

@@ -1,7 +1,7 @@
 import { Ellipsis, FolderTree } from 'lucide-react'
 import { MAX_CHANGES } from '#contract/changes'
 import { sumFigures } from '#contract/figure'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import { ListCount, ListFilter, QuickFilters } from '../../domain/lists/list-filter.tsx'
 import { FigureValue } from '../../domain/values/figure-value.tsx'
 import { Bytes } from '../../domain/values/values.tsx'

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
 import { getClientConfigFolder } from '#contract/connections'
-import { checkTopicName } from '#contract/logic/topic-name'
+import { checkTopicName } from '#contract/logic/changes/topic-name'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { brokerQueries, topicQueries } from '../../domain/requests/queries.ts'

@@ -14,7 +14,7 @@ import {
   Workflow,
 } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
-import { findRecordDeletionProblem } from '#contract/logic/record-deletion'
+import { findRecordDeletionProblem } from '#contract/logic/changes/record-deletion'
 import type { TopicSummary } from '#contract/topics'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'

@@ -1,5 +1,5 @@
 /** Calculates round tick values for the time axis and the value axis of a chart. */
-import { formatCompact } from '#contract/logic/format-number'
+import { formatCompact } from '#contract/logic/text/format-number'
 import { formatDate, formatTimeOfDay, type TimeZone, toWallClockMs } from '../../lib/format-time.ts'
 import type { Series, TimeRange } from './time-series.ts'
 

@@ -10,7 +10,7 @@ import {
 import { type Config, splitList } from '../../../../broker/ecosystem/connect/settings.ts'
 import type { WorkloadServer } from '../../../../broker/ecosystem/connect/testing/workloads/workload-servers.ts'
 import { scaleTimeout } from '../../../../broker/testing/time-limits.ts'
-import { withSettings } from '../../../../contract/logic/connector-secrets.ts'
+import { withSettings } from '../../../../contract/logic/connect/connector-secrets.ts'
 import { CheckFailure } from '../../checks.ts'
 import { compareOutputs, type Output } from './compare-records.ts'
 import { describeShop, SPACE, TABLES } from './shop-tables.ts'

@@ -8,7 +8,7 @@ import {
   bytesToCopy,
   readReassignmentFile,
   writeReassignmentFile,
-} from '#contract/logic/reassignment'
+} from '#contract/logic/changes/reassignment'
 import { createCluster } from '../../../testing/random-cluster.ts'
 import { listWriteRisks } from './list-write-risks.ts'
 import { BEING_REASSIGNED, type ClusterFacts, nameOf } from './placement.ts'

@@ -12,8 +12,8 @@ import {
   MAX_MOVES,
   type Move,
 } from '#contract/balancer'
-import { findNearestName } from '#contract/logic/nearest-name'
-import { addedBy } from '#contract/logic/reassignment'
+import { addedBy } from '#contract/logic/changes/reassignment'
+import { findNearestName } from '#contract/logic/text/nearest-name'
 import { assignReplicas, placeReplicas, repair } from './hard-goals.ts'
 import { type ClusterFacts, type Partition, Placement } from './placement.ts'
 import { bandOfBytes, bandOfCounts, evenLeaders, evenReplicas } from './soft-goals.ts'

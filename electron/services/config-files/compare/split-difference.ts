@@ -7,7 +7,7 @@ import { groupBy } from '#broker/base/group-by'
 import type { ClusterChange } from '#contract/changes'
 import type { ClusterDifference } from '#contract/config-files'
 import type { ConnectorConfig } from '#contract/connect'
-import { listChangedSettings, maskSecrets } from '#contract/logic/connector-secrets'
+import { listChangedSettings, maskSecrets } from '#contract/logic/connect/connector-secrets'
 import {
   expandRole,
   formatRole,

@@ -1,7 +1,7 @@
 /** Splits CSV of any size into rows. The layout and the types of the columns come from the beginning of the file. */
 import type { FileSource } from '#contract/copy'
 import { AppError } from '#contract/errors'
-import { filledWidth, readTable, SEPARATORS, splitRows, type TableRow } from '#contract/logic/text-table'
+import { filledWidth, readTable, SEPARATORS, splitRows, type TableRow } from '#contract/logic/text/text-table'
 import type { FileRow } from './file-rows.ts'
 import { TableColumns } from './table-columns.ts'
 import { checkRowLength, type TextReader } from './text-reader.ts'

@@ -11,7 +11,7 @@ import {
   recordAsJson,
   type TextPayload,
   type TextRecord,
-} from '#contract/logic/record-text'
+} from '#contract/logic/records/record-text'
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
 import type { PayloadReader } from '../payload-reader.ts'
 import type { SourceRecord } from '../source-record.ts'

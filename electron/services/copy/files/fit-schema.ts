@@ -3,8 +3,13 @@ import { quoteValue } from '#broker/base/quoted-text'
 import type { AvroType } from '#broker/serde/avro/avro-type'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { isJson } from '#broker/serde/text-decoder'
-import { JSON_NUMBER_PATTERN } from '#contract/logic/compare-values'
-import { findJsonRoot, findJsonValue, type JsonSpan, readJsonScalar } from '#contract/logic/json-outline'
+import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
+import {
+  findJsonRoot,
+  findJsonValue,
+  type JsonSpan,
+  readJsonScalar,
+} from '#contract/logic/records/json-outline'
 import { listChildren } from '#contract/logic/records/wrappers'
 import { tryEncodeText } from '../../shared/payloads/encode-text.ts'
 import { isBase64, listReadings } from './column-types.ts'

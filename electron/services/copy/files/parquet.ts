@@ -10,7 +10,7 @@ import {
   writeParquetSql,
 } from '#broker/ecosystem/parquet'
 import { AppError } from '#contract/errors'
-import { classifySqlType, formatValueAsJson, quoteIdentifier } from '#contract/logic/sql-text'
+import { classifySqlType, formatValueAsJson, quoteIdentifier } from '#contract/logic/sql/sql-text'
 import type { Cell, FileRow, FileRows } from './file-rows.ts'
 
 /** Maximum size of a record in the file that is converted. DuckDB allocates buffers of several times this size. */

@@ -1,15 +1,15 @@
 /** Finds the header and the types of a table in its first rows, for CSV and for workbooks. */
 import type { FileSource } from '#contract/copy'
 import { AppError } from '#contract/errors'
-import { JSON_NUMBER_PATTERN } from '#contract/logic/compare-values'
-import { restoreCsvText } from '#contract/logic/csv-text'
+import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
+import { restoreCsvText } from '#contract/logic/text/csv-text'
 import {
   describeTitleRows,
   filledWidth,
   isTotalRow,
   normalizeColumnName,
   type TableRow,
-} from '#contract/logic/text-table'
+} from '#contract/logic/text/text-table'
 import { ColumnSums } from './column-sums.ts'
 import { type Cell, type FileRow, INVALID_TEXT_PROBLEM } from './file-rows.ts'
 

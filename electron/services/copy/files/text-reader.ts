@@ -1,7 +1,7 @@
 /** Reads a text file of any size in pieces, in the encodings that `decodeTextFile` accepts. */
 import { isUtf8 } from 'node:buffer'
 import { AppError } from '#contract/errors'
-import { detectEncoding } from '#contract/logic/text-file'
+import { detectEncoding } from '#contract/logic/text/text-file'
 import { decodeWithEscapes } from './escaped-bytes.ts'
 import type { InputFile } from './input-file.ts'
 

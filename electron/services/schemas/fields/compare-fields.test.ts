@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
 import { listSeeds } from '#broker/testing/case-counts'
-import { foldFieldChanges } from '#contract/logic/fold-field-changes'
+import { foldFieldChanges } from '#contract/logic/changes/fold-field-changes'
 import { schemas } from '#contract/schemas'
 import { compareVersions } from './compare-fields.ts'
 

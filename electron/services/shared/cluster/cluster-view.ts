@@ -2,7 +2,7 @@
  * The one view that all services have of the cluster of a connection. It is a Kafka client that also:
  *
  * - knows the rights of the login, and does not ask again for what was refused;
- * - shares the reads of a whole remote cluster among all callers, in rounds (`contract/logic/refresh-pace.ts`).
+ * - shares the reads of a whole remote cluster among all callers, in rounds (`contract/logic/connections/refresh-pace.ts`).
  *
  * A change through the view makes it forget what it has read. A local cluster is always read afresh.
  */
@@ -18,7 +18,7 @@ import {
 } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { Gap, ListSubject } from '#contract/gaps'
-import { type ClusterSize, computeRoundMs, nextRoundAtMs } from '#contract/logic/refresh-pace'
+import { type ClusterSize, computeRoundMs, nextRoundAtMs } from '#contract/logic/connections/refresh-pace'
 import { avoidRefusals, noteTopicRights, topicKey } from '../rights/avoid-refusals.ts'
 import { noteAnswers } from '../rights/note-answers.ts'
 import { Refusals } from '../rights/refusals.ts'

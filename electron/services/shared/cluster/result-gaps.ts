@@ -1,7 +1,7 @@
 /** Turns the errors in the results of the client into gaps. */
 import type { BrokerLogDirs, GroupListing, KafkaError } from '#broker'
 import type { Gap } from '#contract/gaps'
-import { formatInteger } from '#contract/logic/format-number'
+import { formatInteger } from '#contract/logic/text/format-number'
 import { isRefusal } from '../rights/refusals.ts'
 
 /** Returns why the groups that were read are not all groups of the listing. `results` can end at a limit of Loupe's. */

@@ -2,7 +2,7 @@
 import { checkConfigs, KafkaError, type KafkaRelease } from '#broker'
 import { groupBy } from '#broker/base/group-by'
 import { brokerConfigs } from '#broker/config/broker-configs'
-import { findNearestName } from '#contract/logic/nearest-name'
+import { findNearestName } from '#contract/logic/text/nearest-name'
 import type { BrokerDefinition } from './broker-definition.ts'
 import { CANNOT_MATTER, sortUnused } from './left-over.ts'
 import type { Notes } from './notes.ts'

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { ConnectOptions, KsqlOptions, ServiceName } from '#broker'
 import { SERVICES } from '#broker/launch/start-services'
-import { formatShellCommand } from '#contract/logic/shell-command'
+import { formatShellCommand } from '#contract/logic/shell/shell-command'
 import { toConfigName } from './broker-definition.ts'
 import type { ComposeService } from './compose-service.ts'
 import { isConfiguring, isServerStart } from './known-programs.ts'

@@ -18,7 +18,7 @@ import {
   listSecrets,
   replaceSecrets,
   STORED_SECRET,
-} from '#contract/logic/connector-secrets'
+} from '#contract/logic/connect/connector-secrets'
 import type { ConnectionId } from '#contract/values'
 import type { SecretStore } from '../../../store/secret-store.ts'
 import type { ClusterAccess } from '../cluster/cluster-access.ts'

@@ -2,7 +2,7 @@
 import type { GroupDescription, KafkaClient } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
 import type { Figure } from '#contract/figure'
-import { sumLags } from '#contract/logic/lag'
+import { sumLags } from '#contract/logic/health/lag'
 import { computeLag, type GroupOffset } from './group-offsets.ts'
 import { readLogEnds } from './uncommitted.ts'
 

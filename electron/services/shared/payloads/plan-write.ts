@@ -4,8 +4,8 @@
  */
 import { hasNumericDecimals } from '#broker/serde/model/write-envelope'
 import { isJson, readText } from '#broker/serde/text-decoder'
-import { readInteger } from '#contract/logic/hex-text'
-import { findJsonRoot } from '#contract/logic/json-outline'
+import { readInteger } from '#contract/logic/records/hex-text'
+import { findJsonRoot } from '#contract/logic/records/json-outline'
 import { findEnvelope } from '#contract/logic/records/wrappers'
 import type { PartPlan, WritePlan } from '#contract/write-plan'
 import { planPlacement } from './key-placer.ts'

@@ -10,9 +10,9 @@
  * `byte-clue.test.ts` compares the answers with a full decode.
  */
 import type { SchemaCodec } from '#broker/serde/schema-codec'
-import { JSON_NUMBER_PATTERN } from '#contract/logic/compare-values'
-import { findSearchAnchor } from '#contract/logic/escaped-text'
-import { listByteTexts, parseHexBytes } from '#contract/logic/hex-text'
+import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
+import { findSearchAnchor } from '#contract/logic/filter/escaped-text'
+import { listByteTexts, parseHexBytes } from '#contract/logic/records/hex-text'
 import { SECONDS_PATTERN } from '#contract/logic/time/parse-duration'
 import type { RecordFilter } from '#contract/record-filter'
 import type { Storage } from '../payloads/record-decoder.ts'

@@ -1,6 +1,6 @@
 /** Searches for a text in UTF-8 bytes. */
-import { compileSpellingSearch, findSearchAnchor } from '#contract/logic/escaped-text'
-import { foldCase } from '#contract/logic/letter-case'
+import { compileSpellingSearch, findSearchAnchor } from '#contract/logic/filter/escaped-text'
+import { foldCase } from '#contract/logic/filter/letter-case'
 
 /** Returns the position of the first match, or -1. */
 export type ByteSearch = (bytes: Buffer) => number

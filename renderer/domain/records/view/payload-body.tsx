@@ -1,7 +1,7 @@
 /** Draws a key, a value or a header in the form that `record-texts.ts` has chosen. */
 import { Download } from 'lucide-react'
 import { useState } from 'react'
-import { formatBytes } from '#contract/logic/format-bytes'
+import { formatBytes } from '#contract/logic/text/format-bytes'
 import type { Payload } from '#contract/messages'
 import { saveFile } from '../../../lib/save-file.ts'
 import { IconButton, LinkButton } from '../../../ui/button.tsx'

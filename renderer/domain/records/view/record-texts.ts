@@ -1,8 +1,8 @@
 /** The texts that the view of a record draws, and the matches in them. */
 
-import { readHeaderNumber } from '#contract/logic/header-number'
-import { readInteger } from '#contract/logic/hex-text'
-import { findJsonValue } from '#contract/logic/json-outline'
+import { readHeaderNumber } from '#contract/logic/records/header-number'
+import { readInteger } from '#contract/logic/records/hex-text'
+import { findJsonValue } from '#contract/logic/records/json-outline'
 import { findMatches, type Match, toSearchSource } from '#contract/logic/records/text-matches'
 import { openEnvelope } from '#contract/logic/records/wrappers'
 import {

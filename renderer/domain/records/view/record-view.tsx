@@ -1,7 +1,7 @@
 /** Shows a whole record in one scroll: key, value and headers. Ctrl+F finds a text in them, also in folded parts. */
 import { ChevronDown, ChevronUp } from 'lucide-react'
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
-import { formatInteger } from '#contract/logic/format-number'
+import { formatInteger } from '#contract/logic/text/format-number'
 import type { RecordDetail, RecordPreview } from '#contract/messages'
 import { isLetterKey } from '../../../lib/keys.ts'
 import { IconButton, LinkButton } from '../../../ui/button.tsx'

@@ -11,7 +11,7 @@ import {
   MAX_MATRIX_CELLS,
   resourceNoun,
 } from '#contract/acls'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import { isPlumbing } from '#contract/topics'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { aclQueries } from '../../../domain/acls/acl-queries.ts'

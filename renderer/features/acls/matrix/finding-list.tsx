@@ -1,6 +1,6 @@
 import type { Acl } from '#contract/acls'
 import { MAX_CHANGES } from '#contract/changes'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'

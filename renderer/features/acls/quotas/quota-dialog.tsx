@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { parseQuota } from '#contract/logic/parse-quota'
+import { parseQuota } from '#contract/logic/access/parse-quota'
 import {
   type EntityQuotas,
   entityKey,

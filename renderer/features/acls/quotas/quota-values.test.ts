@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { parseQuota } from '#contract/logic/parse-quota'
+import { parseQuota } from '#contract/logic/access/parse-quota'
 import type { QuotaEntity } from '#contract/quotas'
 import { createQuotaResolver, formatQuotaForInput } from './quota-values.ts'
 

@@ -1,6 +1,6 @@
 /** Formats and parses quota values, and finds the quota that applies to a client. */
 
-import { formatBytes, parseBytes } from '#contract/logic/format-bytes'
+import { formatBytes, parseBytes } from '#contract/logic/text/format-bytes'
 import { type EntityQuotas, entityKey, type QuotaEntity, type QuotaName } from '#contract/quotas'
 
 export const QUOTA_TEXTS: Readonly<Record<QuotaName, { readonly label: string; readonly help: string }>> = {

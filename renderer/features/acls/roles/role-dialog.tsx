@@ -2,7 +2,7 @@ import { X } from 'lucide-react'
 import { useState } from 'react'
 import { OPERATIONS_BY_RESOURCE_TYPE, toKafkaCliName, toPrincipal } from '#contract/acls'
 import { ClusterChange } from '#contract/changes'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import {
   findRoleProblem,
   formatRole,

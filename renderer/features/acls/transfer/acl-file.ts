@@ -1,9 +1,9 @@
 /** Formats and parses ACLs as CSV, JSON and kafka-acls.sh commands. */
 import { ACL_WILDCARD, Acl, aclCommand, aclKey } from '#contract/acls'
-import { type CsvForm, formatCsvText } from '#contract/logic/csv-text'
-import { parseAclCommands } from '#contract/logic/parse-acl-commands'
-import { formatShellCommand } from '#contract/logic/shell-command'
-import { lineNumberAt, parseJsonFile, unwrapText } from '#contract/logic/text-file'
+import { parseAclCommands } from '#contract/logic/access/parse-acl-commands'
+import { formatShellCommand } from '#contract/logic/shell/shell-command'
+import { type CsvForm, formatCsvText } from '#contract/logic/text/csv-text'
+import { lineNumberAt, parseJsonFile, unwrapText } from '#contract/logic/text/text-file'
 import {
   cellText,
   checkRowWidth,
@@ -11,7 +11,7 @@ import {
   filledWidth,
   normalizeColumnName,
   readTable,
-} from '#contract/logic/text-table'
+} from '#contract/logic/text/text-table'
 
 export type AclFormat = 'csv' | 'json' | 'sh'
 

@@ -1,6 +1,6 @@
 import type { BrokerLoad } from '#contract/balancer'
-import { formatBytes } from '#contract/logic/format-bytes'
-import { formatInteger } from '#contract/logic/format-number'
+import { formatBytes } from '#contract/logic/text/format-bytes'
+import { formatInteger } from '#contract/logic/text/format-number'
 import { BrokerChip, brokerColor } from '../../../domain/cluster/broker-chip.tsx'
 import { PlainTable } from '../../../ui/plain-table.tsx'
 import { RatioBar } from '../../../ui/progress.tsx'

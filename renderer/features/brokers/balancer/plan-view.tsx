@@ -1,9 +1,6 @@
 import { keepPreviousData, skipToken, useQuery } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
 import type { BalancePlan, BalanceRequest } from '#contract/balancer'
-import { formatBytes } from '#contract/logic/format-bytes'
-import { formatDuration } from '#contract/logic/format-duration'
-import { formatInteger, plural } from '#contract/logic/format-number'
 import {
   addedBy,
   bytesToCopy,
@@ -11,7 +8,10 @@ import {
   toReassignChange,
   toWaves,
   writeReassignmentFile,
-} from '#contract/logic/reassignment'
+} from '#contract/logic/changes/reassignment'
+import { formatBytes } from '#contract/logic/text/format-bytes'
+import { formatDuration } from '#contract/logic/text/format-duration'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { ChangeDialog } from '../../../domain/changes/change-dialog.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'

@@ -1,6 +1,6 @@
 import { MAX_CHANGES } from '#contract/changes'
 import type { ConfigPlan } from '#contract/config-files'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import { describeEffect } from '../../../domain/changes/describe-effect.ts'
 import { ValueChange } from '../../../domain/changes/value-change.tsx'
 import { useConnection } from '../../../domain/connection/connection-context.tsx'

@@ -14,7 +14,7 @@ import {
   TextSearch,
 } from 'lucide-react'
 import { groupBy } from '#broker/base/group-by'
-import { matchesFilter } from '#contract/logic/list-filter'
+import { matchesFilter } from '#contract/logic/text/list-filter'
 import { shortClassName } from '../connector-state.tsx'
 
 /** In the order of the catalogue. A pattern matches the start of the last part of a class name. */

@@ -3,7 +3,7 @@
 import { stringify } from 'yaml'
 import { parseJsonNode } from '#broker/serde/json-text/json-node'
 import type { ConnectorConfig } from '#contract/connect'
-import { formatShellCommand } from '#contract/logic/shell-command'
+import { formatShellCommand } from '#contract/logic/shell/shell-command'
 
 export function formatConfig(config: ConnectorConfig): string {
   return JSON.stringify(config, null, 2)

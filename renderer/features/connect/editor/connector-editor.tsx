@@ -1,7 +1,7 @@
 import { useMutation } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
 import { type Connector } from '#contract/connect'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { suggestPlugin } from '#contract/logic/tested-plugins'
+import { suggestPlugin } from '#contract/logic/connect/tested-plugins'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog } from '../../../ui/dialog.tsx'
 import { Notice } from '../../../ui/notice.tsx'

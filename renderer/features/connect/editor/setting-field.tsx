@@ -1,7 +1,7 @@
 import { isSecretSetting } from '#broker/base/config-secrets'
 import { listMessages } from '#contract/caveat'
 import { type ConnectorSetting } from '#contract/connect'
-import { CONNECTOR_MASK } from '#contract/logic/connector-secrets'
+import { CONNECTOR_MASK } from '#contract/logic/connect/connector-secrets'
 import { LinkButton } from '../../../ui/button.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
 import { SuggestField } from '../../../ui/suggest-field.tsx'

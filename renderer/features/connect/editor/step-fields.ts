@@ -1,6 +1,6 @@
 /** Lists the fields of a record after one step of a preview, and marks how the step has changed them. */
 import type { PreviewStep } from '#contract/connect'
-import { findJsonRoot, listJsonChildren } from '#contract/logic/json-outline'
+import { findJsonRoot, listJsonChildren } from '#contract/logic/records/json-outline'
 
 const MAX_FIELDS = 200
 

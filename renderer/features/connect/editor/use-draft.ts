@@ -1,7 +1,7 @@
 /** The config that the user edits. The form and the JSON text are one document. It survives a restart. */
 import { useState } from 'react'
 import { ConnectorConfig } from '#contract/connect'
-import { maskSecrets, withSettings } from '#contract/logic/connector-secrets'
+import { maskSecrets, withSettings } from '#contract/logic/connect/connector-secrets'
 import { readStored, writeStored } from '../../../lib/local-store.ts'
 import { useConnectCluster } from '../connect-cluster.ts'
 import { formatConfig, parseConfig } from './config-text.ts'

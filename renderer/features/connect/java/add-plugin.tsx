@@ -1,6 +1,6 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useRef, useState } from 'react'
-import { formatBytes } from '#contract/logic/format-bytes'
+import { formatBytes } from '#contract/logic/text/format-bytes'
 import { FILE_CHUNK_BYTES } from '#contract/sql'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { connectionKey, contractQuery } from '../../../bridge/contract-requests.ts'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import type { GroupPosition, Mirror, MirrorStatus } from '#contract/mirror'
 import { MissingValue, OffsetText, Timestamp } from '../../../domain/values/values.tsx'
 import { routes } from '../../../navigation/routes.ts'

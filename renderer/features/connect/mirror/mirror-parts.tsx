@@ -1,8 +1,8 @@
 /** The small parts that the pages of a mirror share. */
 import { ArrowRight, ChevronDown, ChevronRight } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
-import { plural } from '#contract/logic/format-number'
 import { describeMissingRoles } from '#contract/logic/health/mirror-problems'
+import { plural } from '#contract/logic/text/format-number'
 import type { Mirror, MirrorSide } from '#contract/mirror'
 import type { ConnectionId } from '#contract/values'
 import { useConnections } from '../../../domain/connection/connection-context.tsx'

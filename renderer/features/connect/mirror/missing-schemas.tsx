@@ -1,5 +1,5 @@
 import { useMutation } from '@tanstack/react-query'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import type { Mirror } from '#contract/mirror'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'

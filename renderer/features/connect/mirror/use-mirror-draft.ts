@@ -1,7 +1,7 @@
 /** The form of a new mirror. It survives a restart, without the passwords in its further settings. */
 import { useState } from 'react'
 import { z } from 'zod'
-import { CONNECTOR_MASK, listSecrets } from '#contract/logic/connector-secrets'
+import { CONNECTOR_MASK, listSecrets } from '#contract/logic/connect/connector-secrets'
 import { MirrorSpec } from '#contract/mirror'
 import { isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { useConnections } from '../../../domain/connection/connection-context.tsx'

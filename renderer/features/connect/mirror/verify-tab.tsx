@@ -1,4 +1,4 @@
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { Difference, Mirror, Verification } from '#contract/mirror'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { Count } from '../../../domain/values/values.tsx'

@@ -1,5 +1,5 @@
 import { memo, type ReactNode } from 'react'
-import { readInteger } from '#contract/logic/hex-text'
+import { readInteger } from '#contract/logic/records/hex-text'
 import type { Match } from '#contract/logic/records/text-matches'
 import { findEnvelope } from '#contract/logic/records/wrappers'
 import type { PayloadPreview } from '#contract/messages'

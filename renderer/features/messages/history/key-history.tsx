@@ -1,7 +1,7 @@
 /** Lists the newest records that have the same key as the selected record, and shows what changed in each one. */
 import { useEffect, useRef, useState } from 'react'
 import { pathText } from '#contract/logic/filter/condition'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import type { RecordDetail, RecordPreview } from '#contract/messages'
 import type { FieldChange } from '../../../domain/records/json-differences.ts'
 import { readKeyText } from '../../../domain/records/view/record-texts.ts'

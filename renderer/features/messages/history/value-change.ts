@@ -1,6 +1,7 @@
 /** Finds the differences between two records with the same key. */
-import { findJsonRoot } from '#contract/logic/json-outline'
+
 import { readFieldCell } from '#contract/logic/records/cells'
+import { findJsonRoot } from '#contract/logic/records/json-outline'
 import { findWrappedPath, listChildren, openEnvelope } from '#contract/logic/records/wrappers'
 import type { PayloadPreview } from '#contract/messages'
 import { type FieldChange, findJsonDifferences } from '../../../domain/records/json-differences.ts'

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { plural } from '#contract/logic/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import type { Payload } from '#contract/messages'
 import { showLetters } from '../../../domain/records/json-tree.tsx'
 import { MarkedText, NO_MARKS } from '../../../domain/records/view/marked-text.tsx'

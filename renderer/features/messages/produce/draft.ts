@@ -1,9 +1,9 @@
 /** The draft: the record that the user is editing in the Produce panel. */
 
 import type { DirectSchema } from '#contract/direct-schema'
-import { readInteger } from '#contract/logic/hex-text'
+import { hasTemplateExpression } from '#contract/logic/producing/template'
+import { readInteger } from '#contract/logic/records/hex-text'
 import { findEnvelope, openEnvelope } from '#contract/logic/records/wrappers'
-import { hasTemplateExpression } from '#contract/logic/template'
 import type { FormatName, Payload, RecordDetail } from '#contract/messages'
 import type { Compression, EncodingSchema, RunKeys } from '#contract/producing'
 import type { Partitioner, Placement } from '#contract/write-plan'

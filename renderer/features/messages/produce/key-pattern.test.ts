@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { createRunKeyInput } from '#contract/logic/run-keys'
+import { createRunKeyInput } from '#contract/logic/producing/run-keys'
 import type { FormatName } from '#contract/messages'
 import { createKeyPattern } from './key-pattern.ts'
 

@@ -2,7 +2,7 @@
 
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
-import { KEY_PLACEHOLDERS } from '#contract/logic/run-keys'
+import { KEY_PLACEHOLDERS } from '#contract/logic/producing/run-keys'
 import type { FormatName } from '#contract/messages'
 import type { PayloadInput } from '#contract/producing'
 import { useClient } from '../../../bridge/client-context.tsx'

@@ -3,8 +3,8 @@
  * key, value and headers.
  */
 
-import { formatBytes } from '#contract/logic/format-bytes'
-import { fillTemplate, parseTemplate, type TemplateContext } from '#contract/logic/template'
+import { fillTemplate, parseTemplate, type TemplateContext } from '#contract/logic/producing/template'
+import { formatBytes } from '#contract/logic/text/format-bytes'
 import type { PayloadInput, ProduceInput } from '#contract/producing'
 import { MAX_VALUE_BYTES } from '#contract/values'
 import { bytesToBase64, parseHex, utf8Size } from '../../../lib/bytes.ts'

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
 import { type ReactNode, useDeferredValue, useEffect, useMemo, useState } from 'react'
 import { AppError } from '#contract/errors'
-import { formatDuration } from '#contract/logic/format-duration'
+import { formatDuration } from '#contract/logic/text/format-duration'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'

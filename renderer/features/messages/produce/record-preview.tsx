@@ -1,4 +1,4 @@
-import { formatBytes } from '#contract/logic/format-bytes'
+import { formatBytes } from '#contract/logic/text/format-bytes'
 import type { PayloadInput } from '#contract/producing'
 import { PayloadText } from '../../../domain/records/payload-text.tsx'
 import { Bytes } from '../../../domain/values/values.tsx'

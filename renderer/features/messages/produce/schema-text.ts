@@ -5,7 +5,7 @@
 import { useDebouncedValue } from '@mantine/hooks'
 import { queryOptions, useQuery } from '@tanstack/react-query'
 import type { AppClient } from '#contract'
-import { parseTemplate } from '#contract/logic/template'
+import { parseTemplate } from '#contract/logic/producing/template'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'

@@ -1,8 +1,8 @@
 /** Formats the status messages of a scan: the result count, and the partitions and batches that could not be read. */
 
 import { exactFigure, type Figure, withDoubt } from '#contract/figure'
-import { formatInteger, plural } from '#contract/logic/format-number'
 import { formatPartitions } from '#contract/logic/records/partition-text'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { PartitionProgress } from '#contract/messages'
 import { nowMs } from '../../../lib/now.ts'
 import {

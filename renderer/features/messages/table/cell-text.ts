@@ -1,8 +1,9 @@
 /** The text of a cell, on the screen and in a spreadsheet. */
-import { plural } from '#contract/logic/format-number'
-import { findJsonRoot, listJsonChildren, readJsonScalar } from '#contract/logic/json-outline'
+
 import type { Cell } from '#contract/logic/records/cells'
+import { findJsonRoot, listJsonChildren, readJsonScalar } from '#contract/logic/records/json-outline'
 import { parseInstant } from '#contract/logic/records/sort-records'
+import { plural } from '#contract/logic/text/format-number'
 import { formatDateTime, type TimeZone } from '../../../lib/format-time.ts'
 import type { PlainValue } from '../../../lib/sheet-text.ts'
 

@@ -4,8 +4,7 @@
  */
 
 import { MASK } from '#broker/base/mask'
-import { JSON_NUMBER_PATTERN } from '#contract/logic/compare-values'
-import { findJsonRoot, type JsonSpan, listJsonChildren, readJsonScalar } from '#contract/logic/json-outline'
+import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
 import {
   type Cell,
   fieldColumnId,
@@ -13,6 +12,12 @@ import {
   type OpenedField,
   readFieldCell,
 } from '#contract/logic/records/cells'
+import {
+  findJsonRoot,
+  type JsonSpan,
+  listJsonChildren,
+  readJsonScalar,
+} from '#contract/logic/records/json-outline'
 import { parseInstant } from '#contract/logic/records/sort-records'
 import { openEnvelope } from '#contract/logic/records/wrappers'
 import type { RecordPreview, SchemaKey } from '#contract/messages'

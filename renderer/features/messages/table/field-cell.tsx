@@ -1,6 +1,6 @@
-import { formatAsHex } from '#contract/logic/hex-text'
 import type { Cell } from '#contract/logic/records/cells'
 import { listFields } from '#contract/logic/records/cells'
+import { formatAsHex } from '#contract/logic/records/hex-text'
 import { OPERATIONS } from '#contract/logic/records/wrappers'
 import type { RecordPreview } from '#contract/messages'
 import { MissingValue } from '../../../domain/values/values.tsx'

@@ -1,5 +1,5 @@
-import { formatInteger } from '#contract/logic/format-number'
 import { columnName } from '#contract/logic/records/cells'
+import { formatInteger } from '#contract/logic/text/format-number'
 import { isFiltered, MAX_FIELD_COLUMNS } from '#contract/views'
 import { LinkButton } from '../../../ui/button.tsx'
 import { Notice } from '../../../ui/notice.tsx'

@@ -1,11 +1,11 @@
 /** Counts the values of a column in the loaded records. Each count comes with the conditions that find those records. */
 
 import { MASK } from '#broker/base/mask'
-import { compareValues, JSON_NUMBER_PATTERN } from '#contract/logic/compare-values'
+import { compareValues, JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
 import type { Comparison, Condition } from '#contract/logic/filter/condition'
-import { findJsonRoot, listJsonChildren, readJsonScalar } from '#contract/logic/json-outline'
-import { foldCase } from '#contract/logic/letter-case'
+import { foldCase } from '#contract/logic/filter/letter-case'
 import { type Cell, listOpenedFields, pathOfColumn, readFieldCell } from '#contract/logic/records/cells'
+import { findJsonRoot, listJsonChildren, readJsonScalar } from '#contract/logic/records/json-outline'
 import { parseInstant } from '#contract/logic/records/sort-records'
 import { openEnvelope } from '#contract/logic/records/wrappers'
 import { parseRecordDuration, SECONDS_PATTERN } from '#contract/logic/time/parse-duration'

@@ -10,8 +10,8 @@ import {
   Terminal,
   X,
 } from 'lucide-react'
-import { formatInteger, plural } from '#contract/logic/format-number'
 import { compileCellReader, pathOfColumn } from '#contract/logic/records/cells'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { MAX_CONDITIONS } from '#contract/views'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import type { TimeZone } from '../../../lib/format-time.ts'

@@ -1,4 +1,4 @@
-import { formatInteger } from '#contract/logic/format-number'
+import { formatInteger } from '#contract/logic/text/format-number'
 import type { LaggingGroup } from '#contract/schemas'
 import { GroupLink } from '../../../domain/topics/topic-link.tsx'
 import { cx } from '../../../lib/cx.ts'

@@ -1,5 +1,5 @@
 import { type ReactNode, useCallback } from 'react'
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { DraftImpact } from '#contract/schemas'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useStream } from '../../../bridge/use-stream.ts'

@@ -1,7 +1,7 @@
 /** The sentences of the query page and the dry run. */
 
-import { formatDuration } from '#contract/logic/format-duration'
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { formatDuration } from '#contract/logic/text/format-duration'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { DropType, OpenWindows, Stage } from '#contract/query-stages'
 import type { Drop, Field, JoinMiss } from '#contract/stream-debug'
 

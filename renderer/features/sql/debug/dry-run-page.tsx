@@ -1,7 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { FlaskConical, Terminal } from 'lucide-react'
 import { useLayoutEffect, useState } from 'react'
-import { formatInteger } from '#contract/logic/format-number'
+import { formatInteger } from '#contract/logic/text/format-number'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'

@@ -1,4 +1,4 @@
-import { formatInteger } from '#contract/logic/format-number'
+import { formatInteger } from '#contract/logic/text/format-number'
 import type { Stage } from '#contract/query-stages'
 import type { RecordView, StateSubject } from '#contract/stream-debug'
 import { asText } from '../../../lib/local-store.ts'

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef } from 'react'
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { DryRunItem } from '#contract/stream-debug'
 import { KeyText } from '../../../domain/records/payload-text.tsx'
 import { Timestamp } from '../../../domain/values/values.tsx'

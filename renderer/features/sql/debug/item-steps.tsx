@@ -1,6 +1,6 @@
 import { ArrowRight, Check, Circle } from 'lucide-react'
-import { formatDuration } from '#contract/logic/format-duration'
-import { formatInteger } from '#contract/logic/format-number'
+import { formatDuration } from '#contract/logic/text/format-duration'
+import { formatInteger } from '#contract/logic/text/format-number'
 import type { Stage } from '#contract/query-stages'
 import type { StageTrace } from '#contract/stream-debug'
 import { PlainTable } from '../../../ui/plain-table.tsx'

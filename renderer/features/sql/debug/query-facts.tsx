@@ -1,5 +1,5 @@
-import { formatBytes } from '#contract/logic/format-bytes'
-import { formatInteger, plural } from '#contract/logic/format-number'
+import { formatBytes } from '#contract/logic/text/format-bytes'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { QueryReport } from '#contract/stream-debug'
 import { useGroupLags } from '../../../domain/groups/use-group-lags.ts'
 import { GroupLink, TopicLink } from '../../../domain/topics/topic-link.tsx'

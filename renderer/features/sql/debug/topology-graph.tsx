@@ -1,6 +1,6 @@
 import { ArrowRightFromLine, Filter, Merge, Rows3, Shuffle, Sigma, Split } from 'lucide-react'
-import { formatBytes, formatRateNumber } from '#contract/logic/format-bytes'
-import { formatInteger } from '#contract/logic/format-number'
+import { formatBytes, formatRateNumber } from '#contract/logic/text/format-bytes'
+import { formatInteger } from '#contract/logic/text/format-number'
 import type { Stage } from '#contract/query-stages'
 import { StateDot } from '../../../ui/badge.tsx'
 import { GraphArrow, GraphNode } from '../../../ui/graph.tsx'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { formatDuration } from '#contract/logic/format-duration'
+import { formatDuration } from '#contract/logic/text/format-duration'
 import { parseDuration } from '#contract/logic/time/parse-duration'
 import { parseTime } from '#contract/logic/time/parse-time'
 import type { OpenWindows } from '#contract/query-stages'

@@ -1,13 +1,13 @@
 import { useMemo, useState } from 'react'
-import { formatInteger, plural } from '#contract/logic/format-number'
 import { type CellPayload, listOpenedFields, readFieldCell } from '#contract/logic/records/cells'
 import { openEnvelope } from '#contract/logic/records/wrappers'
-import { formatRowAsJson } from '#contract/logic/sql-text'
+import { formatRowAsJson } from '#contract/logic/sql/sql-text'
 import {
   buildLatestValuesSql,
   MAX_LATEST_KEYS,
   RECORD_COLUMN_PATTERN,
-} from '#contract/logic/topic-statistics'
+} from '#contract/logic/sql/topic-statistics'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { SqlRow } from '#contract/sql'
 import type { TopicDetail } from '#contract/topics'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'

@@ -1,6 +1,10 @@
 import type { ReactNode } from 'react'
-import { formatInteger, formatPercent } from '#contract/logic/format-number'
-import { buildStatisticsSql, RECORD_COLUMN_PATTERN, TopicStatistics } from '#contract/logic/topic-statistics'
+import {
+  buildStatisticsSql,
+  RECORD_COLUMN_PATTERN,
+  TopicStatistics,
+} from '#contract/logic/sql/topic-statistics'
+import { formatInteger, formatPercent } from '#contract/logic/text/format-number'
 import type { TopicDetail } from '#contract/topics'
 import { Bytes, Count } from '../../../domain/values/values.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'

@@ -5,7 +5,7 @@ import { RefreshCw } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { AppError } from '#contract/errors'
 import { numberOf } from '#contract/figure'
-import { formatInteger } from '#contract/logic/format-number'
+import { formatInteger } from '#contract/logic/text/format-number'
 import {
   NEWEST_RECORD_COUNT,
   type SqlProgress,

@@ -1,0 +1,35 @@
+import type { MetricUnit } from '#contract/metric-catalog'
+import { formatBytes, parseBytes } from '../text/format-bytes.ts'
+import { formatCompact, formatInteger } from '../text/format-number.ts'
+
+/** Formats a value and returns the number and the unit separately. The unit is empty for a plain count. */
+export function formatValueParts(value: number, unit: MetricUnit): readonly [string, string] {
+  if (unit.startsWith('bytes')) {
+    const [, number = '', unitLabel = ''] = /^(.*)\s(\S+)$/.exec(formatBytes(Math.round(value))) ?? []
+    return [number.replace(/\.0+$/, ''), unit.replace('bytes', unitLabel)]
+  }
+  if (unit === 'ms' && value >= 1_000) return [formatValueParts(value / 1_000, 'count')[0], 's']
+  const number =
+    Math.abs(value) < 10 ? String(Number(value.toPrecision(2))) : formatCompact(Math.round(value))
+  return [number, unit === 'count' ? '' : unit]
+}
+
+/** Formats a value with its unit, in a short form for axes and legends. */
+export function formatValue(value: number, unit: MetricUnit): string {
+  return joinUnit(...formatValueParts(value, unit))
+}
+
+/** Formats a value with its unit and without rounding, for the threshold of a rule. */
+export function formatExactValue(value: number, unit: MetricUnit): string {
+  if (unit.startsWith('bytes') && parseBytes(formatBytes(value)) === value) return formatValue(value, unit)
+  if (unit === 'ms' && value >= 1_000 && value % 100 === 0) return joinUnit(String(value / 1_000), 's')
+  return joinUnit(
+    Number.isSafeInteger(value) ? formatInteger(value) : String(value),
+    formatValueParts(0, unit)[1],
+  )
+}
+
+function joinUnit(number: string, unitLabel: string): string {
+  const suffix = unitLabel.replace('records', '')
+  return suffix === '' || suffix === '/s' ? number + suffix : `${number}\u00a0${suffix}`
+}

@@ -1,0 +1,155 @@
+/** The steps of every change: show the plan, get the user's consent, apply it, and report each result. */
+
+import { advice, type Caveat } from '#contract/caveat'
+import { type ChangePreview, type ClusterChange, getConfirmationText } from '#contract/changes'
+import { AppError } from '#contract/errors'
+import { toReviewedChange } from '#contract/logic/changes/change-batches'
+import { summarizeProblems } from '#contract/logic/changes/change-results'
+import type { ChangeCall } from '../call.ts'
+import { formatTable, printRows, type Row } from '../terminal/output.ts'
+import { EXIT_CODES } from '../terminal/terminal.ts'
+
+export interface Plan {
+  /** All rows have the same fields. */
+  readonly rows: readonly Row[]
+  /** Consequences that the user should read before answering. */
+  readonly notes?: readonly string[]
+  readonly caveats?: readonly Caveat[]
+  /** What the user types if the connection requires it. It must equal the `objectName` of the mutation's label. */
+  readonly objectName: string
+  /** True if a person at a terminal is not asked, unless the connection is protected. */
+  readonly isRoutine?: boolean
+}
+
+type PlanCall = Pick<ChangeCall, 'flags' | 'terminal' | 'connection'>
+
+/**
+ * Shows the plan. Returns the confirmation to pass to the mutation, or null after a dry run.
+ * @throws AppError with code `read-only` or `confirmation-required`.
+ */
+export async function confirmPlan(call: PlanCall, plan: Plan): Promise<string | null> {
+  const { flags, terminal, connection } = call
+  await showPlan(call, plan)
+  if (flags['dry-run']) return null
+  const refusal = (reason: string) => new AppError('confirmation-required', `Nothing was changed. ${reason}`)
+  const { name, guard } = connection
+  if (guard === 'readOnly')
+    throw new AppError('read-only', `Nothing was changed, because ${name} is read-only.`)
+  const isTyped = guard === 'typed' || flags.confirm !== undefined
+  if (isTyped) {
+    const { objectName } = plan
+    const answer =
+      flags.confirm ??
+      (terminal.canAsk ? await terminal.ask(`To change ${name}, type ${objectName}: `) : null)
+    if (answer !== objectName)
+      throw refusal(`To confirm the change to ${name}, pass --confirm "${objectName}".`)
+    return answer
+  }
+  if (flags.yes || (plan.isRoutine === true && guard === 'open' && terminal.isWatched)) return 'yes'
+  if (!terminal.canAsk)
+    throw refusal('There is no terminal to ask for consent. Pass --yes to apply the plan.')
+  if (!/^y(es)?$/i.test(await terminal.ask(`Apply this to ${name}? [y/N] `)))
+    throw refusal('You did not confirm.')
+  return 'yes'
+}
+
+/** In a dry run, the plan is the result and goes to stdout. */
+async function showPlan(
+  call: PlanCall,
+  { rows, notes = [], caveats = [] }: Omit<Plan, 'objectName'>,
+): Promise<void> {
+  const { flags, terminal, connection } = call
+  const fields = Object.keys(rows[0] ?? {})
+  if (flags['dry-run']) await printRows(call, fields, rows)
+  else terminal.printToStderr(`Plan for ${connection.name}:\n${formatTable(fields, rows)}`)
+  terminal.report([...notes.map((note) => advice(note)), ...caveats])
+  if (flags['dry-run']) terminal.note('This is a dry run. Nothing was changed.')
+}
+
+/** Previews, confirms and applies changes. If the preview finds a problem, none is applied. Returns the exit code. */
+export async function applyChanges(
+  call: ChangeCall,
+  changes: readonly ClusterChange[],
+  { isUndo = false, isForced = false }: { readonly isUndo?: boolean; readonly isForced?: boolean } = {},
+): Promise<number> {
+  const { client, connectionId, terminal } = call
+  const previews = await client.changes.preview({ connectionId, changes: [...changes] }, call.options)
+  const problems = previews.flatMap(({ problem, conflict }) =>
+    isForced && conflict !== undefined ? [] : (problem ?? []),
+  )
+  const conflicts = previews.flatMap(({ conflict }) => conflict ?? [])
+  const forceHint = isUndo && !isForced && conflicts.length > 0 ? ' To undo it anyway, pass --force.' : ''
+  const caveats = previews.flatMap((preview) => preview.caveats)
+  if (problems.length > 0) {
+    terminal.report(caveats.filter(({ effect }) => effect !== 'advice'))
+    throw new AppError(
+      'invalid-input',
+      `${[...new Set(problems)].join(' ')} Nothing was changed.${forceHint}`,
+    )
+  }
+  const { rows, notes } = toPlan(previews)
+  const confirmation = await confirmPlan(call, {
+    rows,
+    notes: [...conflicts, ...notes],
+    caveats,
+    objectName: getConfirmationText(changes, call.connection.name),
+  })
+  if (confirmation === null) return 0
+  const checkedChanges = changes.map((change, index) => toReviewedChange(change, previews[index]))
+  const results = await terminal.withoutInterruption(() =>
+    client.changes.apply({ connectionId, changes: checkedChanges, isUndo, confirmation }),
+  )
+  const resultRows = rows.map((row, index) => ({
+    ...row,
+    result: results[index]?.state ?? null,
+    error: results[index]?.error ?? null,
+  }))
+  await printRows(call, ['action', 'object', 'property', 'after', 'result', 'error'], resultRows)
+  const summary = summarizeProblems(results)
+  if (summary === null) return 0
+  terminal.note(`${summary} ${results.find(({ state }) => state !== 'done')?.error}`)
+  await showNewPlan(
+    call,
+    changes.filter((_, index) => results[index]?.isOutdated),
+  )
+  return EXIT_CODES.failed
+}
+
+/** Shows what the changes would do now, because their objects have changed since the user saw the plan. */
+async function showNewPlan(call: ChangeCall, changes: ClusterChange[]): Promise<void> {
+  const { client, connectionId, terminal } = call
+  if (changes.length === 0) return
+  const { rows, notes } = toPlan(await client.changes.preview({ connectionId, changes }, call.options))
+  terminal.printToStderr(`The plan is now:\n${formatTable(Object.keys(rows[0] ?? {}), rows)}`)
+  for (const note of new Set(notes)) terminal.note(note)
+}
+
+function toPlan(previews: readonly ChangePreview[]) {
+  return {
+    rows: previews.map(({ action, objectName, property, before, after }) => ({
+      action,
+      object: objectName,
+      property,
+      before,
+      after,
+    })),
+    notes: [
+      ...previews
+        .map(
+          ({ consequence, isPermanent }) =>
+            `${consequence}${isPermanent && !/\bundo\b/.test(consequence) ? ' There is no undo.' : ''}`,
+        )
+        .filter(Boolean),
+      ...listClusterWideNotes(previews),
+    ],
+  }
+}
+
+/** Repeats each cluster-wide change below the table, with what it affects. */
+export function listClusterWideNotes(previews: readonly ChangePreview[]): string[] {
+  return previews.flatMap(({ objectName, property, before, after, affects }) =>
+    affects === undefined
+      ? []
+      : `Cluster-wide: ${property} of ${objectName} changes from ${before ?? 'none'} to ${after ?? 'none'}. It affects ${affects}.`,
+  )
+}

@@ -1,0 +1,35 @@
+/** Chooses how the text of commands and assistants becomes the bytes of a topic. */
+import type { AppClient } from '#contract'
+import type { PayloadFormat } from '#contract/messages'
+import type { PartEncoding, PayloadInput } from '#contract/producing'
+import { PartitionerChoice } from '#contract/write-plan'
+import { choiceFlag } from '../flags.ts'
+import type { ClusterContext } from '../read-cluster.ts'
+import { chooseFormats, withTopicSuggestion } from './read-records.ts'
+
+export const PARTITIONER_FLAG = choiceFlag(
+  "how a key chooses its partition; auto follows the topic's records",
+  PartitionerChoice.options,
+  'auto',
+)
+
+export type TopicEncoding = Awaited<ReturnType<AppClient['producing']['target']>>
+
+/** Returns the plan for a write. It uses the chosen format, or else the subject of the topic, or else the format of its newest record. */
+export async function findTopicEncoding(
+  { client, connectionId, options }: ClusterContext,
+  topic: string,
+  choices?: Readonly<Record<'key' | 'value', PayloadFormat | undefined>> & { readonly ignoreRules: string[] },
+): Promise<TopicEncoding> {
+  const context = { client, connectionId, topic, ...options }
+  const formats = await chooseFormats(context, choices)
+  return withTopicSuggestion(context, () =>
+    client.producing.target({ connectionId, topic, formats, ignoreRules: choices?.ignoreRules }, options),
+  )
+}
+
+export function toPayloadInput(text: string | null, { format, schema }: PartEncoding): PayloadInput {
+  return text === null
+    ? { type: 'null' }
+    : { type: 'text', text, format, ...(schema === null ? {} : { schema }) }
+}

@@ -1,0 +1,67 @@
+import { Readable } from 'node:stream'
+import { expect, it } from 'vitest'
+import { SeededRandom } from '#broker/base/random'
+import { listSeeds } from '#broker/testing/case-counts'
+import { encodeBatch } from '../../services/producing/record-feed.ts'
+import { planWrite } from '../../services/shared/payloads/plan-write.ts'
+import { TopicFitter } from '../../services/shared/payloads/topic-fitter.ts'
+import { readLineBatches } from './line-batches.ts'
+
+const fitter = new TopicFitter(
+  planWrite({ topic: 'lines', partitionCount: 1, records: [], hasFailed: false }),
+)
+const LINES = ['', 'a→', 'é→😀→', '\ufeffb→b', '→c\rd', `long→${'x'.repeat(50)}`]
+const FAULTS = [
+  { line: Buffer.from('z→z'), reason: null },
+  { line: Buffer.of(0xc3), reason: 'is not UTF-8' },
+  { line: Buffer.from('z'), reason: 'has no key separator (→)' },
+]
+
+it.each(listSeeds(60))('gives the same records wherever the chunks end (seed %i)', async (seed) => {
+  const random = new SeededRandom(seed)
+  const separator = seed % 2 === 0 ? '→' : undefined
+  const last = FAULTS[random.below(separator ? 3 : 2)] ?? expect.unreachable()
+  const lines = Array.from({ length: 60 }, () => LINES[random.below(LINES.length)] ?? '')
+  const input = Buffer.concat([
+    Buffer.from(`\ufeff${lines.map((line) => line + (random.below(2) ? '\n' : '\r\n')).join('')}`),
+    last.line,
+    Buffer.from(['\n', '\r\n'][random.below(3)] ?? ''),
+  ])
+  const chunks: Buffer[] = []
+  for (let start = 0; start < input.length; start += chunks.at(-1)?.length ?? 0)
+    chunks.push(input.subarray(start, start + 1 + random.below(seed * 4)))
+  const rules = {
+    signal: new AbortController().signal,
+    separator,
+    maxLineBytes: 50,
+    window: { maxBytes: 70 },
+  }
+  const found: unknown[] = []
+  const read = async () => {
+    for await (const { bytes, lineNumbers } of readLineBatches(Readable.from(chunks), rules)) {
+      const records = {
+        lines: bytes.toString('latin1'),
+        keys: separator ? { separator } : { text: null },
+        keyEncoding: {},
+        valueEncoding: {},
+        // With a header, the records take the way through texts.
+        headers: seed % 3 === 0 ? [{ key: 'h', value: { type: 'null' } }] : [],
+        partition: null,
+        hasTombstones: true,
+      }
+      const { encodedRecords } = await encodeBatch({ records } as never, null, fitter)
+      expect(lineNumbers.slice(0, -1).filter((number) => lines[number - 1]?.startsWith('long'))).toEqual([])
+      for (const [index, { key, value }] of encodedRecords.entries())
+        found.push([lineNumbers[index], key && String(key), value && String(value)])
+    }
+  }
+  if (last.reason === null) await read()
+  else await expect(read()).rejects.toThrow(`Line 61 ${last.reason}`)
+  const expected = [...lines, last.reason === null ? String(last.line) : ''].flatMap((line, index) => {
+    const [key, ...values] = line.split('→')
+    return line === ''
+      ? []
+      : [separator ? [index + 1, key, values.join('→') || null] : [index + 1, null, line]]
+  })
+  expect(found).toEqual(expected)
+})

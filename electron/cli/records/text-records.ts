@@ -1,0 +1,181 @@
+/** Reads and writes a few records as plain JSON objects, for assistants and for tests. */
+
+import { randomUUID } from 'node:crypto'
+import { z } from 'zod'
+import { lacksNothing } from '#contract/caveat'
+import { AppError } from '#contract/errors'
+import { describeUnknownFields } from '#contract/logic/records/unknown-fields'
+import type { ScanInput, WholeRecord } from '#contract/messages'
+import type { PayloadInput } from '#contract/producing'
+import { type PartitionerChoice, withPartitioner } from '#contract/write-plan'
+import { asSentence } from '../../services/shared/runtime/sentence.ts'
+import type { ClusterContext } from '../read-cluster.ts'
+import { describeCaveat } from '../watch-caveats.ts'
+import { findTopicEncoding, type TopicEncoding, toPayloadInput } from './encode-records.ts'
+import { chooseFormats, type ReadProgress, withTopicSuggestion } from './read-records.ts'
+
+export const RecordInput = z.strictObject({
+  key: z.string().nullable().default(null),
+  value: z.string().nullable().describe('Text or JSON text; null is a tombstone'),
+  headers: z
+    .record(z.string(), z.string())
+    .or(
+      z.array(
+        z
+          .array(z.string().nullable())
+          .length(2)
+          .refine(([name]) => name !== null, 'A header needs a name'),
+      ),
+    )
+    .default({})
+    .describe('An object, or pairs of name and value as get_record returns them'),
+  binaryParts: z
+    .array(z.string().regex(/^(key|value|headers\.\d+)$/))
+    .default([])
+    .describe('The parts that are bytes, written as "base64:…": key, value, headers.0'),
+  partition: z.int().min(0).nullable().default(null),
+  timestampMs: z.int().min(0).nullable().default(null),
+})
+
+/** Writes nothing if a record cannot be encoded. */
+export async function produceTextRecords(
+  target: ClusterContext,
+  topic: string,
+  {
+    records,
+    isLiteral = false,
+    partitioner,
+  }: {
+    readonly records: readonly z.output<typeof RecordInput>[]
+    /** If true, plain text gets no envelope and no header: a test can leave them out on purpose. */
+    readonly isLiteral?: boolean
+    readonly partitioner?: PartitionerChoice | undefined
+  },
+) {
+  const found = await findTopicEncoding(target, topic)
+  const choose = (part: 'key' | 'value') =>
+    isLiteral && found[part].format === 'auto' && found[part].schema === null
+      ? { ...found[part], format: 'text' as const, description: 'UTF-8 text' }
+      : found[part]
+  const encoding = { ...found, key: choose('key'), value: choose('value') }
+  const batch = {
+    connectionId: target.connectionId,
+    topic,
+    plan: withPartitioner(found.plan, partitioner),
+    records: records.map((record) => toBatchRecord(record, encoding)),
+  }
+  const { producing } = target.client
+  const check = await producing.checkBatch(batch, target.options)
+  const { writtenCount, problem, caveats } =
+    check.problem === null
+      ? await producing.sendBatch({ ...batch, feedId: randomUUID(), isLast: true, compression: 'none' })
+      : { ...check, writtenCount: 0 }
+  const hasBase64Text = batch.records
+    .flatMap(({ key, value, headers }) => [key, value, ...headers.map((header) => header.value)])
+    .some((part) => part.type === 'text' && part.text.startsWith('base64:'))
+  const warnings = [
+    'Text that starts with base64: was written as text. To write bytes, list the part in binaryParts.',
+  ]
+  if (problem === null)
+    return {
+      writtenCount,
+      valueEncoding: encoding.value.description,
+      partitioner: batch.plan.placement.partitioner,
+      ...(hasBase64Text && { warnings }),
+      ...(caveats.length > 0 && { caveats }),
+    }
+  throw new AppError(
+    'invalid-input',
+    `records[${problem.index}]: ${asSentence(problem.message)} Records written: ${writtenCount}.`,
+  )
+}
+
+export async function readRecords(
+  target: ClusterContext,
+  input: Omit<ScanInput, 'connectionId' | 'predicate' | 'isolation'>,
+) {
+  const { client, connectionId, options } = target
+  const context = { ...target, ...options, topic: input.topic }
+  const formats = await chooseFormats(context)
+  const records: WholeRecord[] = []
+  let progress: ReadProgress | null = null
+  let isAtEnd = false
+  // No JavaScript condition: it sees unmasked records, and its error message could reveal them.
+  const scan = { ...input, connectionId, formats, predicate: '', isolation: 'readCommitted' } as const
+  await withTopicSuggestion(context, async () => {
+    for await (const event of client.messages.read(scan, options)) {
+      if (event.type === 'records') records.push(...event.records)
+      else if (event.type === 'progress') progress = event
+      else isAtEnd = event.reason === 'end' && event.rest.length === 0
+    }
+  })
+  const describe = (last: ReadProgress | null) => {
+    const caveats = last?.caveats ?? []
+    return {
+      examinedCount: last?.scannedRecords ?? 0,
+      warnings: caveats.map((caveat) => describeCaveat(caveat, 'readToEnd')),
+      isComplete: isAtEnd && lacksNothing(caveats),
+    }
+  }
+  const findUnknownFields = () =>
+    describeUnknownFields(client.messages.scan, { ...options, input: scan, hasMatch: records.length > 0 })
+  return { ...describe(progress), isAtEnd, records, findUnknownFields }
+}
+
+export function toTextRecord(
+  { partition, offset, timestampMs, key, value, headers }: WholeRecord,
+  maxCharacters: number,
+) {
+  const toText = ({ kind, text }: WholeRecord['key']) => {
+    if (kind === 'null') return null
+    const cutNote = text.length > maxCharacters ? `… (cut: ${text.length} characters in all)` : ''
+    return `${kind === 'binary' ? 'base64:' : ''}${text.slice(0, maxCharacters)}${cutNote}`
+  }
+  const headerTexts = headers.map((header) => [header.key, toText(header.value)])
+  const parts = {
+    key,
+    value,
+    ...Object.fromEntries(headers.map((header, index) => [`headers.${index}`, header.value])),
+  }
+  // A text can start with `base64:` too.
+  const binaryParts = Object.entries(parts).flatMap(([name, { kind }]) => (kind === 'binary' ? name : []))
+  return {
+    partition,
+    offset,
+    timestampMs,
+    ...(binaryParts.length > 0 && { binaryParts }),
+    key: toText(key),
+    headers: headerTexts,
+    value: toText(value),
+  }
+}
+
+function toBatchRecord(
+  { key, value, headers, binaryParts, partition, timestampMs }: z.output<typeof RecordInput>,
+  encoding: TopicEncoding,
+) {
+  const toInput = (part: string, text: string | null): PayloadInput => {
+    if (text === null) return { type: 'null' }
+    if (!binaryParts.includes(part))
+      return part === 'key' || part === 'value'
+        ? toPayloadInput(text, encoding[part])
+        : { type: 'text', text }
+    const base64 = text.replace(/^base64:/, '')
+    if (z.base64().safeParse(base64).success) return { type: 'base64', base64 }
+    throw new AppError(
+      'invalid-input',
+      `binaryParts lists ${part}, which is not base64. Nothing was written.`,
+    )
+  }
+  const pairs = Array.isArray(headers) ? headers : Object.entries(headers)
+  return {
+    key: toInput('key', key),
+    value: toInput('value', value),
+    headers: pairs.map(([name, text = null], index) => ({
+      key: name ?? '',
+      value: toInput(`headers.${index}`, text),
+    })),
+    partition,
+    timestampMs,
+  }
+}

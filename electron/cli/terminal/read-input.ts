@@ -1,0 +1,49 @@
+/** Reads the files that a command names, and its standard input. */
+import fs from 'node:fs'
+import { addAbortSignal, PassThrough, pipeline, type Readable } from 'node:stream'
+import { describeError } from '#broker/base/logger'
+import { MIB } from '#broker/base/units'
+import { AppError } from '#contract/errors'
+import { decodeTextFile } from '#contract/logic/text/text-file'
+import type { Terminal } from './terminal.ts'
+
+/** Configs and schemas are much smaller. The limit catches a wrong file, such as a device. */
+const MAX_FILE_BYTES = 16 * MIB
+
+const READ_AHEAD_BYTES = 2 * MIB
+
+/** Reads a text file, or stdin for `-`. @throws AppError with code `invalid-input`. */
+export async function readUserFile(file: string, terminal: Terminal): Promise<string> {
+  const chunks: Buffer[] = []
+  let sizeBytes = 0
+  try {
+    const stream = file === '-' ? requireStdin() : fs.createReadStream(file)
+    for await (const chunk of addAbortSignal(terminal.signal, stream)) {
+      sizeBytes += chunk.length
+      if (sizeBytes > MAX_FILE_BYTES) throw new AppError('invalid-input', 'It is larger than 16 MiB.')
+      chunks.push(chunk)
+    }
+  } catch (error) {
+    const reason = describeError(error).replace(/^E[A-Z]+: (.*?),.*/, '$1.')
+    throw new AppError('invalid-input', `${file} cannot be read: ${reason}`, { cause: error })
+  }
+  const { text, note } = decodeTextFile(file, Buffer.concat(chunks))
+  if (note !== null) terminal.note(note)
+  return text
+}
+
+/** Returns stdin as a stream that reads ahead, so that a busy reader gets fewer and larger chunks. */
+export function openStdin(): Readable {
+  const options = { highWaterMark: READ_AHEAD_BYTES }
+  const stdin = requireStdin()
+  if (stdin instanceof fs.ReadStream) return fs.createReadStream('', { ...options, fd: 0, autoClose: false })
+  return pipeline(stdin, new PassThrough(options), () => {}) // the returned stream reports errors
+}
+
+/** Node reads a folder as an empty input. @throws AppError with code `invalid-input` if stdin is one. */
+export function requireStdin(): Readable {
+  // The shells of Windows refuse to redirect a folder.
+  if (process.platform !== 'win32' && fs.fstatSync(0).isDirectory())
+    throw new AppError('invalid-input', 'The standard input is a folder. Redirect a file instead.')
+  return process.stdin
+}
