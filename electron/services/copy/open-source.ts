@@ -55,12 +55,15 @@ export interface SourceOptions extends SourcePosition {
 }
 
 export async function openSource(
-  { spec: { source, target }, sourceAddress }: PlanCall,
+  { spec: { source, target, rules }, sourceAddress }: PlanCall,
   options: SourceOptions,
 ): Promise<{ readonly reader: TopicReader | FileReader; readonly payloads: PayloadReader }> {
   const ignoreRules = target.ignoreRules ?? []
   if (source.type === 'file') {
-    const reader = await openFileReader(source, options)
+    const scriptUsesTimestamp = rules.some(
+      (rule) => rule.action === 'script' && /\btimestamp\b/.test(rule.source),
+    )
+    const reader = await openFileReader(source, { ...options, scriptUsesTimestamp })
     reader.schemas.ignoreRules = ignoreRules
     return {
       reader,

@@ -186,10 +186,6 @@ describe('an export without original bytes', () => {
   })
 })
 
-it('warns of timestamps in seconds', async () => {
-  expect((await read('a.csv', 'key,value,timestamp\nk,v,1700000000\n')).notes).toContain('times in 1970')
-})
-
 it('uses the exact texts of consume without original bytes, unless a part was edited', async () => {
   const headers = [{ key: 'h', value: null, valueText: 'null' }]
   const record = { key: 'a', keyText: '"a"', headers, value: null, valueText: 'null' }

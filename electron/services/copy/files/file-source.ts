@@ -32,6 +32,8 @@ interface FileReaderOptions {
   readonly temporaryPath: string | null
   /** See `Decisions`. The default is the newest. */
   readonly layoutVersion?: number | undefined
+  /** Such a script may convert the unit itself, as in `timestamp *= 1000`, so it gets the number as it is. */
+  readonly scriptUsesTimestamp?: boolean
   readonly signal: AbortSignal
 }
 
@@ -69,7 +71,11 @@ export async function openFileReader(source: FileSource, options: FileReaderOpti
   const layout = { ...rawRows.layout, format, tool: tool?.name, columnNames, columns, types }
   const notes = new Set([...rawRows.notes, ...describeUnusedChoices(source, layout)])
   if (tool?.note !== undefined) notes.add(tool.note)
-  for (const note of describeEarlyTimes(sample, columns.timestamp)) notes.add(note)
+  // An export of records has Kafka's milliseconds, also those of a producer that has sent seconds by mistake.
+  const isExport = format === 'console' || columns.partition !== null || columnNames.includes('offset')
+  const isMilliseconds =
+    isExport || options.scriptUsesTimestamp === true || /ms$/i.test(columns.timestamp ?? '')
+  for (const note of describeEarlyTimes(sample, columns.timestamp, isMilliseconds)) notes.add(note)
   const tracker = new ColumnTracker(columnNames, { columns, choices: source.columns, tool, notes })
   const unusedNames =
     columns.value === null && sample[0]?.text === null ? findUnusedSqlColumns(columnNames, columns) : []
@@ -118,7 +124,7 @@ export async function openFileReader(source: FileSource, options: FileReaderOpti
             to: rows.fraction(),
           }
         const records = chunk.map((row) =>
-          toSourceRecord(applyTypes(row, chosenTypes), tracker.follow(row), schemas),
+          toSourceRecord(applyTypes(row, chosenTypes), tracker.follow(row), { schemas, isMilliseconds }),
         )
         for (const note of [...rawRows.notes, ...(tool === undefined ? [] : describeBinaryData(records))])
           notes.add(note)
@@ -180,11 +186,16 @@ function describeUnusedChoices(source: FileSource, layout: FileLayout): string[]
 }
 
 /** Warns of numbers that are probably seconds, or a date as in 20240304 or in a spreadsheet. */
-function describeEarlyTimes(sample: readonly GoodRow[], name: string | null): string[] {
+function describeEarlyTimes(
+  sample: readonly GoodRow[],
+  name: string | null,
+  isMilliseconds: boolean,
+): string[] {
   if (name === null) return []
   const has = (pattern: RegExp) => sample.some(({ cells }) => pattern.test(cells.get(name)?.text ?? ''))
   const problem = `The column ${name} is read as milliseconds, which gives times in 1970`
-  if (has(/^\d{10}$/)) return [`${problem}. If it has seconds, add the JavaScript rule timestamp *= 1000.`]
+  if (isMilliseconds && has(/^\d{10}$/))
+    return [`${problem}. If it has seconds, add the JavaScript rule timestamp *= 1000.`]
   return has(/^(\d{4,9}|-(?!1$)\d+)$/) ? [`${problem} or earlier. Write a date as 2024-03-04.`] : []
 }
 

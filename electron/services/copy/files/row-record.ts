@@ -7,7 +7,7 @@ import { isJson } from '#broker/serde/text-decoder'
 import type { RecordHeader } from '#broker/wire/record'
 import type { ColumnMapping } from '#contract/copy'
 import { normalizeColumnName } from '#contract/logic/text/text-table'
-import { parseIsoTimeMs } from '#contract/logic/time/record-time'
+import { NANOS_PER_MS, parseEpoch, parseIsoTimeMs } from '#contract/logic/time/record-time'
 import { Int64 } from '#contract/values'
 import { BadRecordError, SourceRecord } from '../source-record.ts'
 import type { FileSchemas } from '../source-schemas.ts'
@@ -77,7 +77,11 @@ export function findDroppedColumns(names: readonly string[], columns: ColumnMapp
   )
 }
 
-export function toSourceRecord(row: FileRow, columns: ColumnMapping, schemas: FileSchemas): SourceRecord {
+export function toSourceRecord(
+  row: FileRow,
+  columns: ColumnMapping,
+  { schemas, isMilliseconds }: { readonly schemas: FileSchemas; readonly isMilliseconds: boolean },
+): SourceRecord {
   try {
     if ('problem' in row) throw new BadRecordError(row.problem)
     const { cells } = row
@@ -99,7 +103,7 @@ export function toSourceRecord(row: FileRow, columns: ColumnMapping, schemas: Fi
     const valueCell = columns.value === null ? toWholeValue(row.text, cells) : exactCell('value')
     const key = toBytes(keyCell, original?.key, schemas)
     const value = toBytes(valueCell, original?.value, schemas)
-    const timestampMs = readTimestamp(cellOf(columns.timestamp))
+    const timestampMs = readTimestamp(cellOf(columns.timestamp), isMilliseconds)
     const headers = readHeaders(cellOf(columns.headers)).map(
       ({ name, cell }, index): RecordHeader => ({
         key: name,
@@ -247,9 +251,11 @@ function readHeaders(cell: Cell): { readonly name: string; readonly cell: Cell }
   })
 }
 
-function readTimestamp(cell: Cell): number | bigint | null {
+function readTimestamp(cell: Cell, isMilliseconds: boolean): number | bigint | null {
   const text = cell?.text.trim() ?? ''
   if (text === '') return null
+  const nanos = !isMilliseconds && /^(\d{10}|\d{16}|\d{19})$/.test(text) ? parseEpoch(text) : null
+  if (nanos !== null) return Number(nanos / NANOS_PER_MS)
   if (/^-?\d{1,15}$/.test(text)) return Number(text)
   if (/^\d{11,15}\.0+$/.test(text)) return Number(text) // pandas writes a column with gaps as floats
   if (Int64.safeParse(text).success) return int64FromJson(text)
