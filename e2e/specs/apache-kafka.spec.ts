@@ -156,7 +156,7 @@ test('resets a group, and undoes that', async ({ loupe: { page } }) => {
   await page.getByRole('link', { name: GROUP, exact: true }).click()
   await page.getByRole('link', { name: 'Reset offsets' }).click()
   await page.getByRole('radio', { name: 'Earliest' }).click()
-  await expect(page.getByRole('region', { name: 'Effect' })).toContainText('30 records read again')
+  await expect(page.getByRole('region', { name: 'Effect' })).toContainText('30 records will be read again')
   await page.getByRole('button', { name: 'Apply', exact: true }).click()
   await expect(page.getByText(/^Applied at .* and verified[.]$/)).toBeVisible()
   expect(await readOffsets()).toEqual([0, 0, 0])

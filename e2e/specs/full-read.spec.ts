@@ -148,11 +148,11 @@ test('says what a time range has not read, and reads it on request', async ({ lo
   await page.getByRole('button', { name: 'Apply' }).click()
   const count = page.getByRole('region', { name: 'Progress' }).getByRole('status')
   await expect(count).toHaveText('2 records')
-  await expect(page.getByText('Late records can be missing')).toBeVisible()
+  await expect(page.getByText('Loupe stopped at the end of the time range')).toBeVisible()
   await saveScreenshotVariants(page, 'late-records')
   await page.getByRole('button', { name: 'Read to the end' }).click()
   await expect(count).toHaveText('3 records')
-  await expect(page.getByText('Late records can be missing')).toBeHidden()
+  await expect(page.getByText('Loupe stopped at the end of the time range')).toBeHidden()
 
   await page.keyboard.press('/')
   await page.keyboard.type('hour > 2 h ago')

@@ -188,7 +188,7 @@ describe.each(Object.entries(CLUSTERS))('on %s', (_name, startCluster) => {
         [`held is stuck at offset ${handled.get('held')?.[0]} in partition 0`]:
           expect.stringContaining('open transaction'),
         'stuck may be stuck': expect.stringContaining(
-          `Up to ${listWaiting('stuck').length} records can wait in 1 partition`,
+          `in 1 partition, so the lag leaves out up to ${listWaiting('stuck').length} records`,
         ),
       })
       for (const { groupId, delay, sampledAtMs } of await client.history.groups({ connectionId })) {

@@ -210,7 +210,7 @@ function listReaders(
   const run = async (...args: string[]) => {
     const { exitCode, stdout, stderr } = await loupe(...args)
     expect(exitCode, stderr).toBe(0)
-    return { stdout, isMarked: stderr.includes('Late records') }
+    return { stdout, isMarked: stderr.includes('stopped at the end of the time range') }
   }
   return {
     table: (isFull) => askTable(toScan(topic, question, isFull)),

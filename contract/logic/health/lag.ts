@@ -51,13 +51,13 @@ export function isUncommitted(row: GroupPartition): boolean {
   return row.committedOffset === null && countLogOffsets(row) !== 0
 }
 
-/** Says how many records can wait in partitions without a commit. Null if there is no such partition. */
+/** Says what the lag leaves out in partitions without a commit. Null if there is no such partition. */
 export function describeUncommitted(partitions: readonly LogRange[]): string | null {
   if (partitions.length === 0) return null
   const counts = partitions.map(countLogOffsets)
   const total = counts.reduce((sum: number, count) => sum + (count ?? 0), 0)
-  const records = counts.includes(null) ? 'Records' : `Up to ${plural(total, 'record')}`
-  return `${records} can wait in ${plural(partitions.length, 'partition')} without a commit.`
+  const records = counts.includes(null) ? 'the records there' : `up to ${plural(total, 'record')}`
+  return `The group has no committed offset in ${plural(partitions.length, 'partition')}, so the lag leaves out ${records}.`
 }
 
 /** Returns the delay of a group or a topic from those of its partitions. */

@@ -67,7 +67,7 @@ export function rangeLabel({ from, to }: Range): string {
 
 /** Says what a read of a time range has left out. */
 export function describeUnreadTail(offsetCount: number): string {
-  return `Late records can be missing: the last ${plural(offsetCount, 'offset')} of the topic can hold records of this time range, and ${offsetCount === 1 ? 'was' : 'were'} not read.`
+  return `Loupe stopped at the end of the time range. The ${plural(offsetCount, 'newer offset')} can still contain records with an earlier timestamp.`
 }
 
 /** Returns the end with the choice to search the whole rest of the log for late records. Only a time has that choice. */

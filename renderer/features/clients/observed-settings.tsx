@@ -18,7 +18,7 @@ export function ObservedSettings({ application }: { readonly application: Applic
     values ? [`${label} ${join(values.map((ms) => formatDuration(Number(ms))))}`] : []
   const recordCount = writes.reduce((sum, each) => sum + each.recordCount, 0)
   const facts = [
-    { name: 'Acks', value: join(settings.acks), remark: ACKS_MEANINGS[join(settings.acks)] },
+    { name: 'Current acks', value: join(settings.acks), remark: ACKS_MEANINGS[join(settings.acks)] },
     {
       name: 'Idempotence',
       value: join(settings.idempotence),

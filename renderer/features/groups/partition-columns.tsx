@@ -193,7 +193,7 @@ function PartitionLag({
     const figure = withDoubt(
       exactFigure(logCount, 0),
       'atMost',
-      'Without a commit, every record of the log can wait.',
+      'The group has no committed offset here. It may not have read any record.',
     )
     return <FigureValue figure={figure} format={formatLag} />
   }

@@ -134,7 +134,9 @@ function RuleRow({
       <td data-wraps>
         {rule.metric === 'group_stuck'
           ? `${rule.item || 'A group'} is stuck`
-          : `${title}${rule.item && ` of ${rule.item}`} ${rule.comparison === 'above' ? '>' : '<'} ${formatExactValue(rule.threshold, unit)}`}
+          : rule.metric === 'cluster_unreachable' && rule.comparison === 'above' && rule.threshold < 1
+            ? 'The cluster does not answer'
+            : `${title}${rule.item && ` of ${rule.item}`} ${rule.comparison === 'above' ? '>' : '<'} ${formatExactValue(rule.threshold, unit)}`}
         {rule.forMs > 0 && ` for ${formatDuration(rule.forMs)}`}
       </td>
       <td>{SEVERITY_LABELS[rule.severity]}</td>

@@ -25,8 +25,8 @@ export function PlanSummary({ totals, scope, catchUpMs, notices, isOutdated }: P
       aria-label="Effect"
       aria-busy={isOutdated}
     >
-      <SummaryValue count={totals?.readAgain} verb="read again" />
-      <SummaryValue count={totals?.skipped} verb="skipped" warnIfNonZero />
+      <SummaryValue count={totals?.readAgain} verb="will be read again" />
+      <SummaryValue count={totals?.skipped} verb="will be skipped" warnIfNonZero />
       <div className="reset-facts">
         <p title={scope}>{scope}</p>
         {catchUpMs !== null && <p>Catches up in about {formatDuration(Math.max(1_000, catchUpMs))}</p>}

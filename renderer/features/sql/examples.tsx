@@ -7,6 +7,7 @@ import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { topicQueries } from '../../domain/requests/queries.ts'
 import { quoteIfNeeded } from './completion.ts'
 
+const SHOP_TOPICS = ['orders', 'customers', 'shipments', 'clicks', 'orders.dead-letters']
 const SHOP_EXAMPLES = [
   {
     title: 'Revenue per minute',
@@ -40,7 +41,7 @@ export function Examples({ onQuery }: { readonly onQuery: (text: string) => void
 
 export function useHasDemoShop(): boolean {
   const topicNames = useTopicNames()
-  return isLocalId(useConnectionId()) && topicNames.includes('orders') && topicNames.includes('customers')
+  return isLocalId(useConnectionId()) && SHOP_TOPICS.every((name) => topicNames.includes(name))
 }
 
 export function ExampleList({

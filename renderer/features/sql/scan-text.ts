@@ -39,7 +39,7 @@ export function describeScans(scans: Scans): { readonly title: string; readonly 
     detail: `${plural(
       sum(scans, (scan) => scan.partitionCount),
       'partition',
-    )} of ${scans.map(({ topic }) => topic).join(', ')}${skippedCount > 0 ? `; skips ${plural(skippedCount, 'record')}` : ''}`,
+    )} of ${scans.map(({ topic }) => topic).join(', ')}${skippedCount > 0 ? `; the query does not need the other ${plural(skippedCount, 'record')}` : ''}`,
   }
 }
 

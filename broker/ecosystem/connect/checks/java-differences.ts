@@ -28,6 +28,7 @@ const ARRAY_BEHAVIOR = 'table.json.payload.empty.array.behavior'
 const HISTORY = 'schema.history.internal'
 const MYSQL = /^(MySql|MariaDb)Connector$/
 const CAPTURE = /^(Postgres|MySql|MariaDb)Connector$/
+const COLUMN_SCHEMAS = /schema.{0,200}\.(default: absent ≠|optional: true ≠ false$)/
 const UNWRAP = /^(ExtractNewRecordState|UnwrapFromEnvelope)$/
 
 type Find = NonNullable<JavaDifference['find']>
@@ -494,12 +495,16 @@ export const JAVA_DIFFERENCES = {
     text: 'On Java, a FLOAT with a scale is a float64, which has other digits.',
     matcher: /"float" ≠ "double"|: -?\d+\.\d+ ≠ -?\d+\.\d+$/,
   },
-  columnSchemas: general(
-    'On Java, schemas also have the defaults that PostgreSQL computes, such as 1970 for now(), which then fill the old row of a delete. They also have all defaults and NOT NULL constraints of MySQL and MariaDB.',
-    { applies: isCapture, matcher: /schema.{0,200}\.(default: absent ≠|optional: true ≠ false$)/ },
+  postgresDefaults: general(
+    'On Java, schemas also have the defaults that PostgreSQL computes, such as 1970 for now(), which then fill the old row of a delete.',
+    { applies: ({ connector }) => connector.shortName === 'PostgresConnector', matcher: COLUMN_SCHEMAS },
   ),
+  mysqlDefaults: general('On Java, schemas also have the defaults and NOT NULL constraints of all columns.', {
+    applies: ({ connector }) => MYSQL.test(connector.shortName),
+    matcher: COLUMN_SCHEMAS,
+  }),
   columnValues: general(
-    'On Java, JSON and hstore text has another layout, and a few rare values differ. The manual lists them under "Differences from Debezium".',
+    'On Java, the text of JSON columns has another layout, and a few rare values differ. The manual lists them under "Differences from Debezium".',
     { applies: isCapture, matcher: null },
   ),
   createdTables: general(

@@ -63,7 +63,7 @@ export function planConfigs(brokers: readonly BrokerDefinition[], notes: Notes):
     if (remark !== undefined) skipped.push({ name, reason: remark })
   }
   const takenNames = Object.keys(configs).filter((name) => brokerConfigs.get(name)?.hasEffect !== false)
-  if (takenNames.length > 0) notes.take(`The configs ${takenNames.join(', ')}.`)
+  if (takenNames.length > 0) notes.take(`Broker configs: ${takenNames.join(', ')}.`)
   for (const [reason, items] of groupBy(skipped, (item) => item.reason))
     notes.leaveOut(`${items.map(({ name }) => name).join(', ')}: ${reason}`)
   return configs

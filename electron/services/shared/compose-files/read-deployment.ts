@@ -180,7 +180,7 @@ function describeBrokers(
       ['node.id', 'broker.id'].map((name) => properties.use(name)).find(Boolean) ?? String(index + 1),
   )
   if (ids.some((id, index) => id !== String(index + 1)))
-    notes.leaveOut(`The broker ids ${ids.join(', ')}: Loupe counts from 1.`)
+    notes.leaveOut(`node.id (${ids.join(', ')}): Loupe numbers its brokers from 1.`)
   return hasRacks ? racks : []
 }
 

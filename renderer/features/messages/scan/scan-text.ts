@@ -57,7 +57,9 @@ export function countRange(
   const hasTime = input.from.type === 'timestamp' || input.to.type === 'timestamp'
   const timeReason = hasTime ? 'These are offsets, whose records can lie outside the time range.' : null
   const tailReason =
-    model.unreadTailOffsets === undefined ? (model.heldBack?.message ?? null) : 'Late records can be missing.'
+    model.unreadTailOffsets === undefined
+      ? (model.heldBack?.message ?? null)
+      : 'Newer offsets can still contain records of the time range.'
   const offsets = exactFigure(model.rows.length + countRest(model), nowMs() - model.elapsedMs)
   return withDoubt(withDoubt(offsets, 'atMost', timeReason ?? offsetGapReason), 'atLeast', tailReason)
 }

@@ -47,7 +47,7 @@ export function Verdict({ draftState, moveCursorTo }: VerdictProps) {
       <p>{text}</p>
       {listWarnings(draftState).map((warning) => (
         <p key={warning} className="draft-warning">
-          {warning}
+          <strong>Warning:</strong> {warning}
         </p>
       ))}
       {syntaxErrorPosition !== null && (
