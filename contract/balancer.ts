@@ -1,5 +1,7 @@
 /** Plans and runs the moves of replicas between brokers. */
+
 import { z } from 'zod'
+import { Caveats } from './caveat.ts'
 import { mutation, query } from './define.ts'
 import { Confirmation, ConnectionId, PartitionIndex } from './values.ts'
 
@@ -73,7 +75,7 @@ export const BalancePlan = z.object({
   /** In their order. A goal that is not met does not block the plan; `problems` do. */
   goals: z.array(z.object({ name: z.string(), isMet: z.boolean(), text: z.string() })),
   problems: z.array(z.string()),
-  notes: z.array(z.string()),
+  caveats: Caveats,
 })
 export type BalancePlan = z.infer<typeof BalancePlan>
 

@@ -1,5 +1,7 @@
 /** Compares a cluster with YAML files or with another cluster, and writes it as YAML. `changes.ts` applies a plan. */
+
 import { z } from 'zod'
+import { Caveats } from './caveat.ts'
 import { ChangePreview, ClusterChange } from './changes.ts'
 import { ConnectUrlChoice } from './connect.ts'
 import { mutation, query } from './define.ts'
@@ -33,7 +35,7 @@ export const ConfigPlan = z.object({
   manualSteps: z.array(z.string()),
   /** A plan with a problem must not be applied. */
   problems: z.array(z.string()),
-  warnings: z.array(z.string()),
+  caveats: Caveats,
 })
 export type ConfigPlan = z.infer<typeof ConfigPlan>
 
@@ -90,12 +92,12 @@ export const configFiles = {
   export: query({
     doc: 'Writes the objects in the scopes as YAML, without passwords. No scope means all that the connection has.',
     input: Cluster.extend({ scopes: z.array(ObjectScope) }),
-    output: z.object({ text: z.string(), warnings: z.array(z.string()) }),
+    output: z.object({ text: z.string(), caveats: Caveats }),
   }),
   check: query({
     doc: 'Finds the mistakes of one file, without a cluster.',
     input: ConfigFile,
-    output: ConfigPlan.pick({ problems: true, warnings: true }),
+    output: ConfigPlan.pick({ problems: true, caveats: true }),
   }),
   completions: query({
     doc: 'The fields and values of all kinds.',
@@ -114,7 +116,7 @@ export const configFiles = {
     output: z.object({}),
   }),
   compare: query({
-    doc: 'The differences, in the order in which their changes must be applied. `gaps` names what could not be read, and `notes` what one side does not offer.',
+    doc: 'The differences, in the order in which their changes must be applied. `gaps` names what could not be read, and `caveats` what one side does not offer.',
     input: Clusters.extend({
       /** True if the caller applies no removal, so that their owners need not be read. */
       ignoresRemovals: z.boolean().optional(),
@@ -122,7 +124,7 @@ export const configFiles = {
     output: z.object({
       differences: z.array(ClusterDifference),
       gaps: z.array(z.string()),
-      notes: z.array(z.string()),
+      caveats: Caveats,
     }),
   }),
   copyToLocal: mutation({

@@ -1,5 +1,7 @@
 /** The exact local copy: the same offsets, schema ids and group position, in a `.loupe` file or a new local cluster. */
+
 import { z } from 'zod'
+import { Caveats } from './caveat.ts'
 import { mutation, query } from './define.ts'
 import { LocalClusterStatus } from './local-cluster.ts'
 import {
@@ -87,7 +89,7 @@ export const ExactCopyPlan = z.object({
   sizeBytes: SizeBytes,
   schemaCount: Count,
   /** What Loupe could not see, and where the copy differs from its source. */
-  notes: z.array(z.string()),
+  caveats: Caveats,
 })
 export type ExactCopyPlan = z.infer<typeof ExactCopyPlan>
 
@@ -132,7 +134,7 @@ export type MaskingReport = z.infer<typeof MaskingReport>
 export const MaskingPreview = MaskingReport.extend({
   /** False if the range has more records than were checked. */
   isComplete: z.boolean(),
-  notes: z.array(z.string()),
+  caveats: Caveats,
   /** The fields of the focus record. While masking is on, `source` is null for a masked field. */
   sample: z.array(
     z.object({ field: z.string(), source: z.string().nullable(), copy: z.string(), isMasked: z.boolean() }),
@@ -153,6 +155,7 @@ export const CopySummary = z.object({
   schemaCount: Count,
   /** Null if nothing was masked. */
   masking: MaskingReport.extend(MaskingChoices.required().shape).nullable(),
+  /** The file stores them as text. */
   notes: z.array(z.string()),
 })
 export type CopySummary = z.infer<typeof CopySummary>
@@ -210,4 +213,12 @@ export const exactCopy = {
     label: (_input, connectionName) => ({ action: 'start again', objectName: connectionName }),
     output: LocalClusterStatus,
   }),
+} as const
+
+/** End the entries of a list of masked or readable fields that are no field, so that no rule can name them. */
+export const NO_FIELD_LABELS = {
+  unknownBytes: '(unknown bytes)',
+  notDecoded: '(not decoded)',
+  connectSchema: '(Connect schema)',
+  offsetMetadata: '(metadata of the committed offset)',
 } as const

@@ -1,5 +1,7 @@
 /** Mirrors: the three connectors of MirrorMaker 2 on a Connect cluster, seen as one. `changes.ts` pauses and deletes them. */
+
 import { z } from 'zod'
+import { Caveats } from './caveat.ts'
 import { ConnectorConfig, ConnectorName, ConnectUrlChoice, ServerFinding } from './connect.ts'
 import { mutation, query, stream } from './define.ts'
 import { Confirmation, ConnectionId, TimestampMs } from './values.ts'
@@ -247,8 +249,8 @@ export const mirror = {
       confirmation: Confirmation,
     }),
     label: (_input, objectName) => ({ action: 'copy the schemas', objectName }),
-    /** `notes` say what the target lacks of the schemas and of their subjects. */
-    output: z.object({ versionCount: z.int(), notes: z.array(z.string()) }),
+    /** `caveats` say what the target lacks of the schemas and of their subjects. */
+    output: z.object({ versionCount: z.int(), caveats: Caveats }),
   }),
   status: query({
     doc: 'The lag of each partition and the positions of each group. A side that does not answer becomes a finding.',

@@ -164,7 +164,7 @@ it('keeps the user of the connection when it prunes or promotes', async () => {
   const scopes: ObjectScope[] = [{ kind: 'user', pattern: 'adm*' }]
   expect(await plan(resource('KafkaUser', 'nobody', {}), shop, scopes)).toMatchObject({
     steps: [],
-    warnings: [expect.stringContaining('admin is not deleted')],
+    caveats: [{ message: expect.stringContaining('admin is not deleted') }],
   })
   expect(
     await app.services.configFiles.compare({ sourceId: LOCAL, connectionId: shop, scopes }, context),
@@ -200,7 +200,10 @@ it('promotes no min.insync.replicas above the replicas, and says what a scope mi
   const patterns = ['single', 'singel', '_sch*']
   expect(await compare(patterns.map((pattern) => ({ kind: 'topic', pattern })))).toMatchObject({
     differences: [{ property: 'min.insync.replicas', change: null }],
-    notes: ['Nothing was found in the scope topic:singel.', expect.stringContaining('left out: _schemas')],
+    caveats: [
+      { message: 'Nothing was found in the scope topic:singel.' },
+      { message: expect.stringContaining('left out: _schemas') },
+    ],
   })
   for (const id of [shop, LOCAL]) await change({ type: 'deleteTopic', topic: 'single' }, id)
 })
@@ -385,7 +388,7 @@ it('lists broker configs, and promotes the default compatibility level', async (
 })
 
 it('says that it leaves out streaming SQL, once a side has any, and starts no server', async () => {
-  expect((await compare()).notes.join()).not.toContain('Streams')
+  expect(JSON.stringify((await compare()).caveats)).not.toContain('Streams')
   const sql = "CREATE STREAM taps (id INT) WITH (KAFKA_TOPIC = 'taps', VALUE_FORMAT = 'JSON');"
   const topic = resource('KafkaTopic', 'taps', {})
   await apply(topic + resource('StreamingSql', 'taps', { sql }), LOCAL)

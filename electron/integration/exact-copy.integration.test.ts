@@ -374,8 +374,13 @@ it('offers the state of a Streams application, and says that it is newer than th
     internalTopics: ['counter-counts-changelog'],
     topics: [{ name: 'words' }],
   })
-  expect(await planAt(3, true)).toMatchObject({ notes: [], topics: [{ isWhole: false }, { isWhole: true }] })
-  expect((await planAt(2, true)).notes).toEqual([expect.stringContaining('is newer than its position')])
+  expect(await planAt(3, true)).toMatchObject({
+    caveats: [],
+    topics: [{ isWhole: false }, { isWhole: true }],
+  })
+  expect((await planAt(2, true)).caveats).toMatchObject([
+    { message: expect.stringContaining('is newer than its position') },
+  ])
 }, 60_000)
 
 it('finds a period in records that are older than their transaction markers', async () => {

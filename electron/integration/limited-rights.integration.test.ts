@@ -1,10 +1,12 @@
 /** A developer may use the topics and groups of one team. Another team reads one of these topics too. */
+
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { KafkaClient } from '#broker'
 import { saltPassword } from '#broker/security/sasl/scram'
 import { alterUserScramCredentials } from '#broker/wire/generated/alter-user-scram-credentials'
 import { describeUserScramCredentials } from '#broker/wire/generated/describe-user-scram-credentials'
 import type { AppClient } from '#contract'
+import { listMessages } from '#contract/caveat'
 import type { ConnectionId } from '#contract/values'
 import type { Backend } from '../cli/call.ts'
 import { openBackend } from '../cli/connection/backend.ts'
@@ -163,8 +165,10 @@ it('answers each call of a tool with the rights of that moment', async () => {
 })
 
 it('exports what the login may read, and names the rest', async () => {
-  const { warnings } = await client.configFiles.export({ connectionId, scopes: [] })
-  expect(warnings).toContainEqual(expect.stringMatching(/^This export lacks users, ACLs and roles/))
+  const { caveats } = await client.configFiles.export({ connectionId, scopes: [] })
+  expect(listMessages(caveats)).toContainEqual(
+    expect.stringMatching(/^This export lacks users, ACLs and roles/),
+  )
   const scopes = [{ kind: 'user', pattern: '*' } as const]
   await expect(client.configFiles.export({ connectionId, scopes })).rejects.toThrow('Describe permission')
 })

@@ -67,8 +67,8 @@ const listKept = (steps: readonly { change: ClusterChange | null }[]) =>
 
 /** Returns the warnings of the plan, and those of the comparison. */
 async function expectKept(connectionId: ConnectionId, names: readonly string[]): Promise<string[]> {
-  const { steps, warnings } = await plan(connectionId)
-  const { differences, notes } = await app.services.configFiles.compare(
+  const { steps, caveats: ofPlan } = await plan(connectionId)
+  const { differences, caveats: ofComparison } = await app.services.configFiles.compare(
     { sourceId, connectionId, scopes: SCOPES },
     context,
   )
@@ -76,8 +76,8 @@ async function expectKept(connectionId: ConnectionId, names: readonly string[]):
   const changes = differences.flatMap(({ change }) => change ?? [])
   const previews = await app.services.changes.preview({ connectionId, changes }, context)
   return [
-    [...warnings, ...listMessages(steps.flatMap(({ preview }) => preview.caveats))].join(),
-    [...notes, ...listMessages(previews.flatMap(({ caveats }) => caveats))].join(),
+    listMessages([...ofPlan, ...steps.flatMap(({ preview }) => preview.caveats)]).join(),
+    listMessages([...ofComparison, ...previews.flatMap(({ caveats }) => caveats)]).join(),
   ]
 }
 

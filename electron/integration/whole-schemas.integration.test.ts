@@ -138,11 +138,11 @@ it.each(SEEDS)('a mirror carries versions, ids and settings, seed %i', async (se
 it('a mirror names a field that the target drops', async () => {
   await register(sourceUrl, 'noted-value')
   const { ids } = await readSubject(sourceUrl, 'noted-value')
-  const { notes } = await app.services.mirror.copySchemas(
+  const { caveats } = await app.services.mirror.copySchemas(
     { connectionId: LOCAL, sourceId: vendor, ids },
     context,
   )
-  expect(notes).toEqual([expect.stringContaining('vendorNote')])
+  expect(caveats).toMatchObject([{ message: expect.stringContaining('vendorNote') }])
 })
 
 describe.each(SEEDS)('seed %i', (seed) => {
@@ -167,9 +167,9 @@ describe.each(SEEDS)('seed %i', (seed) => {
   it('an export describes the latest version and the settings', async () => {
     const generated = await generate('export', seed)
     const input = { connectionId: source, scopes: scopesOf(generated.subject) }
-    const { text, warnings } = await app.services.configFiles.export(input, context)
-    expect(warnings).toEqual([])
-    expect(await plan(text, source)).toMatchObject({ steps: [], problems: [], warnings: [] })
+    const { text, caveats } = await app.services.configFiles.export(input, context)
+    expect(caveats).toEqual([])
+    expect(await plan(text, source)).toMatchObject({ steps: [], problems: [], caveats: [] })
     await apply((await plan(text)).steps.map(({ change }) => change))
     await expectLatestInLocal(generated)
     expect(await plan(text)).toMatchObject({ steps: [], problems: [] })

@@ -65,7 +65,10 @@ export async function openProject(
           prune: [],
           localBrokerCount: cluster.brokers.length,
         })
-        warn([...plan.warnings.filter((text) => !parsed.warnings.includes(text)), ...plan.manualSteps])
+        warn([
+          ...listMessages(plan.caveats).filter((text) => !parsed.warnings.includes(text)),
+          ...plan.manualSteps,
+        ])
         warn(
           listMessages(
             plan.steps.flatMap(({ preview }) => preview.caveats).filter(({ effect }) => effect !== 'advice'),

@@ -86,7 +86,7 @@ async function planAndRun(
   })
   if (error !== undefined)
     throw new UsageError(`${error.issues[0]?.path.at(-1)?.toString()}: ${error.issues[0]?.message}`)
-  const { moves, brokers, goals, problems, notes } = await client.balancer.plan(
+  const { moves, brokers, goals, problems, caveats } = await client.balancer.plan(
     { connectionId, request },
     options,
   )
@@ -94,11 +94,8 @@ async function planAndRun(
   const missed = goals
     .filter(({ isMet }) => !isMet)
     .map(({ name, text }) => `Not reached: ${name} (${text}).`)
-  if (moves.length === 0) return terminal.note(['Nothing needs to move.', ...missed, ...notes].join(' '))
-  if (flags.export) {
-    for (const note of notes) terminal.note(note)
-    return terminal.print(writeReassignmentFile(moves, 'to'))
-  }
+  if (moves.length === 0) return terminal.note(['Nothing needs to move.', ...missed].join(' '))
+  if (flags.export) return terminal.print(writeReassignmentFile(moves, 'to'))
   const pace = paceOf(call, DEFAULT_PACE)
   const confirmation = await confirmPlan(call, {
     rows: moves.map(({ topic, partition, from, to, sizeBytes, reason }) => ({
@@ -115,9 +112,9 @@ async function planAndRun(
           `Broker ${id}: ${before.replicaCount} → ${after.replicaCount} replicas, ${before.leaderCount} → ${after.leaderCount} leaders, ${toMib(before.sizeBytes)} → ${toMib(after.sizeBytes)} MiB.`,
       ),
       ...missed,
-      ...notes,
       `${countOf(moves.length, 'partition')}, ${toMib(bytesToCopy(moves))} MiB to copy, about ${Math.ceil(estimateMs(moves, pace) / 1_000)} s at ${toMib(pace.bytesPerSecond)} MiB/s.`,
     ],
+    caveats,
     objectName: connection.name,
   })
   if (confirmation === null) return

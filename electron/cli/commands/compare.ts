@@ -1,5 +1,7 @@
 /** `loupe compare`, `loupe promote` and `loupe local-copy` */
+
 import { countOf } from '#broker/base/count-of'
+import { advice, incomplete } from '#contract/caveat'
 import { MAX_LOCAL_COPY_RECORDS } from '#contract/config-files'
 import { BootstrapServers, type ConnectionProfile } from '#contract/connections'
 import { AppError } from '#contract/errors'
@@ -25,7 +27,7 @@ export const compare = backendCommand({
   flags: { ...FLAGS, 'exit-code': switchFlag(`exit with ${EXIT_CODES.drift} if there is a difference`) },
   run: async (call) => {
     const { client, flags, terminal } = call
-    const { differences, gaps, notes } = await client.configFiles.compare(
+    const { differences, gaps, caveats } = await client.configFiles.compare(
       { ...(await selectSides(call)).input, ignoresRemovals: true },
       call.options,
     )
@@ -43,7 +45,7 @@ export const compare = backendCommand({
       note,
     }))
     await printRows(call, ['kind', 'name', 'property', 'source', 'target', 'note'], rows)
-    for (const note of [...notes, ...gaps]) terminal.note(note)
+    terminal.report([...caveats, ...gaps.map((gap) => incomplete('unknown', gap))])
     if (gaps.length > 0) return EXIT_CODES.failed
     return flags['exit-code'] && rows.length > 0 ? EXIT_CODES.drift : 0
   },
@@ -69,18 +71,18 @@ export const promote = backendCommand({
       throw new UsageError('Pass either --broker-configs or --only.')
     const { input, source, connection } = await selectSides(call)
     const { connectionId } = input
-    const { differences, gaps, notes } = await client.configFiles.compare(
+    const { differences, gaps, caveats } = await client.configFiles.compare(
       { ...input, ignoresRemovals: !flags.prune },
       options,
     )
     refuseProblems(call, gaps)
-    const { steps, notes: planNotes } = await planPromotion({ ...call, connectionId }, differences, {
+    const { steps, notes } = await planPromotion({ ...call, connectionId }, differences, {
       prunes: flags.prune,
       hasBrokerConfigs: flags['broker-configs'],
       sourceName: source.name,
       targetName: connection.name,
     })
-    for (const note of new Set([...notes, ...planNotes])) terminal.note(note)
+    terminal.report([...caveats, ...notes.map((note) => advice(note))])
     if (steps.length === 0) terminal.note('There is nothing to promote.')
     refuseProblems(
       call,

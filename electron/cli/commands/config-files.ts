@@ -68,10 +68,10 @@ export const exportConfig = clusterCommand({
   flags: { only: scopeFlag('export only this scope'), ...CONNECT_FLAGS },
   run: async ({ client, connectionId, flags, options, terminal }) => {
     const input = { connectionId, connectUrl: flags['connect-url'], scopes: flags.only }
-    const { text, warnings } = await client.configFiles.export(input, options)
+    const { text, caveats } = await client.configFiles.export(input, options)
     await terminal.print(text)
-    for (const warning of text === '' ? [...warnings, 'There is nothing to export.'] : warnings)
-      terminal.note(warning)
+    terminal.report(caveats)
+    if (text === '') terminal.note('There is nothing to export.')
   },
 })
 
@@ -97,7 +97,8 @@ async function readPlan(call: ClusterCall<typeof PLAN_FLAGS>): Promise<ConfigPla
   const paths = call.args.filter((name) => name !== '-').map((name) => path.resolve(name))
   const input = { connectionId, connectUrl: flags['connect-url'], files, paths, prune: flags.prune }
   const result = await client.configFiles.plan(input, call.options)
-  for (const note of [...result.warnings, ...result.manualSteps]) terminal.note(note)
+  terminal.report(result.caveats)
+  for (const step of result.manualSteps) terminal.note(step)
   terminal.report(listCaveats(result.steps))
   refuseProblems(call, result.problems)
   if (result.steps.length + result.manualSteps.length === 0)

@@ -5,6 +5,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { findPortRange } from '#broker'
 import { countOf } from '#broker/base/count-of'
+import { advice } from '#contract/caveat'
 import type { ConnectionProfile } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import {
@@ -103,7 +104,8 @@ export async function copyExactly(call: ExactCall, source: ConnectionProfile): P
   await showPlan(call, plan, { sourceName: source.name, preview })
   let { keepsUndecodable } = choices
   if (preview !== null) {
-    for (const line of [...describeMasking(preview), ...preview.notes]) terminal.note(line)
+    for (const line of describeMasking(preview)) terminal.note(line)
+    terminal.report(preview.caveats)
     if (!preview.isComplete)
       terminal.note(
         'The range has more records, which can have more fields. The copy checks and lists them all.',
@@ -131,7 +133,7 @@ export async function copyExactly(call: ExactCall, source: ConnectionProfile): P
   })
   await followJob(call, jobId)
   const { summary, cluster } = await client.exactCopy.result({ jobId })
-  for (const line of describeCopy(summary)) if (!plan.notes.includes(line)) terminal.note(line)
+  terminal.report(describeCopy(summary).map((line) => advice(line)))
   if (summary.masking?.undecodableCount && !keepsUndecodable)
     terminal.note('To keep those bytes, pass --keep-undecodable.')
   if (toFile !== undefined && summary.masking?.unmaskedFields.length && !flags['mask-all'])
@@ -262,7 +264,7 @@ async function showPlan(
     terminal.note(
       `${flags.group} is a Kafka Streams application. For its state, pass --internal-topics: ${offered.join(', ')}.`,
     )
-  for (const note of plan.notes) terminal.note(note)
+  terminal.report(plan.caveats)
 }
 
 async function followJob({ client, terminal }: ExactCall, id: string): Promise<void> {

@@ -9,6 +9,7 @@ import type { Logger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import type { BalanceRun, Move } from '#contract/balancer'
 import { BalanceRequest, type Reassignment } from '#contract/balancer'
+import { incomplete } from '#contract/caveat'
 import type { ConnectionProfile } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { explainGaps } from '#contract/gaps'
@@ -95,7 +96,13 @@ export class BalancerService implements Service {
             `Loupe cannot empty a broker, because it may hold other topics. ${hidden}`,
           ],
         }
-      : { ...plan, notes: [...plan.notes, `The plan does not count other topics. ${hidden}`] }
+      : {
+          ...plan,
+          caveats: [
+            ...plan.caveats,
+            incomplete('unknown', `The plan does not count other topics. ${hidden}`),
+          ],
+        }
   }
 
   readonly checkStop: Service['checkStop'] = async ({ connectionId, brokerId }, options) => {

@@ -1,5 +1,7 @@
 /** The `balancer` thread. Reading and planning 200,000 replicas would block the main thread for seconds. */
+
 import { runWorker } from '#broker/cluster/run-worker'
+import { approximate } from '#contract/caveat'
 import type { Implements } from '#contract/define'
 import { ClientCache } from '../shared/cluster/client-cache.ts'
 import { withAppErrors } from '../shared/cluster/cluster-access.ts'
@@ -22,7 +24,8 @@ await runWorker(async (_data: null, port) => {
           new Set(resizingMoves.map(({ topic }) => topic)),
           signal,
         )
-        return { ...plan, notes: [...plan.notes, ...listWriteRisks(resizingMoves, minCounts)] }
+        const risks = listWriteRisks(resizingMoves, minCounts).map((text) => approximate('risk', text))
+        return { ...plan, caveats: [...plan.caveats, ...risks] }
       }),
     checkStop: ({ address, brokerId }, { signal }) =>
       withAppErrors('Checking the broker', () => checkStop(clients.clientFor(address), brokerId, signal)),

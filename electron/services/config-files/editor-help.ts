@@ -1,6 +1,8 @@
 /** What the editor needs without a cluster: completions, which are derived from the formats, and the mistakes of a file. */
+
 import { z } from 'zod'
 import { topicConfigs } from '#broker/config/topic-configs'
+import { approximate } from '#contract/caveat'
 import type { Completions, ConfigPlan } from '#contract/config-files'
 import { findNearestName } from '#contract/logic/text/nearest-name'
 import { KafkaMirrorMaker2 } from './mirror-resource.ts'
@@ -57,7 +59,7 @@ export function listCompletions(): Completions {
 export function checkFile(file: {
   readonly name: string
   readonly text: string
-}): Pick<ConfigPlan, 'problems' | 'warnings'> {
+}): Pick<ConfigPlan, 'problems' | 'caveats'> {
   const files = new ConfigFiles([file])
   const warnings = [...files.state.topic].flatMap(([topic, { configs }]) =>
     Object.keys(configs)
@@ -67,5 +69,8 @@ export function checkFile(file: {
         return `${files.locate('topic', topic, ['config', name])}: Apache Kafka has no config ${name}.${nearestName === null ? '' : ` Did you mean ${nearestName}?`}`
       }),
   )
-  return { problems: files.problems, warnings: [...files.warnings, ...warnings] }
+  return {
+    problems: files.problems,
+    caveats: [...files.warnings, ...warnings].map((text) => approximate('ignored', text)),
+  }
 }

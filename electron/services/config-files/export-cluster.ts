@@ -1,4 +1,5 @@
 /** Writes a cluster as YAML, and says what the files cannot express. */
+import { approximate, type Caveat, incomplete } from '#contract/caveat'
 import type { ObjectScope } from '#contract/config-files'
 import { AppError } from '#contract/errors'
 import { formatReplicas, toScopeFilter } from './cluster-state.ts'
@@ -9,7 +10,7 @@ import { ACLS_DENIED, describeRefusedTopics, type LiveCluster, readLiveState } f
 export async function exportCluster(
   cluster: LiveCluster,
   scopes: readonly ObjectScope[],
-): Promise<{ text: string; warnings: string[] }> {
+): Promise<{ text: string; caveats: Caveat[] }> {
   const selection = scopes.length > 0 ? scopes : cluster.kinds.map((kind) => ({ kind, pattern: '*' }))
   let lacksUsers = false
   const state = await readLiveState(cluster, {
@@ -27,7 +28,7 @@ export async function exportCluster(
   ].map((reason) => `This export can lack topics. ${reason}`)
   if (lacksUsers) gaps.push(`This export lacks users, ACLs and roles. ${ACLS_DENIED}`)
   gaps.push(...state.leftOut.toSorted())
-  const warnings = [...gaps, ...new Set(state.warnings), ...explainScopes(scopes, [state])]
+  const warnings = [...new Set(state.warnings), ...explainScopes(scopes, [state])]
   for (const [name, topic] of state.topic)
     if (topic.minReplicationFactor !== undefined)
       warnings.push(
@@ -43,6 +44,10 @@ export async function exportCluster(
         `${name} has ${mechanisms.length > 1 ? 'only SCRAM-SHA-512' : 'no authentication'} in the export, because a KafkaUser cannot express SCRAM-SHA-256.`,
       )
   const text = formatState(state)
+  const caveats = [
+    ...gaps.map((gap) => incomplete('unknown', gap)),
+    ...warnings.map((each) => approximate('differs', each)),
+  ]
   // The file outlives the warning.
-  return { text: text && gaps.map((gap) => `# ${gap}\n`).join('') + text, warnings }
+  return { text: text && gaps.map((gap) => `# ${gap}\n`).join('') + text, caveats }
 }

@@ -1,5 +1,7 @@
 /** Compares files with a cluster, and lets the cluster check each change. */
+
 import { topicConfigs } from '#broker/config/topic-configs'
+import { approximate } from '#contract/caveat'
 import { ClusterChange } from '#contract/changes'
 import { type ConfigPlan, ObjectKind, type ObjectScope } from '#contract/config-files'
 import { splitIntoBatches } from '#contract/logic/changes/change-batches'
@@ -32,16 +34,17 @@ export async function planFiles(
     readonly localBrokerCount?: number | undefined
   },
 ): Promise<ConfigPlan> {
-  const plan: ConfigPlan = {
+  const warnings = [...files.warnings]
+  const listCaveats = () => [...new Set(warnings)].map((text) => approximate('ignored', text))
+  const plan: Omit<ConfigPlan, 'caveats'> = {
     steps: [],
     manualSteps: [],
     problems: [...files.problems],
-    warnings: [...files.warnings],
   }
-  if (localBrokerCount !== undefined) plan.warnings.push(...fitTopics(files, localBrokerCount))
+  if (localBrokerCount !== undefined) warnings.push(...fitTopics(files, localBrokerCount))
   else
     for (const each of files.servers)
-      plan.warnings.push(
+      warnings.push(
         `${each.locate(['kind'])}: Skipped, because only loupe cluster --apply uses the kind ${each.kind}.`,
       )
   // With a scope to prune, an empty folder would delete everything.
@@ -50,7 +53,7 @@ export async function planFiles(
   if (prune.length > 0)
     for (const reason of [...files.skippedInputs, ...(await findSkippedFiles(paths))])
       plan.problems.push(`${reason} Pruning could delete what it defines.`)
-  if (plan.problems.length > 0) return plan
+  if (plan.problems.length > 0) return { ...plan, caveats: listCaveats() }
   const isInScope = toScopeFilter(prune)
   const isPruned: ObjectFilter = (kind, name) => isInScope(kind, name) && files.locate(kind, name) === null
   const actual = await readLiveState(cluster, {
@@ -59,12 +62,18 @@ export async function planFiles(
     ),
     filter: (kind, name) => files.state[kind].has(name) || isPruned(kind, name),
   })
-  if (actual.refusedTopics.size > 0) return { ...plan, problems: describeRefusedTopics(actual) }
+  if (actual.refusedTopics.size > 0)
+    return { ...plan, problems: describeRefusedTopics(actual), caveats: listCaveats() }
   if (actual.hiddenTopics !== null && prune.some(({ kind }) => kind === 'topic'))
-    plan.warnings.push(`Pruning can miss topics. ${actual.hiddenTopics}`)
-  const { schemas, uncheckedSubjects, problems, warnings } = await resolveSchemas(cluster, files, actual)
+    warnings.push(`Pruning can miss topics. ${actual.hiddenTopics}`)
+  const {
+    schemas,
+    uncheckedSubjects,
+    problems,
+    warnings: ofSchemas,
+  } = await resolveSchemas(cluster, files, actual)
   plan.problems.push(...problems)
-  plan.warnings.push(...actual.warnings, ...warnings, ...listKeptPasswords(files, actual))
+  warnings.push(...actual.warnings, ...ofSchemas, ...listKeptPasswords(files, actual))
   const wanted = { ...files.state, schema: schemas }
   const own = await readOwnPrincipal(cluster, actual)
   const changes: PlannedChange[] = []
@@ -73,14 +82,14 @@ export async function planFiles(
     const { kind, name } = difference
     const lockout = 'change' in difference ? findLockout(difference.change, actual, own) : null
     if (source === 'prune' && (lockout?.principal || (kind === 'user' && own.names.includes(name))))
-      plan.warnings.push(
+      warnings.push(
         `The ${kind} ${name} is not deleted, because this connection ${kind === 'user' ? 'logs in with it' : 'is bound to it'}.`,
       )
     else if ('problem' in difference) plan.problems.push(`${source}: ${difference.problem}`)
     else if ('manualStep' in difference) plan.manualSteps.push(`${source}: ${difference.manualStep}`)
     else {
       const { change } = difference
-      if (source === 'prune' && lockout?.doubt) plan.warnings.push(lockout.doubt)
+      if (source === 'prune' && lockout?.doubt) warnings.push(lockout.doubt)
       const [issue] = ClusterChange.safeParse(change).error?.issues ?? []
       if (issue !== undefined) plan.problems.push(`${source}: ${issue.path.join('.')}: ${issue.message}`)
       else if (
@@ -88,7 +97,7 @@ export async function planFiles(
         !actual.hasAuthorizer &&
         !actual.refusedParts.has('ACLs')
       )
-        plan.warnings.push(
+        warnings.push(
           `${source}: The ACLs of ${difference.name} are skipped, because the cluster has no authorizer.`,
         )
       else if (!(change.type === 'topicConfig' && THROTTLE_CONFIG.test(change.config)))
@@ -103,7 +112,7 @@ export async function planFiles(
   plan.problems.push(...gaps)
   for (const { change, kind, name } of changes)
     if (owners.has(change))
-      plan.warnings.push(`The ${kind} ${name} is not deleted, because it belongs to ${owners.get(change)}.`)
+      warnings.push(`The ${kind} ${name} is not deleted, because it belongs to ${owners.get(change)}.`)
   const { steps, refusals } = await previewChanges(
     cluster,
     changes.filter(({ change }) => !owners.has(change)),
@@ -113,7 +122,7 @@ export async function planFiles(
     ...plan,
     steps,
     problems: [...new Set([...plan.problems, ...refusals])],
-    warnings: [...new Set(plan.warnings)],
+    caveats: listCaveats(),
   }
 }
 

@@ -124,7 +124,9 @@ it('gives the editor the values of nested fields, and warns about a topic config
     { label: 'literal' },
     { label: 'prefix' },
   ])
-  expect(checkFile({ name: 'f', text: `${TOPIC}  config:\n    retension.ms: 1` }).warnings).toEqual([
-    'f:7: Apache Kafka has no config retension.ms. Did you mean retention.ms?',
-  ])
+  expect(
+    checkFile({ name: 'f', text: `${TOPIC}  config:\n    retension.ms: 1` }).caveats.map(
+      ({ message }) => message,
+    ),
+  ).toEqual(['f:7: Apache Kafka has no config retension.ms. Did you mean retention.ms?'])
 })

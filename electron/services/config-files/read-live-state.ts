@@ -2,6 +2,7 @@
 
 import { z } from 'zod'
 import { KafkaError } from '#broker'
+import { NEEDS_OPERATION } from '#broker/base/fixed-phrases'
 import { groupBy } from '#broker/base/group-by'
 import type { AppServices } from '#contract'
 import { type Acl, aclKey } from '#contract/acls'
@@ -140,7 +141,7 @@ export function describeRefusedTopics({ refusedTopics }: LiveState): string[] {
   return refusedTopics.size === 0
     ? []
     : [
-        `The configs of ${formatNames([...refusedTopics])} cannot be read. The user of this connection needs the operation DescribeConfigs on the topic.`,
+        `The configs of ${formatNames([...refusedTopics])} cannot be read. ${NEEDS_OPERATION}DescribeConfigs on the topic.`,
       ]
 }
 

@@ -1,5 +1,7 @@
 /** Finds out whether the decoded text of a key or value shows all of its bytes. */
+
 import { readContainerHeader } from '#broker/serde/avro/avro-container'
+import { NO_FIELD_LABELS } from '#contract/exact-copy'
 import { tryEncodeText } from '../shared/payloads/encode-text.ts'
 import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
 import type { PayloadReader } from './payload-reader.ts'
@@ -16,7 +18,7 @@ export interface OpenPart {
 
 /** The path under which such bytes are listed. */
 export function unknownBytesPath(part: PayloadPart): string {
-  return `${part} (unknown bytes)`
+  return `${part} ${NO_FIELD_LABELS.unknownBytes}`
 }
 
 /**

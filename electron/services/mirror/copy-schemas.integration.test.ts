@@ -27,12 +27,12 @@ it('copies schemas with their ids and references, and refuses an id that is take
   )
   expect(await copySchemas([id], { source, target }, systemRuntime.clock)).toEqual({
     versionCount: 2,
-    notes: [],
+    caveats: [],
   })
   expect(await target.fetchSchema(id)).toEqual(await source.fetchSchema(id))
   expect(await copySchemas([id], { source, target }, systemRuntime.clock)).toEqual({
     versionCount: 0,
-    notes: [],
+    caveats: [],
   })
   expect((await target.register('money', record('Money', 'double'))).id).toBeGreaterThan(id)
 })

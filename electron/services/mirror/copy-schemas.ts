@@ -16,6 +16,7 @@ import {
 } from '#broker/registry-client/subject-settings'
 import { addVersion, describeLoss, readVersion } from '#broker/registry-client/subject-versions'
 import type { RegisteredVersion } from '#broker/registry-client/whole-schema'
+import { approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { carryOut, combineReadings, compareValue, type Reading } from '../shared/changes/carry-out.ts'
 import { APPLIED, describeOutcome, findDoubt, mayHaveEffect } from '../shared/changes/outcome.ts'
@@ -50,7 +51,11 @@ export async function copySchemas(ids: readonly number[], registries: Registries
     readBack: () => readCopy(plan, registries.target),
   })
   assert(outcome !== undefined, 'the copy has an outcome')
-  if (outcome.state === 'applied') return { versionCount: plan.missingVersions.length, notes: [...notes] }
+  if (outcome.state === 'applied')
+    return {
+      versionCount: plan.missingVersions.length,
+      caveats: [...notes].map((note) => approximate('differs', note)),
+    }
   const names = formatNames([...plan.ownModes.keys()])
   const advice = mayHaveEffect(outcome)
     ? ` Check the mode of ${names}: while it is IMPORT, producers cannot register schemas.`

@@ -1,3 +1,4 @@
+import { listMessages } from '#contract/caveat'
 import type { ExactCopyPlan, MaskingPreview } from '#contract/exact-copy'
 import { describeUndecodable, formatPlace, NEVER_MASKED } from '#contract/logic/copies/describe-copy'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
@@ -55,7 +56,7 @@ export function MaskingSection({
             />
           )}
           <ReadableFields draft={draft} onChange={onChange} preview={data} />
-          {data.notes.map((note) => (
+          {listMessages(data.caveats).map((note) => (
             <p key={note} className="secondary">
               {note}
             </p>

@@ -1,6 +1,6 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { MaskingPreview } from '#contract/exact-copy'
+import { type MaskingPreview, NO_FIELD_LABELS } from '#contract/exact-copy'
 import { splitField } from '#contract/logic/copies/describe-copy'
 import { plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -12,8 +12,6 @@ import { TextField } from '../../ui/text-field.tsx'
 import { useSettings } from '../app-state/settings-context.tsx'
 import { errorMessage } from '../requests/describe-error.tsx'
 import type { DraftProps } from './reproduce-draft.ts'
-
-const NO_FIELD = /\((unknown bytes|not decoded|Connect schema|metadata of the committed offset)\)$/
 
 interface FieldRow {
   readonly field: string
@@ -146,7 +144,7 @@ function listRows(
   const masked = new Set(keep === undefined ? [] : maskedFields)
   return [...new Set([...partly, ...readable, ...masked, ...names])].map((field) => {
     const { path } = splitField(field)
-    const isField = !NO_FIELD.test(path)
+    const isField = !Object.values(NO_FIELD_LABELS).some((label) => path.endsWith(label))
     if (!readable.has(field))
       return {
         field,

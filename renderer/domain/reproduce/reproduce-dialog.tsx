@@ -2,6 +2,7 @@ import { useDebouncedValue } from '@mantine/hooks'
 import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query'
 import { Lock } from 'lucide-react'
 import { useState } from 'react'
+import { listMessages } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { ExactCopySpec } from '#contract/exact-copy'
 import { formatPlace } from '#contract/logic/copies/describe-copy'
@@ -144,7 +145,7 @@ export function ReproduceDialog({
               {plural(shown.topics.length, 'topic')}, as far as your login may read them.
             </p>
           )}
-          {shown?.notes.map((note) => (
+          {listMessages(shown?.caveats ?? []).map((note) => (
             <Notice key={note} role="note">
               {note}
             </Notice>

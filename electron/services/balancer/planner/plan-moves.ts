@@ -12,6 +12,7 @@ import {
   MAX_MOVES,
   type Move,
 } from '#contract/balancer'
+import { advice } from '#contract/caveat'
 import { addedBy } from '#contract/logic/changes/reassignment'
 import { findNearestName } from '#contract/logic/text/nearest-name'
 import { assignReplicas, placeReplicas, repair } from './hard-goals.ts'
@@ -67,7 +68,7 @@ export function planMoves(facts: ClusterFacts, request: BalanceRequest): Balance
     brokers,
     goals: describeGoals(placement, brokers, request),
     problems,
-    notes: listNotes(placement, request),
+    caveats: listNotes(placement, request).map((note) => advice(note)),
   }
 }
 

@@ -1,5 +1,6 @@
 /** Compares two clusters, and adapts each change to the target. */
 
+import { advice } from '#contract/caveat'
 import type { ClusterDifference, ObjectScope } from '#contract/config-files'
 import { findOwnPrincipal } from '../../shared/rights/own-principal.ts'
 import { findMinInSyncRisk } from '../cluster-state.ts'
@@ -84,13 +85,13 @@ export async function compareClusters(
     }
   })
   gaps.push(...kept.gaps)
-  if (scopes.length > 0) return { differences, gaps, notes }
-  const settings = await compareSettings(clusters)
+  const settings =
+    scopes.length > 0 ? { differences: [], gaps: [], notes: [] } : await compareSettings(clusters)
   // They come last, so that schemas are registered under the level with which the preview has checked them.
   return {
     differences: [...differences, ...settings.differences],
     gaps: [...gaps, ...settings.gaps],
-    notes: [...notes, ...settings.notes],
+    caveats: [...notes, ...settings.notes].map((note) => advice(note)),
   }
 }
 

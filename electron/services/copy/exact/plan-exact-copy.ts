@@ -1,9 +1,11 @@
 /** Decides which offsets of which partitions a copy takes, and estimates their size from a small sample. */
+
 import { randomUUID } from 'node:crypto'
 import { clampInt64, int64FromJson } from '#broker/base/int64'
 import { GIB, KIB } from '#broker/base/units'
 import { throwFirstError } from '#broker/client/failures'
 import { MAX_COPY_BYTES } from '#broker/node/loupe-file/copy-manifest'
+import { approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { CopyPlace, ExactCopyPlan, ExactCopySpec } from '#contract/exact-copy'
 import { formatPlace } from '#contract/logic/copies/describe-copy'
@@ -134,13 +136,13 @@ export async function planExactCopy({ spec, address }: PlanCall, reading: Readin
     recordCount: sum(views.map((each) => each.recordCount)),
     sizeBytes,
     schemaCount: registry.schemas.length,
-    notes: [
+    caveats: [
       ...(sizeBytes > MAX_COPY_BYTES
         ? [`The range seems too large: a copy contains at most ${MAX_COPY_BYTES / GIB} GiB.`]
         : []),
       ...notes,
       ...missing,
-    ],
+    ].map((note) => approximate('differs', note)),
   }
   return { view, group, topics: planned, schemas, pseudonyms: new Pseudonyms(), notes }
 }
@@ -227,7 +229,7 @@ async function findRanges(
     }
     if ([...ranges].some(([{ highWatermark }, { endOffset }]) => endOffset < highWatermark))
       reading.notes.add(
-        'Each partition ends before its first record after the period. Late records can be missing.',
+        'Each partition ends before its first record after the period. A later record with an earlier timestamp is not copied.',
       )
     return ranges
   }

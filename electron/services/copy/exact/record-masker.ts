@@ -10,7 +10,12 @@ import { readSchemaFrame, SCHEMA_HEADERS } from '#broker/serde/schema-frame'
 import { readText } from '#broker/serde/text-decoder'
 import { isVendorKey } from '#broker/serde/vendor-frame'
 import type { RecordHeader, RecordView } from '#broker/wire/record'
-import type { CopyPlace, MaskingChoices, MaskingReport } from '#contract/exact-copy'
+import {
+  type CopyPlace,
+  type MaskingChoices,
+  type MaskingReport,
+  NO_FIELD_LABELS,
+} from '#contract/exact-copy'
 import type { MaskingRules } from '#contract/settings'
 import { STREAMS_TOPIC } from '../../shared/owners/owners.ts'
 import { tryEncodeText } from '../../shared/payloads/encode-text.ts'
@@ -113,7 +118,7 @@ export class RecordMasker {
     const scope = this.#texts.open({
       topic,
       pieces: [],
-      path: '(metadata of the committed offset)',
+      path: NO_FIELD_LABELS.offsetMetadata,
       names: null,
     })
     const copy = this.#texts.maskText(text, scope)
@@ -240,8 +245,8 @@ export class RecordMasker {
   /** No rule can look into such a part, so it is either replaced whole or kept whole. */
   #toUndecodable(path: string, problem: string, replacement: Buffer): MaskedPart {
     return this.#keepsUndecodable
-      ? { problem, pieces: [kept(`${path} (not decoded)`, BINARY)] }
-      : { problem, bytes: replacement, pieces: [replaced(`${path} (not decoded)`)] }
+      ? { problem, pieces: [kept(`${path} ${NO_FIELD_LABELS.notDecoded}`, BINARY)] }
+      : { problem, bytes: replacement, pieces: [replaced(`${path} ${NO_FIELD_LABELS.notDecoded}`)] }
   }
 
   /** Returns null if the format refuses each replacement. */

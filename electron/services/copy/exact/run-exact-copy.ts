@@ -1,10 +1,12 @@
 /** Reads the ranges of a plan: some megabytes for the preview of masking, or all of them into a file. */
+
 import { KafkaError, type RecordView, systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
 import { KIB, MIB } from '#broker/base/units'
 import { describeOutage, waitOutOutage } from '#broker/http/wait-out-outage'
 import { CopyFileWriter } from '#broker/node/loupe-file/copy-file'
 import type { CopyManifest } from '#broker/node/loupe-file/copy-manifest'
+import { approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { CopySummary, MaskingPreview } from '#contract/exact-copy'
 import type { ClusterAddress } from '../../shared/cluster/cluster-access.ts'
@@ -79,7 +81,8 @@ export async function previewMasking(
         fromOffset = chunk.nextOffset
       }
   })
-  return { ...masker.report, notes: masker.notes, isComplete, sample: sample ?? [] }
+  const caveats = masker.notes.map((note) => approximate('converted', note))
+  return { ...masker.report, caveats, isComplete, sample: sample ?? [] }
 }
 
 function maskGroup(group: Plan['group'], masker: RecordMasker | null): Plan['group'] {

@@ -2,12 +2,14 @@
  * Masks the text of a key, a value or a header, and says what happens to each piece of it.
  * Invariant: each character of JSON is white space, punctuation, or a part of a name or a value that this class has judged.
  */
+
 import { assert } from '#broker/base/assert'
 import { BoundedCache } from '#broker/base/bounded-cache'
 import { isEnvelope } from '#broker/base/is-envelope'
 import { MASK } from '#broker/base/mask'
 import { getJsonProperty, type JsonNode, listJsonProperties } from '#broker/serde/json-text/json-node'
 import { Masker } from '#broker/serde/masker'
+import { NO_FIELD_LABELS } from '#contract/exact-copy'
 import type { MaskingRules } from '#contract/settings'
 import { MAX_EMBEDDING_DEPTH, parseEmbedded, parseOrNull } from '../embedded-json.ts'
 import { type Fate, joinPath } from '../field-lists.ts'
@@ -134,7 +136,7 @@ export class TextMasker {
         const start = text.lastIndexOf(keyText, value.start - keyText.length)
         take(start, start + keyText.length)
         if (node === root && envelope !== null) {
-          const schema = { path: joinPath(scope.path, '(Connect schema)'), isConnectSchema: true }
+          const schema = { path: joinPath(scope.path, NO_FIELD_LABELS.connectSchema), isConnectSchema: true }
           visit(value, { ...scope, ...(key === 'schema' ? schema : { names: envelope }) }, false)
           continue
         }

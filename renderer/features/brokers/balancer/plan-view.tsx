@@ -1,6 +1,7 @@
 import { keepPreviousData, skipToken, useQuery } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
 import type { BalancePlan, BalanceRequest } from '#contract/balancer'
+import { listMessages } from '#contract/caveat'
 import {
   addedBy,
   bytesToCopy,
@@ -117,7 +118,8 @@ function Summary(
 ) {
   const { plan, request, isStale, onPlanAgain } = props
   const { pace } = props.draft
-  const { moves, problems, notes, goals } = plan
+  const { moves, problems, goals } = plan
+  const notes = listMessages(plan.caveats)
   const { readOnlyReason } = useGuardedAction()
   const [isReviewing, setIsReviewing] = useState(false)
   const replicaCount = moves.reduce((total, move) => total + addedBy(move).length, 0)

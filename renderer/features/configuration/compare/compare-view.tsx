@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { ArrowLeftRight } from 'lucide-react'
 import { useMemo, useState } from 'react'
+import { listMessages } from '#contract/caveat'
 import { type ClusterDifference } from '#contract/config-files'
 import type { ConnectionProfile } from '#contract/connections'
 import { AppError } from '#contract/errors'
@@ -113,7 +114,7 @@ function Comparison({ source }: { readonly source: ConnectionProfile }) {
       />
     )
   if (data === undefined) return <EmptyState title="Comparing…" />
-  const { differences, gaps, notes } = data
+  const { differences, gaps, caveats } = data
   const changes = rows.flatMap((row) => (selected.has(differenceKey(row)) ? (row.change ?? []) : []))
   // A change carries the values that the target keeps, so an old one would undo what a colleague has done since.
   const checkSelection = async () => {
@@ -127,7 +128,7 @@ function Comparison({ source }: { readonly source: ConnectionProfile }) {
   }
   return (
     <>
-      {[...gaps, ...notes].map((text) => (
+      {[...gaps, ...listMessages(caveats)].map((text) => (
         <Notice key={text}>{text}</Notice>
       ))}
       <div className="configuration-bar">

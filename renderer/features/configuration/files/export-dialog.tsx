@@ -1,5 +1,6 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
+import { listMessages } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnection } from '../../../domain/connection/connection-context.tsx'
@@ -17,10 +18,11 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
   const [cancellation] = useState(() => new AbortController())
   const exporting = useMutation({
     mutationFn: async () => {
-      const { text, warnings } = await client.configFiles.export(
+      const { text, caveats } = await client.configFiles.export(
         { connectionId, scopes: parseScopes(scopes) },
         { signal: cancellation.signal },
       )
+      const warnings = listMessages(caveats)
       if (text === '') throw new AppError('not-found', ['There is nothing to export.', ...warnings].join(' '))
       const comments = warnings.map((warning) => `# ${warning.replaceAll(/[\s\u0085]/g, ' ')}\n`)
       addFiles([

@@ -1,6 +1,7 @@
 import { useDebouncedValue } from '@mantine/hooks'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
+import { listMessages } from '#contract/caveat'
 import type { ConfigPlan } from '#contract/config-files'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
@@ -53,7 +54,7 @@ export function FileEditor({ file, savedText, plan, jump, onReload, onPlan }: Fi
       .filter((each) => each.startsWith(`${file.name}:`))
       .slice(0, MAX_MARKS)
       .flatMap((each) => findLine(each, file) ?? [])
-  const { problems, warnings } = plan ?? (text === file.text ? check : undefined) ?? {}
+  const { problems, caveats = [] } = plan ?? (text === file.text ? check : undefined) ?? {}
   useEffect(() => {
     if (jump?.id === file.id) editor.current?.goTo(jump.offset)
   }, [jump, file.id])
@@ -110,7 +111,10 @@ export function FileEditor({ file, savedText, plan, jump, onReload, onPlan }: Fi
         value={file.text}
         onChange={(next) => editFile(file, next === savedText ? null : next)}
         onSubmit={onPlan}
-        problems={[...toMarks(problems), ...toMarks(warnings).map((mark) => ({ ...mark, isWarning: true }))]}
+        problems={[
+          ...toMarks(problems),
+          ...toMarks(listMessages(caveats)).map((mark) => ({ ...mark, isWarning: true })),
+        ]}
         showsInlineProblems
         suggest={(_line, caret, content) => suggestYaml(completions, caret, content)}
       />

@@ -1,3 +1,4 @@
+import { listMessages } from '#contract/caveat'
 import { MAX_CHANGES } from '#contract/changes'
 import type { ConfigPlan } from '#contract/config-files'
 import { plural } from '#contract/logic/text/format-number'
@@ -86,13 +87,13 @@ function findObstacle({ plan, isOutdated, isFetching }: Planning): string | null
 }
 
 function PlanLines({
-  plan: { steps, problems, manualSteps, warnings },
+  plan: { steps, problems, manualSteps, caveats },
   onShowLine,
 }: {
   readonly plan: ConfigPlan
   readonly onShowLine: (message: string) => void
 }) {
-  const messages = [...problems, ...manualSteps, ...warnings]
+  const messages = [...problems, ...manualSteps, ...listMessages(caveats)]
   const hiddenCount = Math.max(0, steps.length - MAX_CHANGES) + Math.max(0, messages.length - MAX_MESSAGES)
   return (
     <>

@@ -1,4 +1,5 @@
 import { useMutation } from '@tanstack/react-query'
+import { listMessages } from '#contract/caveat'
 import { plural } from '#contract/logic/text/format-number'
 import type { Mirror } from '#contract/mirror'
 import { useClient } from '../../../bridge/client-context.tsx'
@@ -41,8 +42,9 @@ export function MissingSchemas({
   })
   if (copy.data)
     return (
-      <Notice tone={copy.data.notes.length === 0 ? 'good' : 'notice'} role="status">
-        Copied {plural(copy.data.versionCount, 'schema version')} to {objectName}. {copy.data.notes.join(' ')}
+      <Notice tone={copy.data.caveats.length === 0 ? 'good' : 'notice'} role="status">
+        Copied {plural(copy.data.versionCount, 'schema version')} to {objectName}.{' '}
+        {listMessages(copy.data.caveats).join(' ')}
       </Notice>
     )
   return (
