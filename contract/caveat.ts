@@ -56,6 +56,18 @@ export const Caveat = z.object({
   effect: z.enum(['incomplete', 'approximate', 'advice']),
   /** One or more sentences. */
   message: z.string(),
+  /** What code needs to know of the caveat. No code reads the message. */
+  data: z
+    .object({
+      /** An SQL column, or a field in one, that is text although its values look like another type. */
+      textColumn: z.string(),
+      /** The values of `textColumn` include JSON objects. */
+      hasObjects: z.boolean(),
+      /** A snapshot of this table delivers what a connector has left out. */
+      snapshotTable: z.string(),
+    })
+    .partial()
+    .optional(),
 })
 export type Caveat = z.infer<typeof Caveat>
 

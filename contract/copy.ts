@@ -292,6 +292,9 @@ export type CopyProgress = z.infer<typeof CopyProgress>
 export const CopyState = z.enum(['running', 'waiting', 'paused', 'failed', 'cancelled', 'done'])
 export type CopyState = z.infer<typeof CopyState>
 
+/** Also the field `remedy` in the detail of the error that ends a copy. */
+export const CopyRemedy = z.enum(['new-copy', 'more-skips'])
+
 /** A copy that was started. */
 export const Copy = z.object({
   id: z.string(),
@@ -301,6 +304,8 @@ export const Copy = z.object({
   startedAtMs: TimestampMs,
   /** The result, or why the copy waits or has failed. */
   message: z.string().nullable(),
+  /** What a failed copy needs, if resuming it as it is cannot succeed. Only the process that ran it knows this. */
+  remedy: CopyRemedy.optional(),
   progress: CopyProgress,
 })
 export type Copy = z.infer<typeof Copy>

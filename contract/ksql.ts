@@ -62,7 +62,13 @@ export const KsqlQuery = z.object({
 export type KsqlQuery = z.infer<typeof KsqlQuery>
 
 /** An error, with its place in the script. */
-export const KsqlProblem = z.object({ message: z.string(), start: z.number(), end: z.number() })
+export const KsqlProblem = z.object({
+  message: z.string(),
+  start: z.number(),
+  end: z.number(),
+  /** `exists` for a CREATE whose name is in use. */
+  code: z.string().optional(),
+})
 export type KsqlProblem = z.infer<typeof KsqlProblem>
 
 /** What a statement of a script would do. */

@@ -68,6 +68,14 @@ describe('tidy', () => {
       { 'electron/a.ts': 'try { read() } catch {\n  return null\n}' },
       'why it can be dropped',
     ],
+    [
+      'a search for a sentence that Loupe writes',
+      {
+        'broker/a.ts': `throw new KsqlError('There is no function f.')`,
+        'electron/b.ts': 'const isUnknown = /no function/i.test(message)',
+      },
+      'looks for "no function"',
+    ],
     ['a focused test', { 'broker/log/a.test.ts': `it.only('x', f)` }, 'focused'],
     ['skipIf', { 'broker/log/a.test.ts': `it.skipIf(a)('x', f)` }, 'use skipUnless'],
     ['a skip inside a test', { 'broker/log/a.test.ts': `it('x', ({ skip }) => skip())` }, 'use skipUnless'],

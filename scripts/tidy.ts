@@ -7,6 +7,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { checkDroppedErrors } from './dropped-errors.ts'
 import { listSourceFiles } from './import-graph.ts'
+import { checkMatchedSentences } from './matched-sentences.ts'
 import { checkServiceNeeds } from './service-graph.ts'
 
 /** A file of the repository, with its path relative to the root. */
@@ -61,9 +62,8 @@ const FORBIDDEN_USES: readonly ForbiddenUse[] = [
   },
   {
     pattern: /\b(notes|warnings|gaps|omissions): z\.array\(z\.string\(\)\)/,
-    // The pages and commands of these services show their own lists. No file may join them.
-    allowedPaths:
-      /^(?!contract\/)|^contract\/(balancer|config-files|connect|exact-copy|flow|health|ksql|mirror|stream-debug)[.]ts$/,
+    // These have a list that a file stores, or that a server of another release sends. No file may join them.
+    allowedPaths: /^(?!contract\/)|^contract\/(config-files|exact-copy|flow|ksql|mirror|stream-debug)[.]ts$/,
     suggestion: 'use `caveats: Caveats`, which the command and MCP show by themselves',
   },
   {
@@ -122,6 +122,7 @@ export function findStyleViolations(tree: RepositoryTree): string[] {
     ...tree.files.flatMap((file) => checkFile(file)),
     ...tree.files.flatMap((file) => checkDocComments(file)),
     ...tree.files.flatMap(({ name, text }) => checkDroppedErrors(name, text)),
+    ...checkMatchedSentences(tree.files),
     ...checkHandlers(tree),
     ...checkContractServices(tree),
     ...checkServiceNeeds(tree.files),

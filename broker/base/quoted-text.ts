@@ -12,7 +12,7 @@ const QUOTE = /⟦([^⟧]*)(⟧?)/g
 const JAVA_FRAME = /^[ \t]+(?:at [\w.$/<>@-]+\(.*|\.\.\. \d+ (?:more|common frames omitted))$/m
 const JAVA_BLOCKS = new RegExp(`(${JAVA_FRAME.source}|^[ \\t]*(?:Caused by|Suppressed): )`, 'm')
 const JAVA_CLASS = /^\s*(?:[\w$]+\.)+[A-Z][\w$]*(?:: |\s*$)/
-/** These exceptions describe a setting, the network or a right. The messages are constants of Kafka Connect. */
+/** Words of Java's clients. These exceptions describe a setting, the network or a right. The messages are constants of Kafka Connect. */
 const HARMLESS_JAVA_ERROR =
   /^\s*(?:javax?\.net\.[\w.]+|[\w.]+(?:Config|ClassNotFound|NoClassDefFound|OutOfMemory|Authorization|Authentication|InvalidReplicationFactor|RecordTooLarge)(?:Exception|Error)):|^[^\n ]+: (?:Tolerance exceeded in error handler|Exiting WorkerSinkTask due to unrecoverable exception\.|Unknown magic byte!)\s*$/
 

@@ -3,7 +3,9 @@
  * consumers and admin methods all share one `ClientCore`. Callers must retry failed requests themselves; `ClientCore`
  * retries only metadata requests.
  */
+
 import { setMaxListeners } from 'node:events'
+import { NO_BROKER } from '../base/fixed-phrases.ts'
 import { type Logger, silentLogger } from '../base/logger.ts'
 import type { ApiCodec } from '../wire/codec.ts'
 import { type FindCoordinatorRequestInput, findCoordinator } from '../wire/generated/find-coordinator.ts'
@@ -224,7 +226,7 @@ export class ClientCore {
         errorMessages.push(error.message)
       }
     }
-    throw new KafkaError('BROKER_NOT_AVAILABLE', `No broker could be reached: ${errorMessages.join('; ')}`)
+    throw new KafkaError('BROKER_NOT_AVAILABLE', NO_BROKER + errorMessages.join('; '))
   }
 
   /** Returns the brokers to try. Brokers with an open connection come first, and the bootstrap servers come last. */

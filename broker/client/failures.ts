@@ -1,4 +1,5 @@
 /** Converts error codes to `KafkaError`, and classifies errors by how the client recovers from them. */
+import { NEEDS_OPERATION } from '../base/fixed-phrases.ts'
 import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
 
@@ -41,10 +42,7 @@ export function errorFromCode(
   const resource = RESOURCE_BY_AUTHORIZATION_ERROR[name]
   if (resource === undefined || requiredOperation === undefined)
     return new KafkaError(name, message ?? undefined)
-  return new KafkaError(
-    name,
-    `The user of this connection needs the operation ${requiredOperation} on the ${resource}.`,
-  )
+  return new KafkaError(name, `${NEEDS_OPERATION}${requiredOperation} on the ${resource}.`)
 }
 
 /** Throws a KafkaError unless the error code is NONE. */

@@ -3,6 +3,7 @@
  * brokers read the records from the file themselves.
  */
 
+import { WRITTEN_DURING_LOAD } from '../base/fixed-phrases.ts'
 import { int64FromJson } from '../base/int64.ts'
 import { MIB, MINUTE_MS } from '../base/units.ts'
 import { waitUntilSolved } from '../base/wait-until.ts'
@@ -123,7 +124,7 @@ async function replaceTopics(load: Load, topics: readonly Topic[], attempt = 1):
   for (const topic of topics) {
     const [problem] = await runOnBrokers(load, 'load-copy', topic)
     if (problem === undefined) continue
-    if (attempt < MAX_ATTEMPTS && problem.includes('A client has written'))
+    if (attempt < MAX_ATTEMPTS && problem.includes(WRITTEN_DURING_LOAD))
       return replaceTopics(load, topics, attempt + 1)
     throw new KafkaError('CORRUPT_MESSAGE', problem)
   }

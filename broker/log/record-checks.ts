@@ -1,4 +1,5 @@
 /** Checks every record of a produced batch, also of a compressed one. Source: Kafka's LogValidator. */
+import { REJECTION_PHRASES } from '../base/fixed-phrases.ts'
 import { type Int64, subtractInt64 } from '../base/int64.ts'
 import type { LogConfig } from '../base/log-config.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
@@ -84,7 +85,7 @@ function readRecords(batch: Buffer, header: BatchHeader, conditions: AppendCondi
     if (view.timestampMs > maxTimestampMs) maxTimestampMs = view.timestampMs
     const lacksKey = config.cleanupPolicy.isCompact && view.keyStart < 0
     const message = lacksKey
-      ? 'A record of a compacted topic needs a key'
+      ? `A record of a compacted topic ${REJECTION_PHRASES.noKey}`
       : findTimestampProblem(
           hasAppendTime ? header.maxTimestampMs : view.timestampMs,
           hasAppendTime,

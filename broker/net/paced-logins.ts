@@ -9,6 +9,7 @@ import { KafkaError } from '../wire/kafka-error.ts'
 const LOGIN_INTERVAL_MS = 300
 /** The wait doubles after each refusal, so these take 4.5 s. */
 const MAX_RETRY_COUNT = 4
+// Words of managed services.
 const TEMPORARY_REFUSAL = /too many connect|\]: internal error|throttl|rate exceeded/i
 
 /** `isLimited` paces from the start. Otherwise, the first refusal starts the pacing for that broker. */

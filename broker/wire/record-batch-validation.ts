@@ -2,6 +2,7 @@
  * The checks of a produced batch that need only its header, with Kafka's errors and in Kafka's order. Source:
  * ProduceRequest.validateRecords, UnifiedLog and LogValidator. `broker/log/record-checks.ts` checks the records.
  */
+import { REJECTION_PHRASES } from '../base/fixed-phrases.ts'
 import { compressionIdByName } from './compression/codec.ts'
 import { KafkaError } from './kafka-error.ts'
 import {
@@ -32,7 +33,8 @@ export function extractProducedBatch(records: Buffer | null, version: number): B
   if (records === null || sizeBytes === null)
     throw invalidBatchError('the request contains no complete record batch for the partition')
   const magic = records.readInt8(BATCH_FIELD_POSITIONS.magic)
-  if (magic !== MAGIC_V2) throw invalidBatchError(`message format v${magic} is not supported, only v2`)
+  if (magic !== MAGIC_V2)
+    throw invalidBatchError(`${REJECTION_PHRASES.oldFormat}${magic} is not supported, only v2`)
   const compressionId =
     records.readInt16BE(BATCH_FIELD_POSITIONS.attributes) & BATCH_ATTRIBUTES.compressionMask
   if (version < FIRST_VERSION_WITH_ZSTD && compressionId === compressionIdByName('zstd'))

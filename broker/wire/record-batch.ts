@@ -1,3 +1,4 @@
+import { REJECTION_PHRASES } from '../base/fixed-phrases.ts'
 import { type Int64, readClampedInt64, readInt64, writeInt64 } from '../base/int64.ts'
 import { type CompressionName, compressionNameById } from './compression/codec.ts'
 import { crc32c } from './crc32c.ts'
@@ -223,7 +224,7 @@ function checkMagic(magic: number): void {
   if (magic === 0 || magic === 1) {
     throw new KafkaError(
       'UNSUPPORTED_FOR_MESSAGE_FORMAT',
-      `message format v${magic} is not supported, only v2`,
+      `${REJECTION_PHRASES.oldFormat}${magic} is not supported, only v2`,
     )
   }
   throw corruptBatchError(`the magic byte is ${magic}`)

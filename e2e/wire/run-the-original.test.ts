@@ -7,7 +7,7 @@ import { useQuickJava } from '#broker/ecosystem/connect/testing/quick-java'
 import { skipUnless } from '#broker/testing/requirements'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { withSettings } from '#contract/logic/connect/connector-secrets'
-import { needsOriginal, offerOriginal } from '../../electron/services/connect/find-offers.ts'
+import { offerOriginal } from '../../electron/services/connect/find-offers.ts'
 
 const FOLDER = process.env['LOUPE_JAVA_PLUGINS']
 const SOON = { timeout: scaleTimeout(120_000), interval: 500 }
@@ -41,7 +41,8 @@ it('captures a default MySQL with a transform of Debezium, and keeps a column hi
   const { body } = await connect.call('PUT /connectors/people/config', draft)
   const [, error = ''] = String(body.message).split('\n')
   expect(error).toContain('Run SET PERSIST binlog_row_metadata = FULL.')
-  expect(needsOriginal(draft, [error])).toBe(true)
+  const validation = await connect.call('PUT /connector-plugins/MySqlConnector/config/validate', draft)
+  expect(JSON.stringify(validation.body)).toContain('"unsupported":{"original_class":null}')
   const config = {
     ...draft,
     transforms: 'h',

@@ -30,6 +30,7 @@ export function parseOptions<T extends NonNullable<ParseArgsConfig['options']>>(
     return parseArgs({ args: [...argv], options, strict: true, allowPositionals: false }).values
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error)
+    // Words of Node.
     const [, unknownName] = /^Unknown option '--([^']+)'$/.exec(message) ?? []
     const nearestName = unknownName === undefined ? null : findNearestName(unknownName, Object.keys(options))
     throw new UsageError(nearestName === null ? message : `${message}. Did you mean --${nearestName}?`)

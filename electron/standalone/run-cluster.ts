@@ -2,6 +2,7 @@
  * `npm run cluster`, which runs the local cluster without the app. Prints one JSON line when every
  * broker accepts requests, and runs until it receives a signal. Logs, hints and errors go to stderr.
  */
+
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -22,6 +23,7 @@ import {
   startServices,
 } from '#broker'
 import { deferred } from '#broker/base/deferred'
+import { NAMED_LIKE_CA } from '#broker/base/fixed-phrases'
 import { describeError } from '#broker/base/logger'
 import { bootstrapOf, type DeploymentReport } from '#broker/launch/deployment'
 import { SERVICE_NAMES } from '#broker/launch/start-services'
@@ -246,7 +248,7 @@ function printLogs(cluster: LocalCluster, isVerbose: boolean): void {
     const isAlwaysPrinted =
       message === STALL_MESSAGES.shortage ||
       // Apache Kafka can accept such a certificate, and the client is told no cause.
-      String(fields['error']).includes('same name as its CA') ||
+      String(fields['error']).includes(NAMED_LIKE_CA) ||
       (level === 'error' && source.endsWith('remote'))
     if (!isVerbose && !isAlwaysPrinted) return
     const time = new Date(timeMs).toISOString()

@@ -31,6 +31,7 @@ const DAMAGE_SUFFIX = '.damaged'
 const LOCKED = /Sharing violation|Could not set lock|already open in|being used by another process/i
 const LOG_NOT_REPLAYED = /replaying WAL|WAL file/i
 const DAMAGED = /not a valid DuckDB database|corrupt|Could not read (enough|all) bytes|Serialization Error/i
+// Words of DuckDB.
 const OUT_OF_RESOURCES = /Out of Memory|Permission denied|Too many open files/i
 
 export interface DatabaseFileOptions {

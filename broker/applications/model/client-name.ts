@@ -17,12 +17,13 @@ const INSTANCE_NUMBERS = /([._#-]\d+){1,20}$/
 /** The login of a listener without one. */
 export const ANONYMOUS_LOGIN = 'ANONYMOUS'
 
+const NO_CLIENT_ID = '(no client id)'
 const DEFAULT_NAME =
-  /^(\(no client id\)|rdkafka|kafkajs|sarama|kgo|producer|consumer(-null)?|adminclient|ruby-kafka|(aiokafka|kafka-python)(-producer)?|console-consumer)$/
+  /^(rdkafka|kafkajs|sarama|kgo|producer|consumer(-null)?|adminclient|ruby-kafka|(aiokafka|kafka-python)(-producer)?|console-consumer)$/
 
 /** True if a result of `toApplicationName` is what a library uses when the application sets no client id. */
 export function isDefaultName(name: string): boolean {
-  return DEFAULT_NAME.test(name)
+  return name === NO_CLIENT_ID || DEFAULT_NAME.test(name)
 }
 
 /** Returns a client id without what differs between instances: `billing` for `billing-2`. */
@@ -35,7 +36,7 @@ export function toApplicationName(clientId: string): string {
       .replace(STREAMS_SUFFIX, '')
       .replace(INSTANCE_NUMBERS, '') ||
     id ||
-    '(no client id)'
+    NO_CLIENT_ID
   )
 }
 

@@ -249,6 +249,7 @@ function configsByQuery(
 
 /** MSK Serverless and Event Hubs hide the configs of their brokers behind errors that Kafka uses for other causes. */
 function explainError({ type }: ConfigQuery, error: KafkaError): KafkaError {
+  // Words of Apache Kafka.
   const isHidden =
     type === 'broker' &&
     ['INVALID_REQUEST', 'UNKNOWN_TOPIC_OR_PARTITION'].includes(error.errorName) &&

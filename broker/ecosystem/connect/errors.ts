@@ -25,6 +25,17 @@ export class ConfigError extends ConnectError {
   }
 }
 
+/** A setting is valid in Java's Connect, but the built-in plugin cannot follow it. */
+export class UnsupportedError extends ConfigError {
+  /** The class of the Java connector that can, if the config names another one. */
+  readonly originalClass: string | undefined
+
+  constructor(setting: string, message: string, originalClass?: string) {
+    super(setting, message)
+    this.originalClass = originalClass
+  }
+}
+
 /** The SQL states for connections, logins, names, rights and resources. Their messages quote no row. */
 const HARMLESS_SQL_STATE = /^(08|28|3D|3F|42|53|55|57)\w{3}$/
 const HARMLESS_HTTP_STATUSES = [401, 403, 404]

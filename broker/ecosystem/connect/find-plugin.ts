@@ -1,5 +1,6 @@
 /** Resolves the class names in configs. */
-import { ConfigError } from './errors.ts'
+import { ADD_PLUGIN_PHRASES, TRACE_PHRASES } from '../../base/fixed-phrases.ts'
+import { ConfigError, UnsupportedError } from './errors.ts'
 import type { Plugin, PluginsByType } from './plugin.ts'
 
 /** The Connect API that Loupe follows. The suffix tells it from Java. */
@@ -26,9 +27,9 @@ export function findPlugin<Type extends Plugin['type']>(
   if (match === undefined) {
     const names = [...new Set(candidates.map(shortName))].join(', ')
     const use = /converter|transform|predicate/.test(setting) ? ', for a connector that runs in Java' : ''
-    throw new ConfigError(
+    throw new UnsupportedError(
       setting,
-      `Loupe has no plugin "${wanted}". A Java plugin can add it${use}: see "loupe connectors add-plugin". Built in: ${names}.`,
+      `${TRACE_PHRASES.noPlugin} "${wanted}".${ADD_PLUGIN_PHRASES.builtIn}${use}: see "loupe connectors add-plugin". Built in: ${names}.`,
     )
   }
   if (otherMatch !== undefined)

@@ -186,6 +186,8 @@ export interface Finding {
   readonly text: string
   readonly fix?: string
   readonly setting?: string
+  /** True if the original connector on the Java worker does not need this. */
+  readonly isBuiltInOnly?: boolean
   /** The log that the server keeps for this connector. */
   readonly retainedBytes?: number
 }

@@ -1,3 +1,4 @@
+import { REJECTION_PHRASES } from '../../base/fixed-phrases.ts'
 import type { TopicMeterName, TopicMetrics } from '../../metrics/topic-metrics.ts'
 import type { KafkaError } from '../../wire/kafka-error.ts'
 import { recordErrorsOf } from './record-errors.ts'
@@ -9,11 +10,13 @@ const EXPECTED_ERRORS = /^(NOT_LEADER|UNKNOWN_TOPIC|CORRUPT_MESSAGE|KAFKA_STORAG
  * Maps error messages to meters. Different rejection reasons share an error code, so only the message distinguishes
  * them.
  */
-const METERS_BY_MESSAGE: readonly (readonly [RegExp, TopicMeterName])[] = [
-  [/needs a key/, 'NoKeyCompactedTopicRecords'],
-  [/magic|message format/, 'InvalidMagicNumberRecords'],
-  [/checksum/, 'InvalidMessageCrcRecords'],
-  [/offset|sequence/i, 'InvalidOffsetOrSequenceRecords'],
+const METERS_BY_MESSAGE: readonly (readonly [string, TopicMeterName])[] = [
+  [REJECTION_PHRASES.noKey, 'NoKeyCompactedTopicRecords'],
+  [REJECTION_PHRASES.oldFormat, 'InvalidMagicNumberRecords'],
+  ['magic', 'InvalidMagicNumberRecords'],
+  ['checksum', 'InvalidMessageCrcRecords'],
+  ['offset', 'InvalidOffsetOrSequenceRecords'],
+  ['sequence', 'InvalidOffsetOrSequenceRecords'],
 ]
 
 /** Updates the topic metrics for a rejected batch. `topic` is null if the topic does not exist. */
@@ -28,6 +31,6 @@ export function countRejectedBatch(
   if (!EXPECTED_ERRORS.test(errorName)) metrics.meters.FailedProduceRequests.mark(topic)
   if (errorName !== 'INVALID_RECORD' && errorName !== 'CORRUPT_MESSAGE') return
   const message = recordErrorsOf(error)[0]?.batchIndexErrorMessage ?? error.message
-  const matchingEntry = METERS_BY_MESSAGE.find(([pattern]) => pattern.test(message))
+  const matchingEntry = METERS_BY_MESSAGE.find(([phrase]) => message.toLowerCase().includes(phrase))
   if (matchingEntry !== undefined) metrics.meters[matchingEntry[1]].mark(topic)
 }

@@ -1,5 +1,7 @@
 /** Fills new partitions with the batches of a `.loupe` file, at their own offsets. No Kafka request can do that. */
+
 import fs from 'node:fs/promises'
+import { WRITTEN_DURING_LOAD } from '../../base/fixed-phrases.ts'
 import { describeError } from '../../base/logger.ts'
 import type { CopiedLog, CopyTask } from '../../cluster/control-messages.ts'
 import type { Partition } from '../../replication/partition.ts'
@@ -53,8 +55,7 @@ async function load(
   /** The broker serves requests between two steps. */
   const step = (change: () => void) => {
     if (log.isClosed) throw new KafkaError('KAFKA_STORAGE_ERROR', 'The topic was deleted during the load.')
-    if (log.logEndOffset !== nextOffset)
-      throw new KafkaError('OFFSET_OUT_OF_RANGE', 'A client has written to it during the load.')
+    if (log.logEndOffset !== nextOffset) throw new KafkaError('OFFSET_OUT_OF_RANGE', WRITTEN_DURING_LOAD)
     partition.checkLeadership(leaderEpoch)
     partition.idleFollowers.endAllIdle()
     change()

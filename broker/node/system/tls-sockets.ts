@@ -1,6 +1,8 @@
 /** TLS for the sockets of `node-network.ts`. `tls-client.ts` checks the servers of outgoing connections. */
+
 import type net from 'node:net'
 import tls from 'node:tls'
+import { NAMED_LIKE_CA } from '../../base/fixed-phrases.ts'
 import { NetworkError, type TlsIdentity, type TlsServerOptions } from '../../base/network.ts'
 import { SECOND_MS } from '../../base/units.ts'
 import { toDistinguishedName } from '../../security/distinguished-name.ts'
@@ -100,6 +102,7 @@ export function describeTlsFailure({
     const names = cert?.subjectaltname ?? message.replace(/^.*altnames?: /i, '')
     return `has a certificate for another host name (${names}): connect with a name from the certificate, or turn off host name verification`
   }
+  // Words of Node.
   const isClosedEarly = code === 'ECONNRESET' && message.includes('before secure TLS connection')
   return CLIENT_ERROR_HINTS.find(([pattern]) => pattern.test(isClosedEarly ? 'CLOSED' : code))?.[1] ?? null
 }
@@ -170,7 +173,7 @@ const SERVER_ERROR_HINTS: readonly (readonly [RegExp, string])[] = [
   ],
   [
     /DEPTH_ZERO_SELF_SIGNED/,
-    'sent a certificate that is self-signed, or has the same name as its CA. Unlike Java, Loupe then needs this certificate itself in its trust store. Give it another name than its CA',
+    `sent a certificate that is self-signed, or ${NAMED_LIKE_CA}. Unlike Java, Loupe then needs this certificate itself in its trust store. Give it another name than its CA`,
   ],
   [
     /SELF_SIGNED|UNABLE_TO|CERT_/,

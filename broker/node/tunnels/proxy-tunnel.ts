@@ -2,6 +2,7 @@
 
 import type net from 'node:net'
 import { type Duplex } from 'node:stream'
+import { KUBERNETES_CONTEXT } from '../../base/fixed-phrases.ts'
 import { NetworkError, type ProxyServer } from '../../base/network.ts'
 import { nodeHttp } from '../../http/node-http.ts'
 import { openKubernetesTunnel } from './kubernetes-tunnel.ts'
@@ -36,7 +37,7 @@ export async function openTunnel(proxy: ProxyServer, target: Target): Promise<Du
       socks5: address,
       http: address,
       ssh: `SSH server ${proxy.host}`,
-      kubernetes: `Kubernetes context ${proxy.host}`,
+      kubernetes: KUBERNETES_CONTEXT + proxy.host,
     }[proxy.type]
     throw new NetworkError(
       'PROXY',

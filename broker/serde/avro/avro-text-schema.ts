@@ -1,3 +1,4 @@
+import { TYPE_PHRASES } from '../../base/fixed-phrases.ts'
 import type { JsonValue } from '../json-text/exact-json.ts'
 import { definitionRef, type TextSchema } from '../text-schema.ts'
 import {
@@ -126,8 +127,7 @@ function describeBytes(type: PrimitiveType | FixedType): TextSchema {
   if (logical?.name === 'duration') return { type: 'string', description: 'duration', examples: ['P0M1DT0S'] }
   return {
     type: 'string',
-    description:
-      sizeBytes === 0 ? 'bytes, one character per byte' : `${sizeBytes} bytes, one character per byte`,
+    description: sizeBytes === 0 ? TYPE_PHRASES.avroBytes : `${sizeBytes} ${TYPE_PHRASES.avroBytes}`,
     examples: ['\u0000'.repeat(sizeBytes)],
   }
 }

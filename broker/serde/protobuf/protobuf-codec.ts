@@ -233,6 +233,7 @@ function tryEncode(type: protobuf.Type, node: JsonNode): Uint8Array | string {
 
 /** The messages of protobufjs that quote a value have the form `.FULL_NAME: PROBLEM: VALUE`. A key is no value. */
 function describeProblem(error: unknown): string {
+  // Words of the Protobuf library.
   return (error instanceof Error ? error.message : String(error))
     .replace(/^\./, '')
     .replace(/(?<=^\S+: (?!unknown field|duplicate field)[^:]+: |does not round-trip: ).*/s, (value) =>

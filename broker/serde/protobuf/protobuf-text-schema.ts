@@ -1,4 +1,5 @@
 import protobuf from 'protobufjs'
+import { TYPE_PHRASES } from '../../base/fixed-phrases.ts'
 import { definitionRef, type TextSchema } from '../text-schema.ts'
 
 /** Returns a JSON Schema that describes the ProtoJSON form of a message type. */
@@ -17,7 +18,7 @@ const WELL_KNOWN_TYPE_SCHEMAS: Readonly<Record<string, TextSchema>> = {
     description: 'timestamp',
     examples: ['2026-01-01T00:00:00Z'],
   },
-  Duration: { type: 'string', description: 'duration in seconds', examples: ['1.5s'] },
+  Duration: { type: 'string', description: TYPE_PHRASES.duration, examples: ['1.5s'] },
   FieldMask: { type: 'string', description: 'names of fields, separated by commas' },
   Empty: { type: 'object', properties: {} },
   Struct: { type: 'object', description: 'any JSON object' },

@@ -93,6 +93,7 @@ async function probe(
 const OTHER_SYNTAXES: readonly (readonly [RegExp, string])[] = [
   [/^(\S+) between (\S+) and (\S+)$/i, '$1 >= $2 and $1 <= $3'],
   [/^(\S+) is null$/i, '$1 = null or $1 missing'],
+  // Words of SQL.
   [/^(\S+) is not null$/i, '$1 != null and $1 exists'],
   [/^(\S+) i?like '%([^%']+)%'$/i, '$1 contains $2'],
   [/^([\w.@-]+): ?(\S.*)$/, '$1 = $2'],

@@ -76,6 +76,7 @@ export function parseJsonFile(text: string): unknown {
   try {
     return JSON.parse(json)
   } catch (error) {
+    // Words of V8.
     const position = /at position (\d+)/.exec(String(error))?.[1]
     const place = position === undefined ? '' : ` in line ${lineNumberAt(json, Number(position))}`
     throw new AppError(

@@ -135,10 +135,7 @@ function toPlan(previews: readonly ChangePreview[]) {
     })),
     notes: [
       ...previews
-        .map(
-          ({ consequence, isPermanent }) =>
-            `${consequence}${isPermanent && !/\bundo\b/.test(consequence) ? ' There is no undo.' : ''}`,
-        )
+        .map(({ consequence, isPermanent }) => `${consequence}${isPermanent ? ' There is no undo.' : ''}`)
         .filter(Boolean),
       ...listClusterWideNotes(previews),
     ],

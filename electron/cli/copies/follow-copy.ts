@@ -19,7 +19,7 @@ export async function followCopy(call: ClusterCall, id: string): Promise<number>
   const pause = () => void client.copy.control({ id, action: 'pause' }).catch(() => {}) // the stream reports a lost app
   terminal.signal.addEventListener('abort', pause, { once: true })
   if (terminal.signal.aborted) pause()
-  const { state, message, progress } = await (terminal.signal.aborted
+  const { state, message, remedy, progress } = await (terminal.signal.aborted
     ? waitForEnd(call, id)
     : terminal.withoutInterruption(() => waitForEnd(call, id)))
   clearTimeout(hintTimer)
@@ -31,9 +31,9 @@ export async function followCopy(call: ClusterCall, id: string): Promise<number>
     [{ state, ...progress.counts, id }],
   )
   if (message !== null) terminal.note(message)
-  if (state === 'paused' || (state === 'failed' && !message?.includes('Start a new copy.')))
+  if (state === 'paused' || (state === 'failed' && remedy !== 'new-copy'))
     terminal.note(
-      `To continue where it stopped, repeat the command with --resume ${id}${message?.startsWith('Stopped at') ? ' and a higher --max-skipped' : ''}`,
+      `To continue where it stopped, repeat the command with --resume ${id}${remedy === 'more-skips' ? ' and a higher --max-skipped' : ''}`,
     )
   return state === 'done' && skipped.length === 0 ? 0 : EXIT_CODES.failed
 }

@@ -157,10 +157,13 @@ async function* runStatement(query: AuditQuery, cluster: AuditedCluster) {
     )
     const [row = []] = (yield* cluster.query(`SELECT ${counts.join(', ')}`)).rows
     const emptyTopics = new Set(topics.filter((_, index) => row[index] === '0'))
-    const [, side, field] =
-      /^The column (in|out)\.(.+) does not exist\. Only another/.exec(error.message) ?? []
+    const { table: side, missingColumn: field } = error.detail
     for (const { topic, role } of query.sources) {
-      if (field === undefined || role !== (side === 'in' ? 'input' : 'output') || emptyTopics.has(topic))
+      if (
+        typeof field !== 'string' ||
+        role !== (side === 'in' ? 'input' : 'output') ||
+        emptyTopics.has(topic)
+      )
         continue
       const { columns } = yield* cluster.query(`SELECT * FROM ${quoteIdentifier(topic)} LIMIT 1`)
       if (columns.some(({ name }) => name.toLowerCase() === field.toLowerCase())) continue

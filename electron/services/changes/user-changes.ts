@@ -11,8 +11,6 @@ import { APPLIED } from '../shared/changes/outcome.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 
-const NO_UNDO_WARNING = 'You cannot undo this.'
-
 const LOST_PASSWORD_MESSAGE =
   'Enter the password again. Loupe has restarted, and it does not save user passwords.'
 
@@ -28,7 +26,7 @@ export const setPassword: ChangeHandler<Extract<ClusterChange, { type: 'setPassw
         property: mechanism,
         before: getMechanisms(user).includes(mechanism) ? 'old' : null,
         after: 'new password',
-        consequence: `${exists ? `${NO_UNDO_WARNING} ` : ''}Clients need this password the next time they connect.`,
+        consequence: 'Clients need this password the next time they connect.',
         risk: describeOwnLogin({ user, mechanism }, context),
         isPermanent: exists,
         command: buildUserConfigCommand(context, user, ['--add-config', `${mechanism}=[password=PASSWORD]`]),
@@ -64,7 +62,7 @@ export const deleteUser: ChangeHandler<Extract<ClusterChange, { type: 'deleteUse
         property: 'passwords',
         before: mechanisms.join(', ') || null,
         after: null,
-        consequence: `${NO_UNDO_WARNING} Clients can no longer connect as this user. This step deletes no ACL or quota.`,
+        consequence: 'Clients can no longer connect as this user. This step deletes no ACL or quota.',
         risk: describeOwnLogin({ user }, context),
         isPermanent: true,
         command: mechanisms

@@ -100,11 +100,12 @@ export function createConnectService(
       const call = open(input, context)
       if (!(await call.rest.describeWorker()).isLoupe) return []
       const body = { config: await prepareDraft(call, input.config) }
-      const Reply = z.object({ findings: z.array(ServerFinding) })
+      const Reply = z.object({
+        findings: z.array(ServerFinding.extend({ isBuiltInOnly: z.boolean().optional() })),
+      })
       const { findings } = await call.rest.request(Reply, { method: 'POST', path: 'loupe/inspect', body })
-      // Debezium keeps a history of schemas instead.
       const isOriginal = input.config['loupe.runtime'] === 'java'
-      return findings.filter(({ text }) => !(isOriginal && text.startsWith('binlog_row_metadata is')))
+      return findings.flatMap(({ isBuiltInOnly, ...finding }) => (isOriginal && isBuiltInOnly ? [] : finding))
     },
     preview: (input, context) =>
       withAppErrors('The preview', () =>

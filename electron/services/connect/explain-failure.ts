@@ -1,10 +1,10 @@
 /** Explains the stack trace of a failed connector or task. A trace starts with a generic wrapper; its cause is at the end. */
+import { TRACE_PHRASES } from '#broker/base/fixed-phrases'
 import { keepFirstLineOfQuotes } from '#broker/base/quoted-text'
 import type { ConfigFix, ConnectorConfig, ConnectorFailure } from '#contract/connect'
 import { asSentence } from '../shared/runtime/sentence.ts'
 
 const MAX_CAUSE_CHARACTERS = 400
-const RECORD_FAILURE = /^(A record|The record at offset \d+ of \S+) failed in /
 
 /** The fixes are candidates for `findRepairs`. */
 type Explanation = Pick<ConnectorFailure, 'cause' | 'advice'> & { readonly fixes: readonly ConfigFix[] }
@@ -17,23 +17,34 @@ interface Facts {
   readonly messages: string
 }
 
-/** The first pattern that matches a message of the trace wins. Without a `cause`, the innermost message is the cause. */
-const RULES: readonly (readonly [RegExp, (facts: Facts) => Partial<Explanation>])[] = [
+/** A pattern has the words of Java's Connect, its plugins or a database. A phrase is Loupe's. */
+type Rule = readonly [
+  signs: RegExp | readonly (RegExp | string)[],
+  explain: (facts: Facts) => Partial<Explanation>,
+]
+
+/** The first rule with a sign in a message of the trace wins. Without a `cause`, the innermost message is the cause. */
+const RULES: readonly Rule[] = [
   [
-    /to NONE\.$|Schema being registered is incompatible/m,
+    // Words of Confluent's registry.
+    [TRACE_PHRASES.schemaRefused, /Schema being registered is incompatible/],
     ({ messages }) => ({
       advice: `Undo the change of the schema. Or, if its readers can take the new schema, set the compatibility of ${/(?:The schema for |for subject "?)([^\s",;]+)/.exec(messages)?.[1] ?? 'the subject'} to NONE. Then restart.`,
     }),
   ],
   [
-    / Ask an administrator to run: /,
+    [TRACE_PHRASES.needsAdministrator],
     ({ messages }) => {
-      const [, cause = '', advice = ''] = /(The publication .{1,200}) (Ask an .*)/.exec(messages) ?? []
-      return cause === '' ? {} : { cause, advice: `${advice}; then restart.` }
+      const line = messages.split('\n').findLast((each) => each.includes(TRACE_PHRASES.needsAdministrator))
+      const [cause = '', statement] = line?.split(TRACE_PHRASES.needsAdministrator) ?? []
+      return {
+        cause: readInnermostMessage([cause.trim()]),
+        advice: `${TRACE_PHRASES.needsAdministrator}${statement}; then restart.`,
+      }
     },
   ],
   [
-    /requires "schema" and "payload"|not an envelope of "schema"/,
+    [TRACE_PHRASES.noEnvelope, /requires "schema" and "payload"/],
     ({ subject }) => ({
       cause: `${subject} is plain JSON, but the converter expects an envelope with "schema" and "payload".`,
       advice: 'Read the records without a schema. A sink that needs a schema cannot use them.',
@@ -47,7 +58,7 @@ const RULES: readonly (readonly [RegExp, (facts: Facts) => Partial<Explanation>]
     }),
   ],
   [
-    /JsonParseException|Converting byte\[\] to Kafka Connect data failed|not (valid )?JSON/,
+    [TRACE_PHRASES.noJson, /JsonParseException|Converting byte\[\] to Kafka Connect data failed/],
     ({ subject }) => ({
       cause: `${subject} is not JSON, but the converter expects JSON.`,
       advice: 'Choose the converter that fits the topic. The preview under Configuration suggests one.',
@@ -71,11 +82,11 @@ const RULES: readonly (readonly [RegExp, (facts: Facts) => Partial<Explanation>]
     }),
   ],
   [
-    /Java worker ran out/,
+    [TRACE_PHRASES.javaOutOfMemory],
     () => ({ advice: 'Give it more memory under New connector, Java settings. Then restart.' }),
   ],
   [
-    /NoClassDefFound|because it needs the class/,
+    [`${TRACE_PHRASES.pluginNeeds}the class`, /NoClassDefFound/],
     ({ messages }) => ({
       cause: `The plugin needs the class ${/(?:NoClassDefFoundError:|needs the class) (?:Could not initialize class )?([\w./$]*\w)/.exec(messages)?.[1]?.replaceAll('/', '.')}, which it cannot load.`,
       advice: 'Add the jar with this class to the plugin. Then restart.',
@@ -87,6 +98,7 @@ const RULES: readonly (readonly [RegExp, (facts: Facts) => Partial<Explanation>]
   ],
   [/wal_level/, () => ({ advice: 'Run ALTER SYSTEM SET wal_level = logical, and restart PostgreSQL.' })],
   [
+    // Words of PostgreSQL.
     /replication slot .{0,200} is active/i,
     () => ({ advice: 'Another connector uses this slot. Give each connector its own slot.name.' }),
   ],
@@ -101,7 +113,7 @@ const RULES: readonly (readonly [RegExp, (facts: Facts) => Partial<Explanation>]
     () => ({ advice: 'Add an ACL for the user of the worker. Then restart.' }),
   ],
   [
-    /ClassNotFound|Failed to find any class|No suitable driver|has no plugin/,
+    [TRACE_PHRASES.noPlugin, /ClassNotFound|Failed to find any class|No suitable driver/],
     () => ({ advice: 'Correct the class name, or install the plugin or driver on every worker.' }),
   ],
   [
@@ -119,6 +131,7 @@ const RULES: readonly (readonly [RegExp, (facts: Facts) => Partial<Explanation>]
     }),
   ],
   [
+    // Words of PostgreSQL.
     /cross-database references are not implemented/,
     ({ messages, isSink }) => {
       const table = /not implemented: "?[^\s"]*\.([\w$-]+)/.exec(messages)?.[1]
@@ -148,7 +161,9 @@ export function explainFailure(
     isSink: type === 'sink',
     subject: isKey ? 'The key' : 'The record',
   }
-  const known = RULES.find(([pattern]) => pattern.test(messages))?.[1](facts) ?? {}
+  const isInTrace = (sign: RegExp | string) =>
+    typeof sign === 'string' ? messages.includes(sign) : sign.test(messages)
+  const known = RULES.find(([signs]) => [signs].flat().some(isInTrace))?.[1](facts) ?? {}
   const isRecordError =
     /Tolerance exceeded|DataException/.test(messages) && config['errors.tolerance'] !== 'all'
   const fixes = [...(known.fixes ?? []), ...(isRecordError ? [toSkipFix(facts)] : [])]
@@ -179,6 +194,7 @@ function toSkipFix({ config, isSink }: Facts): ConfigFix {
 }
 
 function splitCauses(trace: string): string[] {
+  // Words of Java.
   return trace
     .replace(/^[ \t]+(at |\.\.\. \d+ ).*\n?/gm, '')
     .split(/^Caused by: /m)
@@ -197,7 +213,11 @@ function readInnermostMessage(causes: readonly string[]): string {
   const innermost = messages.at(-1) ?? 'The worker reports no cause'
   // A message that repeats the cause adds who has answered, or the column. The failure names its record elsewhere.
   const wrappers = messages.filter((each) => each.indexOf(innermost) > 0)
-  const fullest = wrappers.find((each) => each.length <= MAX_CAUSE_CHARACTERS && !RECORD_FAILURE.test(each))
+  const fullest = wrappers.find(
+    (each) =>
+      each.length <= MAX_CAUSE_CHARACTERS &&
+      !(each.includes(TRACE_PHRASES.recordFailed) && /^(A|The) record /.test(each)),
+  )
   // Masking can hide a whole quote, so any words around it are better.
   const isQuote = innermost.startsWith('⟦') && innermost.endsWith('⟧')
   const message = fullest ?? ((isQuote && wrappers.at(-1)) || innermost)

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { needsOriginal, offerLocalhost, offerOriginal } from './find-offers.ts'
+import { hasOriginal, offerLocalhost, offerOriginal } from './find-offers.ts'
 
 it('replaces only the container names that do not resolve', async () => {
   const config = {
@@ -19,13 +19,11 @@ it('replaces only the container names that do not resolve', async () => {
   expect(await offerLocalhost(config, async () => true)).toEqual([])
 })
 
-it('offers the original for a refusal, and not for a mistake', () => {
+it('offers an original only for a connector that has one, and does not run it yet', () => {
   const config = { 'connector.class': 'PostgresConnector' }
-  expect(needsOriginal(config, ['Loupe does not support the setting converters.'])).toBe(true)
-  expect(
-    needsOriginal(config, ['binlog_row_metadata is MINIMAL. Run SET PERSIST binlog_row_metadata = FULL.']),
-  ).toBe(true)
-  expect(needsOriginal(config, ['The setting topic.prefix is required.'])).toEqual(false)
+  expect(hasOriginal(config)).toBe(true)
+  expect(hasOriginal({ ...config, 'loupe.runtime': 'java' })).toBe(false)
+  expect(hasOriginal({ 'connector.class': 'FileStreamSource' })).toBe(false)
 })
 
 it('keeps a column hidden when the original takes over, and names the missing plugin', () => {
@@ -47,8 +45,7 @@ it('keeps a column hidden when the original takes over, and names the missing pl
 
 it('offers the original for MariaDB if the server is one', () => {
   const worker = { converters: {}, javaClasses: [], bootstrapServers: 'localhost:9094' }
-  const error = 'binlog_row_metadata is NO_LOG. Run SET GLOBAL binlog_row_metadata = FULL, and put it into…'
-  expect(offerOriginal({ 'connector.class': 'MySqlConnector' }, worker, [error])).toMatchObject({
+  expect(offerOriginal({ 'connector.class': 'MySqlConnector' }, worker, 'MariaDbConnector')).toMatchObject({
     plugins: [expect.stringContaining('debezium-connector-mariadb')],
     settings: { 'connector.class': 'io.debezium.connector.mariadb.MariaDbConnector' },
   })

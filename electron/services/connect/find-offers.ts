@@ -11,8 +11,6 @@ const LOOKUP_TIMEOUT_MS = 2_000
 const HOST = String.raw`(?:[a-z][\w-]*|host\.docker\.internal)(?=:\d+(?:$|[/?;,])|$|[/?;,])`
 const HOST_IN_URL = new RegExp(String.raw`(?<=://(?:[^/@\s]*@)?)${HOST}`, 'gi')
 const HOST_IN_LIST = new RegExp(String.raw`(?=[a-z])(?<=^|,\s*)${HOST}`, 'gi')
-const REFUSAL =
-  /Loupe (does not support|has no (plugin|other drivers))|^In Loupe|is a Java plugin, which|^binlog_row_metadata is/
 const CLASS_SETTING = /^(connector\.class|\w+\.converter|transforms\.[^.]+\.type)$/
 const HISTORY = 'schema.history.internal.kafka'
 
@@ -44,12 +42,12 @@ export async function offerLocalhost(
     : [{ label: 'Use localhost', reason, settings: Object.fromEntries(entries) }]
 }
 
-/** True if only the built-in connector refuses the config. */
-export function needsOriginal(config: ConnectorConfig, errors: readonly string[]): boolean {
+/** True if the config would run in a built-in connector that has an original in Java. */
+export function hasOriginal(config: ConnectorConfig): boolean {
   const hasNoOriginal = /^(loupe\.|org\.apache\.kafka\.|Http|Folder|FileStream|Mirror)/.test(
     config['connector.class'] ?? '',
   )
-  return !hasNoOriginal && config['loupe.runtime'] !== 'java' && errors.some((text) => REFUSAL.test(text))
+  return !hasNoOriginal && config['loupe.runtime'] !== 'java'
 }
 
 /** Offers the Java worker, with the plugins that it lacks, and the settings that keep the meaning of the config there. */
@@ -60,11 +58,9 @@ export function offerOriginal(
     readonly javaClasses: readonly string[]
     readonly bootstrapServers: string
   },
-  errors: readonly string[] = [],
+  originalClass?: string,
 ): ConfigFix {
-  // Java's MySqlConnector refuses MariaDB. Only for that server does the check of the log advise SET GLOBAL.
-  const isMariaDb = errors.some((text) => text.includes('Run SET GLOBAL binlog_'))
-  const original = isMariaDb ? { ...draft, 'connector.class': 'MariaDbConnector' } : draft
+  const original = originalClass === undefined ? draft : { ...draft, 'connector.class': originalClass }
   const { config } = toPortableConfig(original, worker.converters)
   const classNames = Object.entries(config).flatMap(([name, value]) =>
     CLASS_SETTING.test(name) ? value : [],

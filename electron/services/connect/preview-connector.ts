@@ -2,7 +2,9 @@
  * Previews a config. A Java worker has no preview, so the built-in runtime simulates the converters and transforms of
  * its sinks, on records from the real topics.
  */
+
 import { z } from 'zod'
+import { ONLY_IN_JAVA, TRANSFORM_LABEL } from '#broker/base/fixed-phrases'
 import { describeError } from '#broker/base/logger'
 import { MASK } from '#broker/base/mask'
 import { splitList } from '#broker/ecosystem/connect/index'
@@ -91,7 +93,7 @@ export async function previewConnector(
     })
     return run({ ...prepared, name: prepared['name'] || 'preview' }, null).catch((error: unknown) => {
       if (!isSink || !(error instanceof AppError) || error.code !== 'invalid-input') throw error
-      return error.message.startsWith('Not simulated')
+      return error.message === ONLY_IN_JAVA
         ? simulate(call, { config: toDraft(config), samples, choices: [], builtIn: call.rest })
         : run(toDraft(prepared), 'The sink is left out until its settings are valid.')
     })
@@ -175,7 +177,7 @@ async function simulate(
     samples: samples.map(toSampleJson),
   })
   const skippedSteps = skippedAliases.map(
-    (alias) => ({ label: `the transform ${alias}`, outcome: 'not-simulated' }) as const,
+    (alias) => ({ label: TRANSFORM_LABEL + alias, outcome: 'not-simulated' }) as const,
   )
   return {
     warnings,

@@ -2,8 +2,9 @@
 
 import { z } from 'zod'
 import type { KafkaClient } from '#broker'
+import { SNAPSHOT_ADVICE } from '#broker/base/fixed-phrases'
 import { quoteForeign, quoteJavaTrace } from '#broker/base/quoted-text'
-import { checkConfig } from '#broker/ecosystem/connect/index'
+import { checkConfig, JAVA_DIFFERENCES } from '#broker/ecosystem/connect/index'
 import { nullIfNotFound } from '#broker/http/service-error'
 import { approximate, type Caveat, mergeCaveats } from '#contract/caveat'
 import {
@@ -123,6 +124,9 @@ function toConnector(
   const type = info?.type ?? 'unknown'
   const hide = (text: string) => connect.hide(text, config)
   const isJava = extras?.some((task) => task.isJava) ?? true
+  const isAboutJava = (warning: string) =>
+    Object.values(JAVA_DIFFERENCES).some(({ text }) => warning.endsWith(text)) ||
+    checkConfig(config).some((remark) => remark.isAboutJava && remark.message === warning)
   const toFailure = (source: string | null | undefined, record: ConnectorFailure['record']) => {
     // The cause is cut out of the trace, so it needs the marks too.
     const trace = hide(address.masking && source ? quoteTrace(source, isJava) : (source ?? ''))
@@ -141,7 +145,7 @@ function toConnector(
       changedCount: extra?.changedCount ?? null,
       unflushedCount: extra?.unflushedCount ?? null,
       restartCount: extra?.restartCount ?? null,
-      caveats: (extra?.warnings ?? []).map((text) => toCaveat(hide(text))),
+      caveats: (extra?.warnings ?? []).map((text) => toCaveat(hide(text), isAboutJava(text))),
       log: (extra?.log ?? []).map(({ timeMs, text }) => ({ timeMs, text: hide(text) })),
     }
   })
@@ -167,8 +171,8 @@ function toConnector(
     caveats: mergeCaveats([
       ...tasks.flatMap(({ caveats }) => caveats),
       // A Java worker warns of nothing, and there an ignored setting can publish what it should hide.
-      ...(extras === null ? checkConfig(config) : []).flatMap(({ level, message }) =>
-        level === 'warning' ? toCaveat(hide(message)) : [],
+      ...(extras === null ? checkConfig(config) : []).flatMap((remark) =>
+        remark.level === 'warning' ? toCaveat(hide(remark.message), remark.isAboutJava) : [],
       ),
       ...(connectorState === 'RUNNING' &&
       extras === null &&
@@ -189,8 +193,12 @@ function toConnector(
 }
 
 /** A worker stores its warnings as text. */
-function toCaveat(text: string): Caveat {
-  return approximate(text.includes('On Java, ') ? 'differs' : 'reported', text)
+function toCaveat(text: string, isAboutJava: boolean): Caveat {
+  const snapshotTable = text.split(SNAPSHOT_ADVICE)[1]?.slice(0, -1)
+  return {
+    ...approximate(isAboutJava ? 'differs' : 'reported', text),
+    ...(snapshotTable && { data: { snapshotTable } }),
+  }
 }
 
 /** A Java worker can also report a bare message. */

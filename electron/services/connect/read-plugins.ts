@@ -6,7 +6,7 @@ import { AppError } from '#contract/errors'
 import type { ConnectClient } from '../shared/connect/connect-client.ts'
 import { listRemarks, readWorkerConverters, toCaveat, toFix } from './compare-with-java.ts'
 import { type ConnectCall, prepareDraft } from './connect-call.ts'
-import { needsOriginal, offerLocalhost, offerOriginal } from './find-offers.ts'
+import { hasOriginal, offerLocalhost, offerOriginal } from './find-offers.ts'
 
 const Plugins = z.array(z.object({ class: z.string(), type: z.string(), version: z.string().nullish() }))
 
@@ -28,6 +28,8 @@ const Value = z.object({
   recommended_values: z.array(z.string()),
   errors: z.array(z.string().nullable()),
   warnings: z.array(z.string()).optional(),
+  harmless_warnings: z.array(z.string()).optional(),
+  unsupported: z.object({ original_class: z.string().nullable() }).optional(),
   visible: z.boolean(),
 })
 const Validation = z.object({
@@ -67,7 +69,8 @@ export async function validateDraft(call: ConnectCall, draft: ConnectorConfig) {
       ],
     }
   })
-  const errors = settings.flatMap((setting) => setting.errors)
+  const [unsupported] = result.unsupported ?? []
+  const original = unsupported?.original_class ?? undefined
   const fixes = remarks.flatMap((remark) => (remark.level === 'warning' && toFix(remark)) || [])
   return {
     settings,
@@ -75,8 +78,8 @@ export async function validateDraft(call: ConnectCall, draft: ConnectorConfig) {
     caveats: settings.flatMap(({ caveats }) => caveats),
     offers: [
       ...localhost,
-      ...(converters !== null && needsOriginal(draft, errors)
-        ? [offerOriginal(draft, { converters, ...(await readJavaFacts(call)) }, errors)]
+      ...(converters !== null && unsupported !== undefined && hasOriginal(draft)
+        ? [offerOriginal(draft, { converters, ...(await readJavaFacts(call)) }, original)]
         : []),
       // The settings of one converter share their fix.
       ...new Map(fixes.map((fix) => [JSON.stringify(fix.settings), fix])).values(),
@@ -113,6 +116,7 @@ export async function validateConfig(call: ConnectCall, draft: ConnectorConfig) 
     return {
       settings: [...new Map(settings.map((setting) => [setting.name, setting])).values()],
       problem: null,
+      unsupported: configs.flatMap(({ value }) => value?.unsupported ?? []),
     }
   } catch (error) {
     if (!(error instanceof AppError) || ['not-connected', 'timeout'].includes(error.code)) throw error
@@ -140,9 +144,7 @@ function toSetting(
     choices: value?.recommended_values ?? [],
     errors: value?.errors.map((text) => hide(text ?? 'Invalid value.')) ?? [],
     caveats: (value?.warnings ?? []).map((text) =>
-      / has no effect in Loupe\.$|, and is read as that\.$/.test(text)
-        ? advice(text, 'ignored')
-        : approximate('ignored', text),
+      value?.harmless_warnings?.includes(text) ? advice(text, 'ignored') : approximate('ignored', text),
     ),
     fix: null,
   }

@@ -1,8 +1,10 @@
 /** The steps that check whether a broker is reachable. */
+
 import dns from 'node:dns/promises'
 import { isIP } from 'node:net'
 import type { ClientAccess, KafkaClientOptions } from '#broker'
 import type { Clock } from '#broker/base/clock'
+import { KUBERNETES_CONTEXT } from '#broker/base/fixed-phrases'
 import { describeError } from '#broker/base/logger'
 import { type NetworkConnection, NetworkError, UnknownCertificateError } from '#broker/base/network'
 import { parseAddress } from '#broker/net/parse-address'
@@ -43,7 +45,8 @@ export async function runStep(
     if (unknown !== null)
       return { ...toTestStep('failed', asSentence(unknown.message)), certificate: unknown.certificate }
     const reason = asSentence(describeError(error))
-    const namesCause = reason.includes('(ssl.') || reason.startsWith('The Kubernetes context')
+    // A message that names the setting to change, or that quotes kubectl, needs no general advice.
+    const namesCause = reason.includes('(ssl.') || reason.includes(KUBERNETES_CONTEXT)
     const isSilent = HANDSHAKE_STEPS.has(description.step) && / within \d+ ms/.test(reason)
     const advice = isSilent ? SILENCE_ADVICE : ADVICE[description.step]
     return toTestStep('failed', namesCause ? reason : `${reason} ${advice}`.trim())

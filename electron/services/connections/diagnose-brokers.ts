@@ -2,7 +2,9 @@
  * Finds out why the brokers of a cluster do not respond. Each broker is checked separately, and the checks run in
  * parallel.
  */
+
 import { type ClientAccess, KafkaClient } from '#broker'
+import { NO_BROKER } from '#broker/base/fixed-phrases'
 import { describeError } from '#broker/base/logger'
 import { apiVersions } from '#broker/wire/generated/api-versions'
 import type { BrokerDiagnosis, TestStep } from '#contract/connections'
@@ -74,7 +76,9 @@ async function requestApiVersions({ runtime, signal }: StepContext, address: str
     // shows it.
     throw new AppError(
       'not-connected',
-      describeError(cause).replace(/^No broker could be reached: \S+: /, ''),
+      describeError(cause)
+        .split(NO_BROKER)[1]
+        ?.replace(/^\S+: /, '') ?? describeError(cause),
       { cause },
     )
   } finally {

@@ -7,7 +7,7 @@ import { describeError, type Logger } from '#broker/base/logger'
 import { MAX_OUTAGE_MS } from '#broker/http/wait-out-outage'
 import { systemRandom } from '#broker/node/system/system-random'
 import { listMessages } from '#contract/caveat'
-import type { Copy, CopyProgress, CopyState } from '#contract/copy'
+import { type Copy, type CopyProgress, CopyRemedy, type CopyState } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import type { JobContext, JobRunner } from '../shared/runtime/job-runner.ts'
@@ -37,6 +37,7 @@ export class CopyJob {
   readonly #options: CopyJobOptions
   readonly #wakeUp = new ChangeNotifier()
   #progress: CopyProgress
+  #remedy: Copy['remedy']
   #wish: 'run' | 'pause' | 'cancel' | 'close' = 'run'
   #job: { readonly id: string; whenEnded: Promise<unknown> } | null = null
   #stopRun: (() => void) | null = null
@@ -57,6 +58,7 @@ export class CopyJob {
       startedAtMs,
       message,
       state: this.isInterrupted ? 'paused' : this.stored.state,
+      ...(this.#remedy && { remedy: this.#remedy }),
       progress: this.#progress,
     }
   }
@@ -155,6 +157,7 @@ export class CopyJob {
           if (outage.readCount !== readCount)
             outage = { sinceMs: clock.monotonicMs(), readCount, retryCount: 0 }
           const reason = asSentence(describeError(error))
+          this.#remedy = CopyRemedy.safeParse(error instanceof AppError && error.detail['remedy']).data
           if (!isTemporary(error) || clock.monotonicMs() - outage.sinceMs > MAX_OUTAGE_MS)
             throw new AppError('broker-error', this.#end('failed', `${reason} ${this.#describeCounts()}`), {
               cause: error,

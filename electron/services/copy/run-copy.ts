@@ -8,6 +8,7 @@ import { silentLogger } from '#broker/base/logger'
 import { Masker } from '#broker/serde/masker'
 import type { CopySpeed } from '#contract/copy'
 import { AppError } from '#contract/errors'
+import { cannotResume } from './cannot-resume.ts'
 import { type Checkpoint, type CheckpointStore, openCheckpoints } from './checkpoint.ts'
 import { createLineConverter } from './files/export-line.ts'
 import { openFileWriter } from './files/file-writer.ts'
@@ -61,10 +62,7 @@ export class CopyRun {
     const { target, source, speed } = call.spec
     const store = openCheckpoints(call.checkpointFile, silentLogger)
     if (store.value === null)
-      throw new AppError(
-        'not-found',
-        'The saved position of the copy is missing or damaged. Start a new copy.',
-      )
+      throw cannotResume('not-found', 'The saved position of the copy is missing or damaged.')
     const { committed } = store.value
     if (target.type === 'file' && committed.isComplete && !existsSync(partialPath(target.path)))
       return yield toEvent(committed)
@@ -90,10 +88,7 @@ export class CopyRun {
         'fingerprint' in opened.reader &&
         opened.reader.fingerprint !== call.decisions.sourceId
       )
-        throw new AppError(
-          'invalid-input',
-          `${source.path} has changed since the copy started. Start a new copy.`,
-        )
+        throw cannotResume('invalid-input', `${source.path} has changed since the copy started.`)
       return opened
     }
     try {
@@ -148,7 +143,8 @@ export class CopyRun {
       } catch (error) {
         if (!this.isStopReason(error) && !(error instanceof SkipLimitError)) throw error
         yield await ledger.commit(false)
-        if (error instanceof SkipLimitError) throw new AppError('invalid-input', error.message)
+        if (error instanceof SkipLimitError)
+          throw new AppError('invalid-input', error.message, { detail: { remedy: 'more-skips' } })
         return
       }
       const last = await ledger.commit(isComplete)

@@ -1,9 +1,10 @@
 /** Looks up the target topic and its cluster, and creates the topic. */
+
 import { type KafkaClient, KafkaError, systemRuntime } from '#broker'
 import { findCoordinator } from '#broker/wire/generated/find-coordinator'
 import { COPY_ID_PREFIX } from '#contract/copy'
-import { AppError } from '#contract/errors'
 import { waitForLeaders } from '../shared/cluster/wait-for-leaders.ts'
+import { cannotResume } from './cannot-resume.ts'
 
 /** Maximum number of partitions that a file can make Loupe create. */
 export const MAX_NEW_PARTITIONS = 1_000
@@ -111,9 +112,9 @@ export function requireSameTopic(
   { name, topicId }: { readonly name: string; readonly topicId: string | null },
 ): TopicFacts {
   if (facts !== null && (topicId === null || facts.topicId === topicId)) return facts
-  throw new AppError(
+  throw cannotResume(
     'not-found',
-    `The target topic ${name} was deleted, and with it the records that were copied. Start a new copy.`,
+    `The target topic ${name} was deleted, and with it the records that were copied.`,
   )
 }
 

@@ -1,4 +1,5 @@
 /** Writes records to a topic, in transactions if the cluster has them. */
+
 import { setTimeout } from 'node:timers/promises'
 import {
   type BatchRecord,
@@ -10,8 +11,8 @@ import {
 import { RefusedRecordError } from '#broker/client/producer/produce-response'
 import type { CompressionName } from '#broker/wire/compression/codec'
 import { COPY_ID_PREFIX } from '#contract/copy'
-import { AppError } from '#contract/errors'
 import { asSentence } from '../shared/runtime/sentence.ts'
+import { cannotResume } from './cannot-resume.ts'
 import type { Checkpoint } from './checkpoint.ts'
 import type { TopicConfigs } from './target-topic.ts'
 import { RefusalError, type Writer } from './writer.ts'
@@ -122,8 +123,8 @@ async function findLastCommit(
   if (sequence === pending.sequence) return { ...pending, lastTransaction: sequence }
   if (sequence === committed.lastTransaction) return committed
   const [least, most] = [committed, pending].map(({ progress }) => progress.counts.written)
-  throw new AppError(
+  throw cannotResume(
     'not-found',
-    `The group ${groupId} has expired or was deleted, so Loupe cannot tell whether ${least} or ${most} records were written. Start a new copy.`,
+    `The group ${groupId} has expired or was deleted, so Loupe cannot tell whether ${least} or ${most} records were written.`,
   )
 }

@@ -1,4 +1,5 @@
 /** Lists the fields of a schema with their types, for the columns of the records table. */
+import { TYPE_PHRASES } from '#broker/base/fixed-phrases'
 import { followPointer } from '#broker/serde/json-text/exact-json'
 import type { SchemaCodec, SchemaText } from '#broker/serde/schema-codec'
 import type { TextSchema } from '#broker/serde/text-schema'
@@ -80,7 +81,7 @@ function describeType(schema: TextSchema): Omit<DeclaredField, 'path'> {
   const names = [schema.type ?? []].flat().filter((name) => name !== 'null')
   const { format = '', description = '' } = schema
   if (schema.enum !== undefined) return { kind: 'enum', type: 'enum' }
-  if (description.endsWith('duration in seconds')) return { kind: 'text', type: 'duration' }
+  if (description.endsWith(TYPE_PHRASES.duration)) return { kind: 'text', type: 'duration' }
   if (format === 'date-time') return { kind: 'time', type: 'time' }
   if (/^(date|time|uuid)/.test(format))
     return {
@@ -102,6 +103,6 @@ function describeType(schema: TextSchema): Omit<DeclaredField, 'path'> {
   if (name === 'array' || name === 'boolean') return { kind: name, type: name }
   return {
     kind: name === 'string' ? 'text' : 'mixed',
-    type: /(^| )(base64|bytes, one character per byte)$/.test(description) ? 'bytes' : name,
+    type: ['base64', TYPE_PHRASES.avroBytes].some((end) => description.endsWith(end)) ? 'bytes' : name,
   }
 }

@@ -2,6 +2,7 @@
 
 import { z } from 'zod'
 import { type Clock, delay } from '#broker/base/clock'
+import { MIRROR_GAP_PHRASES } from '#broker/base/fixed-phrases'
 import { describeError } from '#broker/base/logger'
 import { partitionKey } from '#broker/base/partition-key'
 import { toSiblingConfig } from '#broker/ecosystem/connect/index'
@@ -35,9 +36,6 @@ import type { MirrorCall, SideAddress, TargetNote, workerContract } from './work
 
 const MAX_FINDINGS = 50
 const LEVELS = ['error', 'warning', 'ok']
-/** The lines in the log of Loupe's source connector that tell of gaps and replaced topics. */
-const GAP_LOG_LINE =
-  /^Gap in |was deleted (and created again )?on |was truncated or replaced|has gone back in time/
 
 const StoredOffset = z.object({
   partition: z.object({ cluster: z.string(), topic: z.string(), partition: z.number() }),
@@ -162,7 +160,7 @@ export function createMirrorService(dependencies: MirrorDependencies): AppServic
         isLoupe ? services().connect.describe({ ...input, connector: mirror.connector }, context) : null,
       ])
       const gaps = (details?.tasks ?? []).flatMap(({ log }) =>
-        log.filter(({ text }) => GAP_LOG_LINE.test(text)),
+        log.filter(({ text }) => Object.values(MIRROR_GAP_PHRASES).some((phrase) => text.includes(phrase))),
       )
       const findings = [
         ...status.findings,

@@ -80,13 +80,22 @@ export async function loadCsv(
       ? `Line ${lastRow.line} looks like a total, but counts as a row.`
       : null,
     ...copy.describeChanges(),
-    ...types.map(({ name, note }) => note && `The column ${name} ${note}`),
   ]
   return {
     select: `SELECT ${types.map(({ name, expression }) => `${expression} AS ${quoteIdentifier(name)}`).join(', ')} FROM ${source}`,
     columnNames,
     files: [copyFile],
-    caveats: notes.flatMap((note) => (note ? approximate('assumed', note) : [])),
+    caveats: [
+      ...notes.flatMap((note) => (note ? approximate('assumed', note) : [])),
+      ...types.flatMap(({ name, note, expression }) =>
+        note
+          ? {
+              ...approximate('assumed', `The column ${name} ${note}`),
+              ...(expression === quoteIdentifier(name) && { data: { textColumn: name } }),
+            }
+          : [],
+      ),
+    ],
   }
 }
 

@@ -86,7 +86,7 @@ export async function loadTopic(options: LoadTopicOptions): Promise<LoadedTable>
     ...table,
     shape: content.shape,
     caveats: [
-      ...describeTypeConflicts(options.topic, content.shape, fields),
+      ...describeTypeConflicts(options, content.shape, fields),
       ...table.caveats,
       ...describeMasks(options, table.columnNames, content),
       ...describeIntegerKeys(options, content),

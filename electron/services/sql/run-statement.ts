@@ -5,7 +5,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { systemRuntime } from '#broker'
 import { warnOfRoundedColumnsSql } from '#broker/ecosystem/parquet'
-import { approximate, type Caveat, incomplete, listMessages } from '#contract/caveat'
+import { approximate, type Caveat, incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { quoteIdentifier, quoteStringLiteral, type SqlSpan } from '#contract/logic/sql/sql-text'
 import type { SqlResult, SqlRow } from '#contract/sql'
@@ -18,6 +18,7 @@ import { type LoadedTable, type LoadTopicOptions, loadTopic, type TopicReader } 
 import { bindParameters } from './parse-statement.ts'
 import { isUnknownName, OVER_LIMIT_MESSAGE, statementError } from './sql-errors.ts'
 import { selectRows } from './stored-result.ts'
+import { concernsStatement } from './topic-content.ts'
 import { listWrappedColumns, listWrappedNames } from './wrapped-columns.ts'
 
 /** More threads could exceed the memory limit, because each DuckDB thread has its own buffers. */
@@ -65,7 +66,9 @@ export async function runStatement(call: RunCall, dependencies: RunDependencies)
       if ('rows' in source) tables.set(view, loadRows(source, copyFile))
       else if ('file' in source) {
         dependencies.report({ step: `Reading ${source.name}`, doneRecords: 0, totalRecords: 0 })
-        tables.set(view, await loadFile(source, copyFile, dependencies.signal))
+        const table = await loadFile(source, copyFile, dependencies.signal)
+        const caveats = table.caveats.filter((each) => concernsStatement(each, sharedOptions.statementText))
+        tables.set(view, { ...table, caveats })
       } else tables.set(view, await loadTopic({ ...sharedOptions, ...dependencies.readerFor(source) }))
     }
     dependencies.onLoaded(totals.readRecords, clock.monotonicMs() - startMs)
@@ -230,7 +233,7 @@ async function execute(
         ...columnNames,
         ...(shape === undefined ? [] : listWrappedNames(shape)),
       ]),
-      notes: listMessages([...tables.values()].flatMap((table) => table.caveats)),
+      caveats: [...tables.values()].flatMap((table) => table.caveats),
     })
   } finally {
     for (const cancel of timerCancellers) cancel()

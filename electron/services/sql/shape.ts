@@ -1,6 +1,7 @@
 /** The column types of inferred shapes. */
 
 import { emptyShape, Kind, NUMBER_KINDS, numberTypeOf, type Shape } from '#broker/serde/json-text/shape'
+import { approximate, type Caveat } from '#contract/caveat'
 import { quoteIdentifier } from '#contract/logic/sql/sql-text'
 
 const TEXT_KINDS = Kind.text | Kind.date | Kind.timestamp | Kind.nanoseconds | Kind.zoned
@@ -75,19 +76,28 @@ export function structTypeOf({ fields }: Shape, purpose: 'column' | 'reading'): 
   return `STRUCT(${fields.map((field) => `${quoteIdentifier(field.name)} ${sqlTypeOf(field, purpose)}`).join(', ')})`
 }
 
-/** Returns a warning for each field whose values do not fit one type. */
-export function typeConflictWarnings(shape: Shape, path: string, isRecord = false): string[] {
+/** Returns a caveat for each field whose values do not fit one type. `name` is the last part of `path`. */
+export function listTypeConflicts(shape: Shape, path: string, name: string): Caveat[] {
   const families = typeFamilyNames(shape)
-  if (families.length > 1) return [`${path} contains ${families.join(' and ')}, so its type is text.`]
+  const asText = (reason: string): Caveat[] => [
+    {
+      ...approximate('converted', `${reason}, so its type is text.`),
+      data: { textColumn: name, hasObjects: (shape.kinds & Kind.object) !== 0 },
+    },
+  ]
+  if (families.length > 1) return asText(`${path} contains ${families.join(' and ')}`)
   if (shape.kinds & NUMBER_KINDS && sqlTypeOf(shape) === 'VARCHAR')
-    return [`The numbers of ${path} need more than ${MAX_DECIMAL_DIGITS} digits, so its type is text.`]
-  if (shape.hasOtherFields && !isRecord)
+    return asText(`The numbers of ${path} need more than ${MAX_DECIMAL_DIGITS} digits`)
+  if (shape.hasOtherFields)
     return [
-      `${path} has too many fields, or names that differ only in case, so its type is JSON. Read its fields with ->>: after a dot, a text keeps its quotation marks, and comparisons with it fail.`,
+      approximate(
+        'converted',
+        `${path} has too many fields, or names that differ only in case, so its type is JSON. Read its fields with ->>: after a dot, a text keeps its quotation marks, and comparisons with it fail.`,
+      ),
     ]
   return [
-    ...shape.fields.flatMap((field) => typeConflictWarnings(field, `${path}.${field.name}`)),
-    ...(shape.items === null ? [] : typeConflictWarnings(shape.items, `${path}[]`)),
+    ...shape.fields.flatMap((field) => listTypeConflicts(field, `${path}.${field.name}`, field.name)),
+    ...(shape.items === null ? [] : listTypeConflicts(shape.items, `${path}[]`, name)),
   ]
 }
 

@@ -1,10 +1,13 @@
 /** Builds the error messages for invalid SQL statements. */
+
 import { z } from 'zod'
 import { describeError } from '#broker/base/logger'
+import { type Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { quoteIdentifier, tokenizeSql } from '#contract/logic/sql/sql-text'
 import { findNearestName } from '#contract/logic/text/nearest-name'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
+import { asSentence } from '../shared/runtime/sentence.ts'
 import { byteToCharOffset, type EditedText } from './edited-text.ts'
 
 const MAX_MESSAGE_LENGTH = 600
@@ -36,6 +39,7 @@ const CLAUSE_KEYWORDS = ['SELECT', 'FROM', 'WHERE', 'GROUP', 'HAVING', 'ORDER', 
 
 export function syntaxError(statement: EditedText, offset: number, message: string): AppError {
   const originalOffset = statement.originalOffset(offset)
+  // Words of DuckDB.
   if (!message.startsWith('syntax error'))
     return errorAt(originalOffset, `Syntax error: ${message.slice(0, MAX_MESSAGE_LENGTH)}.`)
   const tokens = tokenizeSql(statement.text)
@@ -116,8 +120,12 @@ export function statementError(
   {
     filesFolder,
     columnNames,
-    notes,
-  }: { readonly filesFolder: string } & Readonly<Record<'columnNames' | 'notes', readonly string[]>>,
+    caveats,
+  }: {
+    readonly filesFolder: string
+    readonly columnNames: readonly string[]
+    readonly caveats: readonly Caveat[]
+  },
 ): unknown {
   const json = /\{"exception_type".*/s.exec(describeError(error))?.[0]
   if (!json?.endsWith('}')) return error
@@ -128,27 +136,33 @@ export function statementError(
     .replace(/\s+/g, ' ')
     .slice(0, MAX_MESSAGE_LENGTH)
   // DuckDB does not suggest similar column names if the view has an alias, so add a suggestion here.
-  message = message.replace(
-    /^Values list "(.{0,1000})" does not have a column named "(.*)"$/,
-    (_, table: string, column: string) =>
-      `The column ${table}.${column} does not exist.${columnNames.includes(column) ? ' Only another table has it.' : suggestColumn(column, columnNames)}`,
-  )
+  const [, table, column = ''] =
+    /^Values list "(.{0,1000})" does not have a column named "(.*)"$/.exec(message) ?? []
+  const isInOtherTable = table !== undefined && columnNames.includes(column)
+  if (table !== undefined)
+    message = `The column ${table}.${column} does not exist.${isInOtherTable ? ' Only another table has it.' : suggestColumn(column, columnNames)}`
   if (type === 'Out of Memory') message = OVER_LIMIT_MESSAGE
   if (type === 'Permission' || /requires the extension/.test(message))
     message = `Queries can only read files in ${filesFolder}. Copy the file to this folder.`
   if (parsed.error_subtype === 'COLUMN_NOT_FOUND' && name !== undefined && candidates)
     message = `The column ${name} does not exist.${suggestColumn(name, [...candidates.split(','), ...columnNames]) || ' A topic has only the columns that its records have.'}`
-  // A failed query shows no notes, but this one explains why a column of numbers or dates is text.
-  const textNote =
-    /VARCHAR|Could not convert string/.test(message) && notes.find((note) => note.includes(' stays text: '))
-  if (textNote) message += ` ${textNote}`
-  else if (TEXT_AS_NUMBER.test(message))
-    message = `${message.replace(/ You might need to add.*| - an explicit cast is required/, '')} The value is text. If it holds numbers, cast it, as in price::DECIMAL(18, 2).`
-  const mixedNote =
-    message.includes('not a struct') && notes.find((note) => note.includes('objects, so its type is text'))
-  if (mixedNote) message += ` ${mixedNote} Read its fields with ->>.`
-  if (position === undefined) return new AppError('invalid-input', message, { cause: error })
-  return errorAt(statement.originalOffset(byteToCharOffset(statement.text, Number(position))), message)
+  // A failed query shows no caveats, but this one explains why a column is text.
+  const needsStruct = message.includes('not a struct')
+  const textCaveat =
+    (needsStruct || /VARCHAR|Could not convert string/.test(message)) &&
+    caveats.find(({ data }) => (needsStruct ? data?.hasObjects : data?.textColumn !== undefined))
+  if (textCaveat || TEXT_AS_NUMBER.test(message))
+    message = asSentence(message.replace(/ You might need to add.*| - an explicit cast is required/, ''))
+  if (textCaveat) message += ` ${textCaveat.message}${needsStruct ? ' Read its fields with ->>.' : ''}`
+  if (TEXT_AS_NUMBER.test(message) && (!textCaveat || textCaveat.code === 'converted'))
+    message += ' The value is text. If it holds numbers, cast it, as in price::DECIMAL(18, 2).'
+  const detail = {
+    ...(position !== undefined && {
+      offset: statement.originalOffset(byteToCharOffset(statement.text, Number(position))),
+    }),
+    ...(isInOtherTable && { table, missingColumn: column }),
+  }
+  return new AppError('invalid-input', message, { detail, cause: error })
 }
 
 export const OVER_LIMIT_MESSAGE =
@@ -164,6 +178,7 @@ export async function withSqlErrors<T>(activity: string, task: () => Promise<T>)
     const [reason = ''] = describeError(cause).split('\n')
     throw new AppError(
       'invalid-input',
+      // Words of DuckDB.
       reason.includes('Out of Memory')
         ? OVER_LIMIT_MESSAGE
         : `${activity} failed: ${reason.slice(0, MAX_MESSAGE_LENGTH)}`,

@@ -9,7 +9,7 @@ import { approximate, type Caveat, incomplete } from '#contract/caveat'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import type { SqlColumn } from '#contract/sql'
 import { MAX_DATE_MS } from '#contract/values'
-import { sqlTypeOf, structTypeOf, typeConflictWarnings } from './shape.ts'
+import { listTypeConflicts, sqlTypeOf, structTypeOf } from './shape.ts'
 import { addWrapperNames } from './wrapped-columns.ts'
 
 /**
@@ -132,15 +132,24 @@ export function buildReadNdjsonSql(
 
 /** `fields` are those that the statement uses, or null for all. */
 export function describeTypeConflicts(
-  topic: string,
+  { topic, statementText }: Readonly<Record<'topic' | 'statementText', string>>,
   shape: Shape,
   fields: readonly string[] | null,
 ): Caveat[] {
   const names = fields && addWrapperNames(shape, fields)
-  const usedFields = shape.fields.filter(({ name }) => names?.includes(name.toLowerCase()) !== false)
-  return typeConflictWarnings({ ...shape, fields: usedFields }, topic, true)
+  return shape.fields
+    .filter(({ name }) => names?.includes(name.toLowerCase()) !== false)
+    .flatMap((field) => listTypeConflicts(field, `${topic}.${field.name}`, field.name))
+    .filter((caveat) => concernsStatement(caveat, statementText))
     .slice(0, MAX_TYPE_CONFLICT_WARNINGS)
-    .map((message) => approximate('converted', message))
+}
+
+/** A text column matters to a statement that names it or selects everything. */
+export function concernsStatement({ data }: Caveat, statementText: string): boolean {
+  const text = statementText.toLowerCase()
+  const selectsAll =
+    /(?<!count\()\*|\b(columns|unnest|describe|summarize)\b/.test(text) || !text.includes('select')
+  return selectsAll || text.includes(data?.textColumn?.toLowerCase() ?? '')
 }
 
 export function listContentCaveats(topic: string, content: TopicContent): Caveat[] {

@@ -1,3 +1,4 @@
+import { NEEDS_OPERATION } from '#broker/base/fixed-phrases'
 import { PageLink, useCurrentPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { ErrorState, type ErrorStateProps } from '../../ui/empty-state.tsx'
@@ -9,7 +10,8 @@ export function RefusalState({ onRetry, ...props }: ErrorStateProps) {
   const connectionId = useConnectionId()
   const { params } = useCurrentPage()
   const checkAgain = useCheckAgain()
-  const [, operation, type] = /operation (\w+) on the (topic|group|cluster)/.exec(props.message) ?? []
+  const [, operation, type] =
+    /^(\w+) on the (topic|group|cluster)/.exec(props.message.split(NEEDS_OPERATION)[1] ?? '') ?? []
   const name = params[type === 'group' ? 'groupId' : 'topic']
   return (
     <ErrorState {...props} onRetry={() => checkAgain.mutate(undefined, { onSuccess: () => onRetry?.() })}>

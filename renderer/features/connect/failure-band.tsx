@@ -15,7 +15,6 @@ import { Notice } from '../../ui/notice.tsx'
 import { useConnectCluster } from './connect-cluster.ts'
 import { RepairChoice } from './repair-choice.tsx'
 import { SaveDialog } from './save-dialog.tsx'
-import { findOfferedTable } from './snapshot-dialog.tsx'
 import { type ConnectorActions } from './use-connector-actions.tsx'
 
 /** Explains the first failure of a connector, or what it leaves out while it runs, and offers the fixes that work. */
@@ -108,7 +107,7 @@ export function FailureBand({
         <div className="connector-warnings" role="group" aria-label="Warnings" tabIndex={0}>
           {warnings.map((text) => {
             const textFix = fixOf(text)
-            const table = findOfferedTable(text)
+            const table = connector.caveats.find(({ message }) => message === text)?.data?.snapshotTable
             return (
               <Notice key={text}>
                 <span className="fill">{text}</span>

@@ -3,11 +3,6 @@ import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import { useConnectCluster } from './connect-cluster.ts'
 
-/** Returns the table for which a warning offers a snapshot. */
-export function findOfferedTable(warning: string): string | undefined {
-  return /To deliver them, take a snapshot of (.{1,1000})\.$/s.exec(warning)?.[1]
-}
-
 export function SnapshotDialog({
   connector,
   initialTables,

@@ -1,3 +1,4 @@
+import { NEEDS_OPERATION } from '#broker/base/fixed-phrases'
 import { type Condition, conditionText } from '#contract/logic/filter/condition'
 import { formatBytes } from '#contract/logic/text/format-bytes'
 import { formatDuration } from '#contract/logic/text/format-duration'
@@ -62,7 +63,7 @@ export function NoRecords(props: NoRecordsProps) {
       </EmptyState>
     )
   }
-  const refusal = model.partitions.find(({ error }) => error?.includes('needs the operation'))?.error
+  const refusal = model.partitions.find(({ error }) => error?.includes(NEEDS_OPERATION))?.error
   if (refusal) return <RefusalState title={`You may not read ${topic}`} message={refusal} onRetry={onRetry} />
   if (props.isFiltered) return <NoMatch {...props} failedPartitionCount={partitionsWithErrors.length} />
   if (partitionsWithErrors.length > 0) {

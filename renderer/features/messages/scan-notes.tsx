@@ -16,7 +16,7 @@ import { routes } from '../../navigation/routes.ts'
 import { Button } from '../../ui/button.tsx'
 import { Notice } from '../../ui/notice.tsx'
 import { failedPartitions, getSkippedPartitions, type ScanModel } from './scan/scan-model.ts'
-import { failedPartitionsText, skippedBatchesText } from './scan/scan-text.ts'
+import { abbreviatePartitions, failedPartitionsText, skippedBatchesText } from './scan/scan-text.ts'
 import type { Scan } from './scan/use-scan.ts'
 
 export interface ScanNotesProps {
@@ -124,7 +124,9 @@ function FailedPartitionsNote({
   if (partitionsWithErrors.length === 0) return null
   const partitionsByError = Map.groupBy(partitionsWithErrors, ({ error }) => error)
   const summaryText = failedPartitionsText(partitionsWithErrors, partitionCount)
-  const hasDetails = partitionsByError.size > 1 || summaryText.includes(' more.')
+  const failedIndexes = partitionsWithErrors.map(({ partition }) => partition)
+  const hasDetails =
+    partitionsByError.size > 1 || abbreviatePartitions(failedIndexes) !== formatPartitions(failedIndexes)
   return (
     <Notice tone="bad" role="alert">
       <div className="fill">

@@ -1,6 +1,7 @@
 /** Kafka's JsonConverter, with and without the envelope of `schema` and `payload`. */
 
 import { isUtf8 } from 'node:buffer'
+import { TRACE_PHRASES } from '../../../base/fixed-phrases.ts'
 import { describeError } from '../../../base/logger.ts'
 import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../serde/json-text/json-node.ts'
 import { DataError } from '../../../serde/model/data-error.ts'
@@ -115,7 +116,7 @@ function createEnvelopeReader(
       payload === undefined
     )
       throw new DataError(
-        'The JSON is not an envelope of "schema" and "payload". For plain JSON, set schemas.enable=false on the converter.',
+        `The JSON ${TRACE_PHRASES.noEnvelope}. For plain JSON, set schemas.enable=false on the converter.`,
       )
     if (schemaNode.kind === 'null') return { schema: null, value: readSchemalessJson(payload) }
     if (schemasByText.size >= MAX_CACHED_SCHEMAS || latestByTopic.size >= MAX_CACHED_SCHEMAS) {
@@ -145,12 +146,12 @@ function readAsWritten(schema: Schema, node: JsonNode): Value {
 function parse(bytes: Buffer): JsonNode {
   if (bytes[0] === 0 && bytes.length >= 5)
     throw new DataError(
-      'The bytes are not JSON. They start like a schema id, so the topic probably has Avro, Protobuf or JSON Schema.',
+      `${TRACE_PHRASES.noJson}. They start like a schema id, so the topic probably has Avro, Protobuf or JSON Schema.`,
     )
-  if (!isUtf8(bytes)) throw new DataError('The bytes are not JSON, because they are not UTF-8.')
+  if (!isUtf8(bytes)) throw new DataError(`${TRACE_PHRASES.noJson}, because they are not UTF-8.`)
   try {
     return parseJsonNode(bytes.toString(), { allowsDuplicateKeys: true })
   } catch (error) {
-    throw new DataError(`The bytes are not JSON. ${describeError(error)}`)
+    throw new DataError(`${TRACE_PHRASES.noJson}. ${describeError(error)}`)
   }
 }

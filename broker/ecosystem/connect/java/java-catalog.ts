@@ -1,4 +1,5 @@
 /** The Java classes that a worker can run, and which configs need them. It starts no JVM. */
+import { ADD_PLUGIN_PHRASES } from '../../../base/fixed-phrases.ts'
 import { BUILT_IN_PLUGINS } from '../catalog.ts'
 import { ConfigError } from '../errors.ts'
 import { isNamed } from '../find-plugin.ts'
@@ -45,7 +46,7 @@ export class JavaCatalog {
     if (found !== undefined) return found
     throw new ConfigError(
       'connector.class',
-      `No Java plugin has the class ${name}. Add its plugin under New connector, or with "loupe connectors add-plugin".`,
+      `No Java plugin has the class ${name}.${ADD_PLUGIN_PHRASES.java} New connector, or with "loupe connectors add-plugin".`,
     )
   }
 

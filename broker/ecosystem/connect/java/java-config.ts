@@ -112,8 +112,8 @@ export function explainJavaSteps(
     : `Add the original of this connector (${original}) as a Java plugin too, and set loupe.runtime=java`
   for (const { setting } of listPluginUses(config)) {
     const step = catalog.findClass(config[setting])
-    const errors = results.find(({ definition }) => definition.name === setting)?.errors ?? []
-    if (step === undefined || !errors[0]?.includes('has no plugin')) continue
+    const { errors = [], unsupported } = results.find(({ definition }) => definition.name === setting) ?? {}
+    if (step === undefined || unsupported === undefined) continue
     errors[0] = `${step.name} is a Java plugin, which only connectors on the Java worker can use. ${
       hasOriginal || catalog.findClass(original) ? `${useJava}. Or write` : 'For this connector, write'
     } the step as a JavaScript plugin: see the guide "Write a Connect plugin".`

@@ -1,6 +1,8 @@
 /** A JVM from its start to its end, and the calls to its REST API. */
+
 import path from 'node:path'
 import { z } from 'zod'
+import { TRACE_PHRASES } from '../../../base/fixed-phrases.ts'
 import { describeError } from '../../../base/logger.ts'
 import { ServiceClient, type ServiceRuntime } from '../../../http/service-client.ts'
 import { findServiceError } from '../../../http/service-error.ts'
@@ -187,6 +189,7 @@ async function examinePlugin(
       })
     } catch (error) {
       // Only Java's own answer says something about the plugin.
+      // Words of Java's Connect.
       if (!findServiceError(error)?.status || /timed out/i.test(describeError(error))) throw error
       const text = [
         String(error),
@@ -201,8 +204,9 @@ async function examinePlugin(
         fileVersion === undefined
           ? missingClass && `the class ${missingClass.replaceAll('/', '.')}`
           : `Java ${Number(fileVersion) - 44}`
-      findings.problems[name] =
-        `${name} cannot be loaded${need ? `, because it needs ${need}` : '. The log of the Java worker has the cause'}.`
+      findings.problems[name] = need
+        ? `${name} ${TRACE_PHRASES.pluginNeeds}${need}.`
+        : `${name} cannot be loaded. The log of the Java worker has the cause.`
     }
   }
   return findings

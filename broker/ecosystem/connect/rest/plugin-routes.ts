@@ -1,5 +1,6 @@
 /** The routes about the worker and its plugins, and Loupe's additions below `/loupe`. */
 
+import { ONLY_IN_JAVA } from '../../../base/fixed-phrases.ts'
 import { describeError } from '../../../base/logger.ts'
 import { fieldsOf } from '../../../base/objects.ts'
 import { HttpError } from '../../../http/http-error.ts'
@@ -195,7 +196,7 @@ function toValidationReply(
     name,
     error_count: results.reduce((sum, { errors }) => sum + errors.length, 0),
     groups: [...new Set(results.flatMap(({ definition }) => definition.group ?? []))],
-    configs: results.map(({ definition, errors, warnings: ownWarnings }, index) => {
+    configs: results.map(({ definition, errors, warnings: ownWarnings, isHarmless, unsupported }, index) => {
       const warnings = [
         ...ownWarnings,
         ...remarks.flatMap(({ setting, message }) => (setting === definition.name ? message : [])),
@@ -211,6 +212,8 @@ function toValidationReply(
           // A form needs to show such a setting only if the config has it.
           visible: definition.support === undefined || Object.hasOwn(config, definition.name),
           ...(warnings.length === 0 ? {} : { warnings }),
+          ...(isHarmless && { harmless_warnings: ownWarnings }),
+          ...(unsupported && { unsupported: { original_class: unsupported.originalClass ?? null } }),
         },
       }
     }),
@@ -247,8 +250,7 @@ export async function callConnector<Result>(
 async function preview({ parts, java }: ConnectWorker, body: JsonNode, request: HttpRequest) {
   const { signal } = request
   const config = { name: 'preview', ...withoutNulls(readSettingValues(getJsonProperty(body, 'config'))) }
-  if (java.catalog.isNeededBy(config))
-    throw new HttpError(400, 'Not simulated: only the Java worker can run this connector.')
+  if (java.catalog.isNeededBy(config)) throw new HttpError(400, ONLY_IN_JAVA)
   const resolved = resolveConfig(config, parts.appSecrets.authorize(request, config))
   const rules = getJsonProperty(body, 'masking')
   const masking =

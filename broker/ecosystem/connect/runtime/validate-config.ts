@@ -3,10 +3,11 @@
 import type { Clock } from '../../../base/clock.ts'
 import { describeError } from '../../../base/logger.ts'
 import type { Network } from '../../../base/network.ts'
+import { fieldsOf } from '../../../base/objects.ts'
 import type { KafkaClient } from '../../../client/index.ts'
 import { commonSettingsFor } from '../common-settings.ts'
 import { withCloudFormat } from '../connectors/datagen/cloud-formats.ts'
-import { ConfigError } from '../errors.ts'
+import { ConfigError, UnsupportedError } from '../errors.ts'
 import { findPlugin } from '../find-plugin.ts'
 import type { ConnectorPlugin, KafkaClients, Plugin } from '../plugin.ts'
 import {
@@ -32,7 +33,13 @@ export interface CheckedSetting {
   readonly definition: SettingDefinition
   readonly errors: string[]
   readonly warnings: readonly string[]
+  /** True if the warning changes nothing in the records. */
+  readonly isHarmless?: boolean
+  /** Set if Java's Connect would accept the setting. */
+  readonly unsupported?: Pick<UnsupportedError, 'originalClass'> | undefined
 }
+
+type SettingError = [setting: string, message: string, unsupported?: CheckedSetting['unsupported']]
 
 interface ValidationContext {
   readonly plugins: readonly Plugin[]
@@ -59,12 +66,16 @@ export async function validateConfig(
   context: ValidationContext,
 ): Promise<CheckedSetting[]> {
   const connector = findConnector(context.plugins, rawConfig)
-  const errors: [setting: string, message: string][] = []
+  const errors: SettingError[] = []
   const attempt = async (check: () => unknown) => {
     try {
       await check()
     } catch (error) {
-      errors.push([error instanceof ConfigError ? error.setting : 'connector.class', describeError(error)])
+      errors.push([
+        error instanceof ConfigError ? error.setting : 'connector.class',
+        describeError(error),
+        findUnsupported(error),
+      ])
     }
   }
   let resolved: ResolvedConfig = { config: rawConfig, secrets: [] }
@@ -91,7 +102,10 @@ export async function validateConfig(
     const problem = errors.some(([name]) => name === definition.name)
       ? null
       : checkSetting(definition, config[definition.name])
-    if (problem !== null) errors.push([definition.name, problem])
+    const isLimited = definition.support === 'refused' || definition.choices !== undefined
+    const unsupported =
+      isLimited && config[definition.name]?.trim() ? { originalClass: undefined } : undefined
+    if (problem !== null) errors.push([definition.name, problem, unsupported])
   }
   for (const error of listPluginUses(config).flatMap((use) => checkTransform(use, config, context.plugins)))
     if (errors.every(([name]) => name !== error[0])) errors.push(error)
@@ -107,15 +121,21 @@ export async function validateConfig(
       errors: errors.flatMap(([name, message]) =>
         name === definition.name ? hideSecrets(message, secrets) : [],
       ),
-      warnings: Object.hasOwn(rawConfig, definition.name)
+      unsupported: errors.find(([name, , unsupported]) => name === definition.name && unsupported)?.[2],
+      ...(Object.hasOwn(rawConfig, definition.name)
         ? (noteFormerName(definition.name, definitions, rawConfig) ??
           findWarnings(
             definition,
             knownNames.has(definition.name) || connector.clientSettings?.test(definition.name) === true,
           ))
-        : [],
+        : { warnings: [] }),
     }),
   )
+}
+
+/** A plugin can wrap the error once, to name its setting. */
+function findUnsupported(error: unknown): UnsupportedError | undefined {
+  return [error, fieldsOf(error)['cause']].find((each) => each instanceof UnsupportedError)
 }
 
 const TRANSFORM_SETTINGS: readonly SettingDefinition[] = [
@@ -128,7 +148,7 @@ function checkTransform(
   { type, setting, prefix }: PluginUse,
   config: Config,
   plugins: readonly Plugin[],
-): [setting: string, message: string][] {
+): SettingError[] {
   if (type === 'converter') return []
   const ownConfig = withPrefix(config, prefix)
   try {
@@ -144,27 +164,30 @@ function checkTransform(
   } catch (error) {
     // The check of the whole config reports all other errors.
     return error instanceof ConfigError && Object.hasOwn(ownConfig, error.setting)
-      ? [[prefix + error.setting, error.message]]
+      ? [[prefix + error.setting, error.message, findUnsupported(error)]]
       : []
   }
 }
+
+type Warnings = Pick<CheckedSetting, 'warnings' | 'isHarmless'>
 
 function noteFormerName(
   name: string,
   definitions: readonly SettingDefinition[],
   config: Config,
-): string[] | null {
+): Warnings | null {
   const currentName = definitions.find(({ formerName }) => formerName === name)?.name
   if (currentName === undefined) return null
-  const effect = config[currentName]?.trim() ? 'which overrides it here' : 'and is read as that'
-  return [`The setting ${name} is an old name of ${currentName}, ${effect}.`]
+  const isHarmless = !config[currentName]?.trim()
+  const effect = isHarmless ? 'and is read as that' : 'which overrides it here'
+  return { warnings: [`The setting ${name} is an old name of ${currentName}, ${effect}.`], isHarmless }
 }
 
-function findWarnings({ name, support }: SettingDefinition, isKnown: boolean): string[] {
-  if (support === 'no-effect') return [`The setting ${name} has no effect in Loupe.`]
-  return isKnown || /^((producer|consumer)\.override|topic\.creation)\./.test(name)
-    ? []
-    : [`Loupe does not know the setting ${name}, so it has no effect.`]
+function findWarnings({ name, support }: SettingDefinition, isKnown: boolean): Warnings {
+  if (support === 'no-effect')
+    return { warnings: [`The setting ${name} has no effect in Loupe.`], isHarmless: true }
+  const isUsed = isKnown || /^((producer|consumer)\.override|topic\.creation)\./.test(name)
+  return { warnings: isUsed ? [] : [`Loupe does not know the setting ${name}, so it has no effect.`] }
 }
 
 async function checkAsWhole(
@@ -187,6 +210,7 @@ async function checkAsWhole(
       throw new ConfigError(
         `${role}.override.${names.find((name) => describeError(error).includes(name)) ?? names[0]}`,
         describeError(error),
+        { cause: error },
       )
     }
   }

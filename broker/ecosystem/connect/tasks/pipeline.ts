@@ -1,5 +1,6 @@
 /** The converters and transforms of a connector. */
 
+import { TRACE_PHRASES, TRANSFORM_LABEL } from '../../../base/fixed-phrases.ts'
 import { setQuotedField } from '../../../base/quoted-text.ts'
 import type { BatchRecord } from '../../../client/index.ts'
 import { ConnectError, DataError } from '../../../serde/model/data-error.ts'
@@ -49,7 +50,7 @@ export class RecordError extends ConnectError {
       origin === undefined
         ? 'A record'
         : `The record at offset ${origin.offset} of ${origin.topic}-${origin.partition}`
-    super(`${place} failed in ${step.label}: ${describeCause(cause)}`, {
+    super(`${place}${TRACE_PHRASES.recordFailed}${step.label}: ${describeCause(cause)}`, {
       cause,
     })
     this.step = step
@@ -178,7 +179,7 @@ export class Pipeline {
     this.transforms = uses
       .filter(({ type }) => type === 'transformation')
       .map((use) => {
-        const label = `the transform ${use.alias}`
+        const label = TRANSFORM_LABEL + use.alias
         const { className, instance } = open({ ...use, type: 'transformation' }, (plugin, settings) => ({
           change: plugin.create(settings, watch({ label, prefix: use.prefix }, settings)),
           observe: plugin.hides && changedValues.hiddenFields.watch(label, plugin.hides(settings)),

@@ -4,9 +4,8 @@ import { describeError } from '../../../base/logger.ts'
 import { fieldsOf } from '../../../base/objects.ts'
 import { quoteForeign } from '../../../base/quoted-text.ts'
 import { fromJavaProperties, type KafkaClient } from '../../../client/index.ts'
-import { ConnectError } from '../../../serde/model/data-error.ts'
 import { KafkaError } from '../../../wire/kafka-error.ts'
-import { ConfigError, RetriableError } from '../errors.ts'
+import { ConfigError, RetriableError, UnsupportedError } from '../errors.ts'
 import type { ConnectorPlugin, Notes, PluginContext } from '../plugin.ts'
 import { withPrefix } from '../settings.ts'
 import { type Pipeline, RecordError } from './pipeline.ts'
@@ -56,7 +55,10 @@ export function readClientOptions(
   )
   const accessName = Object.keys(overrides).find(isAccessSetting)
   if (accessName !== undefined)
-    throw new ConnectError(`Loupe does not support the setting ${role}.override.${accessName}.`)
+    throw new UnsupportedError(
+      `${role}.override.${accessName}`,
+      `Loupe does not support the setting ${role}.override.${accessName}.`,
+    )
   // The mapping requires an address, but the task uses the client of the worker's cluster.
   return fromJavaProperties({
     ...defaults,

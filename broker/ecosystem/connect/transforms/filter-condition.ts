@@ -2,7 +2,7 @@
 
 import { isArray, isMap, Struct, type Value } from '../../../serde/model/schema.ts'
 import { Decimal } from '../../../serde/values/decimal.ts'
-import { ConfigError } from '../errors.ts'
+import { UnsupportedError } from '../errors.ts'
 import { type Settings } from '../settings.ts'
 import { readField, TAKE_DEFAULT } from './transform-parts.ts'
 
@@ -38,7 +38,7 @@ export function compileFilterCondition(settings: Settings): Condition {
     new RegExp(String.raw`^\$?(${PATH})\.?\[\?(\(.*\))\]$`, 'su').exec(settings.text(SETTING)) ?? []
   const tokens: string[] = source.match(TOKEN) ?? []
   const refuse = (): never => {
-    throw new ConfigError(
+    throw new UnsupportedError(
       SETTING,
       `Loupe does not support this ${SETTING}. It takes conditions like $[?(@.amount < 42 && @.kind == 'a')].`,
     )

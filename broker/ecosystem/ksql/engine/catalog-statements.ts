@@ -70,7 +70,7 @@ export function createType(
   if (ifNotExists && catalog.types.has(name.text))
     return { message: `The type ${label} exists already.`, changes: [] }
   if (catalog.types.has(name.text) || isBuiltInType(name.text))
-    throw new KsqlError(`The type ${label} exists already.`, name.span)
+    throw new KsqlError(`The type ${label} exists already.`, name.span, { code: 'exists' })
   const sqlType = resolveType(type, findCustomType)
   if (formatType(sqlType).length > MAX_TYPE_LENGTH)
     throw new KsqlError(`Written out, the type has more than ${MAX_TYPE_LENGTH} characters.`, type.span)

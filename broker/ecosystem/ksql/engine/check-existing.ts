@@ -25,7 +25,7 @@ export function skipExisting(
   if (existing === undefined || orReplace) return null
   const message = `The ${existing.kind.toLowerCase()} ${quoteName(name.text)} exists already.`
   if (ifNotExists) return { message, changes: [] }
-  throw new KsqlError(`${message} Drop it, or use CREATE OR REPLACE.`, name.span)
+  throw new KsqlError(`${message} Drop it, or use CREATE OR REPLACE.`, name.span, { code: 'exists' })
 }
 
 /** A replacement must still read the records that exist, so it may only append columns. @throws KsqlError */

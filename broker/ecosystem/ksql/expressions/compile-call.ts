@@ -54,6 +54,7 @@ export function findFunction(
     throw new KsqlError(
       `The function ${name} is unknown.${hintAtFunction(name) || suggestName(name, functions.keys())}`,
       span,
+      { code: 'unknown-function' },
     )
   return found
 }

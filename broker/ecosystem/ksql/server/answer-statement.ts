@@ -74,6 +74,7 @@ export async function answerStatement(
         throw new KsqlError(
           `There is no function ${name}.${suggestName(name, functions.keys())}`,
           statement.name.span,
+          { code: 'unknown-function' },
         )
       const rows = definition.variants.map(({ parameters, returns }) => [
         `${name}(${parameters})`,

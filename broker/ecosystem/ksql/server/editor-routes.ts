@@ -157,7 +157,12 @@ async function* run(server: KsqlServer, script: Script, signal: AbortSignal): As
 function toProblem({ parts }: KsqlServer, error: unknown, statementSpan: Span) {
   const converted = toHttpError(error)
   if (!(converted instanceof HttpError)) throw error
-  const { start, end } = (error instanceof KsqlError ? error.span : undefined) ?? statementSpan
-  const hint = /no function/i.test(converted.message) ? parts.functionProblems : []
-  return { message: [converted.message, ...hint].join(' '), start, end }
+  const { span = statementSpan, code } = error instanceof KsqlError ? error : {}
+  const hint = code === 'unknown-function' ? parts.functionProblems : []
+  return {
+    message: [converted.message, ...hint].join(' '),
+    start: span.start,
+    end: span.end,
+    ...(code && { code }),
+  }
 }

@@ -1,8 +1,12 @@
 /** What a server does and says when records are lost, or results must be computed again. */
+
+import fs from 'node:fs'
 import http2 from 'node:http2'
+import path from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { KafkaClient, type RunningCluster, systemRuntime } from '../../../index.ts'
 import { startTestCluster } from '../../../testing/start-test-cluster.ts'
+import { createTemporaryFolder } from '../../../testing/temporary-folder.ts'
 
 const SETTINGS = { 'auto.offset.reset': 'earliest', 'loupe.pull.catch.up.ms': 20_000, 'max.task.idle.ms': 50 }
 let cluster: RunningCluster
@@ -21,7 +25,9 @@ const send = (topic: string, partition: number, n: number) =>
   client.producer().send({ topic, partition, key: Buffer.from('a'), value: Buffer.from(`{"n":${n}}`) })
 
 beforeAll(async () => {
-  cluster = await startTestCluster({ brokers: 1, profile: 'fast', ksql: true })
+  const functionFolder = createTemporaryFolder()
+  fs.writeFileSync(path.join(functionFolder, 'tax.js'), 'export function (')
+  cluster = await startTestCluster({ brokers: 1, profile: 'fast', ksql: { functionFolder } })
   client = new KafkaClient({
     bootstrapServers: [cluster.bootstrap],
     clientId: 'test',
@@ -244,4 +250,12 @@ it('logs the bytes of a record that it cannot read', async () => {
       "SELECT ENCODE(message->deserializationError->recordB64, 'base64', 'utf8') FROM ksql_processing_log WHERE message->type = 0 EMIT CHANGES LIMIT 1;",
     ),
   ).toBe(JSON.stringify(['{"n":']))
+})
+
+it('names the file that failed to load when a query calls an unknown function', async () => {
+  await ksql(declare('prices'))
+  const text = 'SELECT tax(n) FROM prices EMIT CHANGES;'
+  expect(await post('/loupe/check', { text, start: 0, end: text.length, startAt: 'earliest' })).toContain(
+    'tax.js',
+  )
 })

@@ -9,32 +9,29 @@ export type QueryNotices = Pick<
   'lateCount' | 'missedByTimeCount' | 'firstRowCount' | 'skippedCount' | 'warnings' | 'awaitedPartitions'
 >
 
-const isAboutPartitioner = (warning: string) => warning.startsWith('The keys of ')
+const ADVICE_BY_KIND: Readonly<Record<string, string>> = {
+  partitioner: ` REPROCESS does that for a persistent query, and SET '${REPARTITION_SETTING}' = '4' for a new one.`,
+  order: ` To wait longer, set ${ORDER_WAIT_SETTING}.`,
+}
 
 /** A query that does not run has no metrics. */
 export function toNotices(metrics: RunMetrics | null): QueryNotices {
   const { lateCount = 0, skippedCount = 0, warnings = [], awaitedPartitions = [] } = metrics ?? {}
-  const advice = ` REPROCESS does that for a persistent query, and SET '${REPARTITION_SETTING}' = '4' for a new one.`
-  const waitAdvice = ` To wait longer, set ${ORDER_WAIT_SETTING}.`
   return {
     lateCount,
     missedByTimeCount: metrics?.missedByTimeCount ?? 0,
     firstRowCount: metrics?.firstRowCount ?? 0,
     skippedCount,
     awaitedPartitions,
-    warnings: warnings.map((text) =>
-      isAboutPartitioner(text)
-        ? text + advice
-        : text.startsWith('Newer records stopped')
-          ? text + waitAdvice
-          : text,
+    warnings: warnings.map(
+      (text, index) => text + (ADVICE_BY_KIND[metrics?.warningKinds[index] ?? ''] ?? ''),
     ),
   }
 }
 
 /** True if a joined topic has another partitioner, or a key is in two partitions. */
 export function hasMisplacedKeys(metrics: RunMetrics | null): boolean {
-  return metrics?.warnings.some(isAboutPartitioner) ?? false
+  return metrics?.warningKinds.includes('partitioner') ?? false
 }
 
 /** Replaces the library's advice after a change of partitions. */

@@ -47,7 +47,7 @@ export function createPartitionerCheck(
   return (records) => {
     if (records.slice(0, SAMPLE_RECORDS).some(isMisplaced))
       run.warn(
-        name,
+        `partitioner ${name}`,
         `The keys of ${name} are not partitioned by murmur2, so the join misses partners that are. kcat and librdkafka use another hash, unless they have the setting partitioner=murmur2_random. Write the topic with it, or repartition it before the join.`,
       )
   }
@@ -66,7 +66,7 @@ function createSplitKeyCheck(run: RunContext, topic: PlannedTopic): Check {
       const id = key.toString('latin1')
       if ((partitions.get(id) ?? partition) !== partition)
         return run.warn(
-          topic.name,
+          `partitioner ${topic.name}`,
           `The keys of ${topic.name} occur in several partitions, so a key gets a separate result in each. This happens after partitions were added, or if writers use different partitioners. Repartition the topic first.`,
         )
       if (partitions.size < MAX_REMEMBERED_KEYS) partitions.set(id, partition)

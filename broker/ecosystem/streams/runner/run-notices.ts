@@ -46,6 +46,7 @@ export class RunNotices {
     this.#waitReasons.set(work, reason)
   }
 
+  /** The first word of `subject` is the kind of the warning. */
   warn(subject: string, reason: string | null): void {
     if (reason === null) return void this.#warnings.delete(subject)
     const { logger, applicationId } = this.#parts
@@ -106,6 +107,7 @@ export class RunNotices {
       firstRowCount: sum(({ firstRowCount }) => firstRowCount),
       skippedCount: countDrops(SKIP_TYPES),
       warnings: [...this.#warnings.values()],
+      warningKinds: [...this.#warnings.keys()].map((subject) => subject.split(' ')[0] ?? ''),
     }
   }
 

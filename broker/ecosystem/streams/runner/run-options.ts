@@ -94,6 +94,8 @@ export interface RunMetrics {
   readonly awaitedPartitions: readonly { readonly topic: string; readonly partition: number }[]
   /** Why results can be wrong, such as a joined topic with another partitioner. */
   readonly warnings: readonly string[]
+  /** For each warning, a word for its kind, such as `partitioner` or `order`. */
+  readonly warningKinds: readonly string[]
   readonly commitCount: number
   /** Changelog records that were read to restore state. */
   readonly restoredCount: number

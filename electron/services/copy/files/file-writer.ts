@@ -8,6 +8,7 @@ import { AppError } from '#contract/errors'
 import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
 import { CSV_HEADER } from '#contract/logic/records/record-text'
 import { splitRows } from '#contract/logic/text/text-table'
+import { cannotResume } from '../cannot-resume.ts'
 import type { Checkpoint } from '../checkpoint.ts'
 import type { SourceRecord } from '../source-record.ts'
 import type { Writer } from '../writer.ts'
@@ -36,7 +37,7 @@ export async function openFileWriter(
   }
   try {
     if ((await file.stat()).size < sizeBytes)
-      throw new AppError('not-found', `${partPath} was removed or shortened. Start a new export.`)
+      throw cannotResume('not-found', `${partPath} was removed or shortened.`)
     await withFileErrors(truncate(partPath, sizeBytes))
     if (sizeBytes === 0)
       await append(format === 'csv' ? `${CSV_HEADER.trimEnd()},original\r\n` : format === 'json' ? '[' : '')

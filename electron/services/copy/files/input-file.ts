@@ -1,4 +1,5 @@
 /** The bytes of a file to import. A gzip file is checked to its end first, and unpacked while it is read. */
+
 import { createReadStream } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import path from 'node:path'
@@ -7,6 +8,7 @@ import { createGunzip } from 'node:zlib'
 import { describeError } from '#broker/base/logger'
 import { MIB } from '#broker/base/units'
 import { AppError } from '#contract/errors'
+import { cannotResume } from '../cannot-resume.ts'
 
 /** The encoding, the format and the types of CSV columns are detected from this many bytes. */
 const HEAD_BYTES = MIB
@@ -51,10 +53,7 @@ export async function openInputFile(filePath: string, signal: AbortSignal): Prom
       // An open file keeps its content if it is moved, deleted or replaced by another file.
       const current = await stat(filePath).catch(() => null)
       if (current?.ino === stats.ino && (current.size !== stats.size || current.mtimeMs !== stats.mtimeMs))
-        throw new AppError(
-          'invalid-input',
-          `${filePath} has changed since the copy started. Start a new copy.`,
-        )
+        throw cannotResume('invalid-input', `${filePath} has changed since the copy started.`)
     },
   }
   const head = await readHead(read())

@@ -49,6 +49,7 @@ export interface FlinkPage {
 
 /** True for the error of a session that has timed out, or whose gateway has restarted. */
 export function isSessionLost(error: unknown): boolean {
+  // Words of Flink.
   return error instanceof AppError && /Session '[^']*' does not exist/i.test(error.message)
 }
 

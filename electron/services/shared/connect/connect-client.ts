@@ -162,6 +162,7 @@ export class ConnectClient {
 
 /** A worker answers 409 during a rebalance, and has then changed nothing. */
 function isRebalancing({ status, text }: HttpResponse): boolean {
+  // Words of Java's Connect.
   return status === 409 && !/already exists/.test(text)
 }
 

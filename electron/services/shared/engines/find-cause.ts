@@ -9,6 +9,7 @@ const WRAPPERS =
 
 /** Returns the innermost messages. The last one alone often lacks the place or the subject. */
 export function findCause(trace: string): string {
+  // Words of Java.
   const messages = trace
     .replace(/^<Exception on server side:\s*|(?:(?<!\s)\s+)?End of exception on server side>$/g, '')
     .split(/^[^\S\n\r\u2028\u2029]*Caused by: /m)

@@ -15,7 +15,7 @@ import { NUMBER_MARK, wrapDecoder } from './decoder-runtime.ts'
 import { CALL_TIMEOUT_MS, callDecoder, MAX_HEAP_MIB } from './decoder-thread.ts'
 
 const MAX_RESULT_MIB = 16
-/** The errors of JavaScript that decoders often meet, and that quote no data. */
+/** Words of V8. The errors of JavaScript that decoders often meet, and that quote no data. */
 const HARMLESS_MESSAGES =
   /^([\w$.]+ is not defined|Offset is outside the bounds of the DataView|Maximum call stack size exceeded|Invalid string length)$/
 

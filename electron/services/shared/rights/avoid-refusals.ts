@@ -1,5 +1,7 @@
 /** Answers a request with its refusal, without sending it, if the cluster has refused it or has reported that it would. */
+
 import { type Admin, type CallOptions, type KafkaClient, KafkaError, type TopicMetadata } from '#broker'
+import { NEEDS_OPERATION } from '#broker/base/fixed-phrases'
 import { abortAfter } from '../cluster/link.ts'
 import { isRefusal, type Refusals } from './refusals.ts'
 import { type Rights, toOperations } from './rights.ts'
@@ -11,7 +13,7 @@ export const topicKey = (operation: string, name: string) => `${operation} topic
 const refusalOf = (operation: string, resource: 'topic' | 'cluster') =>
   new KafkaError(
     resource === 'topic' ? 'TOPIC_AUTHORIZATION_FAILED' : 'CLUSTER_AUTHORIZATION_FAILED',
-    `The user of this connection needs the operation ${operation} on the ${resource}.`,
+    `${NEEDS_OPERATION}${operation} on the ${resource}.`,
   )
 
 const CLUSTER_REFUSAL = refusalOf('Describe', 'cluster')

@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { ADD_PLUGIN_PHRASES } from '#broker/base/fixed-phrases'
 import { suggestPlugin } from '#contract/logic/connect/tested-plugins'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog } from '../../../ui/dialog.tsx'
@@ -28,15 +29,16 @@ export function DraftNotices({
     setPending(offer.plugins.length > 0 ? offer : null)
     if (offer.plugins.length === 0) draft.setSettings(offer.settings)
   }
+  const pluginAdvice = Object.values(ADD_PLUGIN_PHRASES).find((phrase) => problem?.includes(phrase))
   const close = () => setIsAdding(false)
   return (
     <>
       {problem && (
         <Notice role="status">
           <span className="fill">
-            {problem.replace(/ A Java plugin can add it.*| Add its plugin under.*/, '')}
+            {pluginAdvice === undefined ? problem : problem.split(pluginAdvice)[0]}
           </span>
-          {problem.includes('Java plugin') && (
+          {pluginAdvice !== undefined && (
             <Button isSmall onClick={() => setIsAdding(true)}>
               Add a Java plugin
             </Button>

@@ -1,4 +1,5 @@
 import { Ellipsis, Pencil } from 'lucide-react'
+import { TRANSFORM_LABEL } from '#broker/base/fixed-phrases'
 import { type PreviewStep } from '#contract/connect'
 import { StateDot } from '../../../ui/badge.tsx'
 import { IconButton } from '../../../ui/button.tsx'
@@ -30,7 +31,7 @@ export function listAliases({ config }: Draft): string[] {
 
 /** One column of the preview. */
 export function Step({ step, previous, peers, draft, onEdit }: StepProps) {
-  const alias = /^the transform (.*)/.exec(step.label)?.[1]
+  const alias = step.label.split(TRANSFORM_LABEL)[1]
   const count = (outcome: PreviewStep['outcome']) => peers.filter((each) => each.outcome === outcome).length
   const [title, subtitle] =
     alias === undefined

@@ -1,6 +1,7 @@
 import { useMutation } from '@tanstack/react-query'
 import { Ellipsis } from 'lucide-react'
 import { useState } from 'react'
+import { TRACE_PHRASES } from '#broker/base/fixed-phrases'
 import { type JavaPlugin, type JavaStatus } from '#contract/java-plugins'
 import { TESTED_PLUGINS } from '#contract/logic/connect/tested-plugins'
 import { plural } from '#contract/logic/text/format-number'
@@ -112,7 +113,9 @@ function PluginRow({ plugin, onChoose }: { readonly plugin: JavaPlugin; readonly
           <StateDot tone="bad" label="Cannot be loaded" />
         )}
         <div className="section-help">
-          {problem?.replace(/^.*because it/m, 'It') ?? `Used by ${plural(connectors.length, 'connector')}`}
+          {problem?.split(TRACE_PHRASES.pluginNeeds)[1]?.replace(/^/, 'It needs ') ??
+            problem ??
+            `Used by ${plural(connectors.length, 'connector')}`}
         </div>
       </td>
       <td>

@@ -230,5 +230,5 @@ function useCheckedProblem(text: string, range: TextRange | undefined) {
   })
   const problem = (isCurrent ? data?.problem : null) ?? null
   // A CREATE statement stays in the editor after it has run, and is then no mistake.
-  return problem?.message.includes('exists already') ? null : problem
+  return problem?.code === 'exists' ? null : problem
 }

@@ -1,4 +1,5 @@
 /** Makes up records for an Avro schema, following the `arg.properties` of its types. */
+
 import { z } from 'zod'
 import { parseAvroSchema } from '../../../../serde/avro/avro-codec.ts'
 import { type AvroType } from '../../../../serde/avro/avro-type.ts'
@@ -16,6 +17,7 @@ import {
   type Value,
 } from '../../../../serde/model/schema.ts'
 import { Decimal } from '../../../../serde/values/decimal.ts'
+import { UnsupportedError } from '../../errors.ts'
 import { compileTextPattern } from './text-from-pattern.ts'
 
 const MAX_LENGTH = 100_000
@@ -125,7 +127,8 @@ function compile(type: AvroType, schema: Schema): Generate {
 function readRules(json: unknown = {}): Rules {
   const { data, error } = Rules.safeParse(json)
   if (data !== undefined) return data
-  throw new DataError(
+  throw new UnsupportedError(
+    'schema.string',
     `Loupe does not support these arg.properties: ${error.issues[0]?.path.join('.')} ${error.issues[0]?.message}`,
   )
 }

@@ -1,5 +1,7 @@
 /** Makes up texts that match a regular expression with classes, groups, alternatives and repetition. */
+
 import { DataError } from '../../../../serde/model/data-error.ts'
+import { UnsupportedError } from '../../errors.ts'
 
 type Generate = (below: (limit: number) => number) => string
 
@@ -13,7 +15,10 @@ const PRINTABLE = Array.from({ length: 95 }, (_, index) => String.fromCharCode(3
 export function compileTextPattern(pattern: string): Generate {
   // Pattern cost: the pattern is compiled to check its syntax, and never runs.
   if (pattern.length > MAX_PATTERN_CHARACTERS || /\(\?[^:]|\\[1-9bBpPux]/.test(new RegExp(pattern).source))
-    throw new DataError(`Loupe does not support the pattern ${pattern.slice(0, 100)} for made-up texts.`)
+    throw new UnsupportedError(
+      'schema.string',
+      `Loupe does not support the pattern ${pattern.slice(0, 100)} for made-up texts.`,
+    )
   // Pattern cost: the pattern has at most MAX_PATTERN_CHARACTERS characters.
   const tokens: string[] =
     pattern.match(/\[(?:\\.|[^\]\\])*\]|\\.|\(\?:|(?:\{\d+(?:,\d*)?\}|[*+?])\??|./gsu) ?? []

@@ -2,7 +2,7 @@
 import { createHash, getHashes } from 'node:crypto'
 import { assert } from '../../../../base/assert.ts'
 import type { Schema, Value } from '../../../../serde/model/schema.ts'
-import { ConfigError } from '../../errors.ts'
+import { ConfigError, UnsupportedError } from '../../errors.ts'
 import type { Settings } from '../../settings.ts'
 
 /** These names contain a number or a salt, so no definition can list them. */
@@ -97,7 +97,7 @@ function readMask(setting: string): Pick<MaskRule, 'create' | 'rank'> {
     )
   const algorithm = name.toLowerCase().replace(/^sha$/, 'sha1').replace(/^sha-/, 'sha').replace('/', '-')
   if (!/^(md5|sha)/.test(algorithm) || !getHashes().includes(algorithm))
-    throw new ConfigError(setting, `Loupe does not support the hash ${name}. Use SHA-256.`)
+    throw new UnsupportedError(setting, `Loupe does not support the hash ${name}. Use SHA-256.`)
   const hash = (textLength: number) => (value: Value) => {
     if (value === null) return null
     assert(typeof value === 'string', 'a column of a character type has text')

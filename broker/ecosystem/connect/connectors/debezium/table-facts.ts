@@ -249,6 +249,7 @@ const TYPE_ALIASES: Readonly<Record<string, string>> = {
 
 /** Splits a type such as `decimal(10,2) unsigned`. */
 function readType(type: string) {
+  // Words of SQL.
   const [, suffix = ''] = /$(?<=((?: unsigned| zerofill| with(?:out)? time zone|\[\])*))/.exec(type) ?? []
   const start = type.slice(0, type.length - suffix.length)
   const [, name = start, list = ''] = /^([^(]*)\((.*)\)$/s.exec(start) ?? []

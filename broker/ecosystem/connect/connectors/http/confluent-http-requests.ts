@@ -5,7 +5,7 @@ import { basicAuthorization } from '../../../../http/http-client.ts'
 import { DataError } from '../../../../serde/model/data-error.ts'
 import { formatJavaText } from '../../../../serde/model/java-text.ts'
 import { writeReadableJson } from '../../../../serde/model/write-json.ts'
-import { ConfigError } from '../../errors.ts'
+import { ConfigError, UnsupportedError } from '../../errors.ts'
 import { type PluginContext, type SinkRecord } from '../../plugin.ts'
 import { type Settings } from '../../settings.ts'
 import { openHttpService, readProxy, toEndpoint } from '../../system/http-service.ts'
@@ -26,7 +26,10 @@ export function readRequestFormat(settings: Settings) {
   const [, origin = '', template = ''] =
     /^(\w+:\/\/[^/?]*)(?![^/?])\/?(.*)$/.exec(settings.text('http.api.url')) ?? []
   if (origin.includes('${'))
-    throw new ConfigError('http.api.url', 'Loupe does not support placeholders in the host of http.api.url.')
+    throw new UnsupportedError(
+      'http.api.url',
+      'Loupe does not support placeholders in the host of http.api.url.',
+    )
   const isBasic = settings.text('auth.type') === 'BASIC'
   const endpoint = toEndpoint(
     'http.api.url',

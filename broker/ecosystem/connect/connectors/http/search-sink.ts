@@ -199,6 +199,7 @@ async function sendBulk(
   for (const [index, { record }] of actions.entries()) {
     const [[verb, { status, error }] = ['', { status: 500 }]] = Object.entries(items[index] ?? {})
     if (error === undefined) continue
+    // Words of Elasticsearch.
     const storedVersion = /current version \[(\d+)\] is higher/.exec(error.reason ?? '')?.[1]
     if (status === 409 && verb !== 'update' && storedVersion !== undefined) {
       const { topic, partition } = record.origin

@@ -154,6 +154,7 @@ function findTextLoss(text: string, { type, declaredType = '' }: Column, { diale
   if (dialect === 'mysql' && type === 'enum' && /^[\w ]+$/.test(text) && !declaredType.includes(`'${text}'`))
     return 'a label that it does not list'
   if (!text.endsWith(' ')) return null
+  // Words of SQL.
   const maxLength = /^(?:varchar|character varying)\((\d+)\)/.exec(declaredType)?.[1]
   const isCut = (dialect === 'mysql' && type === 'char') || Array.from(text).length > Number(maxLength)
   return isCut ? 'spaces at the end' : null

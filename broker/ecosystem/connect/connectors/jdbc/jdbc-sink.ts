@@ -3,7 +3,7 @@
 import { DataError } from '../../../../serde/model/data-error.ts'
 import { Struct } from '../../../../serde/model/schema.ts'
 import { UTC } from '../../../../serde/values/time-zone.ts'
-import { ConfigError } from '../../errors.ts'
+import { ConfigError, UnsupportedError } from '../../errors.ts'
 import type { SinkPlugin, SinkRecord } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
 import { warnOnce } from '../warn-once.ts'
@@ -151,7 +151,7 @@ function readOptions(settings: Settings, isDebezium: boolean, warn?: (text: stri
     )
   const format = (isDebezium && settings.text('collection.name.format')) || settings.text('table.name.format')
   if (/\$\{(?!topic\})/.test(isDebezium ? format.replace(SOURCE_PART, '') : format))
-    throw new ConfigError('table.name.format', 'In Loupe, the name of a table can only use ${topic}.')
+    throw new UnsupportedError('table.name.format', 'In Loupe, the name of a table can only use ${topic}.')
   const replaced = isDebezium ? /\./g : settings.flag('table.name.normalize') ? /\W/g : null
   const included = settings.list(isDebezium ? 'field.include.list' : 'fields.whitelist')
   const excluded = isDebezium ? settings.list('field.exclude.list') : []

@@ -2,7 +2,7 @@
 import { createPrivateKey } from 'node:crypto'
 import fs from 'node:fs'
 import { findTimeZone, type TimeZone } from '../../../../serde/values/time-zone.ts'
-import { ConfigError } from '../../errors.ts'
+import { ConfigError, UnsupportedError } from '../../errors.ts'
 import type { PluginContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'
 import type { MysqlAddress } from '../mysql/mysql-client.ts'
@@ -59,7 +59,7 @@ export function readServerUrl(
   const text = settings.text(URL_SETTING)
   const [, scheme] = /^jdbc:(postgresql|mysql|mariadb):\/\//i.exec(text) ?? []
   if (scheme === undefined || !URL.canParse(text.slice('jdbc:'.length)))
-    throw new ConfigError(
+    throw new UnsupportedError(
       URL_SETTING,
       'The URL must be jdbc:postgresql://HOST/DATABASE, jdbc:mysql://HOST/DATABASE, jdbc:mariadb://HOST/DATABASE or jdbc:sqlite:FILE. Loupe has no other drivers.',
     )
@@ -67,7 +67,7 @@ export function readServerUrl(
   const unknown = [...url.searchParams.keys()].find((name) => !KNOWN_PARAMETERS.has(name.toLowerCase()))
   if (unknown !== undefined) {
     const hint = /store/i.test(unknown) ? ' Name PEM files with sslrootcert, sslcert and sslkey instead.' : ''
-    throw new ConfigError(URL_SETTING, `Loupe does not support the URL parameter ${unknown}.${hint}`)
+    throw new UnsupportedError(URL_SETTING, `Loupe does not support the URL parameter ${unknown}.${hint}`)
   }
   const parameters = readParameters(settings)
   const isPostgres = scheme.toLowerCase() === 'postgresql'

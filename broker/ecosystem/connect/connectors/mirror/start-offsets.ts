@@ -1,5 +1,6 @@
 /** Decides where the copy of a partition continues, and reports what has happened to it since the last record. */
 
+import { MIRROR_GAP_PHRASES as GAP } from '../../../../base/fixed-phrases.ts'
 import type { TopicPartition } from '../../../../client/index.ts'
 import type { OffsetFields } from '../../plugin.ts'
 import { LOOKUP_TIMEOUT_MS, type Mirror } from './mirror-sides.ts'
@@ -69,7 +70,7 @@ export async function findStarts(
     if (isDiverged === null) results[index] = null
     if (isDiverged !== true) return
     warn(
-      `${partition.topic}-${partition.partition} has gone back in time on ${source.label}: it has other records before offset ${offset} than those that were copied. It is copied again from its start, so ${partition.remoteTopic} repeats records, and keeps those that the source has lost.`,
+      `${partition.topic}-${partition.partition}${GAP.diverged}${source.label}: it has other records before offset ${offset} than those that were copied. It is copied again from its start, so ${partition.remoteTopic} repeats records, and keeps those that the source has lost.`,
     )
     results[index] = { offset: starts[index]?.offset ?? 0, fromOffset: 0, isStored: false }
   }
@@ -98,17 +99,17 @@ function chooseStart(
   const hasChanged = (field: string, id: string | null) => id !== null && (stored[field] ?? id) !== id
   if (hasChanged('topicId', topicId)) {
     warn(
-      `The topic ${topic} was deleted and created again on ${source.label}, with the id ${topicId}. Its records are copied from the start, and follow the earlier ones in ${remoteTopic}.`,
+      `The topic ${topic}${GAP.recreated}${source.label}, with the id ${topicId}. Its records are copied from the start, and follow the earlier ones in ${remoteTopic}.`,
     )
     return beginning
   }
   if (hasChanged('remoteTopicId', remoteTopicId)) {
-    warn(`The topic ${remoteTopic} was deleted on ${target.label}. ${topic} is copied again from its start.`)
+    warn(`The topic ${remoteTopic}${GAP.deleted}${target.label}. ${topic} is copied again from its start.`)
     return beginning
   }
   if (offset < start) {
     reportLoss(
-      `Gap in ${topic}-${partition}: the offsets ${offset} to ${start - 1} were deleted on ${source.label} before they were copied. The mirror continues at ${start}.`,
+      `Gap in ${topic}-${partition}: the offsets ${offset} to ${start - 1}${GAP.skipped}${source.label} before they were copied. The mirror continues at ${start}.`,
     )
     return { offset: start, fromOffset: offset, isStored: false }
   }
@@ -117,7 +118,7 @@ function chooseStart(
   const mark = start <= markedOffset && markedOffset < offset ? { lastRecord } : {}
   if (offset <= end) return { offset, fromOffset: offset, isStored: true, ...mark }
   warn(
-    `${topic}-${partition} ends at offset ${end} on ${source.label}, but the mirror had reached ${offset}. The partition was truncated or replaced, so it is copied again from its start.`,
+    `${topic}-${partition} ends at offset ${end} on ${source.label}, but the mirror had reached ${offset}. The partition ${GAP.truncated}, so it is copied again from its start.`,
   )
   return beginning
 }

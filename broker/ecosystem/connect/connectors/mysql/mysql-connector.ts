@@ -1,7 +1,7 @@
 /** Change capture from MySQL and MariaDB, with the settings and events of Debezium. */
 import { ConnectError } from '../../../../serde/model/data-error.ts'
 import { JAVA_DIFFERENCES } from '../../checks/java-differences.ts'
-import { ConfigError } from '../../errors.ts'
+import { ConfigError, UnsupportedError } from '../../errors.ts'
 import type { Finding, PluginContext, SourcePlugin } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
 import { captureSettings, checkCaptureSettings, createNameFilter } from '../debezium/capture-settings.ts'
@@ -219,11 +219,21 @@ async function inspectServer(session: MysqlSession): Promise<Finding[]> {
       ? `Run SET GLOBAL ${name} = ${wanted}, and put it into the server's configuration.`
       : `Run SET PERSIST ${name} = ${wanted}.`
     const fix = name === 'log_bin' ? 'Start the server with --log-bin.' : statement
-    return values.get(name) === wanted ? { level: 'ok', text } : { level: 'error', text, fix }
+    const isBuiltInOnly = name === 'binlog_row_metadata' && { isBuiltInOnly: true }
+    return {
+      text,
+      ...isBuiltInOnly,
+      ...(values.get(name) === wanted ? { level: 'ok' } : { level: 'error', fix }),
+    }
   })
 }
 
 async function requireLog(session: MysqlSession): Promise<void> {
   const problem = (await inspectServer(session)).find(({ level }) => level === 'error')
-  if (problem !== undefined) throw new ConnectError(`${problem.text} ${problem.fix}`)
+  if (problem === undefined) return
+  const message = `${problem.text} ${problem.fix}`
+  if (problem.isBuiltInOnly !== true) throw new ConnectError(message)
+  // Java's MySqlConnector refuses MariaDB.
+  const originalClass = (await isMariaDbServer(session)) ? 'MariaDbConnector' : undefined
+  throw new UnsupportedError('connector.class', message, originalClass)
 }

@@ -89,6 +89,7 @@ export async function connectToPostgres(
     await watchAnswer(client.query(SESSION_SETTINGS), options, server)
   } catch (error) {
     await close()
+    // Words of the PostgreSQL driver.
     if (['prefer', 'allow'].includes(sslMode) && /does not support SSL/.test(describeError(error)))
       return connectToPostgres({ ...address, sslMode: 'disable' }, options)
     throw toPostgresError(error, address)

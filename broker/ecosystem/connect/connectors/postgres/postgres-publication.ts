@@ -1,4 +1,5 @@
 /** Finds the tables of a connector, publishes them, and names those whose changes the stream will not contain. */
+import { TRACE_PHRASES } from '../../../../base/fixed-phrases.ts'
 import { fieldsOf } from '../../../../base/objects.ts'
 import { ConnectError } from '../../../../serde/model/data-error.ts'
 import type { Settings } from '../../settings.ts'
@@ -92,14 +93,14 @@ export async function preparePublication(session: PostgresSession, settings: Set
   if (statement === null) return
   if (settings.text('publication.autocreate.mode') === 'disabled')
     throw new ConnectError(
-      `The publication ${name} does not exist. Ask an administrator to run: ${statement}`,
+      `The publication ${name} does not exist. ${TRACE_PHRASES.needsAdministrator}${statement}`,
     )
   await session.query(statement).catch(async (cause: unknown) => {
     // Another connector can have been first.
     if ((await planPublication(session, settings)) !== statement) return preparePublication(session, settings)
     if (fieldsOf(fieldsOf(cause)['cause'])['code'] !== INSUFFICIENT_PRIVILEGE) throw cause
     const problem = `The publication ${name} ${statement.startsWith('CREATE') ? 'does not exist, and the user may not create it' : 'lacks tables, and the user may not add them'}.`
-    throw new ConnectError(`${problem} Ask an administrator to run: ${statement}`, { cause })
+    throw new ConnectError(`${problem} ${TRACE_PHRASES.needsAdministrator}${statement}`, { cause })
   })
 }
 

@@ -5,7 +5,7 @@ import { DataError } from '../../../../serde/model/data-error.ts'
 import { formatJavaText, toTimeMs } from '../../../../serde/model/java-text.ts'
 import { type Data, findField, isMap, Struct } from '../../../../serde/model/schema.ts'
 import { findTimeZone, type TimeZone } from '../../../../serde/values/time-zone.ts'
-import { ConfigError } from '../../errors.ts'
+import { ConfigError, UnsupportedError } from '../../errors.ts'
 import type { PluginContext, SinkRecord } from '../../plugin.ts'
 import type { SettingDefinition, Settings } from '../../settings.ts'
 
@@ -90,9 +90,12 @@ export function createPartitioner(settings: Settings, { clock }: PluginContext) 
   // These patterns are Joda's, in which Y is the year of the calendar, and weeks are counted differently.
   const letter = /[wWFuL]/.exec(format.replace(/'[^']*'/g, ''))?.[0]
   if (letter !== undefined)
-    throw new ConfigError('path.format', `Loupe does not support the letter ${letter} in path.format.`)
+    throw new UnsupportedError('path.format', `Loupe does not support the letter ${letter} in path.format.`)
   if (/MMM|[EaGz]/.test(format.replace(/'[^']*'/g, '')) && !/^(en|US|$)/i.test(settings.text('locale')))
-    throw new ConfigError('locale', 'Loupe does not support other names in path.format than English ones.')
+    throw new UnsupportedError(
+      'locale',
+      'Loupe does not support other names in path.format than English ones.',
+    )
   const pattern = settings.timePattern(
     'path.format',
     format.replace(/'[^']*'|Y/g, (token) => (token === 'Y' ? 'y' : token)),

@@ -1,9 +1,10 @@
 /** The converters for Avro, Protobuf and JSON Schema, which keep their schemas in a registry. */
 
 import { BoundedCache } from '../../../../base/bounded-cache.ts'
+import { TRACE_PHRASES } from '../../../../base/fixed-phrases.ts'
 import { describeError } from '../../../../base/logger.ts'
 import type { HttpEndpoint } from '../../../../http/http-client.ts'
-import { nullIfNotFound, nullIfStatus } from '../../../../http/service-error.ts'
+import { findServiceError, nullIfNotFound, nullIfStatus } from '../../../../http/service-error.ts'
 import { askVerdict } from '../../../../registry-client/ask-verdict.ts'
 import { findSubject } from '../../../../registry-client/find-subject.ts'
 import { RegistryClient, type SubjectSchema } from '../../../../registry-client/registry-client.ts'
@@ -22,6 +23,8 @@ import { listNullCollections } from '../replaced-nulls.ts'
 const MAX_CACHED_SCHEMAS = 1_000
 /** In a preview, it stands for the id of a schema that is not registered. */
 const DRAFT_ID = 0
+
+class IncompatibleError extends ConnectError {}
 const IGNORE_RULES_SETTING = 'loupe.ignore.rules'
 const URL_SETTING = 'schema.registry.url'
 const STRATEGY_PACKAGE = 'io.confluent.kafka.serializers.subject'
@@ -177,8 +180,9 @@ class RegistryConverter implements Converter {
     const { id, schema } = await this.#findOrRegister(subject, text).catch((cause: unknown) => {
       if (cause instanceof RetriableError) throw cause
       const reason = describeError(cause)
-      const advice = /answered 409|^It is incompatible/.test(reason)
-        ? ` If its readers can take the new schema, set the compatibility of ${subject} to NONE.`
+      const isIncompatible = cause instanceof IncompatibleError || findServiceError(cause)?.status === 409
+      const advice = isIncompatible
+        ? ` ${TRACE_PHRASES.schemaRefused}, set the compatibility of ${subject} to NONE.`
         : ''
       throw new ConnectError(`The schema for ${subject} is refused. ${reason}${advice}`, { cause })
     })
@@ -214,7 +218,9 @@ class RegistryConverter implements Converter {
     if (latest?.version !== undefined && registry.apicurio === null) {
       const verdict = await askVerdict(registry, { subject, schema, level: null, versions: [latest.version] })
       if (verdict?.isAccepted === false)
-        throw new ConnectError(`It is incompatible with an earlier version: ${verdict.reasons.join('; ')}.`)
+        throw new IncompatibleError(
+          `It is incompatible with an earlier version: ${verdict.reasons.join('; ')}.`,
+        )
     }
     // A new version inherits the rules of its subject.
     return { id: DRAFT_ID, schema: { ...latest?.schema, ...schema, imports: [] } }

@@ -2,11 +2,13 @@
  * One run of Kafka's standalone worker. It keeps configs only in memory, so passwords reach no topic and no file. Its
  * REST API accepts only a client certificate that was made for this run.
  */
+
 import { spawn } from 'node:child_process'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
+import { TRACE_PHRASES } from '../../../../base/fixed-phrases.ts'
 import { type HttpEndpoint } from '../../../../http/http-client.ts'
 import { createAuthority, createCertificate, toKeyStore } from '../../../../security/certificates.ts'
 import { toTrustStore } from '../../../../security/trust-store.ts'
@@ -86,7 +88,7 @@ export function startJavaProcess({
     child.on('close', (code, signal) =>
       resolve(
         cause.includes('OutOfMemoryError')
-          ? `The Java worker ran out of its ${heapMb} MiB of memory.`
+          ? `${TRACE_PHRASES.javaOutOfMemory} its ${heapMb} MiB of memory.`
           : `The Java worker ended with ${signal ?? `code ${code}`}${cause === '' ? '.' : `: ${cause}`}`,
       ),
     )
