@@ -133,7 +133,8 @@ class Loupe:
     ) -> None:
         """Encodes text and JSON data with the topic's schema. Bytes are written as they are.
 
-        A key goes where the topic's producers would put it, unless `partitioner` names a way, such as "murmur2" or "crc32".
+        A key goes where the topic's producers would put it, unless `partitioner` names a way, such as "murmur2"
+        or "crc32".
         """
         binary_parts: list[str] = []
 
@@ -237,7 +238,7 @@ def _to_json(data: object) -> str:
 
 
 def _to_json_name(name: object) -> str:
-    """Like `json.dumps`: a str Enum gives its value, and `True`, `None` and numbers give their JSON in quotation marks."""
+    """Like `json.dumps`: a str Enum gives its value. `True`, `None` and numbers give their JSON, in quotes."""
     text = _to_json(name if name is None or isinstance(name, (str, int, float)) else str(name))
     return text if text.startswith('"') else f'"{text}"'
 
