@@ -109,7 +109,7 @@ export const SOURCE_COLUMNS: readonly Column<KsqlSource>[] = [
     isData: true,
   }),
   textColumn('Columns', ({ columns }) => columns.map(({ name }) => name).join(', '), {
-    width: 240,
+    width: 140,
     isFlexible: true,
     isData: true,
   }),
