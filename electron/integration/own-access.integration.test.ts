@@ -171,7 +171,7 @@ it('warns if a file takes ACLs from the principal of the connection', async () =
         },
       },
     ],
-    warnings: [expect.stringContaining('keeps its password')],
+    caveats: [{ message: expect.stringContaining('keeps its password') }],
   })
 })
 
@@ -187,12 +187,12 @@ it('warns if the brokers name principals in their own way, but only if access is
     await app.services.changes.apply({ connectionId, changes: [{ change }] }, context)
     const warning = /cannot be sure.*org.example.Builder/
     await expect
-      .poll(async () => (await plan(connectionId)).warnings.join(), { timeout: WAIT_TIMEOUT_MS })
+      .poll(async () => listMessages((await plan(connectionId)).caveats).join(), { timeout: WAIT_TIMEOUT_MS })
       .toMatch(warning)
     expect(
       await app.services.configFiles.compare({ sourceId, connectionId, scopes: SCOPES }, context),
-    ).toMatchObject({ notes: [expect.stringMatching(warning)] })
-    expect((await plan(connectionId, [])).warnings).toEqual([])
+    ).toMatchObject({ caveats: [{ message: expect.stringMatching(warning) }] })
+    expect((await plan(connectionId, [])).caveats).toEqual([])
   } finally {
     await custom.stop()
   }
@@ -210,9 +210,9 @@ it('says so if a connection may not read the broker configs', async () => {
   await expect
     .poll(
       async () =>
-        (
-          await app.services.configFiles.compare({ sourceId, connectionId, scopes: [] }, context)
-        ).notes.join(),
+        (await app.services.configFiles.compare({ sourceId, connectionId, scopes: [] }, context)).caveats
+          .map(({ message }) => message)
+          .join(),
       { timeout: WAIT_TIMEOUT_MS },
     )
     .toMatch(/Broker configs are left out.*CLUSTER_AUTHORIZATION_FAILED/)

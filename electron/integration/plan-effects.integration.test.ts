@@ -1,8 +1,10 @@
 /** What a plan says and refuses: lost records, permissions, skipped inputs, and undos after a later change. */
+
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
+import { listMessages } from '#contract/caveat'
 import type { ClusterChange } from '#contract/changes'
 import { toReviewedChange } from '#contract/logic/changes/change-batches'
 import type { ConnectionId } from '#contract/values'
@@ -135,7 +137,7 @@ it('prunes neither paused topics nor those of a worker, and marks a topic in use
     '"name"',
     '"annotations":{"strimzi.io/pause-reconciliation":"true","strimzi.io/x":"y"},"name"',
   )
-  const { steps, warnings } = await prune(
+  const { steps, caveats } = await prune(
     paused + toResource('KafkaConnect', 'etl', { offsetStorageTopic: 'p-positions' }),
   )
   expect(steps).toMatchObject([
@@ -146,7 +148,9 @@ it('prunes neither paused topics nor those of a worker, and marks a topic in use
       },
     },
   ])
-  expect(warnings.join()).toMatch(/Ignored.*strimzi.io\/x.*is paused.*belongs to Kafka Connect etl/)
+  expect(listMessages(caveats).join()).toMatch(
+    /Ignored.*strimzi.io\/x.*is paused.*belongs to Kafka Connect etl/,
+  )
 })
 
 it('refuses to prune after a skipped input, and follows links, also in a circle', async () => {
@@ -208,6 +212,9 @@ it('plans users on a cluster that refuses to list quotas', async () => {
     })
   await expect
     .poll(() => plan({}))
-    .toMatchObject({ problems: [], warnings: [expect.stringContaining('refuses to list quotas')] })
+    .toMatchObject({
+      problems: [],
+      caveats: [{ message: expect.stringContaining('refuses to list quotas') }],
+    })
   expect((await plan({ quotas: { producerByteRate: 1 } })).problems).toHaveLength(1)
 })

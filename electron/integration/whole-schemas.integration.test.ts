@@ -1,9 +1,11 @@
 /** Sends generated data contracts through everything that moves schemas. Each way carries a part, or names it. */
+
 import { Kafka, logLevel } from 'kafkajs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { RunningCluster } from '#broker'
 import { listSeeds } from '#broker/testing/case-counts'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { listMessages } from '#contract/caveat'
 import type { ClusterChange } from '#contract/changes'
 import { ConnectionInput } from '#contract/connections'
 import { ConnectionId, LOCAL_CONNECTION_ID as LOCAL } from '#contract/values'
@@ -179,8 +181,8 @@ describe.each(SEEDS)('seed %i', (seed) => {
     const generated = await generate('promote', seed)
     await apply((await compare(generated.subject)).differences.map(({ change }) => change))
     await expectLatestInLocal(generated)
-    const { differences, notes } = await compare(generated.subject)
-    expect([...differences.filter(({ isRemoval }) => !isRemoval), ...notes]).toEqual([])
+    const { differences, caveats } = await compare(generated.subject)
+    expect([...differences.filter(({ isRemoval }) => !isRemoval), ...caveats]).toEqual([])
   })
 
   it('a local copy carries all versions and the settings', async () => {
@@ -226,8 +228,12 @@ it('names an unknown field and a mode where it leaves them', async () => {
     { connectionId: vendor, scopes: scopesOf('odd-value') },
     context,
   )
-  const { notes } = await compare('odd-value', vendor)
-  for (const said of [text, notes.join(), (await copyExactly(vendorServer.url, 'odd')).notes.join()])
+  const { caveats } = await compare('odd-value', vendor)
+  for (const said of [
+    text,
+    listMessages(caveats).join(),
+    (await copyExactly(vendorServer.url, 'odd')).notes.join(),
+  ])
     for (const part of ['vendorNote', 'READONLY']) expect(said).toContain(part)
   const [id = 0] = (await readSubject(sourceUrl, 'odd-value')).ids
   expect(await copyWithRecords(id, { from: vendorServer.url, to: localUrl, topic: 'odd' })).toEqual([
