@@ -79,7 +79,7 @@ export class BulkSend {
     }
     this.nowMs = options.nowMs
     if (records instanceof PackedRecords) {
-      highestPartition = records.partition
+      highestPartition = records.partition ?? -1
       for (const batch of records.batches) {
         // A single record can have any size, so it needs the check.
         if (batch.isSmall || batch.recordCount === 1) {
@@ -110,13 +110,12 @@ export class BulkSend {
   }
 
   #toPendingBatch(records: PackedRecords, encoded: PackedBatch, start: number): PendingBatch {
-    const { partition } = records
     const end = start + encoded.recordCount
     return {
-      partition,
+      partition: records.partition,
       encoded,
       isSettled: () => this.call?.isSettled() ?? false,
-      succeed: (baseOffset) => {
+      succeed: (partition, baseOffset) => {
         this.#partitions.fill(partition, start, end)
         if (baseOffset >= 0)
           for (let index = start; index < end; index += 1) this.#offsets[index] = baseOffset + index - start

@@ -9,14 +9,15 @@ export interface PackedBatch extends EncodedRecords {
   readonly isSmall: boolean
 }
 
-/** The result of a `RecordPacker`. Send it only once, because the producer writes its headers into the batches. */
+/** The result of a packer. Send it only once, because the producer writes its headers into the batches. */
 export class PackedRecords {
-  readonly partition: number
+  /** Null if the producer selects a partition for each batch, as for records without a key. */
+  readonly partition: number | null
   readonly batches: readonly PackedBatch[]
   /** The number of records. */
   readonly length: number
 
-  constructor(partition: number, batches: readonly PackedBatch[]) {
+  constructor(partition: number | null, batches: readonly PackedBatch[]) {
     this.partition = partition
     this.batches = batches
     this.length = batches.reduce((sum, { recordCount }) => sum + recordCount, 0)

@@ -28,11 +28,11 @@ export interface PendingRecord {
 
 /** Records of one call that are encoded already, and fill a batch. */
 export interface PendingBatch {
-  readonly partition: number
+  readonly partition: number | null
   readonly encoded: EncodedRecords
   readonly isSettled: () => boolean
   /** Reports that all records were written. The offset is -1 if it is unknown. */
-  readonly succeed: (baseOffset: number) => void
+  readonly succeed: (partition: number, baseOffset: number) => void
   /** Returns the single records, which then report their own results. */
   readonly unpack: () => PendingRecord[]
 }
@@ -167,7 +167,7 @@ export class ProducerBatch {
 
   /** Resolves the promise of every record with its offset and, if the broker set it, the append time. */
   succeed(baseOffset: number, logAppendTimeMs: Int64): void {
-    this.#packed?.succeed(baseOffset)
+    this.#packed?.succeed(this.partition, baseOffset)
     for (const [index, record] of this.#records.entries()) {
       record.complete({
         topic: this.topic,

@@ -35,9 +35,8 @@ export class RecordAccumulator {
     let hasNewOrFullBatch = false
     for (const record of records) {
       const isPacked = 'encoded' in record
-      const partition = isPacked
-        ? record.partition
-        : (record.partition ?? this.#choosePartition(record, topic, topicQueues))
+      const partition =
+        record.partition ?? this.#choosePartition(isPacked ? null : record.input.key, topic, topicQueues)
       let queue = topicQueues.queueByPartition.get(partition)
       if (queue === undefined) {
         queue = new PartitionQueue(topic.name, partition)
@@ -66,8 +65,7 @@ export class RecordAccumulator {
     return new ProducerBatch({ topic, partition, createdAtMs, ordinal: this.#lastBatchOrdinal })
   }
 
-  #choosePartition(record: PendingRecord, topic: TopicMetadata, topicQueues: TopicQueues): number {
-    const { key } = record.input
+  #choosePartition(key: Uint8Array | null, topic: TopicMetadata, topicQueues: TopicQueues): number {
     if (key !== null) return partitionForKey(key, topic.partitions.length)
     const { stickyPartition } = topicQueues
     if (stickyPartition !== null && stickyPartition < topic.partitions.length) {
