@@ -38,7 +38,7 @@ export type HostMessage = z.infer<typeof HostMessage>
 
 /** A connection between the UI and the back end. Messages arrive in order. */
 export interface Transport {
-  /** Sends a JSON value. Sending on a closed transport does nothing. */
+  /** Sends a JSON value, which can contain `Bytes`. Sending on a closed transport does nothing. */
   send(message: unknown): void
   onMessage(listener: (message: unknown) => void): void
   onClose(listener: () => void): void

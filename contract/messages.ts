@@ -8,7 +8,16 @@ import { DecoderPlugin, DirectSchema } from './direct-schema.ts'
 import { ProtoSchema } from './proto-schema.ts'
 import { FieldPath, RecordFilter } from './record-filter.ts'
 import { SchemaType } from './schemas.ts'
-import { ConnectionId, GroupId, Int64, Offset, PartitionIndex, RecordTimestamp, SizeBytes } from './values.ts'
+import {
+  Bytes,
+  ConnectionId,
+  GroupId,
+  Int64,
+  Offset,
+  PartitionIndex,
+  RecordTimestamp,
+  SizeBytes,
+} from './values.ts'
 
 /**
  * Maximum number of characters of a key or value in a row of the message grid. The full payload is loaded on demand.
@@ -446,8 +455,8 @@ export type ReadEvent = z.infer<typeof ReadEvent>
 export const LinesEvent = z.discriminatedUnion('type', [
   z.object({
     type: z.literal('lines'),
-    /** The text of each value, followed by a line feed. */
-    text: z.string(),
+    /** The text of each value in UTF-8, followed by a line feed. */
+    bytes: Bytes,
     recordCount: z.number().int(),
     /** The first record whose value cannot be restored from its line. */
     lossyRecord: RecordPlace.nullable(),
@@ -538,7 +547,7 @@ export const messages = {
     maxUnread: 2,
   }),
   readLines: stream({
-    doc: 'Like `read`, but sends only the values, as lines of one text, which is several times as fast.',
+    doc: 'Like `read`, but sends only the values, as lines in one block of bytes, which is several times as fast.',
     input: ScanInput.extend({ limit: z.number().int().min(1) }),
     item: LinesEvent,
     maxUnread: 4,

@@ -7,6 +7,7 @@ import { DirectSchema } from './direct-schema.ts'
 import { FormatName, PayloadFormats } from './messages.ts'
 import { MAX_DESCRIPTOR_SET_BYTES, SchemaFiles } from './proto-schema.ts'
 import {
+  Bytes,
   Confirmation,
   ConnectionId,
   IgnoredRules,
@@ -232,8 +233,8 @@ const LineRecords = BatchRecord.pick({ partition: true, headers: true }).extend(
   keys: z
     .object({ text: z.string().max(MAX_VALUE_BYTES).nullable() })
     .or(z.object({ separator: z.string().min(1) })),
-  /** Lines in UTF-8 that end with LF or CRLF, as one Latin-1 character for each byte. An empty line is no record. */
-  lines: z.string().max(2 * MAX_VALUE_BYTES),
+  /** Lines in UTF-8 that end with LF or CRLF. An empty line is no record. */
+  bytes: Bytes.refine(({ length }) => length <= 2 * MAX_VALUE_BYTES),
   /** True if an empty value is a tombstone. */
   hasTombstones: z.boolean(),
 })

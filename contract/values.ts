@@ -1,7 +1,7 @@
 /**
- * Value types shared by all services. The contract uses only JSON values. A 64-bit integer that does not fit in a
- * `number` is sent as a decimal string. Bytes are sent as base64, with a size limit. Times are sent as milliseconds
- * since the epoch.
+ * Value types shared by all services. The contract uses only JSON values, apart from `Bytes`. A 64-bit integer that
+ * does not fit in a `number` is sent as a decimal string. Other bytes are sent as base64, with a size limit. Times are sent
+ * as milliseconds since the epoch.
  */
 import { z } from 'zod'
 
@@ -94,6 +94,15 @@ export const Confirmation = z.string().max(1_024).optional()
 
 /** Maximum size of one base64 or text value. */
 export const MAX_VALUE_BYTES = 32 * 1024 * 1024
+
+/**
+ * Many bytes, for a command. A WebSocket carries them as base64, and the other transports as they are. Use
+ * `electron/host/contract-bytes.ts` on both sides.
+ */
+export const Bytes = z.custom<Uint8Array | string>(
+  (value) => value instanceof Uint8Array || typeof value === 'string',
+)
+export type Bytes = z.infer<typeof Bytes>
 
 /** The names of a schema's write rules, such as an ENCRYPT rule, without which the user wants to write. */
 export const IgnoredRules = z.array(z.string().max(256)).max(100).optional()

@@ -1,8 +1,11 @@
 /** Sends many lines through `loupe produce` and `loupe consume --format raw`, with and without the app. */
-import { execFileSync, spawnSync } from 'node:child_process'
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
 import fs from 'node:fs'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import path from 'node:path'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { type RunningCluster } from '#broker'
+import { MASK } from '#broker/base/mask'
 import { SeededRandom } from '#broker/base/random'
 import { pickSeed } from '#broker/testing/case-counts'
 import { skipUnless } from '#broker/testing/requirements'
@@ -75,6 +78,29 @@ describe.each(['own', 'app'])('with the services: %s', (topic) => {
     return () => app?.dispose()
   })
 
+  it('writes a file without keys to all partitions, each in the order of the lines', async () => {
+    const random = new SeededRandom(pickSeed())
+    const lines = Array.from(
+      { length: 12_000 },
+      (_, index) => `${index} ${(random.below(9) ? '"x' : 'é').repeat(random.below(300))}`,
+    )
+    const file = path.join(loupe.dataDirectory, 'lines.txt')
+    fs.writeFileSync(file, lines.join('\r\n'))
+    // The broker refuses the first batches, so the producer must split them.
+    await run(`topics create ${topic}-file --partitions 3 --config max.message.bytes=200000 --yes`)
+    const input = fs.openSync(file, 'r')
+    const args = [commandScript('loupe'), ...toArguments(`produce ${topic}-file --yes`)]
+    await once(spawn(process.execPath, args, { env: loupe.env, stdio: [input, 'ignore', 'ignore'] }), 'exit')
+    fs.closeSync(input)
+    const byNumber = (left: string, right: string) => Number.parseInt(left, 10) - Number.parseInt(right, 10)
+    const partitions = await Promise.all(
+      [0, 1, 2].map((index) => read(`${topic}-file -p ${index} --format raw`)),
+    )
+    for (const values of partitions) expect(values.length).toBeGreaterThan(0)
+    for (const values of partitions) expect(values).toEqual(values.toSorted(byNumber))
+    expect(partitions.flat().sort(byNumber)).toEqual(lines)
+  })
+
   it('keeps all lines, and prints raw values in the order of the other formats', async () => {
     const random = new SeededRandom(pickSeed())
     const lines = Array.from(
@@ -96,4 +122,17 @@ describe.each(['own', 'app'])('with the services: %s', (topic) => {
     ])
     expect(await read(`${topic} --format raw -n 1234 --follow`)).toEqual(values.slice(0, 1_234))
   })
+})
+
+it('masks raw values, which otherwise stay bytes', async () => {
+  const app = await loupe.startApp()
+  onTestFinished(() => app.dispose())
+  await run('topics create masked --partitions 1 --yes')
+  await run('produce masked --yes', '{"pin":"4711","id":1}')
+  const maskingRules = { fields: ['pin'], patterns: [] }
+  await app.services.settings.update(
+    { isMasking: true, maskingRules },
+    { signal: new AbortController().signal },
+  )
+  expect(await read('masked --format raw')).toEqual([`{"pin":"${MASK}","id":1}`])
 })

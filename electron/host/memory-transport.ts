@@ -1,5 +1,6 @@
 /** Two connected transports in memory, for tests and for a command that runs the services itself. */
 import type { Transport } from '#contract/envelope'
+import { SentBytes } from './contract-bytes.ts'
 
 /**
  * Returns two transports that are connected to each other. Messages are copied as by JSON, and are delivered
@@ -46,10 +47,11 @@ class MemoryTransport implements Transport {
   }
 }
 
-/** Returns what JSON would make of `value`, but shares its strings, which are most of a message with records. */
+/** Returns what JSON would make of `value`, but shares its strings and `Bytes`, which are most of a message with records. */
 function copyAsJson(value: unknown): unknown {
   if (typeof value === 'string' || typeof value === 'boolean' || value === null || value === undefined)
     return value
+  if (value instanceof SentBytes) return value
   if (typeof value === 'number') return Number.isFinite(value) ? value + 0 : null // the sum turns -0 into 0
   if (Array.isArray(value)) return [...value].map((item) => copyAsJson(item) ?? null)
   if (

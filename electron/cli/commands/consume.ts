@@ -5,11 +5,12 @@ import { type Caveat, lacksNothing } from '#contract/caveat'
 import { withLogEnd } from '#contract/logic/records/range'
 import { CSV_HEADER, recordAsCsv } from '#contract/logic/records/record-text'
 import { describeUnknownFields } from '#contract/logic/records/unknown-fields'
-import { toValueLines } from '#contract/logic/records/value-lines'
 import { FormatName, MAX_SCAN_RECORDS, type ScanInput, type WholeRecord } from '#contract/messages'
 import { MAX_DATE_MS } from '#contract/values'
 import type { SavedView } from '#contract/views'
 import { parseIntegerOption, UsageError } from '../../flags/options.ts'
+import { receiveBytes } from '../../host/contract-bytes.ts'
+import { toValueLines, type ValueLines } from '../../services/shared/payloads/value-lines.ts'
 import type { ClusterCall } from '../call.ts'
 import { clusterCommand } from '../command.ts'
 import { createWaitReporter } from '../connection/wait-for-registry.ts'
@@ -73,7 +74,6 @@ export const CONSUME_FLAGS = {
   view: textFlag('NAME', 'use a view that was saved in the app, or the file of an exported view'),
 }
 
-type ValueLines = ReturnType<typeof toValueLines>
 type ConsumeCall = ClusterCall<typeof CONSUME_FLAGS>
 
 export const consume = clusterCommand({
@@ -141,10 +141,10 @@ async function printRecords(call: ConsumeCall, scan: ScanInput, view: SavedView 
     ? createJsonFormatter(call, scan.topic)
     : (viewFormatter?.format ?? createRecordFormatter(call))
   let remainingCount = flags.limit ?? Number.POSITIVE_INFINITY
-  const printLines = ({ text, recordCount, lossyRecord }: ValueLines) => {
+  const printLines = ({ bytes, recordCount, lossyRecord }: ValueLines) => {
     remainingCount -= recordCount
     reportLoss(lossyRecord)
-    return terminal.print(text)
+    return terminal.print(receiveBytes(bytes))
   }
   const print = async (records: readonly WholeRecord[]) => {
     const printedRecords = records.slice(0, remainingCount)

@@ -8,6 +8,7 @@ import { FormatName } from '#contract/messages'
 import { Compression } from '#contract/producing'
 import { withPartitioner } from '#contract/write-plan'
 import { UsageError } from '../../flags/options.ts'
+import { sendBytes } from '../../host/contract-bytes.ts'
 import { asSentence } from '../../services/shared/runtime/sentence.ts'
 import type { ChangeCall } from '../call.ts'
 import { confirmPlan } from '../changes/confirm-plan.ts'
@@ -17,7 +18,7 @@ import { choiceFlag, IGNORE_RULE_FLAG, integerFlag, pairsFlag, switchFlag, textF
 import { findTopicEncoding, PARTITIONER_FLAG, type TopicEncoding } from '../records/encode-records.ts'
 import { FeedWindow } from '../records/feed-window.ts'
 import { OWN_FORMAT_FLAGS, readFormatFlags } from '../records/format-flags.ts'
-import { readLineBatches, toHeapText } from '../records/line-batches.ts'
+import { readLineBatches } from '../records/line-batches.ts'
 import { printRows } from '../terminal/output.ts'
 import { openStdin } from '../terminal/read-input.ts'
 import { EXIT_CODES } from '../terminal/terminal.ts'
@@ -101,8 +102,8 @@ interface Feed {
 }
 
 /**
- * Sends lines as they arrive, and stops at the first one that fails. Empty lines are skipped. The next batch is
- * prepared while one is on its way, but sent only after it: no line may pass one that the broker has refused.
+ * Sends lines as they arrive, and stops at the first one that fails. Empty lines are skipped. One batch is on
+ * its way at a time: no line may pass one that the broker has refused, and the next batch reuses the memory.
  */
 async function feedLines(call: ProduceCall, { topic, encoding, confirmation }: Feed) {
   const { client, connectionId, flags, terminal } = call
@@ -119,19 +120,19 @@ async function feedLines(call: ProduceCall, { topic, encoding, confirmation }: F
   }
   const window = new FeedWindow()
   let recordCount = 0
-  const sendLines = async (lines: string, lineNumbers: readonly number[]) => {
+  const sendLines = async (bytes: Buffer, lineNumbers: readonly number[]) => {
     const startMs = performance.now()
-    const batch = { ...feed, records: { ...sharedFields, lines } }
+    const batch = { ...feed, records: { ...sharedFields, bytes: sendBytes(bytes) } }
     const send = async () => {
       if (confirmation !== null)
-        return client.producing.sendBatch({ ...batch, isLast: lines === '', confirmation })
+        return client.producing.sendBatch({ ...batch, isLast: bytes.length === 0, confirmation })
       const result = await client.producing.checkBatch(batch)
       return { ...result, writtenCount: result.problem?.index ?? lineNumbers.length }
     }
     const { writtenCount, problem, caveats } = await waitForRegistry(terminal, () =>
       terminal.signal.aborted ? send() : terminal.withoutInterruption(send),
     )
-    window.addCall({ sizeBytes: lines.length, elapsedMs: performance.now() - startMs })
+    window.addCall({ sizeBytes: bytes.length, elapsedMs: performance.now() - startMs })
     recordCount += writtenCount
     terminal.report(caveats)
     terminal.progress(countOf(recordCount, 'record'))
@@ -142,34 +143,26 @@ async function feedLines(call: ProduceCall, { topic, encoding, confirmation }: F
       `Line ${lineNumbers[problem.index]}: ${asSentence(problem.message)}${laterText}`,
     )
   }
-  const failure = new AbortController()
-  const batches = readLineBatches(openStdin(), {
-    signal: AbortSignal.any([terminal.signal, failure.signal]),
+  const batches = readLineBatches(openStdin(terminal.signal), {
+    signal: terminal.signal,
     separator,
     maxLineBytes: encoding.maxMessageBytes ?? DEFAULT_MAX_MESSAGE_BYTES,
     window,
   })
-  let lastCall: Promise<void> = Promise.resolve()
-  let inputError: unknown = null
+  let error: unknown = null
   try {
     for await (const { bytes, lineNumbers } of batches) {
-      const lines = toHeapText(bytes)
-      if (lineNumbers[0] === 1 && RECORD_LINE.test(lines.slice(0, 400)))
+      if (lineNumbers[0] === 1 && RECORD_LINE.test(bytes.toString('latin1', 0, 400)))
         terminal.note(
           'Line 1 describes a whole record, but produce writes each line as a value. To restore keys and headers, use loupe import.',
         )
-      await lastCall
-      if (failure.signal.aborted) break
-      lastCall = sendLines(lines, lineNumbers).catch((error: unknown) => failure.abort(error))
+      await sendLines(bytes, lineNumbers)
     }
-  } catch (error) {
-    inputError = error
+  } catch (cause) {
+    error = cause
   }
-  await lastCall
   // No lines end the feed, which writes it to the activity log.
-  await sendLines('', []).catch((error: unknown) => failure.abort(error))
-  // An error in the lines before an invalid one comes first.
-  const error: unknown = failure.signal.reason ?? inputError
+  await sendLines(Buffer.alloc(0), []).catch((cause: unknown) => (error ??= cause))
   if (error === null) return { recordCount, problem: null }
   if (!(error instanceof AppError) || error.code === 'disconnected') throw error
   return { recordCount, problem: describeError(error) }

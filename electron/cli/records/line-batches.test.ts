@@ -1,4 +1,3 @@
-import { Readable } from 'node:stream'
 import { expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
 import { listSeeds } from '#broker/testing/case-counts'
@@ -16,6 +15,12 @@ const FAULTS = [
   { line: Buffer.of(0xc3), reason: 'is not UTF-8' },
   { line: Buffer.from('z'), reason: 'has no key separator (→)' },
 ]
+
+/** As `openStdin` reads a file. */
+async function* reuseMemory(chunks: Buffer[]) {
+  const memory = Buffer.alloc(Math.max(...chunks.map(({ length }) => length)))
+  for (const chunk of chunks) yield memory.subarray(0, chunk.copy(memory.fill(0)))
+}
 
 it.each(listSeeds(60))('gives the same records wherever the chunks end (seed %i)', async (seed) => {
   const random = new SeededRandom(seed)
@@ -38,9 +43,9 @@ it.each(listSeeds(60))('gives the same records wherever the chunks end (seed %i)
   }
   const found: unknown[] = []
   const read = async () => {
-    for await (const { bytes, lineNumbers } of readLineBatches(Readable.from(chunks), rules)) {
+    for await (const { bytes, lineNumbers } of readLineBatches(reuseMemory(chunks), rules)) {
       const records = {
-        lines: bytes.toString('latin1'),
+        bytes,
         keys: separator ? { separator } : { text: null },
         keyEncoding: {},
         valueEncoding: {},

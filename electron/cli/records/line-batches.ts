@@ -1,14 +1,10 @@
 /** Cuts the input of `loupe produce` into batches of whole lines. The lines stay bytes. */
 
 import { isUtf8 } from 'node:buffer'
-import { addAbortSignal, type Readable } from 'node:stream'
-import { KIB } from '#broker/base/units'
 import { AppError } from '#contract/errors'
 import { MAX_BATCH_RECORDS } from '#contract/producing'
 import { MAX_VALUE_BYTES } from '#contract/values'
 import { findLines, LINE_FEED } from '../../services/shared/payloads/line-bytes.ts'
-
-const TEXT_PIECE_BYTES = 64 * KIB
 
 export interface LineBatch {
   /** Each line ends with a line feed. The next batch can overwrite these bytes. */
@@ -32,7 +28,7 @@ interface BatchRules {
  * @throws AppError with code `invalid-input` for an invalid line, after the lines before it.
  */
 export async function* readLineBatches(
-  input: Readable,
+  input: AsyncIterable<Buffer>,
   { signal, separator, maxLineBytes, window }: BatchRules,
 ): AsyncGenerator<LineBatch> {
   let lineNumber = 0
@@ -61,17 +57,6 @@ export async function* readLineBatches(
   }
 }
 
-/**
- * Returns one character for each byte. Node keeps a text of about 1 MB or more outside the heap, where it starts no minor
- * garbage collection. The buffers of each batch would then pile up until a full one, which took a third of the CPU time.
- */
-export function toHeapText(bytes: Buffer): string {
-  let text = ''
-  for (let start = 0; start < bytes.length; start += TEXT_PIECE_BYTES)
-    text += bytes.toString('latin1', start, start + TEXT_PIECE_BYTES)
-  return text
-}
-
 function findFault(line: Buffer, separator: string | undefined): string | null {
   if (!isUtf8(line)) return 'is not UTF-8. Convert the input, or use loupe import.'
   if (separator === undefined || line.includes(separator)) return null
@@ -79,32 +64,30 @@ function findFault(line: Buffer, separator: string | undefined): string | null {
 }
 
 /** Yields blocks that end with a line feed. The last line gets one if it has none. */
-async function* readWholeLines(input: Readable, signal: AbortSignal): AsyncGenerator<Buffer> {
-  let parts: Buffer[] = []
-  let lineBytes = 0
+async function* readWholeLines(input: AsyncIterable<Buffer>, signal: AbortSignal): AsyncGenerator<Buffer> {
   let block = Buffer.alloc(0)
+  // The block starts with this many bytes of a line that has not ended.
+  let lineBytes = 0
   try {
-    for await (const chunk of addAbortSignal(signal, input)) {
+    for await (const chunk of input) {
+      if (signal.aborted) return
       const end = chunk.lastIndexOf(LINE_FEED) + 1
-      lineBytes += end === 0 ? chunk.length : chunk.indexOf(LINE_FEED)
-      if (lineBytes > MAX_VALUE_BYTES)
+      if (lineBytes + (end === 0 ? chunk.length : chunk.indexOf(LINE_FEED)) > MAX_VALUE_BYTES)
         throw new AppError('invalid-input', 'The next line is longer than 32 MiB.')
+      const sizeBytes = lineBytes + chunk.length
+      if (block.length < sizeBytes) block = Buffer.concat([block.subarray(0, lineBytes)], 2 * sizeBytes)
       if (end > 0) {
-        const sizeBytes = parts.reduce((sum, { length }) => sum + length, end)
-        if (block.length < sizeBytes) block = Buffer.allocUnsafe(2 * sizeBytes)
-        let position = 0
-        for (const part of [...parts, chunk.subarray(0, end)]) position += part.copy(block, position)
-        yield block.subarray(0, position)
-        parts = []
-        lineBytes = chunk.length - end
+        yield block.subarray(0, lineBytes + chunk.copy(block, lineBytes, 0, end))
+        lineBytes = 0
       }
-      parts.push(chunk.subarray(end))
+      lineBytes += chunk.copy(block, lineBytes, end)
     }
   } catch (error) {
     if (signal.aborted) return
     throw error
   }
-  if (lineBytes > 0 && !signal.aborted) yield Buffer.concat([...parts, Buffer.of(LINE_FEED)])
+  if (lineBytes > 0 && !signal.aborted)
+    yield Buffer.concat([block.subarray(0, lineBytes), Buffer.of(LINE_FEED)])
 }
 
 function withoutByteOrderMark(bytes: Buffer): Buffer {

@@ -1,6 +1,7 @@
 /** Reads the files that a command names, and its standard input. */
 import fs from 'node:fs'
 import { addAbortSignal, PassThrough, pipeline, type Readable } from 'node:stream'
+import { promisify } from 'node:util'
 import { describeError } from '#broker/base/logger'
 import { MIB } from '#broker/base/units'
 import { AppError } from '#contract/errors'
@@ -32,12 +33,25 @@ export async function readUserFile(file: string, terminal: Terminal): Promise<st
   return text
 }
 
-/** Returns stdin as a stream that reads ahead, so that a busy reader gets fewer and larger chunks. */
-export function openStdin(): Readable {
-  const options = { highWaterMark: READ_AHEAD_BYTES }
+/** Reads stdin ahead, so that a busy reader gets fewer and larger chunks. The next chunk can overwrite the last. */
+export function openStdin(signal: AbortSignal): AsyncIterable<Buffer> {
   const stdin = requireStdin()
-  if (stdin instanceof fs.ReadStream) return fs.createReadStream('', { ...options, fd: 0, autoClose: false })
-  return pipeline(stdin, new PassThrough(options), () => {}) // the returned stream reports errors
+  if (stdin instanceof fs.ReadStream) return readRedirectedFile()
+  const chunks = new PassThrough({ highWaterMark: READ_AHEAD_BYTES })
+  return addAbortSignal(
+    signal,
+    pipeline(stdin, chunks, () => {}),
+  ) // the returned stream reports errors
+}
+
+/** A stream would take fresh memory for each chunk, which costs more CPU time than the read. */
+async function* readRedirectedFile(): AsyncGenerator<Buffer> {
+  const buffer = Buffer.allocUnsafe(READ_AHEAD_BYTES)
+  for (;;) {
+    const { bytesRead } = await promisify(fs.read)(0, buffer, 0, buffer.length, null)
+    if (bytesRead === 0) return
+    yield buffer.subarray(0, bytesRead)
+  }
 }
 
 /** Node reads a folder as an empty input. @throws AppError with code `invalid-input` if stdin is one. */

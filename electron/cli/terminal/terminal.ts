@@ -67,8 +67,8 @@ export class Terminal {
   }
 
   /** Resolves when the text is written, so that a slow reader slows the command down. */
-  async print(text: string): Promise<void> {
-    if (text === '') return
+  async print(text: string | Buffer): Promise<void> {
+    if (text.length === 0) return
     this.#clearProgress()
     await new Promise((resolve) => process.stdout.write(text, resolve))
   }

@@ -5,6 +5,7 @@ import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { settleTypedTexts } from '#contract/logic/filter/typed-text'
 import { AUTOMATIC_FORMATS, type ScanInput } from '#contract/messages'
+import { sendBytes } from '../../host/contract-bytes.ts'
 import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { locateKey } from '../shared/cluster/key-partition.ts'
 import { fetchTopicMetadata } from '../shared/records/scan-ranges.ts'
@@ -35,7 +36,8 @@ export function createMessagesService(
       yield* records.read(await toCall(input, context), context)
     },
     async *readLines(input, context) {
-      yield* records.readLines(await toCall(input, context), context)
+      for await (const event of records.readLines(await toCall(input, context), context))
+        yield event.type === 'lines' ? { ...event, bytes: sendBytes(event.bytes) } : event
     },
     get: async ({ connectionId, formats = AUTOMATIC_FORMATS, ...address }, context) =>
       records.get({ ...access.address(connectionId), address, formats }, context),

@@ -7,7 +7,6 @@ import type { Random } from '#broker/base/random'
 import { Masker } from '#broker/serde/masker'
 import type { ImplementsArea } from '#contract/define'
 import { AppError } from '#contract/errors'
-import { toValueLines } from '#contract/logic/records/value-lines'
 import {
   AUTOMATIC_FORMATS,
   MAX_LOADED_HEADERS,
@@ -19,6 +18,7 @@ import { type ClusterAddress, toAppError, withAppErrors } from '../shared/cluste
 import { logIn } from '../shared/cluster/log-in.ts'
 import type { TopicFormats } from '../shared/payloads/record-decoder.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
+import { toValueLines } from '../shared/payloads/value-lines.ts'
 import { listFieldsOfMessage } from './declared-fields.ts'
 import { createRowWithBytes, isExportRow, toExportRow } from './export-row.ts'
 import { HEADER_ROW_CREATORS } from './header-row.ts'
@@ -95,7 +95,8 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
     readLines: async function* ({ input, ...address }, { signal }) {
       try {
         const scanOptions = scanOptionsFor(address, input, signal)
-        for await (const event of scan({ ...scanOptions, toRow: createValueRowMaker() }))
+        const toRow = createValueRowMaker(input, { isMasked: scanOptions.masker !== null })
+        for await (const event of scan({ ...scanOptions, toRow }))
           yield event.type === 'records' ? toValueLines(event.records) : event
       } catch (error) {
         if (!signal.aborted) throw toAppError(error, `Reading ${input.topic}`)

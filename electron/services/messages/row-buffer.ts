@@ -69,6 +69,7 @@ export class RowBuffer {
   }
 }
 
-function estimateSizeBytes({ row: { key, value } }: CountedRow): number {
-  return ROW_OVERHEAD_BYTES + (key.text.length + value.text.length) * CHARACTER_BYTES
+function estimateSizeBytes({ row }: CountedRow): number {
+  const heldBytes = 'asciiBytes' in row ? row.sizeBytes : 0
+  return ROW_OVERHEAD_BYTES + heldBytes + (row.key.text.length + row.value.text.length) * CHARACTER_BYTES
 }

@@ -4,16 +4,18 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { KafkaError, systemRuntime } from '#broker'
 import { SeededRandom } from '#broker/base/random'
+import type { Masker } from '#broker/serde/masker'
 import { listSeeds } from '#broker/testing/case-counts'
 import { splitBatches } from '#broker/wire/record-batch'
 import { encodeBatch, forEachRecord } from '#broker/wire/record-batch-records'
-import { toValueLines } from '#contract/logic/records/value-lines'
 import { createSearchFilter } from '#contract/record-filter'
 import { createFakeClient, DEFAULT_SCAN_INPUT } from '../../testing/scan-fixture.ts'
+import { toValueLines } from '../shared/payloads/value-lines.ts'
 import { compileByteSearch } from '../shared/records/byte-search.ts'
 import { DecodedRecord } from '../shared/records/decoded-record.ts'
 import { RecordMatcher } from '../shared/records/record-matcher.ts'
 import { toExportRow } from './export-row.ts'
+import { maskRow } from './mask-records.ts'
 import { scan } from './scan.ts'
 import { createValueRowMaker } from './value-row.ts'
 
@@ -52,14 +54,44 @@ it.each(listSeeds(12))('writes the same line from a value row as from a whole ro
   const formats = { key: 'auto', value: (['text', 'hex', 'int16'] as const)[seed % 6] ?? 'auto' } as const
   const decoded = new DecodedRecord(formats)
   const source = { topicId: null, partition: 0, formats, getDecodedPayload: decoded.getDecodedPayload }
-  const toValueRow = createValueRowMaker()
-  for (const batch of batches)
+  const isMasked = seed % 5 === 4
+  const masker = {
+    mask: (text: string) => text.replaceAll('a', '*'),
+    hidesHeader: () => false,
+  } as unknown as Masker
+  const toValueRow = createValueRowMaker(
+    { ...DEFAULT_SCAN_INPUT, predicate: seed % 2 ? 'true' : '' },
+    { isMasked },
+  )
+  for (const batch of batches) {
+    const pairs: ReturnType<typeof toValueRow>[][] = []
     forEachRecord(bytes, batch, (record) => {
       decoded.decodedView(record)
-      expect(toValueLines([toValueRow(record, batch, source)])).toEqual(
-        toValueLines([toExportRow(record, batch, source)]),
-      )
+      const rows = [toValueRow(record, batch, source), toExportRow(record, batch, source)]
+      pairs.push(isMasked ? rows.map((row) => maskRow(row, masker)) : rows)
     })
+    const [lines, expected] = [0, 1].map((side) => toValueLines(pairs.flatMap((pair) => pair[side] ?? [])))
+    expect(String(lines?.bytes)).toBe(pairs.map((pair) => `${pair[1]?.value.text}\n`).join(''))
+    expect(lines?.lossyRecord).toEqual(expected?.lossyRecord)
+  }
+})
+
+it('finds a byte that is not printable at each place of a value', () => {
+  const formats = { key: 'auto', value: 'auto' } as const
+  const source = { topicId: null, partition: 0, formats, getDecodedPayload: () => null }
+  const records = [0x00, 0x1f, 0x80, 0xff].flatMap((byte) =>
+    Array.from({ length: 37 }, (_, index) => ({
+      timestampMs: 1,
+      key: null,
+      value: Buffer.alloc(37, 'a').fill(byte, index, index + 1),
+    })),
+  )
+  const bytes = encodeBatch({ records })
+  const toValueRow = createValueRowMaker(DEFAULT_SCAN_INPUT, { isMasked: false })
+  const kinds: string[] = []
+  for (const batch of splitBatches(bytes, 'strict'))
+    forEachRecord(bytes, batch, (record) => void kinds.push(toValueRow(record, batch, source).value.kind))
+  expect(kinds).toEqual(records.map(() => 'binary'))
 })
 
 it.each(listSeeds(12))('rules out records, but none that matches (seed %i)', (seed) => {

@@ -1,58 +1,63 @@
-/** A row with only the whole text of the value. Its kind does not tell JSON from other text, which would need a parse. */
-import type { BatchHeader, RecordView } from '#broker'
+/**
+ * A row with only the whole value, for `toValueLines`. Printable ASCII stays bytes. The kind of a text does not tell JSON
+ * from other text, which would need a parse.
+ */
 import { int64ToJson } from '#broker/base/int64'
-import { KIB } from '#broker/base/units'
-import type { PayloadPreview } from '#contract/messages'
+import type { PayloadPreview, ScanInput } from '#contract/messages'
 import { isUtf8 } from '../shared/payloads/payload-format.ts'
+import { compileTimeRange } from '../shared/records/time-range.ts'
 import { toFullPayload } from './export-row.ts'
 import { readPlainText } from './payload.ts'
 import type { toRecordRow } from './record-rows.ts'
 
-const PIECE_BYTES = 16 * KIB
+const NO_PAYLOAD: PayloadPreview = { kind: 'null', sizeBytes: -1, text: '', isTruncated: false }
 
-const NO_PIECE = { batch: {}, start: 0, text: '' }
-const NO_KEY: PayloadPreview = { kind: 'null', sizeBytes: -1, text: '', isTruncated: false }
-
-export function createValueRowMaker(): typeof toRecordRow {
+/** With `isMasked`, every value becomes a text, because masking changes only texts. */
+export function createValueRowMaker(
+  input: Pick<ScanInput, 'filters' | 'predicate' | 'from' | 'to'>,
+  { isMasked }: { readonly isMasked: boolean },
+): typeof toRecordRow {
+  // A row that points into a fetch response keeps all of it in memory, so the few matches of a search are copied.
+  const isSearch = input.filters.length > 0 || input.predicate !== '' || compileTimeRange(input) !== null
   let batchBytes: Buffer | null = null
   let words: DataView = new DataView(new ArrayBuffer(0))
-  /** A call into Node for each value would take longer than a slice of one text for many. */
-  let piece = NO_PIECE
-  const readAscii = ({ bytes, valueStart, valueEnd }: RecordView, batch: BatchHeader) => {
-    if (batch !== piece.batch || valueStart < piece.start || valueEnd > piece.start + piece.text.length) {
-      const text = bytes.toString('latin1', valueStart, Math.max(valueEnd, valueStart + PIECE_BYTES))
-      piece = { batch, start: valueStart, text }
-    }
-    return piece.text.slice(valueStart - piece.start, valueEnd - piece.start)
-  }
+  let memory = { buffer: words.buffer, start: 0 }
   return (record, batch, { topicId, partition, formats, getDecodedPayload }) => {
     const { bytes, valueStart, valueEnd, headerCount } = record
     if (bytes !== batchBytes) {
-      words = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
-      piece = NO_PIECE
+      memory = { buffer: bytes.buffer, start: bytes.byteOffset }
+      words = new DataView(memory.buffer, memory.start, bytes.length)
     }
     batchBytes = bytes
     if (headerCount > 0) record.headers() // throws for damaged headers, as in the other outputs
     const decoded = getDecodedPayload('value')
     const sizeBytes = valueStart < 0 ? 0 : valueEnd - valueStart
-    let text: string | null = null
-    if (decoded === null && sizeBytes > 0 && isUtf8(formats.value))
-      text = isPlainAscii(words, valueStart, valueEnd)
-        ? readAscii(record, batch)
-        : readPlainText(bytes.subarray(valueStart, valueEnd), formats.value, sizeBytes)
+    const isText = decoded === null && sizeBytes > 0 && isUtf8(formats.value)
+    const asciiBytes =
+      isText && !isMasked && isPlainAscii(words, valueStart, valueEnd)
+        ? new Uint8Array(memory.buffer, memory.start + valueStart, sizeBytes)
+        : undefined
+    let value = NO_PAYLOAD
+    if (asciiBytes === undefined) {
+      const text = isText
+        ? readPlainText(bytes.subarray(valueStart, valueEnd), formats.value, sizeBytes)
+        : null
+      value =
+        text === null
+          ? toFullPayload(record.value(), formats.value, decoded)
+          : { kind: 'text', sizeBytes, text, isTruncated: false }
+    }
     return {
       topicId,
       partition,
       offset: record.offset,
       timestampMs: int64ToJson(record.timestampMs),
       timestampType: batch.timestampType === 'LogAppendTime' ? 'logAppendTime' : 'createTime',
-      key: NO_KEY,
-      value:
-        text === null
-          ? toFullPayload(record.value(), formats.value, decoded)
-          : { kind: 'text', sizeBytes, text, isTruncated: false },
+      key: NO_PAYLOAD,
+      value,
+      asciiBytes: isSearch ? asciiBytes?.slice() : asciiBytes,
       headerCount,
-      sizeBytes,
+      sizeBytes: record.end - (record.keyStart < 0 ? record.keyEnd : record.keyStart),
     }
   }
 }
@@ -61,10 +66,15 @@ export function createValueRowMaker(): typeof toRecordRow {
 function isPlainAscii(words: DataView, start: number, end: number): boolean {
   let bits = 0
   let position = start
-  for (; position + 4 <= end; position += 4) {
-    const word = words.getInt32(position, true)
-    bits |= word | (word - 0x2020_2020)
-  }
+  // Four words in each turn, because the checks of a turn cost more than a word.
+  for (; position + 16 <= end; position += 16)
+    bits |=
+      markBytes(words.getInt32(position, true)) |
+      markBytes(words.getInt32(position + 4, true)) |
+      markBytes(words.getInt32(position + 8, true)) |
+      markBytes(words.getInt32(position + 12, true))
   for (; position < end; position += 1) bits |= words.getInt8(position) - 0x20
   return (bits & 0x8080_8080) === 0
 }
+
+const markBytes = (word: number): number => word | (word - 0x2020_2020)

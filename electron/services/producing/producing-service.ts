@@ -3,7 +3,6 @@
 import { type KafkaClient, type Producer, partitionForKey } from '#broker'
 import { assert } from '#broker/base/assert'
 import type { Clock } from '#broker/base/clock'
-import { KIB } from '#broker/base/units'
 import { listWriteRules } from '#broker/registry-client/write-rules'
 import { sampleText } from '#broker/serde/text-schema'
 import type { AppServices } from '#contract'
@@ -26,11 +25,8 @@ import { readKeyPlaces, readTopicMetadata, readTopicSample } from '../shared/pay
 import { DELIVERY_TIMEOUT_MS, produceRecord, toUnsentError } from './produce.ts'
 import { ProduceRunManager, type StartJob } from './produce-run-manager.ts'
 import { readDescriptorSet } from './read-descriptor-set.ts'
-import { encodeBatch, RecordFeeds } from './record-feed.ts'
+import { BATCH_BYTES, encodeBatch, RecordFeeds } from './record-feed.ts'
 import { writeCurl } from './write-curl.ts'
-
-/** Large batches save requests. This is half of the default `max.message.bytes`; the producer splits a refused batch. */
-const BATCH_BYTES = 512 * KIB
 
 /** A batch of a feed cannot be cancelled. */
 const NEVER = new AbortController().signal

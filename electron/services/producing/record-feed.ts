@@ -3,6 +3,8 @@
 import { BatchSendError, type Producer } from '#broker'
 import type { CancelTimer, Clock } from '#broker/base/clock'
 import { int64FromJson } from '#broker/base/int64'
+import { KIB } from '#broker/base/units'
+import { ValuePacker } from '#broker/client/producer/value-packer'
 import { AppError } from '#contract/errors'
 import {
   type BatchInput,
@@ -11,6 +13,7 @@ import {
   MAX_BATCH_RECORDS,
   type PayloadInput,
 } from '#contract/producing'
+import { receiveBytes } from '../../host/contract-bytes.ts'
 import {
   describeWriteFailure,
   toBatchOutcomeFields,
@@ -24,8 +27,13 @@ import { isUtf8 } from '../shared/payloads/payload-format.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import type { TopicFitter } from '../shared/payloads/topic-fitter.ts'
 
+/** Large batches save requests. This is half of the default `max.message.bytes`; the producer splits a refused batch. */
+export const BATCH_BYTES = 512 * KIB
+
 /** A feed that is silent for this long is logged, because its command may have been killed. It can still go on. */
 const IDLE_LOG_DELAY_MS = 60_000
+
+type LineRecords = Exclude<BatchInput['records'], readonly unknown[]>
 
 interface Feed {
   readonly input: Pick<FeedInput, 'connectionId' | 'topic'>
@@ -33,13 +41,15 @@ interface Feed {
   readonly fitter: TopicFitter
   /** True once a tombstone has made the feed look for older keys. */
   readonly knowsOlderKeys: boolean
+  /** A batch that fails ends the feed, so no memory is reused that a connection may still send. */
+  readonly packer: ValuePacker
   readonly writtenCount: number
   readonly cancelTimer: CancelTimer
 }
 
 /** Encodes records up to the first invalid one. */
 export async function encodeBatch(input: BatchInput, schemas: SchemaDecoders | null, fitter: TopicFitter) {
-  const plainRecords = fitter.isPlain ? encodePlainTexts(input) : null
+  const plainRecords = isPlain(input.records, fitter) ? splitLines(input.records) : null
   for (const record of plainRecords ?? []) record.partition = fitter.place(record)
   if (plainRecords !== null) return { encodedRecords: plainRecords, problem: null }
   const records = listRecords(input)
@@ -62,15 +72,12 @@ export async function encodeBatch(input: BatchInput, schemas: SchemaDecoders | n
   return { encodedRecords, problem: null }
 }
 
-/** A shortcut for texts that are written as they are, without headers. Returns null for other records. */
-function encodePlainTexts({ records }: BatchInput) {
-  if (Array.isArray(records)) return null
-  const { keyEncoding, valueEncoding, headers } = records
-  const isPlain = [keyEncoding, valueEncoding].every(
+/** True for lines that are written as they are, without headers. */
+function isPlain(records: BatchInput['records'], fitter: TopicFitter): records is LineRecords {
+  if (Array.isArray(records) || !fitter.isPlain || records.headers.length > 0) return false
+  return [records.keyEncoding, records.valueEncoding].every(
     ({ schema, format = 'text' }) => schema === undefined && isUtf8(format),
   )
-  if (!isPlain || headers.length > 0) return null
-  return splitLines(records)
 }
 
 function hasUnplacedTombstones({ records }: BatchInput): boolean {
@@ -99,17 +106,19 @@ function listRecords({ records }: BatchInput) {
   }))
 }
 
-/** @throws AppError with code `invalid-input` for too many lines, or for a line without the key separator. */
-function splitLines({
-  keys,
-  lines,
-  hasTombstones,
-  partition,
-}: Exclude<BatchInput['records'], readonly unknown[]>) {
-  const bytes = Buffer.from(lines, 'latin1')
+/** @throws AppError with code `invalid-input` for too many lines. */
+function readLines(records: LineRecords) {
+  const bytes = receiveBytes(records.bytes)
   const ranges = findLines(bytes).filter(({ start, end }) => end > start)
   if (ranges.length > MAX_BATCH_RECORDS)
     throw new AppError('invalid-input', `Send at most ${MAX_BATCH_RECORDS} lines.`)
+  return { bytes, ranges }
+}
+
+/** @throws AppError with code `invalid-input` for too many lines, or for a line without the key separator. */
+function splitLines(records: LineRecords) {
+  const { keys, hasTombstones, partition } = records
+  const { bytes, ranges } = readLines(records)
   const sharedKey = 'text' in keys && keys.text !== null ? Buffer.from(keys.text) : null
   const separator = 'separator' in keys ? Buffer.from(keys.separator) : null
   return ranges.map(({ start, end }) => {
@@ -159,7 +168,8 @@ export class RecordFeeds {
       await findOlderKeys(fitter)
       knowsOlderKeys = true
     }
-    const batch = await encodeBatch(input, schemas, fitter)
+    const packer = this.#feeds.get(feedId)?.packer ?? new ValuePacker(BATCH_BYTES)
+    const batch = this.#packValues(input, fitter, packer) ?? (await encodeBatch(input, schemas, fitter))
     let problem: BatchProblem | null = batch.problem
     let failure: WriteFailure | undefined = problem ?? undefined
     let writtenCount = batch.encodedRecords.length
@@ -179,11 +189,20 @@ export class RecordFeeds {
       input: { connectionId, topic },
       fitter,
       knowsOlderKeys,
+      packer,
       writtenCount: writtenCount + (earlierFeed?.writtenCount ?? 0),
       cancelTimer: this.#clock.after(IDLE_LOG_DELAY_MS, () => this.#log(feedId)),
     })
     if (input.isLast || problem !== null) this.#log(feedId, failure)
     return { writtenCount, problem, caveats: fitter.caveats }
+  }
+
+  /** A shortcut for plain lines without keys. Returns null for other records. */
+  #packValues({ records }: FeedInput, fitter: TopicFitter, packer: ValuePacker) {
+    if (!isPlain(records, fitter) || 'separator' in records.keys || records.keys.text !== null) return null
+    const { bytes, ranges } = readLines(records)
+    const fields = { partition: records.partition, timestampMs: Math.floor(this.#clock.nowMs()) }
+    return { encodedRecords: packer.pack(bytes, ranges, fields), problem: null }
   }
 
   #log(feedId: string, failure?: WriteFailure): void {
