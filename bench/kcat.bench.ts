@@ -43,7 +43,7 @@ async function compareAll({ checkout, folder }: Build, cluster: LoupeProcess): P
     BULK,
     (command, round) => read(command, { round, expected: 'all' }),
   )
-  metrics.push(...withCpuGoal(compareCosts(reads, 'consume --format raw, beside kcat -C'), 1.8))
+  metrics.push(...withCpuGoal(compareCosts(reads, 'consume --format raw, beside kcat -C'), 1.5))
   for (const name of COMPRESSIONS) {
     const commands = [
       loupe(`consume ${name} --filter ${TERM} --format raw`),

@@ -1,6 +1,7 @@
 /**
  * Compares streaming SQL on the streams library with Java's Kafka Streams, in the same run and on the same broker. Reads
- * `/proc`, so it needs Linux. LOUPE_STREAMS_EVENTS sets the number of events, and LOUPE_STREAMS_QUERIES selects queries.
+ * `/proc`, so it needs Linux. LOUPE_STREAMS_EVENTS sets the number of events, and LOUPE_STREAMS_QUERIES selects queries
+ * and leaves out the latency.
  */
 
 import fs from 'node:fs'
@@ -18,6 +19,9 @@ import { LIVE_QUERIES, QUERIES, type QueryName } from './streams/queries.ts'
 import { QueryProcess, summarizeResult } from './streams/query-process.ts'
 
 const EVENT_COUNT = Number(process.env['LOUPE_STREAMS_EVENTS'] ?? 300_000)
+/** The join reads only persons and auctions, 4 of 50 events. It has topics of its own, with `EVENT_COUNT` of them. */
+const JOIN_EVENTS = { eventCount: (EVENT_COUNT * 50) / 4, topics: QUERIES.q8.topics }
+const SELECTED_NAMES = process.env['LOUPE_STREAMS_QUERIES']?.split(',')
 const MEASURED_ROUND_COUNT = 3
 /** A side needs over 20 s for one round, whose result is already the median of 100 records. */
 const LATENCY_ROUNDS = { roundCount: 1, warmUpCount: 0 }
@@ -46,11 +50,12 @@ export async function run(): Promise<readonly Metric[] | null> {
     java: javaCommand('BenchStreams', [cluster.bootstrap, path.join(FOLDER, 'state')], ['-Xmx2G']),
   }
   // The keys of QUERIES are its names.
-  const names = (process.env['LOUPE_STREAMS_QUERIES']?.split(',') ?? Object.keys(QUERIES)) as QueryName[]
+  const names = (SELECTED_NAMES ?? Object.keys(QUERIES)) as QueryName[]
   const metrics: Metric[] = []
   const speedRatios: number[] = []
   try {
-    await writeEvents(client, 'all-', EVENT_COUNT)
+    if (names.some((name) => name !== 'q8')) await writeEvents(client, 'all-', { eventCount: EVENT_COUNT })
+    if (names.includes('q8')) await writeEvents(client, 'join-', JOIN_EVENTS)
     for (const name of names) {
       const rows = await compareQuery(client, commands, name)
       metrics.push(...rows)
@@ -67,7 +72,7 @@ export async function run(): Promise<readonly Metric[] | null> {
       value: geometricMean,
       budget: 1.5,
     })
-    metrics.push(...(await compareLatency(client, commands)))
+    if (SELECTED_NAMES === undefined) metrics.push(...(await compareLatency(client, commands)))
     return names.includes('q5') ? [...metrics, ...(await measureGrowth(client, commands.loupe))] : metrics
   } finally {
     await client.close()
@@ -105,11 +110,12 @@ async function compareQuery(
   const sides: Side[] = []
   const { title, kind } = QUERIES[name]
   const isRestore = name === 'restore'
+  const prefix = name === 'q8' ? 'join-' : 'all-'
   const start = async (peer: keyof typeof commands) => {
     const side = { id: `${peer}-${name}`, worker: new QueryProcess(client, commands[peer]) }
     sides.push(side)
     reportProgress(`${side.id} warms up`)
-    const warmUp = await side.worker.runRound(name, side.id, 'all-')
+    const warmUp = await side.worker.runRound(name, side.id, prefix)
     return { ...side, warmUp, result: await summarizeResult(client, side.id, kind) }
   }
   try {
@@ -123,13 +129,16 @@ async function compareQuery(
         const { startMs, durationMs, cpuMs } = await worker.runRound(
           name,
           isRestore ? id : `${id}.${round}`,
-          'all-',
+          prefix,
         )
         return { elapsedMs: isRestore ? startMs : durationMs, cpuMs }
       },
     )
     const label = isRestore ? title : `${name} ${title}`
-    const rates = compareRates(rounds, label, { recordCount: loupe.warmUp.inputCount, budget: 1 })
+    const rates = compareRates(rounds, label, {
+      recordCount: loupe.warmUp.inputCount,
+      budget: name === 'q8' ? 1.2 : 1,
+    })
     const memory = compareOnce([loupe.worker.peakMb, java.worker.peakMb], {
       metric: `${label}, peak memory`,
       unit: 'MB',
@@ -171,7 +180,7 @@ async function compareLatency(
 }
 
 async function measureGrowth(client: KafkaClient, command: Command): Promise<Metric[]> {
-  await writeEvents(client, 'tenth-', EVENT_COUNT / 10)
+  await writeEvents(client, 'tenth-', { eventCount: EVENT_COUNT / 10 })
   const worker = new QueryProcess(client, command)
   try {
     await worker.runRound('q5', 'growth.0', 'tenth-')

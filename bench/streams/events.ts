@@ -8,9 +8,18 @@ const EVENTS_PER_SEND = 10_000
 /** Bids and auctions refer to one of this many newest auctions and persons. */
 const ACTIVE_COUNT = 100
 
-/** Writes one event per millisecond. The topic `visits` gets half as many records, each with a key of its own. */
-export async function writeEvents(client: KafkaClient, prefix: string, eventCount: number): Promise<void> {
-  const names = ['persons', 'auctions', 'bids', 'visits'].map((name) => prefix + name)
+const ALL_TOPICS = ['persons', 'auctions', 'bids', 'visits']
+
+/**
+ * Writes one event per millisecond, and leaves out bids and visits that are not in `topics`. The topic `visits` gets half as many records, each with a
+ * key of its own.
+ */
+export async function writeEvents(
+  client: KafkaClient,
+  prefix: string,
+  { eventCount, topics = ALL_TOPICS }: { readonly eventCount: number; readonly topics?: readonly string[] },
+): Promise<void> {
+  const names = topics.map((name) => prefix + name)
   await client.admin.createTopics(
     names.map((name) => ({ name, partitionCount: PARTITION_COUNT, replicationFactor: 1 })),
   )
@@ -44,8 +53,8 @@ export async function writeEvents(client: KafkaClient, prefix: string, eventCoun
     const records = []
     for (let index = first; index < Math.min(eventCount, first + EVENTS_PER_SEND); index += 1)
       for (const [topic, key, value] of [
-        createEvent(index),
-        ...(index % 2 === 0 ? [['visits', index, { page: 1 }] as const] : []),
+        ...(index % 50 <= 3 || topics.includes('bids') ? [createEvent(index)] : []),
+        ...(index % 2 === 0 && topics.includes('visits') ? [['visits', index, { page: 1 }] as const] : []),
       ])
         records.push({
           topic: prefix + topic,
