@@ -152,7 +152,7 @@ export const importRules: readonly ImportRule[] = [
         `${TEST_FILE.source}|/(own-services|select-connection|kubernetes-flags|service-access|stage-input|line-batches|json-lines|run-audit|commands/config-files)[.]ts$`,
       ),
       allowedTargets:
-        /\/(sentence|format-permissions|json-node|topic-formats|role-topic|with-fault-errors)[.]ts$/,
+        /\/(sentence|format-permissions|json-node|topic-formats|role-topic|with-fault-errors|value-lines)[.]ts$/,
     },
   ),
   forbid(
