@@ -132,7 +132,7 @@ it.each(SEEDS)('a mirror carries versions, ids and settings, seed %i', async (se
   const input = { connectionId: LOCAL, sourceId: source, ids: original.ids }
   expect(await app.services.mirror.copySchemas(input, context)).toEqual({
     versionCount: original.ids.length,
-    notes: [],
+    caveats: [],
   })
   expect(await readSubject(localUrl, subject)).toEqual(original)
 })
