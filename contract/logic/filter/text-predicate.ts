@@ -7,6 +7,9 @@ import { compileSpellingSearch } from './escaped-text.ts'
 import { foldCase } from './letter-case.ts'
 import { compileTimeComparison } from './time-value.ts'
 
+/** The texts that can be compared with a number. */
+export const NUMBER_START = /^([-+.]?\d|NaN$|Infinity$)/
+
 /** The parts of a filter that decide whether a text matches. */
 export type TextComparison = Pick<RecordFilter, 'operator' | 'value' | 'isCaseSensitive' | 'time' | 'isText'>
 
@@ -27,6 +30,9 @@ export function compileTextPredicate(
   const isMeantAsTime = !isEquality || /^\d{4}-/.test(value)
   // Durations in different units have an order, but an equal one has the same unit, as `1.5s` and `1.500s` do.
   const duration = isEquality && !SECONDS_PATTERN.test(value) ? null : parseDurationValue(value)
+  // A word such as `n/a` is neither less nor greater than a number. A date or a version that starts with digits is.
+  const compareAsIs = (text: string) =>
+    isNumber && !isEquality && !NUMBER_START.test(text) ? Number.NaN : compareValues(text, value)
   const compare = (text: string) => {
     if (isText) return text < value ? -1 : Number(text > value)
     if (duration !== null && (!isEquality || SECONDS_PATTERN.test(text))) {
@@ -39,10 +45,9 @@ export function compileTextPredicate(
       if (text.endsWith('s') && SECONDS_PATTERN.test(text)) return compareValues(text.slice(0, -1), value)
     }
     // Two numbers are compared as they are, even if they look like times.
-    if (compareTime === undefined || (isNumber && JSON_NUMBER_PATTERN.test(text)))
-      return compareValues(text, value)
+    if (compareTime === undefined || (isNumber && JSON_NUMBER_PATTERN.test(text))) return compareAsIs(text)
     const order = compareTime(text)
-    if (order !== null || isNumber) return order ?? compareValues(text, value)
+    if (order !== null || isNumber) return order ?? compareAsIs(text)
     if (isMeantAsTime && /\d/.test(text)) onUnreadableTime?.()
     return Number.NaN
   }

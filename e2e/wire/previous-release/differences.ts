@@ -56,6 +56,11 @@ const OF_040: readonly Difference[] = [
 
 const OF_050: readonly Difference[] = [
   {
+    questions: /«(?:.*\W)?(?:key|value) ?(?:[<>]=?|≥) ?\d/,
+    why: 'A word was greater than every number.',
+    entry: '`discount > 100` also found texts such as `n/a`',
+  },
+  {
     questions: /^the command writes new-2 to Spring-(?:[3-9]|\d\d): content$/,
     why: 'The header said that the number 42 is an order.',
     entry: 'A value of another kind, such as a number among objects, gets no type header',

@@ -2,6 +2,7 @@
 
 import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
 import { targetText } from '#contract/logic/filter/condition'
+import { NUMBER_START } from '#contract/logic/filter/text-predicate'
 import { fieldColumnId, pathOfColumn } from '#contract/logic/records/cells'
 import { listByteTexts, parseHexBytes } from '#contract/logic/records/hex-text'
 import { ANY_CHILD, isIndex } from '#contract/logic/records/value-view'
@@ -269,5 +270,6 @@ function compareText(
   const otherNumbers = operator === 'equals' ? '' : '|-?(0|[1-9]\\d*)(\\.\\d+)?s|-Infinity'
   const isNumber = `regexp_full_match(${text}, '-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+-]?\\d+)?${otherNumbers}')`
   const number = operator === 'equals' ? text : `rtrim(${text}, 's')`
-  return `if(${isNumber}, TRY_CAST(${number} AS DOUBLE) ${symbol} ${value}, ${text} ${symbol} ${literal})`
+  const hasOrder = operator === 'equals' ? '' : `regexp_matches(${text}, '${NUMBER_START.source}') AND `
+  return `if(${isNumber}, TRY_CAST(${number} AS DOUBLE) ${symbol} ${value}, ${hasOrder}${text} ${symbol} ${literal})`
 }
