@@ -59,8 +59,8 @@ export const Caveat = z.object({
   /** What code needs to know of the caveat. No code reads the message. */
   data: z
     .object({
-      /** An SQL column, or a field in one, that is text although its values look like another type. */
-      textColumn: z.string(),
+      /** The path of an SQL column, or of a field in one, that is text although its values look like another type. */
+      textColumn: z.array(z.string()).readonly(),
       /** The values of `textColumn` include JSON objects. */
       hasObjects: z.boolean(),
       /** A snapshot of this table delivers what a connector has left out. */

@@ -91,7 +91,7 @@ export async function loadCsv(
         note
           ? {
               ...approximate('assumed', `The column ${name} ${note}`),
-              ...(expression === quoteIdentifier(name) && { data: { textColumn: name } }),
+              ...(expression === quoteIdentifier(name) && { data: { textColumn: [name] } }),
             }
           : [],
       ),

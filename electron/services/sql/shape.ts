@@ -76,13 +76,13 @@ export function structTypeOf({ fields }: Shape, purpose: 'column' | 'reading'): 
   return `STRUCT(${fields.map((field) => `${quoteIdentifier(field.name)} ${sqlTypeOf(field, purpose)}`).join(', ')})`
 }
 
-/** Returns a caveat for each field whose values do not fit one type. `name` is the last part of `path`. */
-export function listTypeConflicts(shape: Shape, path: string, name: string): Caveat[] {
+/** Returns a caveat for each field whose values do not fit one type. `names` are the fields in `path`. */
+export function listTypeConflicts(shape: Shape, path: string, names: readonly string[]): Caveat[] {
   const families = typeFamilyNames(shape)
   const asText = (reason: string): Caveat[] => [
     {
       ...approximate('converted', `${reason}, so its type is text.`),
-      data: { textColumn: name, hasObjects: (shape.kinds & Kind.object) !== 0 },
+      data: { textColumn: names, hasObjects: (shape.kinds & Kind.object) !== 0 },
     },
   ]
   if (families.length > 1) return asText(`${path} contains ${families.join(' and ')}`)
@@ -96,8 +96,10 @@ export function listTypeConflicts(shape: Shape, path: string, name: string): Cav
       ),
     ]
   return [
-    ...shape.fields.flatMap((field) => listTypeConflicts(field, `${path}.${field.name}`, field.name)),
-    ...(shape.items === null ? [] : listTypeConflicts(shape.items, `${path}[]`, name)),
+    ...shape.fields.flatMap((field) =>
+      listTypeConflicts(field, `${path}.${field.name}`, [...names, field.name]),
+    ),
+    ...(shape.items === null ? [] : listTypeConflicts(shape.items, `${path}[]`, names)),
   ]
 }
 

@@ -155,7 +155,7 @@ export function statementError(
     message = asSentence(message.replace(/ You might need to add.*| - an explicit cast is required/, ''))
   if (textCaveat) message += ` ${textCaveat.message}${needsStruct ? ' Read its fields with ->>.' : ''}`
   if (TEXT_AS_NUMBER.test(message) && (!textCaveat || textCaveat.code === 'converted'))
-    message += ' The value is text. If it holds numbers, cast it, as in price::DECIMAL(18, 2).'
+    message += ' The value is text. If it holds numbers, cast it, as in TRY_CAST(price AS DECIMAL(18, 2)).'
   const detail = {
     ...(position !== undefined && {
       offset: statement.originalOffset(byteToCharOffset(statement.text, Number(position))),

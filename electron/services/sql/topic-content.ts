@@ -139,17 +139,20 @@ export function describeTypeConflicts(
   const names = fields && addWrapperNames(shape, fields)
   return shape.fields
     .filter(({ name }) => names?.includes(name.toLowerCase()) !== false)
-    .flatMap((field) => listTypeConflicts(field, `${topic}.${field.name}`, field.name))
+    .flatMap((field) => listTypeConflicts(field, `${topic}.${field.name}`, [field.name]))
     .filter((caveat) => concernsStatement(caveat, statementText))
     .slice(0, MAX_TYPE_CONFLICT_WARNINGS)
 }
 
-/** A text column matters to a statement that names it or selects everything. */
+/** A text column matters to a statement that names it, takes a struct around it as a whole, or selects everything. */
 export function concernsStatement({ data }: Caveat, statementText: string): boolean {
   const text = statementText.toLowerCase()
   const selectsAll =
     /(?<!count\()\*|\b(columns|unnest|describe|summarize)\b/.test(text) || !text.includes('select')
-  return selectsAll || text.includes(data?.textColumn?.toLowerCase() ?? '')
+  const names = (data?.textColumn ?? ['']).map((name) => name.toLowerCase())
+  const isUsedWhole = (name: string) =>
+    text.split(name).some((rest, index) => index > 0 && !/^"?\./.test(rest))
+  return selectsAll || text.includes(names.at(-1) ?? '') || names.some(isUsedWhole)
 }
 
 export function listContentCaveats(topic: string, content: TopicContent): Caveat[] {
