@@ -194,9 +194,9 @@ function describeEarlyTimes(
   if (name === null) return []
   const has = (pattern: RegExp) => sample.some(({ cells }) => pattern.test(cells.get(name)?.text ?? ''))
   const problem = `The column ${name} is read as milliseconds, which gives times in 1970`
-  if (isMilliseconds && has(/^\d{10}$/))
+  if (isMilliseconds && has(/^\d{9,10}$/))
     return [`${problem}. If it has seconds, add the JavaScript rule timestamp *= 1000.`]
-  return has(/^(\d{4,9}|-(?!1$)\d+)$/) ? [`${problem} or earlier. Write a date as 2024-03-04.`] : []
+  return has(/^(\d{4,8}|-(?!1$)\d+)$/) ? [`${problem} or earlier. Write a date as 2024-03-04.`] : []
 }
 
 function describeBinaryData(records: readonly SourceRecord[]): string[] {

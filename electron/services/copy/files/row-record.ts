@@ -254,7 +254,7 @@ function readHeaders(cell: Cell): { readonly name: string; readonly cell: Cell }
 function readTimestamp(cell: Cell, isMilliseconds: boolean): number | bigint | null {
   const text = cell?.text.trim() ?? ''
   if (text === '') return null
-  const nanos = !isMilliseconds && /^(\d{10}|\d{16}|\d{19})$/.test(text) ? parseEpoch(text) : null
+  const nanos = !isMilliseconds && /^\d+$/.test(text) ? parseEpoch(text) : null
   if (nanos !== null) return Number(nanos / NANOS_PER_MS)
   if (/^-?\d{1,15}$/.test(text)) return Number(text)
   if (/^\d{11,15}\.0+$/.test(text)) return Number(text) // pandas writes a column with gaps as floats

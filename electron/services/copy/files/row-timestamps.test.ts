@@ -31,6 +31,10 @@ it.each(['1772440200', '1772440200000', '1772440200000000', '1772440200000000000
   },
 )
 
+it('reads seconds from before September 2001, which have nine digits', async () => {
+  expect(await read('key,value,timestamp\nk,v,964982703\n')).toEqual({ times: [964_982_703_000], notes: '' })
+})
+
 it.each([
   ['an export', 'partition,offset,key,value,timestamp\n0,0,k,v,1772440200\n', false],
   ['a column of milliseconds', 'key,value,timestampMs\nk,v,1772440200\n', false],
