@@ -1,4 +1,5 @@
 /** Writes a cluster as YAML, and says what the files cannot express. */
+import { checkConfig } from '#broker/ecosystem/connect/index'
 import { approximate, type Caveat, incomplete } from '#contract/caveat'
 import type { ObjectScope } from '#contract/config-files'
 import { AppError } from '#contract/errors'
@@ -43,6 +44,9 @@ export async function exportCluster(
       warnings.push(
         `${name} has ${mechanisms.length > 1 ? 'only SCRAM-SHA-512' : 'no authentication'} in the export, because a KafkaUser cannot express SCRAM-SHA-256.`,
       )
+  for (const [name, { config }] of state.connector)
+    for (const { level, message } of checkConfig(config))
+      if (level === 'warning') warnings.push(`Connector ${name}: ${message}`)
   const text = formatState(state)
   const caveats = [
     ...gaps.map((gap) => incomplete('unknown', gap)),
