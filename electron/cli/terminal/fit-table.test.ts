@@ -47,3 +47,20 @@ it('marks a cell that it cuts, and keeps its end', () => {
   expect(lines).toHaveLength(5)
   expect(lines.at(-1)).toMatch(/^….*orders-499=1200$/)
 })
+
+it('keeps a time whole, and gives the room of an empty column to the others', () => {
+  const cells = [
+    '2027-01-01T08:17:49.440Z',
+    't'.repeat(60),
+    '',
+    'k'.repeat(36),
+    'p'.repeat(40),
+    'v'.repeat(900),
+  ]
+  const rows = [['TIME', 'TOPIC', 'PASSED-BY', 'KEY', 'PLACE', 'VALUE'], cells]
+  const lines = fitTable(rows, Array(6).fill(false), 120).trimEnd().split('\n')
+  expect(lines[0]).not.toContain('PASSED-BY')
+  expect(lines[1]).toMatch(/^2027-01-01T08:17:49.440Z {2}t/)
+  expect(lines).toHaveLength(5)
+  expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(120)
+})

@@ -6,17 +6,32 @@ const COLUMN_GAP = '  '
 const MIN_WRAPPED_WIDTH = 16
 /**
  * A longer cell loses its middle, because names differ and values stand at the end. The last column often explains the row,
- * and is never cut. JSON and CSV have each cell whole.
+ * and is cut only if it has data. JSON and CSV have each cell whole.
  */
 const MAX_CELL_LINES = 4
+const DATA_HEADINGS = ['VALUE', 'TOPICS']
+/** A column of times in ISO 8601 has this width. Such a column, or a narrower one, is never wrapped. */
+const MAX_WHOLE_WIDTH = 24
 
-/** The first of `rows` has the headings. */
+/** The first of `rows` has the headings. If the table is too wide, it leaves out the columns that are empty in every row. */
 export function fitTable(
   rows: readonly (readonly string[])[],
-  isRightAligned: readonly boolean[],
+  alignments: readonly boolean[],
   terminalWidth: number,
 ): string {
-  const texts = rows.map((cells) => cells.map(toPrintableText))
+  const measure = (index: number) =>
+    rows.reduce((width, cells) => Math.max(width, cells[index]?.length ?? 0), 1)
+  const isTooWide =
+    alignments.reduce((sum, _, index) => sum + measure(index) + COLUMN_GAP.length, 0) >
+    terminalWidth + COLUMN_GAP.length
+  const isShown = alignments.map(
+    (_, index) =>
+      !isTooWide || rows.length === 1 || rows.slice(1).some((cells) => !/^-?$/.test(cells[index] ?? '')),
+  )
+  const select = <Item>(items: readonly Item[]) => items.filter((_, index) => isShown[index])
+  const isRightAligned = select(alignments)
+  const texts = rows.map((cells) => select(cells).map(toPrintableText))
+  const lastMaxLineCount = DATA_HEADINGS.includes(texts[0]?.at(-1) ?? '') ? MAX_CELL_LINES : Infinity
   const widths = chooseWidths(
     isRightAligned.map((_, index) =>
       texts.reduce((width, cells) => Math.max(width, cells[index]?.length ?? 0), 1),
@@ -26,7 +41,7 @@ export function fitTable(
   return texts
     .flatMap((cells) => {
       const columns = widths.map((width, index) =>
-        wrap(cells[index] ?? '', width, index === widths.length - 1 ? Infinity : MAX_CELL_LINES),
+        wrap(cells[index] ?? '', width, index === widths.length - 1 ? lastMaxLineCount : MAX_CELL_LINES),
       )
       return Array.from({ length: Math.max(...columns.map(({ length }) => length)) }, (_, line) => {
         const padded = columns.map((lines, index) =>
@@ -40,7 +55,8 @@ export function fitTable(
 
 /** Narrows the widest columns to one common width, so that the short ones stay whole. */
 function chooseWidths(fullWidths: readonly number[], roomWidth: number): number[] {
-  const limitTo = (limit: number) => fullWidths.map((width) => Math.min(width, limit))
+  const limitTo = (limit: number) =>
+    fullWidths.map((width) => (width <= MAX_WHOLE_WIDTH ? width : Math.min(width, limit)))
   let limit = Math.max(MIN_WRAPPED_WIDTH, roomWidth)
   while (limit > MIN_WRAPPED_WIDTH && limitTo(limit).reduce((sum, width) => sum + width, 0) > roomWidth)
     limit -= 1

@@ -57,7 +57,7 @@ export async function findRepairs(
     if (passedCount === 0 || !works) continue
     const { settings, problem } = await validateConfig(call, { ...config, ...fix.settings })
     if (problem !== null || settings.some(({ errors }) => errors.length > 0)) continue
-    const evidence = `The preview passes ${passedCount} of ${plural(result.records.length, 'record')}.`
+    const evidence = `The preview passes ${passedCount} of ${plural(passedCount + failedCount, 'record')}.`
     repairs.push({ ...fix, isSkipping, reason: [fix.reason, evidence].filter(Boolean).join(' ') })
   }
   return repairs
