@@ -34,7 +34,11 @@ export function applyAssignment(
   const after = new Map(before)
   if (application === null) {
     for (const [key, target] of before)
-      if (isNamed(key) || clients.includes(target) || moved.some(({ identity }) => identity.name === key))
+      if (
+        isNamed(key) ||
+        clients.includes(target) ||
+        moved.some(({ identity }) => [identity.name, identity.part].includes(key))
+      )
         after.delete(key)
     return after
   }

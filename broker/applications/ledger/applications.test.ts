@@ -196,6 +196,14 @@ it('keeps an assigned name for its application, also if the rules give it to an 
   expect(listWrites()).toEqual({ 'sarama (shop)': 2, 'sarama (shop) (2)': 1, 'sarama (bank)': 1 })
 })
 
+it('undoes the assignment of an application with a login by its client id', () => {
+  const { report, assign, listWrites } = createLedger()
+  report(['gateway', { login: 'admin', anchor: 'writes orders' }, 'write orders'])
+  assign({ application: 'billing', clients: ['gateway'] })
+  assign({ application: null, clients: ['gateway'] })
+  expect(listWrites()).toEqual({ gateway: 1 })
+})
+
 it('refuses to undo a name that it does not know', () => {
   const { assign } = createLedger()
   assign({ application: 'billing', clients: ['producer-1'] })
