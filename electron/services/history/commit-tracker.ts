@@ -4,6 +4,7 @@
  * It also finds groups that once had members, and whose consumers assign partitions themselves. Kafka shows no difference
  * between their commits and an offset reset, but only a consumer moves forward again and again.
  */
+import type { TopicPartition } from '#broker'
 import { BoundedCache } from '#broker/base/bounded-cache'
 import { partitionKey } from '#broker/base/partition-key'
 import { MINUTE_MS } from '#broker/base/units'
@@ -25,7 +26,16 @@ export class CommitTracker {
   readonly #advancesByGroup = new BoundedCache<string, Advances>(MAX_SAMPLED_GROUPS)
   /** Null while a group has no members. 0 if it had some in the first snapshot. */
   readonly #joinedAtMsByGroup = new BoundedCache<string, number | null>(MAX_SAMPLED_GROUPS)
+  readonly #resetOffsetsByGroup = new BoundedCache<string, ReadonlyMap<string, number>>(MAX_SAMPLED_GROUPS)
   #hasSnapshot = false
+
+  /** Call it before Loupe sets offsets. In a group without members, a reset looks like the commit of a consumer. */
+  expectReset(groupId: string, changes: readonly (TopicPartition & { readonly offset: unknown })[]): void {
+    this.#resetOffsetsByGroup.set(
+      groupId,
+      new Map(changes.map((row) => [partitionKey(row), Number(row.offset)])),
+    )
+  }
 
   /** Takes each snapshot of one cluster, and returns it with `progress`, `isSimpleGroup` and `joinedAtMs` set. */
   track(snapshot: OffsetsSnapshot): OffsetsSnapshot {
@@ -36,7 +46,12 @@ export class CommitTracker {
           : (this.#joinedAtMsByGroup.get(group.groupId) ?? (this.#hasSnapshot ? snapshot.timeMs : 0))
       this.#joinedAtMsByGroup.set(group.groupId, joinedAtMs)
       const isSimpleGroup = this.#countAdvances(group, snapshot) >= MIN_ADVANCE_COUNT
-      const progress = trackProgress(this.#progressByGroup.get(group.groupId), group, snapshot)
+      const resetOffsets = group.isSimpleGroup ? this.#resetOffsetsByGroup.get(group.groupId) : undefined
+      const progress = trackProgress(
+        this.#progressByGroup.get(group.groupId),
+        { ...group, resetOffsets },
+        snapshot,
+      )
       this.#progressByGroup.set(group.groupId, progress)
       return {
         ...group,

@@ -62,6 +62,8 @@ interface GroupReading {
   readonly ownerIds?: ReadonlyMap<string, string>
   readonly partitions: readonly (TopicPartition & { readonly lagRecords: number | null })[]
   readonly uncommitted?: readonly (TopicPartition & { readonly endOffset: number | null })[]
+  /** The offsets that Loupe's last reset has set, by `partitionKey`. A move to one of them is no progress. */
+  readonly resetOffsets?: ReadonlyMap<string, number> | undefined
 }
 
 /** Returns the progress after a further snapshot. `last` is undefined for the first one. */
@@ -95,7 +97,7 @@ export function trackProgress(
       const grown = endOffset > before.endOffset ? { ...now, endOffset } : null
       return { ...before, endOffset, ownerId, waiting: before.waiting ?? waiting ?? grown }
     }
-    if (offset === null || offset < (before.offset ?? 0)) {
+    if (offset === null || offset < (before.offset ?? 0) || offset === group.resetOffsets?.get(key)) {
       jumpedAtMs = timeMs
       return { ...fresh, isRewound: true }
     }

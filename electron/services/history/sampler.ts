@@ -123,6 +123,11 @@ export class HistorySampler {
     return cluster.hasLapsed ? null : cluster.lastSnapshot
   }
 
+  /** Returns undefined for a cluster that is not sampled. */
+  commitsOf(connectionId: ConnectionId): CommitTracker | undefined {
+    return this.#clusters.get(connectionId)?.commits
+  }
+
   /**
    * Samples what is in demand, unless `latestSnapshot` has a result that is younger than `maxAgeMs`.
    * @throws the error of the sample if there is still no such snapshot.

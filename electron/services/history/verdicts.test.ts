@@ -274,3 +274,17 @@ it.each([
     needsAttention,
   )
 })
+
+it('does not take its own reset for the progress of a consumer without membership', () => {
+  const tracker = new CommitTracker()
+  const track = (timeMs: number, offset: number) => {
+    const partitions = [{ topic: 't', partition: 0, lagRecords: 100 - offset }]
+    const group = { groupId: 'g', state: 'Empty', isSimpleGroup: true, members: [], partitions }
+    const { groups } = tracker.track({ timeMs, endOffsets: new Map([['t/0', 100]]), groups: [group] })
+    return groups[0]?.progress?.partitions.get('t/0')?.advance
+  }
+  track(1_000, 10)
+  tracker.expectReset('g', [{ topic: 't', partition: 0, offset: 15 }])
+  expect(track(2_000, 15)).toBeNull()
+  expect(track(3_000, 16)).toMatchObject({ timeMs: 3_000 })
+})

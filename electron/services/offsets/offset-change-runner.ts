@@ -61,13 +61,23 @@ export class OffsetChangeRunner {
   readonly #access: ClusterAccess
   readonly #clock: Clock
   readonly #snapshots: SnapshotStore
+  readonly #beforeWrite: ((change: PermittedChange) => void) | undefined
   /** Groups with an offset change in progress. */
   readonly #busyGroups = new Set<string>()
 
   constructor(
     access: ClusterAccess,
-    { clock, snapshots }: { readonly clock: Clock; readonly snapshots: SnapshotStore },
+    {
+      clock,
+      snapshots,
+      beforeWrite,
+    }: {
+      readonly clock: Clock
+      readonly snapshots: SnapshotStore
+      readonly beforeWrite?: (change: PermittedChange) => void
+    },
   ) {
+    this.#beforeWrite = beforeWrite
     this.#access = access
     this.#clock = clock
     this.#snapshots = snapshots
@@ -147,6 +157,7 @@ export class OffsetChangeRunner {
       ...toOutcomeFields(outcome, { kind: 'change', identity, change: sentChange, before: {} }),
     })
     await recordAhead?.(toEntry(UNANSWERED))
+    this.#beforeWrite?.(change)
     const { outcome: reply, partitions: changedPartitions } = await changeOffsets(client, {
       groupId,
       positions: groupState,

@@ -27,7 +27,7 @@ import {
 import { type GroupState, readPositions } from '../shared/offsets/group-positions.ts'
 import type { JobRunner } from '../shared/runtime/job-runner.ts'
 import { findFirstRecord, findTargets, readCopiedOffsets, type TargetLookupContext } from './find-targets.ts'
-import { OffsetChangeRunner } from './offset-change-runner.ts'
+import { OffsetChangeRunner, type PermittedChange } from './offset-change-runner.ts'
 import { PlanCounter } from './plan-counter.ts'
 import { planOffset } from './plan-offset.ts'
 import { buildResetCommand, groupToolName, OFFSETS_FILE, type ResetCommand } from './reset-command.ts'
@@ -47,6 +47,7 @@ export interface OffsetsServiceDependencies {
   readonly readFormats: TargetLookupContext['readFormats']
   readonly jobs: JobRunner
   readonly snapshots: SnapshotStore
+  readonly beforeWrite?: (change: PermittedChange) => void
 }
 
 interface Context extends OffsetsServiceDependencies {
