@@ -2,6 +2,7 @@
 
 import { internalAccessOf } from '#broker'
 import type { AppServices } from '#contract'
+import { withoutVariant } from '#contract/values'
 import { startDemo } from '../../resources/demo/demo.ts'
 import { removeDemo } from '../../resources/demo/remove-demo.ts'
 import { javaFolderOf, toAppConnectOptions } from '../flags/connect-flags.ts'
@@ -120,6 +121,8 @@ export function createFurtherServices(
     readFormats: (connectionId, topic) => readTopicFormats(workspace, { connectionId, topic }),
     jobs,
     snapshots: new SnapshotStore({ database, clock, logger: logger.child('offsets') }),
+    beforeWrite: ({ connectionId, groupId, changes }) =>
+      sampler.commitsOf(withoutVariant(connectionId))?.expectReset(groupId, changes),
   })
   const historySources: HistoryDependencies = {
     store: historyStore,
@@ -150,7 +153,12 @@ export function createFurtherServices(
     log: activity,
     lifetime: context.isCommand === true ? undefined : lifetime.signal,
     plans: new StagedChangesStore(platform.dataDirectory, logger.child('changes')),
-    runners: { balancer, ksql: createKsqlRequests(ksqlServers), offsets },
+    runners: {
+      balancer,
+      ksql: createKsqlRequests(ksqlServers),
+      offsets,
+      checkSchema: (input, call) => services().schemas.check(input, call),
+    },
     readOwners: (id, signal) => owners.read(id, signal),
     clock,
   })

@@ -85,9 +85,8 @@ const register = changeCommand({
   run: async (call) => {
     const draft = await readDraft(call)
     const { subject, schema } = draft
-    const { facts, warnings, references = schema.references } = await checkSchema(call, draft)
+    const { facts, references = schema.references } = await checkSchema(call, draft)
     const { sameAsVersion } = facts
-    noteWarnings(call, warnings)
     if (sameAsVersion === null)
       return applyChanges(call, [{ type: 'registerSchema', subject, schema: { ...schema, references } }])
     return call.terminal.note(`Nothing to do: the schema is version ${sameAsVersion} of ${subject}.`)

@@ -78,6 +78,9 @@ it('starts, uses, breaks and stops a throw-away cluster without the app', async 
     isCompatible: true,
     warnings: [expect.stringContaining('misread as uuid')],
   })
+  expect(await call('register_schema', { ...draft(uuidField), dryRun: true })).toMatchObject({
+    caveats: [{ code: 'risk', message: expect.stringContaining('misread as uuid') }],
+  })
   expect(await call('produce_records', { ...topic, records: [{ value: { email: 'a@b.c' } }] })).toMatchObject(
     { writtenCount: 1 },
   )

@@ -11,7 +11,7 @@ import { describeChanges, type Step } from './describe-changes.ts'
 
 const MIN_IN_SYNC = 'min.insync.replicas'
 
-/** Describing these costs many requests, and their handlers report no risk. So a dialog does without it while the user types. */
+/** Describing these costs many requests, and their handlers report no risk that their dialogs lack. So a dialog does without it while the user types. */
 const COSTLY_TYPES: ReadonlySet<ClusterChange['type']> = new Set([
   'createTopic',
   'deleteTopic',

@@ -34,7 +34,7 @@ export const registerSchema: ChangeHandler<RegisterSchema> = {
         property: 'schema',
         before: null,
         after: 'next version',
-        consequence: `Producers and consumers can use the new version.${describeAttachments(change)}`,
+        consequence: `Producers can use the new version.${describeAttachments(change)}`,
         isPermanent: false,
         command: curlCommand(context, buildRegisterRequest(change)),
         undo: null,
@@ -109,6 +109,16 @@ async function describeVersions(
   ])
   const latestVersion = activeVersions.at(-1)
   const nextVersion = (allVersions.at(-1) ?? 0) + 1
+  const problem =
+    predictLoss(registry, change.schema.attachments) ??
+    (await predictReadOnly(registry, change, context)) ??
+    (await findMissingReference(change, registry, context)) ??
+    (await (latestVersion === undefined ? validateFirstVersion : validateRegistration)(
+      change,
+      registry,
+      context,
+    ))
+  const canWarn = isPreview && problem === null && latestVersion !== undefined
   return {
     before: latestVersion === undefined ? null : `version ${latestVersion}`,
     identity: toVersionIdentity(subject, await registry.versions(subject, activeVersions.slice(-1))),
@@ -117,16 +127,28 @@ async function describeVersions(
     ...(alias !== null && {
       consequence: `${subject} is an alias, so ${alias} gets the new version.${describeAttachments(change)}`,
     }),
-    problem:
-      predictLoss(registry, change.schema.attachments) ??
-      (await predictReadOnly(registry, change, context)) ??
-      (await findMissingReference(change, registry, context)) ??
-      (await (latestVersion === undefined ? validateFirstVersion : validateRegistration)(
-        change,
-        registry,
-        context,
-      )),
+    problem,
+    ...(canWarn && { risk: await findMisreadData(change, context) }),
   }
+}
+
+/** Says which data a consumer can misread, although the registry accepts the schema. */
+async function findMisreadData(
+  { subject, schema }: RegisterSchema,
+  { connectionId, runner, signal }: ChangeContext,
+): Promise<string | undefined> {
+  const check = await runner('checkSchema')({ connectionId, subject, draft: schema }, { signal }).catch(
+    (error: unknown) => {
+      if (!(error instanceof AppError) || signal.aborted) throw error
+      return null // an earlier change of the plan can add what the schema references, and the registry still judges it
+    },
+  )
+  if (check?.type !== 'valid') return undefined
+  // If the level is unknown, both directions can matter.
+  const { warnings = [], warningCount = 0 } =
+    check.levels.find(({ level }) => level === (check.level ?? 'FULL')) ?? {}
+  const others = warningCount > 1 ? ` "loupe schemas check" lists all ${warningCount} warnings.` : ''
+  return warnings[0] && `${subject}: ${warnings[0].message}${others}`
 }
 
 /** Only a plan asks. A subject that the plan changes, or that the login may not read, is left to the registry. */

@@ -16,6 +16,8 @@ const connections = createConnections(dataDirectory)
 const service = createChangesService(connections, {
   plans: new StagedChangesStore(dataDirectory, silentLogger),
   clock: systemRuntime.clock,
+  // `mcp.integration.test.ts` has the real check.
+  runners: { checkSchema: async () => ({ type: 'invalid', message: 'not checked', position: null }) },
 })
 
 let cluster: RunningCluster

@@ -3,7 +3,9 @@
 import type { Clock } from '#broker/base/clock'
 import type { Reassignment } from '#contract/balancer'
 import type { ChangePreview, ClusterChange } from '#contract/changes'
+import { type ImplementsArea } from '#contract/define'
 import type { OffsetsResult } from '#contract/offsets'
+import { type schemas } from '#contract/schemas'
 import type { ConnectionId } from '#contract/values'
 import type { ClusterAddress, NewActivityEntry } from '../cluster/cluster-access.ts'
 import type { ClusterView } from '../cluster/cluster-view.ts'
@@ -21,6 +23,7 @@ export interface ChangeRunners {
     start(plan: Reassignment, context: ChangeContext): Promise<void>
   }
   readonly ksql: ReturnType<typeof createKsqlRequests>
+  readonly checkSchema: ImplementsArea<typeof schemas>['check']
   readonly offsets: {
     setOffsets(
       change: Extract<ClusterChange, { type: 'groupOffsets' }>,
