@@ -127,6 +127,12 @@ export class Connections implements ClusterAccess {
           ...settings,
           supplied: input.supplied,
           secrets: mergeSecrets(savedSecrets, secrets),
+          // The profile of a local cluster has no login, and this one must not go to another address.
+          ...(id !== undefined &&
+            isLocalId(id) &&
+            settings.bootstrapServers === this.profileOf(id).bootstrapServers && {
+              localAddress: this.address(id),
+            }),
           runtime,
           signal,
         })

@@ -24,6 +24,7 @@ import {
   type TestStep,
 } from '#contract/connections'
 import { describeSuppliedSettings } from '#contract/logic/client-config/supplied-settings'
+import { type ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import { ConnectClient } from '../shared/connect/connect-client.ts'
 import { EngineClient } from '../shared/engines/engine-client.ts'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
@@ -63,6 +64,8 @@ export interface TestSettings {
   readonly security: ConnectionSecurity
   readonly secrets: ConnectionSecrets
   readonly supplied?: readonly SuppliedSetting[] | undefined
+  /** The logins of a local cluster, which take the place of `security` and `secrets`. */
+  readonly localAddress?: ClusterAddress
 }
 
 interface TestContext extends StepContext {
@@ -82,7 +85,7 @@ export async function* testConnection(input: TestSettings & StepContext): AsyncG
   yield* testSuppliedSettings(input)
   const settings = yield* testKubernetes(input)
   if (settings === null) return
-  const access = buildClientAccess(settings.security, settings.secrets)
+  const access = input.localAddress?.access ?? buildClientAccess(settings.security, settings.secrets)
   const servers = settings.bootstrapServers.split(',').map((server) => server.trim())
   const context: TestContext = { runtime, signal, settings, servers, access }
   const reachableServers = (yield* testToken(context)) ? yield* testServers(context) : []
@@ -323,9 +326,10 @@ async function* testCluster(context: TestContext, servers: readonly string[]): A
 }
 
 function testRegistry(context: TestContext, url: string): Promise<TestStep> {
-  const { security, secrets } = context.settings
+  const { security, secrets, localAddress } = context.settings
+  const ownEndpoint = localAddress?.schemaRegistry?.url === url ? localAddress.schemaRegistry : null
   return runStep(context, { step: 'registry', target: url }, async () => {
-    const registry = openRegistry(buildRegistryEndpoint(url, security, secrets), {
+    const registry = openRegistry(ownEndpoint ?? buildRegistryEndpoint(url, security, secrets), {
       timeoutMs: STEP_TIMEOUT_MS,
     })
     const { names, gap } = await listSubjects(registry, { withDeleted: false, signal: context.signal })
