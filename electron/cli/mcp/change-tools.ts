@@ -1,6 +1,7 @@
 /** The tools that change a cluster. On a remote cluster they only stage the change, and the user applies it in the app. */
 
 import { z } from 'zod'
+import { MASK } from '#broker/base/mask'
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { toReviewedChange, toStagedChange } from '#contract/logic/changes/change-batches'
@@ -126,13 +127,23 @@ export const CHANGE_TOOLS: readonly Tool[] = [
       literal: z
         .boolean()
         .default(false)
-        .describe("Add no envelope or type header that the topic's records have"),
+        .describe("Add no envelope or type header that the topic's records have, and accept masked text"),
     },
     run: async ({ topic, records, partitioner, literal }, target) => {
       if (target.access !== 'apply')
         throw new AppError(
           'read-only',
           `Assistants cannot produce to ${target.name}, because records cannot be staged.`,
+        )
+      // A masked record is good enough as test data, so a throw-away cluster takes it.
+      if (
+        !literal &&
+        target.clusters.find(target.name) === undefined &&
+        JSON.stringify(records).includes(MASK)
+      )
+        throw new AppError(
+          'invalid-input',
+          `A record contains ${MASK}, which masking shows in place of the real data. Nothing was written. Ask the user to send the record again in Loupe. To write this text on purpose, pass literal.`,
         )
       return produceTextRecords({ ...target, connectionId: target.writableId }, topic, {
         partitioner,
