@@ -175,3 +175,9 @@ it('says that a port which closes the connection can require a login', async () 
   onTestFinished(() => secured.stop())
   expect((await run(`topics list --bootstrap ${secured.bootstrap}`)).stderr).toContain('requires a login')
 })
+
+it('warns that an exported connector has a setting which Java ignores', async () => {
+  const config = { 'kafka.topic': 'made-up', quickstart: 'users', 'value.converter.schemas.enable': false }
+  await run('apply - --yes', resource('KafkaConnector', 'made-up', { class: 'DatagenConnector', config }))
+  expect((await run('export-config --only connector:made-up')).stderr).toContain('made-up: On Java')
+}, 60_000)

@@ -7,5 +7,7 @@ it.each([
   ['atLeast', ['150', '2024-03-04', 'NaN']],
   ['less', ['5', '-Infinity']],
 ] as const)('gives a word no order beside a number, with %s', (operator, matches) => {
-  expect(TEXTS.filter(compileTextPredicate({ operator, value: '100' }))).toEqual(matches)
+  expect(TEXTS.filter(compileTextPredicate({ operator, value: '100', isCaseSensitive: false }))).toEqual(
+    matches,
+  )
 })
