@@ -99,7 +99,7 @@ function ruleItems(rules: AlertListing['rules']): AttentionItem[] {
         ? formatExactValue(Number(breach.value.toFixed(3)), unit)
         : shortText
     const subjectText = breach.subject === '' ? '' : `${breach.subject}: `
-    const othersText = breach.otherCount === undefined ? '' : `, as for ${plural(breach.otherCount, 'other')}`
+    const othersText = breach.otherCount === undefined ? '' : ` (and ${breach.otherCount} more)`
     const stateText = state === 'firing' ? 'The alert is firing' : 'The alert fires if this lasts'
     return {
       id: `rule-${id}`,

@@ -45,7 +45,6 @@ export const plan = readCommand({
   run: async (call) => {
     const { steps, manualSteps } = await readPlan(call)
     if (steps.length > 0 || call.flags.format !== 'table') await printRows(call, FIELDS, steps.map(toRow))
-    for (const note of listNotes(steps)) call.terminal.note(note)
     return call.flags['exit-code'] && steps.length + manualSteps.length > 0 ? EXIT_CODES.drift : 0
   },
 })

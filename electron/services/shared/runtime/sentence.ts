@@ -5,10 +5,14 @@ export function asSentence(text: string): string {
 }
 
 const MAX_LISTED_NAMES = 10
+/** With a company's names, ten would fill five lines. */
+const MAX_LIST_CHARACTERS = 180
 
 /** Lists the first names, and counts the others. */
 export function formatNames(names: readonly string[]): string {
   const distinctNames = [...new Set(names)]
-  const otherCount = distinctNames.length - MAX_LISTED_NAMES
-  return `${distinctNames.slice(0, MAX_LISTED_NAMES).join(', ') || 'none'}${otherCount > 0 ? ` and ${otherCount} more` : ''}`
+  const listedNames = distinctNames.slice(0, MAX_LISTED_NAMES)
+  while (listedNames.length > 1 && listedNames.join(', ').length > MAX_LIST_CHARACTERS) listedNames.pop()
+  const otherCount = distinctNames.length - listedNames.length
+  return `${listedNames.join(', ') || 'none'}${otherCount > 0 ? ` and ${otherCount} more` : ''}`
 }
