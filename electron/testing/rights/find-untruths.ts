@@ -95,6 +95,11 @@ function compare(mine: unknown, truth: unknown, place: Place): string[] {
       .filter((key) => !REMARKS.has(key) && !FLAGS.has(key) && !VOLATILE.test(key))
       .flatMap((key) => compare(mine[key], truth[key], { path: `${place.path}.${key}`, admitted }))
   }
+  // The disk is that of the machine, which other tests fill between the two answers.
+  const [myPercent, truePercent] = [mine, truth].map((text) =>
+    Number(/^(\d+) % at most$/.exec(String(text))?.[1]),
+  )
+  if (Math.abs((myPercent ?? Number.NaN) - (truePercent ?? Number.NaN)) <= 1) return []
   const isLowerBound = typeof mine === 'number' && typeof truth === 'number' && mine < truth
   const isProse = typeof mine === 'string' && /\s|^$|^unknown$/i.test(mine)
   if (place.admitted.size > 0 && (isLowerBound || isProse)) return []
