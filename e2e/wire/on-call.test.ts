@@ -229,7 +229,7 @@ describe.each(Object.entries(CLUSTERS))('on %s', (_name, startCluster) => {
     expect(detail.partitions).toHaveLength(logs.get('stuck')?.length ?? 0)
     const [summary] = await client.groups.summaries({ connectionId, groupIds: ['stuck'] })
     const { groups } = await client.topics.consumers({ connectionId, name: 'stuck' })
-    const reason = expect.stringContaining(`Up to ${listWaiting('stuck').length} records`)
+    const reason = expect.stringContaining(`up to ${listWaiting('stuck').length} records`)
     for (const lag of [detail.lag, summary?.lag, groups[0]?.lag])
       expect(lag).toMatchObject({ kind: 'atLeast', roughValue: 0, reason })
   })

@@ -293,6 +293,6 @@ describe('values that are text where the query expects another type', () => {
   it('suggests a cast for a price in quotation marks', async () => {
     await createTopic('shop', [{ key: null, value: Buffer.from('{"price":"409.94"}') }])
     for (const query of ['sum(price) FROM shop', 'price * 2 FROM shop', '1 FROM shop WHERE price > 100'])
-      await expect(app.run(`SELECT ${query}`)).rejects.toThrow(/^.{0,150}The value is text.*::DECIMAL/)
+      await expect(app.run(`SELECT ${query}`)).rejects.toThrow(/^.{0,150}The value is text.*TRY_CAST/)
   })
 })
