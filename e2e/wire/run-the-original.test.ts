@@ -41,7 +41,10 @@ it('captures a default MySQL with a transform of Debezium, and keeps a column hi
   const { body } = await connect.call('PUT /connectors/people/config', draft)
   const [, error = ''] = String(body.message).split('\n')
   expect(error).toContain('Run SET PERSIST binlog_row_metadata = FULL.')
-  const validation = await connect.call('PUT /connector-plugins/MySqlConnector/config/validate', draft)
+  const validation = await connect.call('PUT /connector-plugins/MySqlConnector/config/validate', {
+    ...draft,
+    name: 'people',
+  })
   expect(JSON.stringify(validation.body)).toContain('"unsupported":{"original_class":null}')
   const config = {
     ...draft,

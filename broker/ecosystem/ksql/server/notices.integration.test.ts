@@ -253,8 +253,8 @@ it('logs the bytes of a record that it cannot read', async () => {
 })
 
 it('names the file that failed to load when a query calls an unknown function', async () => {
-  await ksql(declare('prices'))
-  const text = 'SELECT tax(n) FROM prices EMIT CHANGES;'
+  await ksql(declare('taxed'))
+  const text = 'SELECT tax(n) FROM taxed EMIT CHANGES;'
   expect(await post('/loupe/check', { text, start: 0, end: text.length, startAt: 'earliest' })).toContain(
     'tax.js',
   )
