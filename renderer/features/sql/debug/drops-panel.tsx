@@ -103,6 +103,7 @@ function DropList({ report, type }: { readonly report: QueryReport; readonly typ
   return (
     <>
       <DataTable
+        hidesColumns={false}
         label="Dropped records"
         storageKey="ksql-drops"
         rows={drops}

@@ -47,6 +47,7 @@ export function DryRunSide({ run, subject, stageId, stages, rows }: DryRunSidePr
       <TabPanel id="dry-run" value={view}>
         {view === 'Output' && (
           <DataTable
+            hidesColumns={false}
             label="Output so far"
             storageKey="ksql-dry-output"
             rows={rows}

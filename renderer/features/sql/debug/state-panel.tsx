@@ -104,6 +104,7 @@ function StoreRows({ subject, store }: { readonly subject: StateSubject; readonl
         />
       </div>
       <DataTable
+        hidesColumns={false}
         label="Rows of the store"
         storageKey="ksql-state"
         rows={rows}
