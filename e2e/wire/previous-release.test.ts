@@ -56,10 +56,17 @@ it(`answers as ${OLDER} and ${NEWER} do, unless that was wrong`, {
   const selections = [...older].filter(([question]) => question.startsWith('search for'))
   expect(new Set(selections.map(([, { json }]) => json)).size).toBeGreaterThan(20)
   const isCorrected = (commit: string, question: string) =>
-    DIFFERENCES[commit]?.some(({ questions }) => questions.test(question)) === true
+    DIFFERENCES[commit]?.some(({ questions, field }) => field === undefined && questions.test(question)) ===
+    true
   const differences = [...older].flatMap(([question, olderAnswer]) => {
     const fromOlder = compare(olderAnswer, now.get(question), `${question}, in ${OLDER}: `)
-    const fromNewer = compare(newer.get(question), now.get(question), `${question}, in ${NEWER}: `)
+    const isExcused = (text: string) =>
+      DIFFERENCES[NEWER]?.some(
+        ({ questions, field }) => questions.test(question) && text.includes(`: .json.${field} was `),
+      )
+    const fromNewer = compare(newer.get(question), now.get(question), `${question}, in ${NEWER}: `).filter(
+      (text) => !isExcused(text),
+    )
     if (isCorrected(NEWER, question)) return []
     if (!isCorrected(OLDER, question))
       return fromOlder.length > 0 || isGenerated(question) ? fromOlder : fromNewer

@@ -3,6 +3,8 @@
 export interface Difference {
   /** Matches the questions, as the test prints them. */
   readonly questions: RegExp
+  /** If set, only this field of the JSON may differ. */
+  readonly field?: string
   /** Why the old answer was wrong. */
   readonly why: string
   /** Words of the entry in `CHANGELOG.md` or `docs/upgrading.md`. */
@@ -55,6 +57,12 @@ const OF_040: readonly Difference[] = [
 ]
 
 const OF_050: readonly Difference[] = [
+  {
+    questions: /^run_sql$/,
+    field: 'caveats',
+    why: 'It had notes about columns that the query does not use.',
+    entry: 'a note about a column that is text appears only if the query names the column',
+  },
   {
     questions: /«(?:.*\W)?(?:key|value) ?(?:[<>]=?|≥) ?\d/,
     why: 'A word was greater than every number.',
