@@ -204,7 +204,7 @@ describe.each(['2', '3'])(
       expect(await apply((await compare()).differences[0]?.change)).toMatchObject({ error: null })
       expect(await compare()).toMatchObject({
         differences: [],
-        notes: [expect.stringContaining('of tagged are left out')],
+        caveats: [{ message: expect.stringContaining('of tagged are left out') }],
       })
     })
 
