@@ -135,15 +135,23 @@ async function describeVersions(
 /** Says which data a consumer can misread, although the registry accepts the schema. */
 async function findMisreadData(
   { subject, schema }: RegisterSchema,
-  { connectionId, runner, signal }: ChangeContext,
+  { connectionId, changes, runner, signal }: ChangeContext,
 ): Promise<string | undefined> {
   const check = await runner('checkSchema')({ connectionId, subject, draft: schema }, { signal }).catch(
     (error: unknown) => {
       if (!(error instanceof AppError) || signal.aborted) throw error
-      return null // an earlier change of the plan can add what the schema references, and the registry still judges it
+      return error
     },
   )
-  if (check?.type !== 'valid') return undefined
+  if (check instanceof AppError || check.type === 'invalid') {
+    // The check cannot read a schema before the plan has added what it references.
+    const awaitsReference = schema.references.some((reference) =>
+      changes.some((other) => other.type === 'registerSchema' && other.subject === reference.subject),
+    )
+    return awaitsReference
+      ? undefined
+      : `${subject}: Loupe could not check whether consumers can misread data. ${check.message}`
+  }
   // If the level is unknown, both directions can matter.
   const { warnings = [], warningCount = 0 } =
     check.levels.find(({ level }) => level === (check.level ?? 'FULL')) ?? {}

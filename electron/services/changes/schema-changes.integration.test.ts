@@ -69,6 +69,13 @@ async function fetchVersions(subject: string): Promise<unknown> {
 }
 
 describe('schema registry changes', () => {
+  it('say so if the check for misread data has failed', async () => {
+    await apply(registerSchemaChange('unchecked', ['id', 'total']))
+    expect((await preview(registerSchemaChange('unchecked', ['id'])))?.caveats).toMatchObject([
+      { message: expect.stringContaining('could not check') },
+    ])
+  })
+
   it('register, delete and restore versions', async () => {
     const subject = 'shop/orders-värde'
     const firstRegistration = registerSchemaChange(subject, ['id', 'total'])
