@@ -26,7 +26,7 @@ export const setPassword: ChangeHandler<Extract<ClusterChange, { type: 'setPassw
         property: mechanism,
         before: getMechanisms(user).includes(mechanism) ? 'old' : null,
         after: 'new password',
-        consequence: 'Clients need this password the next time they connect.',
+        consequence: `Clients need this password the next time they connect.${exists ? ' The old one cannot be restored.' : ''}`,
         risk: describeOwnLogin({ user, mechanism }, context),
         isPermanent: exists,
         command: buildUserConfigCommand(context, user, ['--add-config', `${mechanism}=[password=PASSWORD]`]),
@@ -62,7 +62,8 @@ export const deleteUser: ChangeHandler<Extract<ClusterChange, { type: 'deleteUse
         property: 'passwords',
         before: mechanisms.join(', ') || null,
         after: null,
-        consequence: 'Clients can no longer connect as this user. This step deletes no ACL or quota.',
+        consequence:
+          'Clients can no longer connect as this user, and its password cannot be restored. This step deletes no ACL or quota.',
         risk: describeOwnLogin({ user }, context),
         isPermanent: true,
         command: mechanisms
