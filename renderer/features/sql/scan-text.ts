@@ -31,6 +31,8 @@ export function describeScans(scans: Scans): { readonly title: string; readonly 
   const skippedCount = sum(scans, (scan) => scan.skippedCount)
   const recordCount = sum(scans, (scan) => scan.recordCount)
   const hasSnapshot = scans.some(({ snapshot }) => snapshot !== null)
+  // A scan that is not exact can leave out records that match.
+  const verb = scans.every(({ isExact }) => isExact) ? 'does not need' : 'does not read'
   return {
     title:
       hasSnapshot && recordCount === 0 && skippedCount === 0
@@ -39,7 +41,7 @@ export function describeScans(scans: Scans): { readonly title: string; readonly 
     detail: `${plural(
       sum(scans, (scan) => scan.partitionCount),
       'partition',
-    )} of ${scans.map(({ topic }) => topic).join(', ')}${skippedCount > 0 ? `; the query does not need the other ${plural(skippedCount, 'record')}` : ''}`,
+    )} of ${scans.map(({ topic }) => topic).join(', ')}${skippedCount > 0 ? `; the query ${verb} the other ${plural(skippedCount, 'record')}` : ''}`,
   }
 }
 
