@@ -126,6 +126,8 @@ export const GroupPartition = z.object({
    * group types assign it to at most one.
    */
   memberIds: z.array(z.string()),
+  /** True if the group runs, and no member subscribes to the topic. Kafka then lets a user delete the offset. */
+  isLeftOver: z.boolean().optional(),
   error: z.string().nullable(),
 })
 export type GroupPartition = z.infer<typeof GroupPartition>
@@ -143,7 +145,7 @@ export const GroupDetail = z.object({
   epochs: z.object({ groupEpoch: z.number().int(), assignmentEpoch: z.number().int() }).nullable(),
   members: z.array(GroupMember),
   topology: GroupTopology.optional(),
-  /** The assigned partitions, and all those of the topics with an offset. Sorted by topic, then partition. */
+  /** The partitions with an offset, and all those of the topics that the group reads. Sorted by topic, then partition. */
   partitions: z.array(GroupPartition),
   lag: Figure,
   /** Kafka omits the offsets of the topics that it hides. */

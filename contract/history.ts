@@ -74,6 +74,8 @@ export const GroupStats = z.object({
   /** Says what can wait in partitions without a commit. Absent if there are none. */
   uncommittedText: z.string().optional(),
   verdict: GroupVerdict,
+  /** The first sample without members, if Loupe has seen the group lose its last one. */
+  stoppedAtMs: TimestampMs.optional(),
   readPerSecond: z.number().nullable(),
   writtenPerSecond: z.number().nullable(),
   forecast: LagForecast,

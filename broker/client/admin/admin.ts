@@ -460,6 +460,8 @@ export interface GroupMemberDescription {
   readonly clientHost: string
   /** Empty during a rebalance. Also empty if the members are not consumers, for example in Kafka Connect. */
   readonly assignment: GroupAssignment
+  /** Only for the consumers of a classic group, and not during a rebalance. Other groups have it in `modern`. */
+  readonly subscribedTopics?: readonly string[]
   /** Null in classic groups. */
   readonly modern: ModernMemberDescription | null
   /** Only in Streams groups. `assignment` contains the partitions of the active tasks. */

@@ -1,6 +1,6 @@
 /** Lists, describes and deletes groups. */
 
-import { decodeConsumerAssignment } from '../../wire/consumer-protocol.ts'
+import { decodeConsumerAssignment, decodeSubscribedTopics } from '../../wire/consumer-protocol.ts'
 import {
   type ConsumerGroupDescribeResponseAssignment,
   type ConsumerGroupDescribeResponseGroup,
@@ -297,6 +297,7 @@ function toClassicGroupDescription(
       clientHost: member.clientHost,
       assignment:
         group.protocolType === CONSUMER_PROTOCOL ? decodeMemberAssignment(member.memberAssignment) : [],
+      ...(group.protocolType === CONSUMER_PROTOCOL && decodeMemberSubscription(member.memberMetadata)),
       modern: null,
     })),
   }
@@ -346,6 +347,17 @@ function decodeMemberAssignment(bytes: Buffer): GroupMemberDescription['assignme
     return decodeConsumerAssignment(bytes).assignedPartitions
   } catch (error) {
     if (error instanceof KafkaError) return []
+    throw error
+  }
+}
+
+/** Returns no field if the bytes are not a ConsumerProtocolSubscription. */
+function decodeMemberSubscription(bytes: Buffer): Pick<GroupMemberDescription, 'subscribedTopics'> {
+  if (bytes.length === 0) return {}
+  try {
+    return { subscribedTopics: decodeSubscribedTopics(bytes) }
+  } catch (error) {
+    if (error instanceof KafkaError) return {}
     throw error
   }
 }

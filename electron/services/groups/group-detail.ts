@@ -14,6 +14,7 @@ import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { COORDINATOR_TIMEOUT_MS, computeLag, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { findLagParts } from '../shared/offsets/lag-parts.ts'
 import { readStartAndEndOffsets } from '../shared/offsets/read-offsets.ts'
+import { findSubscribedTopics } from '../shared/offsets/subscriptions.ts'
 import { listUncommitted, readTopicsOf } from '../shared/offsets/uncommitted.ts'
 
 /** The state that Kafka reports for a group that does not exist. */
@@ -62,6 +63,7 @@ export async function readGroup(
     ...new Map([...offsets, ...uncommitted].map((row) => [partitionKey(row), row])),
   ].map(([key, { topic, partition }]) => ({ key, topic, partition }))
   const offsetRanges = await readStartAndEndOffsets(client, groupPartitions, signal)
+  const subscribedTopics = findSubscribedTopics(group)
   const partitions = groupPartitions
     .map(({ key, topic, partition }, index): GroupPartition => {
       const groupOffset = offsetsByKey.get(key)
@@ -77,6 +79,7 @@ export async function readGroup(
         lagRecords: groupOffset === undefined ? null : computeLag(group, groupOffset, endOffset),
         metadata: groupOffset?.metadata ?? '',
         memberIds: ownersByPartition.get(key)?.memberIds ?? [],
+        ...(subscribedTopics?.has(topic) === false && { isLeftOver: true }),
         error: formatItemError(groupOffset?.error ?? end?.error ?? null),
       }
     })

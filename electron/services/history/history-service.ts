@@ -351,6 +351,7 @@ async function readGroupStats(sources: DelaySources) {
               timeMs,
             ),
       ...(uncommittedText !== null && { uncommittedText }),
+      ...(progress.stoppedAtMs !== null && { stoppedAtMs: progress.stoppedAtMs }),
       readPerSecond: consumedPerSecond,
       writtenPerSecond: producedPerSecond,
       forecast: forecastLag(

@@ -44,6 +44,8 @@ export interface GroupProgress {
   readonly attendedMs: number
   /** The last snapshot with members, or 0. */
   readonly attendedAtMs: number
+  /** The first snapshot after the last member has left. Null while the group has members, or was never seen with any. */
+  readonly stoppedAtMs: number | null
   readonly memberIds: readonly string[]
   /** The last two snapshots in which a member had gone, the latest first. */
   readonly leftAtMs: readonly number[]
@@ -131,5 +133,6 @@ export function trackProgress(
     if (progress !== undefined) partitions.set(key, progress)
   }
   const attendedAtMs = hasMembers ? timeMs : (last?.attendedAtMs ?? 0)
-  return { ...now, attendedAtMs, memberIds, leftAtMs, pause, jumpedAtMs, partitions }
+  const stoppedAtMs = hasMembers || attendedAtMs === 0 ? null : (last?.stoppedAtMs ?? timeMs)
+  return { ...now, attendedAtMs, stoppedAtMs, memberIds, leftAtMs, pause, jumpedAtMs, partitions }
 }

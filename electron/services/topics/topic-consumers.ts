@@ -1,4 +1,4 @@
-/** Finds the groups that read a topic: groups with committed offsets or with assigned partitions. */
+/** Finds the groups that read a topic: groups with committed offsets or with a member that subscribes to it. */
 
 import type { Clock } from '#broker/base/clock'
 import { numberOf } from '#contract/figure'
@@ -8,6 +8,7 @@ import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { listUnreadGroups } from '../shared/cluster/result-gaps.ts'
 import { readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { readLags } from '../shared/offsets/read-lags.ts'
+import { listMemberTopics } from '../shared/offsets/subscriptions.ts'
 import { isRefusal } from '../shared/rights/refusals.ts'
 
 /** Returns the groups that consume a topic, sorted by lag in descending order. */
@@ -33,8 +34,8 @@ export async function readTopicConsumers(
       ...member,
       assignment: member.assignment.filter((row) => row.topic === topic),
     }))
-    const isAssigned = members.some(({ assignment }) => assignment.length > 0)
-    return offsets.length > 0 || isAssigned ? [{ group: { ...group, members }, offsets }] : []
+    const isSubscribed = members.some((member) => listMemberTopics(member).includes(topic))
+    return offsets.length > 0 || isSubscribed ? [{ group: { ...group, members }, offsets, topic }] : []
   })
   const groups = (await readLags(client, readers, { nowMs: () => clock.nowMs(), signal }))
     .map(({ group: { groupId, state, members }, lag }) => ({

@@ -34,7 +34,7 @@ export async function readTopicLags(
   )
   const readers = checkedGroups.flatMap(({ groupId, groupType }) => {
     const committed = (groupOffsets.get(groupId)?.offsets ?? []).filter(({ offset }) => offset !== null)
-    const group = { kind: isShareType(groupType) ? 'share' : 'classic', members: [] } as const
+    const group = { kind: isShareType(groupType) ? 'share' : 'classic', state: '', members: [] } as const
     return [...groupBy(committed, ({ topic }) => topic)].map(([topic, offsets]) => ({
       topic,
       groupId,

@@ -3,13 +3,12 @@ import type { GroupDescription, KafkaClient } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
 import type { Figure } from '#contract/figure'
 import { sumLags } from '#contract/logic/health/lag'
-import { computeLag, type GroupOffset } from './group-offsets.ts'
-import { readLogEnds } from './uncommitted.ts'
+import { computeLag } from './group-offsets.ts'
+import { type GroupOffsets, readLogEnds } from './uncommitted.ts'
 
 /** A group, or its part in one topic. */
-interface Reader {
-  readonly group: Pick<GroupDescription, 'kind' | 'members'>
-  readonly offsets: readonly GroupOffset[]
+interface Reader extends GroupOffsets {
+  readonly group: Pick<GroupDescription, 'kind' | 'members' | 'state'>
 }
 
 /** Returns each reader with its lag, and with the lags of the partitions in which it has an offset. */

@@ -1,9 +1,10 @@
 /** Finds the partitions that belong to a group, but in which it has no offset. Kafka's lag leaves them out. */
-import type { ClusterMetadata, GroupDescription, KafkaClient, TopicPartition } from '#broker'
+import type { ClusterMetadata, KafkaClient, TopicPartition } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
 import { countLogOffsets } from '#contract/logic/health/lag'
 import type { GroupOffset } from './group-offsets.ts'
 import { readEndOffsetsWith, readStartOffsetsWith } from './read-offsets.ts'
+import { findSubscribedTopics, listMemberTopics, type Subscriber } from './subscriptions.ts'
 
 /** The offsets are null if they could not be read. */
 export interface UncommittedPartition extends TopicPartition {
@@ -11,28 +12,30 @@ export interface UncommittedPartition extends TopicPartition {
   readonly endOffset: number | null
 }
 
-interface GroupOffsets {
-  readonly group: Pick<GroupDescription, 'members'>
+export interface GroupOffsets {
+  readonly group: Subscriber
   readonly offsets: readonly GroupOffset[]
+  /** The topics that the group reads according to a source other than its members, such as the config of a sink. */
+  readonly configuredTopics?: readonly string[]
+  /** Limits the result to one topic. */
+  readonly topic?: string
 }
 
 /** Returns the metadata that `listUncommitted` needs. */
 export function readTopicsOf(client: KafkaClient, groups: readonly GroupOffsets[], signal: AbortSignal) {
-  const topics = new Set(groups.flatMap(({ offsets }) => offsets.map(({ topic }) => topic)))
-  return client.metadata({ topics: [...topics], signal })
+  return client.metadata({ topics: listTopics(groups), signal })
 }
 
-/** Returns the partitions without an offset that are assigned to a member, or belong to a topic with an offset. */
-export function listUncommitted(
-  { group, offsets }: GroupOffsets,
-  { topics }: ClusterMetadata,
-): TopicPartition[] {
+/** Returns the partitions without an offset of the topics that the group reads, or may read. */
+export function listUncommitted(entry: GroupOffsets, { topics }: ClusterMetadata): TopicPartition[] {
+  const { group, offsets } = entry
   const committed = offsets.filter(({ offset }) => offset !== null)
+  const names = listTopics([{ ...entry, offsets: findSubscribedTopics(group) === null ? committed : [] }])
   const candidates = [
     ...group.members
       .flatMap(({ assignment }) => assignment)
       .flatMap(({ topic, partitions }) => partitions.map((partition) => ({ topic, partition }))),
-    ...[...new Set(committed.map(({ topic }) => topic))].flatMap((topic) =>
+    ...names.flatMap((topic) =>
       (topics.get(topic)?.partitions ?? []).map(({ partition }) => ({ topic, partition })),
     ),
   ]
@@ -43,13 +46,9 @@ export function listUncommitted(
 
 /** Reads the end offsets of all partitions of the groups, and what `readUncommitted` returns. */
 export async function readLogEnds(client: KafkaClient, groups: readonly GroupOffsets[], signal: AbortSignal) {
-  const topics = new Set(
-    groups.flatMap(({ group, offsets }) =>
-      [...offsets, ...group.members.flatMap(({ assignment }) => assignment)].map(({ topic }) => topic),
-    ),
-  )
-  if (topics.size === 0) return { endOffsets: new Map<string, number>(), uncommitted: groups.map(() => []) }
-  const metadata = await client.metadata({ topics: [...topics], fresh: true, signal })
+  const topics = listTopics(groups)
+  if (topics.length === 0) return { endOffsets: new Map<string, number>(), uncommitted: groups.map(() => []) }
+  const metadata = await client.metadata({ topics, fresh: true, signal })
   const partitions = unique(
     groups.flatMap((group) => [...group.offsets, ...listUncommitted(group, metadata)]),
   )
@@ -84,6 +83,17 @@ export async function readUncommitted(
       }))
       .filter((row) => countLogOffsets(row) !== 0),
   )
+}
+
+function listTopics(groups: readonly GroupOffsets[]): string[] {
+  const names = groups.flatMap(({ group, offsets, configuredTopics = [], topic: only }) =>
+    [
+      ...offsets.map(({ topic }) => topic),
+      ...group.members.flatMap(listMemberTopics),
+      ...configuredTopics,
+    ].filter((topic) => only === undefined || topic === only),
+  )
+  return [...new Set(names)]
 }
 
 function unique(partitions: readonly TopicPartition[]): TopicPartition[] {
