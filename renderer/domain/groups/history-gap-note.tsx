@@ -21,13 +21,13 @@ export function HistoryGapNote() {
   if (profile?.kind !== 'remote' || profile.keepsHistory)
     return (
       <p className="history-gap-note">
-        In the gaps, Loupe was closed or not connected, or the cluster
+        Where a line is dotted or missing, Loupe was closed or not connected, or the cluster
         {profile?.kind === 'remote' ? '' : ' rested or'} did not answer.
       </p>
     )
   return (
     <p className="history-gap-note">
-      In the gaps, no page showed this history, or the cluster did not answer.
+      Where a line is dotted or missing, no page showed this history, or the cluster did not answer.
       <Button variant="quiet" isSmall onClick={() => keepHistory.mutate(true)}>
         Keep history in the background
       </Button>

@@ -52,6 +52,7 @@ export function ChartPlot({ chart, chartContext, data, rule }: ChartPlotProps) {
           format: (value) => (value === 0 ? '0' : formatValue(value, unit)),
           isFilled: isProblem === true,
           backgroundSeries: data.otherSeries,
+          ...(isProblem && { unsplitSeries: data.series }),
         }}
       />
     )

@@ -1,4 +1,4 @@
-import type { TimeRange, TimeSeries } from './time-series.ts'
+import type { Sample, TimeRange, TimeSeries } from './time-series.ts'
 
 /**
  * Defines how timestamps and values map to pixel coordinates. `bottom` and `top` are the data values at the lower and
@@ -12,20 +12,25 @@ export interface LineScale {
 }
 
 /** Returns an SVG path with a line for each series. A line has a gap where a value is missing. */
-export function linesPath({ timesMs, series }: TimeSeries, { range, bottom, top, area }: LineScale): string {
-  const xCoordinates = timesMs.map((timeMs) => {
-    const fraction = Math.max(0, Math.min(1, (timeMs - range.fromMs) / (range.toMs - range.fromMs)))
-    return Math.round(area.x + fraction * area.width)
-  })
-  const toYCoordinate = (value: number) =>
-    (area.y + (area.height * (top - value)) / (top - bottom)).toFixed(1)
+export function linesPath({ timesMs, series }: TimeSeries, scale: LineScale): string {
   return series
     .flatMap(({ values }) =>
       values.map((value, index) =>
         value === null
           ? ''
-          : `${typeof values[index - 1] === 'number' ? 'L' : 'M'}${xCoordinates[index]} ${toYCoordinate(value)}`,
+          : `${typeof values[index - 1] === 'number' ? 'L' : 'M'}${toPoint({ timeMs: timesMs[index] ?? 0, value }, scale)}`,
       ),
     )
     .join('')
+}
+
+/** Returns an SVG path with a straight line across each of these gaps. */
+export function gapsPath(gaps: readonly (readonly [Sample, Sample])[], scale: LineScale): string {
+  return gaps.map(([before, after]) => `M${toPoint(before, scale)}L${toPoint(after, scale)}`).join('')
+}
+
+function toPoint({ timeMs, value }: Sample, { range, bottom, top, area }: LineScale): string {
+  const fraction = Math.max(0, Math.min(1, (timeMs - range.fromMs) / (range.toMs - range.fromMs)))
+  const y = area.y + (area.height * (top - value)) / (top - bottom)
+  return `${Math.round(area.x + fraction * area.width)} ${y.toFixed(1)}`
 }

@@ -28,7 +28,7 @@ export interface TimeSeriesChartProps {
   /** The plural form of the unit, for example `records`. */
   readonly unit: string
   readonly timeZone: TimeZone
-  /** The line has a gap between two samples that are further apart than this. */
+  /** The line is dotted between two samples that are further apart than this. */
   readonly gapMs: number
   /** Height in px, including the axes. */
   readonly height: number

@@ -20,6 +20,7 @@ import {
   VALUE_AXIS_WIDTH,
 } from './axis.ts'
 import { BackgroundLines } from './background-lines.tsx'
+import { GapLines } from './gap-lines.tsx'
 import { type PlotRow, type Series, type TimeRange, type TimeSeries, toPlotRows } from './time-series.ts'
 
 export interface TimeSeriesPlotProps {
@@ -40,6 +41,8 @@ export interface TimeSeriesPlotProps {
     readonly isFilled: boolean
     /** Series that are drawn as faint lines behind the others. */
     readonly backgroundSeries: readonly Series[]
+    /** The whole series, if `data` has them in parts of different colours. Only these have real gaps. */
+    readonly unsplitSeries?: readonly Series[]
   }
 }
 
@@ -112,6 +115,14 @@ export function TimeSeriesPlot(props: TimeSeriesPlotProps) {
             top={stackedAxis.top}
           />
         )}
+        <GapLines
+          data={stackedAxis?.unsplitSeries ? { ...props.data, series: stackedAxis.unsplitSeries } : data}
+          colors={stackedAxis?.unsplitSeries ? [] : props.colors}
+          gapMs={props.gapMs}
+          range={props.range}
+          bottom={stackedAxis?.bottom ?? 0}
+          top={stackedAxis?.top ?? axisMax}
+        />
         {data.series.map(({ name, isDashed }, index) => (
           <Area
             key={name}

@@ -85,6 +85,29 @@ export function toPlotRows(data: TimeSeries, gapMs: number): readonly PlotRow[] 
   return rows
 }
 
+export interface Sample {
+  readonly timeMs: number
+  readonly value: number
+}
+
+/** Returns the two samples around each gap of a line: they have a null between them, or are more than `gapMs` apart. */
+export function findLineGaps(
+  timesMs: readonly number[],
+  values: Series['values'],
+  gapMs = Number.POSITIVE_INFINITY,
+): (readonly [Sample, Sample])[] {
+  const gaps: [Sample, Sample][] = []
+  let previous: Sample | undefined
+  for (const [index, timeMs] of timesMs.entries()) {
+    const value = values[index] ?? null
+    if (value === null) continue
+    if (previous !== undefined && (values[index - 1] === null || timeMs - previous.timeMs > gapMs))
+      gaps.push([previous, { timeMs, value }])
+    previous = { timeMs, value }
+  }
+  return gaps
+}
+
 function selectDrawnIndexes({ timesMs, series }: TimeSeries): ReadonlySet<number> {
   if (timesMs.length <= MAX_SAMPLES_DRAWN) return new Set(timesMs.keys())
   const bucketCount = Math.max(1, Math.floor(MAX_SAMPLES_DRAWN / (3 * series.length)))

@@ -10,9 +10,10 @@ import { roundUpAxisMax, timeTicks } from '../../../ui/charts/axis.ts'
 import type { TimeRange } from '../../../ui/charts/time-series.ts'
 import { TimeSeriesTable } from '../../../ui/charts/time-series-table.tsx'
 import { HistoryCursor } from './history-cursor.tsx'
-import { areaPath, type LinePoint, linePath } from './history-lines.ts'
+import { areaPath, gapPath, type LinePoint, linePath } from './history-lines.ts'
 import { HistoryPlot } from './history-plot.tsx'
 import type { PointInTimeMenu } from './use-point-in-time-menu.tsx'
+import '../../../ui/charts/charts.css'
 import './history.css'
 
 export interface HistoryChartProps {
@@ -107,6 +108,9 @@ function HistoryLines({
       rateAxisMax,
       lag: linePath(lagSeries, lagScale),
       lagArea: areaPath(lagSeries, lagScale),
+      lagGaps: gapPath(lagSeries, lagScale),
+      readGaps: gapPath(readRateSeries, rateScale),
+      writtenGaps: gapPath(writeRateSeries, rateScale),
       read: linePath(readRateSeries, rateScale),
       written: linePath(writeRateSeries, rateScale),
     }
@@ -121,6 +125,7 @@ function HistoryLines({
       >
         <path className="history-area" d={paths.lagArea} />
         <path className="history-line" d={paths.lag} />
+        <path className="history-line gap-line" d={paths.lagGaps} />
       </HistoryPlot>
       <p className="history-caption">
         <b>Read</b> and written per second
@@ -134,6 +139,8 @@ function HistoryLines({
       >
         <path className="history-written" d={paths.written} />
         <path className="history-line" d={paths.read} />
+        <path className="history-written gap-line" d={paths.writtenGaps} />
+        <path className="history-line gap-line" d={paths.readGaps} />
       </HistoryPlot>
     </>
   )

@@ -1,7 +1,7 @@
 /** Converts the data points of a group's lag history to SVG paths. */
 
 import type { GroupHistoryPoint } from '#contract/history'
-import type { TimeRange } from '../../../ui/charts/time-series.ts'
+import { findLineGaps, type TimeRange } from '../../../ui/charts/time-series.ts'
 
 /** The size of the SVG `viewBox`. The browser stretches it to the size of the element. */
 export const PLOT_WIDTH = 1_000
@@ -36,6 +36,16 @@ export function sampledRange(points: readonly GroupHistoryPoint[], { fromMs, toM
 export function linePath(points: readonly LinePoint[], scale: Scale): string {
   return toCoordinateSegments(points, scale)
     .map((segment) => `M${segment.join('L')}${segment.length === 1 ? 'h0' : ''}`)
+    .join('')
+}
+
+/** Returns the path of the straight lines across the gaps of a line. */
+export function gapPath(points: readonly LinePoint[], scale: Scale): string {
+  return findLineGaps(
+    points.map(({ timeMs }) => timeMs),
+    points.map(({ value }) => value),
+  )
+    .map((ends) => linePath(ends, scale))
     .join('')
 }
 
