@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { formatExactValue } from './metric-value.ts'
+import { formatExactValue, formatValue } from './metric-value.ts'
 
 it.each([
   [1.25, 'count', '1.25'],
@@ -11,4 +11,14 @@ it.each([
   [1_000_000, 'bytes', '1 000 000 B'],
 ] as const)('does not round the threshold %d %s', (value, unit, text) => {
   expect(formatExactValue(value, unit).replaceAll(/\s/g, ' ')).toBe(text)
+})
+
+it.each([
+  [75, 's', '75 s'],
+  [1_000, 's', '17 min'],
+  [25_900, 's', '7 h 12 min'],
+  [25_900_000, 'ms', '7 h 12 min'],
+  [200_000, 's', '2 d 7 h'],
+] as const)('gives the time %d %s as %s', (value, unit, text) => {
+  expect(formatValue(value, unit).replaceAll(/\s/g, ' ')).toBe(text)
 })

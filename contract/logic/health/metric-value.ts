@@ -1,6 +1,10 @@
 import type { MetricUnit } from '#contract/metric-catalog'
 import { formatBytes, parseBytes } from '../text/format-bytes.ts'
+import { formatDuration } from '../text/format-duration.ts'
 import { formatCompact, formatInteger } from '../text/format-number.ts'
+
+/** From this many seconds on, a time is given in minutes, hours or days. */
+const MIN_LONG_SECONDS = 1_000
 
 /** Formats a value and returns the number and the unit separately. The unit is empty for a plain count. */
 export function formatValueParts(value: number, unit: MetricUnit): readonly [string, string] {
@@ -8,7 +12,11 @@ export function formatValueParts(value: number, unit: MetricUnit): readonly [str
     const [, number = '', unitLabel = ''] = /^(.*)\s(\S+)$/.exec(formatBytes(Math.round(value))) ?? []
     return [number.replace(/\.0+$/, ''), unit.replace('bytes', unitLabel)]
   }
-  if (unit === 'ms' && value >= 1_000) return [formatValueParts(value / 1_000, 'count')[0], 's']
+  if (unit === 'ms' && value >= 1_000) return formatValueParts(value / 1_000, 's')
+  if (unit === 's' && value >= MIN_LONG_SECONDS) {
+    const text = formatDuration(Math.round(value / 60) * 60_000)
+    return [text.slice(0, text.lastIndexOf(' ')), text.slice(text.lastIndexOf(' ') + 1)]
+  }
   const number =
     Math.abs(value) < 10 ? String(Number(value.toPrecision(2))) : formatCompact(Math.round(value))
   return [number, unit === 'count' ? '' : unit]

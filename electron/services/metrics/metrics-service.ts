@@ -11,6 +11,7 @@ import { activityToMetricEvents } from './action-events.ts'
 import type { Collector } from './collector.ts'
 import { createTimeGrid, MAX_EVENTS } from './metric-store.ts'
 import { toPromql } from './promql.ts'
+import { rankOwnLinesFirst } from './rank-lines.ts'
 import { describeRemoteTier } from './remote-tier.ts'
 import { getMetricDefinition, matchesQuery } from './sample.ts'
 import { createEndpointReader, mbeanSourcesFor } from './scrape.ts'
@@ -60,7 +61,10 @@ export function createMetricsService(collector: Collector, activity: AppServices
             points.fill(lastValue, lastReadBucketIndex, bucketIndexAt(sampledAtMs ?? 0) + 1)
         }
         results.push({
-          lines,
+          lines:
+            query.by === 'item' && getMetricDefinition(query.metric).combine === 'sum'
+              ? rankOwnLinesFirst(lines)
+              : lines,
           lineCount,
           current: isLowerBound ? null : combined,
           ...(samples.length > 0 && {

@@ -14,17 +14,13 @@ import { ChartMenu } from './chart-menu.tsx'
 import { ChartPlot } from './chart-plot.tsx'
 import { findChartRuleState } from './chart-rule-state.ts'
 import { type Chart, formatChartTitle } from './dashboards.ts'
-import { type ChartData, type ChartSeries, useChartData } from './use-chart-data.ts'
+import { type ChartData, useChartData } from './use-chart-data.ts'
 
 interface ChartRowProps {
   readonly chart: Chart
   readonly chartContext: ChartContext
   readonly crosshair: CrosshairStore
 }
-
-/** The characters that the legend holds in a window of the default size. */
-const LEGEND_COLUMNS = 100
-const MIN_LEGEND_NAMES = 3
 
 const AGGREGATE_LABELS = { sum: 'total', max: 'highest', min: 'lowest' } as const
 
@@ -140,21 +136,10 @@ function ChartLegend({ chart, chartContext, crosshair, data }: ChartRowProps & {
     value === null ? 'no sample' : formatValue(value, chart.definition.unit)
   const primarySeries = data.series.filter(({ isDashed }) => !isDashed)
   const isByItem = chart.queries[0]?.by === 'item'
-  // The legend names as many topics or groups as can be read, beginning with the highest values.
-  const valueOf = ({ values }: ChartSeries) =>
-    (atMs === null ? values.findLast((value) => value !== null) : values[sampleIndex]) ?? -1
-  const longestName = Math.max(...primarySeries.map(({ name }) => name.length))
-  const legendCount = Math.max(
-    MIN_LEGEND_NAMES,
-    Math.floor(LEGEND_COLUMNS / (longestName + (atMs === null ? 3 : 12))),
-  )
-  const topSeries = primarySeries.toSorted((a, b) => valueOf(b) - valueOf(a)).slice(0, legendCount)
-  const legendSeries = isByItem ? primarySeries.filter((line) => topSeries.includes(line)) : primarySeries
-  const otherCount = data.otherCount + primarySeries.length - legendSeries.length
   return (
     <div className="metric-readout">
       <i style={{ flexBasis: `${atMs === null ? 0 : timeAxisPercent(atMs, chartContext.range)}%` }} />
-      {legendSeries.map(({ name, color, brokerId, values }) => (
+      {primarySeries.map(({ name, color, brokerId, values }) => (
         <span key={name}>
           {brokerId !== null && (
             <span
@@ -176,10 +161,10 @@ function ChartLegend({ chart, chartContext, crosshair, data }: ChartRowProps & {
             `vs ${formatSample(data.series.find((line) => line.name === `${name}, compared`)?.values[sampleIndex])}`}
         </span>
       ))}
-      {atMs === null && otherCount > 0 && (
+      {atMs === null && data.otherCount > 0 && (
         <span className="metric-more">
           <span className="series-color" />
-          {otherCount} more
+          {data.otherCount} more
         </span>
       )}
     </div>

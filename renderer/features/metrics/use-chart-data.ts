@@ -2,6 +2,7 @@ import { brokerColor } from '../../domain/cluster/broker-chip.tsx'
 import { parseBrokerId } from '../../navigation/routes.ts'
 import type { Series, TimeRange, TimeSeries } from '../../ui/charts/time-series.ts'
 import { type ChartContext, nodeLabel } from './chart-context.ts'
+import { countNamedLines } from './count-named-lines.ts'
 import type { Chart } from './dashboards.ts'
 import { useMetricsQuery } from './queries.ts'
 
@@ -26,9 +27,6 @@ export interface ChartData extends TimeSeries {
   readonly otherCount: number
 }
 
-/** Maximum number of series with their own colour and legend entry. More would be hard to distinguish. */
-const MAX_COLORED_SERIES = 6
-
 const CATEGORY_COLORS = Array.from({ length: 9 }, (_, index) => `--cat-${index}`)
 
 /** Loads the time series for a chart. Series from the comparison period are drawn dashed. */
@@ -49,9 +47,11 @@ export function useChartData(chart: Chart, { range, refreshedAtMs, compareMs }: 
       const { timesMs, results } = await fetchSeries(0)
       const comparisonResults = compareMs === 0 ? [] : (await fetchSeries(compareMs)).results
       const colorByName = new Map<string, string>()
-      const coloredSeriesNames = results.map(({ lines }) =>
-        lines.slice(0, MAX_COLORED_SERIES).map(({ name }) => name),
-      )
+      const coloredSeriesNames = results.map(({ lines }) => {
+        const names = lines.map(({ name }) => name)
+        return names.slice(0, countNamedLines(names))
+      })
+      const countColored = (index: number) => coloredSeriesNames[index]?.length ?? 0
       const toChartSeries = (queryResults: typeof results) =>
         queryResults.flatMap(({ lines }, index) =>
           lines
@@ -85,13 +85,13 @@ export function useChartData(chart: Chart, { range, refreshedAtMs, compareMs }: 
         currentValues: results.map(({ current }) => current),
         lowerBound: results[0]?.currentRange?.combined || null,
         otherSeries: results.flatMap(({ lines }, index) =>
-          lines.slice(MAX_COLORED_SERIES).map(({ name, values }) => ({
+          lines.slice(countColored(index)).map(({ name, values }) => ({
             name: chart.queries[index]?.by === 'node' ? nodeLabel(name) : name,
             values,
           })),
         ),
         otherCount: results.reduce(
-          (sum, { lineCount }) => sum + Math.max(0, lineCount - MAX_COLORED_SERIES),
+          (sum, { lineCount }, index) => sum + Math.max(0, lineCount - countColored(index)),
           0,
         ),
       }
