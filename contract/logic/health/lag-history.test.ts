@@ -62,6 +62,19 @@ describe('findAbsence', () => {
     expect(absence && absenceText('billing', absence)).toBe('billing has no members')
   })
 
+  it('ignores the extra member of a rolling deployment, also of a second one', () => {
+    const deployment = [span(0, 20, 2), span(20, 21, 3), span(21, 27, 2)]
+    expect(findAbsence(deployment, RANGE)).toBeNull()
+    expect(findAbsence([...deployment, span(27, 28, 3), span(28, 60, 2)], RANGE)).toBeNull()
+  })
+
+  it('counts from the members before a deployment if it loses one', () => {
+    expect(findAbsence([span(0, 20, 2), span(20, 21, 3), span(21, 60, 1)], RANGE)).toMatchObject({
+      memberCount: 1,
+      usualMemberCount: 2,
+    })
+  })
+
   it('ignores added members and short rebalances', () => {
     expect(findAbsence([span(0, 20, 1), span(20, 60, 3)], RANGE)).toBeNull()
     expect(findAbsence([span(0, 20, 2), span(20, 20.2, 1), span(20.2, 60, 2)], RANGE)).toBeNull()

@@ -10,6 +10,9 @@ const NO_LAG_FRACTION = 0.05
  */
 const MIN_ABSENCE_MS = 30_000
 
+/** A rolling deployment starts a member before it stops one. So a number of members is usual only after this time. */
+const USUAL_AFTER_MS = 10 * 60_000
+
 interface TimeRange {
   readonly fromMs: number
   readonly toMs: number
@@ -45,7 +48,7 @@ export function findLagStart(
     : { timeMs: firstLaggingPoint.timeMs, isBeforeHistory: lastIndexWithoutLag < 0 }
 }
 
-/** Returns the latest period in which a group had fewer members than before, or null. */
+/** Returns the latest period in which a group had fewer members than usual, or null. */
 export function findAbsence(spans: readonly MemberSpan[], range: TimeRange): Absence | null {
   const periods = spans.map(({ fromMs, toMs, members }) => ({ fromMs, toMs, memberCount: members.length }))
   for (let index = periods.length - 1; index > 0; index--) {
@@ -53,7 +56,10 @@ export function findAbsence(spans: readonly MemberSpan[], range: TimeRange): Abs
     const previousPeriod = periods[index - 1]
     // Without samples before the period, the usual number of members is unknown.
     if (period === undefined || previousPeriod?.toMs !== period.fromMs) continue
-    const usualMemberCount = previousPeriod.memberCount
+    const usualMemberCount = periods
+      .slice(0, index)
+      .filter(({ toMs, memberCount }) => memberCount > 0 && toMs > period.fromMs - USUAL_AFTER_MS)
+      .reduce((lowest, { memberCount }) => Math.min(lowest, memberCount), previousPeriod.memberCount)
     if (period.memberCount >= usualMemberCount) continue
     const recoveryPeriod = periods.slice(index).find(({ memberCount }) => memberCount >= usualMemberCount)
     const toMs = recoveryPeriod?.fromMs ?? range.toMs
