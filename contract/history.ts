@@ -43,6 +43,8 @@ export type GroupHistoryPoint = z.infer<typeof GroupHistoryPoint>
 export const MemberSpan = z.object({
   fromMs: TimestampMs,
   toMs: TimestampMs,
+  /** Set if the samples before `fromMs` have a gap. The members changed between this time and `fromMs`. */
+  changedAfterMs: TimestampMs.optional(),
   /** Empty while the group had no members. */
   members: z.array(z.object({ clientId: z.string(), host: z.string() })),
 })

@@ -171,7 +171,7 @@ describe('membership spans', () => {
       toSeconds: startSeconds + 1_000,
     })
 
-  it('are contiguous, and have no members while the group is empty', async () => {
+  it('end at the last sample with their members, and have no members while the group is empty', async () => {
     await updateMembersAt(0, [BILLING_MEMBER], true)
     await updateMembersAt(10)
     await updateMembersAt(20, [])
@@ -179,8 +179,8 @@ describe('membership spans', () => {
     await updateMembersAt(40, [otherMember])
     await updateMembersAt(50)
     expect(await readSpans()).toEqual([
-      { sinceSeconds: startSeconds, untilSeconds: startSeconds + 20, members: [BILLING_MEMBER] },
-      { sinceSeconds: startSeconds + 20, untilSeconds: startSeconds + 40, members: [] },
+      { sinceSeconds: startSeconds, untilSeconds: startSeconds + 10, members: [BILLING_MEMBER] },
+      { sinceSeconds: startSeconds + 20, untilSeconds: startSeconds + 30, members: [] },
       { sinceSeconds: startSeconds + 40, untilSeconds: startSeconds + 50, members: [otherMember] },
     ])
   })
@@ -193,7 +193,7 @@ describe('membership spans', () => {
     await updateMembersAt(520)
     expect(await readSpans()).toEqual([
       { sinceSeconds: startSeconds, untilSeconds: startSeconds + 10, members: [BILLING_MEMBER] },
-      { sinceSeconds: startSeconds + 500, untilSeconds: startSeconds + 510, members: [BILLING_MEMBER] },
+      { sinceSeconds: startSeconds + 500, untilSeconds: startSeconds + 500, members: [BILLING_MEMBER] },
     ])
   })
 })

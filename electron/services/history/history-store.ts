@@ -337,10 +337,7 @@ export class HistoryStore {
         [connectionId],
       )
     } else {
-      await this.#database.run('UPDATE history_members SET until = $1 WHERE is_open AND connection = $2', [
-        time,
-        connectionId,
-      ])
+      // A span ends at the last sample that has shown its members, which can be minutes before this one.
       if (changedGroups.size > 0) {
         await this.#database.run(
           `UPDATE history_members SET is_open = false
@@ -348,6 +345,10 @@ export class HistoryStore {
           [connectionId, JSON.stringify([...changedGroups.keys()])],
         )
       }
+      await this.#database.run('UPDATE history_members SET until = $1 WHERE is_open AND connection = $2', [
+        time,
+        connectionId,
+      ])
     }
     await this.#database.append(
       'history_members',

@@ -21,3 +21,8 @@ it('ends a span only where the members change, or after a long pause', () => {
     [5_000, 5_010, 1],
   ])
 })
+
+it('says since when a change after a gap in the samples can have happened', () => {
+  const spans = joinMemberSpans([stored(0, 10, 'a'), stored(20, 30, 'b'), stored(210, 220)])
+  expect(spans.map(({ changedAfterMs }) => changedAfterMs)).toEqual([undefined, undefined, 30_000])
+})

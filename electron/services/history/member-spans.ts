@@ -3,6 +3,9 @@ import type { MemberSpan } from '#contract/history'
 import type { StoredMemberSpan } from './history-store.ts'
 import { MAX_GAP_MS, membershipKey } from './sampler.ts'
 
+/** If a change lies between two samples that are no further apart, the later one counts as its time. */
+const MAX_EXACT_GAP_MS = 30_000
+
 /**
  * The sampler ends all spans when it turns from one group or page to another. That is no event of the group, so a short
  * pause counts as the time between two samples.
@@ -15,8 +18,9 @@ export function joinMemberSpans(storedSpans: readonly StoredMemberSpan[]): Membe
     if (previous === undefined || span.fromMs - previous.toMs > MAX_GAP_MS) spans.push(span)
     else if (membershipKey(previous.members) === membershipKey(members)) previous.toMs = span.toMs
     else {
+      const isAfterGap = span.fromMs - previous.toMs > MAX_EXACT_GAP_MS
+      spans.push(isAfterGap ? { ...span, changedAfterMs: previous.toMs } : span)
       previous.toMs = span.fromMs
-      spans.push(span)
     }
   }
   return spans

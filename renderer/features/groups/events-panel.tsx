@@ -42,7 +42,7 @@ export function EventsPanel({ events, observedSinceMs, menu }: EventsPanelProps)
         </p>
       )}
       <ul onKeyDown={onKeyDown}>
-        {events.map(({ key, timeMs, text, detail }, index) => (
+        {events.map(({ key, timeMs, latestMs, text, detail }, index) => (
           <li key={key}>
             <button
               type="button"
@@ -61,6 +61,12 @@ export function EventsPanel({ events, observedSinceMs, menu }: EventsPanelProps)
             >
               <time className="mono" dateTime={new Date(timeMs).toISOString()}>
                 {formatEventTime(timeMs, timeZone)}
+                {latestMs !== undefined && (
+                  <span title="Loupe has no samples between these times">
+                    {' '}
+                    to&nbsp;{formatTimeOfDay(latestMs, timeZone).slice(0, 'hh:mm'.length)}
+                  </span>
+                )}
               </time>
               <span>{text}</span>
             </button>

@@ -35,6 +35,15 @@ describe('groupEvents', () => {
     expect(eventTexts(span(0, 10, 'a'), span(20, 30, 'b'), span(30, 40))).toEqual(['Empty since then'])
   })
 
+  it('gives both ends of a short gap as the time of a change in it', () => {
+    const spans = [span(0, 13, 'a'), { ...span(13, 20), changedAfterMs: 10 * MINUTE_MS }, span(20, 30, 'a')]
+    expect(groupEvents('billing', spans, [])[1]).toMatchObject({
+      timeMs: 10 * MINUTE_MS,
+      latestMs: 13 * MINUTE_MS,
+      text: 'Empty for at least 7 min',
+    })
+  })
+
   it('includes the activity log entries for successful changes to this group', () => {
     const entry: ActivityEntry = {
       id: 1,

@@ -11,6 +11,8 @@ import { clientsText } from '../../domain/groups/member-segments.ts'
 export interface GroupEvent {
   readonly key: string
   readonly timeMs: number
+  /** Set if the event lies in a gap of the samples. It happened between `timeMs` and this time. */
+  readonly latestMs?: number
   readonly text: string
   /** More details, for the tooltip. */
   readonly detail: string | null
@@ -38,16 +40,23 @@ function memberEvents(spans: readonly MemberSpan[]): readonly GroupEvent[] {
     const previousSpan = spans[index - 1]
     // If there is a gap in the samples before this span, it is unknown which members joined or left.
     if (previousSpan?.toMs !== span.fromMs) return []
-    const isCurrent = index === spans.length - 1
+    const { fromMs, changedAfterMs } = span
     const text =
-      span.members.length === 0
-        ? `Empty ${isCurrent ? 'since then' : `for ${formatDuration(span.toMs - span.fromMs)}`}`
-        : membershipChangeText(previousSpan, span)
+      span.members.length === 0 ? emptyText(span, spans[index + 1]) : membershipChangeText(previousSpan, span)
     const detail = span.members.map(({ clientId, host }) => `${clientId} (${host})`).join('\n')
-    return [
-      { key: `members ${span.fromMs}`, timeMs: span.fromMs, text, detail: detail === '' ? null : detail },
-    ]
+    const time =
+      changedAfterMs === undefined ? { timeMs: fromMs } : { timeMs: changedAfterMs, latestMs: fromMs }
+    return [{ key: `members ${fromMs}`, ...time, text, detail: detail === '' ? null : detail }]
   })
+}
+
+function emptyText(span: MemberSpan, nextSpan: MemberSpan | undefined): string {
+  if (nextSpan === undefined) return 'Empty since then'
+  const durationMs = (nextSpan.changedAfterMs ?? span.toMs) - span.fromMs
+  if (durationMs === 0) return 'Empty'
+  const touchesGap =
+    (span.changedAfterMs ?? nextSpan.changedAfterMs) !== undefined || nextSpan.fromMs > span.toMs
+  return `Empty for ${touchesGap ? 'at least ' : ''}${formatDuration(durationMs)}`
 }
 
 function membershipChangeText({ members: previousMembers }: MemberSpan, { members }: MemberSpan): string {
