@@ -65,6 +65,7 @@ export function SkipDialog({ target, group, onSkipped, onClose }: SkipDialogProp
       onClose()
     },
   })
+  // The page can be seconds behind, so this only warns. The back end counts the members again before it writes.
   const membersProblem =
     members.length === 0
       ? null
@@ -76,15 +77,14 @@ export function SkipDialog({ target, group, onSkipped, onClose }: SkipDialogProp
       {...(guard === 'typed' ? { nameToType: groupId } : {})}
       isBusy={skip.isPending || (lacksTopic && typedTopic === null && proposalError === null)}
       problem={
-        membersProblem ??
-        (skip.isError
+        skip.isError
           ? errorMessage(skip.error)
           : lacksTopic && (typedTopic ?? proposalError) !== null
             ? 'Enter a dead letter topic.'
-            : null)
+            : membersProblem
       }
       onCancel={onClose}
-      onConfirm={() => membersProblem === null && !lacksTopic && !skip.isPending && skip.mutate()}
+      onConfirm={() => !lacksTopic && !skip.isPending && skip.mutate()}
     >
       <p>
         <span className="mono">{groupId}</span> continues after{' '}
