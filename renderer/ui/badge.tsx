@@ -31,6 +31,8 @@ export interface StateDotProps {
   readonly isLabelHidden?: boolean
 }
 
+const STALE_PREFIX = 'Last known: '
+
 /**
  * Shows a status as an icon and a label. The shapes are a disc (good), triangle (notice), square (bad), ring (unknown)
  * and half ring (busy). While the data is stale, the shape is always the ring.
@@ -39,13 +41,19 @@ export function StateDot(props: StateDotProps) {
   const { isLabelHidden } = props
   const isStale = useContext(StaleContext)
   const tone = isStale ? 'unknown' : props.tone
-  const label = isStale ? `Last known: ${props.label}` : props.label
+  const label = isStale ? `${STALE_PREFIX}${props.label}` : props.label
   return (
-    <span className={cx('state', `state--${tone}`)} title={isLabelHidden === true ? label : undefined}>
+    <span
+      className={cx('state', `state--${tone}`)}
+      title={isLabelHidden === true || isStale ? label : undefined}
+    >
       <svg width="10" height="10" viewBox="0 0 10 10" aria-hidden="true">
         <Shape tone={tone} />
       </svg>
-      <span className={cx(isLabelHidden === true && 'visually-hidden')}>{label}</span>
+      <span className={cx(isLabelHidden === true && 'visually-hidden')}>
+        {isStale && <span className="state-prefix">{STALE_PREFIX}</span>}
+        {props.label}
+      </span>
     </span>
   )
 }

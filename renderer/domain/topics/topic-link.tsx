@@ -34,7 +34,12 @@ export function TopicLink({
 
 const OWNERS_STALE_MS = 30_000
 
-/** A link to a group. It shows the id, or the owner of a group whose id a service has chosen. */
+/** Only the ids that streaming SQL generates, which start with `_`, say less than their owner. Users search for the others. */
+export function nameGroup(groupId: string, ownerLabel: string | undefined): string {
+  return groupId.startsWith('_') ? (ownerLabel ?? groupId) : groupId
+}
+
+/** A link to a group. `nameGroup` gives its text. */
 export function GroupLink({ groupId, wraps }: LinkLook & { readonly groupId: string }) {
   const connectionId = useConnectionId()
   const { data: ownerLabel } = useQuery({
@@ -51,15 +56,16 @@ export function OwnedGroupLink(
   props: LinkLook & { readonly groupId: string; readonly ownerLabel: string | undefined },
 ) {
   const { groupId, ownerLabel, wraps } = props
+  const name = nameGroup(groupId, ownerLabel)
   const connectionId = useConnectionId()
   return (
     <PageLink
       className="object-link name-link"
-      title={groupId}
-      {...(groupId === '' ? {} : { 'aria-label': ownerLabel ?? groupId })}
+      title={ownerLabel === undefined ? groupId : `${groupId}\nBelongs to: ${ownerLabel}`}
+      {...(groupId === '' ? {} : { 'aria-label': name })}
       to={routes.group(connectionId, groupId)}
     >
-      {groupId === '' ? '(empty id)' : <Name text={ownerLabel ?? groupId} wraps={wraps} />}
+      {groupId === '' ? '(empty id)' : <Name text={name} wraps={wraps} />}
     </PageLink>
   )
 }

@@ -10,7 +10,7 @@ import { Delay } from '../../domain/groups/delay.tsx'
 import { groupStateIndicator } from '../../domain/groups/group-state.ts'
 import { Verdict } from '../../domain/groups/verdict.tsx'
 import { CatchUpTime } from '../../domain/health/catch-up-time.tsx'
-import { OwnedGroupLink, TopicLink } from '../../domain/topics/topic-link.tsx'
+import { nameGroup, OwnedGroupLink, TopicLink } from '../../domain/topics/topic-link.tsx'
 import { LagBadge } from '../../domain/values/figure-value.tsx'
 import { Count, MissingValue, roundForCsv } from '../../domain/values/values.tsx'
 import { StateDot } from '../../ui/badge.tsx'
@@ -25,7 +25,7 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     id: 'group',
     header: 'Group',
     width: 170,
-    nameOf: ({ group }) => group.owner?.label ?? group.groupId,
+    nameOf: ({ group }) => nameGroup(group.groupId, group.owner?.label),
     isAlwaysVisible: true,
     sortBy: ({ group }) => group.groupId,
     cell: ({ group }) => <OwnedGroupLink groupId={group.groupId} ownerLabel={group.owner?.label} />,
