@@ -74,6 +74,20 @@ it('says that topics of the source may be hidden, unless it sees all that the mi
   expect(await readFindings('team.orders, team.audit')).not.toContain(HIDDEN)
 })
 
+it('lists only the topics that it has copied while the source is down', async () => {
+  const { call } = openView('source', '.*')
+  const view = new MirrorViews().open(
+    {
+      ...call,
+      source: { name: 'East', address: 'East is stopped.' },
+      storedPositions: { 'team.orders/0': { offset: 1, topicIds: { source: null, target: null } } },
+    },
+    new AbortController().signal,
+  )
+  resources.defer(() => view.memory.clients.close())
+  expect((await readStatus(view)).topics.map(({ topic }) => topic)).toEqual(['team.orders'])
+})
+
 it('does not call the records of a hidden copy missing', async () => {
   const report = await readLast(verifyMirror(openView('target', 'team.orders,other.payments')))
   expect(report).toMatchObject({

@@ -47,7 +47,7 @@ export async function readStatus(view: MirrorView): Promise<Omit<MirrorStatus, '
     target && tolerate(onSide(view, 'target', () => readHeartbeat(view))),
     { source, target }[offsetSyncsSide] && tolerate(onSide(view, offsetSyncsSide, () => view.readSyncs())),
   ])
-  const { counts = new Map<string, number>(), partitions = [] } = (source ?? target)?.topics ?? {}
+  const { counts, partitions } = source?.topics ?? findCopiedTopics(view, target)
   const lags = new Map(
     partitions.map((partition) => [partitionKey(partition), toLag(view, partition, { source, target })]),
   )
@@ -89,6 +89,20 @@ async function readSide(view: MirrorView, side: SideName) {
   const silence =
     silentCount > 0 ? [`${silentCount} partitions of ${view.call[side].name} do not answer.`] : []
   return { topics, bounds, groups, omissions: [...topics.omissions, ...groups.omissions, ...silence] }
+}
+
+/** A copy that keeps the name of its source looks like any other topic of the target. Only a position proves it. */
+function findCopiedTopics(view: MirrorView, target: Side | null): Pick<SideTopics, 'counts' | 'partitions'> {
+  const { counts = [], partitions = [] } = target?.topics ?? {}
+  const copiedTopics = new Set(
+    partitions
+      .filter((row) => view.names.toRemoteTopic(row.topic) !== row.topic || view.findPosition(row) !== null)
+      .map(({ topic }) => topic),
+  )
+  return {
+    counts: new Map([...counts].filter(([topic]) => copiedTopics.has(topic))),
+    partitions: partitions.filter(({ topic }) => copiedTopics.has(topic)),
+  }
 }
 
 function toLag(
