@@ -9,6 +9,7 @@ import { Figure } from './figure.ts'
 import { Gaps } from './gaps.ts'
 import { ConnectionId, GroupId, PartitionIndex, TimestampMs } from './values.ts'
 import { GroupVerdict, PartitionVerdict } from './verdict.ts'
+import { MAX_WRITTEN_TOPICS, Written } from './written.ts'
 
 /** Maximum number of points in one series. */
 export const MAX_HISTORY_POINTS = 1_000
@@ -150,5 +151,15 @@ export const history = {
     doc: 'Records produced per second in each requested topic, in the requested order. A point without samples is null.',
     input: z.object({ ...TimeRangeFields, topics: z.array(z.string()).max(MAX_HISTORY_TOPICS) }),
     output: z.array(z.array(z.number().nullable())),
+  }),
+  written: query({
+    doc: 'The records of each requested topic in each of the last 24 hours, from their timestamps. It reads only offsets.',
+    input: z.object({
+      connectionId: ConnectionId,
+      topics: z.array(z.string()).max(MAX_WRITTEN_TOPICS),
+      /** True if the user has not just opened the page. A remote cluster then gets only a few requests a minute. */
+      isPoll: z.boolean(),
+    }),
+    output: Written,
   }),
 } as const

@@ -23,6 +23,7 @@ import {
   readOffsetsSnapshot,
   sumSampledLags,
 } from './read-snapshot.ts'
+import { readWritten } from './read-written.ts'
 import { SAMPLE_INTERVAL_MS } from './sampler.ts'
 import { CLUSTER_SERIES, type SeriesName } from './snapshot-samples.ts'
 import { judgeGroup } from './verdicts.ts'
@@ -121,6 +122,12 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
         }
       })
     },
+    written: ({ connectionId, ...request }, { signal }) =>
+      withAppErrors('Reading offsets by time', () => {
+        const client = dependencies.client?.(connectionId)
+        assert(client !== undefined, 'histograms have a client')
+        return readWritten(client, request, { nowMs: clock.nowMs(), signal })
+      }),
     storageProblem: async () => store.storageProblem,
     busiestTopics: async ({ connectionId, count }) => {
       demand?.note(connectionId, 'cluster')

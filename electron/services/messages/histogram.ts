@@ -7,19 +7,16 @@ import type { OffsetRange } from '#broker'
 import type { Histogram, RangeInput, ScanInput } from '#contract/messages'
 import { MAX_DATE_MS } from '#contract/values'
 import type { OffsetSource } from '../shared/cluster/outage.ts'
+import {
+  findOffsetsAtTimes,
+  LOOKUP_TIMEOUT_MS,
+  samplePartitions,
+} from '../shared/offsets/offsets-at-times.ts'
 import { countOffsets, planScan } from '../shared/records/scan-ranges.ts'
 import { probeForOlderBatch, type SampleContext, sampleStretches } from './histogram-samples.ts'
 
 /** Maximum number of parallel requests to each leader. */
 const MAX_PARALLEL_LOOKUPS = 8
-
-/**
- * Maximum number of partitions whose offsets are requested. The histogram assumes that the records of the other
- * partitions have the same distribution over time.
- */
-const MAX_SAMPLED_PARTITIONS = 32
-
-const LOOKUP_TIMEOUT_MS = 8_000
 
 /** The special ListOffsets timestamp that selects the record with the highest timestamp (KIP-734). */
 const MAX_TIMESTAMP = -3
@@ -34,8 +31,6 @@ const MIN_SPIKE_SHARE = 0.05
 const MIN_SPIKE_OFFSETS = 20
 /** The clocks and the retries of producers make records this late in any topic. */
 const MAX_USUAL_LATENESS_MS = 10_000
-
-type ListedOffset = Awaited<ReturnType<typeof listOffsetsAt>>[number]
 
 interface LookupContext {
   readonly client: OffsetSource
@@ -133,12 +128,6 @@ function toScanInput(input: RangeInput): ScanInput {
   return { ...input, order: 'oldest', limit: 1, readLimit: null, filters: [], predicate: '' }
 }
 
-/** Returns the ranges of at most `MAX_SAMPLED_PARTITIONS` partitions, evenly spaced in the list. */
-function samplePartitions(ranges: readonly OffsetRange[]): readonly OffsetRange[] {
-  const step = Math.max(1, ranges.length / MAX_SAMPLED_PARTITIONS)
-  return ranges.filter((_, index) => Math.floor(index / step) !== Math.floor((index - 1) / step))
-}
-
 interface TimeSpan {
   readonly fromMs: number
   /** Exclusive. */
@@ -193,10 +182,15 @@ async function splitIntoBuckets(
   lookup: LookupContext,
   boundaries: readonly number[],
 ): Promise<readonly (readonly OffsetRange[])[]> {
-  const { ranges } = lookup
-  const offsetsByTime = await findOffsets(lookup, [...new Set(boundaries)])
+  const { client, input, signal, ranges } = lookup
+  const timesMs = [...new Set(boundaries)]
+  const { results } = await findOffsetsAtTimes(
+    client,
+    ranges.map(({ partition }) => ({ topic: input.topic, partition, timesMs })),
+    { parallelCount: MAX_PARALLEL_LOOKUPS, isolation: input.isolation, signal },
+  )
   const offsets = boundaries.map((boundary) =>
-    ranges.map(({ from, to }, index) => clampOffset(offsetsByTime.get(boundary)?.[index] ?? -1, from, to)),
+    ranges.map(({ from, to }, index) => clampOffset(results[index]?.get(boundary)?.offset ?? -1, from, to)),
   )
   const starts = [ranges.map(({ from }) => from), ...offsets]
   const ends = [...offsets, ranges.map(({ to }) => to)]
@@ -207,41 +201,6 @@ async function splitIntoBuckets(
       to: ends[bucket]?.[index] ?? 0,
     })),
   )
-}
-
-/**
- * Returns the first offset at or after each time, for each partition. `timesMs` must be ascending. Each lookup makes
- * the broker read a batch. To save lookups, the previous result is reused if its timestamp is at or after the requested
- * time.
- */
-async function findOffsets(
-  lookup: LookupContext,
-  timesMs: readonly number[],
-): Promise<ReadonlyMap<number, readonly number[]>> {
-  const offsetsByTime = new Map<number, readonly number[]>()
-  let previousResults: readonly (ListedOffset | undefined)[] = []
-  const lookUpOffsetsAt = async (timeMs: number) => {
-    const reusedResults = lookup.ranges.map((_, index) => {
-      const listedOffset = previousResults[index]
-      return listedOffset?.error === null && (listedOffset.offset < 0 || listedOffset.timestampMs >= timeMs)
-        ? listedOffset
-        : undefined
-    })
-    const ranges = lookup.ranges.filter((_, index) => reusedResults[index] === undefined)
-    const newResults = ranges.length === 0 ? [] : [...(await listOffsetsAt({ ...lookup, ranges }, timeMs))]
-    const listedOffsets = reusedResults.map((listedOffset) => listedOffset ?? newResults.shift())
-    offsetsByTime.set(
-      timeMs,
-      listedOffsets.map((listedOffset) => listedOffset?.offset ?? -1),
-    )
-    return listedOffsets
-  }
-  for (let chunkStart = 0; chunkStart < timesMs.length; chunkStart += MAX_PARALLEL_LOOKUPS)
-    previousResults =
-      (
-        await Promise.all(timesMs.slice(chunkStart, chunkStart + MAX_PARALLEL_LOOKUPS).map(lookUpOffsetsAt))
-      ).at(-1) ?? []
-  return offsetsByTime
 }
 
 /**

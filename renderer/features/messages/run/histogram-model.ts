@@ -3,6 +3,7 @@
  * and the SVG paths.
  */
 import type { RecordPreview } from '#contract/messages'
+import { BASELINE_Y, barPath } from '../../../ui/charts/bars-path.ts'
 
 export interface TimeBars {
   readonly fromMs: number
@@ -62,32 +63,8 @@ export function getSelectedTimeRange(
   }
 }
 
-/** Distance from the start of one bar to the start of the next, in SVG units. */
-export const BAR_PITCH = 5
-const BAR_WIDTH = 4
-/** The bars for all records are drawn above this y position. The bars for filter matches are drawn below it. */
-const BASELINE_Y = 17
-const MAX_RECORD_BAR_HEIGHT = 16
 const MAX_MATCH_BAR_HEIGHT = 9
 const MIN_MATCH_BAR_HEIGHT = 4
-
-/**
- * Returns the SVG path for the record bars that `isIncluded` selects. The bars are drawn above the baseline. A bar with
- * any records is at least one unit high.
- */
-export function recordBarsPath(counts: readonly number[], isIncluded: (barIndex: number) => boolean): string {
-  const maxCount = Math.max(1, ...counts)
-  return counts
-    .map((count, barIndex) => {
-      if (count <= 0 || !isIncluded(barIndex)) return ''
-      return barPath(
-        barIndex,
-        BASELINE_Y,
-        -Math.max(1, Math.round((count / maxCount) * MAX_RECORD_BAR_HEIGHT)),
-      )
-    })
-    .join('')
-}
 
 /** Returns the SVG path for the match bars, which are drawn below the baseline. */
 export function matchBarsPath(matchCounts: readonly number[]): string {
@@ -100,8 +77,4 @@ export function matchBarsPath(matchCounts: readonly number[]): string {
       return barPath(barIndex, BASELINE_Y + 1, height)
     })
     .join('')
-}
-
-function barPath(barIndex: number, top: number, height: number): string {
-  return `M${barIndex * BAR_PITCH} ${top}v${height}h${BAR_WIDTH}v${-height}z`
 }

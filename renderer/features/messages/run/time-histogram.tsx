@@ -7,13 +7,8 @@ import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import { formatDateTime, type TimeZone } from '../../../lib/format-time.ts'
 import { timeTicks } from '../../../ui/charts/axis.ts'
-import {
-  BAR_PITCH,
-  getSelectedTimeRange,
-  matchBarsPath,
-  recordBarsPath,
-  type TimeBars,
-} from './histogram-model.ts'
+import { BAR_PITCH, recordBarsPath } from '../../../ui/charts/bars-path.ts'
+import { getSelectedTimeRange, matchBarsPath, type TimeBars } from './histogram-model.ts'
 
 export interface TimeHistogramProps {
   readonly bars: TimeBars
