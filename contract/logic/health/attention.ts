@@ -28,6 +28,11 @@ export interface LagHistory {
   readonly absence: Absence | null
 }
 
+/** Says whether a group is a problem. Null while its delay is too unsure to tell. */
+type GroupRule = (group: GroupStats) => boolean | null
+
+const needsAttention: GroupRule = ({ verdict }) => verdict.needsAttention
+
 /** The facts that decide which problems a cluster has. */
 export interface HealthFacts {
   readonly summary: ClusterSummary
@@ -36,6 +41,8 @@ export interface HealthFacts {
   /** The controllers that are down, if the quorum has lost its majority. Otherwise empty. */
   readonly lostControllers: readonly LocalNode[]
   readonly groups: readonly GroupStats[]
+  /** Which groups are problems. Default: the released rule of `loupe health`. */
+  readonly groupRule?: GroupRule
   readonly rules: AlertListing['rules']
   /** The answer of `health.services`. */
   readonly services?: { readonly items: readonly AttentionItem[] }
@@ -116,14 +123,9 @@ function toneOf({ state, severity }: Pick<AlertListing['rules'][number], 'state'
   return state === 'firing' && severity === 'critical' ? 'bad' : 'notice'
 }
 
-/** Returns whether a group lags enough for the overview to report it. */
-export function isLagging(group: GroupStats): boolean {
-  return group.verdict.needsAttention === true
-}
-
 /** Names the groups that are neither known to be behind, nor known to keep up. */
-export function findUnknownDelays(groups: readonly GroupStats[]): Caveat[] {
-  const unknownGroups = groups.filter(({ verdict }) => verdict.needsAttention === null)
+export function findUnknownDelays(groups: readonly GroupStats[], groupRule = needsAttention): Caveat[] {
+  const unknownGroups = groups.filter((group) => groupRule(group) === null)
   const delay = unknownGroups[0]?.delay
   if (delay === undefined || delay.kind === 'exact') return []
   const names = joinNames(unknownGroups.map(({ groupId }) => groupId))
@@ -225,12 +227,17 @@ function outOfSyncItems({ summary, map, outOfSyncSinceMs }: ClusterFacts): Atten
   ]
 }
 
-function groupItems({ groups, lagHistories }: ClusterFacts): AttentionItem[] {
+/** Returns the id of the item that reports the verdict on a group. */
+export function toGroupItemId(groupId: string): string {
+  return `group-${groupId}`
+}
+
+function groupItems({ groups, lagHistories, groupRule = needsAttention }: ClusterFacts): AttentionItem[] {
   const byDelay = (a: GroupStats, b: GroupStats) => (numberOf(b.delay) ?? 0) - (numberOf(a.delay) ?? 0)
   const stuckFirst = (a: GroupStats, b: GroupStats) =>
     Number(b.verdict.kind === 'stuck') - Number(a.verdict.kind === 'stuck')
   return groups
-    .filter(isLagging)
+    .filter(groupRule)
     .toSorted((a, b) => stuckFirst(a, b) || byDelay(a, b))
     .map((group) => {
       const { groupId, lag, delay, uncommittedText, verdict } = group
@@ -245,7 +252,7 @@ function groupItems({ groups, lagHistories }: ClusterFacts): AttentionItem[] {
         verdict.reason,
       ]
       return {
-        id: `group-${groupId}`,
+        id: toGroupItemId(groupId),
         tone: 'notice',
         title: stuckAt
           ? `${groupId} is stuck at offset ${stuckAt.offset} in partition ${stuckAt.partition}`
@@ -261,7 +268,8 @@ function groupItems({ groups, lagHistories }: ClusterFacts): AttentionItem[] {
     })
 }
 
-function absenceReason(absence: Absence | null): string {
+/** Says that members were missing for a time, or is empty. */
+export function absenceReason(absence: Absence | null): string {
   if (absence === null || !absence.isOver) return ''
   const { memberCount, usualMemberCount, fromMs, toMs } = absence
   const missingCount = usualMemberCount - memberCount

@@ -6,7 +6,6 @@ import { pageRoutes } from '../../navigation/routes.ts'
 
 /** The other pages have the gaps in their results. */
 const SUBJECTS_BY_PATH: Readonly<Record<string, readonly GapSubject[]>> = {
-  [pageRoutes.overview.path]: ['topics', 'groups', 'sizes'],
   [pageRoutes.topics.path]: ['topics', 'sizes'],
   [pageRoutes.groups.path]: ['groups'],
   [pageRoutes.brokers.path]: ['topics', 'sizes'],

@@ -3,6 +3,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { incomplete } from '#contract/caveat'
 import { findUnknownDelays, type HealthFacts } from '#contract/logic/health/attention'
+import { hasOwnRow } from '#contract/logic/health/group-rows'
 import type { AlertListing } from '#contract/metrics'
 import { isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -30,11 +31,12 @@ export function useClusterHealth() {
           nodes,
           lostControllers,
           groups: groupStats.data ?? [],
+          groupRule: hasOwnRow,
           rules: alerts.data?.rules ?? [],
           services: { items: services.data?.items ?? [] },
           caveats: [
             ...(services.data?.caveats ?? []),
-            ...findUnknownDelays(groupStats.data ?? []),
+            ...findUnknownDelays(groupStats.data ?? [], hasOwnRow),
             ...[
               (services.isError || services.data?.isLoading) && 'Connectors and queries are not checked yet.',
               groupStats.isPending && 'Lag is not checked yet.',

@@ -1,13 +1,11 @@
 /** Shows a `Figure` of the contract. A number that is not exact has a mark, whose tooltip gives the reason. */
 import type { ReactNode } from 'react'
 import { ACCURACY_MARKS, type Figure, isZero, numberOf } from '#contract/figure'
+import { HIGH_LAG_RECORDS } from '#contract/logic/health/group-rows'
 import { formatCompact, plural } from '#contract/logic/text/format-number'
 import { Tooltip } from '../../ui/tooltip.tsx'
 import { Count, MissingValue } from './values.tsx'
 import './figure-value.css'
-
-/** The lag is highlighted if it is at least this value. */
-const HIGH_LAG_THRESHOLD = 10_000
 
 export interface FigureValueProps {
   /** Undefined while it is not loaded. */
@@ -41,7 +39,7 @@ export function LagBadge({ value }: { readonly value: Figure | number | null | u
   const format = (lag: number) => (
     <span
       data-csv={lag}
-      className={lag === 0 ? 'lag lag--none' : lag < HIGH_LAG_THRESHOLD ? 'lag' : 'lag lag--high'}
+      className={lag === 0 ? 'lag lag--none' : lag < HIGH_LAG_RECORDS ? 'lag' : 'lag lag--high'}
       title={`${plural(lag, 'record')} behind`}
     >
       {formatCompact(lag)}

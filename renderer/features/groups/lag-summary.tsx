@@ -9,6 +9,7 @@ import { Delay } from '../../domain/groups/delay.tsx'
 import { FigureValue, nounFor } from '../../domain/values/figure-value.tsx'
 import { Figure } from '../../ui/figure.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
+import { GroupWritten } from './group-written.tsx'
 import { countPartitionsWithUnknownLag, findLargestDelay, trendText } from './lag-trend.ts'
 import { WhatIfButton } from './what-if-button.tsx'
 
@@ -68,6 +69,7 @@ export function LagSummary({ detail, stats, delays, points }: LagSummaryProps) {
         <p>{ratesText(kind, stats)}</p>
       </div>
       <span className="fill" />
+      <GroupWritten detail={detail} stats={stats} delay={delay} />
       {stats !== null && lagRecords !== null && (
         <WhatIfButton detail={detail} lagRecords={lagRecords} stats={stats} points={points} />
       )}

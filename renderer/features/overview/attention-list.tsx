@@ -1,75 +1,113 @@
-import { useState } from 'react'
-import { type Caveat, listMessages } from '#contract/caveat'
 import type { AttentionItem } from '#contract/health'
-import type { Since } from '#contract/logic/health/lag-history'
+import type { GroupStats } from '#contract/history'
+import type { LagHistory } from '#contract/logic/health/attention'
+import { formatInteger } from '#contract/logic/text/format-number'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { Verdict } from '../../domain/groups/verdict.tsx'
 import { getDestinationLink } from '../../domain/health/destination-link.ts'
+import { GroupLink } from '../../domain/topics/topic-link.tsx'
+import type { WrittenView } from '../../domain/topics/use-written.ts'
+import { WrittenBars } from '../../domain/topics/written-bars.tsx'
 import { formatDate, formatIso, formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
+import { describeGroupRow } from './group-row-text.ts'
 
-const MAX_COLLAPSED_ITEMS = 5
 const RECENT_MS = 12 * 3_600_000
 
+export interface AttentionRow {
+  readonly item: AttentionItem
+  /** Set if the problem is the verdict on a group. */
+  readonly group: GroupStats | undefined
+}
+
+interface AttentionListProps {
+  readonly rows: readonly AttentionRow[]
+  /** The number of problems beyond `rows`. */
+  readonly hiddenCount: number
+  readonly onShowAll: () => void
+  readonly written: WrittenView
+  readonly lagHistories: ReadonlyMap<string, LagHistory>
+}
+
 /** The problems of the cluster, with links to the pages that show the details. */
-export function AttentionList({
-  items,
-  caveats,
-}: {
-  readonly items: readonly AttentionItem[]
-  readonly caveats: readonly Caveat[]
-}) {
-  const connectionId = useConnectionId()
-  const { timeZone } = useSettings().settings
-  const [isExpanded, setIsExpanded] = useState(false)
-  if (items.length + caveats.length === 0) return null
-  const visibleItems = isExpanded ? items : items.slice(0, MAX_COLLAPSED_ITEMS)
+export function AttentionList({ rows, hiddenCount, onShowAll, ...context }: AttentionListProps) {
+  if (rows.length === 0) return null
   return (
     <section aria-labelledby="attention">
-      <h2 id="attention">{items.length > 0 ? 'Needs attention' : 'Not checked'}</h2>
+      <header className="attention-head">
+        <h2 id="attention">Needs attention</h2>
+        {rows.some(({ group }) => group !== undefined) && <span>Written in 24 h; unread in orange</span>}
+      </header>
       <ul className="attention">
-        {visibleItems.map(({ id, tone, title, reason, since, destination }) => {
-          const { label, target } = getDestinationLink(destination, connectionId)
-          return (
-            <li key={id}>
-              <StateDot tone={tone} label={tone === 'bad' ? 'Problem' : 'Notice'} isLabelHidden />
-              <strong>{title}</strong>
-              <span className="secondary">{reason}</span>
-              <span className="muted figure">
-                {since !== null && <SinceText since={since} timeZone={timeZone} />}
-              </span>
-              <PageLink to={target}>{label}</PageLink>
-            </li>
-          )
-        })}
+        {rows.map((row) => (
+          <Row key={row.item.id} {...row} {...context} />
+        ))}
       </ul>
-      {visibleItems.length < items.length && (
-        <Button variant="quiet" isSmall onClick={() => setIsExpanded(true)}>
-          {items.length - visibleItems.length} more
+      {hiddenCount > 0 && (
+        <Button variant="quiet" isSmall onClick={onShowAll}>
+          {formatInteger(hiddenCount)} more
         </Button>
       )}
-      {listMessages(caveats).map((message) => (
-        <p key={message} className="secondary">
-          {message}
-        </p>
-      ))}
     </section>
   )
 }
 
-function SinceText({ since, timeZone }: { readonly since: Since; readonly timeZone: TimeZone }) {
-  const { timeMs, isBeforeHistory } = since
+function Row({
+  item,
+  group,
+  written,
+  lagHistories,
+}: AttentionRow & Pick<AttentionListProps, 'written' | 'lagHistories'>) {
+  const { timeZone } = useSettings().settings
+  const { tone, title, reason, since, destination } = item
+  const { label, target } = getDestinationLink(destination, useConnectionId())
+  const formatTime = (timeMs: number) => formatRecentTime(timeMs, timeZone)
+  return (
+    <li>
+      {group ? (
+        <Verdict verdict={group.verdict} />
+      ) : (
+        <StateDot tone={tone} label={tone === 'bad' ? 'Broken' : 'Notice'} />
+      )}
+      <div className="attention-text">
+        <div className="row">
+          {group ? <GroupLink groupId={group.groupId} /> : <strong>{title}</strong>}
+          {since !== null && (
+            <time
+              className="muted nowrap"
+              dateTime={new Date(since.timeMs).toISOString()}
+              title={formatIso(since.timeMs, timeZone)}
+            >
+              since {since.isBeforeHistory && 'before '}
+              {formatTime(since.timeMs)}
+            </time>
+          )}
+        </div>
+        <p className="secondary">
+          {group
+            ? describeGroupRow(group, {
+                absence: lagHistories.get(group.groupId)?.absence ?? null,
+                formatTime,
+              })
+            : reason}
+        </p>
+      </div>
+      {group && <WrittenBars view={written} topics={group.topics} delay={group.delay} />}
+      <PageLink className="attention-link" to={target}>
+        {label}
+      </PageLink>
+    </li>
+  )
+}
+
+function formatRecentTime(timeMs: number, timeZone: TimeZone): string {
   const date = formatDate(timeMs, timeZone)
   const time = formatTimeOfDay(timeMs, timeZone).slice(0, 'hh:mm'.length)
-  const isToday = date === formatDate(nowMs(), timeZone)
   // Shortly after midnight, the date would hide that a problem has only just begun.
-  const isRecent = nowMs() - timeMs < RECENT_MS
-  return (
-    <time dateTime={new Date(timeMs).toISOString()} title={formatIso(timeMs, timeZone)}>
-      {isBeforeHistory ? 'before' : 'since'} {isToday || isRecent ? time : date}
-    </time>
-  )
+  const isRecent = date === formatDate(nowMs(), timeZone) || nowMs() - timeMs < RECENT_MS
+  return isRecent ? time : `${date} ${time}`
 }

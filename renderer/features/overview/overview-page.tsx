@@ -1,9 +1,9 @@
 import { useQuery } from '@tanstack/react-query'
-import { useContext, useMemo } from 'react'
+import { useContext, useMemo, useState } from 'react'
 import type { ClusterSummary } from '#contract/brokers'
 import { type ClusterMap, MAX_RETAINED_EVENTS } from '#contract/cluster-map'
 import { explainGaps } from '#contract/gaps'
-import { findAttentionItems } from '#contract/logic/health/attention'
+import { findAttentionItems, toGroupItemId } from '#contract/logic/health/attention'
 import { formatInteger } from '#contract/logic/text/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useContractStream } from '../../bridge/contract-requests.ts'
@@ -16,16 +16,19 @@ import { useClusterHealth, useGroupStats } from '../../domain/health/use-cluster
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { groupQueries, topicQueries } from '../../domain/requests/queries.ts'
 import { useTopicStats } from '../../domain/topics/use-topic-stats.ts'
+import { useWritten } from '../../domain/topics/use-written.ts'
+import { pickGroupTopics } from '../../domain/topics/written-model.ts'
 import { Age } from '../../domain/values/age.tsx'
 import { Page, PageScroll } from '../../ui/page.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
 import { OutageContext } from '../../ui/stale-context.ts'
 import { AttentionList } from './attention-list.tsx'
 import { BrokerTable } from './broker-table.tsx'
-import { GroupTable } from './group-table.tsx'
 import { HistoryCharts } from './history-charts.tsx'
+import { NotChecked } from './not-checked.tsx'
+import { OtherGroups } from './other-groups.tsx'
 import { findOutOfSyncStartMs } from './out-of-sync-since.ts'
-import { TopicTable } from './topic-table.tsx'
+import { TopicTable, useTopicRows } from './topic-table.tsx'
 import { useBusiestTopicNames, useLagHistories } from './use-history.ts'
 import './overview.css'
 import { isPlumbing } from '#contract/topics'
@@ -36,8 +39,7 @@ const MAX_RANKED_TOPICS = 2_000
 /** Maximum number of topics whose statistics are refreshed every few seconds. */
 const MAX_REFRESHED_TOPICS = 100
 
-/** The group table has as many rows as the broker table next to it, but never fewer than this. */
-const MIN_GROUP_ROWS = 5
+const MAX_COLLAPSED_ITEMS = 5
 
 const NO_BROKERS: readonly number[] = []
 
@@ -67,9 +69,25 @@ export function OverviewPage() {
   })
   const loadedTopicCount = rankedNames.filter((name) => statsByName.has(name)).length
   const allFacts = facts && { ...facts, lagHistories, ...replicaProblems }
-  const items = allFacts === undefined ? [] : findAttentionItems(allFacts)
   // During an outage, the problems follow from it or are out of date, and the banner above the page describes it.
   const hasOutage = useContext(OutageContext)
+  const items = allFacts === undefined || hasOutage ? [] : findAttentionItems(allFacts)
+  const [showsAll, setShowsAll] = useState(false)
+  const groupsByItemId = new Map(groupStats.data?.map((group) => [toGroupItemId(group.groupId), group]))
+  const rows = (showsAll ? items : items.slice(0, MAX_COLLAPSED_ITEMS)).map((item) => ({
+    item,
+    group: groupsByItemId.get(item.id),
+  }))
+  const topicRows = useTopicRows({ topics: nonInternalTopics, statsByName, candidateNames: busiestNames })
+  const groupTopics = rows.flatMap(({ group }) =>
+    group === undefined
+      ? []
+      : pickGroupTopics(group.topics, group.verdict.stuckAt?.topic ?? group.worstTopic),
+  )
+  // The rows are not final before the first sample, and each further reading costs a round of requests for each hour.
+  const isSettled = facts !== undefined && !groupStats.isPending
+  const written = useWritten(isSettled && !hasOutage ? [...topicRows, ...groupTopics] : [])
+  const hasFailed = summaryQuery.isError && summary === undefined
   return (
     <Page
       title="Overview"
@@ -79,13 +97,7 @@ export function OverviewPage() {
       <UnsavedSamplesBanner />
       <PageScroll>
         <div className="overview">
-          <HistoryCharts
-            lagHistories={lagHistories}
-            gaps={gaps}
-            topicNames={names}
-            statsByName={statsByName}
-          />
-          {summaryQuery.isError && summary === undefined ? (
+          {hasFailed ? (
             <LoadFailure
               what="Brokers, groups and topics"
               error={summaryQuery.error}
@@ -93,27 +105,39 @@ export function OverviewPage() {
             />
           ) : (
             <>
-              {!hasOutage && <AttentionList items={items} caveats={facts?.caveats ?? []} />}
-              <div className="overview-columns">
-                <GroupTable
+              <div>
+                <AttentionList
+                  rows={rows}
+                  hiddenCount={items.length - rows.length}
+                  onShowAll={() => setShowsAll(true)}
+                  written={written}
+                  lagHistories={lagHistories}
+                />
+                <OtherGroups
                   stats={groupStats.data}
-                  error={groupStats.error}
                   groups={groupsQuery.data?.groups}
                   unreachableBrokerIds={groupsQuery.data?.unreachable ?? NO_BROKERS}
                   gaps={gaps}
-                  maxRows={Math.max(MIN_GROUP_ROWS, summary?.brokers.length ?? 0)}
                 />
-                <BrokerTable brokers={summary?.brokers} />
+                {!hasOutage && <NotChecked caveats={facts?.caveats ?? []} />}
               </div>
               <TopicTable
                 topics={nonInternalTopics}
                 error={topicsQuery.error}
                 statsByName={statsByName}
-                candidateNames={busiestNames}
+                names={topicRows}
+                written={written}
                 hiddenReason={explainGaps(gaps, 'topics')}
               />
             </>
           )}
+          <HistoryCharts
+            lagHistories={lagHistories}
+            gaps={gaps}
+            topicNames={names}
+            statsByName={statsByName}
+          />
+          {!hasFailed && <BrokerTable brokers={summary?.brokers} />}
         </div>
       </PageScroll>
       {summary !== undefined && (

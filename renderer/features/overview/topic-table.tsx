@@ -5,6 +5,8 @@ import type { TopicStats, TopicSummary } from '#contract/topics'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import type { LoadedStatsByName } from '../../domain/lists/use-batched-stats.ts'
 import { TopicLink } from '../../domain/topics/topic-link.tsx'
+import type { WrittenView } from '../../domain/topics/use-written.ts'
+import { WrittenBars } from '../../domain/topics/written-bars.tsx'
 import { FigureValue, RecordCount } from '../../domain/values/figure-value.tsx'
 import { Bytes, Count, Rate } from '../../domain/values/values.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'
@@ -12,43 +14,37 @@ import { routes } from '../../navigation/routes.ts'
 import { StateDot, type StateTone } from '../../ui/badge.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
 import { SkeletonRows } from './skeleton-rows.tsx'
-import { Sparkline } from './sparkline.tsx'
-import { BUSIEST_TOPIC_COUNT, useTopicHistory } from './use-history.ts'
 
 const SORT_INTERVAL_MS = 60_000
+const MAX_ROWS = 6
 
 export interface TopicTableProps {
   /** All topics that are not internal. Undefined while they load. */
   readonly topics: readonly TopicSummary[] | undefined
   readonly error: unknown
   readonly statsByName: LoadedStatsByName<TopicStats>
-  /** The topics to choose from, or null for all. */
-  readonly candidateNames: readonly string[] | null
+  /** The result of `useTopicRows`. */
+  readonly names: readonly string[]
+  readonly written: WrittenView
   /** Why Kafka may hide topics, or null. */
   readonly hiddenReason: string | null
 }
 
 /** Lists the busiest topics, sorted by produce rate and then by size. */
-export function TopicTable({ topics, error, statsByName, candidateNames, hiddenReason }: TopicTableProps) {
+export function TopicTable({ topics, error, statsByName, names, written, hiddenReason }: TopicTableProps) {
   const connectionId = useConnectionId()
-  const candidates = useMemo(
-    () => (candidateNames === null ? topics : topics?.filter(({ name }) => candidateNames.includes(name))),
-    [topics, candidateNames],
-  )
-  const names = useBusiestTopics({ topics: candidates, statsByName })
   const topicByName = useMemo(() => new Map(topics?.map((topic) => [topic.name, topic])), [topics])
   const rows = names.flatMap((name) => {
     const topic = topicByName.get(name)
     return topic === undefined ? [] : [{ topic, stats: statsByName.get(name)?.stats }]
   })
-  const history = useTopicHistory(names)
   return (
     <section>
       <PlainTable
         className="overview-table overview-topics"
         label="Topics by rate"
         isIncomplete={rows.length < (topics?.length ?? 0) || hiddenReason !== null}
-        headers={['Topics', 'Trend', 'Produced', 'Partitions', 'Records', 'Size per copy']}
+        headers={['Busiest topics', 'Written in 24 h', 'Now', 'Partitions', 'Records', 'Size per copy']}
       >
         {topics === undefined ? (
           <SkeletonRows count={5} columnCount={6} error={error} />
@@ -62,7 +58,7 @@ export function TopicTable({ topics, error, statsByName, candidateNames, hiddenR
                 </span>
               </td>
               <td>
-                <Sparkline values={history.get(topic.name) ?? []} />
+                <WrittenBars view={written} topics={[topic.name]} />
               </td>
               <td>
                 <Rate value={stats?.recordsPerSec ?? null} />
@@ -86,7 +82,7 @@ export function TopicTable({ topics, error, statsByName, candidateNames, hiddenR
           <PageLink to={routes.topics(connectionId, { dialog: 'create' })}>New topic</PageLink>
         </p>
       )}
-      {topics !== undefined && topics.length > BUSIEST_TOPIC_COUNT && (
+      {topics !== undefined && topics.length > MAX_ROWS && (
         <PageLink className="overview-more" to={routes.topics(connectionId)}>
           All {plural(topics.length, 'topic')}
           {hiddenReason !== null && ' that you see'}
@@ -100,10 +96,19 @@ export function TopicTable({ topics, error, statsByName, candidateNames, hiddenR
  * Returns the names of the busiest topics. So that rows do not keep moving, the topics are sorted only once a minute,
  * and whenever the topic list or the number of loaded statistics changes.
  */
-function useBusiestTopics({
-  topics,
+export function useTopicRows({
+  topics: allTopics,
   statsByName,
-}: Pick<TopicTableProps, 'topics' | 'statsByName'>): readonly string[] {
+  candidateNames,
+}: Pick<TopicTableProps, 'topics' | 'statsByName'> & {
+  /** The topics to choose from, or null for all. */
+  readonly candidateNames: readonly string[] | null
+}): readonly string[] {
+  const topics = useMemo(
+    () =>
+      candidateNames === null ? allTopics : allTopics?.filter(({ name }) => candidateNames.includes(name)),
+    [allTopics, candidateNames],
+  )
   const [names, setNames] = useState<readonly string[]>([])
   const latestStats = useRef(statsByName)
   useEffect(() => {
@@ -131,7 +136,7 @@ function findBusiestTopics(
         (getStats(right)?.recordsPerSec ?? 0) - (getStats(left)?.recordsPerSec ?? 0) ||
         (numberOf(getStats(right)?.size) ?? 0) - (numberOf(getStats(left)?.size) ?? 0),
     )
-    .slice(0, BUSIEST_TOPIC_COUNT)
+    .slice(0, MAX_ROWS)
 }
 
 function stateDotProps({ leaderlessCount, underReplicatedCount, minReplicationFactor }: TopicSummary): {

@@ -4,7 +4,8 @@ import { queryOptions, useQueries, useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import type { AppClient } from '#contract'
 import { type GroupStats, MAX_HISTORY_TOPICS } from '#contract/history'
-import { isLagging, type LagHistory } from '#contract/logic/health/attention'
+import type { LagHistory } from '#contract/logic/health/attention'
+import { hasOwnRow } from '#contract/logic/health/group-rows'
 import { findAbsence, findLagStart } from '#contract/logic/health/lag-history'
 import { type ConnectionId, isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -21,10 +22,9 @@ const SAMPLE_INTERVAL_MS = 10_000
 /** The refresh interval until the first rates exist. */
 const FIRST_VALUES_INTERVAL_MS = 1_000
 const CHART_POINT_COUNT = 180
-const SPARKLINE_POINT_COUNT = 60
 
-/** The rows of the table of topics. */
-export const BUSIEST_TOPIC_COUNT = 12
+/** Of a remote cluster, the statistics of this many topics are read. */
+const BUSIEST_TOPIC_COUNT = 12
 
 /** Maximum number of groups whose history is loaded. */
 const MAX_LAG_HISTORIES = 5
@@ -61,28 +61,6 @@ export function useClusterHistory() {
   })
 }
 
-/** Loads each topic's produce rate (records per second) over the time range of the charts. */
-export function useTopicHistory(topics: readonly string[]): ReadonlyMap<string, readonly (number | null)[]> {
-  const client = useClient()
-  const connectionId = useConnectionId()
-  const names = useMemo(() => topics.toSorted(), [topics])
-  const { range = lastHour(), hasRates = false } = useClusterHistory().data ?? {}
-  const { data } = useQuery({
-    queryKey: [...historyKey(connectionId), 'topics', names],
-    queryFn: async ({ signal }) => {
-      const input = { connectionId, ...range, pointCount: SPARKLINE_POINT_COUNT, topics: names }
-      const series = await client.history.topics(input, { signal })
-      return new Map(names.map((name, index) => [name, series[index] ?? []]))
-    },
-    enabled: names.length > 0 && hasRates,
-    placeholderData: (previous) => previous,
-    refetchInterval: range.toMs - range.fromMs < HOUR_MS ? SAMPLE_INTERVAL_MS : 3 * SAMPLE_INTERVAL_MS,
-  })
-  return data ?? NO_HISTORY
-}
-
-const NO_HISTORY: ReadonlyMap<string, readonly (number | null)[]> = new Map()
-
 /**
  * Returns the busiest of these topics according to the samples, so that the page need not read the statistics of all
  * topics of a remote cluster. Null if it may read them all.
@@ -110,7 +88,7 @@ export function useLagHistories(groups: readonly GroupStats[]): ReadonlyMap<stri
   const client = useClient()
   const connectionId = useConnectionId()
   const laggingGroupIds = groups
-    .filter(isLagging)
+    .filter(hasOwnRow)
     .slice(0, MAX_LAG_HISTORIES)
     .map(({ groupId }) => groupId)
   return useQueries({

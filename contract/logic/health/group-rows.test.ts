@@ -1,0 +1,47 @@
+import { expect, it } from 'vitest'
+import { exactFigure } from '../../figure.ts'
+import type { VerdictKind } from '../../verdict.ts'
+import { findSharedLines, hasOwnRow } from './group-rows.ts'
+
+const HOUR_MS = 3_600_000
+const NOW_MS = 100 * HOUR_MS
+const SEEN = { stoppedAtMs: NOW_MS - HOUR_MS }
+const CONSOLE = { groupId: 'console-consumer-48211' }
+
+function group(kind: VerdictKind, lag: number, rest: object = {}, needsAttention: boolean | null = true) {
+  return {
+    groupId: 'prod.billing-service.customer-account-listener-0',
+    memberCount: 0,
+    topics: ['orders'],
+    lag: exactFigure(lag, NOW_MS),
+    sampledAtMs: NOW_MS,
+    verdict: { kind, cause: 'none' as const, reason: '', needsAttention },
+    ...rest,
+  }
+}
+
+const CASES = [
+  ['stuck, also after its consumers were stopped', group('stuck', 1), true],
+  ['slow', group('slow', 50, { memberCount: 2 }, false), true],
+  ['keeps up with a high lag', group('keepsUp', 50_000, { memberCount: 2 }, false), false],
+  ['running and behind, without a verdict yet', group('unknown', 500, { memberCount: 1 }), true],
+  ['running, with an unknown delay', group('unknown', 500, { memberCount: 1 }, null), null],
+  ['retired, three records behind', group('stopped', 3), false],
+  ['retired, with an unknown delay', group('stopped', 3, {}, null), false],
+  ['without members, with a high lag', group('stopped', 10_000), true],
+  ['between two checkpoints', group('unknown', 50_000, {}, false), false],
+  ['seen to stop', group('stopped', 3, SEEN, false), true],
+  ['seen to finish', group('stopped', 0, SEEN, false), false],
+  ['seen to stop two days ago', group('stopped', 3, { stoppedAtMs: NOW_MS - 48 * HOUR_MS }), false],
+  ['a console consumer that was seen to stop', group('stopped', 3, { ...SEEN, ...CONSOLE }), false],
+  ['a console consumer with a high lag', group('stopped', 50_000, CONSOLE), false],
+] as const
+
+it.each(CASES)('decides on the row of a group: %s', (_, stats, hasRow) => {
+  expect(hasOwnRow(stats)).toBe(hasRow)
+})
+
+it('puts each group without a row into one shared line', () => {
+  const { keepsUp, noMembers, other } = findSharedLines(CASES.map(([, stats]) => stats))
+  expect([keepsUp.length, noMembers.length, other.length]).toEqual([1, 7, 1])
+})

@@ -1,0 +1,56 @@
+/**
+ * Decides which groups the window lists as problems. Most groups of a company have no members and a few unread records,
+ * and are no problem. `loupe health` keeps its released rule, `GroupVerdict.needsAttention`.
+ */
+import { isZero, numberOf } from '../../figure.ts'
+import type { GroupStats } from '../../history.ts'
+
+/** From this many records on, a lag is high. */
+export const HIGH_LAG_RECORDS = 10_000
+
+/** After this time, a group that Loupe saw stop counts like any other without members. */
+const STOP_MATTERS_MS = 24 * 3_600_000
+
+/** The ids that `kafka-console-consumer.sh` and `kafka-console-share-consumer.sh` choose. */
+const CONSOLE_GROUP_ID = /^console-(consumer-\d+|share-consumer)$/
+
+type Group = Pick<
+  GroupStats,
+  'groupId' | 'memberCount' | 'topics' | 'lag' | 'verdict' | 'stoppedAtMs' | 'sampledAtMs'
+>
+
+/** Returns whether a group has a row of its own on the Overview. Null while its delay is too unsure to tell. */
+export function hasOwnRow(group: Group): boolean | null {
+  const { kind, needsAttention } = group.verdict
+  if (kind === 'stuck' || kind === 'slow') return true
+  if (kind === 'keepsUp') return false
+  // A running group that is behind is a problem also before Loupe can tell whether it is slow or stuck.
+  if (group.memberCount !== 0) return needsAttention
+  if (CONSOLE_GROUP_ID.test(group.groupId)) return false
+  if (hasJustStopped(group)) return true
+  if ((numberOf(group.lag) ?? 0) < HIGH_LAG_RECORDS) return false
+  // Between two checkpoints, a healthy job without members can have a high lag too.
+  return kind === 'stopped' || needsAttention
+}
+
+/** A job or a test that has read everything has only finished. It gets its row when a record arrives. */
+function hasJustStopped({ stoppedAtMs, sampledAtMs, topics, lag }: Group): boolean {
+  return (
+    stoppedAtMs !== undefined &&
+    sampledAtMs - stoppedAtMs < STOP_MATTERS_MS &&
+    topics.length > 0 &&
+    !isZero(lag)
+  )
+}
+
+/** Sorts the groups without a row of their own into the lines that they share. */
+export function findSharedLines<Stats extends Group>(groups: readonly Stats[]) {
+  const lines: Record<'keepsUp' | 'noMembers' | 'other', Stats[]> = { keepsUp: [], noMembers: [], other: [] }
+  for (const group of groups) {
+    if (hasOwnRow(group) === true) continue
+    lines[
+      group.verdict.kind === 'keepsUp' ? 'keepsUp' : group.memberCount === 0 ? 'noMembers' : 'other'
+    ].push(group)
+  }
+  return lines
+}

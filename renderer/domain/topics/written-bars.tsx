@@ -1,0 +1,75 @@
+import { type Figure } from '#contract/figure'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
+import { formatDateTime, type TimeZone } from '../../lib/format-time.ts'
+import { BAR_PITCH, BASELINE_Y, recordBarsPath } from '../../ui/charts/bars-path.ts'
+import { useSettings } from '../app-state/settings-context.tsx'
+import { errorMessage } from '../requests/describe-error.tsx'
+import { MissingValue } from '../values/values.tsx'
+import type { WrittenView } from './use-written.ts'
+import { findUnreadStartMs, sumWritten, type WrittenSum } from './written-model.ts'
+import './written-bars.css'
+
+interface WrittenBarsProps {
+  readonly view: WrittenView
+  /** The bars are the sum of these topics, as far as the view has them. */
+  readonly topics: readonly string[]
+  /** The delay of a group that is behind. It marks where the unread part begins. */
+  readonly delay?: Figure | undefined
+}
+
+/** One bar for each of the last 24 hours. The baseline is dotted where Kafka may have deleted records. */
+export function WrittenBars({ view: { data, error }, topics, delay }: WrittenBarsProps) {
+  const { timeZone } = useSettings().settings
+  const sum = data === undefined ? null : sumWritten(data, topics)
+  const problem = error === null ? sum?.problem : errorMessage(error)
+  if (data === undefined || sum === null || sum.counts.length === 0 || error !== null)
+    return <span className="written-bars">{problem && <MissingValue reason={problem} />}</span>
+  const { counts, partialBarCount } = sum
+  const unreadMs = findUnreadStartMs(delay)
+  const unreadBar =
+    unreadMs === null
+      ? Infinity
+      : Math.max(0, (counts.length * (unreadMs - data.fromMs)) / (data.toMs - data.fromMs))
+  const isUnread = (bar: number) => bar + 1 > unreadBar
+  const [width, partialWidth] = [counts.length * BAR_PITCH, partialBarCount * BAR_PITCH]
+  const text = [describeCounts(sum, topics.length), describeUnread(delay, timeZone)].filter(Boolean).join(' ')
+  return (
+    <span className="written-bars" role="img" aria-label={text} title={text}>
+      <svg viewBox={`0 0 ${width} ${BASELINE_Y + 1}`} preserveAspectRatio="none" aria-hidden="true">
+        <path className="written-read" d={recordBarsPath(counts, (bar) => !isUnread(bar))} />
+        <path className="written-unread" d={recordBarsPath(counts, isUnread)} />
+        <path className="written-base written-base--partial" d={`M0 ${BASELINE_Y + 0.5}H${partialWidth}`} />
+        <path className="written-base" d={`M${partialWidth} ${BASELINE_Y + 0.5}H${width}`} />
+        {unreadMs !== null && (
+          <path className="written-mark" d={`M${unreadBar * BAR_PITCH} -1V${BASELINE_Y + 3}`} />
+        )}
+      </svg>
+    </span>
+  )
+}
+
+function describeCounts(
+  { counts, partialBarCount, topicCount, problem }: WrittenSum,
+  allCount: number,
+): string {
+  const total = counts.reduce((sum, count) => sum + count, 0)
+  const scope = topicCount < allCount ? ` to ${topicCount} of ${plural(allCount, 'topic')}` : ''
+  return [
+    total === 0
+      ? `No record of the last 24 hours was found${scope.replace(' to ', ' in ')}.`
+      : `About ${plural(total, 'record')} written${scope} in 24 hours, up to ${formatInteger(Math.max(...counts))} an hour.`,
+    partialBarCount > 0 && 'Where the baseline is dotted, Kafka may have deleted records.',
+    problem,
+  ]
+    .filter(Boolean)
+    .join(' ')
+}
+
+function describeUnread(delay: Figure | undefined, timeZone: TimeZone): string {
+  const startMs = findUnreadStartMs(delay)
+  if (delay?.kind === 'unknown') return 'It is not known where the unread part begins.'
+  if (startMs === null) return ''
+  const time = formatDateTime(startMs, timeZone).slice(0, 'yyyy-mm-dd hh:mm'.length)
+  const bound = delay?.kind === 'atLeast' ? ' or earlier' : delay?.kind === 'atMost' ? ' or later' : ''
+  return `The unread part begins at ${bound === '' ? 'about ' : ''}${time}${bound}.`
+}

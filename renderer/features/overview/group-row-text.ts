@@ -1,0 +1,36 @@
+import { formatFigure, isZero } from '#contract/figure'
+import type { GroupStats } from '#contract/history'
+import { absenceReason } from '#contract/logic/health/attention'
+import { capitalize, formatRoughDuration } from '#contract/logic/health/forecast-text'
+import type { Absence } from '#contract/logic/health/lag-history'
+import { plural } from '#contract/logic/text/format-number'
+
+/** Says where a group stands and why. Its name and its verdict stand beside the text. */
+export function describeGroupRow(
+  { lag, delay, verdict, memberCount, stoppedAtMs, uncommittedText }: GroupStats,
+  {
+    absence,
+    formatTime,
+  }: { readonly absence: Absence | null; readonly formatTime: (timeMs: number) => string },
+): string {
+  const { stuckAt } = verdict
+  const delayText =
+    delay.kind === 'unknown' || isZero(delay) ? '' : `, ${formatFigure(delay, formatRoughDuration)} delay`
+  const hasStopped = memberCount === 0 && stoppedAtMs !== undefined
+  // Only a partition without a commit gives an upper bound.
+  const position = stuckAt
+    ? `at offset ${stuckAt.offset} in partition ${stuckAt.partition} of ${stuckAt.topic}${delayText}`
+    : delay.kind === 'atMost' && uncommittedText !== undefined
+      ? uncommittedText.replace(/\.$/, '')
+      : lag.kind === 'unknown'
+        ? `its lag is unknown${delayText}`
+        : `${formatFigure(lag, (count) => plural(count, 'record'))} behind${delayText}`
+  return [
+    position,
+    hasStopped && verdict.kind === 'stopped' ? '' : verdict.reason,
+    hasStopped ? `its last member left at ${formatTime(stoppedAtMs)}` : absenceReason(absence),
+  ]
+    .filter((clause) => clause !== '')
+    .map((clause) => `${capitalize(clause)}.`)
+    .join(' ')
+}
