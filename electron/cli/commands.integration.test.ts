@@ -1,8 +1,9 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type RunningCluster } from '#broker'
+import { KafkaClient, type RunningCluster, systemRuntime } from '#broker'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { contract } from '#contract'
 import { createClient } from '#contract/client'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
@@ -249,4 +250,41 @@ it('checks a new import with only the registry and the new reference', async () 
   expect(await read('list')).toMatchObject({ status: 0, stdout: expect.stringContaining('orders-value') })
   // The brokers select the write protection.
   expect((await read('delete bill --yes')).stderr).toContain('requires --bootstrap')
+})
+
+it('shows the left-over offsets of a running group, and deletes only those', async () => {
+  await using resources = new AsyncDisposableStack()
+  const client = resources.adopt(
+    new KafkaClient({ bootstrapServers: [cluster.bootstrap], clientId: 'notifier', runtime: systemRuntime }),
+    (each) => each.close(),
+  )
+  const topics = ['refunds', 'shipments']
+  await client.admin.createTopics(topics.map((name) => ({ name, partitionCount: 1, replicationFactor: 1 })))
+  await client.admin.alterGroupOffsets(
+    'notifier',
+    topics.map((topic) => ({ topic, partition: 0, offset: 0, metadata: '' })),
+  )
+  const consumer = client.consumer({ groupId: 'notifier' })
+  await consumer.subscribe(['shipments'])
+  await expect
+    .poll(
+      async () => {
+        await consumer.poll({ maxWaitMs: 100 })
+        return (await client.admin.describeGroups(['notifier']))[0]?.state
+      },
+      { timeout: WAIT_TIMEOUT_MS },
+    )
+    .toBe('Stable')
+  expect(await runJson('groups describe notifier')).toMatchObject({ leftOverTopics: ['refunds'] })
+  expect(await run('groups delete notifier --topic refunds --topic shipments --yes')).toMatchObject({
+    status: 1,
+    stderr: expect.stringMatching(/shipments: A member may still read.*Nothing was changed/),
+  })
+  expect(await runJson('groups delete notifier --topic refunds --yes')).toEqual([
+    { topic: 'refunds', partition: 0, previousOffset: 0, committedOffset: null, error: null },
+  ])
+  expect(await runJson('groups describe notifier')).toMatchObject({
+    state: 'Stable',
+    partitions: [{ topic: 'shipments', committedOffset: 0 }],
+  })
 })

@@ -22,7 +22,7 @@ const WITHOUT_COMMAND = {
   '`faults` adds and removes rules, and removes a member':
     'clients.turnRuleOn clients.turnRuleOff offsets.removeMember',
   '`groups describe`, `groups reset`, `groups delete` and `undo` cover it':
-    'offsets.saveSnapshot offsets.restore offsets.deleteTopicOffsets recovery.skipRecord',
+    'offsets.saveSnapshot offsets.restore recovery.skipRecord',
   'alerts run in the app; scripts have `health`':
     'metrics.addEndpoint metrics.removeEndpoint metrics.saveRule metrics.deleteRule metrics.setWebhook',
   'the command manages the plugin folder itself, and `connect` runs a worker':

@@ -11,6 +11,7 @@ import { MAX_SUMMARY_GROUPS } from '#contract/groups'
 import type { GroupStats } from '#contract/history'
 import { foldFieldChanges } from '#contract/logic/changes/fold-field-changes'
 import { UNKNOWN_LAG_REASON } from '#contract/logic/health/lag'
+import { listLeftOverTopics } from '#contract/logic/health/left-over-offsets'
 import type { ResetStrategy } from '#contract/offsets'
 import type { SchemaText, SchemaType } from '#contract/schemas'
 import type { PartitionTiers } from '#contract/topics'
@@ -156,6 +157,7 @@ export function lacksPartitions(lag: Figure): boolean {
 
 export async function describeGroup({ client, connectionId, options }: ClusterContext, groupId: string) {
   const group = await client.groups.get({ connectionId, groupId }, options)
+  const leftOverTopics = listLeftOverTopics(group.partitions)
   const clientIds = new Map(group.members.map(({ memberId, clientId }) => [memberId, clientId]))
   return {
     facts: {
@@ -165,6 +167,7 @@ export async function describeGroup({ client, connectionId, options }: ClusterCo
       assignor: group.protocolName || null,
       coordinator: group.coordinatorId,
       lag: numberOf(group.lag),
+      ...(leftOverTopics.length > 0 && { leftOverTopics }),
     },
     detail: group,
     partitions: group.partitions.map(

@@ -11,6 +11,7 @@ import type { ResetStrategy } from '#contract/offsets'
 import { VERDICT_LABELS } from '#contract/verdict'
 import { UsageError } from '../../flags/options.ts'
 import { confirmPlan } from '../changes/confirm-plan.ts'
+import { deleteOffsets } from '../changes/delete-offsets.ts'
 import { planReset, requirePermissions } from '../changes/plan-changes.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { listFlag, parseAsUsage, textFlag } from '../flags.ts'
@@ -70,7 +71,10 @@ const describe = readCommand({
     const lag = toFigureCell(call, detail.lag)
     await printObject(call, { ...facts, lag }, { ...lists, ...toGapList(call, gaps) })
     const uncommitted = describeUncommitted(detail.partitions.filter(isUncommitted))
-    for (const note of [uncommitted, describeLagParts(detail.partitions)])
+    const leftOver = facts.leftOverTopics
+      ? `The offsets of ${facts.leftOverTopics.join(', ')} are left over: no member subscribes there. "loupe groups delete" with --topic deletes them while the group runs.`
+      : null
+    for (const note of [uncommitted, describeLagParts(detail.partitions), leftOver])
       if (note !== null) call.terminal.note(note)
     return reportGaps(call, { warnings, gaps })
   },
@@ -141,13 +145,19 @@ const reset = changeCommand({
 
 const remove = changeCommand({
   usage: 'delete <group>',
-  summary: 'delete a group and its offsets',
-  examples: ['groups delete old-billing'],
-  flags: {},
+  summary: 'delete a group and its offsets, or only its offsets in some topics',
+  examples: ['groups delete old-billing', 'groups delete billing --topic refunds'],
+  flags: {
+    topic: listFlag(
+      'TOPIC',
+      'delete only the offsets of this topic; the group may run if no member subscribes to it',
+    ),
+  },
   run: async (call) => {
     const { client, connectionId, terminal } = call
     const [groupId = ''] = call.args
-    const { partitions, members, gaps } = await describeGroup(call, groupId)
+    const { partitions, members, gaps, detail } = await describeGroup(call, groupId)
+    if (call.flags.topic.length > 0) return deleteOffsets(call, detail, call.flags.topic)
     if (members.length > 0)
       throw new AppError(
         'broker-error',
@@ -157,11 +167,12 @@ const remove = changeCommand({
     const row = { action: 'Delete group', object: groupId, partitions: partitions.length }
     const notes = gaps.map(({ reason }) => `${reason} The group also loses its offsets in the other topics.`)
     const confirmation = await confirmPlan(call, { rows: [row], notes, objectName: groupId })
-    if (confirmation === null) return
+    if (confirmation === null) return 0
     await terminal.withoutInterruption(() =>
       client.groups.delete({ connectionId, groupId, expectedOffsets: partitions, confirmation }),
     )
     await printRows(call, ['action', 'object', 'result'], [{ ...row, result: 'done' }])
+    return 0
   },
 })
 

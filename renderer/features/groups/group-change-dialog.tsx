@@ -71,7 +71,7 @@ function describeChange(change: GroupChange): {
     return {
       title: `Delete the offsets of ${change.topic}`,
       label: 'Delete offsets',
-      text: 'Consumers that read the topic again start at the position set by their auto.offset.reset config. The current offsets are saved, and you can restore them on the “Reset offsets” page.',
+      text: 'Consumers that read the topic again start at the position set by their auto.offset.reset config. The current offsets are saved, and you can restore them on the “Reset offsets” page while the group has no members.',
     }
   return {
     title: `Remove ${change.instanceId ?? change.clientId}`,

@@ -13,7 +13,9 @@ interface GroupWrittenProps {
 
 /** What was written to the topics of a group in the last 24 hours, and where its unread part begins. */
 export function GroupWritten({ detail, stats, delay }: GroupWrittenProps) {
-  const topics = [...new Set(detail.partitions.map(({ topic }) => topic))]
+  const topics = [
+    ...new Set(detail.partitions.filter(({ isLeftOver }) => !isLeftOver).map(({ topic }) => topic)),
+  ]
   const pickedTopics = pickGroupTopics(topics, stats?.worstTopic)
   const view = useWritten(pickedTopics)
   if (topics.length === 0) return null

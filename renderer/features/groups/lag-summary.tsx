@@ -3,6 +3,7 @@ import { explainGaps } from '#contract/gaps'
 import type { GroupDetail } from '#contract/groups'
 import type { GroupHistoryPoint, GroupStats } from '#contract/history'
 import { describeLagParts, describeUncommitted, isUncommitted } from '#contract/logic/health/lag'
+import { listLeftOverTopics } from '#contract/logic/health/left-over-offsets'
 import { formatRate } from '#contract/logic/text/format-bytes'
 import { plural } from '#contract/logic/text/format-number'
 import { Delay } from '../../domain/groups/delay.tsx'
@@ -37,6 +38,7 @@ export function LagSummary({ detail, stats, delays, points }: LagSummaryProps) {
   const lagRecords = numberOf(lag)
   const lagParts = describeLagParts(partitions)
   const uncommittedText = describeUncommitted(partitions.filter(isUncommitted))
+  const leftOverTopics = listLeftOverTopics(partitions)
   const unknownCount = countPartitionsWithUnknownLag(partitions)
   const hiddenReason = explainGaps(detail.gaps, 'topics')
   const delay = findLargestDelay(partitions, delays)
@@ -65,6 +67,9 @@ export function LagSummary({ detail, stats, delays, points }: LagSummaryProps) {
             trendText(detail, stats)
           )}
         </p>
+        {leftOverTopics.length > 0 && (
+          <p>The offsets of {plural(leftOverTopics.length, 'topic')} are left over.</p>
+        )}
         {lagParts !== null && <p>{lagParts}</p>}
         <p>{ratesText(kind, stats)}</p>
       </div>

@@ -62,6 +62,7 @@ export function findDelay(
   partition: GroupPartition,
   delays: ReadonlyMap<string, Figure>,
 ): Figure | undefined {
+  if (partition.isLeftOver) return undefined
   if (partition.committedOffset === null && !isUncommitted(partition)) return undefined
   const sampled = delays.get(partitionKey(partition))
   if (countWaitingOffsets(partition) === 0) return exactFigure(0, sampled?.readAtMs ?? 0)

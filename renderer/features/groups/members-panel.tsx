@@ -19,6 +19,7 @@ import {
   noMembersText,
 } from './group-text.ts'
 import { MemberName } from './member-name.tsx'
+import { lacksMember } from './partition-rows.ts'
 
 /** Maximum number of listed members. */
 const MAX_MEMBERS = 200
@@ -249,7 +250,7 @@ function MembersWithoutPartitions({ detail: { members, partitions } }: { readonl
 
 /** Lists partitions that have a committed offset but no member. */
 function UnassignedPartitions({ detail }: { readonly detail: GroupDetail }) {
-  const unassignedPartitions = detail.partitions.filter(({ memberIds }) => memberIds.length === 0)
+  const unassignedPartitions = detail.partitions.filter(lacksMember)
   if (detail.members.length === 0 || unassignedPartitions.length === 0) return null
   const topics = [...new Set(unassignedPartitions.map(({ topic }) => topic))]
   return (

@@ -3,6 +3,7 @@ import type { GroupDetail, GroupPartition } from '#contract/groups'
 import { countLogOffsets, describeLagParts, isUncommitted } from '#contract/logic/health/lag'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { Delay } from '../../domain/groups/delay.tsx'
+import { LeftOver } from '../../domain/groups/left-over.tsx'
 import { TopicLink } from '../../domain/topics/topic-link.tsx'
 import { FigureValue } from '../../domain/values/figure-value.tsx'
 import { MissingValue, OffsetText } from '../../domain/values/values.tsx'
@@ -62,7 +63,8 @@ const createColumns = (
     width: 104,
     isNumeric: true,
     isAlwaysVisible: true,
-    cell: ({ delay }) => <Delay delay={delay} />,
+    cell: (row) =>
+      (row.kind === 'topic' ? row : row.partition).isLeftOver ? <LeftOver /> : <Delay delay={row.delay} />,
   },
   {
     id: 'compared',
@@ -227,6 +229,8 @@ function PartitionMembers({ row }: { readonly row: PartitionRow }) {
   return row.isUnassigned ? (
     <span className="group-notice">No member</span>
   ) : (
-    <MissingValue reason="the group has no members" />
+    <MissingValue
+      reason={row.partition.isLeftOver ? 'no member subscribes to the topic' : 'the group has no members'}
+    />
   )
 }

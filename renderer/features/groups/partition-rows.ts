@@ -20,6 +20,8 @@ export interface TopicRow {
   /** The age of the oldest unread record in any partition; undefined if no age is known. */
   readonly delay: Figure | undefined
   readonly unassignedCount: number
+  /** True if the group runs, and no member subscribes to the topic. */
+  readonly isLeftOver: boolean
   readonly isCollapsed: boolean
 }
 
@@ -75,7 +77,8 @@ export function partitionRows({
       partitionCount: partitions.length,
       lag: sumPartitionLags(partitions, detail.sampledAtMs),
       delay: findLargestDelay(partitions, delays),
-      unassignedCount: hasMembers ? partitions.filter(({ memberIds }) => memberIds.length === 0).length : 0,
+      unassignedCount: hasMembers ? partitions.filter(lacksMember).length : 0,
+      isLeftOver: partitions.some(({ isLeftOver }) => isLeftOver),
       isCollapsed: collapsedTopics.has(topic),
     })
     if (collapsedTopics.has(topic)) continue
@@ -102,9 +105,14 @@ function toPartitionRow(
     partition,
     delay: findDelay(partition, group.delays),
     ratio: (partition.lagRecords ?? 0) / group.highestLag,
-    isUnassigned: group.hasMembers && partition.memberIds.length === 0,
+    isUnassigned: group.hasMembers && lacksMember(partition),
     owners: ownersOf(partition, group.members),
   }
+}
+
+/** A left-over offset needs no member. */
+export function lacksMember({ memberIds, isLeftOver }: GroupPartition): boolean {
+  return memberIds.length === 0 && !isLeftOver
 }
 
 /** Returns the members that read a partition, in the order of `members`. */

@@ -2,6 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Figure } from '#contract/figure'
 import { explainGaps } from '#contract/gaps'
 import type { GroupDetail } from '#contract/groups'
+import { findDeletionProblem } from '#contract/logic/health/left-over-offsets'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { copyText } from '../../lib/clipboard.ts'
@@ -87,11 +88,7 @@ export function PartitionsTable({ detail, delays, onActiveChange, onPreview }: P
             id: 'delete-offsets',
             label: 'Delete offsets of this topic…',
             isDanger: true,
-            disabledReason:
-              readOnlyReason ??
-              (detail?.members.length === 0
-                ? null
-                : 'Stop the members of the group before you delete its offsets.'),
+            disabledReason: readOnlyReason ?? (detail ? findDeletionProblem(detail, row.topic) : null),
             onSelect: () => setChange({ kind: 'delete-offsets', topic: row.topic }),
           },
         ]
