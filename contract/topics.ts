@@ -143,6 +143,8 @@ export const TopicConsumer = z.object({
   /** Total lag on this topic's partitions; unknown if the group has no committed offset. */
   lag: Figure,
   memberCount: z.number().int(),
+  /** True if the group runs, and no member subscribes to this topic. */
+  isLeftOver: z.boolean().optional(),
 })
 export type TopicConsumer = z.infer<typeof TopicConsumer>
 

@@ -8,7 +8,7 @@ import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { listUnreadGroups } from '../shared/cluster/result-gaps.ts'
 import { readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { readLags } from '../shared/offsets/read-lags.ts'
-import { listMemberTopics } from '../shared/offsets/subscriptions.ts'
+import { findSubscribedTopics, listMemberTopics } from '../shared/offsets/subscriptions.ts'
 import { isRefusal } from '../shared/rights/refusals.ts'
 
 /** Returns the groups that consume a topic, sorted by lag in descending order. */
@@ -37,12 +37,18 @@ export async function readTopicConsumers(
     const isSubscribed = members.some((member) => listMemberTopics(member).includes(topic))
     return offsets.length > 0 || isSubscribed ? [{ group: { ...group, members }, offsets, topic }] : []
   })
+  const leftOverIds = new Set(
+    groupsWithOffsets
+      .filter(({ group }) => findSubscribedTopics(group)?.has(topic) === false)
+      .map(({ group }) => group.groupId),
+  )
   const groups = (await readLags(client, readers, { nowMs: () => clock.nowMs(), signal }))
     .map(({ group: { groupId, state, members }, lag }) => ({
       groupId,
       state,
       lag,
       memberCount: members.length,
+      ...(leftOverIds.has(groupId) && { isLeftOver: true }),
     }))
     .sort((a, b) => (numberOf(b.lag) ?? -1) - (numberOf(a.lag) ?? -1))
   const hidden = await client.findGaps(['groups'], signal)

@@ -4,20 +4,23 @@ import { explainGaps } from '#contract/gaps'
 import { plural } from '#contract/logic/text/format-number'
 import type { TopicConsumer } from '#contract/topics'
 import { isLocalId } from '#contract/values'
+import { VerdictKind } from '#contract/verdict'
 import { useClient } from '../../bridge/client-context.tsx'
 import { GapNotice } from '../../domain/access/gap-notice.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { Delay } from '../../domain/groups/delay.tsx'
 import { groupStateIndicator } from '../../domain/groups/group-state.ts'
+import { LeftOver } from '../../domain/groups/left-over.tsx'
 import { MissingGroupsBanner } from '../../domain/groups/missing-groups.tsx'
+import { Verdict } from '../../domain/groups/verdict.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { groupQueries } from '../../domain/requests/queries.ts'
 import { GroupLink } from '../../domain/topics/topic-link.tsx'
 import { Age } from '../../domain/values/age.tsx'
 import { FigureValue, LagBadge } from '../../domain/values/figure-value.tsx'
-import { Count } from '../../domain/values/values.tsx'
+import { Count, MissingValue } from '../../domain/values/values.tsx'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
-import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { DataTable } from '../../ui/data-table/data-table.tsx'
@@ -26,10 +29,11 @@ import { EmptyState } from '../../ui/empty-state.tsx'
 import { Notice } from '../../ui/notice.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
 import { useTopicConsumers } from './use-topic-consumers.ts'
+import { type JudgedConsumer, useTopicVerdicts } from './use-topic-verdicts.ts'
 
 const consumerKey = ({ groupId }: TopicConsumer): string => groupId
 
-const columns: readonly Column<TopicConsumer>[] = [
+const columns: readonly Column<JudgedConsumer>[] = [
   {
     id: 'group',
     header: 'Group',
@@ -42,23 +46,51 @@ const columns: readonly Column<TopicConsumer>[] = [
     cell: ({ groupId }) => <GroupLink groupId={groupId} />,
   },
   {
-    id: 'state',
-    header: 'State',
-    width: 160,
-    sortBy: ({ state }) => state,
-    cell: ({ state }) => <StateDot {...groupStateIndicator(state)} />,
-  },
-  numberColumn('Members', ({ memberCount }) => memberCount, { id: 'members', width: 90, Cell: Count }),
-  {
     id: 'lag',
     header: 'Lag',
     hint: 'Lag of the group on this topic, in records',
-    width: 120,
-    priority: 1,
+    width: 100,
+    priority: 3,
     isNumeric: true,
     sortBy: ({ lag }) => numberOf(lag),
     cell: ({ lag }) => <LagBadge value={lag} />,
   },
+  {
+    id: 'delay',
+    header: 'Delay',
+    hint: 'How long the oldest unread record of this topic has waited',
+    width: 110,
+    priority: 2,
+    isNumeric: true,
+    sortBy: ({ delay }) => numberOf(delay),
+    cell: ({ delay, problem }) =>
+      problem === undefined ? <Delay delay={delay} /> : <MissingValue reason={problem} />,
+  },
+  {
+    id: 'verdict',
+    header: 'Progress',
+    hint: 'Whether the group keeps up with this topic, is slow, is stuck at a record, or has stopped',
+    width: 110,
+    priority: 4,
+    sortBy: ({ verdict }) => (verdict ? VerdictKind.options.indexOf(verdict.kind) : null),
+    cell: ({ verdict, problem, isLeftOver }) =>
+      isLeftOver ? (
+        <LeftOver />
+      ) : problem === undefined ? (
+        <Verdict verdict={verdict} />
+      ) : (
+        <MissingValue reason={problem} />
+      ),
+  },
+  {
+    id: 'state',
+    header: 'State',
+    width: 140,
+    sortBy: ({ state }) => state,
+    // A stuck group is Stable too, so the state gets no colour.
+    cell: ({ state }) => groupStateIndicator(state).label,
+  },
+  numberColumn('Members', ({ memberCount }) => memberCount, { id: 'members', width: 90, Cell: Count }),
 ]
 
 export function ConsumersTab({ name }: { readonly name: string }) {
@@ -71,6 +103,7 @@ export function ConsumersTab({ name }: { readonly name: string }) {
   })
   const gaps = consumersQuery.data?.gaps ?? []
   const unreachableBrokerIds = groupsQuery.data?.unreachable ?? []
+  const rows = useTopicVerdicts(name, groups ?? [])
   const openPage = useOpenPage()
   return (
     <>
@@ -89,7 +122,7 @@ export function ConsumersTab({ name }: { readonly name: string }) {
       )}
       <DataTable
         label="Consumer groups of the topic"
-        rows={groups ?? []}
+        rows={rows}
         rowKey={consumerKey}
         columns={columns}
         storageKey="topic-consumers"

@@ -5,8 +5,8 @@ import { useConnectionId, useRoundMs } from '../../domain/connection/connection-
 import { topicQueries } from '../../domain/requests/queries.ts'
 
 const SMALL_CLUSTER_SEARCH_MS = 30_000
-/** The page of the topic has most of the traffic budget. */
-const REFRESH_MS_PER_GROUP = 10_000
+/** The page of the topic and the samples for the verdicts have most of the traffic budget. */
+const REFRESH_MS_PER_GROUP = 30_000
 
 /**
  * Returns the groups that read a topic. Finding them needs the offsets of all groups, so on a large remote cluster that
