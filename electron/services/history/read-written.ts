@@ -160,12 +160,15 @@ function countBars(
   timesMs: readonly number[],
   filledCount: number,
 ): Pick<WrittenTopic, 'counts' | 'partialBarCount'> {
-  const sumOffsetsAt = (timeMs: number) =>
-    logs.reduce((sum, { edges, endOffset }) => sum + BigInt(edges.get(timeMs)?.offset ?? endOffset), 0n)
+  const countBar = ({ edges, endOffset }: (typeof logs)[number], timeMs: number) => {
+    const [start, end] = [edges.get(timeMs), edges.get(timeMs + HOUR_MS)]
+    // The deleted records before such an edge can belong to any earlier hour.
+    return end?.isAtDeletion ? 0 : Math.max(0, (end?.offset ?? endOffset) - (start?.offset ?? endOffset))
+  }
   const factor = filledCount / Math.max(1, logs.length)
   return {
     counts: timesMs.map((timeMs) =>
-      Math.max(0, Math.round(Number(sumOffsetsAt(timeMs + HOUR_MS) - sumOffsetsAt(timeMs)) * factor)),
+      Math.round(factor * logs.reduce((sum, log) => sum + countBar(log, timeMs), 0)),
     ),
     partialBarCount:
       1 + timesMs.findLastIndex((timeMs) => logs.some(({ edges }) => edges.get(timeMs)?.isAtDeletion)),
