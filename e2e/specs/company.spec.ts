@@ -30,7 +30,7 @@ const TABLE = 'BILLING_PAYMENT_AUTHORIZATIONS_BY_EVENTTYPE_TOTALS'
 
 /** Each route, a text that appears when its data has loaded, and its views with names. */
 const SCREENS: readonly (readonly [route: string, text: string, views?: readonly string[]])[] = [
-  ['overview', FURTHEST_BEHIND_GROUP],
+  ['overview', 'no members'],
   ['topics', LARGE_TOPICS.avro],
   [`topics/${TOPIC}?tab=consumers`, RUNNING_GROUP, ['Partitions', 'Messages']],
   ['groups', LARGE_TOPICS.json],

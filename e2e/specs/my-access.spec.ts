@@ -34,7 +34,9 @@ test('marks counts and lag as lower bounds', async ({ loupe: { page, dataDirecto
   home = `#/c/${await saveConnection(backend.client, 'Shared', proxy, 'dev').finally(() => backend.close())}`
   await page.reload()
   await goToRoute(page, `${home}/overview`)
+  await page.getByRole('button', { name: /no members/ }).click()
   await expect(page.getByRole('row', { name: /team\.reports/ })).toContainText('≥ 3')
+  await expect(page.getByRole('region', { name: 'Not checked' }).getByRole('link')).toHaveText('My access')
   await saveScreenshotVariants(page, 'limited-overview')
   await goTo(page, 'Topics')
   await expect(page.getByText(/at least 2/).first()).toBeVisible()

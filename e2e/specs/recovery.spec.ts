@@ -24,9 +24,14 @@ test('skips a broken record, undoes the skip, and sends the repaired copy back',
   })
   const dialog = page.getByRole('dialog')
   await goToRoute(page, '#/c/local/overview')
-  await expect(page.getByRole('table', { name: 'Consumer groups by lag' })).toContainText(/Stopped|Unknown/, {
-    timeout: 30_000,
-  })
+  // One record behind is no problem of its own.
+  await page.getByRole('button', { name: /^1 group has no members/ }).click({ timeout: 30_000 })
+  await expect(page.getByRole('table', { name: 'Consumer groups by lag' })).toContainText(/Stopped|Unknown/)
+  await expect(page.getByRole('row', { name: /invoices/ }).getByRole('img')).toHaveAccessibleName(
+    /^About 3 records written in 24 hours/,
+  )
+  await goToRoute(page, '#/c/local/topics/invoices?tab=consumers')
+  await expect(page.getByRole('row', { name: /billing/ })).toContainText(/Stopped|Unknown/)
   await goToRoute(page, '#/c/local/groups/billing?tab=stuck')
   const partition = page.getByRole('region', { name: 'invoices-0' })
   await expect(partition).toContainText('The value is not valid JSON.')

@@ -32,6 +32,7 @@ export interface LagHistory {
 type GroupRule = (group: GroupStats) => boolean | null
 
 const needsAttention: GroupRule = ({ verdict }) => verdict.needsAttention
+const rankStuckFirst = ({ verdict }: GroupStats) => (verdict.kind === 'stuck' ? 0 : 1)
 
 /** The facts that decide which problems a cluster has. */
 export interface HealthFacts {
@@ -43,6 +44,8 @@ export interface HealthFacts {
   readonly groups: readonly GroupStats[]
   /** Which groups are problems. Default: the released rule of `loupe health`. */
   readonly groupRule?: GroupRule
+  /** Groups with a lower rank come first, and then those with the longer delay. Default: the stuck ones first. */
+  readonly rankGroup?: (group: GroupStats) => number
   readonly rules: AlertListing['rules']
   /** The answer of `health.services`. */
   readonly services?: { readonly items: readonly AttentionItem[] }
@@ -232,13 +235,16 @@ export function toGroupItemId(groupId: string): string {
   return `group-${groupId}`
 }
 
-function groupItems({ groups, lagHistories, groupRule = needsAttention }: ClusterFacts): AttentionItem[] {
+function groupItems({
+  groups,
+  lagHistories,
+  groupRule = needsAttention,
+  rankGroup = rankStuckFirst,
+}: ClusterFacts): AttentionItem[] {
   const byDelay = (a: GroupStats, b: GroupStats) => (numberOf(b.delay) ?? 0) - (numberOf(a.delay) ?? 0)
-  const stuckFirst = (a: GroupStats, b: GroupStats) =>
-    Number(b.verdict.kind === 'stuck') - Number(a.verdict.kind === 'stuck')
   return groups
     .filter(groupRule)
-    .toSorted((a, b) => stuckFirst(a, b) || byDelay(a, b))
+    .toSorted((a, b) => rankGroup(a) - rankGroup(b) || byDelay(a, b))
     .map((group) => {
       const { groupId, lag, delay, uncommittedText, verdict } = group
       const lagHistory = lagHistories?.get(groupId)

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { exactFigure } from '../../figure.ts'
 import type { VerdictKind } from '../../verdict.ts'
-import { findSharedLines, hasOwnRow } from './group-rows.ts'
+import { findSharedLines, hasOwnRow, rankRow } from './group-rows.ts'
 
 const HOUR_MS = 3_600_000
 const NOW_MS = 100 * HOUR_MS
@@ -44,4 +44,9 @@ it.each(CASES)('decides on the row of a group: %s', (_, stats, hasRow) => {
 it('puts each group without a row into one shared line', () => {
   const { keepsUp, noMembers, other } = findSharedLines(CASES.map(([, stats]) => stats))
   expect([keepsUp.length, noMembers.length, other.length]).toEqual([1, 7, 1])
+})
+
+it('ranks a stuck group first, and one that stopped long ago last', () => {
+  const groups = [group('stuck', 1), group('slow', 1), group('stopped', 3, SEEN), group('stopped', 50_000)]
+  expect(groups.map(rankRow)).toEqual([0, 1, 2, 3])
 })

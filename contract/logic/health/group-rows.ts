@@ -23,14 +23,21 @@ type Group = Pick<
 export function hasOwnRow(group: Group): boolean | null {
   const { kind, needsAttention } = group.verdict
   if (kind === 'stuck' || kind === 'slow') return true
-  if (kind === 'keepsUp') return false
+  if (kind === 'keepsUp' || CONSOLE_GROUP_ID.test(group.groupId)) return false
   // A running group that is behind is a problem also before Loupe can tell whether it is slow or stuck.
   if (group.memberCount !== 0) return needsAttention
-  if (CONSOLE_GROUP_ID.test(group.groupId)) return false
   if (hasJustStopped(group)) return true
   if ((numberOf(group.lag) ?? 0) < HIGH_LAG_RECORDS) return false
   // Between two checkpoints, a healthy job without members can have a high lag too.
   return kind === 'stopped' || needsAttention
+}
+
+/** Rows with a lower rank come first. A group that has just stopped is more urgent than one that stopped long ago. */
+export function rankRow(group: Group): number {
+  const { kind } = group.verdict
+  if (kind === 'stuck') return 0
+  if (kind === 'slow') return 1
+  return group.memberCount !== 0 || hasJustStopped(group) ? 2 : 3
 }
 
 /** A job or a test that has read everything has only finished. It gets its row when a record arrives. */

@@ -3,7 +3,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { incomplete } from '#contract/caveat'
 import { findUnknownDelays, type HealthFacts } from '#contract/logic/health/attention'
-import { hasOwnRow } from '#contract/logic/health/group-rows'
+import { hasOwnRow, rankRow } from '#contract/logic/health/group-rows'
 import type { AlertListing } from '#contract/metrics'
 import { isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -32,6 +32,7 @@ export function useClusterHealth() {
           lostControllers,
           groups: groupStats.data ?? [],
           groupRule: hasOwnRow,
+          rankGroup: rankRow,
           rules: alerts.data?.rules ?? [],
           services: { items: services.data?.items ?? [] },
           caveats: [

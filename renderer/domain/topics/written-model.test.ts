@@ -30,6 +30,6 @@ it('marks unread records only if a delay is known', () => {
 })
 
 it('keeps the worst topic of a group that has many', () => {
-  const picked = pickGroupTopics([...'abcdefghijk'], 'k')
+  const picked = pickGroupTopics('a b c d e f g h i j k'.split(' '), 'k')
   expect(picked.join('')).toBe('kabcdefg')
 })

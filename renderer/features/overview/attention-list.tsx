@@ -76,14 +76,13 @@ function Row({
       <div className="attention-text">
         <div className="row">
           {group ? <GroupLink groupId={group.groupId} /> : <strong>{title}</strong>}
-          {since !== null && (
+          {since !== null && !since.isBeforeHistory && (
             <time
               className="muted nowrap"
               dateTime={new Date(since.timeMs).toISOString()}
               title={formatIso(since.timeMs, timeZone)}
             >
-              since {since.isBeforeHistory && 'before '}
-              {formatTime(since.timeMs)}
+              {group && 'behind '}since {formatTime(since.timeMs)}
             </time>
           )}
         </div>

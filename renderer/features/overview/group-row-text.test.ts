@@ -26,5 +26,10 @@ it.each<[Partial<GroupStats>, string]>([
     'At offset 95 in partition 7 of orders, 2 h delay. It restarts.',
   ],
 ])('describes a group with %j', (stats, text) => {
-  expect(describeGroupRow({ ...STOPPED, ...stats }, { absence: null, formatTime: () => '11:02' })).toBe(text)
+  expect(
+    describeGroupRow({ ...STOPPED, ...stats }, { absence: null, formatTime: () => '11:02' }).replaceAll(
+      /\s/g,
+      ' ',
+    ),
+  ).toBe(text)
 })

@@ -15,7 +15,9 @@ export function describeGroupRow(
 ): string {
   const { stuckAt } = verdict
   const delayText =
-    delay.kind === 'unknown' || isZero(delay) ? '' : `, ${formatFigure(delay, formatRoughDuration)} delay`
+    delay.kind === 'unknown' || isZero(delay)
+      ? ''
+      : `, ${formatFigure(delay, (seconds) => formatRoughDuration(seconds).replaceAll(' ', '\u00a0'))} delay`
   const hasStopped = memberCount === 0 && stoppedAtMs !== undefined
   // Only a partition without a commit gives an upper bound.
   const position = stuckAt
