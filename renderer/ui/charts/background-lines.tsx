@@ -1,6 +1,6 @@
 import { usePlotArea } from 'recharts'
-import { type LineScale, linesPath } from './lines-path.ts'
-import type { TimeSeries } from './time-series.ts'
+import { gapsPath, type LineScale, linesPath } from './lines-path.ts'
+import { findLineGaps, type TimeSeries } from './time-series.ts'
 
 /**
  * Draws many series as faint lines. All lines are drawn as a single SVG path, because Recharts is too slow for hundreds
@@ -8,15 +8,12 @@ import type { TimeSeries } from './time-series.ts'
  */
 export function BackgroundLines({ data, ...scale }: Omit<LineScale, 'area'> & { readonly data: TimeSeries }) {
   const area = usePlotArea()
+  if (area === undefined) return null
+  const gaps = data.series.flatMap(({ values }) => findLineGaps(data.timesMs, values))
   return (
-    area !== undefined && (
-      <path
-        className="background-lines"
-        d={linesPath(data, { ...scale, area })}
-        fill="none"
-        stroke="var(--text-muted)"
-        strokeOpacity={0.3}
-      />
-    )
+    <g fill="none" stroke="var(--text-muted)" strokeOpacity={0.3}>
+      <path className="background-lines" d={linesPath(data, { ...scale, area })} />
+      <path className="gap-line" d={gapsPath(gaps, { ...scale, area })} />
+    </g>
   )
 }
