@@ -1,5 +1,5 @@
 import { usePlotArea } from 'recharts'
-import { gapsPath, type LineScale, linesPath } from './lines-path.ts'
+import { DOTTED, gapsPath, type LineScale, linesPath } from './lines-path.ts'
 import { findLineGaps, type TimeSeries } from './time-series.ts'
 
 /**
@@ -13,7 +13,7 @@ export function BackgroundLines({ data, ...scale }: Omit<LineScale, 'area'> & { 
   return (
     <g fill="none" stroke="var(--text-muted)" strokeOpacity={0.3}>
       <path className="background-lines" d={linesPath(data, { ...scale, area })} />
-      <path className="gap-line" d={gapsPath(gaps, { ...scale, area })} />
+      <path {...DOTTED} d={gapsPath(gaps, { ...scale, area })} />
     </g>
   )
 }

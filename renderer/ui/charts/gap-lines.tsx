@@ -1,7 +1,6 @@
 import { usePlotArea } from 'recharts'
-import { gapsPath, type LineScale } from './lines-path.ts'
+import { DOTTED, gapsPath, type LineScale } from './lines-path.ts'
 import { findLineGaps, type TimeSeries } from './time-series.ts'
-import './charts.css'
 
 interface GapLinesProps extends Omit<LineScale, 'area'> {
   readonly data: TimeSeries
@@ -19,7 +18,7 @@ export function GapLines({ data, colors, gapMs, ...scale }: GapLinesProps) {
       gaps.length > 0 && (
         <path
           key={name}
-          className="gap-line"
+          {...DOTTED}
           d={gapsPath(gaps, { ...scale, area })}
           stroke={colors[index] ?? 'var(--text-muted)'}
         />

@@ -11,6 +11,14 @@ export interface LineScale {
   readonly area: { readonly x: number; readonly y: number; readonly width: number; readonly height: number }
 }
 
+/** The look of a line across a gap. These are attributes, because a chart that is saved as a picture has no style sheet. */
+export const DOTTED = {
+  fill: 'none',
+  strokeDasharray: '0 5',
+  strokeLinecap: 'round',
+  strokeWidth: 1.5,
+} as const
+
 /** Returns an SVG path with a line for each series. A line has a gap where a value is missing. */
 export function linesPath({ timesMs, series }: TimeSeries, scale: LineScale): string {
   return series

@@ -7,13 +7,13 @@ import type { MemberSegment } from '../../../domain/groups/member-segments.ts'
 import { MembershipTimeline } from '../../../domain/groups/membership-timeline.tsx'
 import { IconButton } from '../../../ui/button.tsx'
 import { roundUpAxisMax, timeTicks } from '../../../ui/charts/axis.ts'
+import { DOTTED } from '../../../ui/charts/lines-path.ts'
 import type { TimeRange } from '../../../ui/charts/time-series.ts'
 import { TimeSeriesTable } from '../../../ui/charts/time-series-table.tsx'
 import { HistoryCursor } from './history-cursor.tsx'
 import { areaPath, gapPath, type LinePoint, linePath } from './history-lines.ts'
 import { HistoryPlot } from './history-plot.tsx'
 import type { PointInTimeMenu } from './use-point-in-time-menu.tsx'
-import '../../../ui/charts/charts.css'
 import './history.css'
 
 export interface HistoryChartProps {
@@ -125,7 +125,7 @@ function HistoryLines({
       >
         <path className="history-area" d={paths.lagArea} />
         <path className="history-line" d={paths.lag} />
-        <path className="history-line gap-line" d={paths.lagGaps} />
+        <path className="history-line" {...DOTTED} d={paths.lagGaps} />
       </HistoryPlot>
       <p className="history-caption">
         <b>Read</b> and written per second
@@ -139,8 +139,8 @@ function HistoryLines({
       >
         <path className="history-written" d={paths.written} />
         <path className="history-line" d={paths.read} />
-        <path className="history-written gap-line" d={paths.writtenGaps} />
-        <path className="history-line gap-line" d={paths.readGaps} />
+        <path className="history-written" {...DOTTED} d={paths.writtenGaps} />
+        <path className="history-line" {...DOTTED} d={paths.readGaps} />
       </HistoryPlot>
     </>
   )
