@@ -3,7 +3,7 @@ import { formatFigure, maxFigures, numberOf, withDoubt } from '#contract/figure'
 import { explainGaps, type Gap } from '#contract/gaps'
 import type { GroupListing } from '#contract/groups'
 import type { GroupStats } from '#contract/history'
-import { findSharedLines } from '#contract/logic/health/group-rows'
+import { findSharedLines, hasOwnRow } from '#contract/logic/health/group-rows'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { Delay } from '../../domain/groups/delay.tsx'
@@ -36,6 +36,8 @@ export function OtherGroups({ stats, groups, unreachableBrokerIds, gaps }: Other
   const missingGroupsNote = missingGroupsText(unreachableBrokerIds)
   const hasOutage = useContext(OutageContext)
   const { keepsUp, noMembers, other } = findSharedLines(stats ?? [])
+  // The page lists no problems during an outage, but the groups that had a row must not vanish.
+  const behind = hasOutage ? (stats ?? []).filter(hasOwnRow) : []
   const refusal = explainGaps(gaps, 'groups')
   const common = {
     hiddenReason: explainGaps(gaps, 'topics'),
@@ -44,6 +46,11 @@ export function OtherGroups({ stats, groups, unreachableBrokerIds, gaps }: Other
   const lastKnown = hasOutage ? 'Last known: ' : ''
   return (
     <section aria-label="Other consumer groups">
+      <GroupLine
+        {...common}
+        groups={behind}
+        title={`${lastKnown}${plural(behind.length, 'group is', 'groups are')} behind`}
+      />
       <GroupLine
         {...common}
         groups={keepsUp}
