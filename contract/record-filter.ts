@@ -51,7 +51,7 @@ const Comparison = z.object({
    * `wallClockNs`. Both count nanoseconds since 1970.
    */
   time: z.object({ instantNs: Nanoseconds, wallClockNs: Nanoseconds }).optional(),
-  /** True if `value` was in quotation marks. A text of the record is then never compared as a number. */
+  /** True if `value` was in quotation marks. A text of the record is then equal only to the same text. */
   isText: z.boolean().optional(),
   /** The condition as it was typed. A record that lacks the field can match by this text; see `typed-text.ts`. */
   typedText: z.string().max(10_000).optional(),

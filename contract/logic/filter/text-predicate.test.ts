@@ -11,3 +11,13 @@ it.each([
     matches,
   )
 })
+
+it('orders two numbers by their value also in quotation marks, which only equality takes for texts', () => {
+  const find = (operator: 'greater' | 'atMost' | 'equals', value: string) =>
+    ['99.50', '100.0', '1000.00'].filter(
+      compileTextPredicate({ operator, value, isText: true, isCaseSensitive: false }),
+    )
+  expect(find('greater', '100')).toEqual(['1000.00'])
+  expect(find('atMost', '100')).toEqual(['99.50', '100.0'])
+  expect(find('equals', '100')).toEqual([])
+})

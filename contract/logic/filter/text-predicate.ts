@@ -34,7 +34,8 @@ export function compileTextPredicate(
   const compareAsIs = (text: string) =>
     isNumber && !isEquality && !NUMBER_START.test(text) ? Number.NaN : compareValues(text, value)
   const compare = (text: string) => {
-    if (isText) return text < value ? -1 : Number(text > value)
+    // `"1.10"` and `"1.1"` are two texts, but `"99.50"` is not above `"100"`.
+    if (isText) return isEquality ? Number(text !== value) : compareValues(text, value)
     if (duration !== null && (!isEquality || SECONDS_PATTERN.test(text))) {
       const nanos = parseRecordDuration(text)
       if (nanos !== null) return Number(nanos - duration)

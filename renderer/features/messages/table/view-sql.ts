@@ -263,13 +263,14 @@ function compareText(
   if (operator === 'matches') return `regexp_matches(${text}, ${literal}${isCaseSensitive ? '' : ", 'i'"})`
   if (parseDurationValue(value) !== null) return null
   const symbol = SYMBOLS[operator]
-  if (isText || !JSON_NUMBER_PATTERN.test(value))
+  if ((isText && operator === 'equals') || !JSON_NUMBER_PATTERN.test(value))
     return operator === 'equals' ? `${left} = ${right}` : `${text} ${symbol} ${literal}`
   // A filter compares two numbers as numbers, and anything else as text.
   if (value.length > MAX_DOUBLE_DIGITS) return operator === 'equals' ? `${text} = ${literal}` : null
-  const otherNumbers = operator === 'equals' ? '' : '|-?(0|[1-9]\\d*)(\\.\\d+)?s|-Infinity'
+  const otherNumbers = operator === 'equals' || isText ? '' : '|-?(0|[1-9]\\d*)(\\.\\d+)?s|-Infinity'
   const isNumber = `regexp_full_match(${text}, '-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+-]?\\d+)?${otherNumbers}')`
   const number = operator === 'equals' ? text : `rtrim(${text}, 's')`
-  const hasOrder = operator === 'equals' ? '' : `regexp_matches(${text}, '${NUMBER_START.source}') AND `
+  const hasOrder =
+    operator === 'equals' || isText ? '' : `regexp_matches(${text}, '${NUMBER_START.source}') AND `
   return `if(${isNumber}, TRY_CAST(${number} AS DOUBLE) ${symbol} ${value}, ${hasOrder}${text} ${symbol} ${literal})`
 }
