@@ -130,9 +130,9 @@ export function alternativesOf({ or = [], ...comparison }: Condition): readonly 
   return [comparison, ...or]
 }
 
-/** False while the comparison lacks its value. */
-export function isComplete({ operator, value }: ConditionDraft): boolean {
-  return operator === 'exists' || value !== ''
+/** False while the comparison lacks its value. `""` is a value. */
+export function isComplete({ operator, value, isText }: ConditionDraft): boolean {
+  return operator === 'exists' || value !== '' || isText === true
 }
 
 /** Returns a condition that searches the key, value and headers for `text`, or for the start of a very long one. */
@@ -153,9 +153,11 @@ export function parseValue(text: string): Pick<Comparison, 'value' | 'isText'> {
   return toValue(value, value !== text)
 }
 
-/** Only a text that looks like another type needs the mark. */
+/** Only a text that looks like another type, or like no value, needs the mark. */
 function toValue(value: string, isText: boolean): Pick<Comparison, 'value' | 'isText'> {
-  return isText && (JSON_NUMBER_PATTERN.test(value) || value === 'null') ? { value, isText } : { value }
+  return isText && (JSON_NUMBER_PATTERN.test(value) || value === 'null' || value === '')
+    ? { value, isText }
+    : { value }
 }
 
 /** Whether the condition is a text search. The UI highlights the matches of a text search in the rows. */
@@ -200,7 +202,7 @@ export function comparisonText({ target, operator, isNegated }: Omit<ConditionDr
 }
 
 /** Matches a value that would be parsed differently without quotation marks. */
-const AMBIGUOUS_VALUE = /\s(?:or|and)\s|\|\||&&|^[\s"'=]|\s$/i
+const AMBIGUOUS_VALUE = /\s(?:or|and)\s|\|\||&&|^[\s"'=]|\s$|[\r\n]/i
 
 /** Formats a condition as text that `parseExpression` can parse. */
 export function conditionText(condition: Condition): string {

@@ -13,17 +13,15 @@ import { findUnionValue, findWrappedPath, openEnvelope, readEmbeddedJson } from 
 export interface FieldSample {
   readonly path: readonly string[]
   /** The values of the field, most common first. */
-  readonly values: readonly { readonly text: string; readonly count: number }[]
-  /** True if a value is a JSON string. */
-  readonly isString: boolean
+  readonly values: readonly { readonly text: string; readonly isString: boolean; readonly count: number }[]
   /** Number of records that have the field. */
   readonly count: number
 }
 
 /** The fields of the sampled records. */
 export interface FieldSamples {
-  /** Number of sampled records. */
-  readonly recordCount: number
+  /** The JSON of the sampled records. */
+  readonly documents: readonly string[]
   /** The fields, most common first. */
   readonly fields: readonly FieldSample[]
   /** The keys and values of the first records, of any kind. */
@@ -31,7 +29,7 @@ export interface FieldSamples {
 }
 
 /** The samples before any record is loaded. */
-export const NO_SAMPLES: FieldSamples = { recordCount: 0, fields: [], texts: [] }
+export const NO_SAMPLES: FieldSamples = { documents: [], fields: [], texts: [] }
 
 const MAX_RECORDS = 500
 const MAX_FIELDS = 300
@@ -44,9 +42,9 @@ const MAX_VALUE_CHARACTERS = 60
 
 interface FieldCounts {
   readonly path: readonly string[]
-  readonly values: Map<string, number>
+  /** By the JSON of the value, which tells `null` from `"null"`. */
+  readonly values: Map<string, FieldSample['values'][number]>
   count: number
-  isString: boolean
 }
 
 type SampledPayload = Pick<RecordPreview['value'], 'kind' | 'text'>
@@ -61,17 +59,15 @@ export function sampleFields(
     const text = openEnvelope(value.text)
     collectFields(fields, { text, span: findJsonRoot(text), path: [] })
   }
-  const fieldSamples = [...fields.values()].map(({ path, values, count, isString }) => ({
+  const fieldSamples = [...fields.values()].map(({ path, values, count }) => ({
     path,
-    isString,
     count,
-    values: [...values]
-      .map(([text, valueCount]) => ({ text, count: valueCount }))
+    values: [...values.values()]
       .sort((left, right) => right.count - left.count)
       .slice(0, MAX_SUGGESTED_VALUES),
   }))
   return {
-    recordCount: jsonRecords.length,
+    documents: jsonRecords.map(({ value }) => value.text),
     texts: recordPreviews.slice(0, MAX_RECORDS).flatMap(({ key, value }) => [key?.text ?? '', value.text]),
     fields: fieldSamples.sort((left, right) => right.count - left.count),
   }
@@ -120,13 +116,14 @@ function collectFields(fields: Map<string, FieldCounts>, location: JsonLocation,
 function countFieldValue(fields: Map<string, FieldCounts>, { text, span, path }: JsonLocation): void {
   const value = readJsonScalar(text, span)
   const key = JSON.stringify(path)
-  const field = fields.get(key) ?? { path, values: new Map<string, number>(), count: 0, isString: false }
+  const field: FieldCounts = fields.get(key) ?? { path, values: new Map(), count: 0 }
   if (!fields.has(key) && fields.size >= MAX_FIELDS) return
   fields.set(key, field)
   field.count += 1
-  field.isString ||= span.type === 'string'
   if (value.length > MAX_VALUE_CHARACTERS) return
-  const valueCount = field.values.get(value)
-  if (valueCount !== undefined || field.values.size < MAX_VALUES)
-    field.values.set(value, (valueCount ?? 0) + 1)
+  const isString = span.type === 'string'
+  const json = isString ? JSON.stringify(value) : value
+  const count = field.values.get(json)?.count ?? 0
+  if (count > 0 || field.values.size < MAX_VALUES)
+    field.values.set(json, { text: value, isString, count: count + 1 })
 }

@@ -23,7 +23,7 @@ import { Tooltip } from '../../ui/tooltip.tsx'
 import { useSettings } from '../app-state/settings-context.tsx'
 import { PredicateInput } from './predicate-input.tsx'
 import { type SearchTexts, SuggestionList } from './suggestion-list.tsx'
-import type { SearchScope } from './suggestions.ts'
+import { type SearchScope, showValue } from './suggestions.ts'
 import { type FilterInput, useFilterInput } from './use-filter-input.ts'
 import '../../ui/filter-field.css'
 import './filter.css'
@@ -63,6 +63,8 @@ export function FilterField(props: FilterFieldProps) {
     predicate,
     getSamples: props.getSamples,
     offersNewestSearch: props.texts.newest !== null,
+    isCaseSensitive,
+    timeZone: useSettings().settings.timeZone,
     onChange,
     onFocusRows,
   })
@@ -217,14 +219,13 @@ function Chip({ condition, isBeingEdited, onEdit, onRemove }: ChipProps) {
 function ComparisonParts(props: { readonly comparison: Comparison; readonly isAlternative: boolean }) {
   const { comparison, isAlternative } = props
   const symbol = comparisonText(comparison)
+  const value = showValue(comparison)
   return (
     <>
       {isAlternative && <span className="muted">or</span>}
       <ConditionTarget condition={comparison} />
       {symbol !== '' && <b>{symbol}</b>}
-      {comparison.value !== '' && (
-        <span className="truncate">{comparison.isText ? `"${comparison.value}"` : comparison.value}</span>
-      )}
+      {value !== '' && <span className="truncate">{value}</span>}
     </>
   )
 }

@@ -4,7 +4,7 @@ import { formatPercent } from '#contract/logic/text/format-number'
 import { cx } from '../../lib/cx.ts'
 import { KeyHint } from '../../ui/key-hint.tsx'
 import { RatioBar } from '../../ui/progress.tsx'
-import type { Suggestion } from './suggestions.ts'
+import { type Suggestion, showValue } from './suggestions.ts'
 import type { FilterInput } from './use-filter-input.ts'
 
 /** Labels of the search options that the filter field offers. */
@@ -94,7 +94,7 @@ function SuggestionText({
   return (
     <>
       <span className="fill truncate mono">
-        <b>{targetText(condition.target)}</b> {comparisonText(condition)} {condition.value}
+        <b>{targetText(condition.target)}</b> {comparisonText(condition)} {showValue(condition)}
       </span>
       <RatioBar ratio={frequency} />
       <span className="suggestion-share muted">{formatPercent(frequency)}</span>

@@ -27,7 +27,7 @@ describe('field samples', () => {
     const idField = samples.fields.find(({ path }) => path.join('.') === 'customer.id')
     expect(idField?.values.map(({ text }) => text)).toContain('9007199254740993')
     expect(samples.fields.some(({ path }) => path.join('.') === 'lines.sku')).toBe(true)
-    expect(samples.fields[0]?.values[0]).toEqual({ text: 'EUR', count: 2 })
+    expect(samples.fields[0]?.values[0]).toEqual({ text: 'EUR', isString: true, count: 2 })
   })
 })
 
@@ -51,7 +51,7 @@ describe('suggestions', () => {
       '"currency = E"',
       'currency = EUR',
     ])
-    expect(suggestionTexts('currency =')[0]).toBe('currency = EUR')
+    expect(suggestionTexts('currency =').slice(1, 3)).toEqual(['"currency ="', 'currency = EUR'])
   })
 
   it('include record attributes such as `offset` and `header`', () => {

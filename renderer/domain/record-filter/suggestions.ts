@@ -5,14 +5,17 @@ import {
   type ConditionDraft,
   conditionText,
   fieldCondition,
+  isComplete,
   MAX_VALUE_LENGTH,
   parseCondition,
   pathText,
   targetText,
+  toRecordFilter,
 } from '#contract/logic/filter/condition'
 import { compileFieldPredicate } from '#contract/logic/filter/field-path'
 import { parseExpression, toTextSearch, withTypedText } from '#contract/logic/filter/parse-expression'
 import type { FieldSample, FieldSamples } from '#contract/logic/records/field-samples'
+import type { TimeContext } from '#contract/logic/time/parse-time'
 
 /** Whether a search reads only the newest records or the whole selected offset range. */
 export type SearchScope = 'newest' | 'all'
@@ -20,7 +23,7 @@ export type SearchScope = 'newest' | 'all'
 export type Suggestion =
   /** Adds conditions and starts the search. */
   | { readonly type: 'search'; readonly conditions: readonly Condition[]; readonly scope: SearchScope }
-  /** Suggests a field value. `frequency` is the fraction of the sampled records that have this value. */
+  /** Suggests a field value. `frequency` is the fraction of the sampled records that the condition finds. */
   | { readonly type: 'value'; readonly condition: Condition; readonly frequency: number }
   /** Replaces the input with `text`, such as a field name and an operator. The user then enters a value. */
   | { readonly type: 'complete'; readonly label: string; readonly text: string }
@@ -39,10 +42,17 @@ const COMPARISONS = ['≠', '≥', '≤', '~', 'exists', 'missing'] as const
 /** The record attributes that can be the left-hand side of a condition, in addition to JSON fields. */
 const RECORD_ATTRIBUTES = ['key', 'value', 'header', 'partition', 'offset', 'time'] as const
 
+export interface SuggestionOptions {
+  readonly offersNewestSearch?: boolean
+  readonly isCaseSensitive?: boolean
+  readonly timeZone?: TimeContext['timeZone']
+}
+
+/** The first suggestion is what Enter does, so it is always the typed text, and never a value that the records suggest. */
 export function createSuggestionGroups(
   text: string,
   samples: FieldSamples,
-  { offersNewestSearch = true }: { readonly offersNewestSearch?: boolean } = {},
+  { offersNewestSearch = true, isCaseSensitive = false, timeZone = 'UTC' }: SuggestionOptions = {},
 ): readonly SuggestionGroup[] {
   const inputText = text.trim()
   if (inputText === '') return []
@@ -55,9 +65,17 @@ export function createSuggestionGroups(
     ...(draft !== null && isShownText(inputText, draft, samples)
       ? [...searchGroups(inputText, null, scopes), ...(isText ? [] : searches.slice(0, 1))]
       : searches),
-    ...fieldGroups(inputText, draft, samples),
+    ...fieldGroups(inputText, draft, {
+      ...samples,
+      context: { isCaseSensitive, timeZone, nowMs: Date.now() },
+    }),
   ]
   return groups.filter(({ suggestions }) => suggestions.length > 0)
+}
+
+/** Quotation marks tell `""` from no value, and `"null"` from null. */
+export function showValue({ value, isText }: Pick<Condition, 'value' | 'isText'>): string {
+  return isText ? `"${value}"` : value
 }
 
 /** True if a loaded record contains the text, such as `id=7` in a URL, and none satisfies it as a condition on a field. */
@@ -102,7 +120,7 @@ function searchGroups(
   }
   if (conditionsText === null) return [textSearchGroup]
   const conditions = parseExpression(conditionsText)
-  if (conditions === null) return parseCondition(conditionsText) === null ? [textSearchGroup] : []
+  if (conditions === null) return [textSearchGroup]
   if (typeof conditions === 'string')
     return [
       {
@@ -119,12 +137,17 @@ function searchGroups(
     : [conditionGroup, { ...textSearchGroup, suggestions: textSearchGroup.suggestions.slice(0, 1) }]
 }
 
+/** The samples, and how a search compares them. */
+interface Searchable extends FieldSamples {
+  readonly context: Parameters<typeof toRecordFilter>[1]
+}
+
 function fieldGroups(
   inputText: string,
   draft: ConditionDraft | null,
-  samples: FieldSamples,
+  samples: Searchable,
 ): readonly SuggestionGroup[] {
-  const title = `Field values in ${samples.recordCount} sampled records`
+  const title = `Field values in ${samples.documents.length} sampled records`
   if (draft !== null) {
     const targetName = targetText(draft.target)
     const field = samples.fields.find(({ path }) => pathText(path) === targetName)
@@ -165,19 +188,32 @@ function matchingFields(targetName: string, { fields }: FieldSamples): readonly 
 }
 
 function valueSuggestions(
-  { path, values, isString }: FieldSample,
-  samples: FieldSamples,
+  { path, values }: FieldSample,
+  samples: Searchable,
   draft?: ConditionDraft,
 ): readonly Suggestion[] {
   const prefix = draft?.value.toLowerCase() ?? ''
+  const typedValue = draft !== undefined && isComplete(draft) ? draft.value : null
   return values
-    .filter(({ text }) => text.toLowerCase().startsWith(prefix) && text !== draft?.value)
+    .filter(({ text }) => text.toLowerCase().startsWith(prefix) && text !== typedValue)
     .slice(0, MAX_VALUES)
-    .map(({ text, count }) => ({
-      type: 'value',
-      condition: { ...fieldCondition(path, text, isString), isNegated: draft?.isNegated ?? false },
-      frequency: count / Math.max(1, samples.recordCount),
-    }))
+    .map(({ text, isString }) => {
+      const condition = { ...fieldCondition(path, text, isString), isNegated: draft?.isNegated ?? false }
+      return { type: 'value', condition, frequency: measureFrequency(path, condition, samples) }
+    })
+}
+
+/** Counts as the search will: it also finds other letter cases, equal numbers and times, and each item of a list. */
+function measureFrequency(
+  path: readonly string[],
+  condition: Condition,
+  { documents, context }: Searchable,
+): number {
+  const filter = toRecordFilter(condition, context)
+  if (typeof filter === 'string') return 0
+  const { inDocument } = compileFieldPredicate(path, filter)
+  const matches = documents.filter((text) => (inDocument(text) === true) !== filter.isNegated)
+  return matches.length / Math.max(1, documents.length)
 }
 
 function comparisonSuggestions(targetName: string): readonly Suggestion[] {

@@ -6,6 +6,7 @@ import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react'
 import { z } from 'zod'
 import { type Condition, conditionText, parseCondition } from '#contract/logic/filter/condition'
 import { type FieldSamples, NO_SAMPLES } from '#contract/logic/records/field-samples'
+import type { TimeContext } from '#contract/logic/time/parse-time'
 import { usePageState } from '../../navigation/page-state.ts'
 import {
   createSuggestionGroups,
@@ -23,6 +24,8 @@ export interface FilterInputOptions {
    * range.
    */
   readonly offersNewestSearch: boolean
+  readonly isCaseSensitive: boolean
+  readonly timeZone: TimeContext['timeZone']
   readonly predicate: string
   readonly onChange: (change: {
     readonly conditions?: readonly Condition[]
@@ -63,6 +66,8 @@ export function useFilterInput({
   predicate,
   getSamples,
   offersNewestSearch,
+  isCaseSensitive,
+  timeZone,
   onChange,
   onFocusRows,
 }: FilterInputOptions): FilterInput {
@@ -75,8 +80,8 @@ export function useFilterInput({
   const [activeIndex, setActiveIndex] = useState(0)
   const [samples, setSamples] = useState(NO_SAMPLES)
   const groups = useMemo(
-    () => createSuggestionGroups(text, samples, { offersNewestSearch }),
-    [text, samples, offersNewestSearch],
+    () => createSuggestionGroups(text, samples, { offersNewestSearch, isCaseSensitive, timeZone }),
+    [text, samples, offersNewestSearch, isCaseSensitive, timeZone],
   )
   const suggestions = groups.flatMap((group) => group.suggestions)
 

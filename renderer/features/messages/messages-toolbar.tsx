@@ -117,7 +117,7 @@ function useSamples({ scan }: MessageBrowserState): () => FieldSamples {
   const { model, staleRows } = scan
   return useCallback(() => {
     const samples = sampleFields(model.rows.length > 0 ? model.rows : staleRows)
-    const effectiveSamples = samples.recordCount > 0 ? samples : (previousSamples.current ?? samples)
+    const effectiveSamples = samples.documents.length > 0 ? samples : (previousSamples.current ?? samples)
     previousSamples.current = effectiveSamples
     return effectiveSamples
   }, [model.rows, staleRows])
