@@ -42,7 +42,7 @@ export function listUnprovenTargets(filters: readonly RecordFilter[], hasMatch: 
   )
 }
 
-/** Reads the newest records of a scan's range. Returns null if one has the field, or if some could not be checked. */
+/** Reads the newest records of a scan's range. Returns null if one has the field, or if none could be checked. */
 export async function checkField(
   scan: Scan,
   { input, target, ...options }: CallOptions & { readonly input: ScanInput; readonly target: NamedTarget },
@@ -50,7 +50,7 @@ export async function checkField(
   const from = input.from.type === 'live' ? ({ type: 'earliest' } as const) : input.from
   const read = async (overrides: Partial<ScanInput>) => {
     const rows: RecordPreview[] = []
-    const result = { rows, checkedCount: 0, isWholeRange: false, hasGaps: false }
+    const result = { rows, checkedCount: 0, undecodedCount: 0, isWholeRange: false, hasGaps: false }
     const scanInput: ScanInput = {
       ...input,
       from,
@@ -66,6 +66,7 @@ export async function checkField(
       else if (event.type === 'done') result.isWholeRange = event.reason === 'end'
       else {
         result.checkedCount = event.scannedRecords
+        result.undecodedCount = event.undecoded?.count ?? 0
         result.hasGaps = event.undecoded !== null || event.partitions.some(({ error }) => error !== null)
       }
     }
@@ -75,12 +76,12 @@ export async function checkField(
     (filter) => filter.target.type === target.type && filter.isCaseSensitive,
   )
   const exists = { operator: 'exists', value: '', isNegated: false, isCaseSensitive } as const
-  const { rows, checkedCount, isWholeRange, hasGaps } = await read({
+  const { rows, checkedCount, undecodedCount, isWholeRange, hasGaps } = await read({
     filters: [{ ...exists, target }],
     limit: 1,
     readLimit: SEARCH_READ_LIMIT,
   })
-  if (rows.length > 0 || checkedCount === 0 || hasGaps) return null
+  if (rows.length > 0 || checkedCount <= undecodedCount) return null
   const findExisting = async (candidates: readonly NamedTarget[]) => {
     for (const candidate of candidates) {
       const filters = [{ ...exists, target: candidate }]
@@ -101,7 +102,8 @@ export async function checkField(
         : ((await findExisting([{ type: 'header', name: target.path.join('.') }])) ??
           findNearest(target, (await read({ limit: SAMPLE_RECORD_COUNT, readLimit: null })).rows))
   const isWholeTopic = from.type === 'earliest' && input.to.type === 'latest' && input.partitions.length === 0
-  const subject = isWholeRange ? 'No record' : `None of the newest ${plural(checkedCount, 'record')}`
+  const records = isWholeRange ? 'No record' : `None of the newest ${plural(checkedCount, 'record')}`
+  const subject = hasGaps ? `${records} that could be read` : records
   const name = `${target.type === 'header' ? '' : 'field '}${targetText(target)}`
   const lengthHint = isLength ? ` A JavaScript condition knows value.${targetText(target)}.` : ''
   const suggestion = nearest === null ? lengthHint : ` Did you mean ${targetText(nearest)}?`
