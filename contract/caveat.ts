@@ -15,6 +15,8 @@ export const CaveatCode = z.enum([
   'undecoded',
   /** A condition could not read a value as a time. */
   'unreadable-time',
+  /** Older Avro records lack a field, for which an application reads the default of the latest schema. */
+  'default',
   /** Conditions saw masked records. */
   'masked',
   /** Retention or a user deleted records before the read reached them. */

@@ -34,6 +34,7 @@ import { RecordMatcher } from '../shared/records/record-matcher.ts'
 import { planRecoveredPartition, type ScanPlan } from '../shared/records/scan-ranges.ts'
 import { compileTimeRange, type MarginSource } from '../shared/records/time-range.ts'
 import { isRefusal } from '../shared/rights/refusals.ts'
+import { DefaultsWatch } from './defaults-watch.ts'
 import { EndOffsetPoller } from './end-offset-poller.ts'
 import { createMatchLocator, type MatchLocator } from './locate-match.ts'
 import { maskRow } from './mask-records.ts'
@@ -126,6 +127,7 @@ export class ScanRun {
   isReplaced: boolean
   /** The topic that the remaining offsets belong to. */
   topicId: string | null
+  readonly defaultsWatch: DefaultsWatch | null
 
   readonly #input: ScanInput
   readonly #isBackward: boolean
@@ -188,6 +190,7 @@ export class ScanRun {
       schemas !== null && input.waitsForRegistry
         ? waitForSchemas(schemas, { signal, onWait: (reason) => (this.#registryWait = reason) })
         : schemas
+    this.defaultsWatch = DefaultsWatch.open(input, schemas)
     const formats = { ...(input.formats ?? AUTOMATIC_FORMATS), topic: input.topic }
     this.#decodedRecord = new DecodedRecord(formats, this.#schemas)
     this.#onChange = options.onChange
@@ -425,7 +428,9 @@ export class ScanRun {
       if (!isInRange) return hasTimeLeft()
       cursor.scannedRecords += 1
       cursor.trackTimestamp(record.timestampMs)
+      this.defaultsWatch?.count(record)
       if (!canMatch) return hasTimeLeft()
+      this.defaultsWatch?.confirm(decoder.schemaOf('value')?.payload.key)
       const decodedRecord = this.#decodedRecord.decodedView(record)
       const isMatch =
         this.#filterMasker === null

@@ -168,6 +168,7 @@ async function* readRows(options: ScanOptions, state: ScanState): AsyncGenerator
       if (isDone && ((remainingRows > 0 && !state.budget?.isSpent) || isNewestFirst(input)))
         await heldWatch.whenChecked()
       else if (input.from.type === 'live') heldWatch.follow(run.cursors.map(({ reader }) => reader))
+      if (isDone) await run.defaultsWatch?.whenChecked()
       yield createProgressEvent(state, options)
     }
     if (isDone) return
@@ -198,7 +199,10 @@ function mergeOptionsFor({ input, clock }: ScanOptions): Omit<MergeOptions, 'max
 function createProgressEvent(state: ScanState, options: ScanOptions): ScanEvent {
   const progress = measureProgress(state, options)
   const caveats = listScanCaveats(options.input, progress, state.run)
-  return { ...progress, caveats: [...caveats, ...state.heldWatch.caveats] }
+  return {
+    ...progress,
+    caveats: [...caveats, ...state.heldWatch.caveats, ...(state.run.defaultsWatch?.caveats ?? [])],
+  }
 }
 
 function measureProgress({ run, plan, startedAtMs }: ScanState, { clock, input }: ScanOptions): ScanProgress {

@@ -252,7 +252,9 @@ function RecordsPane({
           )}
         </span>
       </ScanStatusBar>
-      <CaveatNotes caveats={[scan.model.heldBack ?? [], scan.model.deleted ?? []].flat()} />
+      <CaveatNotes
+        caveats={[scan.model.heldBack ?? [], scan.model.deleted ?? [], scan.model.defaults ?? []].flat()}
+      />
       <UnreadTailNote scan={scan} onReadAll={messages.readToLogEnd} />
       <LiveGapNote scan={scan} />
       <DeadLettersNote topic={topic} />

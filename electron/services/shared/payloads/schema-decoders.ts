@@ -23,7 +23,7 @@ import { fetchGlueSchema } from './glue-client.ts'
 import { openRegistry } from './open-registry.ts'
 
 /** A screen waits this long for a schema. The request goes on, so that a slow registry still serves the next load. */
-const PATIENCE_MS = 3_000
+export const PATIENCE_MS = 3_000
 
 /** Maximum number of registries whose schemas are in memory. The oldest is removed first. */
 const MAX_REGISTRIES = 16

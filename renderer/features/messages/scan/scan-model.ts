@@ -63,6 +63,8 @@ export interface ScanModel {
   readonly heldBack?: Caveat | undefined
   /** Set if retention has deleted records before the scan reached them. */
   readonly deleted?: Caveat | undefined
+  /** The fields of the filter that older Avro records lack. Each run of the scan counts its own records. */
+  readonly defaults?: readonly Caveat[] | undefined
   /** At most this many of the oldest records of a live tail are missing from `rows`. */
   readonly omittedLiveCount?: number | undefined
   /** The topic that `rest` belongs to. */
@@ -111,6 +113,7 @@ export function applyEvents(
     if (event.type === 'records') rowCount += event.records.length
     else if (event.type === 'progress') {
       const { previousTotals } = nextModel
+      const defaults = event.caveats.filter(({ code }) => code === 'default')
       const reportedPartitions = new Set(event.partitions.map(({ partition }) => partition))
       nextModel = {
         ...nextModel,
@@ -133,6 +136,7 @@ export function applyEvents(
           event.caveats.find(({ code }) => code === 'held-back') ??
           (input.from.type === 'live' ? undefined : nextModel.heldBack),
         deleted: event.caveats.find(({ code }) => code === 'deleted') ?? nextModel.deleted,
+        defaults: defaults.length > 0 ? defaults : nextModel.defaults,
         topicId: event.topicId,
         confirmedRowCount: rowCount,
         restScannedRecords: event.restScannedRecords,
