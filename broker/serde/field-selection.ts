@@ -30,6 +30,8 @@ export interface SelectedNames {
   readonly wrapperNames?: readonly string[]
   /** For the names of wrappers that cannot be listed. */
   readonly isDottedWrapper?: (name: string) => boolean
+  /** False for a reader that knows the wrappers from whole records, and would take `OMISSION` for a field. Default: true. */
+  readonly marksOmissions?: boolean
 }
 
 /** Decides by the name of a field whether a decoder keeps it. */
@@ -48,7 +50,10 @@ export class FieldSelection {
     this.uses = new Map(
       [...whole, ...outer, ...wrappers].map((key) => [
         key,
-        { isWhole: whole.includes(key), marksWrapper: wrappers.includes(key) },
+        {
+          isWhole: whole.includes(key),
+          marksWrapper: names.marksOmissions !== false && wrappers.includes(key),
+        },
       ]),
     )
   }
@@ -57,8 +62,15 @@ export class FieldSelection {
   useOf(name: string): FieldUse | null {
     const use = this.uses.get(toKey(name)) ?? null
     return name.includes('.') && this.names.isDottedWrapper?.(name)
-      ? { isWhole: use?.isWhole ?? false, marksWrapper: true }
+      ? { isWhole: use?.isWhole ?? false, marksWrapper: this.names.marksOmissions !== false }
       : use
+  }
+
+  /** True if this selection keeps all that `other` keeps. Both must know the same wrappers. */
+  contains(other: FieldSelection): boolean {
+    const keeps = ([key, { isWhole }]: [string, FieldUse]) =>
+      this.uses.get(key)?.isWhole === true || (!isWhole && this.uses.has(key))
+    return [...other.uses].every(keeps) && (this.names.needsSchema || !other.names.needsSchema)
   }
 }
 

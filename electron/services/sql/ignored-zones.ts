@@ -6,7 +6,7 @@ import type { DuckDBConnection } from '@duckdb/node-api'
 import { describeError } from '#broker/base/logger'
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import { quoteStringLiteral } from '#contract/logic/sql/sql-text'
-import { allNodes, argumentsOf, type SyntaxNode } from './syntax-tree.ts'
+import { allNodes, listOperands, readSerializedSql, type SyntaxNode } from './syntax-tree.ts'
 import { ZONED_TIME } from './zoned-times.ts'
 
 const TYPE_WITHOUT_ZONE = /^(datetime|timestamp(_[mnu]?s)?)$/i
@@ -55,22 +55,14 @@ function isZonedTime({ literal }: SyntaxNode): boolean {
   return literal?.kind === 'STRING' && ZONED_TIME.test(literal.text ?? '')
 }
 
-/** Returns the operands of a comparison or a call, which DuckDB converts to one type. */
-function listOperands(node: SyntaxNode): SyntaxNode[] {
-  const { left, right, input, lower, upper, children = [] } = node
-  return [left, right, input, lower, upper, ...children, ...argumentsOf(node)].flatMap((each) => each ?? [])
-}
-
 /** `replace` returns the replacement of a node, or null to keep it. */
 function replaceNodes(root: SyntaxNode, replace: (node: SyntaxNode) => SyntaxNode | null): SyntaxNode {
   const json = JSON.stringify(root, (_, value: SyntaxNode | null) => value && (replace(value) ?? value))
   return JSON.parse(json) as SyntaxNode // safe: a copy of a node
 }
 
-async function parse(connection: DuckDBConnection, query: string): Promise<SyntaxNode> {
-  const json = await callFunction(connection, 'json_serialize_sql', query)
-  // DuckDB reports an unknown location as 2^64 - 1, which JavaScript would round.
-  return JSON.parse(json.replace(/"query_location":\d{20}/g, '"query_location":0')) as SyntaxNode // safe: all properties are optional
+async function parse(connection: DuckDBConnection, query: string): Promise<object> {
+  return readSerializedSql(await callFunction(connection, 'json_serialize_sql', query))
 }
 
 async function callFunction(connection: DuckDBConnection, name: string, text: string): Promise<string> {

@@ -11,6 +11,7 @@ import { advice, approximate, type Caveat, incomplete, listMessages } from '#con
 import { AppError } from '#contract/errors'
 import { quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import { NEWEST_RECORD_COUNT, type SqlProgress, type SqlScope } from '#contract/sql'
+import { AvroDefaults, describeAddedDefaults } from '../shared/payloads/avro-defaults.ts'
 import type { SchemaLoader } from '../shared/payloads/waiting-schemas.ts'
 import { checkHeldRanges } from '../shared/records/held-records.ts'
 import { describeDeleted } from '../shared/records/omissions.ts'
@@ -21,7 +22,7 @@ import type { SqlLimits, TopicSource } from './engine-contract.ts'
 import { ParquetWriter } from './parquet-writer.ts'
 import type { ScanRequirements } from './parse-statement.ts'
 import { planScan, type ScanPlan, type TopicReadContext } from './plan-scan.ts'
-import { findReadNames, findSnapshot, toPartialKey } from './read-names.ts'
+import { findReadPaths, findSnapshot, forgetSelected, selectFields, toPartialKey } from './read-paths.ts'
 import { newestOffsetRanges, readRanges } from './read-ranges.ts'
 import { RecordLineWriter } from './record-line-writer.ts'
 import { addSubjectFields } from './schema-fields.ts'
@@ -34,7 +35,7 @@ import {
   describeTypeConflicts,
   emptyContent,
   listContentCaveats,
-  type ReadNames,
+  type ReadPaths,
   type TopicContent,
 } from './topic-content.ts'
 import { addWrapperNames } from './wrapped-columns.ts'
@@ -49,6 +50,8 @@ const PROGRESS_INTERVAL_RECORDS = 1_000
 export interface TopicReader extends TopicReadContext {
   readonly source: TopicSource
   readonly schemas: SchemaLoader | null
+  /** The same for a note, which is not worth waiting for a registry that is away. */
+  readonly impatientSchemas: SchemaLoader | null
   readonly masker: Masker | null
 }
 
@@ -90,8 +93,28 @@ export async function loadTopic(options: LoadTopicOptions): Promise<LoadedTable>
       ...table.caveats,
       ...describeMasks(options, table.columnNames, content),
       ...describeIntegerKeys(options, content),
+      ...(await describeDefaults(options, content)),
     ],
   }
+}
+
+async function describeDefaults(
+  { topic, impatientSchemas: schemas, source }: LoadTopicOptions,
+  { avroCounts = [] }: TopicContent,
+): Promise<Caveat[]> {
+  // A path can start with the alias of its table, and with the name of a branch.
+  const paths = (source.requirements.paths ?? []).flatMap((path) => path.map((_, index) => path.slice(index)))
+  if (schemas === null || paths.length === 0) return []
+  const defaults = new AvroDefaults({
+    topic,
+    schemas,
+    fields: paths.map((path) => ({ path, noticesNull: false })),
+  })
+  const counted = avroCounts.map(async ({ key, recordCount }) => ({
+    recordCount,
+    defaults: await defaults.find(key),
+  }))
+  return describeAddedDefaults(topic, await Promise.all(counted))
 }
 
 /** `_key` keeps the bytes, so that a result can be produced again. A comparison with a number casts them by itself. */
@@ -156,20 +179,20 @@ async function loadPlannedTable(
   const canSaveSnapshot =
     options.limits.snapshotBytes > 0 && countOffsets(plan.logRanges) > 0 && !isLimitedToNewest
   const isLarge = countOffsets(plan.ranges) >= options.limits.partialReadOffsets
-  const readNames = (isLarge && findReadNames(source)) || undefined
+  const readPaths = (isLarge && findReadPaths(source)) || undefined
   if (canSaveSnapshot && (reusedSnapshot !== null || readsWholeTopic)) {
     // The first statement is answered soon. A second one with other fields shows that a whole snapshot is worth its time.
     const isFirst = snapshot === null && options.snapshots.find(toPartialKey(source)) === null
-    const names = isFirst ? readNames : snapshot?.content.readNames
+    const paths = isFirst ? readPaths : snapshot?.content.readPaths
     return tableFromSnapshot(
       topic,
-      await refreshSnapshot(options, { logRanges: plan.logRanges, readNames: names }, reusedSnapshot),
+      await refreshSnapshot(options, { logRanges: plan.logRanges, readPaths: paths }, reusedSnapshot),
     )
   }
 
   // The selected records may lack some fields, so also infer columns from the newest records.
   const sample = needsValues ? await sampleContent(options, plan.logRanges) : emptyContent()
-  const content = { ...emptyContent(), shape: sample.shape, hasSizes: source.hasSizes === true, readNames }
+  const content = { ...emptyContent(), shape: sample.shape, hasSizes: source.hasSizes === true, readPaths }
   const ranges = isLimitedToNewest ? newestOffsetRanges(plan.ranges, NEWEST_RECORD_COUNT) : plan.ranges
   const files = await readToFiles(options, {
     ...source.requirements,
@@ -208,9 +231,10 @@ export function chooseReadStrategy(
     reusedSnapshot: null,
     recordCount: Math.min(countOffsets(plan.ranges), source.requirements.limit ?? Number.POSITIVE_INFINITY),
   }
-  // Do not reuse a snapshot that may be outdated: compaction may have removed records, or a missing schema may have
-  // become available.
-  if (snapshot === null || source.mayBeCompacted) return directScan
+  // Do not reuse a snapshot that may be outdated: compaction may have removed records, a missing schema may have
+  // become available, or an earlier version wrote it.
+  if (snapshot === null || source.mayBeCompacted || snapshot.content.avroCounts === undefined)
+    return directScan
   if (Object.values(snapshot.content.undecoded).some(({ count }) => count > 0)) return directScan
   const wasLogTruncated = snapshot.log.some(({ partition, to }) => to > (plan.logRanges[partition]?.to ?? -1))
   const recordCount = countOffsets(rangesAfterSnapshot(plan.logRanges, snapshot))
@@ -267,6 +291,7 @@ export async function sampleContent(
         return { ...range, from, to: Math.min(range.to, from + rangeSize) }
       }),
     )
+  lineWriter.completeTypes()
   if (content.shape.fields.length + content.textCount === 0 && reader.schemas !== null)
     await addSubjectFields(content.shape, `${reader.topic}-value`, reader.schemas)
   return content
@@ -276,8 +301,8 @@ async function refreshSnapshot(
   options: TableRead,
   {
     logRanges,
-    readNames,
-  }: { readonly logRanges: readonly OffsetRange[]; readonly readNames: ReadNames | undefined },
+    readPaths,
+  }: { readonly logRanges: readonly OffsetRange[]; readonly readPaths: ReadPaths | undefined },
   reusedSnapshot: Snapshot | null,
 ): Promise<Snapshot> {
   assert(
@@ -286,23 +311,26 @@ async function refreshSnapshot(
   )
   const takenAtMs = systemRuntime.clock.nowMs()
   const { shape } =
-    readNames && reusedSnapshot === null ? await sampleContent(options, logRanges) : emptyContent()
-  const fields = readNames ? [...readNames.whole, ...readNames.outer] : null
+    readPaths && reusedSnapshot === null ? await sampleContent(options, logRanges) : emptyContent()
+  if (readPaths) forgetSelected(shape, selectFields(readPaths))
+  const fields = readPaths?.flat() ?? null
   const content =
     reusedSnapshot === null
-      ? { ...emptyContent(), shape, hasSizes: options.source.hasSizes === true, readNames }
+      ? { ...emptyContent(), shape, hasSizes: options.source.hasSizes === true, readPaths }
       : structuredClone(reusedSnapshot.content)
   const ranges = rangesAfterSnapshot(logRanges, reusedSnapshot)
   const isUpToDate = reusedSnapshot !== null && countOffsets(ranges) === 0
-  const files = isUpToDate ? [] : await readToFiles(options, { ranges, content, keys: null, fields })
+  const files = isUpToDate
+    ? []
+    : await readToFiles(options, { ranges, content, keys: null, fields, paths: readPaths })
   // All files of a snapshot must have the same columns.
   if (
     reusedSnapshot !== null &&
     JSON.stringify(columnsOf(content)) !== JSON.stringify(columnsOf(reusedSnapshot.content))
   )
-    return refreshSnapshot(options, { logRanges, readNames }, null)
+    return refreshSnapshot(options, { logRanges, readPaths }, null)
   return options.snapshots.save(
-    readNames ? toPartialKey(options.source) : options.source.key,
+    readPaths ? toPartialKey(options.source) : options.source.key,
     { takenAtMs, log: logRanges, content, files: reusedSnapshot?.files ?? [] },
     files,
   )
@@ -330,7 +358,7 @@ function buildReadParquetSql(files: readonly string[]): string {
 
 interface ReadToFilesOptions
   extends Pick<ScanPlan, 'ranges' | 'keys'>,
-    Pick<ScanRequirements, 'fields' | 'limit'> {
+    Pick<ScanRequirements, 'fields' | 'paths' | 'limit'> {
   readonly content: TopicContent
   /** If this sample of the topic has the column `_value` or `_bytes`, the table has it too. */
   readonly sample?: TopicContent
@@ -338,7 +366,8 @@ interface ReadToFilesOptions
 
 async function readToFiles(options: TableRead, readOptions: ReadToFilesOptions): Promise<string[]> {
   const { topic, totals } = options
-  const { content, fields } = readOptions
+  const { content, fields, paths } = readOptions
+  const selection = fields === null || paths === undefined ? null : selectFields(paths)
   const report = createProgressReporter(
     options,
     Math.min(countOffsets(readOptions.ranges), readOptions.limit ?? Number.POSITIVE_INFINITY),
@@ -346,7 +375,7 @@ async function readToFiles(options: TableRead, readOptions: ReadToFilesOptions):
   const parquetWriter = new ParquetWriter({
     ...options,
     buildSelectSql: (part) =>
-      buildReadNdjsonSql(withSampleColumns(content, readOptions.sample), part, fields),
+      buildReadNdjsonSql(withSampleColumns(content, readOptions.sample), part, selection),
   })
   const lineWriter = new RecordLineWriter({
     ...options,
@@ -370,6 +399,7 @@ async function readToFiles(options: TableRead, readOptions: ReadToFilesOptions):
         return null
       },
     })
+    lineWriter.completeTypes()
     lineWriter.flush()
     if (readOptions.keys === null) assert(parquetWriter.lineCount === doneRecords, 'each record is one line')
     totals.readRecords += doneRecords

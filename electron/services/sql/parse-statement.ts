@@ -19,13 +19,15 @@ import {
   type Condition,
   findPushdownConditions,
   findPushdownLimit,
-  listReadNames,
+  listReadPaths,
   optionNameOf,
+  readSerializedSql,
+  type SerializedSql,
   type SyntaxNode,
   tableNodes,
   usedValueFields,
 } from './syntax-tree.ts'
-import type { ReadNames } from './topic-content.ts'
+import type { ReadPaths } from './topic-content.ts'
 import { convertZonedTimes } from './zoned-times.ts'
 
 /** A table reference. `start` and `end` are positions in the text that `bindParameters` returns. */
@@ -49,8 +51,8 @@ export interface ScanRequirements {
   readonly limit?: number | undefined
   /** The lower-case names of the value fields that the statement might use. Null for all fields. */
   readonly fields: readonly string[] | null
-  /** The same in more detail. Absent if `fields` is null. */
-  readonly names?: ReadNames | undefined
+  /** The paths that the statement names. Absent without a statement. */
+  readonly paths?: ReadPaths | undefined
   /** The position of the last condition in the original statement. Without conditions, the position of the LIMIT. */
   readonly textOffset?: number | undefined
 }
@@ -74,13 +76,6 @@ export interface ParsedStatement {
 
 const ONLY_QUERIES_MESSAGE =
   'Only SELECT, DESCRIBE and SUMMARIZE can run. To save a result, export it or produce it to a topic.'
-
-interface SerializedStatement {
-  readonly error_type?: string
-  readonly error_message?: string
-  readonly position?: string
-  readonly statements?: readonly { readonly node: SyntaxNode }[]
-}
 
 interface ParseContext {
   readonly session: DuckDbSession
@@ -224,7 +219,7 @@ async function analyzeScanRequirements(
     conditions,
     limit: limit && (await areAllScalarFunctions(limit.functionNames, context)) ? limit.count : undefined,
     fields,
-    names: fields === null ? undefined : listReadNames(root),
+    paths: listReadPaths(root),
     textOffset: location && statement.originalOffset(byteToCharOffset(statement.text, location)),
   }
 }
@@ -276,14 +271,12 @@ function rejectUnsupportedSources(root: SyntaxNode, statement: EditedText): void
   }
 }
 
-async function parseToSyntaxTree(
+export async function parseToSyntaxTree(
   text: string,
   { session, signal }: ParseContext,
-): Promise<SerializedStatement> {
+): Promise<SerializedSql> {
   const rows = await session.queryAsStrings(`SELECT json_serialize_sql(${quoteStringLiteral(text)})`, signal)
-  // DuckDB reports an unknown location as 2^64 - 1, which JavaScript would round.
-  const json = (rows[0]?.[0] ?? '{}').replace(/"query_location":\d{20}/g, '"query_location":0')
-  return JSON.parse(json) as SerializedStatement // safe: the DuckDB version is pinned, and tests cover each property
+  return readSerializedSql(rows[0]?.[0] ?? '{}')
 }
 
 /**

@@ -290,9 +290,16 @@ describe('values that are text where the query expects another type', () => {
     expect((await app.run('SELECT sum(n) FROM trail')).caveats).toEqual([])
   })
 
-  it('suggests a cast for a price in quotation marks', async () => {
-    await createTopic('shop', [{ key: null, value: Buffer.from('{"price":"409.94"}') }])
-    for (const query of ['sum(price) FROM shop', 'price * 2 FROM shop', '1 FROM shop WHERE price > 100'])
-      await expect(app.run(`SELECT ${query}`)).rejects.toThrow(/^.{0,150}The value is text.*TRY_CAST/)
+  it('suggests a cast for the amount in quotation marks', async () => {
+    await createTopic('shop', ['{"amount":"409.94","n":1,"mixed":1}', '{"mixed":"a"}'])
+    for (const query of [
+      'sum(amount) FROM shop',
+      'mixed, n * amount FROM shop',
+      '1 FROM shop WHERE amount > 100',
+      'n FROM shop WHERE n + 1 < amount',
+    ])
+      await expect(app.run(`SELECT ${query}`)).rejects.toThrow(
+        /^.{0,150}The value is text.*TRY_CAST\(amount AS/,
+      )
   })
 })

@@ -6,17 +6,19 @@ import { MASK } from '#broker/base/mask'
 import { fieldsOf } from '#broker/base/objects'
 import type { Masker } from '#broker/serde/masker'
 import type { ConnectType } from '#broker/serde/model/connect-envelope'
+import type { SchemaText } from '#broker/serde/schema-codec'
 import { readSchemaFrame } from '#broker/serde/schema-frame'
 import type { AvroSchema } from '#contract/avro-schema'
 import { readInteger } from '#contract/logic/records/hex-text'
 import type { PayloadFormats } from '#contract/messages'
+import { MAX_COUNTED_SCHEMAS } from '../shared/payloads/avro-defaults.ts'
 import { RecordDecoder } from '../shared/payloads/record-decoder.ts'
 import type { DecodedPayload, PayloadPart } from '../shared/payloads/schema-payload.ts'
 import type { SchemaLoader } from '../shared/payloads/waiting-schemas.ts'
 import { FieldReader } from '../shared/records/field-reader.ts'
 import { JsonScanner } from './json-scanner.ts'
-import { selectNames } from './read-names.ts'
-import { addAvroFileFields, addConnectFields, addProtoFileFields, addSchemaFields } from './schema-fields.ts'
+import { namesColumn, selectFields } from './read-paths.ts'
+import { AvroTypes, addConnectFields, addProtoFileFields, addSchemaFields } from './schema-fields.ts'
 import type { TopicContent } from './topic-content.ts'
 
 const BUFFER_BYTES = 1024 * 1024
@@ -26,6 +28,8 @@ const NO_SCHEMA_ID_FAILURE = {
 }
 const NO_REGISTRY_FAILURE = { reason: 'The value is binary, and the connection has no schema registry.' }
 
+/** Schemas without an id can differ in each record. */
+const MAX_OPEN_SCHEMAS = 1_000
 /** More than a table can have. */
 const MAX_MASKED_COLUMNS = 2_000
 
@@ -53,7 +57,9 @@ export class RecordLineWriter {
   readonly #needsHeaders: boolean
   /** The names of the messages whose types were added, by schema. Only Protobuf has such names. */
   readonly #addedMessages = new Map<number | string, Set<string | null>>()
-  readonly #addedTypes = new WeakSet<ConnectType | AvroSchema>()
+  readonly #connectTypes = new Set<ConnectType>()
+  /** By the id of a schema, or by a schema without an id. */
+  readonly #avroTypes = new Map<number | string | AvroSchema, AvroTypes>()
   #buffer = Buffer.allocUnsafe(BUFFER_BYTES)
   #bufferedBytes = 0
   #lineCount = 0
@@ -64,16 +70,16 @@ export class RecordLineWriter {
     this.#options = options
     this.#scanner = new JsonScanner(options.content.shape)
     this.#decoder = new RecordDecoder({ ...options.formats, topic: options.topic }, options.schemas)
-    const { readNames } = options.content
-    const selection = readNames ? selectNames(readNames) : null
+    const { readPaths } = options.content
+    const selection = readPaths ? selectFields(readPaths) : null
     this.#fieldReader = new FieldReader({ part: 'value', selection, hasDefaults: true })
-    this.#needsKeys = readNames?.whole.includes('_key') !== false || options.keys !== null
-    this.#needsHeaders = readNames?.whole.includes('_headers') !== false
+    this.#needsKeys = readPaths === undefined || namesColumn(readPaths, '_key') || options.keys !== null
+    this.#needsHeaders = readPaths === undefined || namesColumn(readPaths, '_headers')
     const format = options.formats.value
     if (options.needsValues && typeof format === 'object' && 'files' in format)
       addProtoFileFields(options.content.shape, format)
     if (options.needsValues && typeof format === 'object' && 'avroFiles' in format)
-      this.#addAvroSchema(format)
+      this.#findAvroTypes(format, format)
   }
 
   /**
@@ -117,6 +123,12 @@ export class RecordLineWriter {
     this.#options.write(this.#buffer.subarray(0, this.#bufferedBytes), this.#lineCount)
     this.#lineCount = 0
     this.#bufferedBytes = 0
+  }
+
+  /** Call this method after the last record, before the types are used. */
+  completeTypes(): void {
+    for (const types of this.#avroTypes.values()) types.complete()
+    for (const type of this.#connectTypes) addConnectFields(this.#options.content.shape, type)
   }
 
   #maskValue(value: Buffer, masker: Masker): Buffer {
@@ -180,7 +192,7 @@ export class RecordLineWriter {
     if (text !== null) {
       // The types of an envelope were added when its schema was new.
       this.#schemaKey = this.#decoder.schemaOf('value')?.payload.key
-      this.#addSchemaTypes(this.#schemaKey)
+      this.#addSchemaTypes(this.#schemaKey, text)
       return Buffer.from(text)
     }
     const decoded = this.#decoder.decode('value')
@@ -204,20 +216,24 @@ export class RecordLineWriter {
   }
 
   /** Adds the types that the schema of the current value declares, once for each schema. */
-  #addDeclaredTypes({ key, connectType, avroSchema }: Extract<DecodedPayload, { text: string }>): void {
-    const { shape } = this.#options.content
-    if (connectType !== undefined && !this.#addedTypes.has(connectType)) {
-      this.#addedTypes.add(connectType)
-      addConnectFields(shape, connectType)
+  #addDeclaredTypes({ key, text, connectType, avroSchema }: Extract<DecodedPayload, { text: string }>): void {
+    if (connectType !== undefined && !this.#connectTypes.has(connectType)) {
+      if (this.#connectTypes.size >= MAX_OPEN_SCHEMAS) this.#forgetSchemas()
+      this.#connectTypes.add(connectType)
+      addConnectFields(this.#options.content.shape, connectType)
     }
-    if (avroSchema !== undefined) this.#addAvroSchema(avroSchema)
-    this.#addSchemaTypes(key)
+    if (avroSchema !== undefined) this.#findAvroTypes(avroSchema, avroSchema).prepare(text)
+    this.#addSchemaTypes(key, text)
   }
 
-  #addSchemaTypes(key: number | string | undefined): void {
+  #addSchemaTypes(key: number | string | undefined, text: string): void {
     const schema = this.#decoder.schemaOf('value')
     if (key === undefined || schema === null || 'reason' in schema.decoder) return
     if (this.#decoder.mayBeWindowed('value')) return
+    if (schema.decoder.schema.type === 'AVRO') {
+      this.#countAvroValue(key)
+      return this.#findAvroTypes(key, schema.decoder.schema).prepare(text)
+    }
     const messageName = schema.decoder.codec.messageNameOf?.(schema.payload.bytes) ?? null
     const addedNames = this.#addedMessages.get(key)
     if (addedNames?.has(messageName)) return
@@ -225,9 +241,26 @@ export class RecordLineWriter {
     this.#addedMessages.set(key, new Set(addedNames).add(messageName))
   }
 
-  #addAvroSchema(schema: AvroSchema): void {
-    if (!this.#addedTypes.has(schema)) addAvroFileFields(this.#options.content.shape, schema)
-    this.#addedTypes.add(schema)
+  #findAvroTypes(key: number | string | AvroSchema, schema: SchemaText | AvroSchema): AvroTypes {
+    const knownTypes = this.#avroTypes.get(key)
+    if (knownTypes !== undefined) return knownTypes
+    if (this.#avroTypes.size >= MAX_OPEN_SCHEMAS) this.#forgetSchemas()
+    const types = new AvroTypes(this.#options.content.shape, schema)
+    this.#avroTypes.set(key, types)
+    return types
+  }
+
+  #forgetSchemas(): void {
+    this.completeTypes()
+    this.#avroTypes.clear()
+    this.#connectTypes.clear()
+  }
+
+  #countAvroValue(key: number | string): void {
+    const { avroCounts = [] } = this.#options.content
+    const counted = avroCounts.find((each) => each.key === key)
+    if (counted !== undefined) counted.recordCount += 1
+    else if (avroCounts.length < MAX_COUNTED_SCHEMAS) avroCounts.push({ key, recordCount: 1 })
   }
 
   #append(linePrefix: string, value: Buffer | null): void {

@@ -116,7 +116,7 @@ export async function resolveTables(
             requirements: {
               conditions: [],
               fields: tableReference.requirements.fields,
-              names: tableReference.requirements.names,
+              paths: tableReference.requirements.paths,
             },
           },
     )

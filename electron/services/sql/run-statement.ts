@@ -7,19 +7,21 @@ import { systemRuntime } from '#broker'
 import { warnOfRoundedColumnsSql } from '#broker/ecosystem/parquet'
 import { approximate, type Caveat, incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import { quoteIdentifier, quoteStringLiteral, type SqlSpan } from '#contract/logic/sql/sql-text'
+import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import type { SqlResult, SqlRow } from '#contract/sql'
+import { declareShortNames } from './declare-names.ts'
 import { DuckDbSession, restrictFileAccessSql } from './duckdb-session.ts'
 import { editText } from './edited-text.ts'
 import type { RowSource, RunCall, TopicSource } from './engine-contract.ts'
 import { warnOfIgnoredZones } from './ignored-zones.ts'
 import { loadFile } from './load-file.ts'
 import { type LoadedTable, type LoadTopicOptions, loadTopic, type TopicReader } from './load-topic.ts'
-import { bindParameters } from './parse-statement.ts'
-import { isUnknownName, OVER_LIMIT_MESSAGE, statementError } from './sql-errors.ts'
+import { NodeTokens } from './node-tokens.ts'
+import { bindParameters, parseToSyntaxTree } from './parse-statement.ts'
+import { OVER_LIMIT_MESSAGE, statementError } from './sql-errors.ts'
 import { selectRows } from './stored-result.ts'
 import { concernsStatement } from './topic-content.ts'
-import { listWrappedColumns, listWrappedNames } from './wrapped-columns.ts'
+import { listWrappedNames } from './wrapped-columns.ts'
 
 /** More threads could exceed the memory limit, because each DuckDB thread has its own buffers. */
 const MAX_THREADS = 4
@@ -148,23 +150,6 @@ function loadRows({ columns, rows, caveats }: RowSource, file: string): LoadedTa
   }
 }
 
-/** Returns the statements that add the wrapped paths of `text` to the views, and the edits that make each path one name. */
-function widenViews(tables: ReadonlyMap<string, LoadedTable>, text: string) {
-  const edits = new Map<number, SqlSpan>()
-  const views = [...tables].flatMap(([view, { select, shape }]) => {
-    const columns = new Map<string, string>()
-    for (const { name, source, start, end } of shape === undefined ? [] : listWrappedColumns(shape, text)) {
-      columns.set(name.toLowerCase(), `${source} AS ${quoteIdentifier(name)}`)
-      if (name.includes('.') && ![...edits.values()].some((edit) => edit.start < end && start < edit.end))
-        edits.set(start, { start, end, text: quoteIdentifier(name) })
-    }
-    return columns.size === 0
-      ? []
-      : `CREATE OR REPLACE TEMP VIEW ${view} AS SELECT ${[...columns.values()].join(', ')}, * ${select}`
-  })
-  return { views, edits: [...edits.values()] }
-}
-
 async function execute(
   call: RunCall,
   tables: ReadonlyMap<string, LoadedTable>,
@@ -172,15 +157,10 @@ async function execute(
 ): Promise<Pick<SqlResult, 'columns' | 'rowCount' | 'isTruncated' | 'caveats'>> {
   const { resultRows, timeoutMs, diskBytes } = call.limits
   const { clock } = systemRuntime
-  let userStatement = editText(bindParameters(call.statement), call.edits)
-  const toCreation = () => {
-    const end = userStatement.text.length
-    return editText(userStatement, [
-      { start: 0, end: 0, text: 'CREATE TABLE result AS FROM (' },
-      { start: end, end, text: `\n) LIMIT ${resultRows + 1}` },
-    ])
-  }
-  let statement = toCreation()
+  const written = editText(bindParameters(call.statement), call.edits)
+  const tree = (await parseToSyntaxTree(written.text, { session, signal })).statements?.[0]?.node ?? {}
+  /** The text that the position of an error refers to. */
+  let statement = written
   const limitController = new AbortController()
   const timerCancellers = [
     clock.after(timeoutMs, () =>
@@ -205,30 +185,34 @@ async function execute(
         await connection.run(
           `SET errors_as_json = true; ${restrictFileAccessSql([call.filesFolder, ...new Set(folders)])}`,
         )
-        const reader = await connection.runAndReadAll(statement.text).catch(async (error: unknown) => {
-          const { views, edits } = widenViews(tables, userStatement.text)
-          if (!isUnknownName(error) || views.length === 0) throw error
-          userStatement = editText(userStatement, edits)
-          statement = toCreation()
-          for (const view of views) await connection.run(view)
-          return connection.runAndReadAll(statement.text)
-        })
+        const declared = await declareShortNames(written, { connection, tables, tree })
+        const { text } = declared.statement
+        statement = editText(declared.statement, [
+          { start: 0, end: 0, text: 'CREATE TABLE result AS FROM (' },
+          { start: text.length, end: text.length, text: `\n) LIMIT ${resultRows + 1}` },
+        ])
+        const reader = await connection.runAndReadAll(statement.text)
         const storedRowCount = Number(reader.getRows()[0]?.[0])
         const columns = (await connection.runAndReadAll('DESCRIBE result'))
           .getRows()
           .map(([name, type]) => ({ name: String(name), type: String(type) }))
         const rowCount = Math.min(storedRowCount, resultRows)
         onFirstRows(await selectRows(connection, { columns, rowCount, offset: 0 }))
-        const query = `FROM (${userStatement.text}\n) LIMIT ${resultRows}`
+        const query = `FROM (${text}\n) LIMIT ${resultRows}`
         const isTruncated = storedRowCount > resultRows
         const cut = incomplete('limited', `The result was truncated at the limit of ${rowCount} rows.`)
-        const caveats = [...(await warnOfIgnoredZones(connection, query)), ...(isTruncated ? [cut] : [])]
+        const caveats = [
+          ...declared.caveats,
+          ...(await warnOfIgnoredZones(connection, query)),
+          ...(isTruncated ? [cut] : []),
+        ]
         return { columns, rowCount, isTruncated, caveats }
       },
     )
   } catch (error) {
     throw statementError(error, statement, {
       ...call,
+      findOperands: (offset) => new NodeTokens(written).findOperands(tree, offset),
       columnNames: [...tables.values()].flatMap(({ columnNames, shape }) => [
         ...columnNames,
         ...(shape === undefined ? [] : listWrappedNames(shape)),

@@ -24,11 +24,10 @@ const MAX_DECLARED_FIELDS = 2_000
 
 /**
  * Adds the fields of `schema` to `shape`. `messageName` is the full name of a Protobuf message, or null for the first
- * message. Does nothing for a JSON Schema, because its column types are inferred from the values.
+ * message. Does nothing for Avro, which has `AvroTypes`, or for a JSON Schema, whose column types are inferred from the values.
  */
 export function addSchemaFields(shape: Shape, schema: SchemaText, messageName: string | null): void {
-  if (schema.type === 'AVRO') addAvroRecord(shape, parseAvroSchema(schema))
-  else if (schema.type === 'PROTOBUF')
+  if (schema.type === 'PROTOBUF')
     addProtobufFields(shape, parseProtoFile(schema.text, schema.references).types, messageName)
 }
 
@@ -37,13 +36,58 @@ export function addProtoFileFields(shape: Shape, { files, message }: ProtoSchema
   addProtobufFields(shape, parseProtoFiles(files), message)
 }
 
-/** Adds the fields of an Avro schema without an id. @throws InvalidSchemaError. */
-export function addAvroFileFields(shape: Shape, { avroFiles, message }: AvroSchema): void {
-  addAvroRecord(shape, chooseAvroType(avroFiles, message).type)
-}
+/** The key of `{"com.shop.Deposited": …}`. The name of an Avro type needs no escapes. */
+const FIRST_NAME = /^\{"([\w.]*)"/
 
-function addAvroRecord(shape: Shape, type: AvroType): void {
-  if (type.kind === 'record' && !type.isVariableDecimal) addAvroFields(shape, type, [])
+/** Adds the types of one Avro schema to the shape of a topic. */
+export class AvroTypes {
+  readonly #shape: Shape
+  readonly #type: AvroType
+  /** The event types of a union that no value has had yet. Like any field, an event type gets a column with its first value. */
+  readonly #unseenBranches = new Map<string, AvroType>()
+
+  /** @throws InvalidSchemaError. */
+  constructor(shape: Shape, schema: SchemaText | AvroSchema) {
+    this.#shape = shape
+    this.#type =
+      'avroFiles' in schema ? chooseAvroType(schema.avroFiles, schema.message).type : parseAvroSchema(schema)
+    const branches = this.#type.kind === 'union' && hasWrappers(this.#type) ? this.#type.branches : []
+    for (const branch of branches)
+      if (branch.kind !== 'null') this.#unseenBranches.set(nameOfType(branch), branch)
+    if (branches.length === 0) this.#addRecord()
+  }
+
+  /** Call this method before the text of a value is scanned. */
+  prepare(text: string): void {
+    if (this.#unseenBranches.size > 0) this.#addBranch(FIRST_NAME.exec(text)?.[1] ?? '')
+  }
+
+  /** For a topic without values. */
+  addAllBranches(): void {
+    for (const name of this.#unseenBranches.keys()) this.#addBranch(name)
+  }
+
+  /** Call this method after the last value. Only the values show how deep a recursive record goes, and which keys a map has. */
+  complete(): void {
+    const type = this.#type
+    if (type.kind === 'map') for (const field of this.#shape.fields) addAvroFields(field, type.values, [type])
+    else if (type.kind !== 'union' || !hasWrappers(type)) this.#addRecord()
+    else
+      for (const branch of type.branches)
+        addAvroFields(this.#shape.fields.find(({ name }) => name === nameOfType(branch)) ?? null, branch, [])
+  }
+
+  #addRecord(): void {
+    const type = this.#type
+    for (const branch of type.kind === 'union' ? type.branches : [type])
+      if (branch.kind === 'record' && !branch.isVariableDecimal) addAvroFields(this.#shape, branch, [])
+  }
+
+  #addBranch(name: string): void {
+    const branch = this.#unseenBranches.get(name)
+    if (branch !== undefined) addAvroFields(findOrAddField(this.#shape, name), branch, [])
+    this.#unseenBranches.delete(name)
+  }
 }
 
 /** Adds the fields of the latest version of a subject. Does nothing if the subject or the registry is not available. */
@@ -52,6 +96,7 @@ export async function addSubjectFields(shape: Shape, subject: string, schemas: S
   const decoder = id === null ? null : await schemas.load(id)
   if (decoder === null || 'reason' in decoder) return
   if (decoder.schema.type === 'JSON') addJsonSchemaFields(shape, parseExactJson(decoder.schema.text), 0)
+  else if (decoder.schema.type === 'AVRO') new AvroTypes(shape, decoder.schema).addAllBranches()
   else addSchemaFields(shape, decoder.schema, null)
 }
 
@@ -122,7 +167,7 @@ function addDecimalType(
   if (precision !== null) shape.declaredDigits = Math.max(shape.declaredDigits ?? 0, precision - scale)
 }
 
-/** Adds the decimals and times of the `payload` field of a Connect envelope. */
+/** Adds the decimals and times of the `payload` field of a Connect envelope. Call it again after the last value. */
 export function addConnectFields(shape: Shape, type: ConnectType): void {
   findOrAddField(shape, 'schema') // keeps the order of the columns
   addConnectType(findOrAddField(shape, 'payload'), type, 1)
@@ -136,6 +181,9 @@ function addConnectType(shape: Shape | null, type: ConnectType, depth: number): 
   } else if (type.kind === 'array') addConnectType(markAsCollection(shape, false), type.items, depth + 1)
   else if (type.kind === 'time') shape.kinds |= TIME_KINDS[type.time.kind]
   else if (type.kind !== 'map') addDecimalType(shape, type.kind === 'decimal' ? type : VARIABLE_DECIMAL)
+  // The keys of a map are the fields of a struct here, so only the values show them.
+  else if (type.values !== null)
+    for (const field of shape.fields) addConnectType(field, type.values, depth + 1)
 }
 
 function markAsCollection(shape: Shape, isMap: boolean): Shape {
@@ -145,8 +193,9 @@ function markAsCollection(shape: Shape, isMap: boolean): Shape {
 }
 
 function addAvroFields(shape: Shape | null, type: AvroType, parents: readonly AvroType[]): void {
-  if (shape === null || type.kind === 'null' || parents.includes(type) || parents.length >= MAX_TYPED_DEPTH)
-    return
+  if (shape === null || type.kind === 'null' || parents.length >= MAX_TYPED_DEPTH) return
+  // A record inside itself goes as deep as the values do.
+  if (parents.includes(type) && shape.kinds === 0) return
   const nestedParents = [...parents, type]
   const logicalType = 'logical' in type ? type.logical : undefined
   if (type.kind === 'record' && type.isVariableDecimal) addDecimalType(shape, VARIABLE_DECIMAL)
@@ -155,6 +204,7 @@ function addAvroFields(shape: Shape | null, type: AvroType, parents: readonly Av
     for (const field of type.fields)
       addAvroFields(findOrAddField(shape, field.name, MAX_DECLARED_FIELDS), field.type, nestedParents)
   } else if (type.kind === 'union') {
+    if (hasWrappers(type)) shape.kinds |= Kind.object
     for (const branch of type.branches.filter(({ kind }) => kind !== 'null'))
       addAvroFields(hasWrappers(type) ? findOrAddField(shape, nameOfType(branch)) : shape, branch, parents)
   } else if (type.kind === 'array') addAvroFields(markAsCollection(shape, false), type.items, nestedParents)

@@ -1,6 +1,13 @@
 /** The column types of inferred shapes. */
 
-import { emptyShape, Kind, NUMBER_KINDS, numberTypeOf, type Shape } from '#broker/serde/json-text/shape'
+import {
+  emptyShape,
+  Kind,
+  NUMBER_KINDS,
+  numberTypeOf,
+  type Shape,
+  widenPrecision,
+} from '#broker/serde/json-text/shape'
 import { approximate, type Caveat } from '#contract/caveat'
 import { quoteIdentifier } from '#contract/logic/sql/sql-text'
 
@@ -70,6 +77,20 @@ export function sqlTypeOf(shape: Shape, purpose: 'column' | 'reading' = 'column'
   }
   const type = shape.kinds & NUMBER_KINDS ? numberType(shape) : nonNumericScalarType(shape)
   return purpose === 'reading' && /^(DECIMAL|DATE|TIMESTAMP)/.test(type) ? 'VARCHAR' : type
+}
+
+/** Returns the type of one column with the values of all these fields, or null if one has objects or lists. */
+export function commonTypeOf(
+  shapes: readonly Shape[],
+): { readonly shape: Shape; readonly type: string } | null {
+  const shape = emptyShape()
+  for (const { kinds, digits, scale, declaredDigits } of shapes) {
+    shape.kinds |= kinds
+    widenPrecision(shape, digits, scale)
+    if (declaredDigits !== undefined)
+      shape.declaredDigits = Math.max(shape.declaredDigits ?? 0, declaredDigits)
+  }
+  return shape.kinds & (Kind.object | Kind.list) ? null : { shape, type: sqlTypeOf(shape) }
 }
 
 export function structTypeOf({ fields }: Shape, purpose: 'column' | 'reading'): string {

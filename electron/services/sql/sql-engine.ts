@@ -19,7 +19,7 @@ import { chooseReadStrategy, rangesAfterSnapshot, sampleContent, type TopicReade
 import { bindParameters, parseStatement } from './parse-statement.ts'
 import { planScan } from './plan-scan.ts'
 import { planProduce, produceQueryRows } from './produce-query-rows.ts'
-import { findSnapshot } from './read-names.ts'
+import { findSnapshot } from './read-paths.ts'
 import { runStatement } from './run-statement.ts'
 import { SnapshotStore } from './snapshot-store.ts'
 import { withSqlErrors } from './sql-errors.ts'
@@ -209,6 +209,7 @@ export class SqlEngine {
       masker: source.address.masking === undefined ? null : new Masker(source.address.masking),
       client: this.#clients.clientFor(source.address),
       schemas: schemas && report ? waitForSchemas(schemas, { signal, onWait }) : schemas,
+      impatientSchemas: schemas,
     }
   }
 

@@ -9,6 +9,7 @@ import { findNearestName } from '#contract/logic/text/nearest-name'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
 import { byteToCharOffset, type EditedText } from './edited-text.ts'
+import type { SyntaxNode } from './syntax-tree.ts'
 
 const MAX_MESSAGE_LENGTH = 600
 const MAX_TOPIC_NAME_LENGTH = 249
@@ -106,12 +107,7 @@ const DuckDbError = z.object({
 
 /** DuckDB's words for a sum, arithmetic or a comparison with a number, if one side is text. */
 const TEXT_AS_NUMBER =
-  /^No function matches [^']*'(?:sum|avg|round|[-+*/])\([^)]*VARCHAR|^Cannot compare values of type VARCHAR and type (?:INTEGER|BIGINT|DECIMAL|DOUBLE)/
-
-/** True if DuckDB has refused a statement while it looked up its names, and so before it ran. */
-export function isUnknownName(error: unknown): boolean {
-  return describeError(error).includes('"exception_type":"Binder"')
-}
+  /^No function matches [^']*'(?:sum|avg|round|[-+*/])\([^)]*VARCHAR|^Cannot compare values of type (?:VARCHAR and type (?:INTEGER|BIGINT|DECIMAL|DOUBLE)|(?:INTEGER|BIGINT|DECIMAL|DOUBLE)\S* and type VARCHAR)/
 
 /** Converts a DuckDB error that has the `errors_as_json` format to an `AppError`. Returns other errors unchanged. */
 export function statementError(
@@ -121,10 +117,13 @@ export function statementError(
     filesFolder,
     columnNames,
     caveats,
+    findOperands,
   }: {
     readonly filesFolder: string
     readonly columnNames: readonly string[]
     readonly caveats: readonly Caveat[]
+    /** Takes a position in the user's text. */
+    readonly findOperands: (offset: number) => readonly SyntaxNode[]
   },
 ): unknown {
   const json = /\{"exception_type".*/s.exec(describeError(error))?.[0]
@@ -146,23 +145,44 @@ export function statementError(
     message = `Queries can only read files in ${filesFolder}. Copy the file to this folder.`
   if (parsed.error_subtype === 'COLUMN_NOT_FOUND' && name !== undefined && candidates)
     message = `The column ${name} does not exist.${suggestColumn(name, [...candidates.split(','), ...columnNames]) || ' A topic has only the columns that its records have.'}`
+  if (
+    parsed.error_subtype === 'COLUMN_NOT_FOUND' ||
+    table !== undefined ||
+    message.startsWith('Could not find key')
+  )
+    for (const caveat of caveats)
+      if (caveat.code === 'default') message = `${asSentence(message)} ${caveat.message}`
+  const offset =
+    position === undefined
+      ? null
+      : statement.originalOffset(byteToCharOffset(statement.text, Number(position)))
+  const isTextAsNumber = TEXT_AS_NUMBER.test(message)
+  const textPath =
+    isTextAsNumber && offset !== null ? findTextOperand(message, findOperands(offset)) : undefined
   // A failed query shows no caveats, but this one explains why a column is text.
   const needsStruct = message.includes('not a struct')
+  const isAboutOperand = (path: readonly string[] | undefined) =>
+    path !== undefined &&
+    (textPath === undefined || textPath.at(-1)?.toLowerCase() === path.at(-1)?.toLowerCase())
   const textCaveat =
     (needsStruct || /VARCHAR|Could not convert string/.test(message)) &&
-    caveats.find(({ data }) => (needsStruct ? data?.hasObjects : data?.textColumn !== undefined))
-  if (textCaveat || TEXT_AS_NUMBER.test(message))
+    caveats.find(({ data }) => (needsStruct ? data?.hasObjects : isAboutOperand(data?.textColumn)))
+  if (textCaveat || isTextAsNumber)
     message = asSentence(message.replace(/ You might need to add.*| - an explicit cast is required/, ''))
   if (textCaveat) message += ` ${textCaveat.message}${needsStruct ? ' Read its fields with ->>.' : ''}`
-  if (TEXT_AS_NUMBER.test(message) && (!textCaveat || textCaveat.code === 'converted'))
-    message += ' The value is text. If it holds numbers, cast it, as in TRY_CAST(price AS DECIMAL(18, 2)).'
+  if (isTextAsNumber && (!textCaveat || textCaveat.code === 'converted'))
+    message += ` The value is text. If it holds numbers, cast it, as in TRY_CAST(${textPath?.map(quoteIfNeeded).join('.') ?? '…'} AS DECIMAL(18, 2)).`
   const detail = {
-    ...(position !== undefined && {
-      offset: statement.originalOffset(byteToCharOffset(statement.text, Number(position))),
-    }),
+    ...(offset !== null && { offset }),
     ...(isInOtherTable && { table, missingColumn: column }),
   }
   return new AppError('invalid-input', message, { detail, cause: error })
+}
+
+/** Returns the names of the operand that is text, if it is a column. The message has the types of the operands in their order. */
+function findTextOperand(message: string, operands: readonly SyntaxNode[]): readonly string[] | undefined {
+  const isFirst = /^Cannot compare values of type VARCHAR|^[^(]*\(VARCHAR/.test(message)
+  return operands[isFirst ? 0 : 1]?.column_names
 }
 
 export const OVER_LIMIT_MESSAGE =
@@ -193,8 +213,12 @@ export function suggestName(name: string, names: readonly string[]): string {
   return nearestName === null ? '' : ` Did you mean ${nearestName}?`
 }
 
-/** A column such as `@l` works only in double quotes. */
 function suggestColumn(name: string, names: readonly string[]): string {
   const column = findNearestName(name, names)
-  return column === null ? '' : ` Did you mean ${/\W/.test(column) ? quoteIdentifier(column) : column}?`
+  return column === null ? '' : ` Did you mean ${quoteIfNeeded(column)}?`
+}
+
+/** A column such as `@l` works only in double quotes. */
+function quoteIfNeeded(name: string): string {
+  return /\W/.test(name) ? quoteIdentifier(name) : name
 }

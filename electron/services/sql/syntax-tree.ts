@@ -1,6 +1,6 @@
 /** Finds tables and their conditions in the syntax tree of DuckDB's `json_serialize_sql`. */
 
-import { RECORD_COLUMNS, type ReadNames } from './topic-content.ts'
+import { RECORD_COLUMNS, type ReadPaths } from './topic-content.ts'
 
 /** A node of the syntax tree. Only the properties that Loupe reads are declared. */
 export interface SyntaxNode {
@@ -27,7 +27,25 @@ export interface SyntaxNode {
   readonly where_clause?: SyntaxNode | null
   readonly group_sets?: readonly unknown[]
   readonly aggregate_handling?: string
-  readonly query?: unknown
+  readonly query?: SyntaxNode
+  readonly query_node?: SyntaxNode
+  readonly subquery?: { readonly node: SyntaxNode }
+  /** The names of the columns of a CTE. */
+  readonly aliases?: readonly string[]
+  readonly setop_type?: string
+  readonly join_type?: string
+  /** The parts of PIVOT. */
+  readonly source?: SyntaxNode
+  readonly groups?: readonly string[]
+  /** The parts of a star. */
+  readonly relation_name?: string
+  readonly exclude_list?: readonly string[]
+  readonly qualified_exclude_list?: readonly { readonly table: string; readonly column: string }[]
+  readonly replace_list?: readonly { readonly key: string }[]
+  readonly rename_list?: readonly unknown[]
+  /** The parts of an item of ORDER BY. */
+  readonly expression?: SyntaxNode
+  readonly null_order?: string
   readonly having?: unknown
   readonly qualify?: unknown
   readonly sample?: unknown
@@ -41,6 +59,7 @@ export interface SyntaxNode {
   /** The two sides of `->`. */
   readonly lhs?: SyntaxNode
   readonly expr?: SyntaxNode
+  readonly syntax_type?: string
   readonly input?: SyntaxNode
   readonly lower?: SyntaxNode
   readonly upper?: SyntaxNode
@@ -49,6 +68,13 @@ export interface SyntaxNode {
   readonly child?: SyntaxNode
   readonly type_expr?: { readonly type_name?: string }
   readonly literal?: { readonly kind: string; readonly text?: string }
+}
+
+export interface SerializedSql {
+  readonly error_type?: string
+  readonly error_message?: string
+  readonly position?: string
+  readonly statements?: readonly { readonly node: SyntaxNode }[]
 }
 
 export type Operator = 'in' | '<' | '<=' | '>' | '>='
@@ -74,7 +100,7 @@ const OPERATORS_BY_COMPARISON = new Map<unknown, readonly [Operator, Operator]>(
   ['COMPARE_GREATERTHANOREQUALTO', ['>=', '<=']],
 ])
 
-function childrenOf(node: object): SyntaxNode[] {
+export function childrenOf(node: object): SyntaxNode[] {
   return Object.values(node).filter(
     (value: unknown): value is SyntaxNode => typeof value === 'object' && value !== null,
   )
@@ -86,6 +112,24 @@ export function allNodes(node: object): SyntaxNode[] {
 
 export function argumentsOf(call: SyntaxNode | undefined): SyntaxNode[] {
   return call?.arguments?.map(({ expression }) => expression) ?? []
+}
+
+/** Returns the operands of a comparison or a call, which DuckDB converts to one type. */
+export function listOperands(node: SyntaxNode): SyntaxNode[] {
+  const { left, right, input, lower, upper, children = [] } = node
+  return [left, right, input, lower, upper, ...children, ...argumentsOf(node)].flatMap((each) => each ?? [])
+}
+
+/** Returns the names of a column, also of that before a chained call. Any other node has none. */
+export function columnPathOf(node: SyntaxNode): readonly string[] {
+  const chainedColumn = node.function_name === undefined ? [] : node.qualified_name?.path?.slice(0, -1)
+  return node.column_names ?? chainedColumn ?? []
+}
+
+/** Reads the result of `json_serialize_sql`. DuckDB reports an unknown location as 2^64 - 1, which JavaScript would round. */
+export function readSerializedSql(json: string): SerializedSql {
+  // safe: the DuckDB version is pinned, and tests cover each property
+  return JSON.parse(json.replace(/"query_location":\d{20}/g, '"query_location":0')) as SerializedSql
 }
 
 /** Returns the lower-case name of an argument such as `header = true` or `header := true`. */
@@ -117,8 +161,7 @@ export function usedValueFields(root: SyntaxNode): string[] | null {
   const aliases = tableNodes(root).map(aliasOf)
   const fields = new Set<string>()
   for (const node of allNodes(root)) {
-    const chainedColumn = node.function_name === undefined ? [] : node.qualified_name?.path?.slice(0, -1)
-    const path = (node.column_names ?? chainedColumn ?? []).map((name) => name.toLowerCase())
+    const path = columnPathOf(node).map((name) => name.toLowerCase())
     const usesWholeRow = aliases.includes(path.at(-1) ?? '')
     const usesPositions = node.class === 'POSITIONAL_REFERENCE' || Boolean(node.column_name_alias?.length)
     if (
@@ -135,16 +178,13 @@ export function usedValueFields(root: SyntaxNode): string[] | null {
   return [...fields]
 }
 
-/** Returns the names in all paths of a statement whose `usedValueFields` are known. */
-export function listReadNames(root: SyntaxNode): ReadNames {
-  const [whole, outer] = [new Set<string>(), new Set<string>()]
-  for (const node of allNodes(root)) {
-    const chainedColumn = node.function_name === undefined ? [] : node.qualified_name?.path?.slice(0, -1)
-    const path = node.column_names ?? chainedColumn ?? []
-    for (const name of [...path.slice(-1), ...(node.using_columns ?? [])]) whole.add(name.toLowerCase())
-    for (const name of path.slice(0, -1)) (name.startsWith('_') ? whole : outer).add(name.toLowerCase())
-  }
-  return { whole: [...whole], outer: [...outer] }
+/** Returns the lower-case paths of a statement. A path can start with the alias of a table. */
+export function listReadPaths(root: SyntaxNode): ReadPaths {
+  const paths = allNodes(root)
+    .flatMap((node) => [columnPathOf(node), ...(node.using_columns ?? []).map((name) => [name])])
+    .filter((path) => path.length > 0)
+    .map((path) => path.map((name) => name.toLowerCase()))
+  return [...new Map(paths.map((path) => [JSON.stringify(path), path])).values()]
 }
 
 /** Returns the WHERE conditions that test a record metadata column, such as `_key` or `_offset`. */

@@ -4,6 +4,7 @@
  */
 
 import { countOf } from '#broker/base/count-of'
+import type { FieldSelection } from '#broker/serde/field-selection'
 import { emptyShape, type Shape } from '#broker/serde/json-text/shape'
 import { approximate, type Caveat, incomplete } from '#contract/caveat'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
@@ -28,17 +29,16 @@ export interface TopicContent {
   wasRegistryFailing: boolean
   /** True if the table has the `SIZE_COLUMNS`. */
   hasSizes?: boolean
-  /** Set if only the fields with these names were read. */
-  readonly readNames?: ReadNames | undefined
+  /** Set if only the fields that these paths need were read. */
+  readonly readPaths?: ReadPaths | undefined
+  /** The number of values by the id of their Avro schema. Absent up to version 0.6.0, which also missed some declared types. */
+  readonly avroCounts?: { readonly key: number | string; recordCount: number }[]
   /** The columns in which masking has hidden a value. Absent in a snapshot of version 0.4.0. */
   readonly maskedColumns?: string[]
 }
 
-/** Lower-case names, also those of `_key` and `_headers`. `outer` has those that only lead to others, as `data` in `data.total`. */
-export interface ReadNames {
-  readonly whole: readonly string[]
-  readonly outer: readonly string[]
-}
+/** The lower-case paths in a statement, also those of `_key` and `_headers`. */
+export type ReadPaths = readonly (readonly string[])[]
 
 const MAX_TYPE_CONFLICT_WARNINGS = 10
 
@@ -75,6 +75,7 @@ export function emptyContent(): TopicContent {
     textCount: 0,
     integerCounts: { key: 0, value: 0 },
     maskedColumns: [],
+    avroCounts: [],
     undecoded: { key: { count: 0, first: null }, value: { count: 0, first: null } },
     wasRegistryFailing: false,
   }
@@ -103,21 +104,19 @@ export function columnsOf({
   return [...fields, ...(hasValueColumn ? [valueColumn] : []), ...bytesColumns, ...recordColumns]
 }
 
-/**
- * Returns a query that reads an NDJSON file. The query converts only the value fields listed in `fields`, or all fields
- * if `fields` is null.
- */
+/** Returns a query that reads an NDJSON file. It converts only the selected fields of the value, or all without a selection. */
 export function buildReadNdjsonSql(
   content: TopicContent,
   { file, lineSizeLimitBytes }: { readonly file: string; readonly lineSizeLimitBytes: number },
-  fields: readonly string[] | null,
+  selection: FieldSelection | null,
 ): string {
   const allColumns = columnsOf(content)
-  const names = fields && addWrapperNames(content.shape, fields)
-  const isUsed = (_: unknown, index: number) =>
-    names === null ||
-    index >= content.shape.fields.length ||
-    names.includes(allColumns[index]?.name.toLowerCase() ?? '')
+  const isUsed = (_: unknown, index: number) => {
+    const name = content.shape.fields[index]?.name
+    // A selection keeps the schema of an envelope only as the sign of one.
+    if (name === 'schema') return selection?.names.needsSchema !== false
+    return name === undefined || selection?.useOf(name) !== null
+  }
   const columns = allColumns
     .filter(isUsed)
     .map(({ name, type, source }) => `CAST(${source} AS ${type}) AS ${quoteIdentifier(name)}`)

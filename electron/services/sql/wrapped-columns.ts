@@ -1,19 +1,15 @@
 /**
  * Gives a path in SQL the meaning that it has in a filter (`value-view.ts`): it passes Connect's envelope, the row of a change
- * event, a union and JSON in a string, and it takes names with dots and Protobuf's declared names. This applies only if the
- * statement is invalid without it, so it changes neither `SELECT *` nor what another name means. A list stays a list.
+ * event, a union and JSON in a string, and it takes names with dots and Protobuf's declared names. Such a path is a short name.
+ * A list stays a list. `declare-names.ts` decides where a statement means a short name.
  */
-import { Kind, type Shape } from '#broker/serde/json-text/shape'
+import { emptyShape, Kind, type Shape } from '#broker/serde/json-text/shape'
 import { BRANCH_NAME } from '#contract/logic/records/wrappers'
-import { quoteIdentifier, quoteStringLiteral, type SqlSpan, tokenizeSql } from '#contract/logic/sql/sql-text'
-import { sqlTypeOf } from './shape.ts'
+import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
+import { readJsonPathSql } from './json-path-sql.ts'
+import { commonTypeOf, sqlTypeOf } from './shape.ts'
 
-/** A path of a statement that is no stored column. */
-export interface WrappedColumn extends Pick<SqlSpan, 'start' | 'end'> {
-  readonly name: string
-  /** An expression of the stored columns. */
-  readonly source: string
-}
+const TEXT_SHAPE: Shape = { ...emptyShape(), kinds: Kind.text }
 
 /** A field, and its expression. That of the record is empty. */
 interface Place {
@@ -21,71 +17,54 @@ interface Place {
   readonly sql: string
 }
 
-/** Returns the paths in a statement that need an expression. A path can follow the alias of its table. */
-export function listWrappedColumns(shape: Shape, statement: string): WrappedColumn[] {
-  return listChains(statement).flatMap((chain) => {
-    for (const tokens of [chain, chain.slice(1)]) {
-      const path = tokens.map(({ text }) => text.replace(/^"(.*)"$/s, '$1').replaceAll('""', '"'))
-      const source = path.length === 0 ? null : follow({ shape, sql: '' }, path)
-      if (source === null) continue
-      const isStored = source.toLowerCase() === path.map(quoteIdentifier).join('.').toLowerCase()
-      return isStored
-        ? []
-        : { name: path.join('.'), source, start: tokens[0]?.start ?? 0, end: tokens.at(-1)?.end ?? 0 }
-    }
-    return []
-  })
+/** The value at the end of a path. */
+interface Source extends Place {
+  /** True if the path leads into a string. */
+  readonly isInText: boolean
+}
+
+/** Returns the expression of a short name over the stored columns. Returns null for a stored path, and for an unknown one. */
+export function findShortSource(shape: Shape, path: readonly string[]): Omit<Source, 'shape'> | null {
+  const source = follow({ shape, sql: '' }, path)
+  return source?.sql.toLowerCase() === path.map(quoteIdentifier).join('.').toLowerCase() ? null : source
 }
 
 /** Returns the names that the records table shows for the data inside the wrappers. */
 export function listWrappedNames(shape: Shape): string[] {
   const payload = findPayload({ shape, sql: '' })
-  const layers = [...(payload ? [payload] : []), ...listRows(payload ?? { shape, sql: '' })]
+  const data = payload ?? { shape, sql: '' }
+  const layers = [...(payload ? [payload] : []), ...listRows(data), ...listBranches(data)]
   return [...new Set(layers.flatMap((layer) => layer.shape.fields.map(({ name }) => name)))]
 }
 
-/** Returns the stored columns that a statement with these lower-case names can need. */
+/** Returns the stored columns that a statement with these lower-case names can use. Notes about other columns do not concern it. */
 export function addWrapperNames(shape: Shape, names: readonly string[]): readonly string[] {
   const keys = names.map(toKey)
   const isNamed = (name: string) =>
     keys.includes(toKey(name.split('.')[0] ?? '')) || keys.includes(toKey(name))
   const columns = shape.fields.map(({ name }) => name.toLowerCase()).filter(isNamed)
-  return [
-    ...names,
-    ...columns,
-    ...(listWrappedNames(shape).some(isNamed) ? ['payload', 'op', 'before', 'after'] : []),
-  ]
+  const branches = listBranches({ shape, sql: '' }).map((branch) => branch.shape.name.toLowerCase())
+  const wrappers = listWrappedNames(shape).some(isNamed)
+    ? ['payload', 'op', 'before', 'after', ...branches]
+    : []
+  return [...names, ...columns, ...wrappers]
 }
 
-/** Returns the runs of names with dots between them, without the name of a function. */
-function listChains(statement: string): SqlSpan[][] {
-  const tokens = tokenizeSql(statement)
-  const chains: SqlSpan[][] = []
-  for (const [index, token] of tokens.entries()) {
-    if (!/^["\p{L}_]/u.test(token.text) || tokens[index + 1]?.text === '(') continue
-    const continues = tokens[index - 1]?.text === '.' && chains.at(-1)?.at(-1) === tokens[index - 2]
-    if (continues) chains.at(-1)?.push(token)
-    else chains.push([token])
-  }
-  return chains
-}
-
-/** Returns the expression of a path, or null. Of two fields with one name, the outer one counts, as in a filter. */
-function follow(place: Place, path: readonly string[]): string | null {
+/** Of two fields with one name, the outer one counts, as in a filter. */
+function follow(place: Place, path: readonly string[]): Source | null {
   const { shape, sql } = place
   const [name] = path
+  if (name === undefined) return { ...place, isInText: false }
   const type = sql === '' ? 'STRUCT' : sqlTypeOf(shape)
-  const isStruct = type.startsWith('STRUCT') && shape.kinds !== Kind.list
-  const branches =
-    isStruct && sql !== '' && shape.fields.every((field) => BRANCH_NAME.test(field.name)) ? shape.fields : []
-  if (name === undefined) return sql
-  if (type === 'VARCHAR' || type === 'JSON') {
-    const jsonPath = `$.${path.map((each) => JSON.stringify(each)).join('.')}`
-    return `CASE WHEN json_valid(${sql}) THEN json_extract_string(${sql}, ${quoteStringLiteral(jsonPath)}) END`
-  }
+  if (type === 'VARCHAR' || type === 'JSON')
+    return {
+      shape: shape.kinds === 0 ? shape : TEXT_SHAPE,
+      sql: readJsonPathSql(sql, path),
+      isInText: type === 'VARCHAR',
+    }
   if (type.startsWith('MAP') && shape.kinds === Kind.object && shape.items !== null)
     return follow({ shape: shape.items, sql: `${sql}[${quoteStringLiteral(name)}]` }, path.slice(1))
-  if (!isStruct) return null
+  if (!type.startsWith('STRUCT') || shape.kinds === Kind.list) return null
   for (let length = 1; length <= path.length; length += 1) {
     const field = findField(place, path.slice(0, length).join('.'))
     const source = field && follow(field, path.slice(length))
@@ -93,17 +72,40 @@ function follow(place: Place, path: readonly string[]): string | null {
   }
   const payload = findPayload(place)
   if (payload !== null) return follow(payload, path)
-  const sources = branches.flatMap((branch) => follow(toPlace(place, branch), path) ?? [])
-  if (sources.length > 0) return `coalesce(${sources.join(', ')})`
+  const inBranches = listBranches(place).map((branch) => follow(branch, path))
+  if (inBranches.some(Boolean)) return choose(inBranches, (values) => `coalesce(${values.join(', ')})`)
   // The row of a change event is the new one, or the old one for a deletion.
   const rows = listRows(place)
-  const [after, before] = ['after', 'before'].map((side) => {
+  const inRows = ['before', 'after'].map((side) => {
     const row = rows.find((each) => each.shape.name === side)
-    return row && follow(row, path)
+    return row === undefined ? null : follow(row, path)
   })
-  return (after ?? before)
-    ? `if(${findField(place, 'op')?.sql} = 'd', ${before ?? 'NULL'}, ${after ?? 'NULL'})`
-    : null
+  return choose(inRows, (values) => `if(${findField(place, 'op')?.sql} = 'd', ${values.join(', ')})`)
+}
+
+/**
+ * Returns one of several places that a field can have. The types of the places were inferred apart, so they get the type that
+ * all their values would have in one column. DuckDB would refuse a text and a number, and make a double of a decimal.
+ */
+function choose(
+  alternatives: readonly (Source | null)[],
+  toSql: (values: string[]) => string,
+): Source | null {
+  const found = alternatives.filter((source) => source !== null)
+  const [first = null] = [...found.filter(({ shape }) => shape.kinds !== 0), ...found]
+  if (first === null) return null
+  const common = commonTypeOf(found.map(({ shape }) => shape))
+  const values = alternatives.map((source) => {
+    if (source === null || (source.shape.kinds === 0 && source !== first)) return 'NULL'
+    return common === null || common.type === sqlTypeOf(source.shape)
+      ? source.sql
+      : `CAST(${source.sql} AS ${common.type})`
+  })
+  return {
+    shape: common?.shape ?? first.shape,
+    sql: toSql(values),
+    isInText: found.every(({ isInText }) => isInText),
+  }
 }
 
 /** Protobuf's `route_id` is stored as `routeId`. */
@@ -136,7 +138,16 @@ function findPayload(place: Place): Place | null {
     : null
 }
 
+/** The record itself is a union only of event types. Its one field `string` could be just that. */
+function listBranches(union: Place): Place[] {
+  const { fields } = union.shape
+  const isBranch = ({ name, kinds }: Shape) =>
+    BRANCH_NAME.test(name) && (union.sql !== '' || kinds === Kind.object)
+  return fields.every(isBranch) ? fields.map((field) => toPlace(union, field)) : []
+}
+
 function listRows(event: Place): Place[] {
-  if (findObject(event, 'source') === null || findField(event, 'op') === null) return []
+  // A statement that does not name the fields of `source` can see an empty object there.
+  if (findField(event, 'source')?.shape.kinds !== Kind.object || findField(event, 'op') === null) return []
   return ['after', 'before'].flatMap((side) => findObject(event, side) ?? [])
 }

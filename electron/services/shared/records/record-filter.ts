@@ -20,7 +20,7 @@ import { type ByteClue, compileComparisonClue, compileSearchClue } from './byte-
 import { compileByteSearch } from './byte-search.ts'
 import { DecodedRecord } from './decoded-record.ts'
 import { FieldReader } from './field-reader.ts'
-import { selectPath } from './select-path.ts'
+import { selectPaths } from './select-path.ts'
 
 const MAX_REMEMBERED_TEXTS = 10_000
 const MAX_REMEMBERED_LENGTH = 200
@@ -217,7 +217,7 @@ function compileFieldTest(
   // A field with a default has a value although it is not set, but it does not exist.
   const reader = new FieldReader({
     part,
-    selection: selectPath(target.path),
+    selection: selectPaths([target.path]),
     hasDefaults: operator !== 'exists',
   })
   /** Null if the record lacks the field. */

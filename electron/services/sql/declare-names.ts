@@ -1,0 +1,109 @@
+/**
+ * Decides, before a statement runs, which of its names are short names, and makes these columns of their views.
+ *
+ * A name can have a rival in its own SELECT, as `id` has in `SELECT after.id AS id … WHERE id > 1`. If the statement has no other
+ * short name and is valid as it stands, it is written for the stored columns, and keeps that meaning.
+ */
+import type { DuckDBConnection } from '@duckdb/node-api'
+import { advice, type Caveat, mergeCaveats } from '#contract/caveat'
+import { quoteIdentifier, type SqlSpan } from '#contract/logic/sql/sql-text'
+import { type EditedText, editText } from './edited-text.ts'
+import { hideAddedColumns } from './hide-columns.ts'
+import type { LoadedTable } from './load-topic.ts'
+import { findNames, type NameUse } from './name-scopes.ts'
+import { NodeTokens } from './node-tokens.ts'
+import { hasColumn, type ItemAliases, type Output } from './relations.ts'
+import { columnPathOf, type SyntaxNode } from './syntax-tree.ts'
+import { findShortSource } from './wrapped-columns.ts'
+
+interface DeclareOptions {
+  /** It has a view for each of the `tables`. */
+  readonly connection: DuckDBConnection
+  readonly tables: ReadonlyMap<string, LoadedTable>
+  readonly tree: SyntaxNode
+}
+
+/** Returns the statement to run. @throws AppError with code `invalid-input`, see `hideAddedColumns`. */
+export async function declareShortNames(
+  statement: EditedText,
+  { connection, tables, tree }: DeclareOptions,
+): Promise<{ readonly statement: EditedText; readonly caveats: readonly Caveat[] }> {
+  const views = [...tables].map(([view, table]) => ({ view, table, added: new Map<string, string>() }))
+  const found = findNames(
+    tree,
+    new Map(views.map(({ view, table, added }) => [view, tableOutput(table, added)])),
+  )
+  const { uses } = found
+  if (
+    uses.length === 0 ||
+    (uses.every(({ rival }) => rival !== null) && (await isValid(connection, statement)))
+  )
+    return { statement, caveats: mergeCaveats(uses.flatMap(describeRival)) }
+  const aliases: ItemAliases = new Map()
+  for (const { meanings } of uses) for (const meaning of meanings) meaning.declare(aliases)
+  for (const { view, table, added } of views) {
+    // In one order and at the end, because UNION and `AS t(a, b)` go by position.
+    const columns = [...added].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, column]) => `, ${column}`)
+    if (columns.length > 0)
+      await connection.run(
+        `CREATE OR REPLACE TEMP VIEW ${view} AS SELECT *${columns.join('')} ${table.select}`,
+      )
+  }
+  const tokens = new NodeTokens(statement)
+  const edits = [...uses.flatMap((use) => joinPath(use, tokens, aliases)), ...hideAddedColumns(found, tokens)]
+  // The parser copies some expressions, such as the operand of CASE.
+  const uniqueEdits = new Map(edits.map((edit) => [`${edit.start} ${edit.text}`, edit]))
+  return { statement: editText(statement, [...uniqueEdits.values()]), caveats: [] }
+}
+
+/** `added` collects the definitions of the declared columns, by their lower-case names. */
+function tableOutput({ shape, columnNames: columns }: LoadedTable, added: Map<string, string>): Output {
+  return {
+    columns,
+    isOpen: columns.length === 0,
+    listAdded: () => [...added.keys()],
+    findShortName: (path) => {
+      const source = shape === undefined ? null : findShortSource(shape, path)
+      const name = path.join('.')
+      // `_key` is the record's, also if the row of a change event has such a field.
+      if (source === null || (path.length === 1 && hasColumn({ columns }, name))) return null
+      const declare = () => {
+        if (!hasColumn({ columns }, name))
+          added.set(name.toLowerCase(), `${source.sql} AS ${quoteIdentifier(name)}`)
+      }
+      return { name, isInText: source.isInText, declare }
+    },
+  }
+}
+
+/** Returns the edit that makes one name of `details.method`. */
+function joinPath(
+  { node, aliasCount, meanings }: NameUse,
+  tokens: NodeTokens,
+  aliases: ItemAliases,
+): SqlSpan[] {
+  const path = node === null ? [] : columnPathOf(node)
+  const name = path.slice(aliasCount).join('.')
+  if (node === null || path.length - aliasCount < 2 || meanings[0]?.name.toLowerCase() !== name.toLowerCase())
+    return []
+  const index = tokens.indexOf(node)
+  const [first, last] = [tokens.list[index + 2 * aliasCount], tokens.list[index + 2 * path.length - 2]]
+  const alias = aliases.get(node)
+  const text = `${quoteIdentifier(name)}${alias === undefined ? '' : ` AS ${quoteIdentifier(alias)}`}`
+  return first && last ? [{ start: first.start, end: last.end, text }] : []
+}
+
+/** DESCRIBE looks up the names, and reads no row. */
+function isValid(connection: DuckDBConnection, { text }: EditedText): Promise<boolean> {
+  return connection.run(`DESCRIBE FROM (${text}\n)`).then(
+    () => true,
+    () => false, // the statement itself reports an error that short names do not remove
+  )
+}
+
+function describeRival({ rival, meanings: [meaning] }: NameUse): Caveat[] {
+  if ((rival !== 'column' && rival !== 'alias') || meaning === undefined) return []
+  const chosen = rival === 'column' ? 'the stored column of one table' : 'the alias in the SELECT'
+  const message = `The name ${meaning.name} means ${chosen}. The records of a topic also have such a field. To get that one, write the name of its table before it.`
+  return [advice(message, 'assumed')]
+}

@@ -1,0 +1,112 @@
+/** Keeps the columns of short names out of `*` and of whole rows, so that naming a field never changes what these show. */
+import { RE2JS } from 're2js'
+import { quoteIdentifier, type SqlSpan } from '#contract/logic/sql/sql-text'
+import type { FoundNames } from './name-scopes.ts'
+import type { NodeTokens } from './node-tokens.ts'
+import { listExcluded, type Star } from './relations.ts'
+import { errorAt } from './sql-errors.ts'
+import type { SyntaxNode } from './syntax-tree.ts'
+
+/**
+ * Call this function after the short names are declared.
+ * @throws AppError with code `invalid-input` if an expression would take such a column, and has no way to leave it out.
+ */
+export function hideAddedColumns(
+  { items, stars, rows, blindSpots }: FoundNames,
+  tokens: NodeTokens,
+): SqlSpan[] {
+  const refuse = (node: SyntaxNode, name: string | undefined) => {
+    if (name === undefined) return
+    throw errorAt(
+      tokens.originalOffsetOf(node),
+      `This expression takes all columns, and would take ${name} for one. Select the columns that it needs in a subquery.`,
+    )
+  }
+  for (const { node, relations, named } of blindSpots)
+    refuse(
+      node,
+      relations.flatMap((relation) => relation.listAdded()).find((name) => !named.includes(name)),
+    )
+  const starEdits = stars.flatMap((star) => {
+    const hidden = listHidden(star)
+    const { expr } = star.node
+    if (expr) refuse(star.node, hidden.find(({ name }) => mayTake(expr, name))?.name)
+    const list = hidden
+      .map(({ alias, name }) => `${quoteIdentifier(alias)}.${quoteIdentifier(name)}`)
+      .join(', ')
+    return expr || list === '' ? [] : exclude(star, list, tokens)
+  })
+  const rowEdits = rows.flatMap(({ node, relation }) => {
+    const [added] = relation.listAdded()
+    const token = tokens.list[tokens.indexOf(node)]
+    if (added === undefined || token === undefined) return []
+    if (relation.isOpen) refuse(node, added)
+    const fields = relation.columns.map(quoteIdentifier).map((name) => `${name} := ${token.text}.${name}`)
+    return {
+      ...token,
+      text: `struct_pack(${fields.join(', ')})${items.has(node) && !node.alias ? ` AS ${token.text}` : ''}`,
+    }
+  })
+  return [...starEdits, ...rowEdits]
+}
+
+function listHidden(star: Star): { readonly alias: string; readonly name: string }[] {
+  const { node, relations, passedNames } = star
+  return relations.flatMap((relation) => {
+    const { alias, joinedNames } = relation
+    const settled = [
+      ...listExcluded(star, relation),
+      ...(node.replace_list ?? []).map(({ key }) => key.toLowerCase()),
+      ...(node.relation_name ? [] : joinedNames),
+    ]
+    return [...new Set(relation.listAdded())]
+      .filter((name) => !settled.includes(name) && !passedNames.has(`${alias}.${name}`))
+      .map((name) => ({ alias, name }))
+  })
+}
+
+/** `selector` is the argument of COLUMNS: a pattern, a list of names, or a lambda. */
+function mayTake({ literal, function_name: functionName }: SyntaxNode, name: string): boolean {
+  if (literal?.text === undefined) return functionName !== 'list_value'
+  try {
+    return RE2JS.compile(literal.text, RE2JS.CASE_INSENSITIVE).matcher(name).find()
+  } catch {
+    return false // DuckDB reports the invalid pattern
+  }
+}
+
+function exclude({ node, place }: Star, names: string, tokens: NodeTokens): SqlSpan[] {
+  const { list } = tokens
+  const before = (index: number, text: string) => {
+    const start = list[index]?.start ?? list.at(-1)?.end ?? 0
+    return { start, end: start, text }
+  }
+  const after = (index: number, text: string) => {
+    const start = list[index]?.end ?? 0
+    return { start, end: start, text }
+  }
+  if (!node.query_location && place !== undefined) {
+    // The star is not in the text: `FROM t`, or a join in parentheses with an alias.
+    let first = place.from
+    while (first.type === 'JOIN' || first.type === 'PIVOT') first = first.left ?? first.source ?? {}
+    const [parentIndex, firstIndex] = [
+      place.parent ? tokens.indexOf(place.parent) : -1,
+      tokens.indexOf(first),
+    ]
+    const fromIndex = list.findLastIndex(({ text }, index) => index < firstIndex && /^from$/i.test(text))
+    if (fromIndex > parentIndex) return [before(fromIndex, ` SELECT * EXCLUDE (${names}) `)]
+    const openIndex = list.findIndex(({ text }, index) => index >= parentIndex && text === '(')
+    return [after(openIndex, `SELECT * EXCLUDE (${names}) FROM `)]
+  }
+  const firstIndex = tokens.indexOf(node)
+  const starIndex = list.findIndex(
+    ({ text }, index) =>
+      index >= firstIndex && text === '*' && !/^columns$/i.test(list[index + 1]?.text ?? ''),
+  )
+  if (!node.exclude_list?.length && !node.qualified_exclude_list?.length)
+    return [after(starIndex, ` EXCLUDE (${names}) `)]
+  if (list[starIndex + 2]?.text === '(') return [after(starIndex + 2, `${names}, `)]
+  let lastIndex = starIndex + 2
+  while (list[lastIndex + 1]?.text === '.') lastIndex += 2
+  return [after(starIndex + 1, ` (${names}, `), after(lastIndex, ')')]
+}
