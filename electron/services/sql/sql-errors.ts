@@ -181,6 +181,7 @@ export function statementError(
 
 /** Returns the names of the operand that is text, if it is a column. The message has the types of the operands in their order. */
 function findTextOperand(message: string, operands: readonly SyntaxNode[]): readonly string[] | undefined {
+  // Words of DuckDB.
   const isFirst = /^Cannot compare values of type VARCHAR|^[^(]*\(VARCHAR/.test(message)
   return operands[isFirst ? 0 : 1]?.column_names
 }

@@ -1,7 +1,6 @@
 /** Enter searches for what was typed, and a chosen suggestion finds the records that it has counted. */
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
-import { listSeeds } from '#broker/testing/case-counts'
 import { type Condition, conditionText, toRecordFilter } from '#contract/logic/filter/condition'
 import { compileFieldPredicate } from '#contract/logic/filter/field-path'
 import { parseFilterText } from '#contract/logic/filter/parse-expression'
@@ -87,23 +86,26 @@ describe.each(KINDS)('the value %s', (...spellings) => {
   })
 })
 
-it.each(listSeeds(40))('each suggestion finds as many records as it has counted (seed %i)', (seed) => {
-  const random = new SeededRandom(seed)
-  const pick = <Item>(items: readonly Item[]) => items[random.below(items.length)] as Item
-  const values = [...pick(KINDS), ...pick(KINDS), ...pick([['null', '"null"'], ['1', '"1"', '1.0'], []])]
-  const documents = Array.from({ length: 30 }, (_, index) =>
-    index % 7 === 6 ? '{}' : pick(FORMS)(pick(values)),
-  )
-  const isCaseSensitive = seed % 2 === 0
-  for (const text of ['no', 'note =', 'note != ']) {
-    const [first, ...others] = suggest(text, documents, isCaseSensitive)
-    expect(first).toMatchObject({ type: 'search', conditions: [{ value: text.trim() }] })
-    const counted = others.filter((suggestion) => suggestion.type === 'value')
-    expect(counted).not.toEqual([])
-    for (const { condition, frequency } of counted) {
-      const { length } = search(condition, documents, isCaseSensitive)
-      expect(length).toBe(Math.round(frequency * documents.length))
-      expect(condition.isNegated ? documents.length - length : length).toBeGreaterThan(0)
+it.each([...Array(40).keys()])(
+  'each suggestion finds as many records as it has counted (seed %i)',
+  (seed) => {
+    const random = new SeededRandom(seed)
+    const pick = <Item>(items: readonly Item[]) => items[random.below(items.length)] as Item
+    const values = [...pick(KINDS), ...pick(KINDS), ...pick([['null', '"null"'], ['1', '"1"', '1.0'], []])]
+    const documents = Array.from({ length: 30 }, (_, index) =>
+      index % 7 === 6 ? '{}' : pick(FORMS)(pick(values)),
+    )
+    const isCaseSensitive = seed % 2 === 0
+    for (const text of ['no', 'note =', 'note != ']) {
+      const [first, ...others] = suggest(text, documents, isCaseSensitive)
+      expect(first).toMatchObject({ type: 'search', conditions: [{ value: text.trim() }] })
+      const counted = others.filter((suggestion) => suggestion.type === 'value')
+      expect(counted).not.toEqual([])
+      for (const { condition, frequency } of counted) {
+        const { length } = search(condition, documents, isCaseSensitive)
+        expect(length).toBe(Math.round(frequency * documents.length))
+        expect(condition.isNegated ? documents.length - length : length).toBeGreaterThan(0)
+      }
     }
-  }
-})
+  },
+)
