@@ -5,8 +5,9 @@
  * The view is lazy: it reads one level of the text when a path enters it, and keeps what it has read. It never changes the
  * text, so numbers keep all their digits.
  */
+import { PAIR_NAME, PAIR_VALUE } from '#broker/base/json-shapes'
 import { findJsonRoot, type JsonChild, type JsonSpan, type JsonType, readJsonScalar } from './json-outline.ts'
-import { findUnionValue, findWrappedPath, listChildren, readEmbeddedJson } from './wrappers.ts'
+import { findUnionValue, findWrappedPath, listChildren, OPERATIONS, readEmbeddedJson } from './wrappers.ts'
 
 /** The path segment that selects all items of an array, or all properties of an object. */
 export const ANY_CHILD = '*'
@@ -27,9 +28,12 @@ export interface PathOptions {
   readonly otherNames?: ReadonlyMap<string, readonly string[]> | undefined
   /**
    * A reader wants the current value of a field, but a rule that hides it must leave no copy. If true, a path also leads to
-   * the old row of a change event, to each repetition of a name, and to each of its spellings.
+   * the old row of a change event, to each repetition of a name, and to each of its spellings. It never leads into
+   * the schema of an envelope, and the name of a field at the top of a change event means only that field.
    */
   readonly findsCopies?: boolean
+  /** If true, `a.b` also leads to the name "a.b.c", and to the value of a pair such as `{"key": "a.b", "value": 1}`. */
+  readonly findsSecrets?: boolean
 }
 
 /** A JSON value, and its place in a key or value. */
@@ -127,7 +131,7 @@ export class ValueView implements JsonChild {
   find(path: readonly string[], options: PathOptions): ValueView[] {
     const search = { path, options, found: [] }
     this.#collect(search, 0, 0)
-    return search.found
+    return options.findsSecrets ? [...new Set(search.found)] : search.found
   }
 
   /** Follows the path from its segment `index`. `depth` counts the steps since the last name. */
@@ -153,7 +157,9 @@ export class ValueView implements JsonChild {
       for (let end = index + 2; end <= path.length; end += 1)
         for (const child of this.#select(path.slice(index, end).join('.'), options))
           child.#collect(search, end, 0)
+    if (options.findsSecrets) this.#collectSecrets(search, index)
     const isFound = found.length > earlierCount
+    if (isFound && options.findsCopies && this.#isChangeEvent) return
     // A path that names the wrapper means the stored form, if it exists there.
     if (!canPass || (isFound && !isLastName)) return
     const unionValue = isFound ? undefined : this.unionValue
@@ -161,18 +167,58 @@ export class ValueView implements JsonChild {
     else for (const data of this.#listWrapped(options)) data.#collect(search, index, depth + 1)
   }
 
+  #collectSecrets(search: Search, index: number): void {
+    const { path, options } = search
+    const fold = (name: string) => (options.isCaseSensitive ? name : name.toLowerCase())
+    const rest = fold(path.slice(index).join('.')).split('.')
+    const follow = (name: string, value: ValueView) => {
+      const names = fold(name).split('.')
+      if (!names.slice(0, rest.length).every((each, at) => rest[at] === each || rest[at] === ANY_CHILD))
+        return
+      for (const each of value.find(rest.slice(names.length), options)) search.found.push(each)
+    }
+    for (const child of this.children)
+      if (child.name.includes('.') && child !== this.unionValue) follow(child.name, child)
+    for (const { name, value } of this.pairs) follow(name, value)
+  }
+
+  /** The names and values of an object such as `{"key": "db.password", "value": "x"}`. Empty for any other value. */
+  get pairs(): { readonly name: string; readonly value: ValueView }[] {
+    const values = this.type === 'object' ? this.children.filter(({ name }) => PAIR_VALUE.test(name)) : []
+    if (values.length === 0) return []
+    return this.children
+      .flatMap((child) => (PAIR_NAME.test(child.name) ? (child.unionValue ?? child) : []))
+      .filter(({ type }) => type === 'string')
+      .flatMap(({ text }) => values.map((value) => ({ name: text, value })))
+  }
+
+  /** Unlike `wrappedPath`, it also knows an event whose `op` or `source` an earlier rule has removed. */
+  get #isChangeEvent(): boolean {
+    const child = (parent: ValueView | undefined, name: string) =>
+      parent?.children.find((each) => each.name === name)
+    if ((child(this, 'after') ?? child(this, 'before')) === undefined) return false
+    return (
+      OPERATIONS.has(child(this, 'op')?.text ?? '') || child(child(this, 'source'), 'connector') !== undefined
+    )
+  }
+
   #listWrapped(options: PathOptions): readonly ValueView[] {
+    if (options.findsCopies && this.#isChangeEvent) {
+      // The events of MongoDB have their documents, and the fields of an update, as JSON in strings.
+      const updates = this.#select('updateDescription', options).flatMap((each) =>
+        each.find(['updatedFields'], options),
+      )
+      return [...this.#select('after', options), ...this.#select('before', options), ...updates]
+    }
     const { wrappedPath } = this
     const [name] = wrappedPath
     if (name === undefined) return NO_VALUES
-    const names = options.findsCopies && name === 'after' ? [name, 'before'] : [name]
-    return names
-      .flatMap((each) => this.#select(each, options))
-      .flatMap((child) => child.find(wrappedPath.slice(1), options))
+    return this.#select(name, options).flatMap((child) => child.find(wrappedPath.slice(1), options))
   }
 
   #select(name: string, { isCaseSensitive, otherNames, findsCopies }: PathOptions): readonly ValueView[] {
-    const { children } = this
+    const isEnvelope = findsCopies === true && this.wrappedPath[0] === 'payload'
+    const children = isEnvelope ? this.children.filter((child) => child.name === 'payload') : this.children
     // If a key is repeated, its last value is used, as in JSON.parse.
     for (let index = findsCopies ? -1 : children.length - 1; index >= 0; index -= 1)
       if (children[index]?.name === name) return children.slice(index, index + 1)

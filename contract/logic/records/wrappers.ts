@@ -3,6 +3,7 @@
  * and the table opens them. The text of a record stays as it is.
  */
 import { isEnvelope } from '#broker/base/is-envelope'
+import { UNION_BRANCH, UNNAMED_TYPES } from '#broker/base/json-shapes'
 import { findJsonRoot, type JsonChild, type JsonSpan, listJsonChildren } from './json-outline.ts'
 
 /** The `op` of Debezium's change events. */
@@ -21,10 +22,8 @@ const TELEMETRY_LISTS = [
   ['resourceMetrics', 'scopeMetrics', 'metrics'],
 ]
 
-const UNNAMED_TYPES = ['boolean', 'int', 'long', 'float', 'double', 'bytes', 'string', 'array', 'map']
-
 /** A type of Avro that has no name, or the full name of a type. */
-export const BRANCH_NAME = new RegExp(String.raw`^(?:${UNNAMED_TYPES.join('|')}|(?:[a-z_]\w*\.)+[A-Z]\w*)$`)
+export const BRANCH_NAME: RegExp = UNION_BRANCH
 
 /** All names by which this file recognises a wrapper, except the full names of types. */
 export const WRAPPER_NAMES: readonly string[] = [
