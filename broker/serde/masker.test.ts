@@ -53,6 +53,34 @@ it.each([
   expect(masker.mask(text)).toBe(expectedText)
 })
 
+it.each([
+  ['a name with dots', 'iban', '{"payment.iban":1,"ibans":2}', '{"payment.iban":"••••","ibans":2}'],
+  ['a path', 'card.number', '{"card":{"number":1},"number":2}', '{"card":{"number":"••••"},"number":2}'],
+  ['a path of a filter', 'value.a.*.b', '{"a":[{"b":1}],"b":2}', '{"a":[{"b":"••••"}],"b":2}'],
+  ['a JSONPath', '$.a[*].b', '{"a":[{"b":1}],"b":2}', '{"a":[{"b":"••••"}],"b":2}'],
+  [
+    'a pair',
+    'pin',
+    '[{"key":"pin","value":1},{"key":"n","value":2}]',
+    '[{"key":"pin","value":"••••"},{"key":"n","value":2}]',
+  ],
+  [
+    'a pair whose name is last',
+    'pin',
+    '{"Value":{"a":[1,2]},"x":3,"Name":"pin"}',
+    '{"Value":"••••","x":3,"Name":"pin"}',
+  ],
+  ['a pair whose name is cut off', 'pin', '[{"value":1,"key":"p', '[{"value":"••••","key":"p'],
+  [
+    'the payload of an envelope, but not its schema',
+    '*name',
+    '{"schema":{"type":"struct","name":"a.Key"},"payload":{"name":"x"}}',
+    '{"schema":{"type":"struct","name":"a.Key"},"payload":{"name":"••••"}}',
+  ],
+])('masks %s', (_, rule, text, expectedText) => {
+  expect(new Masker({ fields: [rule], patterns: [] }).mask(text)).toBe(expectedText)
+})
+
 it('reports which pattern is invalid', () => {
   expect(() => new Masker({ fields: [], patterns: ['(a'] })).toThrow('The pattern (a is invalid')
 })

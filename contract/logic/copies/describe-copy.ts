@@ -58,7 +58,7 @@ export function describeReadableFields({
   const lists = {
     'No rule masks these fields': unmaskedFields.filter((field) => !partly.has(field)),
     'These fields are only partly masked, and the rest of them stays readable': partlyMaskedFields,
-    'The names of these fields stay readable': keptNames,
+    'These fields keep their names, but show no value': keptNames,
   }
   return Object.entries(lists).flatMap(([start, fields]) =>
     fields.length === 0 ? [] : `${start}: ${listFields(fields)}.`,

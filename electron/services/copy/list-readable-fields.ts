@@ -105,14 +105,14 @@ function compileReplaces(rule: CopyRule): (record: TextRecord, payloads: Payload
     const matcher = new Masker({ fields: [target.name], patterns: [] })
     return () =>
       ({ names: [part, name = ''] }) =>
-        part === 'header' && matcher.hidesField(name)
+        part === 'header' && matcher.matchesName(name)
   }
   const part = target.type === 'field' || target.type === 'value' ? 'value' : 'key'
   return (record, payloads) => {
-    const fields = ValueView.open(record[part].text).find(
-      'path' in target ? target.path : [],
-      payloads.pathOptionsOf(part),
-    )
+    const fields = ValueView.open(record[part].text).find('path' in target ? target.path : [], {
+      ...payloads.pathOptionsOf(part),
+      findsSecrets: rule.action === 'mask' || rule.action === 'hash',
+    })
     const paths = fields.map(({ storedPath }) => [part, ...storedPath])
     return ({ names }) => paths.some((path) => path.every((name, index) => name === names[index]))
   }
@@ -173,7 +173,12 @@ function listLeaves(record: TextRecord, screen: Masker | null): Leaf[] {
       const path = joinPath(place.path, place.isHidden ? '*' : show(key))
       const names = [...place.names, key]
       leaves.push({ path, names, text: key, isName: true })
-      visit(value, { ...place, path, names, isHidden: place.isHidden || screen?.hidesProperty(key) === true })
+      visit(value, {
+        ...place,
+        path,
+        names,
+        isHidden: place.isHidden || screen?.hidesProperty(key, place.names) === true,
+      })
     }
   }
   const visitPayload = (

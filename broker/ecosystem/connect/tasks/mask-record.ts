@@ -1,4 +1,5 @@
 /** Masks a record before the transforms of a preview, which could otherwise rename, move or test a hidden field. */
+import { PAIR_NAME, PAIR_VALUE } from '../../../base/json-shapes.ts'
 import { MASK } from '../../../base/mask.ts'
 import type { Masker } from '../../../serde/masker.ts'
 import {
@@ -51,31 +52,47 @@ function maskStructSchema(schema: StructSchema, masker: Masker): StructSchema {
   return maskedSchema
 }
 
-function maskValue({ schema, value }: Data, masker: Masker): Value {
+function maskValue({ schema, value }: Data, masker: Masker, parents: readonly string[] = []): Value {
   if (value === null || typeof value === 'boolean') return value
-  if (typeof value === 'string') return masker.mask(value)
+  if (typeof value === 'string') return masker.mask(value, parents)
   if (Buffer.isBuffer(value)) return masker.maskBytes(value)
+  if (isArray(value))
+    return value.map((item) =>
+      maskValue({ schema: schema?.type === 'array' ? schema.items : null, value: item }, masker, parents),
+    )
+  if (!(value instanceof Struct || isMap(value)))
+    return masker.mask(String(value)) === String(value) ? value : toMask(schema)
+  const entries =
+    value instanceof Struct
+      ? value.schema.fields.map(({ name }, index) => [name, value.values[index] ?? null] as const)
+      : [...value]
+  const isHiddenPair = entries.some(
+    ([name, text]) =>
+      typeof name === 'string' &&
+      PAIR_NAME.test(name) &&
+      typeof text === 'string' &&
+      masker.hidesProperty(text, parents),
+  )
+  const maskField = (name: string, field: Data) =>
+    masker.hidesProperty(name, parents) || (isHiddenPair && PAIR_VALUE.test(name))
+      ? toMask(field.schema)
+      : maskValue(field, masker, [...parents, name])
   if (value instanceof Struct)
     return new Struct(
       maskStructSchema(value.schema, masker),
       value.schema.fields.map((field, index) =>
         masker.hidesField(field.name)
           ? MASK
-          : maskValue({ schema: field.schema, value: value.values[index] ?? null }, masker),
+          : maskField(field.name, { schema: field.schema, value: value.values[index] ?? null }),
       ),
     )
-  if (isArray(value))
-    return value.map((item) =>
-      maskValue({ schema: schema?.type === 'array' ? schema.items : null, value: item }, masker),
-    )
-  if (!isMap(value)) return masker.mask(String(value)) === String(value) ? value : toMask(schema)
   const { keys = null, values = null } = schema?.type === 'map' ? schema : {}
   return new Map(
-    [...value].map(([key, item]) => [
+    entries.map(([key, item]) => [
       maskValue({ schema: keys, value: key }, masker),
-      typeof key === 'string' && masker.hidesField(key)
-        ? toMask(values)
-        : maskValue({ schema: values, value: item }, masker),
+      typeof key === 'string'
+        ? maskField(key, { schema: values, value: item })
+        : maskValue({ schema: values, value: item }, masker, parents),
     ]),
   )
 }

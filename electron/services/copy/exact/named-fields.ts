@@ -28,7 +28,7 @@ export class NamedFields {
       const matches = this.#names.filter(
         (name) =>
           isOfValue(name.path) === isOfValue(field) &&
-          (name.matcher.hidesField(path) || (name.path.includes(':') && name.matcher.hidesField(field))),
+          (name.matcher.matchesName(path) || (name.path.includes(':') && name.matcher.matchesName(field))),
       )
       for (const { text } of matches) this.#usedNames.add(text)
       return matches.length > 0

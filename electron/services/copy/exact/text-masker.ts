@@ -6,10 +6,12 @@
 import { assert } from '#broker/base/assert'
 import { BoundedCache } from '#broker/base/bounded-cache'
 import { isEnvelope } from '#broker/base/is-envelope'
+import { PAIR_VALUE } from '#broker/base/json-shapes'
 import { MASK } from '#broker/base/mask'
 import { getJsonProperty, type JsonNode, listJsonProperties } from '#broker/serde/json-text/json-node'
-import { Masker } from '#broker/serde/masker'
+import { CONNECT_SCHEMA_KEYS, Masker, type MaskPath } from '#broker/serde/masker'
 import { NO_FIELD_LABELS } from '#contract/exact-copy'
+import { ValueView } from '#contract/logic/records/value-view'
 import type { MaskingRules } from '#contract/settings'
 import { MAX_EMBEDDING_DEPTH, parseEmbedded, parseOrNull } from '../embedded-json.ts'
 import { type Fate, joinPath } from '../field-lists.ts'
@@ -24,8 +26,6 @@ const MAX_CACHED_LENGTH = 200
 const FIELD_NAME = /^(?!.*\d{3})(?!(?:\D*\d){4})[A-Za-z_$@][\w$.:-]{0,63}$/
 /** The masker hides the passwords of a connector, whatever the rules are. */
 const CONNECTOR_CONFIG = /^\{\s*"properties"\s*:\s*\{/
-/** A converter needs these parts of a Connect schema. A `default` and a `doc` are masked like other fields. */
-const CONNECT_SCHEMA_KEYS = new Set(['type', 'optional', 'field', 'name', 'version', 'parameters'])
 const CONNECT_TYPE = /^(int(8|16|32|64)|float(32|64)?|double|boolean|string|bytes|array|map|struct)$/
 const PROTOBUF_TYPE_URL = /^type\.googleapis\.com\/[\w.]+$/
 
@@ -44,6 +44,8 @@ export interface Scope {
   /** As the lists show it: a replaced name is `*`. */
   readonly path: string
   readonly sourcePath: string
+  /** The names that lead here, for the rules with a path. */
+  readonly parents?: MaskPath
   /** `hidden`: a rule names the field. `unnamed`: the user masks everything, and has not named the field. */
   readonly access: 'hidden' | 'unnamed' | 'open'
   readonly names: SchemaNames | null
@@ -140,7 +142,12 @@ export class TextMasker {
           visit(value, { ...scope, ...(key === 'schema' ? schema : { names: envelope }) }, false)
           continue
         }
-        const child = this.#openField(key, scope)
+        const pairs = PAIR_VALUE.test(key) ? ValueView.open(text.slice(node.start, node.end)).pairs : []
+        const child = this.#openField(
+          key,
+          scope,
+          pairs.map(({ name }) => name),
+        )
         if (child.name !== key)
           edits.push({ start, end: start + keyText.length, json: JSON.stringify(child.name), node: null })
         visit(value, child.scope, isTypeName || namesType({ key, value }, scope))
@@ -151,7 +158,7 @@ export class TextMasker {
     return edits
   }
 
-  #openField(key: string, parent: Scope): { name: string; scope: Scope } {
+  #openField(key: string, parent: Scope, pairNames: readonly string[]): { name: string; scope: Scope } {
     if (parent.isConnectSchema === true) {
       parent.pieces.push({ path: parent.path, fate: 'kept-name', source: key, copy: key })
       const isSecret = !CONNECT_SCHEMA_KEYS.has(key) && this.#masker.hidesField(key)
@@ -159,12 +166,15 @@ export class TextMasker {
     }
     const sourcePath = joinPath(parent.sourcePath, key)
     const aliases = parent.names?.aliases.get(key)
+    const { parents = [] } = parent
     const isHidden =
-      parent.access === 'hidden' || [key, ...(aliases ?? [])].some((each) => this.#masker.hidesField(each))
+      parent.access === 'hidden' ||
+      [key, ...(aliases ?? []), ...pairNames].some((each) => this.#masker.hidesProperty(each, parents))
     const isNamed = !isHidden && this.#options.named?.includes(parent.topic, sourcePath) === true
     const scope = {
       ...parent,
       sourcePath,
+      parents: [...parents, pairNames[0] === undefined ? key : { pairName: pairNames[0] }],
       path: joinPath(parent.path, '*'),
       access: isNamed ? 'open' : parent.access,
     }
@@ -201,19 +211,22 @@ export class TextMasker {
       ? { fate: 'replaced', copy: kind === 'boolean' ? 'false' : pseudonyms.text(source) }
       : kind === 'boolean'
         ? { fate: 'kept', copy: source }
-        : this.#applyRules(source)
+        : this.#applyRules(source, scope.parents)
     scope.pieces.push({ path, source, ...result })
     return result.copy
   }
 
-  #applyRules(source: string): Pick<Piece, 'copy' | 'fate'> {
+  #applyRules(source: string, parents: MaskPath = []): Pick<Piece, 'copy' | 'fate'> {
     const apply = () => {
-      const copy = this.#masker.mask(source)
+      const copy = this.#masker.mask(source, parents)
       if (copy === source) return { copy, fate: 'kept' } as const
-      const rest = this.#probe.mask(source).replaceAll(MASK, '').trim()
+      const rest = this.#probe.mask(source, parents).replaceAll(MASK, '').trim()
       return { copy, fate: rest === '' ? 'replaced' : 'partly' } as const
     }
-    return source.length > MAX_CACHED_LENGTH ? apply() : this.#results.getOrCreate(source, apply)
+    // Only JSON in the text makes the result depend on its place.
+    return source.length > MAX_CACHED_LENGTH || source.includes('{')
+      ? apply()
+      : this.#results.getOrCreate(source, apply)
   }
 
   /** Replaces the value of a hidden field in JSON that is a part of other text. That text is listed as partly masked. */

@@ -111,7 +111,7 @@ export class ColumnMasker {
 
   #hides(name: string): boolean {
     return this.#spellings(name).some(
-      (spelling) => this.#hidden.has(spelling) || this.#masker.hidesField(spelling),
+      (spelling) => this.#hidden.has(spelling) || this.#masker.mayHideField(spelling),
     )
   }
 
