@@ -23,6 +23,8 @@ export type Outcome<Output> = Output | null | BadRecordError
 export class Pipeline<Output> {
   /** The indexes of the rules that have found the part that they name. */
   readonly appliedRules = new Set<number>()
+  /** True if a rule has masked a field, because its schema does not let the rule remove it. */
+  hasMaskedRemoval = false
   /** Set if a filter has seen the raw bytes of a payload that could not be decoded. */
   undecodedReason: string | null = null
   readonly #payloads: PayloadReader
@@ -33,7 +35,7 @@ export class Pipeline<Output> {
 
   /** `convert` can throw BadRecordError and LoadNeeded. @throws AppError for an invalid filter or rule. */
   constructor(
-    spec: Pick<CopySpec, 'filters' | 'predicate' | 'rules'>,
+    spec: Pick<CopySpec, 'filters' | 'predicate' | 'rules'> & Partial<Pick<CopySpec, 'target'>>,
     options: RuleSettings & {
       readonly payloads: PayloadReader
       readonly convert: (record: SourceRecord, original: SourceRecord) => Output
@@ -42,7 +44,8 @@ export class Pipeline<Output> {
     this.#payloads = options.payloads
     this.#convert = options.convert
     this.#matcher = new RecordMatcher(spec)
-    this.#steps = spec.rules.map((rule) => compileRule(rule, options))
+    const keepsRequiredFields = spec.target?.type === 'topic'
+    this.#steps = spec.rules.map((rule) => compileRule(rule, { ...options, keepsRequiredFields }))
     this.#timeLimiter = spec.rules.some(({ action }) => action === 'script') ? new TimeLimiter() : null
   }
 
@@ -95,6 +98,7 @@ export class Pipeline<Output> {
       for (const [index, step] of this.#steps.entries()) {
         const result = step(draft)
         if (result !== 'absent') this.appliedRules.add(index)
+        this.hasMaskedRemoval ||= result === 'masked'
         if (result === 'dropped') return null
       }
       return this.#convert(draft.toRecord(), record)

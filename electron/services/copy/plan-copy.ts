@@ -158,6 +158,8 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
       `A rule makes different keys equal, and ${target.topic} is compacted, so it keeps only the last of their records. Hash the key instead.`,
     ...((await converter?.listRuleWarnings()) ?? []),
     ...unusedRules.map((rule) => describeUnusedRule(rule, namedRecords)),
+    pipeline.hasMaskedRemoval &&
+      "A field that the schema in Connect's envelope requires is masked instead of removed, because JsonConverter would refuse the record.",
     converter?.hasVendorIds === true &&
       'Schema ids of AWS Glue and Apicurio stay as they are, so readers of the target need the registry of the source.',
     converter?.hasUnmappedSchemas === true &&

@@ -78,7 +78,7 @@ function* listReplacements(
 const schemaValues = new WeakMap<SchemaCodec, { enums: string[][]; constants: string[] }>()
 
 /** Returns, as JSON, the values that the schema itself names. They are no secret. */
-function readSchemaValues(codec: SchemaCodec) {
+export function readSchemaValues(codec: SchemaCodec) {
   const known = schemaValues.get(codec)
   if (known !== undefined) return known
   const enums: string[][] = []

@@ -64,9 +64,13 @@ const PUNCTUATION: readonly Alphabet[] = [
 ]
 
 export class Pseudonyms {
-  /** The secret is never stored, so nobody can find a source value by trying out candidates. */
-  readonly #secret = randomBytes(32).toString('base64')
+  readonly #secret: string
   readonly #texts = new BoundedCache<string, string>(MAX_CACHED_TEXTS)
+
+  /** The default secret is never stored, so nobody can find a source value by trying out candidates. */
+  constructor(secret = randomBytes(32).toString('base64')) {
+    this.#secret = secret
+  }
 
   /** A number stays a number, and gets the digits that the same text gets. Each `variant` is another permutation. */
   text(text: string, variant = 0): string {

@@ -7,28 +7,40 @@ import { PayloadError } from '#broker/serde/payload-error'
 import { isJson, readText } from '#broker/serde/text-decoder'
 import type { CopyRule } from '#contract/copy'
 import { ValueView } from '#contract/logic/records/value-view'
+import { findEnvelope } from '#contract/logic/records/wrappers'
 import type { MaskingRules } from '#contract/settings'
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
 import { BadRecordError, PARTS } from '../source-record.ts'
 import type { PartRule } from '../unused-rules.ts'
+import { ConnectField } from './connect-field.ts'
 import type { Draft } from './draft.ts'
 import { JsonEdit, mapScalars } from './edit-json.ts'
+import { createHashSubstitutes, fitTypes, MASK_SUBSTITUTES, type Substitutes } from './fit-types.ts'
 import { Hasher } from './hasher.ts'
 import { compileScriptRule } from './script-rule.ts'
 
 export interface RuleSettings {
   readonly hashSecret: string
   readonly maskingRules: MaskingRules
+  /** If true, a field that the schema of its envelope requires is masked instead of removed. */
+  readonly keepsRequiredFields?: boolean
 }
 
-/** `absent`: the record lacks the part that the rule names. @throws BadRecordError. */
-export type RuleStep = (draft: Draft) => 'applied' | 'absent' | 'dropped'
+/** `absent`: the record lacks the part that the rule names. `masked`: it could not remove a field. @throws BadRecordError. */
+export type RuleStep = (draft: Draft) => 'applied' | 'absent' | 'masked' | 'dropped'
 
 /** What a rule makes of a JSON value, of text and of bytes. Null removes them. */
 interface Replacer {
   readonly json: (node: JsonNode) => string | null
   readonly text: (text: string) => string | null
   readonly bytes: (bytes: Buffer) => Buffer | null
+}
+
+interface Hiding {
+  readonly part: PayloadPart
+  readonly path: readonly string[] | null
+  readonly replacer: Replacer
+  readonly substitutes: Substitutes
 }
 
 /** @throws AppError with code `invalid-input` for invalid JavaScript or an invalid masking pattern. */
@@ -38,75 +50,76 @@ export function compileRule(rule: CopyRule, settings: RuleSettings): RuleStep {
     const run = compileScriptRule(rule.source)
     return (draft) => (run(draft) ? 'applied' : 'dropped')
   }
-  const { target } = rule
+  const { target, action } = rule
   const replacer = createReplacer(rule, new Hasher(settings.hashSecret))
   if (target.type === 'header') return compileHeaderRule(rule, target.name, replacer)
-  if (!('path' in target))
-    return (draft) => replacePart(draft, target.type, { replacer, isSet: rule.action === 'set' })
-  const part = target.type === 'field' ? 'value' : 'key'
+  const part = target.type === 'field' || target.type === 'value' ? 'value' : 'key'
+  if (action === 'mask' || action === 'hash') {
+    const substitutes = action === 'mask' ? MASK_SUBSTITUTES : createHashSubstitutes(settings.hashSecret)
+    const path = 'path' in target ? target.path : null
+    return (draft) => hideFields(draft, { part, path, replacer, substitutes })
+  }
+  if (!('path' in target)) return (draft) => replacePart(draft, part, { replacer, isSet: action === 'set' })
   return (draft) => {
     const text = draft.readJson(part)
     if (text === null) return 'absent'
-    parse(text) // limits the depth
-    const root = ValueView.open(text)
+    const root = openJson(text)
     const options = draft.pathOptionsOf(part)
     const fields = root.find(target.path, options)
     const edit = new JsonEdit(root)
-    const keepsTypes = (rule.action === 'mask' || rule.action === 'hash') && root.wrappedPath[0] === 'payload'
-    for (const field of keepsTypes
-      ? fields.flatMap((each) => each.listScalars({ entersStrings: false }))
-      : fields) {
-      const bytes =
-        keepsTypes && isConnectBytes(field) ? replacer.bytes(Buffer.from(field.text, 'base64')) : null
-      edit.replace(
-        field,
-        bytes === null ? replacer.json(parse(field.source)) : `"${bytes.toString('base64')}"`,
-      )
+    const schemaOf = (field: ValueView) => (isEnvelope(root) ? ConnectField.of(field) : null)
+    if (rule.action === 'set') {
+      for (const field of fields) edit.replace(field, toFieldJson(rule.value, schemaOf(field)))
+      edit.addMissing(target.path, toJson(rule.value), options)
+      draft.write(part, edit.text)
+      return 'applied'
     }
-    if (rule.action === 'set') edit.addMissing(target.path, toJson(rule.value), options)
-    // Protobuf has its 64-bit integers and its bytes as strings, and these cannot hold the usual mask.
-    const strings =
-      rule.action === 'mask' && !keepsTypes && draft.isEncodedJson(part) ? listCodedStrings(fields) : []
-    if (strings.length > 0 && !draft.accepts(part, edit.text))
-      draft.write(part, maskCodedStrings(root, fields))
-    else draft.write(part, edit.text)
-    return fields.length > 0 || rule.action === 'set' ? 'applied' : 'absent'
+    const required = fields.filter((field) => settings.keepsRequiredFields && schemaOf(field)?.isRequired)
+    for (const field of fields) edit.replace(field, required.includes(field) ? field.source : null)
+    draft.write(part, edit.text)
+    if (required.length === 0) return fields.length > 0 ? 'applied' : 'absent'
+    const mask = createReplacer({ action: 'mask', target }, new Hasher(''))
+    hideFields(draft, { part, path: target.path, replacer: mask, substitutes: MASK_SUBSTITUTES })
+    return 'masked'
   }
 }
 
-const INTEGER = /^-?\d+$/
-const BASE64 = /^(?=(?:.{4})+$)[A-Za-z\d+/]+={0,2}$/
-
-function listCodedStrings(fields: readonly ValueView[]): ValueView[] {
-  return fields
-    .flatMap((field) => field.listScalars({ entersStrings: false }))
-    .filter(({ type, text }) => type === 'string' && (INTEGER.test(text) || BASE64.test(text)))
-}
-
-/** Masks the fields, with zero for the strings that can be integers, and no bytes for those that can be Base64. */
-function maskCodedStrings(root: ValueView, fields: readonly ValueView[]): string {
+/** Masks or hashes the fields at a path, or with null the whole part. The schema of an envelope stays. */
+function hideFields(draft: Draft, { part, path, replacer, substitutes }: Hiding): ReturnType<RuleStep> {
+  const before = path === null ? draft.read(part) : draft.readJson(part)
+  if (typeof before !== 'string' || (path === null && !isDocument(draft, part, before)))
+    return path === null ? replacePart(draft, part, { replacer, isSet: false }) : 'absent'
+  const root = openJson(before)
+  const options = { ...draft.pathOptionsOf(part), findsSecrets: true }
+  const fields = path === null ? [findData(root)] : root.find(path, options)
   const edit = new JsonEdit(root)
-  for (const scalar of fields.flatMap((field) => field.listScalars({ entersStrings: false })))
-    edit.replace(scalar, maskScalars(parse(scalar.source)))
-  for (const scalar of listCodedStrings(fields))
-    edit.replace(scalar, INTEGER.test(scalar.text) ? '"0"' : '""')
-  return edit.text
+  for (const field of fields) edit.replace(field, replacer.json(parse(field.source)))
+  draft.write(part, fitTypes({ before, after: edit.text }, { draft, part, substitutes }))
+  return fields.length > 0 ? 'applied' : 'absent'
 }
 
-/** In Connect's envelope, bytes and decimals are Base64. Its converter would refuse the record if a mask were other text. */
-function isConnectBytes(value: ValueView): boolean {
-  const child = (parent: ValueView | undefined, name: string) =>
-    parent?.children.find((each) => each.name === name)
-  const findSchema = ({ parent, name }: ValueView): ValueView | undefined => {
-    if (parent === null || parent.parent === null)
-      return name === 'payload' ? child(parent ?? undefined, 'schema') : undefined
-    const schema = findSchema(parent)
-    const field = child(schema, 'fields')?.children.find((each) => child(each, 'field')?.text === name)
-    return field ?? child(schema, 'items') ?? child(schema, 'values')
-  }
-  if (value.type !== 'string' || !/^[A-Za-z\d+/]+={0,2}$/.test(value.text)) return false
-  // The schema of a decimal with a variable scale lists its two fields too.
-  return child(findSchema(value), 'type')?.text === 'bytes'
+function isDocument(draft: Draft, part: PayloadPart, text: string): boolean {
+  return (draft.isEncodedJson(part) || /^\s*[[{"]/.test(text)) && isJson(text)
+}
+
+function isEnvelope(root: ValueView): boolean {
+  return root.wrappedPath[0] === 'payload'
+}
+
+/** Returns the payload of an envelope, and otherwise the whole value. */
+function findData(root: ValueView): ValueView {
+  return (isEnvelope(root) && root.children.find(({ name }) => name === 'payload')) || root
+}
+
+/** @throws BadRecordError if the text does not fit the field. */
+function toFieldJson(text: string, field: ConnectField | null): string {
+  const json = [toJson(text), JSON.stringify(text)].find(
+    (each) => field?.allows(ValueView.open(each)) ?? true,
+  )
+  if (json !== undefined) return json
+  throw new BadRecordError(
+    `A rule sets a value that does not fit the field's type, ${field?.name || field?.type}.`,
+  )
 }
 
 function createReplacer(rule: PartRule, hasher: Hasher): Replacer {
@@ -143,8 +156,8 @@ function replacePart(
   if (content === null && !isSet) return 'absent'
   if (typeof content !== 'string') draft.write(part, replacer.bytes(content ?? Buffer.alloc(0)))
   else {
-    const staysJson = draft.isEncodedJson(part) || (!isSet && /^\s*[[{"]/.test(content) && isJson(content))
-    draft.write(part, staysJson && isJson(content) ? replacer.json(parse(content)) : replacer.text(content))
+    const staysJson = draft.isEncodedJson(part) && isJson(content)
+    draft.write(part, staysJson ? replacer.json(parse(content)) : replacer.text(content))
   }
   return 'applied'
 }
@@ -152,9 +165,9 @@ function replacePart(
 function compileHeaderRule(rule: PartRule, name: string, replacer: Replacer): RuleStep {
   const matcher = new Masker({ fields: [name], patterns: [] })
   return (draft) => {
-    const isFound = draft.headers.some(({ key }) => matcher.hidesField(key))
+    const isFound = draft.headers.some(({ key }) => matcher.matchesName(key))
     draft.headers = draft.headers.flatMap((header) => {
-      if (!matcher.hidesField(header.key)) return header
+      if (!matcher.matchesName(header.key)) return header
       if (rule.action === 'remove') return []
       if (header.value === null && rule.action !== 'set') return header
       const bytes = header.value ?? Buffer.alloc(0)
@@ -174,9 +187,19 @@ function compileHeaderRule(rule: PartRule, name: string, replacer: Replacer): Ru
 function compileMasking(masker: Masker): RuleStep {
   const hidden = Buffer.from(MASK)
   const maskText = (draft: Draft, part: PayloadPart, text: string) => {
-    const masked = masker.mask(text)
-    const fits = masked === text || !draft.isEncodedJson(part) || draft.accepts(part, masked)
-    return fits ? masked : maskWithTypes(parse(text), masker, false)
+    const fit = (after: string) =>
+      fitTypes({ before: text, after }, { draft, part, substitutes: MASK_SUBSTITUTES })
+    if (findEnvelope(text) === null || !isJson(text)) {
+      const masked = masker.mask(text)
+      if (masked === text || !draft.isEncodedJson(part)) return masked
+      if (draft.accepts(part, masked)) return fit(masked)
+    }
+    const root = openJson(text)
+    const data = findData(root)
+    const masked = masker.mask(data.source, data.storedPath)
+    const edit = new JsonEdit(root)
+    if (masked !== data.source) edit.replace(data, restoreTypes(parse(data.source), parse(masked), masker))
+    return fit(edit.text)
   }
   return (draft) => {
     for (const part of PARTS) {
@@ -200,23 +223,29 @@ function maskScalars(node: JsonNode): string {
   return mapScalars(node, ({ kind }) => ({ string: `"${MASK}"`, number: '0', boolean: 'false' })[kind])
 }
 
-/** The masker turns a hidden number or object into a string, which a schema refuses. */
-function maskWithTypes(node: JsonNode, masker: Masker, isHidden: boolean): string {
-  if (node.kind === 'array')
-    return `[${node.items.map((item) => maskWithTypes(item, masker, isHidden)).join()}]`
-  if (node.kind === 'object') {
-    const fields = node.entries.map(
-      ({ key, value }) =>
-        `${JSON.stringify(masker.mask(key))}:${maskWithTypes(value, masker, isHidden || masker.hidesProperty(key))}`,
-    )
-    return `{${fields.join()}}`
+/** The masker turns a hidden number, null or object into a string, which a schema refuses. */
+function restoreTypes(source: JsonNode, masked: JsonNode | undefined, masker: Masker): string {
+  if (source.kind === 'array') {
+    const items = masked?.kind === 'array' ? masked.items : []
+    return `[${source.items.map((item, index) => restoreTypes(item, items[index], masker)).join()}]`
   }
-  if (isHidden) return maskScalars(node)
-  return mapScalars(node, (scalar) => {
-    if (scalar.kind === 'string') return JSON.stringify(masker.mask(scalar.value))
-    const text = scalar.kind === 'number' ? scalar.text : String(scalar.value)
-    return masker.mask(text) === text ? text : maskScalars(scalar)
-  })
+  if (source.kind !== 'object')
+    return masked?.kind === source.kind
+      ? mapScalars(masked, (scalar) =>
+          scalar.kind === 'number' ? scalar.text : JSON.stringify(scalar.value),
+        )
+      : maskScalars(source)
+  const entries = masked?.kind === 'object' ? masked.entries : []
+  const fields = source.entries.map(
+    ({ key, value }, index) =>
+      `${JSON.stringify(masker.mask(key))}:${restoreTypes(value, entries[index]?.value, masker)}`,
+  )
+  return `{${fields.join()}}`
+}
+
+function openJson(text: string): ValueView {
+  parse(text) // limits the depth
+  return ValueView.open(text)
 }
 
 function toJson(text: string): string {

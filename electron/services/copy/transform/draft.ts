@@ -1,5 +1,6 @@
 /** A record while the rules change it. A part that no rule changes keeps its bytes. */
 import type { Int64 } from '#broker/base/int64'
+import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { isJson } from '#broker/serde/text-decoder'
 import type { RecordHeader } from '#broker/wire/record'
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
@@ -54,6 +55,12 @@ export class Draft {
   isEncodedJson(part: PayloadPart): boolean {
     const decoded = this.#payloads.decode(part)
     return decoded !== null && 'kind' in decoded && decoded.kind === 'json'
+  }
+
+  /** Returns null if the part has no schema of a registry. */
+  codecOf(part: PayloadPart): SchemaCodec | null {
+    const decoder = this.#payloads.schemaOf(part)?.decoder
+    return decoder !== undefined && 'codec' in decoder ? decoder.codec : null
   }
 
   /** False if the schema or format of the part refuses this text. */

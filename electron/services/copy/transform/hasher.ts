@@ -38,15 +38,22 @@ export class Hasher {
     return text.replace(/^[^eE]*/, (mantissa) => mantissa.replace(/\d/g, () => newDigits.pop() ?? '1'))
   }
 
+  /** Takes and returns an integer below `limit`. Up to a limit of 2^31, two integers never get the same result. */
+  hashBelow(value: number, limit: number): number {
+    if (limit <= INT32_LIMIT) return this.#permute(value, limit)
+    return this.hashBytes(String(value)).readUIntBE(0, 6) % limit
+  }
+
   /** A Feistel network. Unlike a hash of 31 bits, it never gives two ids the same result. */
-  #permute(value: number): number {
+  #permute(value: number, limit = INT32_LIMIT): number {
+    const halfSize = 2 ** Math.ceil(Math.log2(limit) / 2)
     let result = value
     do {
-      let [left, right] = [result >>> 16, result & 0xffff]
+      let [left, right] = [Math.floor(result / halfSize), result % halfSize]
       for (let round = 0; round < FEISTEL_ROUNDS; round += 1)
-        [left, right] = [right, left ^ this.hashBytes(`${round} ${right}`).readUInt16BE()]
-      result = left * 0x1_0000 + right
-    } while (result >= INT32_LIMIT) // the cycle of a permutation returns to `value` at the latest
+        [left, right] = [right, left ^ (this.hashBytes(`${round} ${right}`).readUInt16BE() % halfSize)]
+      result = left * halfSize + right
+    } while (result >= limit) // the cycle of a permutation returns to `value` at the latest
     return result
   }
 }
