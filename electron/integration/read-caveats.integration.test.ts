@@ -175,8 +175,8 @@ it('tells an assistant that its search saw masked values, whether or not the val
   const producer = kafka.producer()
   await producer.send({
     topic: 'signups',
-    key: null,
-    value: Buffer.from('{"id":1,"email":"kim@example.org"}'),
+    key: Buffer.from('k1'),
+    value: Buffer.from('{"id":1,"email":"kim@example.org","address":{"city":"Oslo"}}'),
   })
   await producer.send({ topic: 'lamps', key: null, value: Buffer.from('{"id":1}') })
   await producer.close()
@@ -192,6 +192,10 @@ it('tells an assistant that its search saw masked values, whether or not the val
     caveats: [{ code: 'masked' }],
   })
   expect(await search('signups', 'id = 1')).toMatchObject({ isComplete: true, warnings: [] })
+  for (const filter of ['key = k2', 'id = 2', 'id = 2 and email = kim@example.org', 'header trace = 1'])
+    expect(await search('signups', filter), filter).toMatchObject({ records: [], isComplete: true })
+  for (const filter of ['kim', 'address.city = Oslo', 'address.zip exists', 'id = 2 or email = x'])
+    expect(await search('signups', filter), filter).toMatchObject({ records: [], isComplete: false })
   expect(await search('lamps', 'id = 2')).toMatchObject({ isComplete: true, warnings: [] })
 })
 

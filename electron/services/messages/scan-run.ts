@@ -37,6 +37,7 @@ import { isRefusal } from '../shared/rights/refusals.ts'
 import { DefaultsWatch } from './defaults-watch.ts'
 import { EndOffsetPoller } from './end-offset-poller.ts'
 import { createMatchLocator, type MatchLocator } from './locate-match.ts'
+import { compileMaskDoubts } from './mask-doubts.ts'
 import { maskRow } from './mask-records.ts'
 import { PageSizer } from './page-sizer.ts'
 import { PrefilterPool, type SpareThreads } from './prefilter-pool.ts'
@@ -117,9 +118,9 @@ export class ScanRun {
   scannedBytes = 0
   /** Why the first undecodable record could not be decoded. */
   undecodedReason = ''
-  /** True if a record did not match after masking had changed it. */
+  /** True if a record did not match, but could have without masking. */
   hasMissedMaskedRecord = false
-  /** True if a record matched after masking had changed it. */
+  /** True if a record matched after a condition had read a masked value. */
   hasFoundMaskedRecord = false
   /** The number of offsets that were deleted before the scan reached them. */
   deletedCount: number
@@ -141,6 +142,7 @@ export class ScanRun {
   readonly #toRow: typeof toRecordRow
   readonly #masker: Masker | null
   readonly #filterMasker: Masker | null
+  #maskDoubts: ReturnType<typeof compileMaskDoubts> | undefined
   readonly #locateMatch: MatchLocator | null
   readonly #cursorOptions: CursorOptions
   /** Null unless the scan reads a page from a remote cluster. */
@@ -461,8 +463,9 @@ export class ScanRun {
 
   #matchesMasked(record: MaskedView, partition: number): boolean {
     const isMatch = this.#matcher.matches(record, partition)
-    this.hasMissedMaskedRecord ||= !isMatch && record.isChanged
-    this.hasFoundMaskedRecord ||= isMatch && record.isChanged
+    this.#maskDoubts ??= compileMaskDoubts(this.#input)
+    if (isMatch) this.hasFoundMaskedRecord ||= this.#maskDoubts.hasReadMask(record)
+    else this.hasMissedMaskedRecord ||= this.#maskDoubts.couldMatch(record, partition)
     return isMatch
   }
 

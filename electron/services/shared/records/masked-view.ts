@@ -4,8 +4,8 @@ import { RecordView } from '#broker/wire/record'
 
 /** A record as the filters of an assistant see it. Its key, value and headers contain no byte of a hidden value. */
 export class MaskedView extends RecordView {
-  /** True if masking has hidden something in this record. */
-  isChanged = false
+  /** Where masking has hidden something in this record. */
+  readonly changes: { readonly key: boolean; readonly value: boolean; readonly headers: readonly string[] }
   readonly original: RecordView
   readonly masker: Masker
   readonly #headers: ReturnType<RecordView['headers']>
@@ -14,11 +14,10 @@ export class MaskedView extends RecordView {
     super()
     this.original = record
     this.masker = masker
-    const mask = (bytes: Buffer | null, isHidden = false) => {
-      const maskedBytes = isHidden ? Buffer.from(MASK) : bytes && masker.maskBytes(bytes)
-      this.isChanged ||= maskedBytes !== null && bytes?.equals(maskedBytes) !== true
-      return maskedBytes
-    }
+    const mask = (bytes: Buffer | null, isHidden = false) =>
+      isHidden ? Buffer.from(MASK) : bytes && masker.maskBytes(bytes)
+    const differs = (masked: Buffer | null, bytes: Buffer | null | undefined) =>
+      masked !== null && bytes?.equals(masked) !== true
     const key = mask(record.key())
     const value = mask(record.value())
     this.copyFrom(record)
@@ -29,10 +28,18 @@ export class MaskedView extends RecordView {
     this.valueEnd = value === null ? -1 : this.bytes.length
     this.headersStart = this.bytes.length
     this.end = this.bytes.length
-    this.#headers = record.headers().map((header) => ({
+    const headers = record.headers()
+    this.#headers = headers.map((header) => ({
       key: header.key,
       value: mask(header.value, masker.hidesHeader(header.key)),
     }))
+    this.changes = {
+      key: differs(key, record.key()),
+      value: differs(value, record.value()),
+      headers: this.#headers.flatMap((header, index) =>
+        differs(header.value, headers[index]?.value) ? header.key : [],
+      ),
+    }
   }
 
   override headers(): ReturnType<RecordView['headers']> {

@@ -1,0 +1,78 @@
+/**
+ * Says whether masking can have changed the answer of an assistant's search. It looks only at where a record has masks, never at
+ * what they hide, or a search could guess the hidden values.
+ */
+import { MASK } from '#broker/base/mask'
+import { HIDDEN_QUOTE } from '#broker/serde/masker'
+import { listTypedTextFilters } from '#contract/logic/filter/typed-text'
+import { ValueView } from '#contract/logic/records/value-view'
+import { WRAPPER_NAMES } from '#contract/logic/records/wrappers'
+import type { ScanInput } from '#contract/messages'
+import type { RecordFilter } from '#contract/record-filter'
+import { FieldReader } from '../shared/records/field-reader.ts'
+import type { MaskedView } from '../shared/records/masked-view.ts'
+import { compileFilter } from '../shared/records/record-filter.ts'
+
+export function compileMaskDoubts({ filters, predicate }: Pick<ScanInput, 'filters' | 'predicate'>) {
+  const conditions = filters.map((filter) => {
+    const readers = [filter, ...(filter.or ?? [])].map(compileReadsMask)
+    return {
+      test: compileFilter(filter),
+      readsMask: (record: MaskedView) => readers.some((reads) => reads(record)),
+    }
+  })
+  const hasReadMask = (record: MaskedView) =>
+    (predicate.trim() !== '' && hasMask(record)) || conditions.some(({ readsMask }) => readsMask(record))
+  return {
+    hasReadMask,
+    /** For a record that did not match. It is certain if one condition has failed on what is not masked. */
+    couldMatch: (record: MaskedView, partition: number) =>
+      hasReadMask(record) &&
+      conditions.every(({ test, readsMask }) => readsMask(record) || test.matches(record, partition)),
+  }
+}
+
+function hasMask({ changes }: MaskedView): boolean {
+  return changes.key || changes.value || changes.headers.length > 0
+}
+
+function compileReadsMask(filter: RecordFilter): (record: MaskedView) => boolean {
+  const { target, operator } = filter
+  if ('path' in target) return compileFieldReadsMask(target, filter)
+  if (operator === 'exists') return () => false
+  if (target.type === 'header')
+    return ({ changes }) => changes.headers.some((name) => name.toLowerCase() === target.name.toLowerCase())
+  const { type } = target
+  if (type === 'key' || type === 'value') return ({ changes }) => changes[type]
+  return type === 'any' ? hasMask : () => false
+}
+
+function compileFieldReadsMask(
+  { type, path }: Extract<RecordFilter['target'], { readonly path: unknown }>,
+  filter: RecordFilter,
+): (record: MaskedView) => boolean {
+  const part = type === 'field' ? 'value' : 'key'
+  const reader = new FieldReader({ part, selection: null, hasDefaults: true })
+  const searchesText = part === 'value' && listTypedTextFilters(filter).length > 0
+  return (record) => {
+    if (!record.changes[part] && !(searchesText && hasMask(record))) return false
+    const root = ValueView.open(reader.read(record) ?? '')
+    const options = { isCaseSensitive: false, otherNames: reader.otherNames }
+    const fields = root.find(path, options)
+    if (fields.length === 0 && searchesText) return true
+    if (filter.operator !== 'exists' && fields.some(({ source }) => showsMask(source))) return true
+    // A mask in place of a parent hides whether the field is there.
+    const parents = path.flatMap((_, length) => root.find(path.slice(0, length), options))
+    const wrappers = parents.flatMap((parent) =>
+      WRAPPER_NAMES.flatMap((name) => parent.find([name], options)),
+    )
+    return (
+      [...parents, ...(fields.length === 0 ? wrappers : [])].some(({ text }) => text === MASK) ||
+      parents.some(({ children }) => children.some(({ name }) => showsMask(name)))
+    )
+  }
+}
+
+function showsMask(text: string): boolean {
+  return text.includes(MASK) || text.includes(HIDDEN_QUOTE)
+}
