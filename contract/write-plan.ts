@@ -60,6 +60,8 @@ export const WritePlan = z.object({
   /** True if no record could be read, as with a login that may only write. */
   isBlind: z.boolean(),
   placement: Placement,
+  /** The id of the key schema, if its subject has earlier versions, in which the topic can have the same key. */
+  evolvedKeyId: z.number().int().optional(),
 })
 export type WritePlan = z.infer<typeof WritePlan>
 

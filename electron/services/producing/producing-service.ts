@@ -6,7 +6,6 @@ import type { Clock } from '#broker/base/clock'
 import { listWriteRules } from '#broker/registry-client/write-rules'
 import { sampleText } from '#broker/serde/text-schema'
 import type { AppServices } from '#contract'
-import { advice } from '#contract/caveat'
 import type { Compression, PartEncoding, ProduceInput } from '#contract/producing'
 import type { ConnectionId } from '#contract/values'
 import { type LoggedChange, runLoggedChange } from '../shared/changes/logged-change.ts'
@@ -20,8 +19,10 @@ import {
   type SchemaCache,
   type SchemaDecoders,
 } from '../shared/payloads/schema-decoders.ts'
+import { StoredKeys } from '../shared/payloads/stored-keys.ts'
 import { listGuesses, TopicFitter } from '../shared/payloads/topic-fitter.ts'
-import { readKeyPlaces, readTopicMetadata, readTopicSample } from '../shared/payloads/topic-sample.ts'
+import { readTopicMetadata, readTopicSample } from '../shared/payloads/topic-sample.ts'
+import { KeyFollower } from './key-follower.ts'
 import { DELIVERY_TIMEOUT_MS, produceRecord, toUnsentError } from './produce.ts'
 import { ProduceRunManager, type StartJob } from './produce-run-manager.ts'
 import { readDescriptorSet } from './read-descriptor-set.ts'
@@ -107,17 +108,14 @@ export class ProducingService implements ProduceService {
       }
       return runLoggedChange(this.#access, change, async () => {
         const fitter = await this.#openFitter(input, signal)
-        const { key, value, headers } = fitter.encodeParts(input, encode)
-        if (key !== null && value === null) {
-          const { places, isComplete } = await this.#findOlderKeys(input, { fitter, signal })
-          const place =
-            input.partition === null ? input.topic : `partition ${input.partition} of ${input.topic}`
-          if (isComplete && !places.has(key.toString('latin1')))
-            fitter.report(
-              advice(`No record in ${place} has a key with these bytes, so the tombstone deletes nothing.`),
-            )
+        const parts = {
+          ...fitter.encodeParts(input, encode),
+          partition: input.partition,
+          keyInput: input.key,
         }
-        const partition = fitter.place({ key, value, partition: input.partition })
+        const [record] = await this.#openFollower(input, fitter, signal).place([parts])
+        assert(record !== undefined, 'each record is placed')
+        const { key, value, headers, partition } = record
         const producedRecord = await produceRecord({
           client: this.#access.client(input.connectionId),
           producer: () => this.#getOrCreateProducer(input.connectionId, input.compression),
@@ -135,7 +133,7 @@ export class ProducingService implements ProduceService {
     const { encodedRecords, problem } = await encodeBatch(
       input,
       this.#schemaDecodersFor(connectionId),
-      fitter,
+      this.#openFollower(input, fitter, signal),
     )
     const { caveats } = fitter
     const { partitionCount } = fitter.plan.placement
@@ -155,9 +153,7 @@ export class ProducingService implements ProduceService {
     this.#feeds.send(input, {
       producer: this.#getOrCreateProducer(input.connectionId, input.compression),
       schemas: this.#schemaDecodersFor(input.connectionId),
-      openFitter: () => this.#openFitter(input, NEVER),
-      findOlderKeys: (fitter) =>
-        this.#findOlderKeys({ ...input, partition: null }, { fitter, signal: NEVER }),
+      openFollower: async () => this.#openFollower(input, await this.#openFitter(input, NEVER), NEVER),
     })
 
   readonly curl: ProduceService['curl'] = (input, { signal }) =>
@@ -224,18 +220,20 @@ export class ProducingService implements ProduceService {
     return new TopicFitter(planWrite(sample))
   }
 
-  /** Lets the tombstones of a fitter follow keys that are older than the sample of its plan. */
-  async #findOlderKeys(
-    { connectionId, topic, partition }: Pick<ProduceInput, 'connectionId' | 'topic' | 'partition'>,
-    { fitter, signal }: { readonly fitter: TopicFitter; readonly signal: AbortSignal },
-  ) {
-    const found = await this.#readBeforeSend(topic, () =>
-      readKeyPlaces(this.#access.client(connectionId), { topic, partition }, signal),
-    )
-    if (fitter.plan.placement.reason !== 'chosen')
-      for (const [key, place] of found.places)
-        fitter.placer.addOlderKey(Buffer.from(key, 'latin1'), place.partition)
-    return found
+  #openFollower(
+    { connectionId, topic }: WriteAddress,
+    fitter: TopicFitter,
+    signal: AbortSignal,
+  ): KeyFollower {
+    const client = this.#access.client(connectionId)
+    const keys = new StoredKeys({ client, topic, schemas: this.#schemaDecodersFor(connectionId) })
+    return new KeyFollower(fitter, {
+      find: (wanted, options) =>
+        this.#readBeforeSend(topic, () =>
+          keys.find(wanted, { ...options, signal, isWanted: ({ valueDigest }) => valueDigest !== null }),
+        ),
+      add: (record) => keys.add(record),
+    })
   }
 
   #readBeforeSend<Result>(topic: string, read: () => Promise<Result>): Promise<Result> {

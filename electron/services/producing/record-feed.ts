@@ -26,6 +26,7 @@ import { createPayloadEncoder } from '../shared/payloads/payload-encoder.ts'
 import { isUtf8 } from '../shared/payloads/payload-format.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import type { TopicFitter } from '../shared/payloads/topic-fitter.ts'
+import type { KeyFollower } from './key-follower.ts'
 
 /** Large batches save requests. This is half of the default `max.message.bytes`; the producer splits a refused batch. */
 export const BATCH_BYTES = 512 * KIB
@@ -38,9 +39,7 @@ type LineRecords = Exclude<BatchInput['records'], readonly unknown[]>
 interface Feed {
   readonly input: Pick<FeedInput, 'connectionId' | 'topic'>
   /** One for the whole feed, whose own records must not change what it learns of the topic. */
-  readonly fitter: TopicFitter
-  /** True once a tombstone has made the feed look for older keys. */
-  readonly knowsOlderKeys: boolean
+  readonly follower: KeyFollower
   /** A batch that fails ends the feed, so no memory is reused that a connection may still send. */
   readonly packer: ValuePacker
   readonly writtenCount: number
@@ -48,10 +47,12 @@ interface Feed {
 }
 
 /** Encodes records up to the first invalid one. */
-export async function encodeBatch(input: BatchInput, schemas: SchemaDecoders | null, fitter: TopicFitter) {
-  const plainRecords = isPlain(input.records, fitter) ? splitLines(input.records) : null
-  for (const record of plainRecords ?? []) record.partition = fitter.place(record)
-  if (plainRecords !== null) return { encodedRecords: plainRecords, problem: null }
+export async function encodeBatch(input: BatchInput, schemas: SchemaDecoders | null, follower: KeyFollower) {
+  const { fitter } = follower
+  if (isPlain(input.records, fitter)) {
+    const keyInput = { type: 'text', format: input.records.keyEncoding.format } as const
+    return { encodedRecords: await follower.place(splitLines(input.records), keyInput), problem: null }
+  }
   const records = listRecords(input)
   const encode = await createPayloadEncoder(
     [...records.map(({ key }) => key), ...records.map(({ value }) => value)],
@@ -61,15 +62,20 @@ export async function encodeBatch(input: BatchInput, schemas: SchemaDecoders | n
   for (const [index, { timestampMs, ...record }] of records.entries()) {
     try {
       encodedRecords.push({
-        ...fitter.encode(record, encode),
+        ...fitter.encodeParts(record, encode),
+        partition: record.partition,
+        keyInput: record.key,
         ...(timestampMs === null ? {} : { timestampMs: int64FromJson(timestampMs) }),
       })
     } catch (error) {
       if (!(error instanceof AppError)) throw error
-      return { encodedRecords, problem: { index, message: error.message } }
+      return {
+        encodedRecords: await follower.place(encodedRecords),
+        problem: { index, message: error.message },
+      }
     }
   }
-  return { encodedRecords, problem: null }
+  return { encodedRecords: await follower.place(encodedRecords), problem: null }
 }
 
 /** True for lines that are written as they are, without headers. */
@@ -77,18 +83,6 @@ function isPlain(records: BatchInput['records'], fitter: TopicFitter): records i
   if (Array.isArray(records) || !fitter.isPlain || records.headers.length > 0) return false
   return [records.keyEncoding, records.valueEncoding].every(
     ({ schema, format = 'text' }) => schema === undefined && isUtf8(format),
-  )
-}
-
-function hasUnplacedTombstones({ records }: BatchInput): boolean {
-  if (Array.isArray(records))
-    return records.some(
-      ({ key, value, partition }) => partition === null && key.type !== 'null' && value.type === 'null',
-    )
-  return (
-    records.hasTombstones &&
-    records.partition === null &&
-    splitLines(records).some(({ value }) => value === null)
   )
 }
 
@@ -151,25 +145,18 @@ export class RecordFeeds {
     {
       producer,
       schemas,
-      openFitter,
-      findOlderKeys,
+      openFollower,
     }: {
       readonly producer: Producer
       readonly schemas: SchemaDecoders | null
-      readonly openFitter: () => Promise<TopicFitter>
-      readonly findOlderKeys: (fitter: TopicFitter) => Promise<unknown>
+      readonly openFollower: () => Promise<KeyFollower>
     },
   ) {
     const { feedId, connectionId, topic } = input
-    const fitter = this.#feeds.get(feedId)?.fitter ?? (await openFitter())
-    let knowsOlderKeys = this.#feeds.get(feedId)?.knowsOlderKeys ?? false
-    const { partitionCount, reason } = fitter.plan.placement
-    if (!knowsOlderKeys && partitionCount > 1 && reason !== 'chosen' && hasUnplacedTombstones(input)) {
-      await findOlderKeys(fitter)
-      knowsOlderKeys = true
-    }
+    const follower = this.#feeds.get(feedId)?.follower ?? (await openFollower())
+    const { fitter } = follower
     const packer = this.#feeds.get(feedId)?.packer ?? new ValuePacker(BATCH_BYTES)
-    const batch = this.#packValues(input, fitter, packer) ?? (await encodeBatch(input, schemas, fitter))
+    const batch = this.#packValues(input, fitter, packer) ?? (await encodeBatch(input, schemas, follower))
     let problem: BatchProblem | null = batch.problem
     let failure: WriteFailure | undefined = problem ?? undefined
     let writtenCount = batch.encodedRecords.length
@@ -187,8 +174,7 @@ export class RecordFeeds {
     earlierFeed?.cancelTimer()
     this.#feeds.set(feedId, {
       input: { connectionId, topic },
-      fitter,
-      knowsOlderKeys,
+      follower,
       packer,
       writtenCount: writtenCount + (earlierFeed?.writtenCount ?? 0),
       cancelTimer: this.#clock.after(IDLE_LOG_DELAY_MS, () => this.#log(feedId)),

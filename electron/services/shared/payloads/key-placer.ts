@@ -19,7 +19,10 @@ const MIN_BUSY_KEYS = 3
 const MIN_BUSY_RECORDS = 20
 const MIN_ODDS = 200
 
-const KEPT_KEY = advice('A key that the topic already has goes to its partition.', 'guessed-partitioner')
+export const KEPT_KEY = advice(
+  'A key that the topic already has goes to its partition.',
+  'guessed-partitioner',
+)
 const MOVED_KEY = approximate(
   'risk',
   'An earlier record with the same key is in another partition, so a consumer can read the two in any order.',
@@ -78,13 +81,6 @@ export class KeyPlacer {
     this.#strayKeys = new Map(placement.strayKeys.map((stray) => [stray.digest, stray]))
   }
 
-  /** Lets tombstones follow a key that is older than the plan's sample. The place of its values stays as planned. */
-  addOlderKey(key: Buffer, partition: number): void {
-    const digest = digestKey(key)
-    if (partition !== this.#findHome(key) && !this.#strayKeys.has(digest))
-      this.#strayKeys.set(digest, { partition, hasMoved: true })
-  }
-
   place(key: Buffer, isTombstone: boolean): number {
     const digest = this.#strayKeys.size === 0 ? '' : digestKey(key)
     const stray = this.#strayKeys.get(digest)
@@ -97,10 +93,11 @@ export class KeyPlacer {
       this.#strayKeys.delete(digest) // a later tombstone must delete this record
     }
     if (this.#caveat !== null) this.#report(this.#caveat)
-    return this.#findHome(key)
+    return this.findHome(key)
   }
 
-  #findHome(key: Buffer): number {
+  /** Returns the partition in which the partitioner puts a key. */
+  findHome(key: Buffer): number {
     return PARTITIONERS[this.#placement.partitioner](key, this.#placement.partitionCount)
   }
 }

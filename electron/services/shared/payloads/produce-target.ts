@@ -99,7 +99,13 @@ async function planTopic(context: TargetContext): Promise<PlannedTopic> {
     }
   }
   const [key, value] = await Promise.all([planPart('key'), planPart('value')])
-  return { key: key.encoding, value: value.encoding, plan: { ...plan, key: key.plan, value: value.plan } }
+  const { schema, version = 1 } = key.encoding
+  const evolution = schema !== null && 'id' in schema && version > 1 && { evolvedKeyId: schema.id }
+  return {
+    key: key.encoding,
+    value: value.encoding,
+    plan: { ...plan, ...evolution, key: key.plan, value: value.plan },
+  }
 }
 
 /** Returns the target for text that is sent as it is, and for keys that go by Kafka's default. A schema stays. */

@@ -19,10 +19,6 @@ const RECORDS_PER_PARTITION = 20
 const FETCH_BYTES = 128 * KIB
 /** A record does not wait longer for the sample. */
 const SAMPLE_TIMEOUT_MS = 8_000
-/** A tombstone's key is looked up in so many of the newest records, for so long. Then the plan decides. */
-const SEARCHED_RECORDS = 10_000
-const SEARCH_TIMEOUT_MS = 3_000
-const SEARCH_FETCH_BYTES = 1_024 * KIB
 
 export interface SampledRecord {
   readonly partition: number
@@ -77,52 +73,23 @@ export async function readTopicSample(
   }
 }
 
-/**
- * A tombstone deletes only a key with the same bytes in the same partition. Returns the partition of the newest value of each
- * key, by its bytes as Latin-1. `isComplete` is true if the topic, or the given partition, has no other key.
- */
-export async function readKeyPlaces(
-  client: KafkaClient,
-  { topic, partition = null }: { readonly topic: string; readonly partition?: number | null },
-  signal: AbortSignal,
-) {
-  const places = new Map<string, { readonly partition: number; readonly timestampMs: number }>()
-  let isCut = false
-  const { hasFailed } = await readNewest(client, topic, {
-    signal,
-    timeoutMs: SEARCH_TIMEOUT_MS,
-    fetchBytes: SEARCH_FETCH_BYTES,
-    limit: (allRanges) => {
-      const ranges = allRanges.filter((range) => range.partition === (partition ?? range.partition))
-      isCut = ranges.reduce((sum, { from, to }) => sum + to - from, 0) > SEARCHED_RECORDS
-      return isCut
-        ? ranges.map((range) => keepNewest(range, Math.ceil(SEARCHED_RECORDS / ranges.length)))
-        : ranges
-    },
-    onRecord: (record, index) => {
-      const key = record.valueStart < 0 ? undefined : record.key()?.toString('latin1')
-      const timestampMs = Number(record.timestampMs)
-      if (key !== undefined && timestampMs >= (places.get(key)?.timestampMs ?? timestampMs))
-        places.set(key, { partition: index, timestampMs })
-    },
-  })
-  return { places, isComplete: !isCut && !hasFailed }
-}
-
 interface NewestRead {
   readonly signal: AbortSignal
   readonly timeoutMs: number
   readonly fetchBytes: number
+  /** True to bypass the metadata cache, which can lack partitions that were just added. */
+  readonly isFresh?: boolean
   /** Chooses what to read of the partitions that have records. */
   readonly limit: (ranges: readonly Range[]) => readonly Range[]
   readonly onRecord: (record: RecordView, partition: number) => void
 }
 
-type Range = Awaited<ReturnType<typeof planRanges>>['ranges'][number]
+export type Range = Awaited<ReturnType<typeof planRanges>>['ranges'][number]
 
-async function readNewest(client: KafkaClient, topic: string, read: NewestRead) {
-  const { signal, timeoutMs } = read
-  const { partitions, authorizedOperations } = await readTopicMetadata({ client, topic, signal })
+/** `hasFailed` is true if a range was not read to its end. @throws like `readTopicSample`. */
+export async function readNewest(client: KafkaClient, topic: string, read: NewestRead) {
+  const { signal, timeoutMs, isFresh = false } = read
+  const { partitions, authorizedOperations } = await readTopicMetadata({ client, topic, signal, isFresh })
   const partitionCount = partitions.length
   // The brokers would log each refused fetch.
   if (authorizedOperations !== undefined && !toOperations(authorizedOperations).includes('READ'))
