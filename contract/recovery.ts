@@ -22,6 +22,9 @@ export const DEAD_LETTER_PAGE_RECORDS = 5_000
 /** Maximum number of records in one `sendBack` call. */
 export const MAX_SEND_BACK_RECORDS = 1_000
 
+/** Maximum number of records in one `planSendBack` call. */
+const MAX_PLANNED_LETTERS = 200_000
+
 const HeaderName = z.string().max(4_096)
 
 /** The headers of an application's own dead letters. An empty name means that there is no such header. */
@@ -45,6 +48,7 @@ export type DeadLetter = z.infer<typeof DeadLetter>
 
 const TopicFields = { connectionId: ConnectionId, topic: z.string() }
 const PositionFields = { partition: PartitionIndex, offset: Offset.min(0) }
+const SendBackRecord = z.object({ ...PositionFields, targetTopic: TopicName })
 
 /** The `recovery` service. It copies the bytes in the back end, so masking never changes what is written. */
 export const recovery = {
@@ -74,6 +78,16 @@ export const recovery = {
       topics: z.array(z.string()),
     }),
   }),
+  planSendBack: query({
+    doc: 'Finds the dead letters that would overwrite a newer record of their key. It checks change events, and all letters for a compacted topic.',
+    input: z.object({
+      ...TopicFields,
+      topicId: z.string().nullable(),
+      headerNames: DeadLetterHeaders.nullable(),
+      records: z.array(SendBackRecord).min(1).max(MAX_PLANNED_LETTERS),
+    }),
+    output: z.object({ outdated: z.array(z.object(PositionFields)), caveats: Caveats }),
+  }),
   sendBack: mutation({
     doc: 'Produces dead letters to their target topics without the dead letter headers, and remembers them. A record returns to its original partition if a header names it.',
     effect: 'cluster-change',
@@ -81,10 +95,7 @@ export const recovery = {
       ...TopicFields,
       topicId: z.string().nullable(),
       headerNames: DeadLetterHeaders.nullable(),
-      records: z
-        .array(z.object({ ...PositionFields, targetTopic: TopicName }))
-        .min(1)
-        .max(MAX_SEND_BACK_RECORDS),
+      records: z.array(SendBackRecord).min(1).max(MAX_SEND_BACK_RECORDS),
       keepsTimestamps: z.boolean(),
       /** Replaces the value of a single record. Refused while masking is on. */
       editedValue: PayloadInput.optional(),

@@ -5,8 +5,8 @@ import type { TestProjectInlineConfiguration } from 'vitest/config'
 import { root } from './steps.ts'
 import { listTestFiles } from './test-tiers.ts'
 
-/** The round trips go through the code of the Produce panel. */
-const IMPORTS_UI = /^renderer[/]|^e2e[/]wire[/].*round-trips[.]/
+/** The round trips and the repairs go through the code of the Produce panel. */
+const IMPORTS_UI = /^renderer[/]|^e2e[/]wire[/].*(round-trips|repaired-tables)[.]/
 
 /** It measures the memory of its thread. */
 const MEMORY_TEST = 'broker/node/fetch-memory.test.ts'

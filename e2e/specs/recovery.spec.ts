@@ -69,3 +69,38 @@ test('skips a broken record, undoes the skip, and sends the repaired copy back',
   )
   await expectAccessible(page)
 })
+
+test('leaves out a dead letter whose key has a newer record', async ({ loupe: { page } }) => {
+  const topic = 'prod.eu-west-1.billing.customer-account-balance-snapshots.v1'
+  await waitForLocalCluster(page)
+  const address = await nodeRow(page, 'Broker 1')
+    .getByText(/^127\.0\.0\.1:\d+$/)
+    .textContent()
+  await withKafkaClient(address ?? '', async (client) => {
+    await createTopic(client, { name: topic, values: [], configs: new Map([['cleanup.policy', 'compact']]) })
+    await createTopic(client, { name: `${topic}.dlq`, values: [] })
+    const producer = client.producer()
+    for (const [offset, key] of ['a', 'b', 'a'].entries()) {
+      const record = { key: Buffer.from(key), value: Buffer.from(`{"balance":${offset}}`) }
+      const headers = Object.entries({ topic, partition: 0, offset }).map(([name, value]) => ({
+        key: `original.${name}`,
+        value: Buffer.from(String(value)),
+      }))
+      await producer.send({ topic, ...record })
+      if (offset < 2) await producer.send({ topic: `${topic}.dlq`, ...record, headers })
+    }
+    await producer.close()
+  })
+  await goToRoute(page, `#/c/local/topics/${topic}.dlq/dead-letters`)
+  await page.getByRole('button', { name: /^Send back/ }).click()
+  const dialog = page.getByRole('dialog')
+  await expect(dialog).toContainText('The key of 1 letter has a newer record')
+  await saveScreenshotVariants(page, 'send-back-outdated')
+  await expectAccessible(page)
+  const choice = dialog.getByRole('checkbox', { name: 'Also send the 1 outdated record' })
+  await choice.check()
+  await expect(dialog).toContainText('Send back 2 records')
+  await choice.uncheck()
+  await dialog.getByRole('button', { name: 'Send back' }).click()
+  await expect(page.getByText('Sent back 1 record.')).toBeVisible()
+})

@@ -201,7 +201,7 @@ export function createFurtherServices(
       database,
       workspace,
       readRows: reader.records.readRows,
-      services: { access: reading.areas.access, changes, producing },
+      services: { access: reading.areas.access, topics: reading.areas.topics, changes, producing },
     }),
     history: createHistoryService(historySources),
     flow,

@@ -1,7 +1,7 @@
 /** `loupe dead-letters` */
 
 import { countOf } from '#broker/base/count-of'
-import { type Caveat, mergeCaveats } from '#contract/caveat'
+import { advice, type Caveat, mergeCaveats } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { PREVIEW_CHARACTERS, type ScanRange } from '#contract/messages'
 import { type DeadLetter, MAX_SEND_BACK_RECORDS } from '#contract/recovery'
@@ -50,13 +50,14 @@ export const deadLetters: CommandGroup = {
         ...SELECTION_FLAGS,
         to: textFlag('TOPIC', 'send to this topic instead'),
         again: switchFlag('include letters that were sent back before'),
+        'skip-outdated': switchFlag('leave out letters whose key has a newer record'),
         'keep-timestamps': switchFlag('keep the timestamps of the letters'),
       },
       run: async (call) => {
         const { client, connectionId, flags, terminal } = call
         const [topic = ''] = call.args
         const { letters, gaps, caveats } = await readLetters(call)
-        const records = letters
+        const waiting = letters
           .filter(({ sent }) => sent === null || flags.again)
           .toReversed()
           .map(({ partition, offset, originalTopic }) => {
@@ -67,21 +68,35 @@ export const deadLetters: CommandGroup = {
               `The letter ${partition}:${offset} does not name its topic. Pass --to.`,
             )
           })
+        const source = { connectionId, topic, topicId: letters[0]?.topicId ?? null, headerNames: null }
+        const plan =
+          waiting.length === 0
+            ? { outdated: [], caveats: [] }
+            : await client.recovery.planSendBack({ ...source, records: waiting }, call.options)
+        const leftOut = new Set(flags['skip-outdated'] ? plan.outdated.map(placeOf) : [])
+        const records = waiting.filter((record) => !leftOut.has(placeOf(record)))
         const rows = [...new Set(records.map(({ targetTopic }) => targetTopic))].map((target) => ({
           action: 'Send back',
           target,
           letters: records.filter(({ targetTopic }) => targetTopic === target).length,
         }))
-        if (letters.length > records.length)
+        if (letters.length > waiting.length)
           terminal.note(
-            `Left out, because sent back before: ${letters.length - records.length}. --again includes them.`,
+            `Left out, because sent back before: ${letters.length - waiting.length}. --again includes them.`,
           )
+        if (leftOut.size > 0)
+          terminal.note(`Left out, because their key has a newer record: ${leftOut.size}.`)
+        const risks = plan.caveats.filter(({ code }) => code !== 'risk' || leftOut.size === 0)
+        const hint =
+          plan.outdated.length > leftOut.size
+            ? [advice('--skip-outdated leaves out the letters whose key has a newer record.')]
+            : []
         const confirmation =
           rows.length === 0
             ? ''
             : await confirmPlan(call, {
                 rows,
-                caveats,
+                caveats: [...caveats, ...risks, ...hint],
                 notes: gaps,
                 objectName: topic,
               })
@@ -94,10 +109,7 @@ export const deadLetters: CommandGroup = {
         ) {
           const result = await terminal.withoutInterruption(() =>
             client.recovery.sendBack({
-              connectionId,
-              topic,
-              topicId: letters[0]?.topicId ?? null,
-              headerNames: null,
+              ...source,
               records: records.slice(start, start + MAX_SEND_BACK_RECORDS),
               keepsTimestamps: flags['keep-timestamps'],
               confirmation,
@@ -116,6 +128,10 @@ export const deadLetters: CommandGroup = {
   ],
 }
 
+function placeOf({ partition, offset }: Pick<DeadLetter, 'partition' | 'offset'>): string {
+  return `${partition}:${offset}`
+}
+
 async function readLetters({
   client,
   connectionId,
@@ -126,7 +142,6 @@ async function readLetters({
   const letters: DeadLetter[] = []
   const gaps = new Set<string>()
   const caveats: Caveat[] = []
-  const placeOf = ({ partition, offset }: DeadLetter) => `${partition}:${offset}`
   let ranges: ScanRange[] | undefined
   let topicId: string | null = null
   let readCount = 0

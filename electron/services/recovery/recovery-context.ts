@@ -1,5 +1,6 @@
 /** What the parts of the `recovery` service share: their dependencies, and reading records. */
 import type { Clock } from '#broker/base/clock'
+import { groupBy } from '#broker/base/group-by'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import type { ScanInput } from '#contract/messages'
@@ -22,7 +23,7 @@ export interface RecoveryContext {
     context: CallContext,
   ) => AsyncIterable<HeaderRowEvent>
   /** Services without write protection. The calling mutation has already passed it. */
-  readonly services: Pick<AppServices, 'access' | 'changes' | 'producing'>
+  readonly services: Pick<AppServices, 'access' | 'changes' | 'producing' | 'topics'>
 }
 
 export type RowSelection = Pick<ScanInput, 'connectionId' | 'topic' | 'limit'> &
@@ -49,6 +50,23 @@ export function scanRows(
     ...selection,
   }
   return context.readRows({ ...context.access.address(input.connectionId), input, content }, { signal })
+}
+
+/** Reads the bytes of some dead letters, and of the records between them. */
+export function scanLetters(
+  context: RecoveryContext,
+  { connectionId, topic, records }: InputOf<'planSendBack'>,
+  signal: AbortSignal,
+) {
+  const ranges = [...groupBy(records, ({ partition }) => partition)].map(([partition, requests]) => {
+    const offsets = requests.map(({ offset }) => offset).sort((a, b) => a - b)
+    return { partition, from: offsets[0] ?? 0, to: (offsets.at(-1) ?? 0) + 1 }
+  })
+  return scanRows(
+    context,
+    { connectionId, topic, ranges, limit: Number.MAX_SAFE_INTEGER, content: 'bytes' },
+    signal,
+  )
 }
 
 /** Collects the rows of a scan. `problems` names the partitions and batches that could not be read. */

@@ -9,12 +9,14 @@ import { isStackTraceHeader, readRootCause } from '#contract/logic/records/stack
 import { type PayloadPreview, PREVIEW_CHARACTERS, type RecordPreview } from '#contract/messages'
 import { DEAD_LETTER_PAGE_RECORDS, type DeadLetter } from '#contract/recovery'
 import { withAppErrors } from '../shared/cluster/cluster-access.ts'
+import { createSchemaCache } from '../shared/payloads/schema-decoders.ts'
 import { readTopicFormats } from '../shared/payloads/topic-formats.ts'
 import type { HeaderRow } from '../shared/records/header-rows.ts'
 import { describeDeadLetter } from './dead-letter-headers.ts'
 import { chooseDeadLetterTopic } from './dead-letter-topic.ts'
 import { findDecodingProblem, findDifferences } from './find-differences.ts'
 import { findOrigin } from './find-origin.ts'
+import { planSendBack } from './plan-send-back.ts'
 import { collectRows, type InputOf, type RecoveryContext } from './recovery-context.ts'
 import { sendBack } from './send-back.ts'
 import { positionKey, readSent } from './sent-store.ts'
@@ -26,7 +28,15 @@ const NEIGHBOUR_COUNT = 10
 const LIST_CHARACTERS = 300
 
 export function createRecoveryService(context: RecoveryContext): AppServices['recovery'] {
+  const schemaCache = createSchemaCache(context.clock)
   return {
+    planSendBack: (input, { signal }) =>
+      withAppErrors('Checking the dead letters', () =>
+        planSendBack(context, input, {
+          signal,
+          schemas: schemaCache(context.access.address(input.connectionId)),
+        }),
+      ),
     deadLetters: (input, { signal }) => listDeadLetters(context, input, signal),
     findOrigin: (input, { signal }) => findOrigin(context, input, signal),
     sendBack: (input, { signal }) => withAppErrors('Sending back', () => sendBack(context, input, signal)),

@@ -1,7 +1,6 @@
 /** Sends dead letters back. Each requested record is either sent and remembered, or listed as a failure. */
 
 import { KafkaError } from '#broker'
-import { groupBy } from '#broker/base/group-by'
 import { int64FromJson, int64ToJson } from '#broker/base/int64'
 import { describeError } from '#broker/base/logger'
 import { KIB } from '#broker/base/units'
@@ -21,7 +20,7 @@ import {
   type InputOf,
   listProblems,
   type RecoveryContext,
-  scanRows,
+  scanLetters,
   toBytes,
   toPayloadInput,
 } from './recovery-context.ts'
@@ -75,10 +74,6 @@ async function sendRecords(
   const { connectionId, topic, topicId, editedValue } = input
   const { signal } = new AbortController()
   const unread = new Map(input.records.map((request) => [positionKey(request), request]))
-  const ranges = [...groupBy(input.records, ({ partition }) => partition)].map(([partition, requests]) => {
-    const offsets = requests.map(({ offset }) => offset)
-    return { partition, from: Math.min(...offsets), to: Math.max(...offsets) + 1 }
-  })
   const failures: (Request & { message: string; mayBeWritten?: boolean })[] = []
   const sent: Request[] = []
   const client = context.access.client(connectionId)
@@ -116,14 +111,7 @@ async function sendRecords(
   }
   let readProblem: string | undefined
   try {
-    const selection = {
-      connectionId,
-      topic,
-      ranges,
-      limit: Number.MAX_SAFE_INTEGER,
-      content: 'bytes',
-    } as const
-    for await (const event of scanRows(context, selection, signal)) {
+    for await (const event of scanLetters(context, input, signal)) {
       if (event.type === 'records') {
         const rows = event.records.filter((row) => unread.has(positionKey(row)))
         const sources = await readSources(context, connectionId, rows)

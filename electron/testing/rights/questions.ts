@@ -34,6 +34,7 @@ const NOT_ASKED = {
   'it needs another service, which has its own rights':
     'schemas connect javaPlugins mirror ksql streamDebug copy',
   'it plans a copy, which names its gaps in notes': 'exactCopy recovery.findOrigin',
+  'it needs dead letters, and counts those that it could not check': 'recovery.planSendBack',
   'it reads no cluster': 'producing.describeSchema producing.checkText producing.curl sql.planProduce',
   'it guesses if the records cannot be read, and sending warns of that':
     'producing.target producing.partitionsOf',

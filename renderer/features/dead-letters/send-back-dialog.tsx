@@ -6,6 +6,7 @@ import { type DeadLetter, type DeadLetterHeaders, MAX_SEND_BACK_RECORDS } from '
 import { TopicName } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnection, useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
@@ -15,6 +16,7 @@ import { Dialog, DialogProblem } from '../../ui/dialog.tsx'
 import { Progress } from '../../ui/progress.tsx'
 import { Checkbox, TextArea, TextField } from '../../ui/text-field.tsx'
 import { keepLineEndings } from './keep-line-endings.ts'
+import { useSendBackPlan } from './use-send-back-plan.ts'
 
 const MAX_LISTED_PROBLEMS = 20
 
@@ -34,7 +36,7 @@ interface SendBackDialogProps extends SendBackRequest {
 }
 
 export function SendBackDialog(props: SendBackDialogProps) {
-  const { topic, letters, edit, onClose } = props
+  const { topic, edit, onClose } = props
   const { guard, id: connectionId } = useConnection()
   const [otherTopic, setOtherTopic] = useState('')
   const [text, setText] = useState(edit?.text ?? '')
@@ -42,11 +44,17 @@ export function SendBackDialog(props: SendBackDialogProps) {
   const [formProblem, setFormProblem] = useState<string | null>(null)
   const { run, start, stop } = useSendBack(props)
   const targetOf = ({ originalTopic }: DeadLetter) => otherTopic.trim() || (originalTopic ?? '')
+  const hasTargets = props.letters.every((letter) => TopicName.safeParse(targetOf(letter)).success)
+  const plan = useSendBackPlan({ ...props, otherTopic: otherTopic.trim(), isEnabled: hasTargets })
+  const [includesOutdated, setIncludesOutdated] = useState(false)
+  const letters = props.letters.filter((letter) => includesOutdated || !plan.isOutdated(letter))
   const submit = () => {
-    const hasTargets = letters.every((letter) => TopicName.safeParse(targetOf(letter)).success)
+    if (hasTargets && plan.isPending) return
+    if (letters.length === 0)
+      return setFormProblem('Nothing is left to send. Include the outdated records, or cancel.')
     setFormProblem(hasTargets ? null : 'Not every record has a valid target. Enter the name of a topic.')
     const editedValue = edit === undefined || text === edit.text ? undefined : { ...edit, text }
-    if (hasTargets) void start({ targetOf, keepsTimestamps, editedValue })
+    if (hasTargets) void start({ letters, targetOf, keepsTimestamps, editedValue })
   }
   // If nothing was sent, the form returns, so that the edit is not lost.
   if (run !== null && (run.isRunning || run.sentCount > 0))
@@ -65,9 +73,9 @@ export function SendBackDialog(props: SendBackDialogProps) {
         }
       >
         <p role="status">
-          Sent {formatInteger(run.sentCount)} of {plural(letters.length, 'record')}.
+          Sent {formatInteger(run.sentCount)} of {plural(run.totalCount, 'record')}.
         </p>
-        {run.isRunning && <Progress label="Sent records" ratio={run.sentCount / letters.length} />}
+        {run.isRunning && <Progress label="Sent records" ratio={run.sentCount / run.totalCount} />}
         {run.problems.slice(0, MAX_LISTED_PROBLEMS).map((problem, index) => (
           <DialogProblem key={index}>{problem}</DialogProblem>
         ))}
@@ -82,6 +90,7 @@ export function SendBackDialog(props: SendBackDialogProps) {
       title={`Send back ${plural(letters.length, 'record')}`}
       confirmLabel="Send back"
       {...(guard === 'typed' ? { nameToType: topic } : {})}
+      isBusy={hasTargets && plan.isPending}
       problem={formProblem ?? run?.problems[0] ?? null}
       onCancel={onClose}
       onConfirm={submit}
@@ -94,6 +103,19 @@ export function SendBackDialog(props: SendBackDialogProps) {
           </li>
         ))}
       </ul>
+      {hasTargets && plan.isPending && (
+        <p className="muted" role="status">
+          Looking for newer records of these keys…
+        </p>
+      )}
+      <CaveatNotes caveats={plan.caveats} />
+      {plan.outdatedCount > 0 && (
+        <Checkbox
+          label={`Also send the ${plural(plan.outdatedCount, 'outdated record')}`}
+          isChecked={includesOutdated}
+          onChange={setIncludesOutdated}
+        />
+      )}
       <p className="muted">
         Every group that reads the target gets the records again. The dead letter headers are removed. The
         records also stay in {topic}.
@@ -142,23 +164,25 @@ export function SendBackDialog(props: SendBackDialogProps) {
 interface Run {
   readonly isRunning: boolean
   readonly sentCount: number
+  readonly totalCount: number
   readonly problems: readonly string[]
 }
 
 interface Choices {
+  readonly letters: readonly DeadLetter[]
   readonly targetOf: (letter: DeadLetter) => string
   readonly keepsTimestamps: boolean
   readonly editedValue: EditedValue | undefined
 }
 
 /** Sends the records oldest first, in calls of limited size. Stopping takes effect between two calls. */
-function useSendBack({ topic, letters, headerNames, onSent, onClose }: SendBackDialogProps) {
+function useSendBack({ topic, headerNames, onSent, onClose }: SendBackDialogProps) {
   const client = useClient()
   const connectionId = useConnectionId()
   const [run, setRun] = useState<Run | null>(null)
   const isStopped = useRef(false)
   useEffect(() => () => void (isStopped.current = true), [])
-  const start = async ({ targetOf, editedValue, keepsTimestamps }: Choices) => {
+  const start = async ({ letters, targetOf, editedValue, keepsTimestamps }: Choices) => {
     isStopped.current = false
     const records = letters.toReversed().map((letter) => ({
       partition: letter.partition,
@@ -177,7 +201,7 @@ function useSendBack({ topic, letters, headerNames, onSent, onClose }: SendBackD
     const problems: string[] = []
     try {
       for (let index = 0; index < records.length && !isStopped.current; index += MAX_SEND_BACK_RECORDS) {
-        setRun({ isRunning: true, sentCount, problems: [...problems] })
+        setRun({ isRunning: true, sentCount, totalCount: letters.length, problems: [...problems] })
         const result = await client.recovery.sendBack({
           ...input,
           records: records.slice(index, index + MAX_SEND_BACK_RECORDS),
@@ -195,7 +219,7 @@ function useSendBack({ topic, letters, headerNames, onSent, onClose }: SendBackD
     } catch (error) {
       problems.unshift(errorMessage(error))
     }
-    setRun({ isRunning: false, sentCount, problems })
+    setRun({ isRunning: false, sentCount, totalCount: letters.length, problems })
     if (sentCount > 0) onSent(sentCount)
     if (sentCount === letters.length && problems.length === 0) onClose()
   }
