@@ -132,6 +132,8 @@ export const ClusterChange = z.discriminatedUnion('type', [
     subject: SubjectName,
     /** `attachments` has `metadata` and `ruleSet`. The registry can take an omitted one from the latest version. */
     schema: SchemaText.extend({ attachments: RegistryFields.optional() }),
+    /** Set for an earlier version that a reference needs: its number in the files. */
+    referencedAs: z.number().int().optional(),
   }),
   Change.extend({
     type: z.literal('deleteSchema'),
@@ -172,6 +174,8 @@ export const ClusterChange = z.discriminatedUnion('type', [
     subject: SubjectName.nullable(),
     /** Null removes the compatibility level, so that the default applies. */
     level: CompatibilityLevel.nullable(),
+    /** True if a later change of the same plan sets the level again. */
+    isTemporary: z.boolean().optional(),
   }),
   Change.extend({
     type: z.literal('schemaMode'),

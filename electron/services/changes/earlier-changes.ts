@@ -5,9 +5,16 @@ import { entityKey } from '#contract/quotas'
 
 /** Returns the earlier changes of the same object. `change` is described as if they were applied, so it needs them. */
 export function listEarlierChanges(change: ClusterChange, plan: readonly ClusterChange[]): ClusterChange[] {
+  const listEarlier = () => plan.slice(0, Math.max(0, plan.indexOf(change)))
+  if (change.type === 'registerSchema') {
+    // A reference names a version by the number that it gets if all earlier ones are added.
+    const subjects = [change.subject, ...change.schema.references.map(({ subject }) => subject)]
+    return listEarlier().filter(
+      (other) => other.type === 'registerSchema' && subjects.includes(other.subject),
+    )
+  }
   const key = toObjectKey(change)
-  if (key === null) return []
-  return plan.slice(0, Math.max(0, plan.indexOf(change))).filter((other) => toObjectKey(other) === key)
+  return key === null ? [] : listEarlier().filter((other) => toObjectKey(other) === key)
 }
 
 /** Permanent deletions run last, so one would also delete what a later change creates in its place. */

@@ -9,6 +9,7 @@ import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import type { ChangeContext, ChangeDescription, ChangeHandler } from '../shared/changes/change-handler.ts'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
+import { listEarlierChanges } from './earlier-changes.ts'
 import {
   createRegistryReader,
   curlCommand,
@@ -25,7 +26,8 @@ import {
 type RegisterSchema = Extract<ClusterChange, { type: 'registerSchema' }>
 
 export const registerSchema: ChangeHandler<RegisterSchema> = {
-  targetOf: ({ subject }) => `registerSchema/${subject}`,
+  targetOf: ({ subject, referencedAs }) =>
+    `registerSchema/${subject}${referencedAs === undefined ? '' : `/${referencedAs}`}`,
   describe: (changes, context) =>
     describeRegistryChanges(changes, context, {
       createBaseDescription: (change) => ({
@@ -34,7 +36,7 @@ export const registerSchema: ChangeHandler<RegisterSchema> = {
         property: 'schema',
         before: null,
         after: 'next version',
-        consequence: `Producers can use the new version.${describeAttachments(change)}`,
+        consequence: `${change.referencedAs === undefined ? 'Producers can use the new version' : 'Another schema references this version'}.${describeAttachments(change)}`,
         isPermanent: false,
         command: curlCommand(context, buildRegisterRequest(change)),
         undo: null,
@@ -108,7 +110,11 @@ async function describeVersions(
     registry.versionNumbers(subject, { withDeleted: true, signal }),
   ])
   const latestVersion = activeVersions.at(-1)
-  const nextVersion = (allVersions.at(-1) ?? 0) + 1
+  const plannedCount = listEarlierChanges(change, context.changes).filter(
+    (other) => 'referencedAs' in other && other.referencedAs !== undefined && other.subject === subject,
+  ).length
+  const nextVersion = (allVersions.at(-1) ?? 0) + plannedCount + 1
+  const previousVersion = plannedCount > 0 ? nextVersion - 1 : latestVersion
   const problem =
     predictLoss(registry, change.schema.attachments) ??
     (await predictReadOnly(registry, change, context)) ??
@@ -120,7 +126,7 @@ async function describeVersions(
     ))
   const canWarn = isPreview && problem === null && latestVersion !== undefined
   return {
-    before: latestVersion === undefined ? null : `version ${latestVersion}`,
+    before: previousVersion === undefined ? null : `version ${previousVersion}`,
     identity: toVersionIdentity(subject, await registry.versions(subject, activeVersions.slice(-1))),
     after: `version ${nextVersion}`,
     undo: { type: 'deleteSchema', subject, version: nextVersion, isPermanent: false },

@@ -26,7 +26,8 @@ const MAX_CHECKED_SUBJECTS = 1_000
 const MAX_PARALLEL_REQUESTS = 8
 
 export const schemaCompatibility: ChangeHandler<SchemaCompatibility> = {
-  targetOf: ({ subject }) => `schemaCompatibility/${subject ?? ''}`,
+  targetOf: ({ subject, isTemporary }) =>
+    `schemaCompatibility/${subject ?? ''}${isTemporary ? '/temporary' : ''}`,
   describe: (changes, context) =>
     describeRegistryChanges(changes, context, {
       createBaseDescription: (change) => ({
@@ -35,7 +36,9 @@ export const schemaCompatibility: ChangeHandler<SchemaCompatibility> = {
         property: 'compatibility',
         before: null,
         after: change.level,
-        consequence: 'Applies to new versions.',
+        consequence: change.isTemporary
+          ? 'Applies while the versions that references need are added.'
+          : 'Applies to new versions.',
         isPermanent: false,
         command: settingsCommand(context, change.subject, toLevelStep(change, NO_SETTINGS)),
         undo: null,
@@ -48,7 +51,10 @@ export const schemaCompatibility: ChangeHandler<SchemaCompatibility> = {
           readSubjectSettings(registry.client, { subject, signal }),
           registry.globalLevel(signal),
         ])
-        const ownLevel = current.level
+        const followsTemporary = context.changes
+          .slice(0, context.changes.indexOf(change))
+          .some((other) => other.type === type && other.subject === subject && other.isTemporary)
+        const ownLevel = followsTemporary ? 'NONE' : current.level
         const formatLevel = (value: typeof ownLevel) =>
           value ??
           (subject === null ? 'BACKWARD' : `default${defaultLevel === null ? '' : `, ${defaultLevel}`}`)

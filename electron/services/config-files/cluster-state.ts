@@ -38,6 +38,20 @@ export interface SchemaState {
   readonly version?: number
 }
 
+/** A version that is in the files only because a reference needs it. `version` is the number that references use. */
+export interface ReferencedVersion extends Pick<SchemaState, 'type' | 'text' | 'references' | 'attachments'> {
+  readonly subject: string
+  readonly version: number
+}
+
+/** One step on the way to the wanted state of a subject. */
+export interface SchemaStep extends SchemaState {
+  /** Set if the step adds a `ReferencedVersion`. */
+  readonly referencedAs?: number
+  /** True if a later step sets the compatibility level again. */
+  readonly hasTemporaryLevel?: boolean
+}
+
 export interface UserState {
   readonly mechanisms: readonly ScramMechanism[]
   /** Only files know it. It is used only if the user has no password. */
@@ -86,6 +100,11 @@ export function createEmptyState(): ClusterState {
     role: new Map(),
     sql: new Map(),
   }
+}
+
+/** The name under which the files know a `ReferencedVersion`. */
+export function toVersionName({ subject, version }: Pick<ReferencedVersion, 'subject' | 'version'>): string {
+  return `${subject}, version ${version},`
 }
 
 /** Returns text such as `3`, or `1 to 3` if the partitions differ. */

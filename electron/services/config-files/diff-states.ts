@@ -18,6 +18,7 @@ import {
   type ObjectFilter,
   type RoleState,
   type SchemaState,
+  type SchemaStep,
   type SqlState,
   type TopicState,
   toSecretPlaceholder,
@@ -46,7 +47,16 @@ const NO_USER: UserState = { mechanisms: [], acls: [], quotas: {} }
 /** Deletions come last. An object that only `actual` has is deleted if `isPruned` selects it. */
 export function diffStates(
   { wanted, actual }: { readonly wanted: ClusterState; readonly actual: LiveState },
-  { isPruned, connectUrl }: { readonly isPruned: ObjectFilter; readonly connectUrl?: string | undefined },
+  {
+    isPruned,
+    connectUrl,
+    schemaSteps = [...wanted.schema],
+  }: {
+    readonly isPruned: ObjectFilter
+    readonly connectUrl?: string | undefined
+    /** In their order. A subject has several if references need earlier versions of it. */
+    readonly schemaSteps?: readonly (readonly [string, SchemaStep])[]
+  },
 ): Difference[] {
   const compare = <State>(
     kind: ObjectKind,
@@ -68,9 +78,19 @@ export function diffStates(
     names
       .filter((name) => !wanted[kind].has(name) && isPruned(kind, name))
       .flatMap((name) => remove(name).map((finding) => ({ ...finding, kind, name })))
+  const reachedSchemas = new Map<string, SchemaStep>(actual.schema)
+  const diffSchemaStep = ([name, step]: (typeof schemaSteps)[number]) => {
+    const previous = reachedSchemas.get(name)
+    reachedSchemas.set(name, { ...step, settings: step.settings ?? previous?.settings ?? null })
+    return diffSchema({ name, wanted: step, actual: previous }).map((finding) => ({
+      ...finding,
+      kind: 'schema' as const,
+      name,
+    }))
+  }
   const differences: Difference[] = [
     ...compare('topic', ({ topic }) => topic, diffTopic),
-    ...compare('schema', ({ schema }) => schema, diffSchema),
+    ...schemaSteps.flatMap(diffSchemaStep),
     ...compare('user', ({ user }) => user, diffUser),
     ...compare('role', ({ role }) => role, diffRole),
     ...compare(
@@ -166,7 +186,7 @@ export function sortByReferences(schemas: ClusterState['schema']): [string, Sche
   return sortByNeeds(schemas, ({ references }) => references.map(({ subject }) => subject))
 }
 
-function sortByNeeds<State>(
+export function sortByNeeds<State>(
   objects: ReadonlyMap<string, State>,
   needsOf: (state: State) => readonly string[],
 ): [string, State][] {
@@ -222,12 +242,20 @@ function diffTopic({ name: topic, wanted, actual }: Pair<TopicState>): Finding[]
   return findings
 }
 
-function diffSchema({ name: subject, wanted, actual }: Pair<SchemaState>): Finding[] {
+function diffSchema({ name: subject, wanted, actual }: Pair<SchemaStep>): Finding[] {
   const findings: Finding[] = []
+  // A temporary level ends after the last version is added.
+  const lastFindings: Finding[] = []
+  const levelFindings = actual?.hasTemporaryLevel ? lastFindings : findings
   if (wanted.compatibility !== (actual?.compatibility ?? null))
-    findings.push({
+    levelFindings.push({
       path: ['compatibility'],
-      change: { type: 'schemaCompatibility', subject, level: wanted.compatibility },
+      change: {
+        type: 'schemaCompatibility',
+        subject,
+        level: wanted.compatibility,
+        ...(wanted.hasTemporaryLevel && { isTemporary: true }),
+      },
     })
   const { settings, attachments } = wanted
   if (settings !== null && !haveSameFields(settings, actual?.settings ?? {}))
@@ -242,10 +270,17 @@ function diffSchema({ name: subject, wanted, actual }: Pair<SchemaState>): Findi
     })),
   })
   const isSameText = actual !== undefined && JSON.stringify(toText(wanted)) === JSON.stringify(toText(actual))
-  if (isSameText && haveSameFields(attachments, actual.attachments)) return findings
+  if (isSameText && haveSameFields(attachments, actual.attachments)) return [...findings, ...lastFindings]
   const exact = withoutInheriting(withoutFields(attachments), actual?.attachments)
   const schema = { ...toText(wanted), ...(Object.keys(exact).length > 0 && { attachments: exact }) }
-  return [...findings, { path: ['schema'], change: { type: 'registerSchema', subject, schema } }]
+  const { referencedAs } = wanted
+  const change = {
+    type: 'registerSchema',
+    subject,
+    schema,
+    ...(referencedAs !== undefined && { referencedAs }),
+  } as const
+  return [...findings, { path: ['schema'], change }, ...lastFindings]
 }
 
 function diffUser({ name: user, wanted, actual = NO_USER }: Pair<UserState>): Finding[] {

@@ -6,7 +6,14 @@ import { AppError } from '#contract/errors'
 import { formatReplicas, toScopeFilter } from './cluster-state.ts'
 import { explainScopes } from './explain-scopes.ts'
 import { formatState } from './format-state.ts'
-import { ACLS_DENIED, describeRefusedTopics, type LiveCluster, readLiveState } from './read-live-state.ts'
+import { readReferencedVersions } from './read-live-schemas.ts'
+import {
+  ACLS_DENIED,
+  describeRefusedTopics,
+  type LiveCluster,
+  openRegistry,
+  readLiveState,
+} from './read-live-state.ts'
 
 export async function exportCluster(
   cluster: LiveCluster,
@@ -28,7 +35,11 @@ export async function exportCluster(
     ...describeRefusedTopics(state),
   ].map((reason) => `This export can lack topics. ${reason}`)
   if (lacksUsers) gaps.push(`This export lacks users, ACLs and roles. ${ACLS_DENIED}`)
-  gaps.push(...state.leftOut.toSorted())
+  const referenced =
+    state.schema.size === 0
+      ? { versions: [], gaps: [] }
+      : await readReferencedVersions(openRegistry(cluster), state.schema, cluster.context.signal)
+  gaps.push(...state.leftOut.toSorted(), ...referenced.gaps)
   const warnings = [...new Set(state.warnings), ...explainScopes(scopes, [state])]
   for (const [name, topic] of state.topic)
     if (topic.minReplicationFactor !== undefined)
@@ -47,7 +58,7 @@ export async function exportCluster(
   for (const [name, { config }] of state.connector)
     for (const { level, message } of checkConfig(config))
       if (level === 'warning') warnings.push(`Connector ${name}: ${message}`)
-  const text = formatState(state)
+  const text = formatState(state, referenced.versions)
   const caveats = [
     ...gaps.map((gap) => incomplete('unknown', gap)),
     ...warnings.map((each) => approximate('differs', each)),

@@ -8,6 +8,7 @@ import { RoleResourceType } from '#contract/roles'
 import {
   type ClusterState,
   type ConnectorState,
+  type ReferencedVersion,
   type RoleState,
   type SchemaState,
   type TopicState,
@@ -22,10 +23,17 @@ import {
   STRIMZI_VERSIONS,
 } from './resource-kinds.ts'
 
-export function formatState(state: ClusterState): string {
+export function formatState(state: ClusterState, versions: readonly ReferencedVersion[] = []): string {
   const resources = [
     ...sortByName(state.topic).map(([name, topic]) => toTopic(name, topic)),
-    ...sortByName(state.schema).map(([name, schema]) => toSchema(name, schema, state)),
+    ...versions.map((each) =>
+      toSchema(
+        `${each.subject}.v${each.version}`,
+        { ...each, compatibility: null, settings: null },
+        { state, label: each },
+      ),
+    ),
+    ...sortByName(state.schema).map(([name, schema]) => toSchema(name, schema, { state })),
     ...sortByName(state.user).map(([name, user]) => toUser(name, user)),
     ...sortByName(state.role).map(([name, role]) => toRole(name, role)),
     ...sortByName(state.connector).map(([name, connector]) => toConnector(name, connector)),
@@ -72,17 +80,19 @@ function toTopic(topicName: string, { partitionCount, replicationFactor, configs
 }
 
 function toSchema(
-  subject: string,
+  name: string,
   { type, text, references, compatibility, attachments, settings }: SchemaState,
-  state: ClusterState,
+  { state, label }: { readonly state: ClusterState; readonly label?: ReferencedVersion },
 ) {
-  // Another registry has other version numbers, so a reference to an exported version has none.
+  // Another registry has other numbers. A reference to the latest version has none, and any other names a Schema with that version.
   const portableReferences = references.map((reference) =>
     state.schema.get(reference.subject)?.version === reference.version
       ? { ...reference, version: undefined }
       : reference,
   )
-  return toResource('Schema', subject, {
+  return toResource('Schema', name, {
+    subject: label?.subject,
+    version: label?.version,
     type,
     compatibility: compatibility ?? undefined,
     references: unlessEmpty(portableReferences),

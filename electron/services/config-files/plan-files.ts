@@ -8,7 +8,13 @@ import { splitIntoBatches } from '#contract/logic/changes/change-batches'
 import { findNearestName } from '#contract/logic/text/nearest-name'
 import { THROTTLE_CONFIG } from '../shared/cluster/config-entries.ts'
 import { findOwnPrincipal, type OwnPrincipal } from '../shared/rights/own-principal.ts'
-import { type ClusterState, type ObjectFilter, toScopeFilter, toSecretPlaceholder } from './cluster-state.ts'
+import {
+  type ClusterState,
+  type ObjectFilter,
+  toScopeFilter,
+  toSecretPlaceholder,
+  toVersionName,
+} from './cluster-state.ts'
 import { type Difference, diffStates } from './diff-states.ts'
 import { findKeptObjects } from './find-kept-objects.ts'
 import { findLockout } from './find-lockout.ts'
@@ -55,12 +61,18 @@ export async function planFiles(
       plan.problems.push(`${reason} Pruning could delete what it defines.`)
   if (plan.problems.length > 0) return { ...plan, caveats: listCaveats() }
   const isInScope = toScopeFilter(prune)
-  const isPruned: ObjectFilter = (kind, name) => isInScope(kind, name) && files.locate(kind, name) === null
+  const isReferenced: ObjectFilter = (kind, name) =>
+    kind === 'schema' && files.referencedVersions.some(({ subject }) => subject === name)
+  const isPruned: ObjectFilter = (kind, name) =>
+    isInScope(kind, name) && files.locate(kind, name) === null && !isReferenced(kind, name)
   const actual = await readLiveState(cluster, {
     kinds: ObjectKind.options.filter(
-      (kind) => files.state[kind].size > 0 || prune.some((scope) => scope.kind === kind),
+      (kind) =>
+        files.state[kind].size > 0 ||
+        (kind === 'schema' && files.referencedVersions.length > 0) ||
+        prune.some((scope) => scope.kind === kind),
     ),
-    filter: (kind, name) => files.state[kind].has(name) || isPruned(kind, name),
+    filter: (kind, name) => files.state[kind].has(name) || isReferenced(kind, name) || isPruned(kind, name),
   })
   if (actual.refusedTopics.size > 0)
     return { ...plan, problems: describeRefusedTopics(actual), caveats: listCaveats() }
@@ -68,6 +80,7 @@ export async function planFiles(
     warnings.push(`Pruning can miss topics. ${actual.hiddenTopics}`)
   const {
     schemas,
+    schemaSteps,
     uncheckedSubjects,
     problems,
     warnings: ofSchemas,
@@ -77,7 +90,10 @@ export async function planFiles(
   const wanted = { ...files.state, schema: schemas }
   const own = await readOwnPrincipal(cluster, actual)
   const changes: PlannedChange[] = []
-  for (const difference of diffStates({ wanted, actual }, { isPruned, connectUrl: cluster.connectUrl })) {
+  for (const difference of diffStates(
+    { wanted, actual },
+    { isPruned, connectUrl: cluster.connectUrl, schemaSteps },
+  )) {
     const source = locate(files, difference)
     const { kind, name } = difference
     const lockout = 'change' in difference ? findLockout(difference.change, actual, own) : null
@@ -184,8 +200,15 @@ function fitTopics(files: ConfigFiles, brokerCount: number): string[] {
   })
 }
 
-function locate(files: ConfigFiles, { kind, name, path }: Difference): string {
-  return files.locate(kind, name, path) ?? 'prune'
+function locate(files: ConfigFiles, difference: Difference): string {
+  const { kind, name, path } = difference
+  const change = 'change' in difference ? difference.change : null
+  const referencedAs = change?.type === 'registerSchema' ? change.referencedAs : undefined
+  const referenced = files.referencedVersions.find(
+    ({ subject, version }) => kind === 'schema' && subject === name && version === (referencedAs ?? version),
+  )
+  const versionPlace = referenced && files.locate(kind, toVersionName(referenced), path)
+  return (referencedAs === undefined ? files.locate(kind, name, path) : null) ?? versionPlace ?? 'prune'
 }
 
 /** If the cluster refuses a topic config, points to its line. The cluster decides, because vendors add configs. */

@@ -10,7 +10,13 @@ import { findRoleProblem } from '#contract/roles'
 import { TopicName } from '#contract/values'
 import type { OwnerFacts } from '../shared/owners/owners.ts'
 import { parseSqlObject } from '../shared/sql-objects.ts'
-import { type ConnectorState, createEmptyState, toSecretPlaceholder } from './cluster-state.ts'
+import {
+  type ConnectorState,
+  createEmptyState,
+  type ReferencedVersion,
+  toVersionName,
+  toSecretPlaceholder,
+} from './cluster-state.ts'
 import { KafkaMirrorMaker2, listMirrorConnectors } from './mirror-resource.ts'
 import { type FieldPath, type Resource, readDocuments } from './read-documents.ts'
 import { describeUnknown } from './resource-fields.ts'
@@ -49,6 +55,7 @@ const Header = z.object({ apiVersion: z.string(), kind: z.string() })
 
 export class ConfigFiles {
   readonly state = createEmptyState()
+  readonly referencedVersions: ReferencedVersion[] = []
   readonly problems: string[] = []
   readonly warnings: string[] = []
   /** The inputs that may define objects, but are not understood. Pruning would delete those objects. */
@@ -225,6 +232,7 @@ export class ConfigFiles {
     if (schema === null) return
     const {
       subject = schema.metadata.name,
+      version,
       type,
       schema: text,
       references,
@@ -234,6 +242,14 @@ export class ConfigFiles {
       ruleSet,
     } = schema.spec
     const attachments = { ...(metadata && { metadata }), ...(ruleSet && { ruleSet }) }
+    if (version !== undefined) {
+      if (compatibility !== null || settings !== null)
+        this.problems.push(
+          `${resource.locate(['spec', 'version'])}: A Schema with a version has neither compatibility nor settings, which belong to the subject.`,
+        )
+      this.#define('schema', toVersionName({ subject, version }), resource)
+      return void this.referencedVersions.push({ subject, version, type, text, references, attachments })
+    }
     this.#define('schema', subject, resource)
     this.state.schema.set(subject, { type, text, references, attachments, compatibility, settings })
   }

@@ -1,6 +1,7 @@
 /** Reads the latest version and the settings of each subject, and names what files and promotions do not carry. */
 
 import { groupBy } from '#broker/base/group-by'
+import { describeError } from '#broker/base/logger'
 import { fieldsOf } from '#broker/base/objects'
 import { listSubjects } from '#broker/registry-client/list-subjects'
 import { type OpenFields, withoutFields } from '#broker/registry-client/open-fields'
@@ -11,7 +12,7 @@ import { describeLeftSettings } from '../shared/payloads/left-settings.ts'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { formatNames } from '../shared/runtime/sentence.ts'
-import type { SchemaState } from './cluster-state.ts'
+import { type ReferencedVersion, type SchemaState, toVersionName } from './cluster-state.ts'
 
 const MAX_PARALLEL_REQUESTS = 8
 
@@ -48,6 +49,47 @@ export async function readLiveSchemas(
     ...(await describeLeftSettings(client, { subjects: [...schemas.keys()], emptySubjects, signal })),
   )
   return { schemas, leftOut: leftOut.sort() }
+}
+
+/** Returns the versions that these schemas need, directly or not, and that are not among them. */
+export async function readReferencedVersions(
+  registry: RegistryReader,
+  schemas: ReadonlyMap<string, SchemaState>,
+  signal: AbortSignal,
+) {
+  const versions: ReferencedVersion[] = []
+  const gaps: string[] = []
+  const seen = new Set([...schemas].map(([subject, { version = 0 }]) => toVersionName({ subject, version })))
+  for (let referrers: Pick<SchemaState, 'references'>[] = [...schemas.values()]; referrers.length > 0; ) {
+    const missing = referrers
+      .flatMap(({ references }) => references)
+      .flatMap(({ subject, version = 0 }) => {
+        const name = toVersionName({ subject, version })
+        return version > 0 && !seen.has(name) && seen.add(name) ? { subject, version } : []
+      })
+    const firstIndex = versions.length
+    await inParallel(missing, MAX_PARALLEL_REQUESTS, async ({ subject, version }) => {
+      try {
+        const { type, text, references, attachments } = await registry.version(subject, version)
+        versions.push({
+          subject,
+          version,
+          type,
+          text,
+          references,
+          attachments: toPortableContract(attachments),
+        })
+      } catch (error) {
+        signal.throwIfAborted()
+        gaps.push(
+          `This export lacks version ${version} of ${subject}, so a reference to it can bind to another schema. ${describeError(error)}`,
+        )
+      }
+    })
+    referrers = versions.slice(firstIndex)
+  }
+  versions.sort((a, b) => (a.subject === b.subject ? a.version - b.version : a.subject < b.subject ? -1 : 1))
+  return { versions, gaps: gaps.sort() }
 }
 
 /** Returns the rules and the metadata, without the version number that tagging stores. Another registry has its own. */

@@ -2,74 +2,200 @@
 import { haveSameFields } from '#broker/registry-client/open-fields'
 import { findVersion } from '#broker/registry-client/subject-versions'
 import type { SchemaReference } from '#contract/schemas'
-import type { ClusterState } from './cluster-state.ts'
-import { sortByReferences } from './diff-states.ts'
+import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
+import { type ClusterState, type SchemaState, type SchemaStep, toVersionName } from './cluster-state.ts'
+import { sortByNeeds } from './diff-states.ts'
 import type { ConfigFiles } from './read-files.ts'
 import { type LiveCluster, openRegistry } from './read-live-state.ts'
 
-/** Returns the schemas in the order of their references. One that is registered has the text of the latest version. */
+/** A `Schema` of the files. */
+interface FileSchema extends SchemaState {
+  readonly subject: string
+  /** Set for a version that only references need. */
+  readonly referencedAs?: number
+}
+
+type Draft = Pick<SchemaState, 'type' | 'text'> & { readonly references: SchemaReference[] }
+
+/**
+ * Returns the steps in the order of their references, which have the version numbers of the registry. A schema that is
+ * registered has the text of the latest version.
+ */
 export async function resolveSchemas(cluster: LiveCluster, files: ConfigFiles, actual: ClusterState) {
-  const { connectionId, context, services } = cluster
-  const { signal } = context
-  const schemas: ClusterState['schema'] = new Map()
-  /** The registry cannot check these subjects yet, because the plan adds a version that they reference. */
-  const uncheckedSubjects = new Set<string>()
-  const problems: string[] = []
-  const warnings: string[] = []
-  const versions = new Map<string, { readonly version: number; readonly isPlanned: boolean }>()
-  for (const [subject, schema] of sortByReferences(files.state.schema)) {
-    const registry = openRegistry(cluster)
-    const readLatest = async (name: string, withDeleted: boolean) =>
-      (await registry.versionNumbers(name, { withDeleted, signal })).at(-1)
-    const place = files.locate('schema', subject, ['schema'])
-    const references: SchemaReference[] = []
-    for (const reference of schema.references) {
-      const known = versions.get(reference.subject)
-      const version = reference.version ?? known?.version ?? (await readLatest(reference.subject, false))
-      if (version === undefined)
-        problems.push(`${place}: The referenced subject ${reference.subject} does not exist.`)
-      else references.push({ ...reference, version })
-      if (known?.isPlanned && known.version === version) uncheckedSubjects.add(subject)
-    }
-    if (references.length < schema.references.length) continue
-    const current = actual.schema.get(subject)
+  const resolver = new SchemaResolver(cluster, files, actual)
+  for (const [name, schema] of sortSchemas(files)) await resolver.resolve(name, schema)
+  return resolver.result
+}
+
+/** Puts each schema after those that it references, and after the earlier versions of its subject. */
+function sortSchemas({ state, referencedVersions }: ConfigFiles): [string, FileSchema][] {
+  const versions = referencedVersions.toSorted((a, b) => a.version - b.version)
+  const schemas = new Map<string, FileSchema>([
+    ...[...state.schema].map(([subject, schema]) => [subject, { ...schema, subject }] as const),
+    ...versions.map(
+      ({ version, ...schema }) =>
+        [
+          toVersionName({ ...schema, version }),
+          { ...schema, compatibility: null, settings: null, referencedAs: version },
+        ] as const,
+    ),
+  ])
+  return sortByNeeds(schemas, ({ subject, references, referencedAs = Number.POSITIVE_INFINITY }) => [
+    ...versions.filter((each) => each.subject === subject && each.version < referencedAs).map(toVersionName),
+    ...references.map(({ subject: other, version = 0 }) => {
+      const name = toVersionName({ subject: other, version })
+      return schemas.has(name) ? name : other
+    }),
+  ])
+}
+
+class SchemaResolver {
+  readonly result = {
+    schemas: new Map<string, SchemaState>(),
+    schemaSteps: new Array<[string, SchemaStep]>(),
+    /** The registry cannot check these subjects yet, because the plan adds a version that they reference. */
+    uncheckedSubjects: new Set<string>(),
+    problems: new Array<string>(),
+    warnings: new Array<string>(),
+  }
+  readonly #cluster: LiveCluster
+  readonly #files: ConfigFiles
+  readonly #actual: ClusterState['schema']
+  /** The number in the registry of each schema, by its name in the files. */
+  readonly #versions = new Map<string, { readonly version: number; readonly isPlanned: boolean }>()
+  /** For each subject, the referenced versions that the plan adds. */
+  readonly #added = new Map<string, { readonly version: number; readonly content: string }[]>()
+
+  constructor(cluster: LiveCluster, files: ConfigFiles, actual: ClusterState) {
+    this.#cluster = cluster
+    this.#files = files
+    this.#actual = actual.schema
+  }
+
+  async resolve(name: string, schema: FileSchema): Promise<void> {
+    const { connectionId, context, services } = this.#cluster
+    const { problems, warnings, uncheckedSubjects } = this.result
+    const { subject, referencedAs } = schema
+    const place = this.#files.locate('schema', name, ['schema'])
+    const { references, isChecked } = await this.#resolveReferences(schema, place)
+    if (references.length < schema.references.length) return
+    if (!isChecked) uncheckedSubjects.add(subject)
+    const current = this.#actual.get(subject)
     const draft = { type: schema.type, text: schema.text, references }
-    const isChecked = !uncheckedSubjects.has(subject)
     if (isChecked && current?.text !== schema.text) {
       const check = await services.schemas.check({ connectionId, subject, draft }, context)
-      if (check.type === 'invalid') {
-        problems.push(`${place}: The schema of ${subject} is not valid. ${check.message}`)
-        continue
-      }
+      if (check.type === 'invalid')
+        return void problems.push(`${place}: The schema of ${subject} is not valid. ${check.message}`)
     }
-    const attachments = { ...current?.attachments, ...schema.attachments }
-    const find = (fields: typeof attachments) =>
-      findVersion(registry.client, { subject, schema: { ...draft, attachments: fields }, signal })
-    const findMatch = async () => {
-      if (!isChecked || current?.version === undefined) return null
-      const isCurrent =
-        haveSameFields(attachments, current.attachments) &&
-        JSON.stringify(draft) ===
-          JSON.stringify({ type: current.type, text: current.text, references: current.references })
-      if (isCurrent) return { version: current.version }
-      // A file that names no rules also matches an older version, whichever rules that has.
-      const namesNoRules = Object.keys(schema.attachments).length === 0 && Object.keys(attachments).length > 0
-      return (await find(attachments)) ?? (namesNoRules ? find({}) : null)
+    const attachments = { ...(referencedAs === undefined && current?.attachments), ...schema.attachments }
+    const match = isChecked ? await this.#findMatch(schema, { draft, attachments }) : null
+    const added = this.#added.get(subject) ?? []
+    const content = JSON.stringify([draft, attachments])
+    // The registry gives equal schemas one version.
+    const twin = added.find((each) => each.content === content)
+    const version =
+      match?.version ??
+      twin?.version ??
+      (added.at(-1)?.version ?? (await this.#readLatest(subject, true)) ?? 0) + 1
+    this.#versions.set(name, { version, isPlanned: match === null })
+    warnings.push(...this.#describeBareNumbers(schema, match === null).map((text) => `${place}: ${text}`))
+    if (referencedAs !== undefined) {
+      if (match !== null || twin !== undefined) return
+      this.#added.set(subject, [...added, { version, content }])
+      return this.#addReferenced({ ...schema, ...draft, referencedAs }, place)
     }
-    const match = await findMatch()
-    if (match !== null && match.version !== current?.version)
+    if (match !== null && added.length > 0)
+      problems.push(
+        `${place}: The registry has this schema, but lacks an earlier version of ${subject} that a reference needs. Adding that now would make it the latest.`,
+      )
+    else if (match !== null && match.version !== current?.version)
       warnings.push(
         `${place}: This is version ${match.version} of ${subject}, but the latest is ${current?.version}.`,
       )
-    const version = match?.version ?? ((await readLatest(subject, true)) ?? 0) + 1
-    versions.set(subject, { version, isPlanned: match === null })
-    schemas.set(subject, {
-      ...draft,
-      attachments,
-      ...(match === null ? {} : current),
-      compatibility: schema.compatibility,
-      settings: schema.settings,
+    const { compatibility, settings } = schema
+    const state = { ...draft, attachments, ...(match === null ? {} : current), compatibility, settings }
+    this.result.schemas.set(subject, state)
+    this.result.schemaSteps.push([subject, state])
+  }
+
+  get #registry(): RegistryReader {
+    return openRegistry(this.#cluster)
+  }
+
+  async #readLatest(subject: string, withDeleted: boolean): Promise<number | undefined> {
+    const { signal } = this.#cluster.context
+    return (await this.#registry.versionNumbers(subject, { withDeleted, signal })).at(-1)
+  }
+
+  async #resolveReferences(schema: FileSchema, place: string | null) {
+    const references: SchemaReference[] = []
+    let isChecked = true
+    for (const reference of schema.references) {
+      const { subject, version: number } = reference
+      const ofFiles = this.#versions.get(
+        number === undefined ? subject : toVersionName({ subject, version: number }),
+      )
+      const version = ofFiles?.version ?? number ?? (await this.#readLatest(subject, false))
+      if (version === undefined)
+        this.result.problems.push(`${place}: The referenced subject ${subject} does not exist.`)
+      else references.push({ ...reference, version })
+      const known = ofFiles ?? this.#versions.get(subject)
+      if (known?.isPlanned && known.version === version) isChecked = false
+    }
+    return { references, isChecked }
+  }
+
+  async #findMatch(
+    schema: FileSchema,
+    { draft, attachments }: { readonly draft: Draft } & Pick<SchemaState, 'attachments'>,
+  ) {
+    const { subject } = schema
+    const current = this.#actual.get(subject)
+    if (current?.version === undefined) return null
+    const isCurrent =
+      haveSameFields(attachments, current.attachments) &&
+      JSON.stringify(draft) ===
+        JSON.stringify({ type: current.type, text: current.text, references: current.references })
+    if (isCurrent) return { version: current.version }
+    const { signal } = this.#cluster.context
+    const find = (fields: typeof attachments) =>
+      findVersion(this.#registry.client, { subject, schema: { ...draft, attachments: fields }, signal })
+    // A file that names no rules also matches an older version, whichever rules that has.
+    const namesNoRules = Object.keys(schema.attachments).length === 0 && Object.keys(attachments).length > 0
+    return (await find(attachments)) ?? (namesNoRules ? find({}) : null)
+  }
+
+  /**
+   * The versions in the files need not be compatible with each other: the source can have had others between them, or another
+   * level. So a new subject has no level until its last version is added. One that exists keeps its protection.
+   */
+  #addReferenced(schema: FileSchema & { readonly referencedAs: number }, place: string | null): void {
+    const { subject, referencedAs } = schema
+    const { state, referencedVersions } = this.#files
+    const current = this.#actual.get(subject)
+    const latest = state.schema.get(subject)
+    const hasLater =
+      latest !== undefined ||
+      referencedVersions.some((each) => each.subject === subject && each.version > referencedAs)
+    if (current !== undefined && latest === undefined)
+      this.result.warnings.push(
+        `${place}: ${subject} lacks this version, which a reference needs. It becomes the latest.`,
+      )
+    const compatibility = latest === undefined ? (current?.compatibility ?? null) : latest.compatibility
+    const isRelaxed = current === undefined && hasLater && compatibility !== 'NONE'
+    this.result.schemaSteps.push([
+      subject,
+      { ...schema, compatibility: isRelaxed ? 'NONE' : compatibility, hasTemporaryLevel: isRelaxed },
+    ])
+  }
+
+  /** A number means something only in the registry that the files came from. Exports of 0.6.0 and earlier have such references. */
+  #describeBareNumbers({ references }: FileSchema, isNew: boolean): string[] {
+    return references.flatMap(({ subject, version }) => {
+      if (version === undefined || this.#versions.has(toVersionName({ subject, version }))) return []
+      return isNew || this.#versions.get(subject)?.version === version
+        ? `The reference to version ${version} of ${subject} binds to whichever schema has this number in this registry. If the files come from another one, export them again.`
+        : []
     })
   }
-  return { schemas, uncheckedSubjects, problems, warnings }
 }

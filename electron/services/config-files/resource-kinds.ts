@@ -117,6 +117,7 @@ export const KafkaConnector = resource(fields({ class: z.string().min(1), ...CON
 export const Schema = resource(
   fields({
     subject: z.string().min(1).optional(),
+    version: wholeNumber(MAX_INT32).optional(),
     type: choice(SchemaType.options).default('AVRO'),
     compatibility: choice(CompatibilityLevel.options).optional(),
     references: z
