@@ -232,3 +232,13 @@ it.for(Object.values(RISKY_CHANGES).flatMap((each) => each ?? []))(
     }
   },
 )
+
+it('removes the ACL of a prefix by the name that a plan prints', async () => {
+  const run = (line: string) =>
+    surfaces.command(connectionId, `acls ${line} --principal User:pay --operation Read --yes`.split(' '))
+  const list = async () => JSON.stringify(await surfaces.client.acls.list({ connectionId }))
+  await run('add --topic payments. --prefixed')
+  await expect.poll(list).toContain('User:pay')
+  await run('remove --topic payments.*')
+  await expect.poll(list).not.toContain('User:pay')
+})

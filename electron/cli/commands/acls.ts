@@ -85,7 +85,7 @@ function changeAcls(name: 'add' | 'remove', type: 'createAcl' | 'deleteAcl') {
         const pattern = call.flags.prefixed && access.resourceType !== 'CLUSTER' ? 'PREFIXED' : 'LITERAL'
         return { type, acl: { ...access, permission, pattern } }
       })
-      const newChanges = type === 'createAcl' ? await withoutExisting(call, changes) : changes
+      const newChanges = await (type === 'createAcl' ? withoutExisting : withPrintedPrefixes)(call, changes)
       if (newChanges.length > 0) return applyChanges(call, newChanges)
       await printRows(call, ['action', 'object', 'property', 'after', 'result', 'error'], [])
       return 0
@@ -109,6 +109,25 @@ async function withoutExisting(
   for (const { before, property } of previews)
     if (before !== null) terminal.note(`The ACL for ${property} exists already.`)
   return newChanges
+}
+
+/** Plans print a prefix as `payments.*`. Such a name means the prefix if only that has the ACL. */
+async function withPrintedPrefixes(
+  { client, connectionId, options }: ChangeCall,
+  changes: ClusterChange[],
+): Promise<ClusterChange[]> {
+  const prefixed = changes.map((change): ClusterChange => {
+    if (change.type !== 'deleteAcl' || !/.\*$/.test(change.acl.resourceName)) return change
+    const resourceName = change.acl.resourceName.slice(0, -1)
+    return { ...change, acl: { ...change.acl, resourceName, pattern: 'PREFIXED' } }
+  })
+  if (prefixed.every((change, index) => change === changes[index])) return changes
+  const [asTyped, asPrefix] = await Promise.all(
+    [changes, prefixed].map((each) => client.changes.preview({ connectionId, changes: each }, options)),
+  )
+  return changes.map((change, index) =>
+    asTyped?.[index]?.before === null && asPrefix?.[index]?.before ? (prefixed[index] ?? change) : change,
+  )
 }
 
 /** Returns each combination of operation and resource. @throws UsageError. */
