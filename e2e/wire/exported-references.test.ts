@@ -87,6 +87,8 @@ it.each(listSeeds(2))('keeps the references of generated subjects, seed %i', asy
   )
   const counts = subjects.map(() => 0)
   for (const subject of subjects) await call(source, `config/${subject}`, { compatibility: 'NONE' }, 'PUT')
+  // Nothing references these, so each later version gets another number in the target.
+  for (const subject of subjects) await register(subject, [])
   for (let step = 0; step < 20; step += 1) {
     const index = step < subjects.length ? step : random.below(subjects.length)
     // Each version has a new required field, so no two are compatible.
@@ -95,7 +97,7 @@ it.each(listSeeds(2))('keeps the references of generated subjects, seed %i', asy
     const references =
       index === 0
         ? []
-        : [{ name: subjects[other], subject: subjects[other], version: 1 + random.below(counts[other] ?? 1) }]
+        : [{ name: subjects[other], subject: subjects[other], version: 2 + random.below(counts[other] ?? 1) }]
     if (index > 0) fields.push({ name: 'part', type: subjects[other] })
     await register(
       subjects[index] ?? '',
