@@ -73,7 +73,6 @@ export function LagSummary({ detail, stats, delays, points }: LagSummaryProps) {
         {lagParts !== null && <p>{lagParts}</p>}
         <p>{ratesText(kind, stats)}</p>
       </div>
-      <span className="fill" />
       <GroupWritten detail={detail} stats={stats} delay={delay} />
       {stats !== null && lagRecords !== null && (
         <WhatIfButton detail={detail} lagRecords={lagRecords} stats={stats} points={points} />
