@@ -66,6 +66,8 @@ export const GroupStats = z.object({
   groupId: GroupId,
   memberCount: z.number().int().nullable(),
   topics: z.array(z.string()),
+  /** Those of `topics` that no member subscribes to. They count in the lag, as in Kafka, and in no other figure. */
+  leftOverTopics: z.array(z.string()).optional(),
   /** Among `topics`, the one with the highest lag. Absent if none has a known lag above 0. */
   worstTopic: z.string().optional(),
   lag: Figure,

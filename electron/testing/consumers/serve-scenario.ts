@@ -1,0 +1,227 @@
+/** Answers Loupe's requests from a scenario, over Kafka's protocol. */
+import { groupBy } from '#broker/base/group-by'
+import { topicIdFromName } from '#broker/client/testing/client-fixture'
+import { FakeBroker } from '#broker/testing/fake-broker'
+import { encodeConsumerAssignment, encodeConsumerSubscription } from '#broker/wire/consumer-protocol'
+import { encodeMarkerBatch } from '#broker/wire/control-record'
+import { consumerGroupDescribe } from '#broker/wire/generated/consumer-group-describe'
+import { describeGroups } from '#broker/wire/generated/describe-groups'
+import { fetch } from '#broker/wire/generated/fetch'
+import { findCoordinator } from '#broker/wire/generated/find-coordinator'
+import { listGroups } from '#broker/wire/generated/list-groups'
+import { listOffsets } from '#broker/wire/generated/list-offsets'
+import { metadata } from '#broker/wire/generated/metadata'
+import { offsetFetch } from '#broker/wire/generated/offset-fetch'
+import { errorCode } from '#broker/wire/kafka-error'
+import { writeBaseOffset } from '#broker/wire/record-batch'
+import { encodeBatch } from '#broker/wire/record-batch-records'
+import { EARLIEST } from '../../services/shared/offsets/read-offsets.ts'
+import type { Scenario } from './scenario.ts'
+import type { SimulatedConsumer } from './simulated-consumer.ts'
+import type { SimulatedGroup } from './simulated-group.ts'
+import type { SimulatedLog } from './simulated-log.ts'
+
+const NODE = { nodeId: 1, host: 'broker-1', port: 9092 }
+const READ_COMMITTED = 1
+
+/** `startMs` is the time of the scenario's second 0. */
+export function serveScenario(scenario: Scenario, startMs: number): FakeBroker {
+  const broker = new FakeBroker({ brokerId: NODE.nodeId })
+  serveLogs(broker, scenario, startMs)
+  serveGroups(broker, scenario)
+  return broker
+}
+
+function serveLogs(broker: FakeBroker, scenario: Scenario, startMs: number): void {
+  const findLog = (topic: string, partition: number) =>
+    scenario.logs.find((log) => log.topic === topic && log.partition === partition && log.hasLeader)
+  broker.on(metadata, (request) => {
+    const logsByTopic = groupBy(scenario.logs, ({ topic }) => topic)
+    return {
+      brokers: [NODE],
+      controllerId: NODE.nodeId,
+      clusterId: 'simulated',
+      topics: (request.topics?.map(({ name }) => name ?? '') ?? [...logsByTopic.keys()]).map((name) => ({
+        errorCode: 0,
+        name,
+        topicId: topicIdFromName(name),
+        partitions: (logsByTopic.get(name) ?? []).map(({ partition, hasLeader }) => ({
+          errorCode: hasLeader ? 0 : errorCode('LEADER_NOT_AVAILABLE'),
+          partitionIndex: partition,
+          leaderId: hasLeader ? NODE.nodeId : -1,
+          replicaNodes: [NODE.nodeId],
+          isrNodes: [NODE.nodeId],
+        })),
+      })),
+    }
+  })
+  broker.on(listOffsets, ({ topics, isolationLevel }) => ({
+    topics: topics.map(({ name, partitions }) => ({
+      name,
+      partitions: partitions.map(({ partitionIndex, timestamp }) => {
+        const log = findLog(name, partitionIndex)
+        const latest = isolationLevel === READ_COMMITTED ? log?.stableOffset : log?.endOffset
+        return {
+          partitionIndex,
+          errorCode: log === undefined ? errorCode('NOT_LEADER_OR_FOLLOWER') : 0,
+          offset: (timestamp === EARLIEST ? log?.startOffset : latest) ?? -1,
+        }
+      }),
+    })),
+  }))
+  broker.on(fetch, ({ topics, isolationLevel }) => ({
+    responses: topics.map(({ topicId, partitions }) => ({
+      topicId,
+      partitions: partitions.map(({ partition, fetchOffset }) => {
+        const log = findLog(
+          scenario.logs.find(({ topic }) => topicIdFromName(topic) === topicId)?.topic ?? '',
+          partition,
+        )
+        if (log === undefined || fetchOffset < log.startOffset || fetchOffset > log.endOffset)
+          return {
+            partitionIndex: partition,
+            errorCode: errorCode('OFFSET_OUT_OF_RANGE'),
+            highWatermark: -1,
+            records: null,
+          }
+        const isCommitted = isolationLevel === READ_COMMITTED
+        const toOffset = Math.min(
+          log.findRecord(fetchOffset) + 1,
+          isCommitted ? log.stableOffset : log.endOffset,
+        )
+        const offsets = Array.from({ length: toOffset - fetchOffset }, (_, index) => fetchOffset + index)
+        const producerIds = new Set(offsets.map((offset) => log.entries[offset]?.producerId))
+        return {
+          partitionIndex: partition,
+          errorCode: 0,
+          highWatermark: log.endOffset,
+          lastStableOffset: log.stableOffset,
+          logStartOffset: log.startOffset,
+          abortedTransactions: [...log.aborted]
+            .filter((producerId) => isCommitted && producerIds.has(producerId))
+            .map((producerId) => ({ producerId, firstOffset: producerId })),
+          records: Buffer.concat(offsets.map((offset) => encodeEntry(log, offset, startMs))),
+        }
+      }),
+    })),
+  }))
+}
+
+function encodeEntry({ entries, aborted }: SimulatedLog, offset: number, startMs: number): Buffer {
+  const { second = 0, producerId, isMarker } = entries[offset] ?? {}
+  const timestampMs = startMs + second * 1_000
+  const producer = producerId === undefined ? null : { producerId, producerEpoch: 0 }
+  const batch =
+    producer !== null && isMarker
+      ? encodeMarkerBatch({
+          ...producer,
+          timestampMs,
+          isCommit: !aborted.has(producer.producerId),
+          coordinatorEpoch: 0,
+        })
+      : encodeBatch({
+          ...producer,
+          isTransactional: producer !== null,
+          records: [{ timestampMs, key: null, value: null }],
+        })
+  writeBaseOffset(batch, 0, offset)
+  return batch
+}
+
+function serveGroups(broker: FakeBroker, scenario: Scenario): void {
+  const select = (groupIds: readonly string[]) =>
+    scenario.groups.filter(({ groupId }) => groupIds.includes(groupId))
+  const loadingCode = () =>
+    scenario.has('coordinatorLoading') ? errorCode('COORDINATOR_LOAD_IN_PROGRESS') : 0
+  const protocolTypeOf = ({ settings }: SimulatedGroup) => (settings.protocol === 'none' ? '' : 'consumer')
+  broker.on(findCoordinator, ({ coordinatorKeys }) => ({
+    coordinators: coordinatorKeys.map((key) => ({ key, ...NODE, errorCode: 0 })),
+  }))
+  broker.on(listGroups, () => ({
+    errorCode: loadingCode(),
+    groups: scenario.groups
+      .filter(({ isKnown }) => isKnown)
+      .map((group) => ({
+        groupId: group.groupId,
+        protocolType: protocolTypeOf(group),
+        groupState: stateOf(group),
+        groupType: group.settings.protocol === 'consumer' ? 'Consumer' : 'Classic',
+      })),
+  }))
+  broker.on(describeGroups, ({ groups }) => ({
+    groups: select(groups).map((group) => {
+      // Kafka shows subscriptions and assignments only while a classic group is stable.
+      const ifStable = (bytes: Buffer) => (stateOf(group) === 'Stable' ? bytes : Buffer.alloc(0))
+      return {
+        errorCode:
+          loadingCode() || (group.settings.protocol === 'consumer' ? errorCode('GROUP_ID_NOT_FOUND') : 0),
+        groupId: group.groupId,
+        groupState: stateOf(group),
+        protocolType: protocolTypeOf(group),
+        protocolData: '',
+        members: group.members.map((member) => ({
+          ...identify(member),
+          memberMetadata: ifStable(encodeConsumerSubscription({ topics: member.topics, userData: null })),
+          memberAssignment: ifStable(encodeConsumerAssignment({ assignedPartitions: listAssigned(member) })),
+        })),
+      }
+    }),
+  }))
+  broker.on(consumerGroupDescribe, ({ groupIds }) => ({
+    groups: select(groupIds).map((group) => ({
+      errorCode: 0,
+      groupId: group.groupId,
+      groupState: stateOf(group),
+      groupEpoch: 1,
+      assignmentEpoch: 1,
+      assignorName: 'uniform',
+      members: group.members.map((member) => {
+        const topicPartitions = listAssigned(member).map(({ topic, partitions }) => ({
+          topicId: topicIdFromName(topic),
+          topicName: topic,
+          partitions,
+        }))
+        return {
+          ...identify(member),
+          memberEpoch: 1,
+          subscribedTopicNames: member.topics,
+          assignment: { topicPartitions },
+          targetAssignment: { topicPartitions },
+        }
+      }),
+    })),
+  }))
+  broker.on(offsetFetch, ({ groups }) => ({
+    groups: select(groups.map(({ groupId }) => groupId)).map(({ groupId, commits }) => ({
+      groupId,
+      errorCode: loadingCode(),
+      topics: [...groupBy([...commits], ([{ topic }]) => topic)].map(([name, rows]) => ({
+        name,
+        topicId: topicIdFromName(name),
+        partitions: rows.map(([{ partition }, committedOffset]) => ({
+          partitionIndex: partition,
+          committedOffset,
+          metadata: '',
+          errorCode: 0,
+        })),
+      })),
+    })),
+  }))
+}
+
+function stateOf({ members, rebalanceUntilSecond, settings }: SimulatedGroup): string {
+  if (members.length === 0) return 'Empty'
+  if (rebalanceUntilSecond === null) return 'Stable'
+  return settings.protocol === 'consumer' ? 'Reconciling' : 'PreparingRebalance'
+}
+
+function identify({ id }: SimulatedConsumer) {
+  return { memberId: id, clientId: 'service', clientHost: '/10.0.0.1' }
+}
+
+function listAssigned({ positions }: SimulatedConsumer) {
+  return [...groupBy([...positions.keys()], ({ topic }) => topic)].map(([topic, logs]) => ({
+    topic,
+    partitions: logs.map(({ partition }) => partition),
+  }))
+}
