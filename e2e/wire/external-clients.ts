@@ -7,7 +7,7 @@ import { spawn } from 'node:child_process'
 import { skipUnless } from '#broker/testing/requirements'
 
 const CLASSPATH = process.env['LOUPE_KAFKA_CLASSPATH'] ?? ''
-const PYTHON = process.env['LOUPE_CONFLUENT_PYTHON'] ?? ''
+export const PYTHON = process.env['LOUPE_CONFLUENT_PYTHON'] ?? ''
 
 /** The programs are short-lived, so they use only the JVM's fast compiler and its simplest garbage collector. */
 export const JAVA_FLAGS = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-cp', CLASSPATH]
