@@ -1,7 +1,6 @@
 /** Reads connectors with their states, failures, rates and lags. */
 
 import { z } from 'zod'
-import type { KafkaClient } from '#broker'
 import { SNAPSHOT_ADVICE } from '#broker/base/fixed-phrases'
 import { quoteForeign, quoteJavaTrace } from '#broker/base/quoted-text'
 import { checkConfig, JAVA_DIFFERENCES } from '#broker/ecosystem/connect/index'
@@ -13,13 +12,10 @@ import {
   ConnectorHistory,
   type ConnectWorker,
 } from '#contract/connect'
-import { abortAfter } from '../shared/cluster/link.ts'
 import { ConfigReply, connectorPath, StatusReply } from '../shared/connect/connect-client.ts'
-import { readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
-import { readLags } from '../shared/offsets/read-lags.ts'
-import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
 import type { ConnectCall } from './connect-call.ts'
 import { explainFailure } from './explain-failure.ts'
+import { readSinkLags } from './read-sink-lags.ts'
 
 const UNKNOWN_LAG = approximate(
   'unknown',
@@ -88,7 +84,7 @@ export async function readConnectors(
   return {
     worker,
     connectors: connectors.map((each) => {
-      const lag = lags?.get(each.groupId ?? '') ?? null
+      const lag = lags?.get(each.name) ?? null
       const unknown = each.groupId !== null && lag === null ? [UNKNOWN_LAG] : []
       return { ...each, lag, caveats: [...each.caveats, ...unknown] }
     }),
@@ -205,13 +201,4 @@ function toCaveat(text: string, isAboutJava: boolean): Caveat {
 function quoteTrace(trace: string, isJava: boolean): string {
   const quoted = quoteJavaTrace(trace)
   return isJava && quoted === trace && !trace.includes('\n\tat ') ? quoteForeign(trace) : quoted
-}
-
-async function readSinkLags(client: KafkaClient, connectors: readonly Connector[], callSignal: AbortSignal) {
-  const consumerGroups = [...new Set(connectors.flatMap(({ groupId }) => groupId ?? []))]
-  if (consumerGroups.length === 0) return null
-  const signal = AbortSignal.any([callSignal, abortAfter(client, STATS_TIMEOUT_MS)])
-  const groups = await readGroupsWithOffsets(client, consumerGroups, { signal })
-  const results = await readLags(client, groups, { nowMs: Date.now, signal })
-  return new Map(results.map(({ group, lag }) => [group.groupId, lag]))
 }

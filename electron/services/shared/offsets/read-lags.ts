@@ -4,19 +4,26 @@ import { partitionKey } from '#broker/base/partition-key'
 import type { Figure } from '#contract/figure'
 import { sumLags } from '#contract/logic/health/lag'
 import { computeLag } from './group-offsets.ts'
-import { type GroupOffsets, readLogEnds } from './uncommitted.ts'
+import { type GroupOffsets, readLogEnds, type UncommittedPartition } from './uncommitted.ts'
 
 /** A group, or its part in one topic. */
 interface Reader extends GroupOffsets {
   readonly group: Pick<GroupDescription, 'kind' | 'members' | 'state'>
 }
 
-/** Returns each reader with its lag, and with the lags of the partitions in which it has an offset. */
+interface Lags {
+  readonly lag: Figure
+  /** The partitions in which the reader has an offset. */
+  readonly partitions: { topic: string; lagRecords: number | null }[]
+  readonly uncommitted: readonly UncommittedPartition[]
+}
+
+/** Returns each reader with its lags. */
 export async function readLags<Entry extends Reader>(
   client: KafkaClient,
   readers: readonly Entry[],
   { nowMs, signal }: { readonly nowMs: () => number; readonly signal: AbortSignal },
-): Promise<(Entry & { lag: Figure; partitions: { topic: string; lagRecords: number | null }[] })[]> {
+): Promise<(Entry & Lags)[]> {
   const { endOffsets, uncommitted } = await readLogEnds(client, readers, signal)
   return readers.map((reader, index) => {
     const partitions = reader.offsets
@@ -26,6 +33,7 @@ export async function readLags<Entry extends Reader>(
         lagRecords: computeLag(reader.group, row, endOffsets.get(partitionKey(row)) ?? null),
       }))
     const lags = partitions.map(({ lagRecords }) => lagRecords)
-    return { ...reader, partitions, lag: sumLags(lags, nowMs(), uncommitted[index]) }
+    const own = uncommitted[index] ?? []
+    return { ...reader, partitions, uncommitted: own, lag: sumLags(lags, nowMs(), own) }
   })
 }
