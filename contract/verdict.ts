@@ -1,4 +1,4 @@
-/** What Loupe says of a consumer group and of its partitions. `electron/services/history/verdicts.ts` decides it. */
+/** What Loupe says of a consumer group and of its partitions. `electron/services/history/verdict/` decides it. */
 import { z } from 'zod'
 import { Figure } from './figure.ts'
 import { PartitionIndex } from './values.ts'
@@ -7,7 +7,7 @@ import { PartitionIndex } from './values.ts'
 export const VerdictKind = z.enum(['stuck', 'stopped', 'slow', 'unknown', 'keepsUp'])
 export type VerdictKind = z.infer<typeof VerdictKind>
 
-/** The evidence for a verdict. `electron/services/history/verdict-text.ts` has a sentence for each. */
+/** The evidence for a verdict. `electron/services/history/verdict/verdict-text.ts` has a sentence for each. */
 export const VerdictCause = z.enum([
   'passedOver',
   'noProgress',
@@ -16,6 +16,10 @@ export const VerdictCause = z.enum([
   'noMembers',
   'unassigned',
   'blocked',
+  'notCommitted',
+  'leftOver',
+  'newPartition',
+  'rebalancing',
   'backlog',
   'watching',
   'checkpoints',
@@ -43,15 +47,15 @@ export const PartitionVerdict = z.object({
   /** The first offset that can hold an unread record. Null if no record is known to wait. */
   nextOffset: z.number().nullable(),
   delay: Figure,
-  /** True if the evidence points to the next record, so that a skip can help. */
+  /** True if no other partition can hold the record that stops the consumer, so that a skip can help. */
   isSuspect: z.boolean(),
 })
 export type PartitionVerdict = z.infer<typeof PartitionVerdict>
 
-/** The verdict of a group is that of its worst partition. */
+/** The verdict of a group is that of its worst partition. Left-over offsets do not count. */
 export const GroupVerdict = z.object({
   ...VerdictFields,
-  /** Where the group is stuck. If it is stuck in several partitions, this is the oldest record. */
+  /** The oldest record at which the group is stuck. Absent if Loupe does not know which topics it reads. */
   stuckAt: z.object({ topic: z.string(), partition: PartitionIndex, offset: z.number() }).optional(),
   /** True if the group is stuck, or a minute behind and not given up. Null while its delay is too unsure to tell. */
   needsAttention: z.boolean().nullable(),

@@ -250,7 +250,8 @@ function groupItems({
       const lagHistory = lagHistories?.get(groupId)
       const { stuckAt } = verdict
       // Only a partition without a commit gives an upper bound.
-      const isBehind = stuckAt !== undefined || delay.kind !== 'atMost'
+      const isStuck = verdict.kind === 'stuck'
+      const isBehind = isStuck || delay.kind !== 'atMost'
       const delayText = formatFigure(delay, formatRoughDuration)
       const causes = [
         `${delayText} delay${stuckAt ? ` in ${stuckAt.topic}` : ''}`,
@@ -260,8 +261,8 @@ function groupItems({
       return {
         id: toGroupItemId(groupId),
         tone: 'notice',
-        title: stuckAt
-          ? `${groupId} is stuck at offset ${stuckAt.offset} in partition ${stuckAt.partition}`
+        title: isStuck
+          ? `${groupId} is stuck${stuckAt ? ` at offset ${stuckAt.offset} in partition ${stuckAt.partition}` : ''}`
           : isBehind
             ? `${groupId} is ${formatFigure(lag, (count) => plural(count, 'record'))} behind`
             : `${groupId} may be stuck`,
@@ -269,7 +270,7 @@ function groupItems({
           ? capitalize(causes.filter((text) => text !== '').join(', '))
           : `${uncommittedText} The delay is ${delayText}, or none if the consumer started at the end of the log`,
         since: lagHistory?.since ?? null,
-        destination: { page: 'group', groupId, ...(stuckAt && { tab: 'stuck' as const }) },
+        destination: { page: 'group', groupId, ...(isStuck && { tab: 'stuck' as const }) },
       }
     })
 }

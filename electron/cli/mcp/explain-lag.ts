@@ -48,7 +48,9 @@ export async function explainLag(context: ClusterContext, groupId: string, secon
 
 function describePartitions(verdicts: readonly PartitionVerdict[]): string[] {
   const troubled = verdicts.filter(({ kind }) => kind !== 'keepsUp')
-  return [...groupBy(troubled, ({ cause }) => cause).values()].flatMap((rows) => {
+  return [
+    ...groupBy(troubled, ({ cause, topic }) => (cause === 'leftOver' ? topic : cause)).values(),
+  ].flatMap((rows) => {
     const [first] = rows
     if (first === undefined) return []
     const names = rows
@@ -56,7 +58,8 @@ function describePartitions(verdicts: readonly PartitionVerdict[]): string[] {
       .map((row) => `${row.topic}-${row.partition} (offset ${row.nextOffset ?? row.offset ?? 'none'})`)
     const reason = first.reason === '' ? '' : `: ${first.reason}`
     const advice = first.cause === 'watching' ? ' Ask again in a minute.' : ''
-    return `${VERDICT_LABELS[first.kind]} in ${names.join(', ')}${rows.length > names.length ? ' and more' : ''}${reason}.${advice}`
+    const label = first.cause === 'leftOver' ? 'Left-over offsets' : VERDICT_LABELS[first.kind]
+    return `${label} in ${names.join(', ')}${rows.length > names.length ? ' and more' : ''}${reason}.${advice}`
   })
 }
 

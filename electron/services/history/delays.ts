@@ -4,7 +4,6 @@
  * for a group that does not advance.
  */
 import { KafkaError, type TopicPartition } from '#broker'
-import { assert } from '#broker/base/assert'
 import { groupBy } from '#broker/base/group-by'
 import { partitionKey } from '#broker/base/partition-key'
 import { exactFigure, type Figure, unknownFigure, withDoubt } from '#contract/figure'
@@ -40,6 +39,12 @@ export interface PartitionDelay extends TopicPartition {
   /** The first offset that can hold an unread record. Null if no record is known to wait. */
   readonly nextOffset: number | null
   readonly delay: Figure
+  /**
+   * The first committed record that Loupe has seen wait, if it has looked. Null if there is none. It is the next record,
+   * or in a partition without a commit the first that was written while the consumer had the partition.
+   */
+  readonly record?: { readonly offset: number; readonly timestampMs: number } | null
+  /** True if the next record is the first of an open transaction. */
   readonly isHeld: boolean
   readonly isBeyondEnd: boolean
 }
@@ -48,6 +53,10 @@ export interface PartitionDelay extends TopicPartition {
 interface Lag extends WaitingPosition {
   readonly committedOffset: number | null
   readonly isShareGroup: boolean
+  /** Where the snapshots have seen the consumer stand for too long. The verdict needs to know whether a record is there. */
+  readonly suspectOffset: number | undefined
+  /** The samples before this time have a hole. */
+  readonly countedSinceMs: number
   offset: number
   waitingCount: number
   age?: LagAge | undefined
@@ -57,35 +66,43 @@ interface Lag extends WaitingPosition {
 export async function readDelays(sources: DelaySources): Promise<PartitionDelay[][]> {
   const { snapshot, client } = sources
   const { timeMs } = snapshot
-  const lists = snapshot.groups.map(({ groupId, partitions, uncommitted = [], isShareGroup = false }) => {
-    const toRow = (
-      { topic, partition, isBeyondEnd = false }: TopicPartition & { readonly isBeyondEnd?: boolean },
-      [count, endOffset]: (number | null)[],
-      isCommitted: boolean,
-    ) => {
-      if (typeof count !== 'number' || typeof endOffset !== 'number')
-        return { topic, partition, isBeyondEnd, lag: null }
-      const offset = endOffset - count
-      const committedOffset = isCommitted ? offset : null
-      const lag: Lag = {
-        groupId,
-        topic,
-        partition,
-        isShareGroup,
-        committedOffset,
-        offset,
-        endOffset,
-        waitingCount: count,
+  const lists = snapshot.groups.map(
+    ({ groupId, partitions, uncommitted = [], isShareGroup = false, progress }) => {
+      const toRow = (
+        { topic, partition, isBeyondEnd = false }: TopicPartition & { readonly isBeyondEnd?: boolean },
+        [count, endOffset]: (number | null)[],
+        isCommitted: boolean,
+      ) => {
+        if (typeof count !== 'number' || typeof endOffset !== 'number')
+          return { topic, partition, isBeyondEnd, lag: null }
+        const offset = endOffset - count
+        const committedOffset = isCommitted ? offset : null
+        const key = partitionKey({ topic, partition })
+        const lag: Lag = {
+          countedSinceMs: progress?.partitions.get(key)?.countedSinceMs ?? 0,
+          stableOffset: snapshot.stableOffsets?.get(key),
+          suspectOffset: progress?.evidence.has(key)
+            ? progress.partitions.get(key)?.waiting?.offset
+            : undefined,
+          groupId,
+          topic,
+          partition,
+          isShareGroup,
+          committedOffset,
+          offset,
+          endOffset,
+          waitingCount: count,
+        }
+        return { topic, partition, isBeyondEnd, lag }
       }
-      return { topic, partition, isBeyondEnd, lag }
-    }
-    return [
-      ...listCommitted(partitions, snapshot).map((row) =>
-        toRow(row, [row.lagRecords, snapshot.endOffsets.get(partitionKey(row)) ?? null], true),
-      ),
-      ...uncommitted.map((row) => toRow(row, [countLogOffsets(row), row.endOffset], false)),
-    ]
-  })
+      return [
+        ...listCommitted(partitions, snapshot).map((row) =>
+          toRow(row, [row.lagRecords, snapshot.endOffsets.get(partitionKey(row)) ?? null], true),
+        ),
+        ...uncommitted.map((row) => toRow(row, [countLogOffsets(row), row.endOffset], false)),
+      ]
+    },
+  )
   const lags = lists
     .flatMap((rows) => rows.flatMap(({ lag }) => (lag !== null && lag.waitingCount > 0 ? lag : [])))
     .sort((a, b) => b.waitingCount - a.waitingCount)
@@ -108,27 +125,56 @@ export async function readDelays(sources: DelaySources): Promise<PartitionDelay[
   }
   const positions = standing.map((lag) => ({ ...lag, committedOffset: lag.offset, isStanding: true }))
   const parts = await examine((view, options) => findLagParts(view, positions, options))
-  const shortened = standing.filter((lag, index) => {
-    const { deletedCount = 0, emptyCount = 0 } = parts?.[index] ?? {}
-    lag.offset += deletedCount + emptyCount
-    lag.waitingCount = lag.endOffset - lag.offset
-    assert(lag.waitingCount >= 0, 'the parts of a lag are within it')
-    return deletedCount + emptyCount > 0 && lag.waitingCount > 0
-  })
-  await estimateAges(sources, shortened)
-  const unsettled = lags.filter(({ waitingCount, age }) => waitingCount > 0 && !isSettled(age))
-  const times = await examine((view, options) => readRecordTimes(view, inTurns(unsettled), options))
+  const skipTo = async (rows: readonly Lag[], offsetOf: (lag: Lag, index: number) => number) => {
+    const shortened = rows.filter((lag, index) => {
+      const offset = Math.min(offsetOf(lag, index), lag.endOffset)
+      const hasSkipped = offset > lag.offset
+      if (hasSkipped) Object.assign(lag, { offset, waitingCount: lag.endOffset - offset })
+      return hasSkipped && lag.waitingCount > 0
+    })
+    await estimateAges(sources, shortened)
+  }
+  await skipTo(
+    standing,
+    ({ offset }, index) => offset + (parts?.[index]?.deletedCount ?? 0) + (parts?.[index]?.emptyCount ?? 0),
+  )
+  const unsettled = lags.filter(
+    ({ waitingCount, age, suspectOffset }) =>
+      waitingCount > 0 && (!isSettled(age) || suspectOffset !== undefined),
+  )
+  const newRecords = new Map(
+    unsettled.flatMap((lag) => {
+      const { committedOffset, suspectOffset = 0, groupId } = lag
+      return committedOffset === null && suspectOffset > lag.offset
+        ? [[lag, { ...lag, groupId: `${groupId} new`, offset: suspectOffset }]]
+        : []
+    }),
+  )
+  const times = await examine((view, options) =>
+    readRecordTimes(view, inTurns([...newRecords.values(), ...unsettled]), options),
+  )
+  await skipTo(unsettled, (lag) => times?.get(lag)?.offset ?? 0)
   return lists.map((rows) =>
-    rows.map(({ lag, ...row }) => {
-      const time = lag === null ? undefined : times?.get(lag)
-      const delay = lag === null ? unknownFigure(UNKNOWN_LAG_REASON, timeMs) : toDelay(lag, time, timeMs)
-      const nextOffset = lag !== null && lag.waitingCount > 0 ? lag.offset : null
+    rows.map(({ lag, ...row }): PartitionDelay => {
+      if (lag === null)
+        return {
+          ...row,
+          offset: null,
+          nextOffset: null,
+          delay: unknownFigure(UNKNOWN_LAG_REASON, timeMs),
+          isHeld: false,
+        }
+      const time = times?.get(lag)
+      const { offset, timestampMs } = times?.get(newRecords.get(lag) ?? lag) ?? {}
       return {
         ...row,
-        nextOffset,
-        offset: lag?.committedOffset ?? null,
-        delay,
-        isHeld: time?.isHeld === true,
+        offset: lag.committedOffset,
+        nextOffset: lag.waitingCount > 0 ? lag.offset : null,
+        delay: toDelay(lag, time, timeMs),
+        ...(offset !== undefined && {
+          record: offset < lag.endOffset ? { offset, timestampMs: timestampMs ?? 0 } : null,
+        }),
+        isHeld: time?.isHeld === true && lag.offset === (lag.stableOffset ?? lag.offset),
       }
     }),
   )
@@ -142,7 +188,12 @@ async function estimateAges({ store, connectionId, snapshot }: DelaySources, lag
       names,
       sinceSeconds: Math.round(sinceMs / 1_000),
     })
-    for (const lag of names) lag.age = ages?.get(lag)
+    for (const lag of names) {
+      const age = ages?.get(lag)
+      const countedSeconds = Math.floor((snapshot.timeMs - lag.countedSinceMs) / 1_000)
+      const isBeforeHole = age !== undefined && age.minSeconds >= countedSeconds
+      lag.age = isBeforeHole ? { ...age, seconds: null, minSeconds: countedSeconds } : age
+    }
   }
   const committed = lags.filter(({ committedOffset }) => committedOffset !== null)
   await search(committed, SHORT_SEARCH_SECONDS)
@@ -175,7 +226,8 @@ function toDelay(
     withDoubt(exactFigure(seconds, nowMs), kind, reason)
   if (waitingCount === 0) return exactFigure(0, nowMs)
   const { seconds = null, minSeconds = 0, hasMoved = false } = age ?? {}
-  const readSeconds = time === undefined ? null : Math.max(0, (nowMs - time.timestampMs) / 1_000)
+  const readSeconds =
+    typeof time?.timestampMs === 'number' ? Math.max(0, (nowMs - time.timestampMs) / 1_000) : null
   const stampSeconds = time?.isBound ? null : readSeconds
   // A timestamp that is younger than the samples allow comes from a wrong clock.
   const hasStamp = stampSeconds !== null && stampSeconds >= minSeconds - 1
@@ -197,6 +249,9 @@ function toDelay(
       Math.min(stampSeconds, (hasMoved ? seconds : null) ?? Infinity),
       'Read from the timestamp of the next record.',
     )
+  // The offset that the samples have seen wait can be a marker, and this time is interpolated.
+  if (stampSeconds !== null && time?.offset === undefined)
+    return figure('estimate', minSeconds, 'Estimated from the sampled offsets.')
   if (time?.isBound && committedOffset !== null) {
     const reason = 'Your user may not read the topic, so this comes from looking up offsets by time.'
     return figure('atLeast', Math.max(readSeconds ?? 0, minSeconds), reason)

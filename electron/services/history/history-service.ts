@@ -11,12 +11,10 @@ import { withAppErrors } from '../shared/cluster/cluster-access.ts'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import type { Demand } from '../shared/cluster/demand.ts'
 import { findWorstTopic } from '../shared/offsets/group-offsets.ts'
-import { CommitTracker } from './commit-tracker.ts'
 import { type DelaySources, readDelays } from './delays.ts'
 import { type Bucket, type BucketRange, FULL_DETAIL_SECONDS, type HistoryStore } from './history-store.ts'
 import { FORECAST_SAMPLE_COUNT, forecastLag } from './lag-forecast.ts'
 import { joinMemberSpans } from './member-spans.ts'
-import { trackProgress } from './progress.ts'
 import {
   type OffsetsSnapshot,
   readGroupsSnapshot,
@@ -24,15 +22,16 @@ import {
   sumSampledLags,
 } from './read-snapshot.ts'
 import { readWritten } from './read-written.ts'
-import { SAMPLE_INTERVAL_MS } from './sampler.ts'
+import { SAMPLE_INTERVAL_MS } from './sample-interval.ts'
 import { CLUSTER_SERIES, type SeriesName } from './snapshot-samples.ts'
-import { judgeGroup } from './verdicts.ts'
+import { CommitTracker } from './verdict/commit-tracker.ts'
+import { isLeftOver } from './verdict/membership.ts'
+import { trackProgress } from './verdict/progress.ts'
+import { findReadRate } from './verdict/read-rate.ts'
+import { judgeGroup } from './verdict/verdicts.ts'
 
 /** Current rates are averaged over this period. */
 export const RATE_WINDOW_SECONDS = 60
-
-/** Consumers commit every five seconds by default, so a shorter time gives no read rate. */
-const MIN_READ_RATE_SECONDS = 8
 
 /** Older samples do not count for the forecast. */
 const FORECAST_WINDOW_SECONDS = 300
@@ -104,13 +103,18 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
         return { groups: stats ? [stats] : [], partitions, gaps: [] }
       }
       return withAppErrors('Reading the lag', async () => {
-        const options = { nowMs: () => clock.nowMs(), signal }
         const tracker = trackers.get(client) ?? new CommitTracker()
         trackers.set(client, tracker)
-        const snapshot = tracker.track(
-          await (groupId === undefined
+        const options = { nowMs: () => clock.nowMs(), signal, memory: tracker }
+        const reading =
+          groupId === undefined
             ? readOffsetsSnapshot(client, options)
-            : readGroupsSnapshot(client, [groupId], options)),
+            : readGroupsSnapshot(client, [groupId], options)
+        const snapshot = tracker.track(
+          await reading.catch((error: unknown) => {
+            tracker.noteAbsence(clock.nowMs())
+            throw error
+          }),
         )
         const results = await readGroupStats({ store: null, connectionId, snapshot, client })
         return {
@@ -318,7 +322,8 @@ async function readGroupStats(sources: DelaySources) {
     groupId,
     sinceSeconds: Math.max(
       snapshotTimeSeconds - RATE_WINDOW_SECONDS,
-      Math.round(Math.max(joinedAtMs, progress?.jumpedAtMs ?? 0) / 1_000) + 1,
+      // The next commit also holds what was read before that sample.
+      Math.round((Math.max(joinedAtMs, progress?.jumpedAtMs ?? 0) + SAMPLE_INTERVAL_MS) / 1_000) + 1,
     ),
   }))
   const delayLists = await readDelays(sources)
@@ -330,15 +335,17 @@ async function readGroupStats(sources: DelaySources) {
   })
   return groups.map((group, index) => {
     const rate = rates?.get(groupTotalSeries[index])
-    const consumedPerSecond =
-      rate && rate.countedSeconds >= MIN_READ_RATE_SECONDS ? rate.consumedPerSecond : null
+    const progress = group.progress ?? trackProgress(undefined, group, snapshot)
+    const consumedPerSecond = findReadRate({ ...group, progress }, rate)
     const producedPerSecond = rate?.producedPerSecond ?? null
     const lag = sumSampledLags(group, snapshot)
     const lagRecords = numberOf(lag)
     const delays = delayLists[index]
     assert(delays !== undefined, 'each group has delays')
     const uncommittedText = describeUncommitted(group.uncommitted ?? [])
-    const progress = group.progress ?? trackProgress(undefined, group, snapshot)
+    const topics = [...new Set([...group.partitions, ...delays].map(({ topic }) => topic))].sort()
+    const leftOverTopics = topics.filter((topic) => isLeftOver(progress, topic))
+    const ownDelays = delays.filter(({ topic }) => !leftOverTopics.includes(topic))
     // The snapshot itself may not be stored, for example on a full disk.
     const earlierSamples = (lagSamples?.get(groupTotalSeries[index] ?? CLUSTER_SERIES) ?? []).filter(
       ({ timeSeconds }) =>
@@ -347,14 +354,15 @@ async function readGroupStats(sources: DelaySources) {
     const figures = {
       groupId: group.groupId,
       memberCount: group.members.length,
-      topics: [...new Set([...group.partitions, ...delays].map(({ topic }) => topic))].sort(),
+      topics,
+      ...(leftOverTopics.length > 0 && { leftOverTopics }),
       ...findWorstTopic(group.partitions),
       lag,
       delay:
-        delays.length === 0
+        ownDelays.length === 0
           ? unknownFigure('The group has no offsets.', timeMs)
           : maxDelay(
-              delays.map(({ delay }) => delay),
+              ownDelays.map(({ delay }) => delay),
               timeMs,
             ),
       ...(uncommittedText !== null && { uncommittedText }),
@@ -363,7 +371,10 @@ async function readGroupStats(sources: DelaySources) {
       writtenPerSecond: producedPerSecond,
       forecast: forecastLag(
         // A lower bound of 0 does not prove that the group has caught up.
-        lagRecords === null || (lagRecords === 0 && lag.kind === 'atLeast')
+        // A lag with left-over offsets says nothing of the consumers.
+        lagRecords === null ||
+          (lagRecords === 0 && lag.kind === 'atLeast') ||
+          (lagRecords > 0 && leftOverTopics.length > 0)
           ? []
           : [...earlierSamples, { timeSeconds: snapshotTimeSeconds, lagRecords }],
         { readPerSecond: consumedPerSecond, writtenPerSecond: producedPerSecond },

@@ -4,8 +4,8 @@ import { MAX_MEMBER_SPANS } from '#contract/history'
 import type { ConnectionId } from '#contract/values'
 import type { Database, SqlRow } from '../../store/database.ts'
 import { isDiskFull } from '../../store/database-file.ts'
+import type { SampledMember } from './group-reading.ts'
 import type { LagSample } from './lag-forecast.ts'
-import type { SampledMember } from './read-snapshot.ts'
 import type { Sample, SeriesName } from './snapshot-samples.ts'
 
 const HOUR_SECONDS = 3_600

@@ -6,9 +6,11 @@ import type { Figure } from '#contract/figure'
 import { sumLags } from '#contract/logic/health/lag'
 import { listUnreadGroups } from '../shared/cluster/result-gaps.ts'
 import { computeLag, type GroupWithOffsets, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
-import { readEndOffsetsWith } from '../shared/offsets/read-offsets.ts'
+import { LATEST, readEndOffsetsWith, STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
+import { findSubscribedTopics, listMemberTopics } from '../shared/offsets/subscriptions.ts'
 import { readLogEnds, readUncommitted, type UncommittedPartition } from '../shared/offsets/uncommitted.ts'
-import type { GroupProgress } from './progress.ts'
+import type { GroupPartitionSample, GroupReading } from './group-reading.ts'
+import type { GroupProgress } from './verdict/progress.ts'
 
 /** Maximum number of groups per request. */
 const GROUPS_PER_REQUEST = 500
@@ -19,41 +21,26 @@ export const MAX_SAMPLED_PARTITIONS = 100_000
 
 const SNAPSHOT_TIMEOUT_MS = 30_000
 
-export interface SampledMember {
-  readonly clientId: string
-  readonly host: string
-}
-
-/** A partition that a group reads. */
-export interface GroupPartitionSample {
-  readonly topic: string
-  readonly partition: number
-  readonly lagRecords: number | null
-  /** Set if the committed offset is beyond the end of the log. The lag is then 0. */
-  readonly isBeyondEnd?: boolean
-}
-
-export interface GroupSample {
-  readonly groupId: string
-  /** For example `Stable`. */
-  readonly state?: string
-  /** The broker reports the lag of a share group, and counts only records. */
-  readonly isShareGroup?: boolean
-  /** True if its consumers assign partitions themselves: no member has ever joined, or `CommitTracker` says so. */
-  readonly isSimpleGroup?: boolean
-  readonly members: readonly SampledMember[]
-  readonly partitions: readonly GroupPartitionSample[]
-  /** The partitions that can hold records, but have no committed offset. */
-  readonly uncommitted?: readonly UncommittedPartition[]
+export interface GroupSample extends GroupReading {
   /** Set by `CommitTracker` if it has seen the first member join. The rates before say nothing about the consumers. */
   readonly joinedAtMs?: number
   /** Set by `CommitTracker`. */
   readonly progress?: GroupProgress
-  readonly memberIds?: readonly string[]
-  /** The member that has each partition, by `partitionKey`. */
-  readonly ownerIds?: ReadonlyMap<string, string>
-  /** The topics that are assigned to its members. */
-  readonly assignedTopics?: readonly string[]
+}
+
+/** What earlier snapshots have shown. */
+export interface SnapshotMemory {
+  /** The topics that the group has subscribed to. */
+  listTopics(groupId: string): readonly string[]
+  /** True if the group had another offset in this partition. */
+  hasMoved(groupId: string, key: string, offset: number | null): boolean
+}
+
+interface SnapshotOptions {
+  readonly nowMs: () => number
+  readonly signal: AbortSignal
+  /** Without it, the snapshot is not for verdicts, and has no `stableOffsets`. */
+  readonly memory?: SnapshotMemory
 }
 
 /** The state of a cluster at one time. Groups that could not be read are omitted. */
@@ -61,7 +48,11 @@ export interface OffsetsSnapshot {
   readonly timeMs: number
   /** Keyed by `partitionKey`. The value is null if the end offset of the partition could not be read. */
   readonly endOffsets: ReadonlyMap<string, number | null>
+  /** The last stable offsets of the partitions in which a running group stands still before the end. */
+  readonly stableOffsets?: ReadonlyMap<string, number>
   readonly groups: readonly GroupSample[]
+  /** True if a coordinator has not answered. */
+  readonly isIncomplete?: boolean
   /** One sentence for each reason why groups are missing. */
   readonly gaps?: readonly string[]
   /** Set by the sampler. The stored counts have a hole before this time, so older ones cannot tell the age of a lag. */
@@ -71,7 +62,7 @@ export interface OffsetsSnapshot {
 /** @throws KafkaError or NetworkError if the cluster does not respond. */
 export async function readOffsetsSnapshot(
   client: KafkaClient,
-  { nowMs, signal }: { readonly nowMs: () => number; readonly signal: AbortSignal },
+  { nowMs, signal, memory }: SnapshotOptions,
 ): Promise<OffsetsSnapshot> {
   const options = { signal, timeoutMs: SNAPSHOT_TIMEOUT_MS }
   const [metadata, listing] = await Promise.all([
@@ -87,12 +78,18 @@ export async function readOffsetsSnapshot(
     const ids = groupIds.slice(index, index + GROUPS_PER_REQUEST)
     groups.push(...(await readGroupsWithOffsets(client, ids, options)))
   }
+  const timeMs = nowMs()
   // The end offsets are read last, so that they are never below the committed offsets.
   const endOffsets = await readEndOffsetsWith(client, partitions, { metadata, signal })
-  const uncommitted = await readUncommitted(client, groups, { metadata, endOffsets, signal })
+  const [uncommitted, stableOffsets] = await Promise.all([
+    readUncommitted(client, recallTopics(groups, memory), { metadata, endOffsets, signal }),
+    readStableOffsets(client, groups, { endOffsets, memory, signal }),
+  ])
   return {
     gaps: listUnreadGroups(listing, groups).map(({ reason }) => reason),
-    timeMs: nowMs(),
+    isIncomplete: listing.failedBrokers.length > 0 || groups.some(({ error }) => error !== null),
+    timeMs,
+    stableOffsets,
     ...toOffsets(groups, partitions, { endOffsets, uncommitted }),
   }
 }
@@ -101,14 +98,19 @@ export async function readOffsetsSnapshot(
 export async function readGroupsSnapshot(
   client: KafkaClient,
   groupIds: readonly string[],
-  { nowMs, signal }: { readonly nowMs: () => number; readonly signal: AbortSignal },
+  { nowMs, signal, memory }: SnapshotOptions,
 ): Promise<OffsetsSnapshot> {
   const results = await readGroupsWithOffsets(client, groupIds, { signal, timeoutMs: SNAPSHOT_TIMEOUT_MS })
   // Kafka describes a group that does not exist as dead.
   const groups = results.filter(({ group }) => group.state !== 'Dead')
   const partitions = groups.flatMap(({ offsets }) => offsets)
-  const { endOffsets, uncommitted } = await readLogEnds(client, groups, signal)
-  return { timeMs: nowMs(), ...toOffsets(groups, partitions, { endOffsets, uncommitted }) }
+  const { endOffsets, uncommitted } = await readLogEnds(client, recallTopics(groups, memory), signal)
+  return {
+    isIncomplete: groups.some(({ error }) => error !== null),
+    timeMs: nowMs(),
+    stableOffsets: await readStableOffsets(client, groups, { endOffsets, memory, signal }),
+    ...toOffsets(groups, [...partitions, ...uncommitted.flat()], { endOffsets, uncommitted }),
+  }
 }
 
 /** Kafka also lists partitions in which a group has no offset. This leaves them out. */
@@ -125,6 +127,58 @@ export function sumSampledLags(
 ): Figure {
   const lags = listCommitted(partitions, snapshot).map(({ lagRecords }) => lagRecords)
   return sumLags(lags, snapshot.timeMs, uncommitted)
+}
+
+/** Kafka has no subscriptions of an empty group, and hides those of a classic group while it rebalances. */
+function recallTopics(groups: readonly GroupWithOffsets[], memory: SnapshotMemory | undefined) {
+  return groups.map((entry) => ({
+    ...entry,
+    configuredTopics: memory?.listTopics(entry.group.groupId) ?? [],
+  }))
+}
+
+/** Only an open transaction can excuse a running group that stands still, so no other partition is asked for. */
+async function readStableOffsets(
+  client: KafkaClient,
+  groups: readonly GroupWithOffsets[],
+  {
+    endOffsets,
+    memory,
+    signal,
+  }: Omit<SnapshotOptions, 'nowMs' | 'memory'> & {
+    readonly endOffsets: ReadonlyMap<string, number>
+    readonly memory: SnapshotMemory | undefined
+  },
+): Promise<Map<string, number>> {
+  const standing = groups.flatMap(({ group: { groupId, members, kind }, offsets }) => {
+    if (memory === undefined || members.length === 0 || kind === 'share') return []
+    const committed = new Map(
+      offsets.map((row) => [partitionKey(row), row.offset === null ? null : Number(row.offset)]),
+    )
+    const assigned = members.flatMap(({ assignment }) =>
+      assignment.flatMap(({ topic, partitions }) => partitions.map((partition) => ({ topic, partition }))),
+    )
+    return (assigned.length > 0 ? assigned : offsets).filter((row) => {
+      const offset = committed.get(partitionKey(row)) ?? null
+      return (
+        (offset ?? 0) < (endOffsets.get(partitionKey(row)) ?? 0) &&
+        !memory.hasMoved(groupId, partitionKey(row), offset)
+      )
+    })
+  })
+  if (standing.length === 0) return new Map()
+  const queries = new Map(
+    standing.map(({ topic, partition }) => [
+      partitionKey({ topic, partition }),
+      { topic, partition, timestampMs: LATEST },
+    ]),
+  )
+  const rows = await client.admin.listOffsets([...queries.values()], {
+    signal,
+    isolation: 'readCommitted',
+    timeoutMs: STATS_TIMEOUT_MS,
+  })
+  return new Map(rows.flatMap((row) => (row.error === null ? [[partitionKey(row), row.offset]] : [])))
 }
 
 function toOffsets(
@@ -160,6 +214,7 @@ function toOffsets(
         assignedTopics: [
           ...new Set(group.members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic))),
         ],
+        ...(findSubscribedTopics(group) !== null && { subscriptions: group.members.map(listMemberTopics) }),
         uncommitted: uncommitted[index] ?? [],
         partitions: offsets.map((offset) => ({
           topic: offset.topic,

@@ -7,6 +7,7 @@ import { BoundedCache } from '#broker/base/bounded-cache'
 import { partitionKey } from '#broker/base/partition-key'
 import { KIB, MIB, MINUTE_MS } from '#broker/base/units'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
+import { EARLIEST, readOffsets } from '../shared/offsets/read-offsets.ts'
 import { countRecords } from '../shared/records/count-records.ts'
 import { toOperations } from '../shared/rights/rights.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
@@ -30,10 +31,15 @@ export interface WaitingPosition extends TopicPartition {
   readonly groupId: string
   readonly offset: number
   readonly endOffset: number
+  /** The last stable offset, if it is known. */
+  readonly stableOffset?: number | undefined
 }
 
 export interface RecordTime {
-  readonly timestampMs: number
+  /** The first offset from the position on that can hold a record. Absent if the time is no reading of this position. */
+  readonly offset?: number
+  /** Null if no record follows, or if it has no timestamp. */
+  readonly timestampMs: number | null
   /** True if the record belongs to an open transaction. */
   readonly isHeld: boolean
   /** True if the login may not read the record, which can be older. */
@@ -42,6 +48,7 @@ export interface RecordTime {
 
 interface Reading {
   readonly offset: number
+  readonly endOffset: number
   readonly readAtMs: number
   readonly time: RecordTime | null
 }
@@ -51,6 +58,8 @@ interface Memory {
   spentBytes: number
   spentAtMs: number
 }
+
+const NO_ANSWER = { time: null, batchBytes: 0 }
 
 const memories = new WeakMap<ClusterView, Memory>()
 
@@ -79,10 +88,14 @@ export async function readRecordTimes<Position extends WaitingPosition>(
     return reading !== undefined && reading.offset <= row.offset ? reading : undefined
   }
   const isOutdated = (row: Position) => {
-    const { offset, readAtMs = nowMs, time = null } = findReading(row) ?? {}
-    if (offset === undefined) return false
-    if (offset < row.offset) return nowMs - readAtMs >= limits.maxAgeMs
-    return (time === null || time.isHeld) && nowMs - readAtMs >= RETRY_AFTER_MS
+    const reading = findReading(row)
+    if (reading === undefined) return false
+    const { time, endOffset, readAtMs } = reading
+    const { offset = reading.offset, isHeld = false } = time ?? {}
+    if (offset < row.offset) return time?.timestampMs === null || nowMs - readAtMs >= limits.maxAgeMs
+    const hasNewRecords = offset >= endOffset && offset < row.endOffset
+    const isReleased = isHeld && (row.stableOffset ?? 0) > offset
+    return hasNewRecords || isReleased || ((time === null || isHeld) && nowMs - readAtMs >= RETRY_AFTER_MS)
   }
   // Brokers log a refused fetch.
   const mayRead = ({ topic }: Position) => {
@@ -92,19 +105,16 @@ export async function readRecordTimes<Position extends WaitingPosition>(
   const due = [...positions.filter((row) => !findReading(row)), ...positions.filter(isOutdated)]
   await inParallel(due.filter(mayRead).slice(0, MAX_FETCHES_PER_CALL), MAX_PARALLEL_FETCHES, async (row) => {
     if (memory.spentBytes >= limits.burstBytes || signal.aborted) return
-    const { topic, partition, offset, endOffset } = row
-    const [count] = await countRecords(client, [{ topic, partition, from: offset, to: endOffset }], {
+    const { time, batchBytes } = await readNextRecord(client, row, {
       maxBytes: limits.bytesPerMinute,
-      stopsAtRecord: true,
       signal,
     }).catch((error: unknown) => {
-      if (error instanceof KafkaError || signal.aborted) return []
+      if (error instanceof KafkaError || signal.aborted) return NO_ANSWER
       throw error
     })
-    const { timestampMs = -1, batchBytes = 0 } = count?.nextRecord ?? {}
     memory.spentBytes += FETCH_BYTES + batchBytes
-    const time = timestampMs < 0 ? null : { timestampMs, isHeld: count?.isAtRecord !== true }
-    if (time !== null || !signal.aborted) memory.readings.set(keyOf(row), { offset, readAtMs: nowMs, time })
+    if (time !== null || !signal.aborted)
+      memory.readings.set(keyOf(row), { offset: row.offset, endOffset: row.endOffset, readAtMs: nowMs, time })
   })
   // A single offset can be the marker of a transaction, which no consumer commits.
   const hidden = due
@@ -114,17 +124,40 @@ export async function readRecordTimes<Position extends WaitingPosition>(
   for (const [index, row] of hidden.entries()) {
     const ageMs = agesMs[index] ?? 0
     const time = ageMs === 0 ? null : { timestampMs: nowMs - ageMs, isHeld: false, isBound: true }
-    memory.readings.set(keyOf(row), { offset: row.offset, readAtMs: nowMs, time })
+    memory.readings.set(keyOf(row), { offset: row.offset, endOffset: row.endOffset, readAtMs: nowMs, time })
   }
   return new Map(
     positions.flatMap((row) => {
       const { offset = 0, time = null } = findReading(row) ?? {}
       if (time === null) return []
-      if (offset === row.offset) return [[row, time]]
+      if (row.offset <= (time.offset ?? offset)) return [[row, time]]
+      if (time.timestampMs === null) return []
       const unreadRatio = (row.endOffset - row.offset) / (row.endOffset - offset)
-      return [
-        [row, { ...time, timestampMs: nowMs - (nowMs - time.timestampMs) * unreadRatio, isHeld: false }],
-      ]
+      const timestampMs = nowMs - (nowMs - time.timestampMs) * unreadRatio
+      return [[row, { timestampMs, isHeld: false, ...(time.isBound && { isBound: true }) }]]
     }),
   )
+}
+
+async function readNextRecord(
+  client: ClusterView,
+  { topic, partition, offset, endOffset }: WaitingPosition,
+  { maxBytes, signal }: { readonly maxBytes: number; readonly signal: AbortSignal },
+): Promise<{ readonly time: RecordTime | null; readonly batchBytes: number }> {
+  const readFrom = async (from: number) => {
+    const range = { topic, partition, from: Math.min(from, endOffset), to: endOffset }
+    const [count] = await countRecords(client, [range], { maxBytes, stopsAtRecord: true, signal })
+    if (count === undefined || (count.nextRecord === undefined && count.endOffset < endOffset)) return null
+    const { timestampMs = -1, batchBytes = 0 } = count.nextRecord ?? {}
+    const isHeld = count.nextRecord !== undefined && count.isAtRecord !== true
+    return {
+      time: { offset: count.endOffset, timestampMs: timestampMs < 0 ? null : timestampMs, isHeld },
+      batchBytes,
+    }
+  }
+  const answer = await readFrom(offset)
+  if (answer !== null) return answer
+  // Retention can have deleted the record since the start of the log was read.
+  const [start] = await readOffsets(client, [{ topic, partition, timestampMs: EARLIEST }], signal)
+  return (start !== undefined && start.offset > offset ? await readFrom(start.offset) : null) ?? NO_ANSWER
 }

@@ -10,18 +10,12 @@ import { describeError, type Logger } from '#broker/base/logger'
 import { computeDetailMs, nextRoundAtMs } from '#contract/logic/connections/refresh-pace'
 import type { ConnectionId } from '#contract/values'
 import type { SampleScope } from '../shared/cluster/demand.ts'
-import { CommitTracker } from './commit-tracker.ts'
+import type { SampledMember } from './group-reading.ts'
 import type { HistoryStore } from './history-store.ts'
-import {
-  type OffsetsSnapshot,
-  readGroupsSnapshot,
-  readOffsetsSnapshot,
-  type SampledMember,
-} from './read-snapshot.ts'
+import { type OffsetsSnapshot, readGroupsSnapshot, readOffsetsSnapshot } from './read-snapshot.ts'
+import { SAMPLE_INTERVAL_MS } from './sample-interval.ts'
 import { computeSamples, computeSamplesOfGroup, type Sample } from './snapshot-samples.ts'
-
-/** The default for the minimum time between two samples of a cluster. */
-export const SAMPLE_INTERVAL_MS = 10_000
+import { CommitTracker } from './verdict/commit-tracker.ts'
 
 /**
  * Maximum fraction of wall-clock time that is spent on sampling. Because of this limit, a large or slow cluster is
@@ -44,6 +38,12 @@ const MIN_INTERVAL_MS = 1_000
 
 /** Single groups are sampled this many times less often than their page reads them. */
 const PAGE_READS_PER_GROUP_SAMPLE = 2
+
+/** If the timer of the first samples is this late, the app has not run, for example because the laptop slept. */
+const MIN_SLEEP_MS = 10_000
+
+/** Even a large cluster on a slow link is read in less time. */
+const MIN_OUTAGE_MS = 15_000
 
 const MAX_SINGLE_GROUPS = 1_000
 
@@ -103,10 +103,12 @@ export class HistorySampler {
   readonly #clusters = new Map<ConnectionId, SampledCluster>()
   readonly #abortController = new AbortController()
   readonly #cancelTimers: readonly (() => void)[]
+  #awakeAtMs: number
 
   constructor(options: SamplerOptions) {
     this.#options = options
     const { clock } = options
+    this.#awakeAtMs = clock.nowMs()
     this.#cancelTimers = [
       clock.every(options.intervalMs ?? SAMPLE_INTERVAL_MS, () => this.#sampleAll()),
       clock.every(FIRST_SAMPLES_INTERVAL_MS, () => this.#sampleAll((id) => this.#needsFirstSamples(id))),
@@ -176,8 +178,13 @@ export class HistorySampler {
 
   #sampleAll(isDue: (id: ConnectionId) => boolean = () => true): void {
     const { clock, connectedIds, demandOf } = this.#options
-    for (const [id, cluster] of this.#clusters) this.#notePause(id, cluster)
-    for (const id of connectedIds()) {
+    const ids = connectedIds()
+    this.#noteSleep()
+    for (const [id, cluster] of this.#clusters) {
+      this.#notePause(id, cluster)
+      if (!ids.includes(id)) cluster.commits.noteAbsence(clock.nowMs())
+    }
+    for (const id of ids) {
       const cluster = this.#clusters.get(id) ?? createSampledCluster()
       this.#clusters.set(id, cluster)
       const demand = demandOf?.(id)
@@ -201,6 +208,13 @@ export class HistorySampler {
 
   #intervalMs(roundMs: number): number {
     return Math.max(this.#options.intervalMs ?? SAMPLE_INTERVAL_MS, roundMs)
+  }
+
+  #noteSleep(): void {
+    const nowMs = this.#options.clock.nowMs()
+    if (Math.abs(nowMs - this.#awakeAtMs) >= MIN_SLEEP_MS)
+      for (const { commits } of this.#clusters.values()) commits.noteAbsence(nowMs)
+    this.#awakeAtMs = nowMs
   }
 
   /** A snapshot that nobody renews must not pass for the current state. */
@@ -238,25 +252,37 @@ export class HistorySampler {
   async #sample(id: ConnectionId, cluster: SampledCluster, scope: SampleScope): Promise<void> {
     const { clock, client, logger, demandOf, measure } = this.#options
     const startedAtMs = clock.monotonicMs()
-    const options = { nowMs: () => clock.nowMs(), signal: this.#abortController.signal }
+    const options = {
+      nowMs: () => clock.nowMs(),
+      signal: this.#abortController.signal,
+      memory: cluster.commits,
+    }
+    const track = (snapshot: OffsetsSnapshot) => {
+      this.#noteSleep()
+      // A read that took this long has waited for the cluster to come back.
+      if (clock.monotonicMs() - startedAtMs >= MIN_OUTAGE_MS) cluster.commits.noteAbsence(snapshot.timeMs)
+      return cluster.commits.track(snapshot)
+    }
     try {
       if (scope !== 'cluster') {
-        const snapshot = cluster.commits.track(await readGroupsSnapshot(client(id), scope, options))
+        const snapshot = track(await readGroupsSnapshot(client(id), scope, options))
         await this.#storeGroups(id, cluster, { groupIds: scope, snapshot })
         await this.#storeSpans(id, cluster, { scopeKey: JSON.stringify(scope), snapshot })
         return
       }
       const endMeasurement = measure?.(id, this.#intervalMs(demandOf?.(id)?.roundMs ?? 0))
-      const snapshot = cluster.commits.track(await readOffsetsSnapshot(client(id), options))
+      const snapshot = track(await readOffsetsSnapshot(client(id), options))
       endMeasurement?.()
       // Back off only after two slow samples in a row. A single slow sample is common during a broker failure, which is
-      // when the history is most useful. A remote cluster has its rounds instead.
-      const durationMs = demandOf?.(id) === undefined ? clock.monotonicMs() - startedAtMs : 0
+      // when the history is most useful. So is a wait for a coordinator. A remote cluster has its rounds instead.
+      const durationMs =
+        demandOf?.(id) === undefined && !snapshot.isIncomplete ? clock.monotonicMs() - startedAtMs : 0
       cluster.nextSampleAtMs = startedAtMs + Math.min(durationMs, cluster.lastDurationMs) / MAX_BUSY_FRACTION
       cluster.lastDurationMs = durationMs
       await this.#storeSnapshot(id, cluster, snapshot)
     } catch (error) {
       cluster.failure = error
+      cluster.commits.noteAbsence(clock.nowMs())
       if (!this.#abortController.signal.aborted)
         logger.debug('sampling a cluster failed', { connection: id, error: describeError(error) })
     }

@@ -1,7 +1,9 @@
 /** Computes samples from two consecutive snapshots. A snapshot is one reading of all offsets and groups of a cluster. */
 
 import { partitionKey } from '#broker/base/partition-key'
-import type { GroupPartitionSample, GroupSample, OffsetsSnapshot } from './read-snapshot.ts'
+import type { GroupPartitionSample } from './group-reading.ts'
+import type { GroupSample, OffsetsSnapshot } from './read-snapshot.ts'
+import { isLeftOver } from './verdict/membership.ts'
 
 /** Identifies what a time series measures: the cluster, a topic, a group, or a partition that a group reads. */
 export interface SeriesName {
@@ -120,7 +122,9 @@ export function computeSamplesOfGroup(
   current: OffsetsSnapshot,
 ): readonly Sample[] {
   const groups = current.groups.filter((group) => group.groupId === groupId)
-  const keys = groups.flatMap(({ partitions }) => partitions.map(partitionKey))
+  const keys = groups.flatMap(({ partitions, uncommitted = [] }) =>
+    [...partitions, ...uncommitted].map(partitionKey),
+  )
   // A partition that the previous snapshot lacks need not be new, so its count is unknown.
   const narrow = (snapshot: OffsetsSnapshot) => ({
     ...snapshot,
@@ -132,7 +136,7 @@ export function computeSamplesOfGroup(
 }
 
 function computeGroupSamples(
-  { groupId, members, partitions, isSimpleGroup, isShareGroup }: GroupSample,
+  { groupId, members, partitions, uncommitted = [], isSimpleGroup, isShareGroup, progress }: GroupSample,
   context: {
     readonly previousGroup: GroupSample | undefined
     readonly producedByPartition: ReadonlyMap<string, number>
@@ -170,14 +174,24 @@ function computeGroupSamples(
     !canConsume && !isFirstSnapshot && samples.some(({ consumedCount }) => consumedCount === null)
   // The first commit in a partition has no count, so the others would pass for the whole group.
   const hasFirstCommit = partitions.some((row) => !previousLagByPartition.has(partitionKey(row)))
+  const ownRows = [...partitions, ...uncommitted].filter(
+    ({ topic }) => !(progress && isLeftOver(progress, topic)),
+  )
+  const producedCounts = [...new Set(ownRows.map(partitionKey))].map(
+    (key) => producedByPartition.get(key) ?? null,
+  )
+  // The partitions that were read would pass for the whole group, too.
+  const isPartial = isFirstSnapshot || producedCounts.includes(null)
   const groupTotal: Sample = {
     groupId,
     topic: '',
     partition: -1,
     lagRecords: sum(samples.map((sample) => sample.lagRecords)),
     consumedCount:
-      hasUnexplainedAdvance || hasFirstCommit ? null : sum(samples.map((sample) => sample.consumedCount)),
-    producedCount: sum(samples.map((sample) => sample.producedCount)),
+      hasUnexplainedAdvance || hasFirstCommit || isPartial
+        ? null
+        : sum(samples.map((sample) => sample.consumedCount)),
+    producedCount: isPartial ? null : sum(producedCounts),
     ...(hasUnexplainedAdvance && { hasUnexplainedAdvance }),
   }
   return { total: groupTotal, partitions: samples }

@@ -8,8 +8,13 @@ import type { TopicPartition } from '#broker'
 import { BoundedCache } from '#broker/base/bounded-cache'
 import { partitionKey } from '#broker/base/partition-key'
 import { MINUTE_MS } from '#broker/base/units'
+import {
+  type GroupSample,
+  MAX_SAMPLED_GROUPS,
+  type OffsetsSnapshot,
+  type SnapshotMemory,
+} from '../read-snapshot.ts'
 import { type GroupProgress, trackProgress } from './progress.ts'
-import { type GroupSample, MAX_SAMPLED_GROUPS, type OffsetsSnapshot } from './read-snapshot.ts'
 
 const MIN_ADVANCE_COUNT = 3
 /** The count starts again after this time without an advance. */
@@ -21,13 +26,31 @@ interface Advances {
   readonly movedAtMs: number
 }
 
-export class CommitTracker {
+export class CommitTracker implements SnapshotMemory {
   readonly #progressByGroup = new BoundedCache<string, GroupProgress>(MAX_SAMPLED_GROUPS)
   readonly #advancesByGroup = new BoundedCache<string, Advances>(MAX_SAMPLED_GROUPS)
   /** Null while a group has no members. 0 if it had some in the first snapshot. */
   readonly #joinedAtMsByGroup = new BoundedCache<string, number | null>(MAX_SAMPLED_GROUPS)
   readonly #resetOffsetsByGroup = new BoundedCache<string, ReadonlyMap<string, number>>(MAX_SAMPLED_GROUPS)
+  /** The groups whose coordinator has not answered since their last snapshot. */
+  readonly #unreadGroupIds = new BoundedCache<string, true>(MAX_SAMPLED_GROUPS)
+  /** The last time at which Loupe or the cluster was away. */
+  #awayAtMs = Number.NEGATIVE_INFINITY
   #hasSnapshot = false
+
+  /** Call it if a snapshot has failed, or if Loupe has not run. The time since the last snapshot is then no evidence. */
+  noteAbsence(timeMs: number): void {
+    this.#awayAtMs = timeMs
+  }
+
+  listTopics(groupId: string): string[] {
+    return [...(this.#progressByGroup.get(groupId)?.topics ?? [])]
+  }
+
+  hasMoved(groupId: string, key: string, offset: number | null): boolean {
+    const last = this.#progressByGroup.get(groupId)?.partitions.get(key)
+    return last !== undefined && last.offset !== offset
+  }
 
   /** Call it before Loupe sets offsets. In a group without members, a reset looks like the commit of a consumer. */
   expectReset(groupId: string, changes: readonly (TopicPartition & { readonly offset: unknown })[]): void {
@@ -46,11 +69,14 @@ export class CommitTracker {
           : (this.#joinedAtMsByGroup.get(group.groupId) ?? (this.#hasSnapshot ? snapshot.timeMs : 0))
       this.#joinedAtMsByGroup.set(group.groupId, joinedAtMs)
       const isSimpleGroup = this.#countAdvances(group, snapshot) >= MIN_ADVANCE_COUNT
-      const resetOffsets = group.isSimpleGroup ? this.#resetOffsetsByGroup.get(group.groupId) : undefined
+      const resetOffsets = this.#resetOffsetsByGroup.get(group.groupId)
+      const last = this.#progressByGroup.get(group.groupId)
+      const wasAway = this.#unreadGroupIds.has(group.groupId) || this.#awayAtMs > (last?.timeMs ?? 0)
+      this.#unreadGroupIds.delete(group.groupId)
       const progress = trackProgress(
-        this.#progressByGroup.get(group.groupId),
-        { ...group, resetOffsets },
-        snapshot,
+        last,
+        { ...group, isSimpleGroup: isSimpleGroup || group.isSimpleGroup === true },
+        { ...snapshot, wasAway, resetOffsets },
       )
       this.#progressByGroup.set(group.groupId, progress)
       return {
@@ -60,6 +86,11 @@ export class CommitTracker {
         ...(joinedAtMs ? { joinedAtMs } : {}),
       }
     })
+    if (snapshot.isIncomplete) {
+      const readIds = new Set(groups.map(({ groupId }) => groupId))
+      for (const groupId of this.#progressByGroup.keys())
+        if (!readIds.has(groupId)) this.#unreadGroupIds.set(groupId, true)
+    }
     this.#hasSnapshot = true
     return { ...snapshot, groups }
   }

@@ -10,18 +10,19 @@ interface Evidence {
   readonly stats: Pick<GroupStats, 'forecast' | 'readPerSecond' | 'writtenPerSecond'>
   /** For how long Loupe has seen the next record wait. */
   readonly waitedMs: number
-  /** The partition, such as `orders-3`. */
-  readonly name: string
+  readonly topic: string
+  readonly partition: number
 }
 
-export function explainVerdict(cause: VerdictCause, { stats, waitedMs, name }: Evidence): string {
+export function explainVerdict(cause: VerdictCause, { stats, waitedMs, topic, partition }: Evidence): string {
+  const name = `${topic}-${partition}`
   const { forecast, readPerSecond, writtenPerSecond } = stats
   const wait = () => formatDuration(Math.max(1, Math.round(waitedMs / 1_000)) * 1_000)
   switch (cause) {
     case 'passedOver':
       return 'its consumer has read newer records in other partitions'
     case 'noProgress':
-      return `its consumer has not got past this record in ${wait()}`
+      return `its consumer has committed nothing for ${wait()}, so it hangs or is paused`
     case 'restarts':
       return 'its consumers restart without getting past this record'
     case 'transaction':
@@ -31,7 +32,15 @@ export function explainVerdict(cause: VerdictCause, { stats, waitedMs, name }: E
     case 'unassigned':
       return `no member is assigned to ${name}`
     case 'blocked':
-      return 'its consumer is stuck in another partition'
+      return 'its consumer is stuck, here or in another partition'
+    case 'notCommitted':
+      return `commits in other partitions, but not in ${name}`
+    case 'leftOver':
+      return `no member subscribes to ${topic}`
+    case 'newPartition':
+      return `its consumers have not seen the new partition ${name} yet`
+    case 'rebalancing':
+      return 'is rebalancing'
     case 'backlog':
       if (forecast.trend === 'falling') return forecastText(forecast)
       return readPerSecond === null || writtenPerSecond === null

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import { computeSamples } from '../snapshot-samples.ts'
 import { CommitTracker } from './commit-tracker.ts'
-import { computeSamples } from './snapshot-samples.ts'
 
 it.each([
   { name: 'steady commits', offsets: [0, 10, 20, 30, 40], counts: [null, null, 10, 10] },

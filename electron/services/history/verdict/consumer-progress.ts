@@ -1,0 +1,76 @@
+/** Remembers what one consumer has committed in all its partitions. It works on them in turn, so they count together. */
+import { SAMPLE_INTERVAL_MS } from '../sample-interval.ts'
+import type { PartitionProgress } from './partition-progress.ts'
+
+/** The times are 0 if Loupe has not seen such a commit. */
+export interface ConsumerProgress {
+  /** The last snapshot in which one of its offsets has moved forward. */
+  readonly advancedAtMs: number
+  /** The last advance that has left records behind which had waited since the advance before. */
+  readonly toiledAtMs: number
+  /** The last advance that has not reached the records of the snapshot before it. */
+  readonly laggedAtMs: number
+  /** The last snapshot that could not read one of its partitions, in which it may have worked. */
+  readonly hiddenAtMs: number
+  /** The latest start of a lap, and of two laps in a row, in one of its partitions. */
+  readonly lapAtMs: number
+  readonly twoLapsAtMs: number
+  /** For how long Loupe has watched records wait for the last advance. */
+  readonly waitedMs: number
+  /** The time between the last two advances. Null after a rebalance or a gap. */
+  readonly intervalMs: number | null
+  /** The longer of the last two intervals. One short one can come from a rebalance that no snapshot has shown. */
+  readonly regularMs: number | null
+  /** The offsets per second between two regular advances. Null if they are too close for the samples to tell. */
+  readonly rate: number | null
+}
+
+export const IDLE_CONSUMER: ConsumerProgress = {
+  advancedAtMs: 0,
+  toiledAtMs: 0,
+  laggedAtMs: 0,
+  hiddenAtMs: 0,
+  lapAtMs: 0,
+  twoLapsAtMs: 0,
+  waitedMs: 0,
+  intervalMs: null,
+  regularMs: null,
+  rate: null,
+}
+
+/** `partitions` are those of the consumer, in the snapshot at `timeMs`. */
+export function trackConsumer(
+  last: ConsumerProgress,
+  partitions: readonly PartitionProgress[],
+  { timeMs, unsettledAtMs }: { readonly timeMs: number; readonly unsettledAtMs: number },
+): ConsumerProgress {
+  const advances = partitions.flatMap(({ advance }) => (advance?.timeMs === timeMs ? advance : []))
+  const hiddenAtMs = partitions.some(({ countedSinceMs }) => countedSinceMs > timeMs)
+    ? timeMs
+    : last.hiddenAtMs
+  if (advances.length === 0) return { ...last, hiddenAtMs }
+  const findLatest = (timesMs: readonly (number | undefined)[]) =>
+    timesMs.reduce((a: number, b) => Math.max(a, b ?? 0), 0)
+  const elapsedMs = timeMs - last.advancedAtMs
+  // The commit of a rebalance can show one snapshot after it.
+  const steadySinceMs = findLatest([
+    unsettledAtMs + SAMPLE_INTERVAL_MS,
+    ...partitions.map(({ countedSinceMs }) => countedSinceMs),
+  ])
+  const isSteady = last.advancedAtMs > steadySinceMs
+  const count = advances.reduce((sum, advance) => sum + (advance.count ?? Number.NaN), 0)
+  const isEarly = 2 * elapsedMs < (last.intervalMs ?? 0)
+  const rate = Number.isNaN(count) || elapsedMs < 2 * SAMPLE_INTERVAL_MS ? null : (count / elapsedMs) * 1_000
+  return {
+    advancedAtMs: timeMs,
+    toiledAtMs: advances.some(({ hasCaughtUp }) => !hasCaughtUp) ? timeMs : last.toiledAtMs,
+    laggedAtMs: advances.some(({ isFresh }) => !isFresh) ? timeMs : last.laggedAtMs,
+    hiddenAtMs,
+    lapAtMs: findLatest(partitions.map(({ laps }) => laps.startsMs[0])),
+    twoLapsAtMs: findLatest(partitions.map(({ laps }) => laps.startsMs[1])),
+    waitedMs: Math.min(elapsedMs, findLatest(advances.map(({ waitedMs }) => waitedMs))),
+    intervalMs: isSteady ? elapsedMs : null,
+    regularMs: isSteady && last.intervalMs !== null ? Math.max(elapsedMs, last.intervalMs) : null,
+    rate: isSteady ? (isEarly ? last.rate : rate) : null,
+  }
+}

@@ -1,0 +1,146 @@
+/**
+ * The four ways in which snapshots prove that a consumer does not get past a record. A partition that stands still proves
+ * nothing alone, because a slow consumer works through one partition while its others wait.
+ *
+ * Snapshots show offsets, and an offset can hold a transaction marker. So each rule returns a time: a record that has
+ * waited since then is stuck. The evidence lasts until the offset moves, so the record is still stuck after the user has
+ * stopped the consumers in order to skip it.
+ */
+import { type CommitHabit, findOverdueMs } from './commit-habit.ts'
+import type { ConsumerProgress } from './consumer-progress.ts'
+import type { Membership } from './membership.ts'
+import type { PartitionProgress, Watch } from './partition-progress.ts'
+
+/** Two restarts in less time can be a user who tries something. */
+const MIN_CRASH_LOOP_MS = 30_000
+/** A consumer that was killed stays a member for `session.timeout.ms`, 45 s by default, and looks like one that hangs. */
+const MAX_DEAD_MEMBER_MS = 50_000
+/** One record can take a slow consumer many seconds, in which it commits nothing. */
+const MIN_IDLE_WAIT_MS = 50_000
+/** A member that still works on a backlog this long after it has joined is slow, and has not crashed at its start. */
+const MAX_CRASH_MS = 30_000
+
+interface Proof {
+  /** A record that has waited since this time is stuck. */
+  readonly sinceMs: number
+  /** The consumer has failed by this time, so no younger record can be the cause. */
+  readonly failedAtMs: number
+  /** The last time at which it was seen to fail. */
+  readonly confirmedAtMs: number
+}
+
+export interface Evidence {
+  readonly passedOver: Proof | null
+  /** Like `passedOver`, but Loupe has seen no member have the partition, so the others may have another consumer. */
+  readonly notCommitted: Proof | null
+  readonly restarts: Proof | null
+  readonly noProgress: Proof | null
+}
+
+/** What the rules know of a group. */
+export interface GroupHistory extends Membership, CommitHabit {
+  readonly timeMs: number
+  /** The last snapshot in which an offset was reset, or the group has dropped a topic or taken one back. Or 0. */
+  readonly resetAtMs: number
+  /** By the id of the member. Consumers that are no members cannot be told apart, so they count as one. */
+  readonly consumers: ReadonlyMap<string | undefined, ConsumerProgress>
+  /** By `partitionKey`. */
+  readonly partitions: ReadonlyMap<string, PartitionProgress>
+}
+
+interface Case {
+  readonly group: GroupHistory
+  readonly consumer: ConsumerProgress
+  readonly watch: Watch
+  /** The start of the part of `watch` in which the same consumer has had the partition. Infinite if none has it. */
+  readonly ownedSinceMs: number
+}
+
+/** Returns the evidence of the partitions that have any, by `partitionKey`. */
+export function gatherEvidence(
+  group: GroupHistory,
+  last: (GroupHistory & { readonly evidence: ReadonlyMap<string, Evidence> }) | undefined,
+): Map<string, Evidence> {
+  // A consumer that has never committed may not commit at all.
+  const hasCommits = [...group.partitions.values()].some(({ offset }) => offset !== null)
+  const evidence = new Map<string, Evidence>()
+  for (const [key, { offset, ownerId, watch, ...partition }] of group.partitions) {
+    const earlier = last?.partitions.get(key)?.offset === offset ? last?.evidence.get(key) : undefined
+    // The reset may have removed the cause for all partitions that stood still with it.
+    const kept =
+      earlier && group.resetAtMs === group.timeMs ? { ...earlier, restarts: null, noProgress: null } : earlier
+    if (kept !== undefined) evidence.set(key, kept)
+    const consumer = group.consumers.get(ownerId)
+    if (watch === null || consumer === undefined || !hasCommits) continue
+    const ownedSinceMs = Math.max(
+      watch.sinceMs,
+      ownerId === undefined && group.members.size === 0 ? 0 : (partition.ownedSinceMs ?? Infinity),
+    )
+    const facts = { group, consumer, watch, ownedSinceMs }
+    const passed = isLapped(facts) ?? isLeftOutByIdleConsumer(facts)
+    const found = {
+      passedOver: renew(kept?.passedOver, ownerId === undefined ? null : passed),
+      notCommitted: renew(kept?.notCommitted, ownerId === undefined ? passed : null),
+      restarts: renew(kept?.restarts, outlivesConsumers(facts)),
+      noProgress: renew(kept?.noProgress, isSilent(facts)),
+    }
+    if (Object.values(found).some((proof) => proof !== null)) evidence.set(key, found)
+  }
+  return evidence
+}
+
+/** A consumer fetches from all its partitions together. So one that has fetched twice since has had this record too. */
+function isLapped({ group, consumer, watch, ownedSinceMs }: Case): Proof | null {
+  const sinceMs = Math.min(consumer.twoLapsAtMs, consumer.advancedAtMs - findOverdueMs(group) - watch.blindMs)
+  return sinceMs >= ownedSinceMs ? toProof(sinceMs, group.timeMs) : null
+}
+
+/** Two laps take long if a consumer commits rarely. One is enough if the consumer has had nothing else to do. */
+function isLeftOutByIdleConsumer({ group, consumer, watch, ownedSinceMs }: Case): Proof | null {
+  const sinceMs = Math.min(consumer.lapAtMs, consumer.advancedAtMs - MIN_IDLE_WAIT_MS - watch.blindMs)
+  return sinceMs >= Math.max(ownedSinceMs, consumer.laggedAtMs, consumer.hiddenAtMs)
+    ? toProof(sinceMs, group.timeMs)
+    : null
+}
+
+/** A deployment replaces the old members once. In a crash loop, a member that has come since goes too. */
+function outlivesConsumers({ group, watch }: Case): Proof | null {
+  const departures = group.departures.filter(
+    ({ leftAtMs, joinedAtMs, toiledAtMs }) =>
+      leftAtMs >= watch.sinceMs &&
+      leftAtMs > group.resetAtMs &&
+      toiledAtMs <= Math.max(watch.sinceMs, joinedAtMs + MAX_CRASH_MS),
+  )
+  const successor = departures.find(({ joinedAtMs }) => joinedAtMs > watch.sinceMs)
+  const earlier = departures.find(
+    ({ leftAtMs, joinedAtMs }) =>
+      successor && leftAtMs < successor.leftAtMs && joinedAtMs < successor.joinedAtMs,
+  )
+  if (successor === undefined || earlier === undefined) return null
+  const sinceMs = Math.min(
+    successor.joinedAtMs - 1,
+    earlier.leftAtMs,
+    group.timeMs - MIN_CRASH_LOOP_MS - watch.blindMs,
+  )
+  return sinceMs >= watch.sinceMs ? toProof(sinceMs, successor.leftAtMs) : null
+}
+
+/** A member that misses its commit, and is still there when its session would have ended, is alive and does not work. */
+function isSilent({ group, consumer, watch, ownedSinceMs }: Case): Proof | null {
+  const sinceMs = group.timeMs - group.commitPauseMs - MAX_DEAD_MEMBER_MS - watch.blindMs
+  return group.members.size > 0 &&
+    sinceMs >= Math.max(ownedSinceMs, consumer.advancedAtMs, consumer.hiddenAtMs, group.resetAtMs)
+    ? toProof(sinceMs, group.timeMs - MAX_DEAD_MEMBER_MS)
+    : null
+}
+
+function toProof(sinceMs: number, failedAtMs: number): Proof {
+  return { sinceMs, failedAtMs, confirmedAtMs: failedAtMs }
+}
+
+/** Later evidence also covers younger records. The time of the failure stays the first one. */
+function renew(kept: Proof | null | undefined, found: Proof | null): Proof | null {
+  return kept && found
+    ? { ...found, sinceMs: Math.max(kept.sinceMs, found.sinceMs), failedAtMs: kept.failedAtMs }
+    : (found ?? kept ?? null)
+}

@@ -1,0 +1,114 @@
+/**
+ * Decides whether a group keeps up, is slow, is stuck at a record, or has stopped. Every page, command and tool shows this
+ * one verdict. `progress.ts` remembers the snapshots, `evidence.ts` and `hangs.ts` prove that a consumer is stuck, and
+ * `verdict-rules.ts` judges each partition. `simulation.test.ts` compares the result with the truth.
+ */
+import { partitionKey } from '#broker/base/partition-key'
+import { DAY_MS } from '#broker/base/units'
+import { numberOf, reaches } from '#contract/figure'
+import type { GroupStats } from '#contract/history'
+import { BEHIND_SECONDS } from '#contract/logic/health/lag'
+import { type GroupVerdict, type PartitionVerdict, VerdictKind } from '#contract/verdict'
+import type { PartitionDelay } from '../delays.ts'
+import type { GroupSample } from '../read-snapshot.ts'
+import { IDLE_CONSUMER } from './consumer-progress.ts'
+import { findHangs, findWaitStartMs } from './hangs.ts'
+import { isLeftOver } from './membership.ts'
+import type { GroupProgress } from './progress.ts'
+import { judgePartition, type PartitionFacts } from './verdict-rules.ts'
+import { explainVerdict } from './verdict-text.ts'
+
+const REBALANCING_STATES = ['PreparingRebalance', 'CompletingRebalance']
+
+type Figures = Omit<GroupStats, 'verdict'>
+
+/** `delays` are those of the group's partitions, in the snapshot that has given the group its `progress`. */
+export function judgeGroup(
+  group: GroupSample & { readonly progress: GroupProgress },
+  delays: readonly PartitionDelay[],
+  stats: Figures,
+): { readonly verdict: GroupVerdict; readonly partitions: PartitionVerdict[] } {
+  const partitions = listFacts(group, delays)
+    .map((facts): PartitionVerdict => {
+      const { topic, partition, offset, nextOffset, delay } = facts
+      const { kind, cause, isSuspect = false } = judgePartition(facts)
+      const waitedMs = group.progress.timeMs - facts.waitStartMs
+      const reason = explainVerdict(cause, { stats, waitedMs, topic, partition })
+      return { topic, partition, offset, nextOffset, delay, kind, cause, reason, isSuspect }
+    })
+    .sort((a, b) => rankOf(a) - rankOf(b) || (numberOf(b.delay) ?? 0) - (numberOf(a.delay) ?? 0))
+  const verdict = summarize(partitions, group)
+  return { verdict: { ...verdict, needsAttention: needsAttention(verdict.kind, stats) }, partitions }
+}
+
+function listFacts(
+  group: GroupSample & { readonly progress: GroupProgress },
+  delays: readonly PartitionDelay[],
+): PartitionFacts[] {
+  const { progress, isShareGroup = false, isSimpleGroup = false } = group
+  const hangs = findHangs(
+    progress,
+    delays.filter(({ topic }) => !isLeftOver(progress, topic)),
+  )
+  return delays.map((row) => {
+    const partition = progress.partitions.get(partitionKey(row))
+    return {
+      ...row,
+      group: progress,
+      progress: partition,
+      consumer: progress.consumers.get(partition?.ownerId) ?? IDLE_CONSUMER,
+      hang: hangs.get(row),
+      waitStartMs: findWaitStartMs(progress, row),
+      hasMembers: group.members.length > 0,
+      isShareGroup,
+      isSimpleGroup,
+      isRebalancing: REBALANCING_STATES.includes(group.state ?? ''),
+      isLeftOver: isLeftOver(progress, row.topic),
+      assignment: findAssignment(group, row),
+    }
+  })
+}
+
+function findAssignment(
+  { ownerIds, state, isShareGroup, subscriptions }: GroupSample,
+  row: PartitionDelay,
+): PartitionFacts['assignment'] {
+  if (ownerIds?.has(partitionKey(row))) return 'assigned'
+  if (state !== 'Stable' || isShareGroup || !(ownerIds?.size || subscriptions)) return 'unknown'
+  return ownerIds?.has(partitionKey({ ...row, partition: 0 })) ? 'added' : 'unassigned'
+}
+
+/** The verdict of a group is that of its worst partition. */
+function summarize(
+  partitions: readonly PartitionVerdict[],
+  { members }: GroupSample,
+): Omit<GroupVerdict, 'needsAttention'> {
+  const worst = partitions.find(({ cause }) => cause !== 'leftOver')
+  if (worst === undefined)
+    return members.length === 0
+      ? { kind: 'stopped', cause: 'noMembers', reason: 'has no members' }
+      : { kind: 'unknown', cause: 'noDelay', reason: 'has no offsets' }
+  const { kind, cause, reason, topic, partition, nextOffset } = worst
+  if (cause === 'blocked')
+    return { kind: 'stuck', cause: 'restarts', reason: 'its consumers restart without a commit' }
+  return {
+    kind,
+    cause,
+    reason,
+    ...(kind === 'stuck' && nextOffset !== null && { stuckAt: { topic, partition, offset: nextOffset } }),
+  }
+}
+
+function rankOf({ kind, cause, isSuspect }: PartitionVerdict): number {
+  if (cause === 'leftOver') return Number.MAX_SAFE_INTEGER
+  return 2 * VerdictKind.options.indexOf(kind) + (isSuspect || cause === 'blocked' ? 0 : 1)
+}
+
+function needsAttention(kind: VerdictKind, stats: Figures): boolean | null {
+  const { topics, delay, memberCount, readPerSecond, writtenPerSecond } = stats
+  const isIdle = memberCount === 0 && !readPerSecond && writtenPerSecond === 0
+  const isAbandoned = isIdle && (numberOf(delay) ?? 0) * 1_000 > DAY_MS
+  if (topics.length === 0 || isAbandoned || kind === 'keepsUp') return false
+  // An upper bound of a minute or more comes from old records in a partition without a commit.
+  return kind === 'stuck' || (reaches(delay, BEHIND_SECONDS) ?? (delay.kind === 'atMost' || null))
+}
