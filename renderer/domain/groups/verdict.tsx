@@ -15,12 +15,15 @@ const TONES: Readonly<Record<VerdictKind, StateTone>> = {
 export function Verdict({
   verdict,
 }: {
-  readonly verdict: Pick<GroupVerdict, 'kind' | 'reason'> | undefined
+  readonly verdict: (Pick<GroupVerdict, 'kind' | 'reason'> & Partial<Pick<GroupVerdict, 'cause'>>) | undefined
 }) {
   if (verdict === undefined) return <MissingValue reason="not sampled yet" />
   return (
     <span title={capitalize(verdict.reason)}>
-      <StateDot tone={TONES[verdict.kind]} label={VERDICT_LABELS[verdict.kind]} />
+      <StateDot
+        tone={TONES[verdict.kind]}
+        label={verdict.cause === 'leftOver' ? 'Left over' : VERDICT_LABELS[verdict.kind]}
+      />
     </span>
   )
 }

@@ -24,6 +24,7 @@ export function trendText(
 ): string {
   if (numberOf(lag) === 0 && partitions.some(isBeyondLogEnd)) return 'An offset is out of range'
   if (isZero(lag)) return kind === 'share' ? 'All records are processed' : 'All records are read'
+  if (stats?.verdict.cause === 'unassigned') return `Stopped, ${stats.verdict.reason}`
   if (numberOf(lag) === 0)
     return partitions.some(isUncommitted)
       ? 'No lag in the other partitions'
@@ -34,6 +35,7 @@ export function trendText(
   if (cause === 'transaction') return 'Stuck: the next record is in an open transaction'
   if (stuckAt)
     return `Stuck at offset ${stuckAt.offset} in partition ${stuckAt.partition} of ${stuckAt.topic}`
+  if (stats?.verdict.kind === 'stuck') return `Stuck, ${stats.verdict.reason}`
   if (members.length === 0 && stats?.readPerSecond)
     return ['Commits without members', forecastText(stats.forecast)].filter(Boolean).join(', ')
   if (members.length === 0)

@@ -235,15 +235,17 @@ function AssignmentChip({
 }
 
 /** Shows how many members have no partitions. */
-function MembersWithoutPartitions({ detail: { members, partitions } }: { readonly detail: GroupDetail }) {
+function MembersWithoutPartitions({ detail }: { readonly detail: GroupDetail }) {
+  const { members, state } = detail
+  const partitions = detail.partitions.filter(({ isLeftOver }) => !isLeftOver)
   const idleCount = members.filter(({ assignments }) => assignments.length === 0).length
   if (idleCount === 0) return null
   return (
     <p className="members-callout">
       {plural(idleCount, 'member')} without partitions.{' '}
-      {members.length > partitions.length
+      {members.length > partitions.length && !partitions.some(lacksMember)
         ? `The group has more members than partitions (${formatInteger(partitions.length)}).`
-        : 'A rebalance may be in progress.'}
+        : state !== 'Stable' && 'A rebalance is in progress.'}
     </p>
   )
 }
@@ -264,8 +266,7 @@ function UnassignedPartitions({ detail }: { readonly detail: GroupDetail }) {
           return `${topic} ${partitionNumbers.slice(0, MAX_LISTED_PARTITIONS).join(', ')}${partitionNumbers.length > MAX_LISTED_PARTITIONS ? ' …' : ''}`
         })
         .join('; ')}
-      . {detail.kind === 'share' ? 'An assignment' : 'A rebalance'} may be in progress, or the members do not
-      subscribe to the topic.
+      .{detail.state !== 'Stable' && ' A rebalance is in progress.'}
     </p>
   )
 }

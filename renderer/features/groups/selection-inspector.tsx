@@ -101,7 +101,7 @@ function MemberInspector({
           <p className="group-notice">
             {isShareGroup
               ? 'No partitions: the member is waiting for its assignment, or subscribes to topics that do not exist.'
-              : 'No partitions. The group may have more members than partitions.'}
+              : 'No partitions.'}
           </p>
         ) : (
           <LagList partitions={ownedPartitions} showsTopic />

@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { capitalize } from '#contract/logic/health/forecast-text'
 import { countLogOffsets } from '#contract/logic/health/lag'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
+import type { VerdictCause } from '#contract/verdict'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
@@ -27,10 +28,17 @@ import type { StuckRow } from './stuck-rows.ts'
 
 interface StuckPartitionProps {
   readonly row: StuckRow
+  readonly hasMembers: boolean
+  readonly groupCause: VerdictCause | undefined
   readonly onSkip: (target: SkipTarget) => void
 }
 
-export function StuckPartition({ row: { verdict, position, isOutdated }, onSkip }: StuckPartitionProps) {
+export function StuckPartition({
+  row: { verdict, position, isOutdated },
+  hasMembers,
+  groupCause,
+  onSkip,
+}: StuckPartitionProps) {
   const { topic, partition, startOffset, lagRecords } = position
   const offset = Number(position.committedOffset ?? startOffset)
   const connectionId = useConnectionId()
@@ -49,14 +57,20 @@ export function StuckPartition({ row: { verdict, position, isOutdated }, onSkip 
   const record = data?.record ?? null
   const location = data && record && { ...record, connectionId, topic, formats: data.formats }
   const previousOffset = data?.previousOffset ?? null
-  // A record that does not decode is evidence too, also where the commits tell nothing.
-  const isSuspect = verdict.isSuspect || typeof data?.decodingProblem === 'string'
+  const isStalled = verdict.kind === 'stuck' || verdict.cause === 'blocked'
+  const mayBePaused = groupCause === 'noProgress' && hasMembers
+  // The record itself is evidence too, where the commits do not tell which one is the cause.
+  const isSuspect =
+    verdict.isSuspect ||
+    typeof data?.decodingProblem === 'string' ||
+    (isStalled && !mayBePaused && verdict.cause !== 'transaction' && Boolean(data?.differences.length))
+  const doubt = mayBePaused
+    ? 'The consumer may only be paused. If it hangs, stop it first'
+    : 'Another record can be the cause. To pass this one, reset the offset'
   const findings = [
-    verdict.kind === 'stopped' && verdict.isSuspect
-      ? 'The group has read its other partitions further than this one.'
-      : verdict.cause === 'noMembers'
-        ? `The group ${verdict.reason}.`
-        : `${capitalize(verdict.reason)}.`,
+    verdict.cause === 'noMembers' || verdict.cause === 'notCommitted' || verdict.cause === 'rebalancing'
+      ? `The group ${verdict.reason}.`
+      : `${capitalize(verdict.reason)}.`,
     ...(offset < (startOffset ?? 0)
       ? [`The committed offset ${offset} was deleted. The consumer follows its auto.offset.reset, or fails.`]
       : []),
@@ -80,10 +94,12 @@ export function StuckPartition({ row: { verdict, position, isOutdated }, onSkip 
                 Compare with previous
               </Button>
             )}
-            {isSuspect && (
+            {(isSuspect || (verdict.kind === 'stuck' && verdict.cause !== 'transaction')) && (
               <Button
                 isSmall
-                disabledReason={isOutdated ? 'The group no longer waits at this record' : readOnlyReason}
+                disabledReason={
+                  isOutdated ? 'The group no longer waits at this record' : isSuspect ? readOnlyReason : doubt
+                }
                 onClick={() => onSkip({ ...location, expectedOffset: offset })}
               >
                 Skip this record…

@@ -1,7 +1,10 @@
 /** Chooses and orders the partitions whose next record the tab shows. */
 import { partitionKey } from '#broker/base/partition-key'
 import type { GroupDetail, GroupPartition } from '#contract/groups'
-import type { PartitionVerdict } from '#contract/verdict'
+import type { PartitionVerdict, VerdictCause } from '#contract/verdict'
+
+/** No consumer of the running group has had these records, so none of them has stopped it. */
+const WITHOUT_CONSUMER: readonly VerdictCause[] = ['leftOver', 'unassigned', 'newPartition']
 
 export interface StuckRow {
   readonly verdict: PartitionVerdict
@@ -19,13 +22,13 @@ export function listStuckRows(
   { partitions }: GroupDetail,
 ): StuckRow[] {
   const positions = new Map(partitions.map((row) => [partitionKey(row), row]))
-  const hasStuck = verdicts.some(({ kind }) => kind === 'stuck')
+  const hasStuck = verdicts.some(({ kind, cause }) => kind === 'stuck' || cause === 'blocked')
   return verdicts.flatMap((verdict) => {
     const { kind, cause, offset, nextOffset } = verdict
     const position = positions.get(partitionKey(verdict))
     const isShown = hasStuck
       ? kind === 'stuck' || cause === 'blocked'
-      : kind === 'stopped' || kind === 'unknown'
+      : (kind === 'stopped' || kind === 'unknown') && !WITHOUT_CONSUMER.includes(cause)
     const hasWork = nextOffset !== null && position?.committedOffset === offset
     return isShown && hasWork ? { verdict, position, isOutdated: false } : []
   })

@@ -34,7 +34,7 @@ const REFRESH_INTERVAL_MS = 10_000
 const AFTER_CHANGE_MS = 2_100
 
 const HEADLINES: Readonly<Record<VerdictKind, string>> = {
-  stuck: 'The group is stuck at or shortly after the first record below.',
+  stuck: 'The group is stuck at or shortly after one of these records.',
   stopped:
     'The group has stopped. If its consumers have crashed, the cause is at or shortly after one of these records.',
   unknown: 'Loupe cannot tell yet whether the group is stuck. It waits at these records.',
@@ -132,6 +132,8 @@ export function StuckTab({ detail, onMoved }: StuckTabProps) {
               <StuckPartition
                 key={`${partitionKey(row.position)} ${row.verdict.offset}`}
                 row={row}
+                hasMembers={detail.members.length > 0}
+                groupCause={verdict?.cause}
                 onSkip={(next) => {
                   setPointedRows(null)
                   setTarget(next)
