@@ -146,7 +146,12 @@ it.for(listSeeds(2))('has the expected table, seed %i', TEST, async (seed) => {
   expect(caveats.map(({ code }) => code)).toEqual(['risk'])
   const current = records.filter(({ offset }) => outdated.every((each) => each.offset !== offset))
   await services.recovery.sendBack({ ...request, records: current, keepsTimestamps: true }, CALL_CONTEXT)
-  await waitForSink()
+  const checkSink = async () => {
+    await waitForSink()
+    const expected = [...table].map(([id, email]) => [String(id), email])
+    expect(await postgres?.query(`select id, email from ${topic} order by id`)).toEqual(expected)
+  }
+  await checkSink()
 
   const address = { connectionId, topic }
   const target = await services.producing.target({ ...address, formats: AUTOMATIC_FORMATS }, CALL_CONTEXT)
@@ -176,10 +181,7 @@ it.for(listSeeds(2))('has the expected table, seed %i', TEST, async (seed) => {
       if ((await send()).caveats?.some(({ code }) => code === 'risk') !== true) break
     table.delete(id)
   }
-  await waitForSink()
-
-  const expected = [...table].map(([id, email]) => [String(id), email])
-  expect(await postgres?.query(`select id, email from ${topic} order by id`)).toEqual(expected)
+  await checkSink()
   await cluster.compact(topic)
   const rows = (await readPartitions(client, topic))
     .flat()
