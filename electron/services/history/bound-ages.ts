@@ -13,6 +13,7 @@ export async function boundAges(
   positions: readonly (TopicPartition & { readonly offset: number })[],
   { nowMs, signal }: { readonly nowMs: number; readonly signal: AbortSignal },
 ): Promise<number[]> {
+  if (positions.length === 0) return []
   const partitions = [...new Map(positions.map((row) => [partitionKey(row), row])).values()]
   const firstOffsets = await Promise.all(
     AGES_MS.map(async (ageMs) => {

@@ -14,6 +14,7 @@ import { findLagParts } from '../shared/offsets/lag-parts.ts'
 import type { HistoryStore, LagAge } from './history-store.ts'
 import { listCommitted, type OffsetsSnapshot } from './read-snapshot.ts'
 import { type RecordTime, readRecordTimes, type WaitingPosition } from './record-times.ts'
+import { isLeftOver } from './verdict/membership.ts'
 
 /** Most lag is young, and searching further back is slower. So only the largest of the other lags get the long search. */
 const SHORT_SEARCH_SECONDS = 120
@@ -67,7 +68,10 @@ export async function readDelays(sources: DelaySources): Promise<PartitionDelay[
   const { snapshot, client } = sources
   const { timeMs } = snapshot
   const lists = snapshot.groups.map(
-    ({ groupId, partitions, uncommitted = [], isShareGroup = false, progress }) => {
+    ({ groupId, partitions, uncommitted = [], isShareGroup = false, members, progress }) => {
+      const isRunning =
+        members.length > 0 ||
+        [...(progress?.consumers.values() ?? [])].some(({ advancedAtMs }) => advancedAtMs > 0)
       const toRow = (
         { topic, partition, isBeyondEnd = false }: TopicPartition & { readonly isBeyondEnd?: boolean },
         [count, endOffset]: (number | null)[],
@@ -78,12 +82,13 @@ export async function readDelays(sources: DelaySources): Promise<PartitionDelay[
         const offset = endOffset - count
         const committedOffset = isCommitted ? offset : null
         const key = partitionKey({ topic, partition })
+        const isSuspect = progress?.evidence.has(key) === true
+        const isOwn = !(progress && isLeftOver(progress, topic))
         const lag: Lag = {
+          urgency: isOwn && isSuspect ? 'suspect' : isOwn && isRunning ? 'running' : 'idle',
           countedSinceMs: progress?.partitions.get(key)?.countedSinceMs ?? 0,
           stableOffset: snapshot.stableOffsets?.get(key),
-          suspectOffset: progress?.evidence.has(key)
-            ? progress.partitions.get(key)?.waiting?.offset
-            : undefined,
+          suspectOffset: isSuspect ? progress.partitions.get(key)?.waiting?.offset : undefined,
           groupId,
           topic,
           partition,
@@ -253,7 +258,7 @@ function toDelay(
   if (stampSeconds !== null && time?.offset === undefined)
     return figure('estimate', minSeconds, 'Estimated from the sampled offsets.')
   if (time?.isBound && committedOffset !== null) {
-    const reason = 'Your user may not read the topic, so this comes from looking up offsets by time.'
+    const reason = 'The next record was not read, so this comes from looking up offsets by time.'
     return figure('atLeast', Math.max(readSeconds ?? 0, minSeconds), reason)
   }
   const reason = 'The timestamp of the next record was not read, and the samples do not tell its age yet.'

@@ -4,6 +4,7 @@
  */
 import { KafkaError, type TopicPartition } from '#broker'
 import { BoundedCache } from '#broker/base/bounded-cache'
+import { groupBy } from '#broker/base/group-by'
 import { partitionKey } from '#broker/base/partition-key'
 import { KIB, MIB, MINUTE_MS } from '#broker/base/units'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
@@ -18,6 +19,8 @@ const LIMITS = {
   local: { burstBytes: 64 * MIB, bytesPerMinute: 64 * MIB, maxAgeMs: 0 },
   remote: { burstBytes: 2 * MIB, bytesPerMinute: 128 * KIB, maxAgeMs: MINUTE_MS },
 } as const
+/** How many bursts may be spent when a position is fetched. A cluster has many idle groups, and they must not use up all. */
+const BURSTS = { suspect: 8, running: 2, idle: 1 } as const
 /** What a fetch costs beside its batch. */
 const FETCH_BYTES = KIB
 const MAX_FETCHES_PER_CALL = 256
@@ -33,6 +36,8 @@ export interface WaitingPosition extends TopicPartition {
   readonly endOffset: number
   /** The last stable offset, if it is known. */
   readonly stableOffset?: number | undefined
+  /** A `suspect` may be stuck here. No consumer is known to work at an `idle` position. */
+  readonly urgency: keyof typeof BURSTS
 }
 
 export interface RecordTime {
@@ -42,7 +47,7 @@ export interface RecordTime {
   readonly timestampMs: number | null
   /** True if the record belongs to an open transaction. */
   readonly isHeld: boolean
-  /** True if the login may not read the record, which can be older. */
+  /** True if the record was not read, for lack of a right or of budget. It can be older. */
   readonly isBound?: boolean
 }
 
@@ -103,28 +108,54 @@ export async function readRecordTimes<Position extends WaitingPosition>(
     return operations === undefined || toOperations(operations).includes('READ')
   }
   const due = [...positions.filter((row) => !findReading(row)), ...positions.filter(isOutdated)]
-  await inParallel(due.filter(mayRead).slice(0, MAX_FETCHES_PER_CALL), MAX_PARALLEL_FETCHES, async (row) => {
-    if (memory.spentBytes >= limits.burstBytes || signal.aborted) return
-    const { time, batchBytes } = await readNextRecord(client, row, {
-      maxBytes: limits.bytesPerMinute,
-      signal,
-    }).catch((error: unknown) => {
-      if (error instanceof KafkaError || signal.aborted) return NO_ANSWER
-      throw error
-    })
-    memory.spentBytes += FETCH_BYTES + batchBytes
-    if (time !== null || !signal.aborted)
-      memory.readings.set(keyOf(row), { offset: row.offset, endOffset: row.endOffset, readAtMs: nowMs, time })
-  })
+  const bounded = positions.filter((row) => findReading(row)?.time?.isBound && !isOutdated(row))
+  const wanted = [...due, ...bounded].filter(mayRead).sort((a, b) => BURSTS[b.urgency] - BURSTS[a.urgency])
+  const hasBudget = ({ urgency }: Position) => memory.spentBytes < BURSTS[urgency] * limits.burstBytes
+  const unaffordable = new Set<Position>()
+  // Several groups often stand at the same offset.
+  const byOffset = groupBy(wanted, (row) => `${partitionKey(row)} ${row.offset}`)
+  await inParallel(
+    [...byOffset.values()].slice(0, MAX_FETCHES_PER_CALL),
+    MAX_PARALLEL_FETCHES,
+    async (rows) => {
+      const [first] = rows
+      if (first === undefined || signal.aborted) return
+      if (!hasBudget(first)) {
+        for (const row of rows) if (row.urgency !== 'idle') unaffordable.add(row)
+        return
+      }
+      const { time, batchBytes } = await readNextRecord(client, first, {
+        maxBytes: limits.bytesPerMinute,
+        signal,
+      }).catch((error: unknown) => {
+        if (error instanceof KafkaError || signal.aborted) return NO_ANSWER
+        throw error
+      })
+      memory.spentBytes += FETCH_BYTES + batchBytes
+      if (time === null && signal.aborted) return
+      for (const row of rows)
+        memory.readings.set(keyOf(row), {
+          offset: row.offset,
+          endOffset: row.endOffset,
+          readAtMs: nowMs,
+          time,
+        })
+    },
+  )
   // A single offset can be the marker of a transaction, which no consumer commits.
   const hidden = due
-    .filter((row) => !mayRead(row) && row.endOffset - row.offset > 1)
+    .filter((row) => (!mayRead(row) || unaffordable.has(row)) && row.endOffset - row.offset > 1)
     .slice(0, MAX_FETCHES_PER_CALL)
-  const agesMs = hidden.length === 0 ? [] : await boundAges(client, hidden, { nowMs, signal })
-  for (const [index, row] of hidden.entries()) {
-    const ageMs = agesMs[index] ?? 0
+  const agesMs = await boundAges(client, hidden, { nowMs, signal }).catch((error: unknown) => {
+    // The fetched times still count.
+    if (error instanceof KafkaError || signal.aborted) return []
+    throw error
+  })
+  for (const [index, ageMs] of agesMs.entries()) {
+    const row = hidden[index]
     const time = ageMs === 0 ? null : { timestampMs: nowMs - ageMs, isHeld: false, isBound: true }
-    memory.readings.set(keyOf(row), { offset: row.offset, endOffset: row.endOffset, readAtMs: nowMs, time })
+    if (row !== undefined)
+      memory.readings.set(keyOf(row), { offset: row.offset, endOffset: row.endOffset, readAtMs: nowMs, time })
   }
   return new Map(
     positions.flatMap((row) => {
