@@ -356,7 +356,7 @@ async function readGroupStats(sources: DelaySources) {
       memberCount: group.members.length,
       topics,
       ...(leftOverTopics.length > 0 && { leftOverTopics }),
-      ...findWorstTopic(group.partitions),
+      ...findWorstTopic(group.partitions.filter(({ topic }) => !leftOverTopics.includes(topic))),
       lag,
       delay:
         ownDelays.length === 0

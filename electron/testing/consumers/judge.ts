@@ -147,7 +147,10 @@ export class Judge {
         ? log.findRecord(group.commits.get(log) ?? 0) < log.endOffset &&
           group.consumers.some(({ topics }) => topics.includes(log.topic))
         : findUnreadSeconds(group, log, second) > graceSeconds
-    const unread = kind === 'keepsUp' ? logs.find(isUnread) : undefined
+    // Kafka keeps no trace of a topic without a commit while the group has no members.
+    const isTraceable = ({ topic }: SimulatedLog) =>
+      group.members.length > 0 || [...group.commits.keys()].some((log) => log.topic === topic)
+    const unread = kind === 'keepsUp' ? logs.filter(isTraceable).find(isUnread) : undefined
     if (unread !== undefined) report('keepsUp', `nobody reads ${unread.key}`)
     const lag = countLag(group)
     if (!isTrue(answer.stats.lag, lag))

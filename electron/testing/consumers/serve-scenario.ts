@@ -15,7 +15,7 @@ import { offsetFetch } from '#broker/wire/generated/offset-fetch'
 import { errorCode } from '#broker/wire/kafka-error'
 import { writeBaseOffset } from '#broker/wire/record-batch'
 import { encodeBatch } from '#broker/wire/record-batch-records'
-import { EARLIEST } from '../../services/shared/offsets/read-offsets.ts'
+import { EARLIEST, LATEST } from '../../services/shared/offsets/read-offsets.ts'
 import type { Scenario } from './scenario.ts'
 import type { SimulatedConsumer } from './simulated-consumer.ts'
 import type { SimulatedGroup } from './simulated-group.ts'
@@ -61,10 +61,15 @@ function serveLogs(broker: FakeBroker, scenario: Scenario, startMs: number): voi
       partitions: partitions.map(({ partitionIndex, timestamp }) => {
         const log = findLog(name, partitionIndex)
         const latest = isolationLevel === READ_COMMITTED ? log?.stableOffset : log?.endOffset
+        const byTime = () =>
+          log?.entries.findIndex(
+            ({ second }, offset) => offset >= log.startOffset && startMs + second * 1_000 >= timestamp,
+          )
         return {
           partitionIndex,
           errorCode: log === undefined ? errorCode('NOT_LEADER_OR_FOLLOWER') : 0,
-          offset: (timestamp === EARLIEST ? log?.startOffset : latest) ?? -1,
+          offset:
+            (timestamp === EARLIEST ? log?.startOffset : timestamp === LATEST ? latest : byTime()) ?? -1,
         }
       }),
     })),

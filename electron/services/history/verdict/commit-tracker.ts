@@ -19,6 +19,8 @@ import { type GroupProgress, trackProgress } from './progress.ts'
 const MIN_ADVANCE_COUNT = 3
 /** The count starts again after this time without an advance. */
 const MAX_PAUSE_MS = 30 * MINUTE_MS
+/** For this long after a member has left, commits can come from members that no snapshot shows. */
+const MAX_RESTART_MS = 5 * MINUTE_MS
 
 interface Advances {
   readonly offsetSum: number
@@ -68,16 +70,19 @@ export class CommitTracker implements SnapshotMemory {
           ? null
           : (this.#joinedAtMsByGroup.get(group.groupId) ?? (this.#hasSnapshot ? snapshot.timeMs : 0))
       this.#joinedAtMsByGroup.set(group.groupId, joinedAtMs)
-      const isSimpleGroup = this.#countAdvances(group, snapshot) >= MIN_ADVANCE_COUNT
-      const resetOffsets = this.#resetOffsetsByGroup.get(group.groupId)
       const last = this.#progressByGroup.get(group.groupId)
+      const mayRestart = snapshot.timeMs - (last?.departures[0]?.leftAtMs ?? -Infinity) < MAX_RESTART_MS
+      const isSimpleGroup = this.#countAdvances(group, snapshot) >= MIN_ADVANCE_COUNT && !mayRestart
+      const resetOffsets = this.#resetOffsetsByGroup.get(group.groupId)
       const wasAway = this.#unreadGroupIds.has(group.groupId) || this.#awayAtMs > (last?.timeMs ?? 0)
       this.#unreadGroupIds.delete(group.groupId)
-      const progress = trackProgress(
-        last,
-        { ...group, isSimpleGroup: isSimpleGroup || group.isSimpleGroup === true },
-        { ...snapshot, wasAway, resetOffsets },
-      )
+      const commitsWithoutMembers = isSimpleGroup || group.isSimpleGroup === true
+      const progress = trackProgress(last, group, {
+        ...snapshot,
+        wasAway,
+        resetOffsets,
+        commitsWithoutMembers,
+      })
       this.#progressByGroup.set(group.groupId, progress)
       return {
         ...group,

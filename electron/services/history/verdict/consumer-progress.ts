@@ -2,6 +2,9 @@
 import { SAMPLE_INTERVAL_MS } from '../sample-interval.ts'
 import type { PartitionProgress } from './partition-progress.ts'
 
+/** By how much the time between two samples varies. */
+const JITTER_MS = 3_000
+
 /** The times are 0 if Loupe has not seen such a commit. */
 export interface ConsumerProgress {
   /** The last snapshot in which one of its offsets has moved forward. */
@@ -19,7 +22,7 @@ export interface ConsumerProgress {
   readonly waitedMs: number
   /** The time between the last two advances. Null after a rebalance or a gap. */
   readonly intervalMs: number | null
-  /** The longer of the last two intervals. One short one can come from a rebalance that no snapshot has shown. */
+  /** The longer of the last two intervals, if they are alike. A single one can come from a pause or a rebalance. */
   readonly regularMs: number | null
   /** The offsets per second between two regular advances. Null if they are too close for the samples to tell. */
   readonly rate: number | null
@@ -59,7 +62,8 @@ export function trackConsumer(
   ])
   const isSteady = last.advancedAtMs > steadySinceMs
   const count = advances.reduce((sum, advance) => sum + (advance.count ?? Number.NaN), 0)
-  const isEarly = 2 * elapsedMs < (last.intervalMs ?? 0)
+  const lastMs = last.intervalMs ?? Number.NaN
+  const isEarly = 2 * elapsedMs < lastMs
   const rate = Number.isNaN(count) || elapsedMs < 2 * SAMPLE_INTERVAL_MS ? null : (count / elapsedMs) * 1_000
   return {
     advancedAtMs: timeMs,
@@ -70,7 +74,10 @@ export function trackConsumer(
     twoLapsAtMs: findLatest(partitions.map(({ laps }) => laps.startsMs[1])),
     waitedMs: Math.min(elapsedMs, findLatest(advances.map(({ waitedMs }) => waitedMs))),
     intervalMs: isSteady ? elapsedMs : null,
-    regularMs: isSteady && last.intervalMs !== null ? Math.max(elapsedMs, last.intervalMs) : null,
+    regularMs:
+      isSteady && Math.abs(elapsedMs - lastMs) <= SAMPLE_INTERVAL_MS + JITTER_MS
+        ? Math.max(elapsedMs, lastMs)
+        : null,
     rate: isSteady ? (isEarly ? last.rate : rate) : null,
   }
 }

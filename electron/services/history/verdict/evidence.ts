@@ -1,5 +1,5 @@
 /**
- * The four ways in which snapshots prove that a consumer does not get past a record. A partition that stands still proves
+ * The ways in which snapshots prove that a consumer does not get past a record. A partition that stands still proves
  * nothing alone, because a slow consumer works through one partition while its others wait.
  *
  * Snapshots show offsets, and an offset can hold a transaction marker. So each rule returns a time: a record that has
@@ -15,6 +15,8 @@ import type { PartitionProgress, Watch } from './partition-progress.ts'
 const MIN_CRASH_LOOP_MS = 30_000
 /** A consumer that was killed stays a member for `session.timeout.ms`, 45 s by default, and looks like one that hangs. */
 const MAX_DEAD_MEMBER_MS = 50_000
+/** The same session, as samples can show it at the least. */
+const MIN_SESSION_MS = 40_000
 /** One record can take a slow consumer many seconds, in which it commits nothing. */
 const MIN_IDLE_WAIT_MS = 50_000
 /** A member that still works on a backlog this long after it has joined is slow, and has not crashed at its start. */
@@ -40,6 +42,8 @@ export interface Evidence {
 /** What the rules know of a group. */
 export interface GroupHistory extends Membership, CommitHabit {
   readonly timeMs: number
+  /** True if consumers have joined the group at some time. Otherwise they assign partitions themselves. */
+  readonly hasHadMembers: boolean
   /** The last snapshot in which an offset was reset, or the group has dropped a topic or taken one back. Or 0. */
   readonly resetAtMs: number
   /** By the id of the member. Consumers that are no members cannot be told apart, so they count as one. */
@@ -51,6 +55,7 @@ export interface GroupHistory extends Membership, CommitHabit {
 interface Case {
   readonly group: GroupHistory
   readonly consumer: ConsumerProgress
+  readonly key: string
   readonly watch: Watch
   /** The start of the part of `watch` in which the same consumer has had the partition. Infinite if none has it. */
   readonly ownedSinceMs: number
@@ -76,12 +81,12 @@ export function gatherEvidence(
       watch.sinceMs,
       ownerId === undefined && group.members.size === 0 ? 0 : (partition.ownedSinceMs ?? Infinity),
     )
-    const facts = { group, consumer, watch, ownedSinceMs }
+    const facts = { group, consumer, key, watch, ownedSinceMs }
     const passed = isLapped(facts) ?? isLeftOutByIdleConsumer(facts)
     const found = {
       passedOver: renew(kept?.passedOver, ownerId === undefined ? null : passed),
       notCommitted: renew(kept?.notCommitted, ownerId === undefined ? passed : null),
-      restarts: renew(kept?.restarts, outlivesConsumers(facts)),
+      restarts: renew(kept?.restarts, outlivesConsumers(facts) ?? isPassedByUnseenMembers(facts)),
       noProgress: renew(kept?.noProgress, isSilent(facts)),
     }
     if (Object.values(found).some((proof) => proof !== null)) evidence.set(key, found)
@@ -112,17 +117,37 @@ function outlivesConsumers({ group, watch }: Case): Proof | null {
       toiledAtMs <= Math.max(watch.sinceMs, joinedAtMs + MAX_CRASH_MS),
   )
   const successor = departures.find(({ joinedAtMs }) => joinedAtMs > watch.sinceMs)
+  if (successor === undefined) return null
+  // The successor must have had the time to get the partition from the earlier member, and to die of it.
   const earlier = departures.find(
     ({ leftAtMs, joinedAtMs }) =>
-      successor && leftAtMs < successor.leftAtMs && joinedAtMs < successor.joinedAtMs,
+      joinedAtMs < successor.joinedAtMs &&
+      (leftAtMs < successor.joinedAtMs || successor.leftAtMs - leftAtMs >= MIN_SESSION_MS),
   )
-  if (successor === undefined || earlier === undefined) return null
+  if (earlier === undefined) return null
   const sinceMs = Math.min(
     successor.joinedAtMs - 1,
     earlier.leftAtMs,
     group.timeMs - MIN_CRASH_LOOP_MS - watch.blindMs,
   )
   return sinceMs >= watch.sinceMs ? toProof(sinceMs, successor.leftAtMs) : null
+}
+
+/** A consumer that crashes at once is a member only between two snapshots. Its commits in the topic still show it. */
+function isPassedByUnseenMembers({ group, key, watch }: Case): Proof | null {
+  if (!group.hasHadMembers || group.members.size > 0 || !hasAdvanced(group)) return null
+  const topicPrefix = key.slice(0, key.lastIndexOf('/') + 1)
+  const lapsMs = [...group.partitions].flatMap(([other, { laps }]) =>
+    other.startsWith(topicPrefix) ? (laps.startsMs[1] ?? []) : [],
+  )
+  const sinceMs = Math.min(Math.max(0, ...lapsMs), group.timeMs - MIN_CRASH_LOOP_MS - watch.blindMs)
+  return sinceMs >= Math.max(watch.sinceMs, group.stoppedAtMs ?? 0, group.resetAtMs)
+    ? toProof(sinceMs, group.timeMs)
+    : null
+}
+
+function hasAdvanced({ consumers, timeMs }: GroupHistory): boolean {
+  return [...consumers.values()].some(({ advancedAtMs }) => advancedAtMs === timeMs)
 }
 
 /** A member that misses its commit, and is still there when its session would have ended, is alive and does not work. */

@@ -12,7 +12,7 @@ import type { GroupProgress } from './progress.ts'
 
 export interface Hang {
   readonly cause: keyof Evidence
-  /** True for the oldest record at which a consumer stands. */
+  /** True for the oldest record at which a consumer stands, if Loupe knows which that is. */
   readonly isOldest: boolean
   /** True if no other record can be the cause. */
   readonly isProven: boolean
@@ -25,7 +25,7 @@ export function findHangs(
 ): Map<PartitionDelay, Hang> {
   const waitingRows = rows
     .filter(({ delay }) => !isZero(delay))
-    .toSorted((a, b) => (numberOf(b.delay) ?? 0) - (numberOf(a.delay) ?? 0))
+    .toSorted((a, b) => findEarliestArrivalMs(progress, a) - findEarliestArrivalMs(progress, b))
   const findProof = (row: PartitionDelay, cause: keyof Evidence) => {
     const proof = progress.evidence.get(partitionKey(row))?.[cause]
     const isReadable = row.nextOffset !== null && !row.isHeld
@@ -38,7 +38,9 @@ export function findHangs(
   }
   const addHangs = (own: readonly PartitionDelay[], cause: 'restarts' | 'noProgress') => {
     const stalled = own.filter((row) => findProof(row, cause) !== null)
-    const oldest = stalled.find(({ topic }) => isKnownToRead(progress, topic))
+    const [first, second] = stalled.filter(({ topic }) => isKnownToRead(progress, topic))
+    // A record whose age is only a bound comes first, but need not be the oldest.
+    const oldest = first && second && findEarliestArrivalMs(progress, first) === 0 ? undefined : first
     const { failedAtMs = 0, confirmedAtMs = 0 } = (oldest && findProof(oldest, cause)) ?? {}
     const isProven =
       confirmedAtMs >= progress.loosenedAtMs &&

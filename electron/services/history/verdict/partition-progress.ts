@@ -84,7 +84,7 @@ export function trackPartition(
   reading: PartitionReading,
 ): PartitionProgress {
   const { timeMs, stepMs, offset, endOffset, ownerId } = reading
-  const isSameOwner = stepMs !== null && ownerId === last?.ownerId
+  const isSameOwner = stepMs !== null && ownerId === (last?.ownedSinceMs === null ? undefined : last?.ownerId)
   const ownedSinceMs = ownerId === undefined ? null : ((isSameOwner ? last?.ownedSinceMs : null) ?? timeMs)
   const hasMoved = last !== undefined && offset !== last.offset
   const isReset = hasMoved && (offset === null || offset < (last.offset ?? 0) || reading.isOwnReset)

@@ -35,6 +35,8 @@ interface Circumstances {
   readonly stableOffsets?: ReadonlyMap<string, number>
   /** True if Loupe or the cluster has been away since the group's last snapshot. */
   readonly wasAway?: boolean
+  /** True if the group is known to have consumers that are no members. */
+  readonly commitsWithoutMembers?: boolean
   /** The offsets that Loupe's last reset has set, by `partitionKey`. A move to one of them is no progress. */
   readonly resetOffsets?: ReadonlyMap<string, number> | undefined
 }
@@ -69,13 +71,15 @@ export function trackProgress(
     ...membership,
     ...habit,
     timeMs,
+    hasHadMembers: group.isSimpleGroup !== true,
     firstSeenAtMs: last?.firstSeenAtMs ?? timeMs,
     assignedCount,
     unsettledAtMs,
     consumers,
     partitions,
   }
-  const moves = last === undefined ? [] : listMoves(last, progress, group)
+  const moves =
+    last === undefined ? [] : listMoves(last, progress, circumstances.commitsWithoutMembers === true)
   const noteTime = (move: Move, lastMs = 0) =>
     moves.includes(move) || moves.includes('reset') ? timeMs : lastMs
   const timed = {
@@ -133,10 +137,11 @@ type Move = 'reset' | 'jump' | 'loosened'
 function listMoves(
   last: GroupProgress,
   now: Pick<GroupProgress, 'partitions' | 'members' | 'topics'>,
-  { isSimpleGroup }: GroupReading,
+  commitsWithoutMembers: boolean,
 ): Move[] {
   // Kafka accepts a reset only while the group is empty.
-  const mayHaveBeenEmpty = !isSimpleGroup && ![...now.members.keys()].some((id) => last.members.has(id))
+  const mayHaveBeenEmpty =
+    !commitsWithoutMembers && ![...now.members.keys()].some((id) => last.members.has(id))
   return [...now.partitions].flatMap(([key, { offset, endOffset, isReset }]): Move[] => {
     const before = last.partitions.get(key)
     const topic = key.slice(0, key.lastIndexOf('/'))

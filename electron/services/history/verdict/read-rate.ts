@@ -1,6 +1,6 @@
 /** Finds how fast a group reads. Kafka shows only its commits, and the last minute can hold none of them, or two. */
 import type { GroupSample } from '../read-snapshot.ts'
-import { findValidityMs, MAX_COMMIT_PAUSE_MS } from './commit-habit.ts'
+import { findOverdueMs, findValidityMs, MAX_COMMIT_PAUSE_MS } from './commit-habit.ts'
 import type { GroupProgress } from './progress.ts'
 
 /** With commits that are closer than this, the average of a minute is good enough. */
@@ -43,9 +43,9 @@ export function findReadRate(
         !isRecent(consumers.get(ownerId)?.advancedAtMs ?? 0),
     )
   const rates = [...consumers.values()]
-    .filter(({ advancedAtMs }) => isRecent(advancedAtMs))
-    .map((consumer) =>
-      consumer.advancedAtMs - (consumer.intervalMs ?? 0) < jumpedAtMs ? null : consumer.rate,
+    .filter(({ advancedAtMs }) => timeMs - advancedAtMs < findOverdueMs(progress))
+    .map(({ advancedAtMs, intervalMs: lastMs, rate }) =>
+      isRecent(advancedAtMs) && advancedAtMs - (lastMs ?? 0) >= jumpedAtMs ? rate : null,
     )
   return isCommitAwaited || rates.includes(null)
     ? null

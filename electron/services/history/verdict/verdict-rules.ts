@@ -14,6 +14,8 @@ import type { GroupProgress } from './progress.ts'
 const MAX_DISCOVERY_MS = 6 * MINUTE_MS
 /** A slow consumer can need this long for one record, whatever it has shown so far. */
 const MIN_COMMITTING_MS = 55_000
+/** A shorter delay is no backlog, also if the last commit has left records behind. */
+const MIN_SLOW_DELAY_MS = 15_000
 
 /** A consumer that crashes at its start is in the group only during rebalances, and only in some samples. */
 const STRANGER_MEMORY_MS = 2 * MINUTE_MS
@@ -143,8 +145,10 @@ const withoutRecentCommit: Rule = (facts) => {
 
 /** The consumer commits, but leaves records behind, or is a minute late. */
 const backlog: Rule = (facts) => {
+  const { group, consumer } = facts
+  const limitMs = consumer.toiledAtMs === consumer.advancedAtMs ? MIN_SLOW_DELAY_MS : findOverdueMs(group)
   const isLate = isToiling(facts)
-    ? isBehind(facts) || findDelayMs(facts) >= findOverdueMs(facts.group)
+    ? isBehind(facts) || findDelayMs(facts) >= limitMs
     : isBehind(facts) && isMoving(facts)
   return isLate ? SLOW : null
 }

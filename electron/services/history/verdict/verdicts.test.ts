@@ -137,6 +137,11 @@ it('suspects a record in a crash loop only if no other can be the cause', () => 
   expect(judgeAfter(120, stallsOne)).toMatchObject({ kind: 'stuck', 't/1': 'restarts!' })
 })
 
+it('finds a crash loop whose members no sample shows', () => {
+  const momentAt = (second: number) => ({ offsets: { 't/0': second, 't/1': 5 } })
+  expect(judgeAfter(90, momentAt)).toMatchObject({ kind: 'stuck', 't/1': 'restarts!' })
+})
+
 it('suspects no other record after the bad one was skipped', () => {
   const momentAt = (second: number): Moment => ({
     offsets: { 't/0': Math.min(second, 46), 't/1': second < 150 ? Math.min(second, 45) : 150 },

@@ -28,7 +28,8 @@ export function judgeGroup(
   delays: readonly PartitionDelay[],
   stats: Figures,
 ): { readonly verdict: GroupVerdict; readonly partitions: PartitionVerdict[] } {
-  const partitions = listFacts(group, delays)
+  const allFacts = listFacts(group, delays)
+  const partitions = allFacts
     .map((facts): PartitionVerdict => {
       const { topic, partition, offset, nextOffset, delay } = facts
       const { kind, cause, isSuspect = false } = judgePartition(facts)
@@ -37,7 +38,10 @@ export function judgeGroup(
       return { topic, partition, offset, nextOffset, delay, kind, cause, reason, isSuspect }
     })
     .sort((a, b) => rankOf(a) - rankOf(b) || (numberOf(b.delay) ?? 0) - (numberOf(a.delay) ?? 0))
-  const verdict = summarize(partitions, group)
+  const verdict = summarize(partitions, {
+    ...group,
+    hasRestarts: allFacts.some(({ hang }) => hang?.cause === 'restarts'),
+  })
   return { verdict: { ...verdict, needsAttention: needsAttention(verdict.kind, stats) }, partitions }
 }
 
@@ -81,7 +85,7 @@ function findAssignment(
 /** The verdict of a group is that of its worst partition. */
 function summarize(
   partitions: readonly PartitionVerdict[],
-  { members }: GroupSample,
+  { members, hasRestarts }: GroupSample & { readonly hasRestarts: boolean },
 ): Omit<GroupVerdict, 'needsAttention'> {
   const worst = partitions.find(({ cause }) => cause !== 'leftOver')
   if (worst === undefined)
@@ -90,7 +94,9 @@ function summarize(
       : { kind: 'unknown', cause: 'noDelay', reason: 'has no offsets' }
   const { kind, cause, reason, topic, partition, nextOffset } = worst
   if (cause === 'blocked')
-    return { kind: 'stuck', cause: 'restarts', reason: 'its consumers restart without a commit' }
+    return hasRestarts
+      ? { kind: 'stuck', cause: 'restarts', reason: 'its consumers restart without getting on' }
+      : { kind: 'stuck', cause: 'noProgress', reason: 'a consumer commits nothing, so it hangs or is paused' }
   return {
     kind,
     cause,
