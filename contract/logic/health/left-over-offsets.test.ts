@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { findDeletionProblem } from './left-over-offsets.ts'
+import { findDeletionProblem, listReadTopics } from './left-over-offsets.ts'
 
 const partitions = [{ topic: 'refunds', isLeftOver: true }, { topic: 'orders' }]
 
@@ -13,4 +13,10 @@ it.each([
   expect(findDeletionProblem({ kind, members: Array.from({ length }), partitions }, topic) === null).toBe(
     isAllowed,
   )
+})
+
+it('leaves left-over offsets out of the topics that a group reads', () => {
+  const topics = ['orders', 'refunds']
+  expect(listReadTopics({ topics, leftOverTopics: ['refunds'] })).toEqual(['orders'])
+  expect(listReadTopics({ topics })).toEqual(topics)
 })

@@ -1,11 +1,20 @@
 /** The offsets of a running group in topics that no member subscribes to. The window and the command share this. */
 import type { GroupDetail, GroupPartition } from '../../groups.ts'
+import type { GroupStats } from '../../history.ts'
 
 /** Returns the topics in which the offsets are left over. */
 export function listLeftOverTopics(
   partitions: readonly Pick<GroupPartition, 'topic' | 'isLeftOver'>[],
 ): string[] {
   return [...new Set(partitions.filter(({ isLeftOver }) => isLeftOver).map(({ topic }) => topic))]
+}
+
+/** Returns the topics of a group without those in which its offsets are left over. */
+export function listReadTopics({
+  topics,
+  leftOverTopics = [],
+}: Pick<GroupStats, 'topics' | 'leftOverTopics'>): string[] {
+  return topics.filter((topic) => !leftOverTopics.includes(topic))
 }
 
 /** Says why Kafka would refuse to delete the offsets of a topic (KIP-496), or returns null. */

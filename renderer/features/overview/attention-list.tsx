@@ -1,6 +1,7 @@
 import type { AttentionItem } from '#contract/health'
 import type { GroupStats } from '#contract/history'
 import type { LagHistory } from '#contract/logic/health/attention'
+import { listReadTopics } from '#contract/logic/health/left-over-offsets'
 import { formatInteger } from '#contract/logic/text/format-number'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
@@ -95,7 +96,7 @@ function Row({
             : reason}
         </p>
       </div>
-      {group && <WrittenBars view={written} topics={group.topics} delay={group.delay} />}
+      {group && <WrittenBars view={written} topics={listReadTopics(group)} delay={group.delay} />}
       <PageLink className="attention-link" to={target}>
         {label}
       </PageLink>

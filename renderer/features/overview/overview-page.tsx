@@ -4,6 +4,7 @@ import type { ClusterSummary } from '#contract/brokers'
 import { type ClusterMap, MAX_RETAINED_EVENTS } from '#contract/cluster-map'
 import { explainGaps } from '#contract/gaps'
 import { findAttentionItems, toGroupItemId } from '#contract/logic/health/attention'
+import { listReadTopics } from '#contract/logic/health/left-over-offsets'
 import { formatInteger } from '#contract/logic/text/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useContractStream } from '../../bridge/contract-requests.ts'
@@ -82,7 +83,7 @@ export function OverviewPage() {
   const groupTopics = rows.flatMap(({ group }) =>
     group === undefined
       ? []
-      : pickGroupTopics(group.topics, group.verdict.stuckAt?.topic ?? group.worstTopic),
+      : pickGroupTopics(listReadTopics(group), group.verdict.stuckAt?.topic ?? group.worstTopic),
   )
   // The rows are not final before the first sample, and each further reading costs a round of requests for each hour.
   const isSettled = facts !== undefined && !groupStats.isPending
