@@ -161,6 +161,19 @@ describe('findAttentionItems', () => {
     })
   })
 
+  it('names a subscribed partition that no member has, and does not call it stuck', () => {
+    const reason = 'no member is assigned to refunds-0'
+    const unread = group({
+      delay: withDoubt(exactFigure(240, 0), 'atMost', ''),
+      uncommittedText: 'A partition has no commit.',
+      verdict: { kind: 'stopped', cause: 'unassigned', reason, needsAttention: true },
+    })
+    expect(attentionItemsWith({ groups: [unread] })[0]).toMatchObject({
+      title: 'billing does not read all its partitions',
+      reason: 'A partition has no commit. No member is assigned to refunds-0',
+    })
+  })
+
   it('takes no unknown delay for fine', () => {
     const groups = [
       group({ delay: delayOf(10, 'atLeast'), verdict: { ...group().verdict, needsAttention: null } }),

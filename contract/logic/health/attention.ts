@@ -249,8 +249,9 @@ function groupItems({
       const { groupId, lag, delay, uncommittedText, verdict } = group
       const lagHistory = lagHistories?.get(groupId)
       const { stuckAt } = verdict
-      // Only a partition without a commit gives an upper bound.
       const isStuck = verdict.kind === 'stuck'
+      const isUnassigned = verdict.cause === 'unassigned'
+      // Only a partition without a commit gives an upper bound.
       const isBehind = isStuck || delay.kind !== 'atMost'
       const delayText = formatFigure(delay, formatRoughDuration)
       const causes = [
@@ -265,10 +266,12 @@ function groupItems({
           ? `${groupId} is stuck${stuckAt ? ` at offset ${stuckAt.offset} in partition ${stuckAt.partition}` : ''}`
           : isBehind
             ? `${groupId} is ${formatFigure(lag, (count) => plural(count, 'record'))} behind`
-            : `${groupId} may be stuck`,
+            : `${groupId} ${isUnassigned ? 'does not read all its partitions' : 'may be stuck'}`,
         reason: isBehind
           ? capitalize(causes.filter((text) => text !== '').join(', '))
-          : `${uncommittedText} The delay is ${delayText}, or none if the consumer started at the end of the log`,
+          : isUnassigned
+            ? `${uncommittedText} ${capitalize(verdict.reason)}`
+            : `${uncommittedText} The delay is ${delayText}, or none if the consumer started at the end of the log`,
         since: lagHistory?.since ?? null,
         destination: { page: 'group', groupId, ...(isStuck && { tab: 'stuck' as const }) },
       }
