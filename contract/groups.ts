@@ -27,7 +27,7 @@ export const GroupSummary = z.object({
   groupId: GroupId,
   memberCount: z.number().int().nullable(),
   topics: z.array(z.string()),
-  /** Among `topics`, the one with the highest lag. Absent if none has a known lag above 0. */
+  /** Among `topics`, the one with the highest lag that is not left over. Absent if none has a known lag above 0. */
   worstTopic: z.string().optional(),
   /** Unknown if the group has no offsets. A lower bound if a partition cannot be read or lacks a commit, or Kafka may hide topics. */
   lag: Figure,

@@ -234,4 +234,12 @@ for (const [name, requirement] of [
     await expect
       .poll(listCauses, { timeout: scaleTimeout(120_000), interval: 1_000 })
       .toEqual(['orders-1 passedOver at 1', 'orders-0 none', 'refunds-0 leftOver'])
+    // The left-over topic gets the higher lag.
+    await producer.sendBatch(
+      'refunds',
+      Array.from({ length: 500 }, () => ({ partition: 0, key: null, value: null })),
+    )
+    expect(await client.groups.summaries({ connectionId, groupIds: ['billing'] })).toMatchObject([
+      { worstTopic: 'orders' },
+    ])
   })

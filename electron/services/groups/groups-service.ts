@@ -19,6 +19,7 @@ import {
   readGroupsWithOffsets,
 } from '../shared/offsets/group-offsets.ts'
 import { readLags } from '../shared/offsets/read-lags.ts'
+import { findSubscribedTopics } from '../shared/offsets/subscriptions.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
 import { deleteGroup } from './delete-group.ts'
 import { readGroup, toGroupKind } from './group-detail.ts'
@@ -97,11 +98,12 @@ async function readSummaries(
   const results = await readLags(client, groupsWithOffsets, { nowMs: () => clock.nowMs(), signal })
   return results.map(({ group, error, lag, partitions }): GroupSummary => {
     const assignments = group.members.flatMap(({ assignment }) => assignment)
+    const subscribedTopics = findSubscribedTopics(group)
     return {
       groupId: group.groupId,
       memberCount: group.error === null ? group.members.length : null,
       topics: [...new Set([...partitions, ...assignments].map(({ topic }) => topic))].sort(),
-      ...findWorstTopic(partitions),
+      ...findWorstTopic(partitions.filter(({ topic }) => subscribedTopics?.has(topic) !== false)),
       lag:
         error === null
           ? withDoubt(lag, 'atLeast', explainGaps(gaps, 'topics'))
