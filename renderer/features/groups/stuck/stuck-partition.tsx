@@ -60,10 +60,9 @@ export function StuckPartition({
   const isStalled = verdict.kind === 'stuck' || verdict.cause === 'blocked'
   const mayBePaused = groupCause === 'noProgress' && hasMembers
   // The record itself is evidence too, where the commits do not tell which one is the cause.
+  const standsOut = isStalled && verdict.cause !== 'transaction' && Boolean(data?.differences.length)
   const isSuspect =
-    verdict.isSuspect ||
-    typeof data?.decodingProblem === 'string' ||
-    (isStalled && !mayBePaused && verdict.cause !== 'transaction' && Boolean(data?.differences.length))
+    verdict.isSuspect || typeof data?.decodingProblem === 'string' || (standsOut && !mayBePaused)
   const doubt = mayBePaused
     ? 'The consumer may only be paused. If it hangs, stop it first'
     : 'Another record can be the cause. To pass this one, reset the offset'
@@ -94,7 +93,7 @@ export function StuckPartition({
                 Compare with previous
               </Button>
             )}
-            {(isSuspect || (verdict.kind === 'stuck' && verdict.cause !== 'transaction')) && (
+            {(isSuspect || standsOut || (verdict.kind === 'stuck' && verdict.cause !== 'transaction')) && (
               <Button
                 isSmall
                 disabledReason={

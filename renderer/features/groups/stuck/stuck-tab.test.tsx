@@ -10,28 +10,48 @@ const PAYLOAD = { text: '{', format: 'string', sizeBytes: 1 }
 /** The tab reads only these fields of each answer. */
 const partly = (value: object) => value as never
 
-it('has the group read again after a skip, so that the skipped record is not offered twice', async () => {
-  const onMoved = vi.fn()
+function renderTab({
+  members = [] as object[],
+  groupVerdict = {},
+  verdict = {},
+  explanation = {},
+  onMoved = () => {},
+}) {
   const partitions = [{ ...PLACE, committedOffset: 6, startOffset: 0, endOffset: 9, lagRecords: 3 }]
-  const detail = partly({ groupId: 'billing', kind: 'classic', members: [], gaps: [], partitions })
+  const detail = partly({ groupId: 'billing', kind: 'classic', members, gaps: [], partitions })
   const routeTree = createRootRoute({ component: () => <StuckTab detail={detail} onMoved={onMoved} /> })
   const router = createRouter({ routeTree, history: createMemoryHistory() })
   const record = { ...PLACE, offset: 6, timestampMs: 0, key: PAYLOAD, value: PAYLOAD }
-  const screen = await renderWithClient(<RouterProvider router={router} />, {
+  return renderWithClient(<RouterProvider router={router} />, {
     history: {
       verdicts: async () =>
         partly({
-          groups: [{ verdict: VERDICT }],
-          partitions: [{ ...PLACE, ...VERDICT, offset: 6, nextOffset: 6 }],
+          groups: [{ verdict: { ...VERDICT, ...groupVerdict } }],
+          partitions: [{ ...PLACE, ...VERDICT, ...verdict, offset: 6, nextOffset: 6 }],
         }),
     },
     recovery: {
       explainPosition: async () =>
-        partly({ record, caveats: [], differences: [], decodingProblem: 'No JSON.' }),
+        partly({ record, caveats: [], differences: [], decodingProblem: null, ...explanation }),
       findDeadLetterTopic: async () => partly({ name: 'orders.DLT', exists: true }),
       skipRecord: async () => partly({ snapshotId: '1', partitions: [] }),
     },
   })
+}
+
+it('says how to skip a record that differs, while its consumer hangs in some partition', async () => {
+  const screen = await renderTab({
+    members: [{}],
+    groupVerdict: { cause: 'noProgress' },
+    verdict: { kind: 'stopped', cause: 'blocked', isSuspect: false },
+    explanation: { neighbourCount: 10, differences: ['The field amount is a string.'] },
+  })
+  await expect.element(screen.getByRole('button', { name: 'Skip this record…' })).toBeDisabled()
+})
+
+it('has the group read again after a skip, so that the skipped record is not offered twice', async () => {
+  const onMoved = vi.fn()
+  const screen = await renderTab({ explanation: { decodingProblem: 'No JSON.' }, onMoved })
   await screen.getByRole('button', { name: 'Skip this record…' }).click()
   await expect.element(screen.getByText(/DLT exists/)).toBeVisible()
   await screen.getByRole('button', { name: 'Skip', exact: true }).click()
