@@ -20,11 +20,13 @@ export type GroupChange =
 export interface GroupChangeDialogProps {
   readonly groupId: string
   readonly change: GroupChange
+  /** Called after the change, because a remote group is otherwise read only every few seconds. */
+  readonly onChanged?: () => void
   readonly onClose: () => void
 }
 
 /** Asks for confirmation, then applies a change to the group. Shows the error if the cluster rejects the change. */
-export function GroupChangeDialog({ groupId, change, onClose }: GroupChangeDialogProps) {
+export function GroupChangeDialog({ groupId, change, onChanged, onClose }: GroupChangeDialogProps) {
   const client = useClient()
   const queryClient = useQueryClient()
   const { id: connectionId, guard } = useConnection()
@@ -41,6 +43,7 @@ export function GroupChangeDialog({ groupId, change, onClose }: GroupChangeDialo
         })
     },
     onSuccess: async () => {
+      onChanged?.()
       await queryClient.invalidateQueries({ queryKey: groupQueries.all(connectionId) })
       onClose()
     },

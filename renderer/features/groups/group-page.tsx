@@ -193,6 +193,7 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
                   detail={detail}
                   delays={delays}
                   onActiveChange={(row) => setSelection(row === null ? null : toGroupSelection(row))}
+                  onOffsetsDeleted={detailStream.refresh}
                   onPreview={inspector.toggle}
                 />
               </div>

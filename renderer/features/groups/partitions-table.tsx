@@ -23,6 +23,7 @@ export interface PartitionsTableProps {
   readonly delays: ReadonlyMap<string, Figure>
   readonly onActiveChange: (row: GroupTableRow | null) => void
   readonly onPreview: () => void
+  readonly onOffsetsDeleted: () => void
 }
 
 const NO_ROWS: readonly GroupTableRow[] = []
@@ -31,7 +32,13 @@ const NO_ROWS: readonly GroupTableRow[] = []
  * Shows the partitions of a group by topic. Pressing Enter on a topic collapses or expands it. Pressing Enter on a
  * partition shows its records, starting at the committed offset.
  */
-export function PartitionsTable({ detail, delays, onActiveChange, onPreview }: PartitionsTableProps) {
+export function PartitionsTable({
+  detail,
+  delays,
+  onActiveChange,
+  onPreview,
+  onOffsetsDeleted,
+}: PartitionsTableProps) {
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
   const offsetText = groupOffsetText(detail?.kind ?? 'unknown')
@@ -144,7 +151,12 @@ export function PartitionsTable({ detail, delays, onActiveChange, onPreview }: P
         }
       />
       {change !== null && detail !== undefined && (
-        <GroupChangeDialog groupId={detail.groupId} change={change} onClose={() => setChange(null)} />
+        <GroupChangeDialog
+          groupId={detail.groupId}
+          change={change}
+          onChanged={onOffsetsDeleted}
+          onClose={() => setChange(null)}
+        />
       )}
     </>
   )
