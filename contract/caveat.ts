@@ -15,7 +15,7 @@ export const CaveatCode = z.enum([
   'undecoded',
   /** A condition could not read a value as a time. */
   'unreadable-time',
-  /** Older Avro records lack a field, for which an application reads the default of the latest schema. */
+  /** Older Avro or Protobuf records lack a field, for which an application reads the default of the latest schema. */
   'default',
   /** Conditions saw masked records. */
   'masked',

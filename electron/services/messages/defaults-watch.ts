@@ -1,14 +1,14 @@
-/** Counts the records of a search by their schema, to say how many lack a field that has a default (`avro-defaults.ts`). */
+/** Counts the records of a search by their schema, to say how many lack a field that has a default (`added-defaults.ts`). */
 import type { RecordView } from '#broker'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import type { Caveat } from '#contract/caveat'
 import type { ScanInput } from '#contract/messages'
 import {
   type AddedDefault,
-  AvroDefaults,
+  AddedDefaults,
   describeAddedDefaults,
   MAX_COUNTED_SCHEMAS,
-} from '../shared/payloads/avro-defaults.ts'
+} from '../shared/payloads/added-defaults.ts'
 import { findSchemaPayload, hasSchemaHeader } from '../shared/payloads/schema-payload.ts'
 import type { SchemaLoader } from '../shared/payloads/waiting-schemas.ts'
 
@@ -24,10 +24,10 @@ interface CountedSchema {
 
 export class DefaultsWatch {
   readonly #topic: string
-  readonly #defaults: AvroDefaults
+  readonly #defaults: AddedDefaults
   readonly #schemas = new Map<SchemaIdOrGuid, CountedSchema>()
 
-  private constructor(topic: string, defaults: AvroDefaults) {
+  private constructor(topic: string, defaults: AddedDefaults) {
     this.#topic = topic
     this.#defaults = defaults
   }
@@ -43,7 +43,7 @@ export class DefaultsWatch {
       )
     return schemas === null || fields.length === 0
       ? null
-      : new DefaultsWatch(topic, new AvroDefaults({ topic, schemas, fields }))
+      : new DefaultsWatch(topic, new AddedDefaults({ topic, schemas, fields }))
   }
 
   get caveats(): Caveat[] {

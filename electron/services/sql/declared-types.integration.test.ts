@@ -227,11 +227,11 @@ it('says that no record has a field, also beside a record that cannot be decoded
 })
 
 describe('a default that older records lack', () => {
-  const search = async (filter: string) => {
+  const search = async (filter: string, topic = 'orders') => {
     const input = {
       ...DEFAULT_SCAN_INPUT,
       connectionId: small.connectionId,
-      topic: 'orders',
+      topic,
       limit: 1_000,
       filters: parseFilters([filter], false),
     }
@@ -274,6 +274,30 @@ describe('a default that older records lack', () => {
     expect((await ask('SELECT count(channel) FROM orders'))?.notes).toEqual([note(300, 'channel', '"web"')])
     await expect(small.run('FROM orders WHERE place.floor = 0')).rejects.toThrow(
       note(302, 'place.floor', '0'),
+    )
+  })
+
+  it('is counted in Protobuf, unless the field only has a new name or can be absent', async () => {
+    await small.createTopic('parcels')
+    for (const [parcel, place, count] of [
+      ['string name = 3;', '', 3],
+      ['string title = 3; bool is_express = 4; optional int32 floor = 5;', 'int32 id = 2;', 1],
+    ] as const) {
+      const text = `syntax = "proto3"; message Parcel { int32 id = 1; Place place = 2; ${parcel} } message Place { string city = 1; ${place} }`
+      const { id } = (await call('POST', 'subjects/parcels-value/versions', {
+        schema: text,
+        schemaType: 'PROTOBUF',
+      })) as { id: number }
+      const codec = openSchemaCodec({ type: 'PROTOBUF', text, references: [] })
+      const value = withSchemaFrame(id, codec.encode('{"id":1,"place":{"city":"Gent"}}'))
+      await small.produce('parcels', Array(count).fill({ value }))
+    }
+    const noteOf = (field: string, value: string) => [note(3, field, value).replace('orders', 'parcels')]
+    expect(await search('is_express = false', 'parcels')).toEqual(noteOf('isExpress', 'false'))
+    expect(await search('place.id = 0', 'parcels')).toEqual(noteOf('place.id', '0'))
+    expect(await search('id = 1 or title = a or floor = 0', 'parcels')).toEqual([])
+    expect((await ask('SELECT count(*) FROM parcels WHERE NOT is_express'))?.notes).toEqual(
+      noteOf('isExpress', 'false'),
     )
   })
 

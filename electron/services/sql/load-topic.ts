@@ -11,7 +11,7 @@ import { advice, approximate, type Caveat, incomplete, listMessages } from '#con
 import { AppError } from '#contract/errors'
 import { quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import { NEWEST_RECORD_COUNT, type SqlProgress, type SqlScope } from '#contract/sql'
-import { AvroDefaults, describeAddedDefaults } from '../shared/payloads/avro-defaults.ts'
+import { AddedDefaults, describeAddedDefaults } from '../shared/payloads/added-defaults.ts'
 import type { SchemaLoader } from '../shared/payloads/waiting-schemas.ts'
 import { checkHeldRanges } from '../shared/records/held-records.ts'
 import { describeDeleted } from '../shared/records/omissions.ts'
@@ -100,17 +100,17 @@ export async function loadTopic(options: LoadTopicOptions): Promise<LoadedTable>
 
 async function describeDefaults(
   { topic, impatientSchemas: schemas, source }: LoadTopicOptions,
-  { avroCounts = [] }: TopicContent,
+  { schemaCounts = [] }: TopicContent,
 ): Promise<Caveat[]> {
   // A path can start with the alias of its table, and with the name of a branch.
   const paths = (source.requirements.paths ?? []).flatMap((path) => path.map((_, index) => path.slice(index)))
   if (schemas === null || paths.length === 0) return []
-  const defaults = new AvroDefaults({
+  const defaults = new AddedDefaults({
     topic,
     schemas,
     fields: paths.map((path) => ({ path, noticesNull: false })),
   })
-  const counted = avroCounts.map(async ({ key, recordCount }) => ({
+  const counted = schemaCounts.map(async ({ key, recordCount }) => ({
     recordCount,
     defaults: await defaults.find(key),
   }))
@@ -233,7 +233,7 @@ export function chooseReadStrategy(
   }
   // Do not reuse a snapshot that may be outdated: compaction may have removed records, a missing schema may have
   // become available, or an earlier version wrote it.
-  if (snapshot === null || source.mayBeCompacted || snapshot.content.avroCounts === undefined)
+  if (snapshot === null || source.mayBeCompacted || snapshot.content.schemaCounts === undefined)
     return directScan
   if (Object.values(snapshot.content.undecoded).some(({ count }) => count > 0)) return directScan
   const wasLogTruncated = snapshot.log.some(({ partition, to }) => to > (plan.logRanges[partition]?.to ?? -1))

@@ -11,7 +11,7 @@ import { readSchemaFrame } from '#broker/serde/schema-frame'
 import type { AvroSchema } from '#contract/avro-schema'
 import { readInteger } from '#contract/logic/records/hex-text'
 import type { PayloadFormats } from '#contract/messages'
-import { MAX_COUNTED_SCHEMAS } from '../shared/payloads/avro-defaults.ts'
+import { MAX_COUNTED_SCHEMAS } from '../shared/payloads/added-defaults.ts'
 import { RecordDecoder } from '../shared/payloads/record-decoder.ts'
 import type { DecodedPayload, PayloadPart } from '../shared/payloads/schema-payload.ts'
 import type { SchemaLoader } from '../shared/payloads/waiting-schemas.ts'
@@ -230,10 +230,9 @@ export class RecordLineWriter {
     const schema = this.#decoder.schemaOf('value')
     if (key === undefined || schema === null || 'reason' in schema.decoder) return
     if (this.#decoder.mayBeWindowed('value')) return
-    if (schema.decoder.schema.type === 'AVRO') {
-      this.#countAvroValue(key)
+    if (schema.decoder.schema.type !== 'JSON') this.#countValue(key)
+    if (schema.decoder.schema.type === 'AVRO')
       return this.#findAvroTypes(key, schema.decoder.schema).prepare(text)
-    }
     const messageName = schema.decoder.codec.messageNameOf?.(schema.payload.bytes) ?? null
     const addedNames = this.#addedMessages.get(key)
     if (addedNames?.has(messageName)) return
@@ -256,11 +255,11 @@ export class RecordLineWriter {
     this.#connectTypes.clear()
   }
 
-  #countAvroValue(key: number | string): void {
-    const { avroCounts = [] } = this.#options.content
-    const counted = avroCounts.find((each) => each.key === key)
+  #countValue(key: number | string): void {
+    const { schemaCounts = [] } = this.#options.content
+    const counted = schemaCounts.find((each) => each.key === key)
     if (counted !== undefined) counted.recordCount += 1
-    else if (avroCounts.length < MAX_COUNTED_SCHEMAS) avroCounts.push({ key, recordCount: 1 })
+    else if (schemaCounts.length < MAX_COUNTED_SCHEMAS) schemaCounts.push({ key, recordCount: 1 })
   }
 
   #append(linePrefix: string, value: Buffer | null): void {

@@ -31,8 +31,8 @@ export interface TopicContent {
   hasSizes?: boolean
   /** Set if only the fields that these paths need were read. */
   readonly readPaths?: ReadPaths | undefined
-  /** The number of values by the id of their Avro schema. Absent up to version 0.6.0, which also missed some declared types. */
-  readonly avroCounts?: { readonly key: number | string; recordCount: number }[]
+  /** The number of values by the id of their Avro or Protobuf schema. Absent up to version 0.6.0, which also missed some declared types. */
+  readonly schemaCounts?: { readonly key: number | string; recordCount: number }[]
   /** The columns in which masking has hidden a value. Absent in a snapshot of version 0.4.0. */
   readonly maskedColumns?: string[]
 }
@@ -75,7 +75,7 @@ export function emptyContent(): TopicContent {
     textCount: 0,
     integerCounts: { key: 0, value: 0 },
     maskedColumns: [],
-    avroCounts: [],
+    schemaCounts: [],
     undecoded: { key: { count: 0, first: null }, value: { count: 0, first: null } },
     wasRegistryFailing: false,
   }

@@ -1,6 +1,6 @@
 /**
- * An application that reads with the latest Avro schema gets a default for each field that an older record lacks (the
- * specification's "Schema Resolution"). Filters and SQL see what is stored, so they say how many records this concerns.
+ * An application that reads with the latest Avro or Protobuf schema gets a default for each field that an older record lacks
+ * (Avro's "Schema Resolution"). Filters and SQL see what is stored, so they say how many records this concerns.
  */
 import { countOf } from '#broker/base/count-of'
 import type { AvroType } from '#broker/serde/avro/avro-type'
@@ -40,7 +40,7 @@ interface DefaultsOptions {
 }
 
 /** Finds the defaults that the records of a topic lack. It asks the registry once for each subject. */
-export class AvroDefaults {
+export class AddedDefaults {
   readonly #options: DefaultsOptions
   readonly #latestIds = new Map<string, Promise<number | null>>()
 
@@ -52,12 +52,12 @@ export class AvroDefaults {
   async find(key: SchemaIdOrGuid): Promise<AddedDefault[]> {
     const { topic, schemas, fields } = this.#options
     const writer = schemas.find(key) ?? (await schemas.load(key))
-    if ('reason' in writer || writer.schema.type !== 'AVRO') return []
+    if ('reason' in writer || writer.schema.type === 'JSON') return []
     const subjects = schemas.findSubjects(key)?.names ?? []
     const { parseAvroSchema } = await import('#broker/serde/avro/avro-codec') // plain text needs no codecs
-    const writerType = parseAvroSchema(writer.schema)
+    const writerType = writer.schema.type === 'AVRO' ? parseAvroSchema(writer.schema) : null
     // The three strategies of Confluent's serializers.
-    const recordName = 'fullName' in writerType ? writerType.fullName : ''
+    const recordName = writerType !== null && 'fullName' in writerType ? writerType.fullName : ''
     const subject =
       [`${topic}-value`, `${topic}-${recordName}`, recordName].find((name) => subjects.includes(name)) ??
       `${topic}-value`
@@ -65,9 +65,16 @@ export class AvroDefaults {
     this.#latestIds.set(subject, latestId)
     const id = await latestId
     const reader = id === null || id === key ? null : (schemas.find(id) ?? (await schemas.load(id)))
-    if (reader === null || 'reason' in reader || reader.schema.type !== 'AVRO') return []
-    return listAddedDefaults(writerType, parseAvroSchema(reader.schema)).filter((added) =>
-      fields.some((field) => reads(field, added)),
+    if (reader === null || 'reason' in reader || reader.schema.type !== writer.schema.type) return []
+    if (writerType !== null)
+      return listAddedDefaults(writerType, parseAvroSchema(reader.schema)).filter((added) =>
+        fields.some((field) => reads(field, added)),
+      )
+    const { listAddedFields } = await import('#broker/serde/protobuf/added-fields')
+    // A path can have `route_id` for `routeId`.
+    const toJsonName = (name: string) => name.replaceAll('_', '')
+    return listAddedFields(writer.schema, reader.schema).filter((added) =>
+      fields.some((field) => reads({ ...field, path: field.path.map(toJsonName) }, added)),
     )
   }
 }
