@@ -14,6 +14,7 @@ import { findNames, type NameUse } from './name-scopes.ts'
 import { NodeTokens } from './node-tokens.ts'
 import { hasColumn, type ItemAliases, type Output } from './relations.ts'
 import { columnPathOf, type SyntaxNode } from './syntax-tree.ts'
+import { warnOfTextOrder } from './text-order.ts'
 import { findShortSource } from './wrapped-columns.ts'
 
 interface DeclareOptions {
@@ -53,7 +54,8 @@ export async function declareShortNames(
   const edits = [...uses.flatMap((use) => joinPath(use, tokens, aliases)), ...hideAddedColumns(found, tokens)]
   // The parser copies some expressions, such as the operand of CASE.
   const uniqueEdits = new Map(edits.map((edit) => [`${edit.start} ${edit.text}`, edit]))
-  return { statement: editText(statement, [...uniqueEdits.values()]), caveats: [] }
+  const caveats = mergeCaveats(await warnOfTextOrder(connection, { tree, uses, views }))
+  return { statement: editText(statement, [...uniqueEdits.values()]), caveats }
 }
 
 /** `added` collects the definitions of the declared columns, by their lower-case names. */

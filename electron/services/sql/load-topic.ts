@@ -46,6 +46,9 @@ const OLDER_SAMPLE_COUNT = 4
 /** A snapshot is rebuilt when it reaches this many files, because queries over many small files are slow. */
 const MAX_SNAPSHOT_FILES = 200
 const PROGRESS_INTERVAL_RECORDS = 1_000
+/** A JSON path into `_key`, or a value that it is compared with, that does not name a part of Connect's envelope. */
+const KEY_WITHOUT_ENVELOPE =
+  /\b(?:_key"?(?:::json)?\s*(?:->>?|=|in\s*\()|json_\w+\([\w."]*_key"?\s*,)\s*(?:[\d:]|'(?![^']*(?:payload|schema)))/i
 
 export interface TopicReader extends TopicReadContext {
   readonly source: TopicSource
@@ -93,6 +96,7 @@ export async function loadTopic(options: LoadTopicOptions): Promise<LoadedTable>
       ...table.caveats,
       ...describeMasks(options, table.columnNames, content),
       ...describeIntegerKeys(options, content),
+      ...describeKeyEnvelope(options, content),
       ...(await describeDefaults(options, content)),
     ],
   }
@@ -124,6 +128,13 @@ function describeIntegerKeys({ topic, statementText }: LoadTopicOptions, content
   return [
     advice(`The keys of ${topic} are binary numbers. _key has their bytes, and _key::BIGINT the number.`),
   ]
+}
+
+/** The table and filters open the envelope of a key. `_key` keeps it, so that a result can be produced again. */
+function describeKeyEnvelope({ topic, statementText }: LoadTopicOptions, content: TopicContent): Caveat[] {
+  if (content.hasKeyEnvelope !== true || !KEY_WITHOUT_ENVELOPE.test(statementText)) return []
+  const message = `The keys of ${topic} have Connect's envelope, and _key includes it. To read a field of the key, write _key -> 'payload' ->> 'name'.`
+  return [approximate('assumed', message)]
 }
 
 /** Names the masked columns that the statement uses. */

@@ -10,6 +10,7 @@ import type { SchemaText } from '#broker/serde/schema-codec'
 import { readSchemaFrame } from '#broker/serde/schema-frame'
 import type { AvroSchema } from '#contract/avro-schema'
 import { readInteger } from '#contract/logic/records/hex-text'
+import { findEnvelope } from '#contract/logic/records/wrappers'
 import type { PayloadFormats } from '#contract/messages'
 import { MAX_COUNTED_SCHEMAS } from '../shared/payloads/added-defaults.ts'
 import { RecordDecoder } from '../shared/payloads/record-decoder.ts'
@@ -92,6 +93,8 @@ export class RecordLineWriter {
     if (missingId !== null) return schemas?.load(missingId) ?? null
     const key = this.#needsKeys ? this.#decodeKey(record, partition) : null
     if (masker !== null) this.#noteMasked('_key', key)
+    if (content.hasKeyEnvelope !== true && key?.startsWith('{') && findEnvelope(key) !== null)
+      content.hasKeyEnvelope = true
     if (keys !== null && (key === null || !keys.includes(key))) return null
     let linePrefix = `{"p":${partition},"o":${record.offset},"t":${record.timestampMs},"k":${JSON.stringify(key)}`
     if (record.headerCount > 0 && this.#needsHeaders) {

@@ -27,6 +27,8 @@ export interface TopicContent {
   readonly undecoded: Readonly<Record<'key' | 'value', { count: number; first: string | null }>>
   /** True if a payload was not decoded because the schema registry was unavailable. */
   wasRegistryFailing: boolean
+  /** True if a key has Connect's `{"schema": …, "payload": …}`. */
+  hasKeyEnvelope?: boolean
   /** True if the table has the `SIZE_COLUMNS`. */
   hasSizes?: boolean
   /** Set if only the fields that these paths need were read. */
