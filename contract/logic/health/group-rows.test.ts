@@ -7,7 +7,6 @@ const HOUR_MS = 3_600_000
 const NOW_MS = 100 * HOUR_MS
 const SEEN = { stoppedAtMs: NOW_MS - HOUR_MS }
 const CONSOLE = { groupId: 'console-consumer-48211' }
-const CRASHING = { kind: 'stopped', cause: 'notCommitted', reason: '', needsAttention: true }
 
 function group(kind: VerdictKind, lag: number, rest: object = {}, needsAttention: boolean | null = true) {
   return {
@@ -27,7 +26,6 @@ const CASES = [
   ['keeps up with a high lag', group('keepsUp', 50_000, { memberCount: 2 }, false), false],
   ['running and behind, without a verdict yet', group('unknown', 500, { memberCount: 1 }), true],
   ['running, with an unknown delay', group('unknown', 500, { memberCount: 1 }, null), null],
-  ['crashing at each start, between two samples', group('stopped', 40, { verdict: CRASHING }), true],
   ['retired, three records behind', group('stopped', 3), false],
   ['retired, with an unknown delay', group('stopped', 3, {}, null), false],
   ['without members, with a high lag', group('stopped', 10_000), true],

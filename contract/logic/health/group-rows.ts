@@ -25,7 +25,7 @@ export function hasOwnRow(group: Group): boolean | null {
   if (kind === 'stuck' || kind === 'slow') return true
   if (kind === 'keepsUp' || CONSOLE_GROUP_ID.test(group.groupId)) return false
   // A running group that is behind is a problem also before Loupe can tell whether it is slow or stuck.
-  if (isRunning(group)) return needsAttention
+  if (group.memberCount !== 0) return needsAttention
   if (hasJustStopped(group)) return true
   if ((numberOf(group.lag) ?? 0) < HIGH_LAG_RECORDS) return false
   // Between two checkpoints, a healthy job without members can have a high lag too.
@@ -37,12 +37,7 @@ export function rankRow(group: Group): number {
   const { kind } = group.verdict
   if (kind === 'stuck') return 0
   if (kind === 'slow') return 1
-  return isRunning(group) || hasJustStopped(group) ? 2 : 3
-}
-
-/** A consumer that crashes right after each start is a member in no sample. Only its commits in other partitions show it. */
-function isRunning({ memberCount, verdict }: Group): boolean {
-  return memberCount !== 0 || verdict.cause === 'notCommitted'
+  return group.memberCount !== 0 || hasJustStopped(group) ? 2 : 3
 }
 
 /** A job or a test that has read everything has only finished. It gets its row when a record arrives. */
