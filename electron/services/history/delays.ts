@@ -85,6 +85,7 @@ export async function readDelays(sources: DelaySources): Promise<PartitionDelay[
         const isSuspect = progress?.evidence.has(key) === true
         const isOwn = !(progress && isLeftOver(progress, topic))
         const lag: Lag = {
+          isStanding: progress?.partitions.get(key)?.advance?.timeMs !== timeMs,
           urgency: isOwn && isSuspect ? 'suspect' : isOwn && isRunning ? 'running' : 'idle',
           countedSinceMs: progress?.partitions.get(key)?.countedSinceMs ?? 0,
           stableOffset: snapshot.stableOffsets?.get(key),

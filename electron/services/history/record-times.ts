@@ -36,6 +36,8 @@ export interface WaitingPosition extends TopicPartition {
   readonly endOffset: number
   /** The last stable offset, if it is known. */
   readonly stableOffset?: number | undefined
+  /** True if the group was here in the snapshot before. The time of such a position is read, and not interpolated. */
+  readonly isStanding?: boolean
   /** A `suspect` may be stuck here. No consumer is known to work at an `idle` position. */
   readonly urgency: keyof typeof BURSTS
 }
@@ -97,7 +99,12 @@ export async function readRecordTimes<Position extends WaitingPosition>(
     if (reading === undefined) return false
     const { time, endOffset, readAtMs } = reading
     const { offset = reading.offset, isHeld = false } = time ?? {}
-    if (offset < row.offset) return time?.timestampMs === null || nowMs - readAtMs >= limits.maxAgeMs
+    if (offset < row.offset)
+      return (
+        (row.isStanding && !time?.isBound) ||
+        time?.timestampMs === null ||
+        nowMs - readAtMs >= limits.maxAgeMs
+      )
     const hasNewRecords = offset >= endOffset && offset < row.endOffset
     const isReleased = isHeld && (row.stableOffset ?? 0) > offset
     return hasNewRecords || isReleased || ((time === null || isHeld) && nowMs - readAtMs >= RETRY_AFTER_MS)

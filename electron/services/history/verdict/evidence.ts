@@ -14,7 +14,7 @@ import type { PartitionProgress, Watch } from './partition-progress.ts'
 /** Two restarts in less time can be a user who tries something. */
 const MIN_CRASH_LOOP_MS = 30_000
 /** A consumer that was killed stays a member for `session.timeout.ms`, 45 s by default, and looks like one that hangs. */
-const MAX_DEAD_MEMBER_MS = 50_000
+export const MAX_DEAD_MEMBER_MS = 50_000
 /** The same session, as samples can show it at the least. */
 const MIN_SESSION_MS = 40_000
 /** One record can take a slow consumer many seconds, in which it commits nothing. */

@@ -6,6 +6,7 @@ import type { VerdictCause, VerdictKind } from '#contract/verdict'
 import type { PartitionDelay } from '../delays.ts'
 import { findOverdueMs, findValidityMs, MAX_COMMIT_PAUSE_MS } from './commit-habit.ts'
 import type { ConsumerProgress } from './consumer-progress.ts'
+import { MAX_DEAD_MEMBER_MS } from './evidence.ts'
 import type { Hang } from './hangs.ts'
 import type { PartitionProgress } from './partition-progress.ts'
 import type { GroupProgress } from './progress.ts'
@@ -91,7 +92,7 @@ const unassigned: Rule = (facts) => {
  */
 const heldByTransaction: Rule = (facts) => {
   const { isHeld, group, progress } = facts
-  const limitMs = Math.max(BEHIND_SECONDS * 1_000, findOverdueMs(group))
+  const limitMs = Math.max(BEHIND_SECONDS * 1_000, group.commitPauseMs + MAX_DEAD_MEMBER_MS)
   const ownedSinceMs = progress?.ownedSinceMs ?? Infinity
   const hasHadTime = ownedSinceMs === group.firstSeenAtMs || group.timeMs - ownedSinceMs >= limitMs
   const isStanding = findDelayMs(facts) >= limitMs && !isMoving(facts) && !isToiling(facts)
