@@ -57,11 +57,11 @@ export function findOverdueMs({ commitPauseMs }: Pick<CommitHabit, 'commitPauseM
   return Math.max(MIN_OVERDUE_MS, OVERDUE_FACTOR * commitPauseMs)
 }
 
-/** Returns the time for which a commit shows that its consumer works. One long wait of a member may have been a pause. */
+/** Returns the time for which a commit shows that its consumer works. One long wait may have been a pause. */
 export function findValidityMs(
   { commitPauseMs, shortestInterval }: CommitHabit,
   hasMembers: boolean,
 ): number {
-  const intervalMs = (shortestInterval?.lengthMs ?? ASSUMED_COMMIT_PAUSE_MS) + SAMPLE_INTERVAL_MS
-  return findOverdueMs({ commitPauseMs: hasMembers ? Math.min(commitPauseMs, intervalMs) : commitPauseMs })
+  const intervalMs = shortestInterval?.lengthMs ?? (hasMembers ? ASSUMED_COMMIT_PAUSE_MS : Infinity)
+  return findOverdueMs({ commitPauseMs: Math.min(commitPauseMs, intervalMs + SAMPLE_INTERVAL_MS) })
 }

@@ -113,9 +113,11 @@ const betweenCheckpoints: Rule = (facts) => {
     : unknown('checkpoints')
 }
 
-/** Kafka hides the subscriptions during a rebalance, so the group can have topics that nobody reads. */
+/** Kafka hides the subscriptions during a rebalance, so a new member can want a topic that nobody reads. */
 const hiddenByRebalance: Rule = ({ isRebalancing, group }) =>
-  isRebalancing && group.subscriptions === null ? unknown('rebalancing') : null
+  isRebalancing && [...group.members.values()].some(({ topics }) => topics === null)
+    ? unknown('rebalancing')
+    : null
 
 const beyondEnd: Rule = ({ isBeyondEnd }) => (isBeyondEnd ? unknown('beyondEnd') : null)
 
