@@ -11,8 +11,9 @@ export interface ConsumerProgress {
   readonly advancedAtMs: number
   /** The last advance that has left records behind which had waited since the advance before. */
   readonly toiledAtMs: number
-  /** The last advance that has not reached the records of the snapshot before it. */
+  /** The last advance that has not reached the records of the snapshot before it, and in how many partitions. */
   readonly laggedAtMs: number
+  readonly laggedCount: number
   /** The last snapshot that could not read one of its partitions, in which it may have worked. */
   readonly hiddenAtMs: number
   /** The latest start of a lap, and of two laps in a row, in one of its partitions. */
@@ -32,6 +33,7 @@ export const IDLE_CONSUMER: ConsumerProgress = {
   advancedAtMs: 0,
   toiledAtMs: 0,
   laggedAtMs: 0,
+  laggedCount: 0,
   hiddenAtMs: 0,
   lapAtMs: 0,
   twoLapsAtMs: 0,
@@ -41,16 +43,18 @@ export const IDLE_CONSUMER: ConsumerProgress = {
   rate: null,
 }
 
-/** `partitions` are those of the consumer, in the snapshot at `timeMs`. */
+/** `partitions` are those of the consumer, in the snapshot at `timeMs`. `isHidden` if one could not be read. */
 export function trackConsumer(
   last: ConsumerProgress,
   partitions: readonly PartitionProgress[],
-  { timeMs, unsettledAtMs }: { readonly timeMs: number; readonly unsettledAtMs: number },
+  {
+    timeMs,
+    unsettledAtMs,
+    isHidden,
+  }: { readonly timeMs: number; readonly unsettledAtMs: number; readonly isHidden: boolean },
 ): ConsumerProgress {
   const advances = partitions.flatMap(({ advance }) => (advance?.timeMs === timeMs ? advance : []))
-  const hiddenAtMs = partitions.some(({ countedSinceMs }) => countedSinceMs > timeMs)
-    ? timeMs
-    : last.hiddenAtMs
+  const hiddenAtMs = isHidden ? timeMs : last.hiddenAtMs
   if (advances.length === 0) return { ...last, hiddenAtMs }
   const findLatest = (timesMs: readonly (number | undefined)[]) =>
     timesMs.reduce((a: number, b) => Math.max(a, b ?? 0), 0)
@@ -62,13 +66,15 @@ export function trackConsumer(
   ])
   const isSteady = last.advancedAtMs > steadySinceMs
   const count = advances.reduce((sum, advance) => sum + (advance.count ?? Number.NaN), 0)
+  const laggedCount = advances.filter(({ isFresh }) => !isFresh).length
   const lastMs = last.intervalMs ?? Number.NaN
   const isEarly = 2 * elapsedMs < lastMs
   const rate = Number.isNaN(count) || elapsedMs < 2 * SAMPLE_INTERVAL_MS ? null : (count / elapsedMs) * 1_000
   return {
     advancedAtMs: timeMs,
     toiledAtMs: advances.some(({ hasCaughtUp }) => !hasCaughtUp) ? timeMs : last.toiledAtMs,
-    laggedAtMs: advances.some(({ isFresh }) => !isFresh) ? timeMs : last.laggedAtMs,
+    laggedAtMs: laggedCount > 0 ? timeMs : last.laggedAtMs,
+    laggedCount: laggedCount || last.laggedCount,
     hiddenAtMs,
     lapAtMs: findLatest(partitions.map(({ laps }) => laps.startsMs[0])),
     twoLapsAtMs: findLatest(partitions.map(({ laps }) => laps.startsMs[1])),

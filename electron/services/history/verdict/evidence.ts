@@ -44,6 +44,8 @@ export interface GroupHistory extends Membership, CommitHabit {
   readonly timeMs: number
   /** True if consumers have joined the group at some time. Otherwise they assign partitions themselves. */
   readonly hasHadMembers: boolean
+  /** The last snapshot in which members came or went, or partitions moved among them. Consumers commit at such times. */
+  readonly unsettledAtMs: number
   /** The last snapshot in which an offset was reset, or the group has dropped a topic or taken one back. Or 0. */
   readonly resetAtMs: number
   /** By the id of the member. Consumers that are no members cannot be told apart, so they count as one. */
@@ -97,15 +99,18 @@ export function gatherEvidence(
 /** A consumer fetches from all its partitions together. So one that has fetched twice since has had this record too. */
 function isLapped({ group, consumer, watch, ownedSinceMs }: Case): Proof | null {
   const sinceMs = Math.min(consumer.twoLapsAtMs, consumer.advancedAtMs - findOverdueMs(group) - watch.blindMs)
-  return sinceMs >= ownedSinceMs ? toProof(sinceMs, group.timeMs) : null
+  // A rebalance makes a consumer drop what it has fetched.
+  return sinceMs >= Math.max(ownedSinceMs, group.unsettledAtMs) ? toProof(sinceMs, group.timeMs) : null
 }
 
 /** Two laps take long if a consumer commits rarely. One is enough if the consumer has had nothing else to do. */
-function isLeftOutByIdleConsumer({ group, consumer, watch, ownedSinceMs }: Case): Proof | null {
+function isLeftOutByIdleConsumer({ group, consumer, key, watch, ownedSinceMs }: Case): Proof | null {
   const sinceMs = Math.min(consumer.lapAtMs, consumer.advancedAtMs - MIN_IDLE_WAIT_MS - watch.blindMs)
-  return sinceMs >= Math.max(ownedSinceMs, consumer.laggedAtMs, consumer.hiddenAtMs)
-    ? toProof(sinceMs, group.timeMs)
-    : null
+  // The commit that has brought this partition to its record may have left records behind, but only here.
+  const { advance } = group.partitions.get(key) ?? {}
+  const isOwnLag = consumer.laggedCount === 1 && advance?.timeMs === consumer.laggedAtMs && !advance.isFresh
+  const isIdle = (isOwnLag || consumer.laggedAtMs < ownedSinceMs) && consumer.hiddenAtMs <= sinceMs
+  return isIdle && sinceMs >= ownedSinceMs ? toProof(sinceMs, group.timeMs) : null
 }
 
 /** A deployment replaces the old members once. In a crash loop, a member that has come since goes too. */

@@ -23,9 +23,9 @@ export function findHangs(
   progress: GroupProgress,
   rows: readonly PartitionDelay[],
 ): Map<PartitionDelay, Hang> {
-  const waitingRows = rows
-    .filter(({ delay }) => !isZero(delay))
-    .toSorted((a, b) => findEarliestArrivalMs(progress, a) - findEarliestArrivalMs(progress, b))
+  const sortedRows = rows.toSorted(
+    (a, b) => findEarliestArrivalMs(progress, a) - findEarliestArrivalMs(progress, b),
+  )
   const findProof = (row: PartitionDelay, cause: keyof Evidence) => {
     const proof = progress.evidence.get(partitionKey(row))?.[cause]
     const isReadable = row.nextOffset !== null && !row.isHeld
@@ -33,7 +33,7 @@ export function findHangs(
   }
   const hangs = new Map<PartitionDelay, Hang>()
   const addSingle = (cause: 'passedOver' | 'notCommitted') => {
-    for (const row of waitingRows.filter((each) => findProof(each, cause) !== null))
+    for (const row of sortedRows.filter((each) => findProof(each, cause) !== null))
       hangs.set(row, { cause, isOldest: true, isProven: cause === 'passedOver' })
   }
   const addHangs = (own: readonly PartitionDelay[], cause: 'restarts' | 'noProgress') => {
@@ -45,18 +45,18 @@ export function findHangs(
     const isProven =
       confirmedAtMs >= progress.loosenedAtMs &&
       (progress.subscriptions !== null || oldest?.offset !== null) &&
-      own.every((row) => row === oldest || findEarliestArrivalMs(progress, row) > failedAtMs)
+      own.every((row) => row === oldest || !mayHaveWaitedAt(progress, row, failedAtMs))
     for (const row of stalled) hangs.set(row, { cause, isOldest: row === oldest, isProven })
   }
   // Stronger evidence comes later, and replaces weaker.
   addSingle('notCommitted')
   for (const own of groupBy(
-    waitingRows,
+    sortedRows,
     (row) => progress.partitions.get(partitionKey(row))?.ownerId,
   ).values())
     addHangs(own, 'noProgress')
   // While members come and go, the partitions move among them, so they count as one consumer.
-  addHangs(waitingRows, 'restarts')
+  addHangs(sortedRows, 'restarts')
   addSingle('passedOver')
   return hangs
 }
@@ -81,6 +81,19 @@ function isKnownToRead({ subscriptions, partitions }: GroupProgress, topic: stri
   return (
     subscriptions !== null ||
     [...partitions].some(([key, { advance }]) => advance && key.startsWith(`${topic}/`))
+  )
+}
+
+/** Retention can have deleted a record that waited at that time. */
+function mayHaveWaitedAt(progress: GroupProgress, row: PartitionDelay, timeMs: number): boolean {
+  const {
+    timeMs: sinceMs = Infinity,
+    offset = 0,
+    endOffset = 0,
+  } = progress.partitions.get(partitionKey(row))?.waiting ?? {}
+  return (
+    (sinceMs <= timeMs && endOffset - offset > 1) ||
+    (!isZero(row.delay) && findEarliestArrivalMs(progress, row) <= timeMs)
   )
 }
 

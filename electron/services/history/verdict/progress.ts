@@ -18,8 +18,6 @@ export interface GroupProgress extends GroupHistory {
   readonly firstSeenAtMs: number
   /** The partitions that its members have, with the empty ones. */
   readonly assignedCount: number
-  /** The last snapshot in which members came or went, or partitions moved among them. Consumers commit at such times. */
-  readonly unsettledAtMs: number
   /** Like `resetAtMs`, but also for a move that may have been a reset. Older counts say nothing of the consumers. */
   readonly jumpedAtMs: number
   /** The last snapshot in which a stalled partition has moved. It may have held the record that stalled the others. */
@@ -60,10 +58,20 @@ export function trackProgress(
     members.size === last.members.size &&
     (members.size === 0 || group.state === 'Stable')
   const unsettledAtMs = isSettled || last === undefined ? (last?.unsettledAtMs ?? 0) : timeMs
+  const hiddenOwnerIds = new Set(
+    [...group.partitions, ...(group.uncommitted ?? [])]
+      .map(partitionKey)
+      .filter((key) => (partitions.get(key)?.countedSinceMs ?? Infinity) > timeMs)
+      .map((key) => group.ownerIds?.get(key)),
+  )
   const consumers = new Map(
     [...groupBy([...partitions.values()], ({ ownerId }) => ownerId)].map(([ownerId, own]) => [
       ownerId,
-      trackConsumer(last?.consumers.get(ownerId) ?? IDLE_CONSUMER, own, { timeMs, unsettledAtMs }),
+      trackConsumer(last?.consumers.get(ownerId) ?? IDLE_CONSUMER, own, {
+        timeMs,
+        unsettledAtMs,
+        isHidden: hiddenOwnerIds.has(ownerId),
+      }),
     ]),
   )
   const habit = trackCommitHabit(last, [...consumers.values()], timeMs)

@@ -47,7 +47,8 @@ export function findReadRate(
     .map(({ advancedAtMs, intervalMs: lastMs, rate }) =>
       isRecent(advancedAtMs) && advancedAtMs - (lastMs ?? 0) >= jumpedAtMs ? rate : null,
     )
-  return isCommitAwaited || rates.includes(null)
+  const isPartial = [...consumers.values()].some(({ hiddenAtMs }) => isRecent(hiddenAtMs))
+  return isCommitAwaited || isPartial || rates.includes(null)
     ? null
     : rates.reduce((sum: number, rate) => sum + (rate ?? 0), 0)
 }

@@ -10,7 +10,7 @@ import { Report } from '../../../testing/consumers/report.ts'
 import { runScenario } from '../../../testing/consumers/run-scenario.ts'
 import { HistoryStore } from '../history-store.ts'
 
-const SEEDS = listSeeds(4, [])
+const SEEDS = listSeeds(2, [10930, 11396])
 const SEED_TIMEOUT_MS = 10_000
 
 /** It opens its file at the first statement. */
