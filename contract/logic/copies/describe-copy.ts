@@ -58,7 +58,7 @@ export function describeReadableFields({
   const lists = {
     'No rule masks these fields': unmaskedFields.filter((field) => !partly.has(field)),
     'These fields are only partly masked, and the rest of them stays readable': partlyMaskedFields,
-    'Masking hides the values of these fields, and keeps only their names': keptNames,
+    'These fields show only their names, because their values are masked or null': keptNames,
   }
   return Object.entries(lists).flatMap(([start, fields]) =>
     fields.length === 0 ? [] : `${start}: ${listFields(fields)}.`,

@@ -59,6 +59,22 @@ describe('a rule', () => {
     expect(await transform(envelope(7), [rule('mask', 'payload.pin')])).toBe(envelope(0))
   })
 
+  it.for([
+    { name: 'io.debezium.time.Date', type: 'int32', dayUnits: 1 },
+    { name: 'org.apache.kafka.connect.data.Timestamp', type: 'int64', dayUnits: 86_400_000 },
+  ])('hashes a birthday as $name to one that PostgreSQL stores', async ({ name, type, dayUnits }) => {
+    const schema = { type: 'struct', fields: [{ field: 'born', type, name }] }
+    // The results of `select date '4713-01-01 BC' - date '1970-01-01'`, and of the same for 5874897-12-31.
+    const isStored = (value: number) => value >= -2_440_550 * dayUnits && value <= 2_145_042_905 * dayUnits
+    for (let day = -20_000; day < 20_000; day += 997) {
+      const born = day * dayUnits
+      const text = await transform(JSON.stringify({ schema, payload: { born } }), [rule('hash', 'born')])
+      const hash = JSON.parse(String(text)).payload.born
+      const plainHash = Number(new Hasher('test').hashNumber(String(born)))
+      expect([isStored(hash), hash === born, hash === plainHash]).toEqual([true, false, isStored(plainHash)])
+    }
+  })
+
   it('encodes the result in the format of the topic', async () => {
     expect(
       await transform(Buffer.from([0, 0, 0, 9]), [rule('mask', 'value')], { key: 'auto', value: 'int32' }),

@@ -16,6 +16,20 @@ const DAY_LENGTHS: Readonly<Record<string, number>> = {
   'io.debezium.time.NanoTime': DAY_MS * 1_000_000,
 }
 
+/** The units in a day, for the dates and times whose hash can be far from today. */
+const DAY_UNITS: Readonly<Record<string, number>> = {
+  'org.apache.kafka.connect.data.Date': 1,
+  'io.debezium.time.Date': 1,
+  'org.apache.kafka.connect.data.Timestamp': DAY_MS,
+  'io.debezium.time.Timestamp': DAY_MS,
+}
+
+/** The days from 1970 to the ends of PostgreSQL's calendar, which is the widest among the sinks: 4713 BC and 5874897. */
+const FIRST_DAY = -2_440_550
+const LAST_DAY = 2_145_042_905
+/** A substitute stays within this many days of 1970, so its year has at most four digits and is not BC. */
+const SUBSTITUTE_DAYS = 719_000
+
 /** The strings that a sink parses. */
 const TEXT_SHAPES: Readonly<Record<string, RegExp>> = {
   'io.debezium.data.Uuid': /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i,
@@ -54,6 +68,18 @@ export class ConnectField {
   /** The first integer that is too large, if that is less than the limit of an `int64`. */
   get integerLimit(): number | undefined {
     return DAY_LENGTHS[this.name] ?? INTEGER_LIMITS[this.type]
+  }
+
+  /** A substitute for an integer is below this. */
+  get substituteLimit(): number | undefined {
+    const units = DAY_UNITS[this.name]
+    return units === undefined ? this.integerLimit : units * SUBSTITUTE_DAYS
+  }
+
+  /** True for a date or a time that JsonConverter reads, but that no database stores. */
+  isBeyondCalendar({ text }: ValueView): boolean {
+    const day = Number(text) / (DAY_UNITS[this.name] ?? Number.NaN)
+    return day < FIRST_DAY || day > LAST_DAY
   }
 
   get decimal(): ReturnType<typeof readDecimalParameters> {

@@ -180,8 +180,10 @@ function fitConnectField(change: Change, substitutes: Substitutes): string {
     source.parent !== null &&
     ConnectField.of(source.parent)?.name === VARIABLE_DECIMAL_NAME
   if (isScale) return result.source === '0' ? '0' : source.source
-  for (const json of listConnectSubstitutes(change, field, substitutes))
-    if (field.allows(ValueView.open(json))) return json
+  for (const json of listConnectSubstitutes(change, field, substitutes)) {
+    const value = ValueView.open(json)
+    if (field.allows(value) && !field.isBeyondCalendar(value)) return json
+  }
   return result.source
 }
 
@@ -199,10 +201,10 @@ function* listConnectSubstitutes(
     }
   }
   yield result.source
-  const { integerLimit, symbols } = field
-  if (integerLimit !== undefined) {
+  const { substituteLimit: limit, symbols } = field
+  if (limit !== undefined) {
     const value = Number(source.text)
-    const other = substitutes.below((value < 0 ? -value - 1 : value) % integerLimit, integerLimit)
+    const other = substitutes.below((value < 0 ? -value - 1 : value) % limit, limit)
     yield String(value < 0 ? -other - 1 : other)
   }
   if (symbols.length > 0)
