@@ -61,6 +61,8 @@ export const recovery = {
       topicId: z.string().nullish(),
       /** Cuts causes and messages at `PREVIEW_CHARACTERS`, instead of the length that a list can show. */
       hasLongMessages: z.boolean().optional(),
+      /** Returns the payload of Connect's envelope, whose beginning is the same for all letters. */
+      opensEnvelopes: z.boolean().optional(),
     }),
     output: z.object({
       letters: z.array(DeadLetter),

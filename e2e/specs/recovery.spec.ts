@@ -1,4 +1,5 @@
 /** Follows a bad record from a stuck group to a dead letter topic and back, and opens the statistics of a topic. */
+import { readPartitions } from '../../electron/testing/copy-fixture.ts'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
@@ -103,4 +104,46 @@ test('leaves out a dead letter whose key has a newer record', async ({ loupe: { 
   await choice.uncheck()
   await dialog.getByRole('button', { name: 'Send back' }).click()
   await expect(page.getByText('Sent back 1 record.')).toBeVisible()
+})
+
+test("edits a dead letter in Connect's envelope", async ({ loupe: { page } }) => {
+  const topic = 'crm-db.public.customers'
+  const fields = [
+    { field: 'zip', type: 'string' },
+    { field: 'born', type: 'int32', name: 'org.apache.kafka.connect.data.Date' },
+  ]
+  const envelope = (zip: string) =>
+    JSON.stringify({
+      schema: { type: 'struct', doc: 'x'.repeat(3_000), fields },
+      payload: { zip, born: 5_173 },
+    })
+  await waitForLocalCluster(page)
+  const address = await nodeRow(page, 'Broker 1')
+    .getByText(/^127\.0\.0\.1:\d+$/)
+    .textContent()
+  await withKafkaClient(address ?? '', async (client) => {
+    await createTopic(client, { name: topic, values: [] })
+    await createTopic(client, { name: `${topic}.dlq`, values: [] })
+    const producer = client.producer()
+    const headers = [{ key: 'original.topic', value: Buffer.from(topic) }]
+    await producer.send({
+      topic: `${topic}.dlq`,
+      key: null,
+      value: Buffer.from(envelope('10115-typo')),
+      headers,
+    })
+    await producer.close()
+    await goToRoute(page, `#/c/local/topics/${topic}.dlq/dead-letters`)
+    await page.getByRole('gridcell', { name: /10115-typo/ }).click()
+    await page.getByRole('button', { name: 'Edit and send back…' }).click()
+    const dialog = page.getByRole('dialog')
+    const editor = dialog.getByRole('textbox', { name: 'Value' })
+    await expect(editor).toHaveValue(/1984-03-01/)
+    await editor.fill((await editor.inputValue()).replace('-typo', ''))
+    await expect(dialog.getByText('Looking for newer records')).toBeHidden()
+    await dialog.getByRole('button', { name: 'Send back' }).click()
+    await expect(page.getByText('Sent back 1 record.')).toBeVisible()
+    const sent = (await readPartitions(client, topic)).flat()
+    expect(sent.map(({ value }) => String(value))).toEqual([envelope('10115')])
+  })
 })

@@ -6,6 +6,7 @@ import type { AppServices } from '#contract'
 import { approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { isStackTraceHeader, readRootCause } from '#contract/logic/records/stack-trace'
+import { openEnvelope } from '#contract/logic/records/wrappers'
 import { type PayloadPreview, PREVIEW_CHARACTERS, type RecordPreview } from '#contract/messages'
 import { DEAD_LETTER_PAGE_RECORDS, type DeadLetter } from '#contract/recovery'
 import { withAppErrors } from '../shared/cluster/cluster-access.ts'
@@ -53,7 +54,7 @@ export function createRecoveryService(context: RecoveryContext): AppServices['re
 }
 
 async function listDeadLetters(context: RecoveryContext, input: InputOf<'deadLetters'>, signal: AbortSignal) {
-  const { headerNames, hasLongMessages, ...source } = input
+  const { headerNames, hasLongMessages, opensEnvelopes = false, ...source } = input
   const formats = await readTopicFormats(context.workspace, source)
   const { rows, rest, ...read } = await collectRows(
     context,
@@ -63,6 +64,7 @@ async function listDeadLetters(context: RecoveryContext, input: InputOf<'deadLet
       order: 'newest',
       limit: DEAD_LETTER_PAGE_RECORDS,
       content: 'preview',
+      readsWideValues: opensEnvelopes,
       ignoresTransactions: false,
     },
     signal,
@@ -92,7 +94,10 @@ async function listDeadLetters(context: RecoveryContext, input: InputOf<'deadLet
       value: value.text === MASK ? MASK : null,
     }))
     return {
-      ...toPreview(row, LIST_CHARACTERS),
+      ...toPreview(
+        opensEnvelopes ? { ...row, key: openPreview(row.key), value: openPreview(row.value) } : row,
+        LIST_CHARACTERS,
+      ),
       ...description,
       ...(rootCause !== null && !headerNames?.cause && !headerNames?.message && { rootCause }),
       message: description.message ?? describeDeadLetter(maskedHeaders, headerNames).message,
@@ -134,6 +139,12 @@ async function explainPosition(
     differences: record === undefined ? [] : findDifferences(record, neighbours),
     formats,
   }
+}
+
+function openPreview({ textWithDefaults: _textWithDefaults, ...payload }: PayloadPreview): PayloadPreview {
+  return payload.kind === 'json' && !payload.isTruncated
+    ? { ...payload, text: openEnvelope(payload.text) }
+    : payload
 }
 
 function toPreview(headerRow: HeaderRow, maxCharacters: number): RecordPreview {

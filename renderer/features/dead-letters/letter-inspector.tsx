@@ -1,5 +1,6 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
+import { openEnvelope } from '#contract/logic/records/wrappers'
 import type { Payload } from '#contract/messages'
 import type { DeadLetter } from '#contract/recovery'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -10,6 +11,8 @@ import { FailureSummary } from '../../domain/records/view/failure-summary.tsx'
 import { RecordTitle, RecordView } from '../../domain/records/view/record-view.tsx'
 import { openReproduce } from '../../domain/reproduce/reproduce-host.tsx'
 import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.tsx'
+import { decodeUtf8 } from '../../lib/bytes.ts'
+import { formatJson, parseJson } from '../../lib/json-lossless.ts'
 import { Button } from '../../ui/button.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { Inspector } from '../../ui/slots.tsx'
@@ -90,6 +93,7 @@ export function LetterInspector({ location, onSend }: LetterInspectorProps) {
 function toEditedValue({
   kind,
   text,
+  base64,
   schema,
   directSchema,
   format,
@@ -104,5 +108,14 @@ function toEditedValue({
       ? { ...edit, schema: { id: schema.key, message: schema.message } }
       : null
   if (format === undefined) return edit
-  return format !== 'connect' && isReversible === true ? { ...edit, format } : null
+  if (format === 'connect') return openForEditing(edit.text, base64 ?? '')
+  return isReversible === true ? { ...edit, format } : null
+}
+
+/** The shown text has readable decimals and times. The stored envelope converts them back. */
+function openForEditing(shownText: string, base64: string): EditedValue | null {
+  const envelope = decodeUtf8(Uint8Array.from(atob(base64), (character) => character.charCodeAt(0)))
+  const payload = parseJson(openEnvelope(shownText))
+  if (envelope === null || !payload.isOk) return null
+  return { type: 'text', text: formatJson(payload.root), format: 'text', envelope }
 }

@@ -113,7 +113,10 @@ export function SendBackDialog(props: SendBackDialogProps) {
         <Checkbox
           label={`Also send the ${plural(plan.outdatedCount, 'outdated record')}`}
           isChecked={includesOutdated}
-          onChange={setIncludesOutdated}
+          onChange={(next) => {
+            setIncludesOutdated(next)
+            setFormProblem(null)
+          }}
         />
       )}
       <p className="muted">
@@ -149,7 +152,10 @@ export function SendBackDialog(props: SendBackDialogProps) {
         placeholder="The original topic"
         isData
         value={otherTopic}
-        onChange={setOtherTopic}
+        onChange={(next) => {
+          setOtherTopic(next)
+          setFormProblem(null)
+        }}
       />
       <Checkbox
         label="Keep the timestamps"

@@ -40,7 +40,10 @@ export function useDeadLetters(topic: string) {
   const query = useInfiniteQuery({
     queryKey: [...connectionKey(connectionId), 'dead-letters', topic, headerNames],
     queryFn: ({ pageParam, signal }) =>
-      client.recovery.deadLetters({ connectionId, topic, headerNames, ...pageParam }, { signal }),
+      client.recovery.deadLetters(
+        { connectionId, topic, headerNames, opensEnvelopes: true, ...pageParam },
+        { signal },
+      ),
     initialPageParam: FIRST_PAGE,
     getNextPageParam: ({ rest, letters }) =>
       rest.length === 0 || letters.length === 0
