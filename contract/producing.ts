@@ -290,7 +290,12 @@ export const producing = {
   checkBatch: query({
     doc: 'Encodes records and checks their partitions without producing them, and returns the first problem.',
     input: BatchInput,
-    output: z.object({ problem: BatchProblem.nullable(), caveats: Caveats }),
+    output: z.object({
+      problem: BatchProblem.nullable(),
+      caveats: Caveats,
+      /** Where the first record would go. */
+      firstPartition: PartitionIndex.nullable(),
+    }),
   }),
   sendBatch: mutation({
     doc: 'Produces records in order with acks=all. Stops before the first record that cannot be encoded.',

@@ -2,6 +2,8 @@
  * After sending back, tombstones and "Edit as new", a PostgreSQL sink and the compacted topic have the expected table. The topic
  * has the events of Debezium, gains partitions, and gets a second version of its key schema.
  */
+import fs from 'node:fs'
+import path from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { partitionForKey } from '#broker'
 import { SeededRandom } from '#broker/base/random'
@@ -15,6 +17,7 @@ import { listSeeds } from '#broker/testing/case-counts'
 import { skipUnless } from '#broker/testing/requirements'
 import { TEST_CLUSTER_CONFIGS } from '#broker/testing/start-test-cluster'
 import { scaleTimeout } from '#broker/testing/time-limits'
+import { CopySpec } from '#contract/copy'
 import { AUTOMATIC_FORMATS } from '#contract/messages'
 import { startCluster } from '../../electron/library.ts'
 import { readPartitions } from '../../electron/testing/copy-fixture.ts'
@@ -234,4 +237,70 @@ it('finds the partition of a key behind 30,000 newer records', TEST, async () =>
   } as const
   const input = { connectionId: app.connectionId, topic: 'long', headers: [], ...record }
   expect(await app.services.producing.send(input, CALL_CONTEXT)).toMatchObject({ partition })
+})
+
+it.for([true, false])('deletes with the tombstones of a file, Avro: %s', TEST, async (isAvro) => {
+  const { connectionId, services, client } = app
+  const topic = `imported_${isAvro}`
+  await cluster.createTopic(topic, { partitions: 5, configs: { 'cleanup.policy': 'compact' } })
+  const value = Buffer.from('{"n":1}')
+  const oldKey = await openKeys(topic, { isAvro, version: 1 })
+  const newKey = await openKeys(topic, { isAvro, version: 2 })
+  // The old keys are from a time with two partitions.
+  await app.produce(
+    topic,
+    IDS.map((id) => ({ key: oldKey(id), value, partition: partitionForKey(oldKey(id), 2) })),
+  )
+  await app.produce(
+    topic,
+    IDS.map((id) => ({ key: newKey(20 + id), value })),
+  )
+  await app.produce(topic, [{ key: newKey(1), value }])
+  // A copy that crashes leaves such a tombstone.
+  const transaction = client.transactionalProducer({ transactionalId: topic })
+  await transaction.init()
+  await transaction.begin()
+  await transaction.send({ topic, key: oldKey(2), value: null, partition: partitionForKey(oldKey(2), 2) })
+  await transaction.abort()
+  await transaction.close()
+
+  const target = await services.producing.target(
+    { connectionId, topic, formats: AUTOMATIC_FORMATS },
+    CALL_CONTEXT,
+  )
+  const record = {
+    key: toPayloadInput('{"id":3}', target.key),
+    value: { type: 'null' },
+    partition: null,
+  } as const
+  const address = { connectionId, topic, plan: target.plan }
+  const partition = partitionForKey(oldKey(3), 2)
+  const records = [{ ...record, headers: [], timestampMs: null }]
+  expect(await services.producing.checkBatch({ ...address, records }, CALL_CONTEXT)).toMatchObject({
+    firstPartition: partition,
+  })
+  expect(await services.producing.curl({ ...address, ...record, headers: [] }, CALL_CONTEXT)).toContain(
+    oldKey(3).toString(isAvro ? 'base64' : 'utf8'),
+  )
+
+  const file = path.join(app.dataDirectory, `${topic}.ndjson`)
+  const rows = [{ id: 50, n: 1 }, ...[1, 1, 2, 3, 4, 5, 21, 50].map((id) => ({ id, n: null }))]
+  fs.writeFileSync(
+    file,
+    rows.map(({ id, n }) => JSON.stringify({ _key: { id }, _value: n && { n } })).join('\n'),
+  )
+  const topicTarget = { type: 'topic', connectionId, topic } as const
+  const spec = CopySpec.parse({ source: { type: 'file', path: file }, target: topicTarget })
+  const { caveats } = await services.copy.plan(spec, CALL_CONTEXT)
+  expect(caveats.map(({ message }) => message).join()).toContain('several forms or partitions')
+  if (spec.target.type !== 'topic') expect.fail('the target is a topic')
+  const { id } = await services.copy.start({ ...spec, target: spec.target, connectionId }, CALL_CONTEXT)
+  for await (const copies of services.copy.watch({}, CALL_CONTEXT))
+    if (copies.some((copy) => copy.id === id && ['done', 'failed'].includes(copy.state))) break
+  const stored = new Map<string, Buffer | null>()
+  for (const [index, partitionRecords] of (await readPartitions(client, topic)).entries())
+    for (const each of partitionRecords) stored.set(`${index} ${each.key?.toString('hex')}`, each.value)
+  const left = [...stored].flatMap(([place, each]) => (each === null ? [] : place.split(' ').slice(1)))
+  const expected = [...IDS.slice(5).map(oldKey), ...IDS.slice(1).map((each) => newKey(20 + each))]
+  expect(left.sort()).toEqual(expected.map((key) => key.toString('hex')).sort())
 })

@@ -90,20 +90,23 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
           payloads,
           isDryRun: true,
           fitter: writePlan ? new TopicFitter(writePlan) : null,
+          client: context.clients.of(call.targetAddress),
+          signal: context.signal,
         })
       : null
   if (target.type === 'file' && target.format === 'parquet') (await requireDuckDb()).close()
   const toLine = target.type === 'file' ? createLineConverter(target, { payloads, masker }) : null
-  const convert = (after: SourceRecord) => ({
-    after,
-    sizeBytes: converter === null ? (toLine?.(after).length ?? 0) : sizeOf(converter.convert(after)),
-  })
+  const convert = (after: SourceRecord) => {
+    const converted = converter?.convert(after)
+    return { after, converted, sizeBytes: converted ? sizeOf(converted) : (toLine?.(after).length ?? 0) }
+  }
   const pipeline = new Pipeline(spec, { ...call, payloads, convert })
   const outcomes = await pipeline.process(sample)
   const results = sample.map((before, index) => ({ before, outcome: outcomes[index] ?? null }))
   const written = results.flatMap(({ before, outcome }) =>
     outcome === null || outcome instanceof BadRecordError ? [] : { before, ...outcome },
   )
+  await converter?.place(written.flatMap(({ converted }) => converted ?? []))
   const skipped = results.flatMap(({ before, outcome }) =>
     outcome instanceof BadRecordError ? toSkippedRecord(before, outcome, call) : [],
   )

@@ -7,6 +7,7 @@ import type { Checkpoint, CheckpointStore } from './checkpoint.ts'
 import { planImport } from './files/plan-import.ts'
 import { type Clients, describeRegistries, type openSource } from './open-source.ts'
 import { RecordConverter } from './record-converter.ts'
+import type { TargetRecord } from './row-placer.ts'
 import { registerSubjects } from './target-subjects.ts'
 import { createTopic, describeTopic, MAX_NEW_PARTITIONS, requireSameTopic } from './target-topic.ts'
 import { openTopicWriter } from './topic-writer.ts'
@@ -73,6 +74,8 @@ export async function prepareTopicTarget(call: RunCall, options: TargetOptions) 
     payloads,
     isDryRun: false,
     fitter: writePlan && new TopicFitter(writePlan),
+    client,
+    signal,
   })
   if (
     converter.mapper !== null &&
@@ -93,6 +96,10 @@ export async function prepareTopicTarget(call: RunCall, options: TargetOptions) 
     writer: {
       ...sink,
       convert: converter.convert,
+      write: async (records: readonly TargetRecord[], idOf: (index: number) => string) => {
+        await converter.place(records)
+        await sink.write(records, idOf)
+      },
       mappings: () => [...converter.mappings, ...subjects.mappings],
       caveats: () => [...converter.caveats, ...subjects.caveats],
     },

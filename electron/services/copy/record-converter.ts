@@ -1,6 +1,6 @@
 /** Converts records for a topic: their schema ids, partitions and timestamps. Refuses records that the broker would. */
 
-import { type BatchRecord, systemRuntime } from '#broker'
+import { type BatchRecord, type KafkaClient, systemRuntime } from '#broker'
 import type { RegistryEndpoint } from '#broker/registry-client/registry-client'
 import { listWriteRules } from '#broker/registry-client/write-rules'
 import { readSchemaFrame, SCHEMA_HEADERS, withSchemaFrame } from '#broker/serde/schema-frame'
@@ -20,6 +20,7 @@ import { BINARY_VALUES_NOTE } from './files/file-source.ts'
 import { fitSchema } from './files/fit-schema.ts'
 import { type Encoding, loadEncodings } from './files/load-encodings.ts'
 import type { PayloadReader } from './payload-reader.ts'
+import { RowPlacer, type TargetRecord } from './row-placer.ts'
 import { SchemaMapper } from './schema-mapper.ts'
 import { BadRecordError, LoadNeeded, PARTS, type SourceRecord } from './source-record.ts'
 import type { TopicFacts } from './target-topic.ts'
@@ -44,6 +45,9 @@ export interface ConverterOptions {
   readonly isDryRun: boolean
   /** Completes the rows of a file without partitions as the target's own producers would. An export stays as it is. */
   readonly fitter: TopicFitter | null
+  /** Of the target, in which a tombstone's key is searched. */
+  readonly client: KafkaClient
+  readonly signal: AbortSignal
 }
 
 interface Content {
@@ -60,6 +64,7 @@ export class RecordConverter {
   readonly #options: ConverterOptions
   readonly #targetSchemas: SchemaDecoders | null
   readonly #mapper: SchemaMapper | null
+  readonly #placer: RowPlacer | null
   readonly #readsSchemas: boolean
   readonly #encodings = new Map<PayloadPart, readonly Encoding[]>()
   readonly #limits
@@ -84,6 +89,9 @@ export class RecordConverter {
             isDryRun,
           })
         : null
+    const { fitter, client, signal } = options
+    this.#placer =
+      fitter && new RowPlacer(fitter, { client, signal, topic: target.topic, schemas: this.#targetSchemas })
     const warnsOfSchemas = isDryRun && target.schemas === 'map' && registry === null
     this.#readsSchemas =
       target.schemas === 'json' || (source !== null && (this.#mapper !== null || warnsOfSchemas))
@@ -160,8 +168,13 @@ export class RecordConverter {
       )
   }
 
+  /** Completes the results of `convert`, in the order in which they are written. */
+  async place(records: readonly TargetRecord[]): Promise<void> {
+    await this.#placer?.place(records)
+  }
+
   /** @throws BadRecordError; LoadNeeded. */
-  readonly convert = (record: SourceRecord): BatchRecord => {
+  readonly convert = (record: SourceRecord): TargetRecord => {
     const headers = record.headerCount === 0 ? NO_HEADERS : record.headers()
     const content: Content = { key: record.key(), value: record.value(), headers }
     if (this.#readsSchemas || record.details !== null)
@@ -173,11 +186,24 @@ export class RecordConverter {
     const partition = this.#choosePartition(record, content)
     this.#checkSize(content)
     this.#noteForeignId(record, value)
+    const keyInput = value === null ? this.#describeKey(record, key) : null
     if (target.timestamps === 'now' || record.details?.hasNoTimestamp === true)
-      return { key, value, headers: content.headers, partition }
+      return { key, value, headers: content.headers, partition, ...keyInput }
     this.#checkTimestamp(Number(record.timestampMs))
     this.#hasExpiredRecords ||= record.timestampMs >= 0 && record.timestampMs < this.#limits.retainedFromMs
-    return { key, value, headers: content.headers, partition, timestampMs: record.timestampMs }
+    return { key, value, headers: content.headers, partition, timestampMs: record.timestampMs, ...keyInput }
+  }
+
+  /** A key that Loupe has encoded can get the bytes of a stored one. Any other keeps its own. */
+  #describeKey(
+    { details, partition }: SourceRecord,
+    key: Buffer | null,
+  ): Pick<TargetRecord, 'keyInput'> | null {
+    const { schemas, textParts } = this.#options.target
+    if (key === null || details?.isText?.key !== true || schemas !== 'map' || textParts?.includes('key'))
+      return null
+    const schema = readSchemaFrame(key)?.key
+    return { keyInput: { type: 'text', format: partition === null ? 'auto' : 'text', schema } }
   }
 
   /** An id that Loupe cannot map can name another schema in the target. A large Int64 only begins like an id. */
@@ -279,14 +305,14 @@ export class RecordConverter {
     return schemas === null ? Promise.resolve([]) : loadEncodings(part, { ...this.#options, schemas })
   }
 
-  #choosePartition({ partition, details }: SourceRecord, { key, value }: Content): number | null {
+  #choosePartition({ partition, details }: SourceRecord, { key }: Content): number | null {
     const { partitioning, topic, target, fitter } = this.#options
     const { partitionCount } = topic
     const samePartition = details?.targetPartition ?? partition
     const chosen = target.partitioner ?? 'murmur2'
     if (partitioning === 'key' || samePartition === null) {
-      if (key !== null)
-        return fitter?.place({ key, value, partition: null }) ?? PARTITIONERS[chosen](key, partitionCount)
+      // `place` chooses for the rows of a file.
+      if (key !== null) return fitter === null ? PARTITIONERS[chosen](key, partitionCount) : null
       return samePartition === null ? null : samePartition % partitionCount // keeps the order of records without a key
     }
     if (samePartition < partitionCount) return samePartition

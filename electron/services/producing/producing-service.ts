@@ -10,6 +10,7 @@ import type { Compression, PartEncoding, ProduceInput } from '#contract/producin
 import type { ConnectionId } from '#contract/values'
 import { type LoggedChange, runLoggedChange } from '../shared/changes/logged-change.ts'
 import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
+import { KeyFollower } from '../shared/payloads/key-follower.ts'
 import { openEncoding } from '../shared/payloads/open-encoding.ts'
 import { createPayloadEncoder, encodeText, openTypes } from '../shared/payloads/payload-encoder.ts'
 import { planWrite } from '../shared/payloads/plan-write.ts'
@@ -22,7 +23,6 @@ import {
 import { StoredKeys } from '../shared/payloads/stored-keys.ts'
 import { listGuesses, TopicFitter } from '../shared/payloads/topic-fitter.ts'
 import { readTopicMetadata, readTopicSample } from '../shared/payloads/topic-sample.ts'
-import { KeyFollower } from './key-follower.ts'
 import { DELIVERY_TIMEOUT_MS, produceRecord, toUnsentError } from './produce.ts'
 import { ProduceRunManager, type StartJob } from './produce-run-manager.ts'
 import { readDescriptorSet } from './read-descriptor-set.ts'
@@ -108,14 +108,8 @@ export class ProducingService implements ProduceService {
       }
       return runLoggedChange(this.#access, change, async () => {
         const fitter = await this.#openFitter(input, signal)
-        const parts = {
-          ...fitter.encodeParts(input, encode),
-          partition: input.partition,
-          keyInput: input.key,
-        }
-        const [record] = await this.#openFollower(input, fitter, signal).place([parts])
-        assert(record !== undefined, 'each record is placed')
-        const { key, value, headers, partition } = record
+        const parts = fitter.encodeParts(input, encode)
+        const { key, value, headers, partition } = await this.#place(parts, { input, fitter, signal })
         const producedRecord = await produceRecord({
           client: this.#access.client(input.connectionId),
           producer: () => this.#getOrCreateProducer(input.connectionId, input.compression),
@@ -136,17 +130,18 @@ export class ProducingService implements ProduceService {
       this.#openFollower(input, fitter, signal),
     )
     const { caveats } = fitter
+    const firstPartition = encodedRecords[0]?.partition ?? null
     const { partitionCount } = fitter.plan.placement
     if (encodedRecords.every(({ partition }) => (partition ?? 0) < partitionCount))
-      return { problem, caveats }
+      return { problem, caveats, firstPartition }
     // The plan can come from cached metadata.
     const { partitions } = await withAppErrors(`Reading the partitions of ${topic}`, () =>
       readTopicMetadata({ client: this.#access.client(connectionId), topic, signal, isFresh: true }),
     )
     const index = encodedRecords.findIndex(({ partition }) => (partition ?? 0) >= partitions.length)
-    if (index < 0) return { problem, caveats }
+    if (index < 0) return { problem, caveats, firstPartition }
     const message = `Topic ${topic} has no partition ${encodedRecords[index]?.partition}; the last partition is ${partitions.length - 1}.`
-    return { problem: { index, message }, caveats }
+    return { problem: { index, message }, caveats, firstPartition }
   }
 
   readonly sendBatch: ProduceService['sendBatch'] = (input) =>
@@ -165,10 +160,16 @@ export class ProducingService implements ProduceService {
       )
       const { clusterId } = await this.#access.client(connectionId).metadata({ topics: [], signal })
       const fitter = await this.#openFitter(input, signal)
-      const { key, partition } = fitter.encode(input, encode)
+      const parts = fitter.encodeParts(input, encode)
+      const { key, partition } = await this.#place(parts, { input, fitter, signal })
+      const storedKey =
+        key !== null &&
+        key !== parts.key &&
+        ({ key: { type: 'base64', base64: key.toString('base64') } } as const)
       // The proxy places a key as Java does.
       const isJavas = key !== null && partition === partitionForKey(key, fitter.plan.placement.partitionCount)
-      return writeCurl({ ...input, ...fitter.complete(input), ...(!isJavas && { partition }) }, encode, {
+      const record = { ...input, ...fitter.complete(input), ...storedKey, ...(!isJavas && { partition }) }
+      return writeCurl(record, encode, {
         address: this.#access.address(connectionId),
         clusterId: clusterId ?? '',
         localUrl: this.#restProxyOf(connectionId),
@@ -220,6 +221,23 @@ export class ProducingService implements ProduceService {
     return new TopicFitter(planWrite(sample))
   }
 
+  async #place(
+    parts: ReturnType<TopicFitter['encodeParts']>,
+    {
+      input,
+      fitter,
+      signal,
+    }: {
+      readonly input: WriteAddress & Pick<ProduceInput, 'key' | 'partition'>
+      readonly fitter: TopicFitter
+      readonly signal: AbortSignal
+    },
+  ) {
+    const record = { ...parts, partition: input.partition }
+    await this.#openFollower(input, fitter, signal).place([record], input.key)
+    return record
+  }
+
   #openFollower(
     { connectionId, topic }: WriteAddress,
     fitter: TopicFitter,
@@ -228,10 +246,7 @@ export class ProducingService implements ProduceService {
     const client = this.#access.client(connectionId)
     const keys = new StoredKeys({ client, topic, schemas: this.#schemaDecodersFor(connectionId) })
     return new KeyFollower(fitter, {
-      find: (wanted, options) =>
-        this.#readBeforeSend(topic, () =>
-          keys.find(wanted, { ...options, signal, isWanted: ({ valueDigest }) => valueDigest !== null }),
-        ),
+      find: (wanted, options) => this.#readBeforeSend(topic, () => keys.find(wanted, { ...options, signal })),
       add: (record) => keys.add(record),
     })
   }

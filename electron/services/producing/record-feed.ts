@@ -21,12 +21,12 @@ import {
 } from '../shared/changes/logged-change.ts'
 import { findDoubt } from '../shared/changes/outcome.ts'
 import type { RecordActivity } from '../shared/cluster/cluster-access.ts'
+import type { KeyFollower } from '../shared/payloads/key-follower.ts'
 import { findLines } from '../shared/payloads/line-bytes.ts'
 import { createPayloadEncoder } from '../shared/payloads/payload-encoder.ts'
 import { isUtf8 } from '../shared/payloads/payload-format.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import type { TopicFitter } from '../shared/payloads/topic-fitter.ts'
-import type { KeyFollower } from './key-follower.ts'
 
 /** Large batches save requests. This is half of the default `max.message.bytes`; the producer splits a refused batch. */
 export const BATCH_BYTES = 512 * KIB

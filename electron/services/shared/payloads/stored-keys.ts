@@ -190,6 +190,7 @@ export class StoredKeys {
       timeoutMs: Math.ceil(this.#leftMs),
       fetchBytes: FETCH_BYTES,
       isFresh: isFirst,
+      skipsAborted: true,
       limit: (allRanges) => {
         const ranges = allRanges.flatMap((range) => {
           const front = this.#fronts.get(range.partition)

@@ -76,6 +76,8 @@ export async function readTopicSample(
 interface NewestRead {
   readonly signal: AbortSignal
   readonly timeoutMs: number
+  /** Leaves out the records of aborted transactions. Those of open ones still count. */
+  readonly skipsAborted?: boolean
   readonly fetchBytes: number
   /** True to bypass the metadata cache, which can lack partitions that were just added. */
   readonly isFresh?: boolean
@@ -107,6 +109,7 @@ export async function readNewest(client: KafkaClient, topic: string, read: Newes
       ...options,
       runtime: systemRuntime,
       outOfRange: 'continue',
+      markAbortedRecords: read.skipsAborted === true,
       maxWaitMs: 0,
       maxFailureMs: timeoutMs,
       sizeFetch: () => read.fetchBytes,
@@ -117,8 +120,8 @@ export async function readNewest(client: KafkaClient, topic: string, read: Newes
     })
     for await (const readers of polls)
       for (const reader of readers)
-        reader.read((record) => {
-          read.onRecord(record, reader.partition)
+        reader.read((record, _batch, isAborted) => {
+          if (!isAborted) read.onRecord(record, reader.partition)
           return true
         })
   } catch (error) {

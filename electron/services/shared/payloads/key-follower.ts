@@ -5,13 +5,13 @@
 import { readSchemaFrame } from '#broker/serde/schema-frame'
 import { advice, approximate } from '#contract/caveat'
 import { findEnvelope } from '#contract/logic/records/wrappers'
-import { KEPT_KEY } from '../shared/payloads/key-placer.ts'
-import type { KeyHistory, StoredKey, StoredKeys } from '../shared/payloads/stored-keys.ts'
-import type { TopicFitter } from '../shared/payloads/topic-fitter.ts'
-import { formatNames } from '../shared/runtime/sentence.ts'
+import { KEPT_KEY } from './key-placer.ts'
+import type { KeyHistory, StoredKey, StoredKeys } from './stored-keys.ts'
+import type { TopicFitter } from './topic-fitter.ts'
+import { formatNames } from '../runtime/sentence.ts'
 
 /** How the user has given a key. */
-interface KeyInput {
+export interface KeyInput {
   readonly type: string
   readonly format?: string | undefined
   readonly schema?: unknown
@@ -28,7 +28,7 @@ interface EncodedRecord {
 interface Keys extends Pick<StoredKeys, 'add'> {
   readonly find: (
     keys: readonly Buffer[],
-    options: { readonly isBrief: boolean },
+    options: { readonly isBrief: boolean; readonly isWanted: typeof hasValue },
   ) => Promise<(key: Buffer) => KeyHistory>
 }
 
@@ -44,9 +44,11 @@ export class KeyFollower {
   readonly fitter: TopicFitter
   readonly #keys: Keys
   /** True once the topic has been read. From then on, the written records must be noted. */
-  #hasRead = false
+  #notesWrites: boolean
 
-  constructor(fitter: TopicFitter, keys: Keys) {
+  /** `isPipelined` is for a writer that does not wait for the broker, so that a search could miss its earlier records. */
+  constructor(fitter: TopicFitter, keys: Keys, { isPipelined = false } = {}) {
+    this.#notesWrites = isPipelined
     this.fitter = fitter
     this.#keys = keys
   }
@@ -58,14 +60,14 @@ export class KeyFollower {
     )
     // A value with a new key must not wait for a search of the whole topic.
     const isBrief = wanted.length > 0 && records.every(({ value }) => value !== null)
-    const lookUp = wanted.length === 0 ? null : await this.#keys.find(wanted, { isBrief })
-    this.#hasRead ||= lookUp !== null
+    const lookUp = wanted.length === 0 ? null : await this.#keys.find(wanted, { isBrief, isWanted: hasValue })
+    this.#notesWrites ||= lookUp !== null
     for (const record of records) {
       const { key, value } = record
       if (lookUp !== null && key !== null && this.#follows(key, value))
         this.#follow(record, { key, history: lookUp(key), input: record.keyInput ?? sharedInput })
       else record.partition = this.fitter.place(record)
-      if (this.#hasRead && record.key !== null && record.partition !== null)
+      if (this.#notesWrites && record.key !== null && record.partition !== null)
         this.#keys.add({ key: record.key, partition: record.partition, isTombstone: value === null })
     }
     return records
@@ -85,7 +87,7 @@ export class KeyFollower {
     }: { readonly key: Buffer; readonly history: KeyHistory; readonly input: KeyInput | undefined },
   ): void {
     const { fitter } = this
-    const values = history.places.filter(({ valueDigest }) => valueDigest !== null)
+    const values = history.places.filter(hasValue)
     const isChosen = fitter.plan.placement.reason === 'chosen'
     const bytesOf = (place: StoredKey) => Buffer.from(place.key, 'latin1')
     const isPossible = (place: StoredKey) =>
@@ -139,6 +141,10 @@ export class KeyFollower {
       report(advice('The topic has no value for the key, so the tombstone deletes nothing.'))
     else if (target === undefined && !plan.isBlind) report(UNCHECKED)
   }
+}
+
+function hasValue({ valueDigest }: StoredKey): boolean {
+  return valueDigest !== null
 }
 
 function mayChangeBytes(input: KeyInput | undefined): boolean {
