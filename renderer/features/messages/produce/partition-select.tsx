@@ -6,6 +6,7 @@ import { connectionKey } from '../../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
 import type { ProduceDraft } from './draft.ts'
+import type { TombstoneCheck } from './use-tombstone-check.ts'
 
 /** The dropdown shows a search field if the topic has more partitions than this. */
 const MAX_PARTITIONS_WITHOUT_SEARCH = 12
@@ -30,6 +31,8 @@ export interface PartitionSelectProps {
   /** The key that will be sent. */
   readonly keyInput: PayloadInput
   readonly plan: WritePlan | undefined
+  /** A tombstone goes where its key is stored, which the hash does not tell. */
+  readonly tombstone?: TombstoneCheck | null
   readonly value: PartitionChoice
   readonly onChange: (choice: PartitionChoice) => void
 }
@@ -78,6 +81,7 @@ function usePartitionForKey({
   partitionCount,
   keyInput,
   plan,
+  tombstone,
   value,
 }: PartitionSelectProps): number | null | undefined {
   const client = useClient()
@@ -88,6 +92,7 @@ function usePartitionForKey({
     queryFn: ({ signal }) =>
       client.producing.partitionsOf({ connectionId, topic, keys: [keyInput], plan }, { signal }),
     enabled:
+      !tombstone &&
       plan !== undefined &&
       value.partition === null &&
       keyInput.type !== 'null' &&
@@ -97,5 +102,5 @@ function usePartitionForKey({
     gcTime: 10_000,
     retry: false,
   })
-  return data?.[0]
+  return tombstone ? tombstone.partition : data?.[0]
 }

@@ -52,6 +52,11 @@ async function renderProducePanel(
       }),
       partitionsOf: async ({ keys }) =>
         keys.map((keyInput) => (keyInput.type === 'text' ? keyInput.text.length % 6 : null)),
+      checkBatch: async () => ({
+        problem: null,
+        firstPartition: 1,
+        caveats: [advice(sendRequests.length === 0 ? 'Stored twice.' : 'Deletes nothing.')],
+      }),
       send: async (input) => {
         sendRequests.push(input)
         if (options.sendError !== undefined) throw options.sendError
@@ -123,6 +128,22 @@ describe('the Produce panel', () => {
     await expect.element(problem).toBeVisible()
     await keyInput.fill('k')
     await expect.element(problem).not.toBeInTheDocument()
+  })
+
+  it('says before the send where a tombstone goes, and what it leaves', async () => {
+    const { screen, sendRequests } = await renderProducePanel('tombstone')
+    const keyInput = screen.getByRole('combobox', { name: 'Key', exact: true })
+    await keyInput.fill('c-0')
+    await screen.getByRole('radiogroup', { name: 'Value is' }).getByRole('radio', { name: 'Null' }).click()
+    await expect.element(screen.getByText('Stored twice.')).toBeVisible()
+    const partition = screen.getByRole('combobox', { name: 'Partition' })
+    await expect.element(partition).toHaveValue('By key hash → partition 1')
+    expect(sendRequests).toEqual([])
+    await screen.getByRole('button', { name: /^Send/ }).click()
+    await expect.element(partition).toHaveValue('By key hash')
+    await expect.element(screen.getByText('Stored twice.')).not.toBeInTheDocument()
+    await keyInput.fill('c-1')
+    await expect.element(screen.getByText('Deletes nothing.')).toBeVisible()
   })
 
   it('shows the partition for the key while the user types, and sends with Ctrl+Enter', async () => {

@@ -34,6 +34,7 @@ import { createSentRow } from './sent-row.ts'
 import { type SentEntry, useSentList } from './sent-store.ts'
 import { getTemplateSuggestions } from './template-suggestions.ts'
 import { type Sender, useSend } from './use-send.ts'
+import { identifyTombstone, useTombstoneCheck } from './use-tombstone-check.ts'
 import { ValueEditor } from './value-editor.tsx'
 import './produce.css'
 import { forOwnShell } from '../../../domain/values/shell-text.ts'
@@ -127,6 +128,7 @@ function SingleRecordPanel(props: ProducePanelProps & { readonly modeSwitch: Rea
               partitionCount={partitionCount}
               keyInput={prepared.record.key}
               plan={form.shownPlan.plan}
+              tombstone={form.tombstone}
               value={draft}
               onChange={(choice) => setDraft({ ...draft, ...choice })}
             />
@@ -208,6 +210,8 @@ function useRecordForm({ topic, partitionCount, onSent }: ProducePanelProps) {
     [deferredDraft, seed, keyState.encoding, valueState.encoding],
   )
   const prepared = useEncodedSizes(preparedText, valueState.encoding)
+  const [sentId, setSentId] = useState<string | null>(null)
+  const tombstone = useTombstoneCheck(prepared.record, { topic, plan: shownPlan.plan, sentId })
   const submit = async (allowsInvalidJson = false) => {
     if (readOnlyReason !== null || sender.isBusy) return
     const encodings = await Promise.all([keyState.load(), valueState.load()]).catch((error: unknown) => {
@@ -225,6 +229,7 @@ function useRecordForm({ topic, partitionCount, onSent }: ProducePanelProps) {
     shownPlan.renew()
     if (producedRecord === null) return
     markSent(draft)
+    setSentId(identifyTombstone(finalRecord.record))
     setSeed(createSeed())
     onSent(createSentRow(finalRecord.record, producedRecord))
   }
@@ -246,6 +251,7 @@ function useRecordForm({ topic, partitionCount, onSent }: ProducePanelProps) {
     },
     prepared,
     shownPlan,
+    tombstone,
     keyEncoding: keyState.encoding,
     valueEncoding: valueState.encoding,
     sender,
@@ -299,7 +305,9 @@ function Notices({
   const { draft, setDraft, sender, isBlockedByJson, submit, shownPlan } = form
   const planLine = { shownPlan, draft, hasKey: form.prepared.record.key.type !== 'null' }
   const saidMessages = listOpenGuesses(planLine).map(({ message }) => message)
-  const caveats = sender.producedRecord?.caveats?.filter(({ message }) => !saidMessages.includes(message))
+  const caveats = (form.tombstone?.caveats ?? sender.producedRecord?.caveats)?.filter(
+    ({ message }) => !saidMessages.includes(message),
+  )
   return (
     <>
       {readOnlyReason !== null && <Notice role="note">{readOnlyReason}</Notice>}
