@@ -167,10 +167,10 @@ describe.each(Object.entries(CLUSTERS))('on %s', (_name, startCluster) => {
   afterAll(() => resources.disposeAsync(), scaleTimeout(60_000))
 
   it('names the groups that are behind, and no other, from the first answer on', {
-    timeout: scaleTimeout(150_000),
+    timeout: scaleTimeout(200_000),
   }, async () => {
     const startMs = Date.now()
-    for (const seconds of IS_FULL_RUN ? [0, 1, 10, 70] : [0, 1]) {
+    for (const seconds of IS_FULL_RUN ? [0, 1, 10, 125] : [0, 1]) {
       // A page asks again and again, which keeps the samples coming.
       while (Date.now() < startMs + seconds * 1_000)
         await sleep(500).then(() => client.history.groups({ connectionId }))
@@ -180,8 +180,8 @@ describe.each(Object.entries(CLUSTERS))('on %s', (_name, startCluster) => {
         items.filter(({ id }) => id.startsWith('group-')).map(({ title, reason }) => [title, reason]),
       )
       expect(reasons).toEqual({
-        // Only a watch longer than a session's timeout tells a consumer that hangs from one that was killed.
-        [seconds < 70
+        // Only a watch longer than a commit interval and a session tells a consumer that hangs from one that was killed.
+        [seconds < 125
           ? `behind is ${listWaiting('behind').length} records behind`
           : (Object.keys(reasons).find((title) => title.startsWith('behind is stuck at offset')) ?? 'stuck')]:
           expect.stringMatching(/^About \d+ h delay/),

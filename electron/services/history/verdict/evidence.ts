@@ -21,6 +21,8 @@ const MIN_SESSION_MS = 40_000
 const MIN_IDLE_WAIT_MS = 50_000
 /** A member that still works on a backlog this long after it has joined is slow, and has not crashed at its start. */
 const MAX_CRASH_MS = 30_000
+/** A backlog that it had longer than this before it left explains nothing. */
+const MAX_TOIL_AGE_MS = 120_000
 
 interface Proof {
   /** A record that has waited since this time is stuck. */
@@ -110,7 +112,10 @@ function isLeftOutByIdleConsumer({ group, consumer, key, watch, ownedSinceMs }: 
   const { advance } = group.partitions.get(key) ?? {}
   const isOwnLag = consumer.laggedCount === 1 && advance?.timeMs === consumer.laggedAtMs && !advance.isFresh
   const isIdle = (isOwnLag || consumer.laggedAtMs < ownedSinceMs) && consumer.hiddenAtMs <= sinceMs
-  return isIdle && sinceMs >= ownedSinceMs ? toProof(sinceMs, group.timeMs) : null
+  // The first commit after a pause can come before the consumer has reached all partitions.
+  const isRegular =
+    group.shortestInterval === null ? consumer.intervalMs !== null : consumer.regularMs !== null
+  return isIdle && isRegular && sinceMs >= ownedSinceMs ? toProof(sinceMs, group.timeMs) : null
 }
 
 /** A deployment replaces the old members once. In a crash loop, a member that has come since goes too. */
@@ -119,7 +124,7 @@ function outlivesConsumers({ group, watch }: Case): Proof | null {
     ({ leftAtMs, joinedAtMs, toiledAtMs }) =>
       leftAtMs >= watch.sinceMs &&
       leftAtMs > group.resetAtMs &&
-      toiledAtMs <= Math.max(watch.sinceMs, joinedAtMs + MAX_CRASH_MS),
+      toiledAtMs <= Math.max(joinedAtMs + MAX_CRASH_MS, leftAtMs - MAX_TOIL_AGE_MS),
   )
   const successor = departures.find(({ joinedAtMs }) => joinedAtMs > watch.sinceMs)
   if (successor === undefined) return null

@@ -26,7 +26,9 @@ export function findReadRate(
   const { consumedPerSecond = null, countedSeconds = 0 } = average ?? {}
   const intervalMs = shortestInterval?.lengthMs ?? Infinity
   const neededMs =
-    consumedPerSecond === 0 ? 0 : MIN_AVERAGED_INTERVALS * Math.min(intervalMs, DEFAULT_INTERVAL_MS)
+    consumedPerSecond === 0 && !isSimpleGroup
+      ? 0
+      : MIN_AVERAGED_INTERVALS * Math.min(intervalMs, DEFAULT_INTERVAL_MS)
   if (consumedPerSecond === null || countedSeconds * 1_000 < Math.max(MIN_AVERAGED_MS, neededMs)) return null
   if (isShareGroup || intervalMs <= MAX_AVERAGED_INTERVAL_MS) return consumedPerSecond
   const isRecent = (atMs: number) => timeMs - atMs < findValidityMs(progress, members.length > 0)
