@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
 import { listSeeds } from '#broker/testing/case-counts'
 import { encodeBatch } from '../../services/producing/record-feed.ts'
+import { KeyFollower } from '../../services/shared/payloads/key-follower.ts'
 import { planWrite } from '../../services/shared/payloads/plan-write.ts'
 import { TopicFitter } from '../../services/shared/payloads/topic-fitter.ts'
 import { readLineBatches } from './line-batches.ts'
@@ -9,6 +10,10 @@ import { readLineBatches } from './line-batches.ts'
 const fitter = new TopicFitter(
   planWrite({ topic: 'lines', partitionCount: 1, records: [], hasFailed: false }),
 )
+const follower = new KeyFollower(fitter, {
+  add: () => {},
+  find: async () => () => ({ places: [], isCertain: true }),
+})
 const LINES = ['', 'a→', 'é→😀→', '\ufeffb→b', '→c\rd', `long→${'x'.repeat(50)}`]
 const FAULTS = [
   { line: Buffer.from('z→z'), reason: null },
@@ -54,7 +59,7 @@ it.each(listSeeds(60))('gives the same records wherever the chunks end (seed %i)
         partition: null,
         hasTombstones: true,
       }
-      const { encodedRecords } = await encodeBatch({ records } as never, null, fitter)
+      const { encodedRecords } = await encodeBatch({ records } as never, null, follower)
       expect(lineNumbers.slice(0, -1).filter((number) => lines[number - 1]?.startsWith('long'))).toEqual([])
       for (const [index, { key, value }] of encodedRecords.entries())
         found.push([lineNumbers[index], key && String(key), value && String(value)])

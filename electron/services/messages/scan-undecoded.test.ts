@@ -34,6 +34,8 @@ async function runScan(overrides: Partial<ScanInput>) {
   const client = createFakeClient([{ timestamps: VALUES.map(() => 0), corrupt: () => batch }])
   const schemas = {
     find: (id: number) => (id === 1 ? { schema, codec } : UNAVAILABLE),
+    findSubjects: () => ({ names: [] }),
+    findLatestId: async () => null,
   } as unknown as NonNullable<ScanOptions['schemas']>
   const input = { ...DEFAULT_SCAN_INPUT, ...overrides }
   const events: ScanEvent[] = []
