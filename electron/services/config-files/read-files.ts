@@ -14,8 +14,8 @@ import {
   type ConnectorState,
   createEmptyState,
   type ReferencedVersion,
-  toVersionName,
   toSecretPlaceholder,
+  toVersionName,
 } from './cluster-state.ts'
 import { KafkaMirrorMaker2, listMirrorConnectors } from './mirror-resource.ts'
 import { type FieldPath, type Resource, readDocuments } from './read-documents.ts'

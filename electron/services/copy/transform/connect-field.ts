@@ -1,5 +1,5 @@
 /** Finds the schema of a value in an envelope of Connect's JsonConverter, and says which values the schema allows. */
-import { readDecimalParameters, DECIMAL_NAME } from '#broker/serde/model/connect-types'
+import { DECIMAL_NAME, readDecimalParameters } from '#broker/serde/model/connect-types'
 import { isJson } from '#broker/serde/text-decoder'
 import type { ValueView } from '#contract/logic/records/value-view'
 

@@ -5,10 +5,10 @@
 import { readSchemaFrame } from '#broker/serde/schema-frame'
 import { advice, approximate } from '#contract/caveat'
 import { findEnvelope } from '#contract/logic/records/wrappers'
+import { formatNames } from '../runtime/sentence.ts'
 import { KEPT_KEY } from './key-placer.ts'
 import type { KeyHistory, StoredKey, StoredKeys } from './stored-keys.ts'
 import type { TopicFitter } from './topic-fitter.ts'
-import { formatNames } from '../runtime/sentence.ts'
 
 /** How the user has given a key. */
 export interface KeyInput {
