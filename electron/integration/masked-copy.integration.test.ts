@@ -233,7 +233,9 @@ it('calls a changed value replaced only if a rule names its place', async () => 
       target: { type: 'file', path: '', format: 'ndjson' },
     })
     const warnings = listMessages((await app.services.copy.plan(spec, CALL_CONTEXT)).caveats)
-    return warnings.flatMap((warning) => /^(?:No rule|These).*: (.*) in \w+\.$/.exec(warning)?.[1] ?? [])
+    return warnings.flatMap(
+      (warning) => /^(?:No rule|These fields are).*: (.*) in \w+\.$/.exec(warning)?.[1] ?? [],
+    )
   }
   for (const topic of ['described', 'deep', 'lines']) await app.createTopic(topic)
 
