@@ -3,6 +3,7 @@
  * metadata image and the request.
  */
 
+import { CLEAN_WITHOUT_EPOCH } from '../base/previous-broker-epoch.ts'
 import type { BrokerImage } from '../metadata/brokers.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import type {
@@ -19,6 +20,7 @@ import {
   recordsForAvailableBroker,
   recordsForLostBroker,
   recordsForLostDirectories,
+  recordsForUncleanBroker,
 } from './elections.ts'
 
 /** Values of `fenced` and `inControlledShutdown` in BrokerRegistrationChangeRecord. */
@@ -27,9 +29,9 @@ const SET_TO_FALSE = -1
 const UNCHANGED = 0
 
 /**
- * Registers a new incarnation of a broker. The broker remains fenced until it has replayed its own
- * registration. @throws KafkaError INCONSISTENT_CLUSTER_ID or DUPLICATE_BROKER_REGISTRATION if the registration is
- * refused.
+ * Registers a new incarnation of a broker. The broker remains fenced until it has replayed its own registration. It
+ * stays an eligible leader replica only if its last registered incarnation has stopped cleanly (KIP-966).
+ * @throws KafkaError INCONSISTENT_CLUSTER_ID or DUPLICATE_BROKER_REGISTRATION if the registration is refused.
  */
 export function registerBroker(
   image: ClusterImage,
@@ -60,8 +62,12 @@ export function registerBroker(
       `Another broker is running with id ${request.brokerId}`,
     )
   }
-  const partitionChangeRecords =
-    previousRegistration === undefined ? [] : recordsForLostBroker(image, request.brokerId, context.policy)
+  const hasStoppedCleanly =
+    previousRegistration !== undefined &&
+    [previousRegistration.brokerEpoch, CLEAN_WITHOUT_EPOCH].includes(request.previousBrokerEpoch)
+  const partitionChangeRecords = hasStoppedCleanly
+    ? recordsForLostBroker(image, request.brokerId, context.policy)
+    : recordsForUncleanBroker(image, request.brokerId, context.policy)
   const brokerEpoch = image.lastOffset + 1 + partitionChangeRecords.length
   return {
     records: [...partitionChangeRecords, registrationRecord(request, brokerEpoch)],
@@ -146,8 +152,8 @@ export function handleBrokerHeartbeat(
 }
 
 /**
- * Elects new leaders for the broker's partitions, removes the broker from every ISR, and then removes its registration.
- * @throws KafkaError BROKER_ID_NOT_REGISTERED.
+ * Elects new leaders for the broker's partitions, removes the broker from the in-sync and the eligible replicas, and
+ * then removes its registration. @throws KafkaError BROKER_ID_NOT_REGISTERED.
  */
 export function unregisterBroker(
   image: ClusterImage,
@@ -161,7 +167,7 @@ export function unregisterBroker(
   const { brokerEpoch } = broker
   return {
     records: [
-      ...recordsForLostBroker(image, brokerId, policy),
+      ...recordsForUncleanBroker(image, brokerId, policy),
       { type: 'UnregisterBrokerRecord', brokerId, brokerEpoch },
     ],
     response: null,

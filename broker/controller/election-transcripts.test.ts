@@ -19,6 +19,7 @@ import {
   recordsForAvailableBroker,
   recordsForLostBroker,
   recordsForPreferredLeaders,
+  recordsForUncleanBroker,
 } from './elections.ts'
 import { alterPartitions } from './isr-commands.ts'
 import { partitionChangeRecords } from './partition-change.ts'
@@ -61,6 +62,12 @@ class ElectionTranscript {
       case 'lost': {
         const brokerId = event.number('lost')
         const records = recordsForLostBroker(this.#image, brokerId, this.#policy)
+        this.#upsertBroker(brokerId, { isFenced: true })
+        return this.#apply(records)
+      }
+      case 'crashed': {
+        const brokerId = event.number('crashed')
+        const records = recordsForUncleanBroker(this.#image, brokerId, this.#policy)
         this.#upsertBroker(brokerId, { isFenced: true })
         return this.#apply(records)
       }

@@ -64,6 +64,18 @@ export function recordsForLostBroker(
 }
 
 /**
+ * Like `recordsForLostBroker`, for a broker that may have lost records: it also leaves the eligible leader replicas
+ * (KIP-966).
+ */
+export function recordsForUncleanBroker(
+  image: ClusterImage,
+  brokerId: number,
+  policy: ElectionPolicy,
+): MetadataRecord[] {
+  return recordsForLostReplicas(image, { brokerId, isLost: () => true, isUnclean: true }, policy)
+}
+
+/**
  * Returns records that remove `brokerId` from the ISR of each partition in its failed directories, and elect new
  * leaders.
  */
@@ -78,22 +90,28 @@ export function recordsForLostDirectories(
 
 function recordsForLostReplicas(
   image: ClusterImage,
-  failure: { readonly brokerId: number; readonly isLost: (partition: PartitionImage) => boolean },
+  failure: {
+    readonly brokerId: number
+    readonly isLost: (partition: PartitionImage) => boolean
+    readonly isUnclean?: boolean
+  },
   policy: ElectionPolicy,
 ): MetadataRecord[] {
   const { brokerId } = failure
+  const uncleanReplica = failure.isUnclean ? brokerId : undefined
   const isEligible = createLeaderEligibilityCheck(image)
   const canLead = (candidateId: number, directoryId: Uuid) =>
     candidateId !== brokerId && isEligible(candidateId, directoryId)
   return recordsForChangedPartitions(image, (topic, before) => {
     if (!failure.isLost(before)) return null
-    if (!before.inSyncReplicas.includes(brokerId) && before.leaderId !== brokerId) return null
+    const leavesElr = failure.isUnclean && before.eligibleLeaderReplicas.includes(brokerId)
+    if (!before.inSyncReplicas.includes(brokerId) && before.leaderId !== brokerId && !leavesElr) return null
     const settings = policy(topic.name)
     const remainingIsr = before.inSyncReplicas.filter((replica) => replica !== brokerId)
     // Without eligible leader replicas (KIP-966), the last in-sync replica stays in the ISR.
     const keepsLastIsrMember = remainingIsr.length === 0 && !settings.isElrEnabled
     const requestedFields = { inSyncReplicas: keepsLastIsrMember ? before.inSyncReplicas : remainingIsr }
-    return { topic, before, requestedFields, canLead, election: 'online', settings }
+    return { topic, before, requestedFields, uncleanReplica, canLead, election: 'online', settings }
   })
 }
 

@@ -36,6 +36,8 @@ export interface PartitionChange {
     /** The log directory of each replica. */
     readonly directories?: readonly Uuid[]
   }
+  /** A replica that may have lost records, and therefore is no eligible leader replica. */
+  readonly uncleanReplica?: number | undefined
   readonly election: ElectionType
   /** Returns true if the broker is active and the directory is online. */
   readonly canLead: (brokerId: number, directoryId: Uuid) => boolean
@@ -110,7 +112,8 @@ function completeReassignment(after: ChangedPartition): void {
  * acks=all is acknowledged. A replica whose removal leaves the ISR below this minimum therefore still has all
  * acknowledged records, and remains eligible as leader.
  */
-function updateEligibleReplicas(after: ChangedPartition, { before, settings }: PartitionChange): void {
+function updateEligibleReplicas(after: ChangedPartition, change: PartitionChange): void {
+  const { before, settings, uncleanReplica } = change
   const effectiveMinIsr = Math.min(settings.minInSyncReplicas, after.replicas.length)
   if (after.inSyncReplicas.length >= effectiveMinIsr || !settings.isElrEnabled) {
     after.eligibleLeaderReplicas = []
@@ -122,10 +125,11 @@ function updateEligibleReplicas(after: ChangedPartition, { before, settings }: P
   const eligibleReplicas = new Set(
     [...before.eligibleLeaderReplicas, ...before.inSyncReplicas].filter(isReplicaOutsideIsr),
   )
-  after.eligibleLeaderReplicas = [...eligibleReplicas]
-  if (after.inSyncReplicas.length === 0 && before.leaderId !== NO_LEADER) {
-    after.lastKnownLeaders = [before.leaderId]
-  }
+  after.eligibleLeaderReplicas = [...eligibleReplicas].filter((replica) => replica !== uncleanReplica)
+  if (after.inSyncReplicas.length > 0) return
+  if (before.leaderId !== NO_LEADER) after.lastKnownLeaders = [before.leaderId]
+  // A partition that lost its leader before the feature was enabled has that leader in its ISR.
+  else if (before.inSyncReplicas.length > 0) after.lastKnownLeaders = before.inSyncReplicas.slice(0, 1)
 }
 
 function electLeader(after: ChangedPartition, change: PartitionChange): void {
@@ -147,28 +151,22 @@ function electLeader(after: ChangedPartition, change: PartitionChange): void {
 }
 
 /**
- * Selects a leader that might lack acknowledged records. If unclean elections are allowed, selects any live replica.
- * Otherwise, selects the last known leader, but only if both the ISR and the list of eligible leader replicas are
- * empty.
+ * Selects a leader that might lack acknowledged records: the last known leader, but only if there is no in-sync and no
+ * eligible replica to wait for. Otherwise, selects any live replica if unclean elections are allowed.
  */
 function selectUncleanLeader(after: ChangedPartition, change: PartitionChange): number | undefined {
   const { election, settings } = change
-  const canLead = createReplicaEligibilityCheck(change)
-  const isUncleanElectionAllowed = settings.isUncleanLeaderElectionEnabled || election === 'unclean'
-  if (isUncleanElectionAllowed) {
-    const liveReplica = after.replicas.find(canLead)
-    if (liveReplica !== undefined) {
-      after.inSyncReplicas = [liveReplica]
-      after.eligibleLeaderReplicas = []
-      after.lastKnownLeaders = []
-    }
-    return liveReplica
-  }
+  const liveReplicas = after.replicas.filter(createReplicaEligibilityCheck(change))
   const hasNoCandidate = after.inSyncReplicas.length === 0 && after.eligibleLeaderReplicas.length === 0
-  const lastKnownLeader = after.lastKnownLeaders[0]
-  return hasNoCandidate && lastKnownLeader !== undefined && canLead(lastKnownLeader)
-    ? lastKnownLeader
-    : undefined
+  const lastKnownLeader = liveReplicas.find((replica) => replica === after.lastKnownLeaders[0])
+  if (hasNoCandidate && lastKnownLeader !== undefined) return lastKnownLeader
+  const [liveReplica] = liveReplicas
+  const isUncleanElectionAllowed = settings.isUncleanLeaderElectionEnabled || election === 'unclean'
+  if (!isUncleanElectionAllowed || liveReplica === undefined) return undefined
+  after.inSyncReplicas = [liveReplica]
+  after.eligibleLeaderReplicas = []
+  after.lastKnownLeaders = []
+  return liveReplica
 }
 
 /** Returns a function that checks whether a replica's broker is active and its log directory is online. */

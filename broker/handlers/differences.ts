@@ -331,10 +331,6 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     apiKey: null,
-    text: 'A killed broker is not removed from the eligible leader replicas (ELR, KIP-966), so it can become leader after it restarts. This is safe because the operating system still writes the acknowledged records to disk when a process is killed. After an unclean shutdown, Kafka removes the broker from the ELR.',
-  },
-  {
-    apiKey: null,
     text: 'The leader recovery state of a partition is always “recovered”.',
   },
   {

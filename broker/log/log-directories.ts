@@ -10,6 +10,7 @@
 import { assert } from '../base/assert.ts'
 import type { DiskError } from '../base/disk.ts'
 import { describeError, type Logger } from '../base/logger.ts'
+import { NO_BROKER_EPOCH } from '../base/previous-broker-epoch.ts'
 import type { Runtime } from '../base/runtime.ts'
 import { MIB } from '../base/units.ts'
 import { Timer } from '../metrics/histogram.ts'
@@ -120,6 +121,12 @@ export class LogDirectories {
     )
   }
 
+  /** The broker epoch of the last shutdown, if all directories are online and were closed cleanly in it (KIP-966). */
+  get previousBrokerEpoch(): number {
+    const [first, ...others] = this.#directories.map(({ manager }) => manager?.previousBrokerEpoch)
+    return first !== undefined && others.every((epoch) => epoch === first) ? first : NO_BROKER_EPOCH
+  }
+
   get cordonedIds(): Uuid[] {
     return this.online.flatMap(({ path, directoryId }) => (this.isCordoned(path) ? (directoryId ?? []) : []))
   }
@@ -140,9 +147,9 @@ export class LogDirectories {
     for (const { manager } of this.online) manager.start()
   }
 
-  /** Closes all directories. Never throws. */
-  async close(): Promise<void> {
-    for (const { manager } of this.online) await manager.close()
+  /** Closes all directories, and marks them as cleanly closed in `brokerEpoch`. Never throws. */
+  async close(brokerEpoch = NO_BROKER_EPOCH): Promise<void> {
+    for (const { manager } of this.online) await manager.close(brokerEpoch)
   }
 
   /**

@@ -4,6 +4,7 @@ import type { CancelTimer } from '../base/clock.ts'
 import { DiskError, type DiskSpace } from '../base/disk.ts'
 import type { LogConfig } from '../base/log-config.ts'
 import { describeError, type Logger } from '../base/logger.ts'
+import { NO_BROKER_EPOCH } from '../base/previous-broker-epoch.ts'
 import type { Runtime } from '../base/runtime.ts'
 import { readPartitionMetadata, readTextIfExists, writePartitionMetadata } from './checkpoint.ts'
 import { CheckpointFiles } from './checkpoint-files.ts'
@@ -60,6 +61,8 @@ export class LogManager {
   readonly directory: string
   /** Whether the last shutdown was clean. */
   readonly hadCleanShutdown: boolean
+  /** The broker epoch of that clean shutdown, or a value of `previous-broker-epoch.ts`. */
+  readonly previousBrokerEpoch: number
   readonly #runtime: LogRuntime & Pick<Runtime, 'random'>
   readonly #logger: Logger
   readonly #settings: LogManagerSettings
@@ -123,7 +126,9 @@ export class LogManager {
       randomBytes: (byteCount) => options.runtime.random.bytes(byteCount),
       onCleaned: (log) => this.#afterCleaning(log),
     })
-    this.hadCleanShutdown = takeCleanShutdownMark(disk, options.directory)
+    const markedEpoch = takeCleanShutdownMark(disk, options.directory)
+    this.hadCleanShutdown = markedEpoch !== null
+    this.previousBrokerEpoch = markedEpoch ?? NO_BROKER_EPOCH
     for (const { name, isDirectory } of this.hadCleanShutdown ? [] : entries)
       if (isDirectory && !name.endsWith(DELETE_SUFFIX) && parsePartitionDirectoryName(name) !== null)
         this.#unrecoveredNames.add(name)
@@ -360,7 +365,7 @@ export class LogManager {
    * Closes every log. If all logs were recovered and close cleanly, this method writes the clean shutdown file, and the
    * next startup skips recovery. Never throws: errors are logged, and the next startup recovers the logs.
    */
-  async close(): Promise<void> {
+  async close(brokerEpoch = NO_BROKER_EPOCH): Promise<void> {
     if (this.#isClosed) return
     this.#stopTimers()
     await this.futureLogs.close()
@@ -383,7 +388,7 @@ export class LogManager {
     isClean = this.#runAndLogErrors('high watermark checkpoint', writeHighWatermarks) && isClean
     if (isClean)
       this.#runAndLogErrors('clean shutdown marker', () =>
-        markCleanShutdown(this.#runtime.disk, this.directory),
+        markCleanShutdown(this.#runtime.disk, this.directory, brokerEpoch),
       )
     this.#isClosed = true
   }

@@ -37,6 +37,7 @@ function createFencedBroker(results: readonly HeartbeatResult[], defaultResult: 
       incarnationId: ZERO_UUID,
       endpoints: [{ name: 'PLAINTEXT', host: 'h', port: 1, securityProtocol: 0 }],
       rack: null,
+      previousBrokerEpoch: -1,
       onlineDirectories: () => [],
       failedDirectories: () => [],
       cordonedDirectories: () => [],

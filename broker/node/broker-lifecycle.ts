@@ -49,6 +49,8 @@ export interface BrokerIdentity {
   /** The addresses of the broker. The first one is for connections between brokers. */
   readonly endpoints: readonly EndpointImage[]
   readonly rack: string | null
+  /** The broker epoch of the last clean shutdown, or a value of `previous-broker-epoch.ts`. */
+  readonly previousBrokerEpoch: number
   /** Returns the ids of the online log directories. */
   readonly onlineDirectories: () => readonly Uuid[]
   /** Returns the ids of the log directories that have failed. */
@@ -228,6 +230,7 @@ export class BrokerLifecycle {
       })),
       rack,
       logDirs: onlineDirectories(),
+      previousBrokerEpoch: this.#identity.previousBrokerEpoch,
     })
     if (response.errorCode !== 0) throw new KafkaError(errorNameOf(response.errorCode))
     this.#brokerEpoch = response.brokerEpoch

@@ -59,6 +59,7 @@ import type { NodeOptions, RunningNode } from './node-options.ts'
 import { QuorumLeaderTracker } from './quorum-leader-tracker.ts'
 import { SchemaCache } from './schema-cache.ts'
 import { createShareGroupComponents, type ShareGroupComponents } from './share-groups.ts'
+import { isVoter, staticConfigsOf } from './static-configs.ts'
 
 /** Time limit for reading the metadata log at startup. */
 const CATCH_UP_TIMEOUT_MS = 30 * SECOND_MS
@@ -153,7 +154,7 @@ class BrokerNode implements RunningNode {
       logger: logger.child('log'),
       settings: this.#configs.broker.log,
     })
-    this.#resources.defer(() => this.#logs.close())
+    this.#resources.defer(() => this.#logs.close(this.#lifecycle?.brokerEpoch))
     this.#logs.cordon(this.#brokerSettings.cordonedLogDirs)
     this.#logs.start()
     this.#objectStore = new ConfiguredStore(baseRuntime, options, this.#configs)
@@ -216,6 +217,7 @@ class BrokerNode implements RunningNode {
         incarnationId: newUuid(this.#runtime.random),
         endpoints: this.#listeners.endpoints,
         rack: this.#options.rack,
+        previousBrokerEpoch: this.#logs.previousBrokerEpoch,
         onlineDirectories: () => this.#logs.onlineIds,
         failedDirectories: () => this.#logs.failedIds,
         cordonedDirectories: () => this.#logs.cordonedIds,
@@ -572,28 +574,4 @@ function bootstrapServersOf({ brokers }: ClusterImage): string[] {
 function telemetrySubscriptionsOf({ configs }: ClusterImage) {
   const { CLIENT_METRICS } = CONFIG_RESOURCE
   return configs.resourceNames(CLIENT_METRICS).map((name) => configs.get(CLIENT_METRICS, name))
-}
-
-/** Returns true if the node is also a voter of the quorum. */
-function isVoter({ controllers, nodeId }: NodeOptions): boolean {
-  return controllers.some((controller) => controller.nodeId === nodeId)
-}
-
-/**
- * Returns the static configs, as in `server.properties`. The node id, roles, voters and log directories come from
- * `options`.
- */
-function staticConfigsOf(options: NodeOptions): Map<string, string> {
-  const { nodeId, logDirectories, rack, controllers, configs } = options
-  const voters = controllers.map(({ nodeId: id, host, port }) => `${id}@${host}:${port}`).join(',')
-  return new Map([
-    ...configs,
-    ['node.id', String(nodeId)],
-    ['broker.id', String(nodeId)],
-    ['process.roles', isVoter(options) ? 'broker,controller' : 'broker'],
-    ['controller.quorum.voters', voters],
-    ['log.dir', logDirectories[0] ?? ''],
-    ['log.dirs', logDirectories.join(',')],
-    ...(rack === null ? [] : [['broker.rack', rack] as const]),
-  ])
 }
