@@ -30,5 +30,6 @@ export const KEPT_SEEDS: readonly number[] = [
   7700192, // for the checks: a power failure undoes a truncation on the last in-sync replica
   8801448, // compaction removes the first batch of a leader epoch before a later leader has copied it
   16500454, // a former leader refuses a position that the current leader still has
+  27011922, // an eligible replica has lost the decision of a transaction in a power failure
   27012954, // a slow sync of a deleted log writes an index into the folder of the re-created topic
 ]

@@ -7,8 +7,8 @@ export class Ledger {
   /** For each log, the highest offset in a DeleteRecords request. */
   readonly deletedBefore = new Map<CommittedLog, number>()
   /**
-   * True if a power failure has hit the last in-sync replica of unsynced records. Kafka then promises nothing to
-   * clients, but the replicas must still agree and recover.
+   * True if a power failure has taken records from a last known leader that was then elected. Kafka then promises
+   * nothing to clients, but the replicas must still agree and recover.
    */
   mayHaveLoss = false
   readonly #logs = new Map<string, CommittedLog>()

@@ -1,6 +1,7 @@
 /** The invariants of replication. They are checked after every event of a broker, and after every change of an ISR. */
 import { assert } from '../../../base/assert.ts'
 import type { ClusterImage } from '../../../metadata/cluster-image.ts'
+import { featureLevel } from '../../../metadata/features.ts'
 import type { PartitionImage, TopicImage } from '../../../metadata/topics.ts'
 import type { Partition } from '../../../replication/partition.ts'
 import { decodeMarker } from '../../../wire/control-record.ts'
@@ -43,6 +44,11 @@ export class ReplicaChecks {
   readonly #partitions = new Map<CommittedLog, PartitionImage>()
   /** The broker epoch, a metadata offset, in which a replica last caught up with a leader, by log name and broker id. */
   readonly #joinEpochs = new Map<string, number>()
+  /**
+   * The last known leaders that have left the eligible replicas, by the same key, until they prove to be complete or
+   * catch up. The controller elects them only if no eligible replica is left.
+   */
+  readonly #uncleanLeaders = new Set<string>()
 
   constructor(cluster: CheckedCluster) {
     this.#cluster = cluster
@@ -55,14 +61,29 @@ export class ReplicaChecks {
     const before = this.#partitions.get(committed) ?? after
     this.#partitions.set(committed, after)
     const { leaderId } = after
-    if (leaderId === before.leaderId) {
+    for (const id of after.lastKnownLeaders)
+      if (!after.eligibleLeaderReplicas.includes(id)) this.#uncleanLeaders.add(`${committed.name}/${id}`)
+    // The join that completes a reassignment can also take the leadership from a replica that is removed.
+    const isHandOver =
+      before.removingReplicas.includes(before.leaderId) && !after.replicas.includes(before.leaderId)
+    if (leaderId === before.leaderId || isHandOver) {
       const joinedIds = after.inSyncReplicas.filter((id) => !before.inSyncReplicas.includes(id))
-      for (const id of joinedIds)
+      for (const id of joinedIds) {
         this.#joinEpochs.set(`${committed.name}/${id}`, image.brokers.get(id)?.brokerEpoch ?? 0)
-    } else if (after.inSyncReplicas.includes(leaderId)) {
+        this.#uncleanLeaders.delete(`${committed.name}/${id}`)
+      }
+    }
+    if (leaderId !== before.leaderId && after.inSyncReplicas.includes(leaderId)) {
       assert(after.leaderEpoch > before.leaderEpoch, 'a leader epoch has one leader', { log: committed.name })
-      const isClean = [...before.inSyncReplicas, ...before.eligibleLeaderReplicas].includes(leaderId)
-      if (topic.name === SCRATCH && !isClean) this.#allowLoss(topic.name, committed)
+      const candidates = [...before.inSyncReplicas, ...before.eligibleLeaderReplicas]
+      const isClean = isHandOver || candidates.includes(leaderId)
+      const isLastKnown = before.lastKnownLeaders.includes(leaderId)
+      if (topic.name === SCRATCH && !isClean && !isLastKnown) this.#allowLoss(topic.name, committed)
+      assert(
+        isClean || topic.name === SCRATCH || (isLastKnown && after.eligibleLeaderReplicas.length === 0),
+        'only the last known leader is elected from outside, and only without eligible replicas',
+        { log: committed.name, leaderId, candidates },
+      )
     }
     this.#checkCandidates(topic.name, committed)
   }
@@ -124,8 +145,9 @@ export class ReplicaChecks {
     const { committed } = unchecked
     if (committed.mayHaveLoss || replica.leaderEpoch < committed.leaderEpoch) return
     const isComplete = containsAll(replica, unchecked)
-    if (!isComplete && this.#isDamaged(node, committed)) return this.#allowLoss(replica.topic, committed)
+    if (!isComplete && this.#mayLackRecords(node, committed)) return this.#allowLoss(replica.topic, committed)
     assert(isComplete, 'a new leader has all committed records', { host: node.host, log: committed.name })
+    this.#uncleanLeaders.delete(`${committed.name}/${node.plan.nodeId}`)
   }
 
   /** Checks the replicas that the controller may elect at any moment. */
@@ -147,7 +169,7 @@ export class ReplicaChecks {
       // A restart removes a broker from the ISR, unless it is the last member.
       const isLastResort = image.inSyncReplicas.length === 1 || !image.inSyncReplicas.includes(id)
       assert(
-        isLastResort && this.#isDamaged(node, committed),
+        isLastResort && this.#mayLackRecords(node, committed),
         'in-sync and eligible replicas have all committed records',
         {
           host: node.host,
@@ -172,9 +194,15 @@ export class ReplicaChecks {
     committed.startOffset = log.logStartOffset
   }
 
-  /** True if the node's disk has lost data, and the replica has not caught up since. */
-  #isDamaged(node: SimulatedNode, committed: CommittedLog): boolean {
-    return node.damagedAtOffset >= (this.#joinEpochs.get(`${committed.name}/${node.plan.nodeId}`) ?? 0)
+  /**
+   * True if the node's disk has lost data since the replica caught up, and Kafka would elect it anyway: as the last
+   * known leader, or, without eligible leader replicas, as the last member of the ISR.
+   */
+  #mayLackRecords(node: SimulatedNode, committed: CommittedLog): boolean {
+    const key = `${committed.name}/${node.plan.nodeId}`
+    const hasElr = featureLevel(this.#cluster.image, 'eligible.leader.replicas.version') > 0
+    const isDamaged = node.damagedAtOffset >= (this.#joinEpochs.get(key) ?? 0)
+    return isDamaged && (!hasElr || this.#uncleanLeaders.has(key))
   }
 
   #allowLoss(topic: string, committed: CommittedLog): void {
