@@ -78,6 +78,11 @@ export const PayloadInput = z.discriminatedUnion('type', [
     format: FormatName.optional(),
     /** An envelope of Connect. The text becomes its payload. */
     envelope: z.string().max(MAX_VALUE_BYTES).optional(),
+    /** The bytes that the text was decoded from. They are sent, because encoding the text again can give others. */
+    sourceBase64: z
+      .base64()
+      .max(MAX_VALUE_BYTES * 2)
+      .optional(),
   }),
   z.object({ type: z.literal('base64'), base64: z.base64().max(MAX_VALUE_BYTES * 2) }),
 ])

@@ -101,7 +101,7 @@ export const importRules: readonly ImportRule[] = [
       from: /^renderer\//,
       to: /^(broker|electron|e2e|scripts)\//,
       allowedTargets:
-        /^broker\/(base\/|applications\/model\/|serde\/(json-text\/json-node|payload-error)[.]ts$|ecosystem\/ksql\/language\/)/,
+        /^broker\/(base\/|applications\/model\/|serde\/(json-text\/(json-node|keep-layout)|payload-error)[.]ts$|ecosystem\/ksql\/language\/)/,
     },
   ),
   forbid('renderer-uses-no-node-module', 'The renderer is a web page, so it cannot use Node modules.', {

@@ -54,5 +54,9 @@ function createPayloadFactory(
   const placeholders =
     input.type === 'text' && templateNumber !== null ? parseTemplate(input.text, templateNumber) : []
   if (input.type !== 'text' || placeholders.length === 0) return () => input
-  return (context) => ({ ...input, text: fillTemplate(input.text, placeholders, context) })
+  return (context) => ({
+    ...input,
+    text: fillTemplate(input.text, placeholders, context),
+    sourceBase64: undefined,
+  })
 }

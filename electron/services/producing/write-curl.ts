@@ -67,7 +67,8 @@ function writeData(input: PayloadInput, bytes: Buffer | null): string | null {
     'id' in input.schema &&
     input.schema.message === null &&
     !input.schema.types &&
-    !input.format
+    !input.format &&
+    input.sourceBase64 === undefined
   )
     return DIFFERS_IN_AVRO_JSON.test(input.text)
       ? binary

@@ -1,6 +1,7 @@
 /** Encodes the payloads from the UI as bytes. */
 
 import { jsonPathAtRange, parseJsonNode } from '#broker/serde/json-text/json-node'
+import { keepLayout } from '#broker/serde/json-text/keep-layout'
 import { type Envelope, hasNumericDecimals, writeEnvelope } from '#broker/serde/model/write-envelope'
 import { PayloadError } from '#broker/serde/payload-error'
 import { approximate, type Caveat } from '#contract/caveat'
@@ -51,6 +52,7 @@ export async function createPayloadEncoder(
       case 'base64':
         return Buffer.from(input.base64, 'base64')
       case 'text': {
+        if (input.sourceBase64 !== undefined) return Buffer.from(input.sourceBase64, 'base64')
         const types = input.schema && encodings.get(JSON.stringify(input.schema))
         const result = encodeText(input, types, report)
         if (Buffer.isBuffer(result)) return result
@@ -82,7 +84,8 @@ export function encodeText(
       { model: envelope, hasNumericDecimals: hasNumericDecimals(envelope) },
       text,
     )
-    if (Buffer.isBuffer(result)) return result
+    if (Buffer.isBuffer(result))
+      return Buffer.from(keepLayout(envelope, result.toString())?.text ?? result.toString())
     return {
       ...result,
       message: `${result.message} The record has Connect's envelope; the format Text sends a text as it is.`,
