@@ -65,7 +65,7 @@ test('produces a record and shows its 64-bit integer exactly', async ({ loupe })
   await typeIntoEditor(page, panel.locator('.monaco-editor').first(), `{"id":${LARGE_INTEGER},"to":"Zürich"}`)
   await page.keyboard.press('ControlOrMeta+Enter')
   await expect(panel.getByRole('status')).toContainText('Acknowledged by')
-  await expect(panel.getByRole('region', { name: 'Sent' })).toContainText('@ 0')
+  await expect(panel.getByRole('status')).toContainText('@ 0')
   const grid = page.getByRole('grid', { name: `Records of ${TOPIC}` })
   await expect(grid).toContainText('letter-1')
   await expect(grid).toContainText(LARGE_INTEGER)
@@ -76,9 +76,11 @@ test('switches the value in the Produce panel from Null to Text, and copies a re
 }) => {
   const { page } = loupe
   const panel = page.getByRole('region', { name: `Produce to ${TOPIC}` })
-  const valueTypeOptions = panel.getByRole('radiogroup', { name: 'Value is' })
+  await panel.getByTitle('Format of the value').click()
+  const valueTypeOptions = page.getByRole('radiogroup', { name: 'Value is' })
   await valueTypeOptions.getByRole('radio', { name: 'Null' }).click()
-  await valueTypeOptions.getByRole('radio', { name: 'Text' }).click()
+  await valueTypeOptions.getByRole('radio', { name: 'Typed' }).click()
+  await page.keyboard.press('Escape')
   await expect(panel.locator('.monaco-editor').first()).toBeVisible()
   await page
     .getByRole('grid', { name: `Records of ${TOPIC}` })

@@ -281,7 +281,7 @@ test('gives a record the whole page, and closes it when a search no longer lists
   await filterField(page).press('Backspace')
 })
 
-test('shows either the inspector or the Produce panel in a small window, but not both', async ({ loupe }) => {
+test('shows either the inspector or the Produce panel, but not both', async ({ loupe }) => {
   const { page } = loupe
   await goToRoute(page, ORDERS_ROUTE)
   const rows = recordGrid(page).getByRole('row')

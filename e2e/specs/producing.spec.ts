@@ -13,6 +13,12 @@ import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 test.describe.configure({ mode: 'serial' })
 test.use({ hasDemo: true })
 
+async function chooseInput(page: Page, part: 'key' | 'value', name: string): Promise<void> {
+  await page.getByTitle(`Format of the ${part}`).click()
+  await page.getByRole('radio', { name, exact: true }).click()
+  await page.getByTitle(`Format of the ${part}`).click()
+}
+
 const TOPIC = 'orders.dead-letters'
 
 test('keeps a bulk produce job running while the panel is closed, and lets the user pause and stop the job', async ({
@@ -31,7 +37,7 @@ test('keeps a bulk produce job running while the panel is closed, and lets the u
   await panel.getByRole('textbox', { name: 'Records/s' }).fill('50')
   await panel.getByRole('textbox', { name: 'Total' }).fill('100000')
   await page.keyboard.press('Enter')
-  await expect(panel.getByRole('region', { name: 'Plan' })).toContainText('33 min 20 s')
+  await expect(panel.getByRole('note')).toContainText('33 min 20 s')
   await panel.getByRole('button', { name: /^Start/ }).click()
   await page.getByRole('dialog').getByRole('button', { name: 'Start' }).click()
   await expect(panel.getByRole('status')).toContainText('sent')
@@ -101,10 +107,10 @@ test('shows a produced record even if the filter excludes it', async ({ loupe })
   await page.getByRole('combobox', { name: 'Filter records' }).fill('nowhere to be found')
   await page.keyboard.press('Enter')
   const panel = page.getByRole('region', { name: 'Produce to payments' })
-  await panel.getByRole('radiogroup', { name: 'Value is' }).getByText('Null').click()
+  await chooseInput(page, 'value', 'Null')
   await panel.getByRole('combobox', { name: 'Key', exact: true }).fill('p-1')
   await page.keyboard.press('ControlOrMeta+Enter')
-  await expect(panel.getByRole('status')).toContainText(['Acknowledged by', 'the tombstone deletes nothing'])
+  await expect(panel.getByRole('status')).toContainText(['the tombstone deletes nothing', 'Acknowledged by'])
   const grid = page.getByRole('grid', { name: 'Records of payments' })
   await expect(grid).toContainText('Just sent, outside the filter')
   await expect(grid).toContainText('p-1')
@@ -170,11 +176,11 @@ test('“Edit as new” sends the same bytes', async ({ loupe }) => {
 test('stores a null key as null and an empty key as zero bytes', async ({ loupe }) => {
   const { page } = loupe
   await goToRoute(page, `#/c/local/topics/${COPY_TOPIC}?tab=messages&produce=true`)
-  const keyTypeOptions = producePanel(page).getByRole('radiogroup', { name: 'Key is' })
+  await producePanel(page).getByRole('button', { name: /^Sent/ }).click()
   const sentItems = producePanel(page).getByRole('region', { name: 'Sent' }).getByRole('listitem')
   for (const [index, keyType] of ['Null', 'Empty'].entries()) {
-    await keyTypeOptions.getByRole('radio', { name: keyType }).click()
-    await producePanel(page).getByRole('button', { name: /^Send/ }).first().click()
+    await chooseInput(page, 'key', keyType)
+    await producePanel(page).getByRole('button', { name: /^Send/ }).last().click()
     await expect(sentItems).toHaveCount(index + 2)
   }
   const records = await readStoredRecords(page, [2, 3])
@@ -187,8 +193,8 @@ test('keeps the list of sent records after a reload, and “Send again” produc
   const { page } = loupe
   await goToRoute(page, `#/c/local/topics/${COPY_TOPIC}?tab=messages&produce=true`)
   const sentItems = producePanel(page).getByRole('region', { name: 'Sent' }).getByRole('listitem')
-  await expect(sentItems).toHaveCount(3)
   await page.reload()
+  await producePanel(page).getByRole('button', { name: 'Sent 3' }).click()
   await expect(sentItems).toHaveCount(3)
   await sentItems.last().getByRole('button', { name: 'Send again' }).click()
   await expect(sentItems).toHaveCount(4)
@@ -202,7 +208,7 @@ test('reports a value that does not match the schema before it asks to confirm a
   await goToRoute(page, '#/c/local/topics/payments?tab=messages&produce=true')
   const panel = page.getByRole('region', { name: 'Produce to payments' })
   await panel.getByRole('radio', { name: 'Many' }).click()
-  await panel.getByRole('radio', { name: 'Text', exact: true }).click()
+  await chooseInput(page, 'value', 'Typed')
   await panel.locator('.monaco-editor').first().click()
   await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.insertText('["{{key}}"]')
@@ -226,7 +232,8 @@ test('copies a curl command that writes the same bytes through the REST proxy', 
   await panel.locator('.monaco-editor').first().click()
   await page.evaluate((text) => navigator.clipboard.writeText(text), value)
   await page.keyboard.press('ControlOrMeta+v')
-  await panel.getByRole('button', { name: 'Copy as curl' }).click()
+  await panel.getByRole('button', { name: 'More' }).click()
+  await page.getByRole('button', { name: 'Copy as curl' }).click()
   const readClipboard = () => page.evaluate(() => navigator.clipboard.readText())
   await expect.poll(readClipboard).toMatch(/^curl /)
   await saveScreenshot(page, 'produce-curl')
@@ -240,5 +247,45 @@ test('copies a curl command that writes the same bytes through the REST proxy', 
       { runtime: systemRuntime },
     )
     expect([String(found?.record.key()), String(found?.record.value())]).toEqual(['o-1', value])
+  })
+})
+
+test('starts with the newest record in an editor of 20 lines, and changes one nested field of it', async ({
+  loupe: { page },
+}) => {
+  const topic = 'transfers'
+  const value =
+    '\ufeff{"id" : 9007199254740993,\r\n "body": {"amount":10.10, "to":"\\u00e4", "status":"RJCT"}}\n'
+  const address = await readBrokerAddress(page)
+  await withKafkaClient(address, (client) =>
+    createTopic(client, { name: topic, values: [Buffer.from('older'), Buffer.from(value)] }),
+  )
+  await page.setViewportSize({ width: 1280, height: 773 })
+  await goToRoute(page, `#/c/local/topics/${topic}?tab=messages&produce=true`)
+  const panel = page.getByRole('region', { name: `Produce to ${topic}` })
+  await panel.getByRole('button', { name: 'The newest record' }).click()
+  for (let count = 0; count < 4; count++) await panel.getByRole('button', { name: 'Add' }).click()
+  const line = panel.locator('.view-line', { hasText: 'RJCT' })
+  await line.click()
+  const [editorBox, lineBox] = [
+    await panel.locator('.produce-editor').boundingBox(),
+    await line.boundingBox(),
+  ]
+  expect((editorBox?.height ?? 0) / (lineBox?.height ?? 1)).toBeGreaterThan(20)
+  await page.keyboard.press('End')
+  await page.keyboard.press('ArrowLeft')
+  await page.keyboard.insertText('2')
+  await expect(panel).toContainText('1 field changed')
+  await expect(panel.locator('.code-hint').first()).toHaveText(/was\s"RJCT"/)
+  for (const name of await panel.getByLabel('Header name').all()) await name.fill('h')
+  await page.keyboard.press('ControlOrMeta+Enter')
+  await expect(panel.getByRole('status')).toContainText('Acknowledged by')
+  await withKafkaClient(address, async (client) => {
+    const found = await readRecord(
+      client,
+      { topic, partition: 0, offset: 2, topicId: null },
+      { runtime: systemRuntime },
+    )
+    expect(found?.record.value()).toEqual(Buffer.from(value.replace('RJCT', 'RJCT2')))
   })
 })

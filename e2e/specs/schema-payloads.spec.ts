@@ -193,6 +193,7 @@ releaseTest(
     await panel.getByRole('button', { name: /^Send/ }).first().click()
     await expect(rows).toHaveCount(2)
 
+    await panel.getByRole('button', { name: /^Sent/ }).click()
     await panel.getByRole('button', { name: 'Keep with a name' }).click()
     await page.keyboard.type('Large order')
     await saveScreenshotVariants(page, 'name-record')
@@ -200,6 +201,7 @@ releaseTest(
     await expect(panel.getByRole('region', { name: 'Named records' })).toContainText('Large order')
     await panel.getByRole('button', { name: 'Clear' }).click()
     await page.reload()
+    await panel.getByRole('button', { name: /^Sent/ }).click()
     await panel.getByRole('button', { name: 'Send again: Large order' }).click()
     await expect(rows).toHaveCount(3)
     await saveScreenshotVariants(page, 'named-records')

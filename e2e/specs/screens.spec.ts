@@ -58,7 +58,7 @@ const DAILY_SCREENS: readonly Screen[] = [
   ['/c/local/overview', 'clicks'],
   ['/c/local/topics', 'orders.dead-letters'],
   [TOPIC_PAGE, 'c-1', { Partitions: 'Leader', Configuration: 'retention.ms' }],
-  ['/c/local/topics/orders?tab=messages&produce=true', 'Timestamp set on send', ALREADY_SEEN],
+  ['/c/local/topics/orders?tab=messages&produce=true', 'New record', ALREADY_SEEN],
   ['/c/local/groups', 'click-analytics'],
   [GROUP_PAGE, TOPIC],
   [`${GROUP_PAGE}?view=reset`, 'Earliest'],

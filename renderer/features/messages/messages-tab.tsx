@@ -13,13 +13,13 @@ import { useSearchState } from '../../navigation/navigation.tsx'
 import type { DataTableHandle } from '../../ui/data-table/data-table.tsx'
 import { InspectorBeside } from '../../ui/inspector-panel.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
-import { StatusBarText, useInspector, useIsInspectorBelow } from '../../ui/slots.tsx'
-import { SplitPane } from '../../ui/split-pane.tsx'
+import { StatusBarText, useInspector } from '../../ui/slots.tsx'
 import { recordRowKey } from './columns.tsx'
 import { createHighlighter } from './filter/highlight.ts'
 import { type FilterActions, FilterActionsContext } from './filter-actions.ts'
 import { RecordInspector } from './inspector/record-inspector.tsx'
 import { MessagesToolbar } from './messages-toolbar.tsx'
+import { ProduceBeside } from './produce/produce-beside.tsx'
 import { ProducePanel } from './produce/produce-panel.tsx'
 import { useCopyToDraft } from './produce/use-copy-to-draft.tsx'
 import { useFocusOnOpen } from './produce/use-focus-on-open.ts'
@@ -48,7 +48,7 @@ const MODES = [
 
 const SearchParams = z.object({ produce: z.boolean().catch(false) })
 
-/** The message browser of a topic, with the Produce panel below it. */
+/** The message browser of a topic, with the inspector or the Produce panel beside its records. */
 export function MessagesTab(props: MessagesTabProps) {
   const messages = useMessages(props)
   // The first render only starts the scan, so that the back end reads while the page is drawn.
@@ -80,40 +80,36 @@ function MessageBrowser({
   useSaveScanSpeed(messages)
   useScrollToTop(view, gridRef)
   useScrollToTop(messages.sort, gridRef)
-  const hasRoomForInspector = useExclusiveBottomPanel(produce, () => setSearch({ produce: false }))
+  const hasRoomForInspector = useExclusivePanel(produce, () => setSearch({ produce: false }))
   return (
     <FilterActionsContext value={actions}>
-      <MessagesToolbar
-        {...props}
-        messages={messages}
-        table={table}
-        onRefresh={() => {
-          setJustSent(null)
-          refresh()
-        }}
-        onFocusRows={() => gridRef.current?.focus()}
-      />
-      <SplitPane
-        label="Resize the Produce panel"
-        storageKey="produce"
-        sidePosition="bottom"
-        initialSize={396}
-        minSize={240}
-        maxSize={720}
+      <ProduceBeside
         main={
-          <RecordsPane
-            {...props}
-            messages={messages}
-            table={table}
-            actions={actions}
-            gridRef={gridRef}
-            opensInspector={hasRoomForInspector}
-            active={selectedRow}
-            onActive={select}
-            justSent={justSent?.view === view ? justSent.row : null}
-            onProduce={openProducePanel}
-            onEditAsNew={editAsNew}
-          />
+          <>
+            <MessagesToolbar
+              {...props}
+              messages={messages}
+              table={table}
+              onRefresh={() => {
+                setJustSent(null)
+                refresh()
+              }}
+              onFocusRows={() => gridRef.current?.focus()}
+            />
+            <RecordsPane
+              {...props}
+              messages={messages}
+              table={table}
+              actions={actions}
+              gridRef={gridRef}
+              opensInspector={hasRoomForInspector}
+              active={selectedRow}
+              onActive={select}
+              justSent={justSent?.view === view ? justSent.row : null}
+              onProduce={openProducePanel}
+              onEditAsNew={editAsNew}
+            />
+          </>
         }
         side={
           produce ? (
@@ -347,21 +343,20 @@ function useSaveScanSpeed({ scan }: MessageBrowserState): void {
 }
 
 /**
- * In small windows, only one panel fits with the records: the inspector or the Produce panel. The panel that was
+ * Only one panel fits beside the records: the inspector or the Produce panel. The panel that was
  * opened last replaces the other one. Returns whether there is room for the inspector.
  */
-function useExclusiveBottomPanel(isProducePanelOpen: boolean, closeProducePanel: () => void): boolean {
-  const isInspectorBelow = useIsInspectorBelow()
+function useExclusivePanel(isProducePanelOpen: boolean, closeProducePanel: () => void): boolean {
   const { isOpen, setOpen } = useInspector()
   const previousStateRef = useRef({ wasProducePanelOpen: false, isOpen: false })
   useEffect(() => {
     const previous = previousStateRef.current
     previousStateRef.current = { wasProducePanelOpen: isProducePanelOpen, isOpen }
-    if (!isInspectorBelow || !isProducePanelOpen || !isOpen) return
+    if (!isProducePanelOpen || !isOpen) return
     if (previous.wasProducePanelOpen && !previous.isOpen) closeProducePanel()
     else setOpen(false)
   })
-  return !isInspectorBelow || !isProducePanelOpen
+  return !isProducePanelOpen
 }
 
 /** Returns true for a click on a row. Returns false for the header, and for a click that ends a text selection. */

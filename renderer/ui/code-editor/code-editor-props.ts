@@ -61,6 +61,8 @@ export interface CodeEditorProps {
   readonly showsInlineProblems?: boolean
   /** The text to diff against. The editor marks added lines and shows removed lines. */
   readonly diffBaseText?: string | undefined
+  /** The lines of these ranges are marked as changed. */
+  readonly changedRanges?: readonly TextRange[]
   /** Highlighted parts of the text, such as template placeholders. */
   readonly highlights?: readonly TextRange[]
   /** A JSON schema for the text. The editor uses it to complete names and values, and shows descriptions on hover. */

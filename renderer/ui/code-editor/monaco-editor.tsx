@@ -170,6 +170,14 @@ function showAnnotations(editor: Editor, annotations: Annotations | null, props:
       range: toMonacoRange(range),
       options: { inlineClassName: 'code-placeholder' },
     })),
+    ...(props.changedRanges ?? []).map((range) => ({
+      range: toMonacoRange(range),
+      options: {
+        isWholeLine: true,
+        className: 'code-changed',
+        linesDecorationsClassName: 'code-changed-mark',
+      },
+    })),
     ...(props.activeRange === undefined
       ? []
       : [
@@ -240,6 +248,7 @@ const STATIC_OPTIONS = {
   stickyScroll: { enabled: false },
   dropIntoEditor: { enabled: false },
   links: false,
+  unusualLineTerminators: 'off',
   occurrencesHighlight: 'off',
 
   wordBasedSuggestions: 'off',

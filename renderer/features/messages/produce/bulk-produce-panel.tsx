@@ -1,13 +1,13 @@
-import { Pause, Play, Square, X } from 'lucide-react'
+import { Pause, Play, Square } from 'lucide-react'
 import { type ReactNode, useMemo, useState } from 'react'
 import { formatBytes } from '#contract/logic/text/format-bytes'
 import { formatDuration } from '#contract/logic/text/format-duration'
-import { formatInteger } from '#contract/logic/text/format-number'
-import type { RunStatus } from '#contract/producing'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
+import { RUN_HEADER, type RunStatus } from '#contract/producing'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { nowMs } from '../../../lib/now.ts'
-import { Button, IconButton } from '../../../ui/button.tsx'
+import { Button } from '../../../ui/button.tsx'
 import { KeyHint } from '../../../ui/key-hint.tsx'
 import { Notice } from '../../../ui/notice.tsx'
 import { Progress } from '../../../ui/progress.tsx'
@@ -20,12 +20,13 @@ import {
   withEncodings,
 } from './draft.ts'
 import { useDraft } from './draft-store.ts'
-import { EncodingPickers } from './encoding-pickers.tsx'
+import { FormatButton } from './format-button.tsx'
 import { useKeyPattern, usesPrefix } from './key-pattern.ts'
 import { NextRecords } from './next-records.tsx'
 import { usePayloadEncoding, useShownPlan } from './payload-schema.ts'
 import { PlanLine } from './plan-line.tsx'
 import { prepareRecord } from './prepare-record.ts'
+import { PanelButtons } from './produce-beside.tsx'
 import type { ProducePanelProps } from './produce-panel-props.ts'
 import { RecordPreviewPane } from './record-preview.tsx'
 import { RunCharts } from './run-charts.tsx'
@@ -86,25 +87,16 @@ export function BulkProducePanel(props: ProducePanelProps & { readonly modeSwitc
       }}
     >
       <header className="produce-bar">
-        <h2>Produce</h2>
+        <h2 className="fill">New records</h2>
         {props.modeSwitch}
-        <RunProgress run={run} />
-        <RunButtons control={control} onStart={() => void start()} />
-        <IconButton label="Close" icon={<X size={14} />} onClick={onClose} />
+        <PanelButtons onClose={onClose} />
       </header>
-      {control.problem !== null && (
-        <Notice tone="bad" role="alert">
-          {control.problem}
-        </Notice>
-      )}
-      {!isActive && (
-        <PlanLine {...{ shownPlan, draft }} hasKey={settings.distribution !== 'none'} onChange={setDraft} />
-      )}
-      <div className="fill-row">
+      <div className="produce-bulk">
         <div className="produce-main fill-column">
           <BulkSettingsForm settings={settings} isRunning={isActive} onChange={updateSettings}>
             {settings.distribution !== 'none' && (
-              <EncodingPickers
+              <FormatButton
+                isGenerated
                 topic={topic}
                 part="key"
                 draft={draft.key}
@@ -140,17 +132,31 @@ export function BulkProducePanel(props: ProducePanelProps & { readonly modeSwitc
             template={valueTemplateText(draft, isActive ? run : null)}
           />
         </div>
-        <div className="produce-side">
-          {!isActive && (
-            <RunSummary
-              draft={draft}
-              hasPrefix={usesPrefix(keyPattern.pattern)}
-              valueBytes={Math.max(0, preparedRecord.value.sizeBytes)}
-            />
-          )}
-          {run !== null && <RunCharts run={run} />}
-        </div>
+        {run !== null && (
+          <div className="produce-side">
+            <RunCharts run={run} />
+          </div>
+        )}
       </div>
+      {control.problem !== null && (
+        <Notice tone="bad" role="alert">
+          {control.problem}
+        </Notice>
+      )}
+      <footer className="produce-footer">
+        <div className="fill">
+          <RunProgress run={run} />
+          {!isActive && (
+            <PlanLine {...{ shownPlan, draft }} hasKey={settings.distribution !== 'none'} onChange={setDraft}>
+              {describeRun(draft, {
+                hasPrefix: usesPrefix(keyPattern.pattern),
+                valueBytes: preparedRecord.value.sizeBytes,
+              })}
+            </PlanLine>
+          )}
+        </div>
+        <RunButtons control={control} onStart={() => void start()} />
+      </footer>
     </section>
   )
 }
@@ -191,11 +197,11 @@ const STATE_LABELS: Readonly<Record<RunStatus['state'], string>> = {
 }
 
 function RunProgress({ run }: { readonly run: RunStatus | null }) {
-  if (run === null) return <span className="fill" />
+  if (run === null) return null
   const { state, storedCount, input } = run
   const remainingMs = ((input.total - storedCount) / input.ratePerSecond) * 1_000
   return (
-    <>
+    <div className="run-state">
       <span className="nowrap" role="status">
         <b className="figure">{formatInteger(storedCount)}</b> of {formatInteger(input.total)}{' '}
         {STATE_LABELS[state]}
@@ -206,7 +212,7 @@ function RunProgress({ run }: { readonly run: RunStatus | null }) {
       {state === 'running' && (
         <span className="muted nowrap">{formatDuration(Math.ceil(remainingMs / 1_000) * 1_000)} left</span>
       )}
-    </>
+    </div>
   )
 }
 
@@ -236,36 +242,16 @@ function RunButtons({ control, onStart }: { readonly control: RunControl; readon
   )
 }
 
-/** Shows the expected record count, size and duration before a bulk run starts. */
-function RunSummary({
-  draft,
-  hasPrefix,
-  valueBytes,
-}: {
-  readonly draft: ProduceDraft
-  readonly hasPrefix: boolean
-  readonly valueBytes: number
-}) {
-  const { total, ratePerSecond, distribution, count, prefix } = draft.many
-  return (
-    <section className="produce-section run-plan" aria-label="Plan">
-      <h3>Plan</h3>
-      <dl>
-        <dt>Records</dt>
-        <dd>{formatInteger(total)}</dd>
-        <dt>Values</dt>
-        <dd>{valueBytes === 0 ? 'empty' : `about ${formatBytes(total * valueBytes)}, before compression`}</dd>
-        <dt>Duration</dt>
-        <dd>{formatDuration(Math.ceil(total / ratePerSecond) * 1_000)}</dd>
-        <dt>Keys</dt>
-        <dd>
-          {distribution === 'none'
-            ? 'null'
-            : `${formatInteger(count)}, starting with ${prefix === '' || !hasPrefix ? 'a number' : prefix}`}
-        </dd>
-        <dt>Headers</dt>
-        <dd>{draft.headers.map(({ key }) => `${key}, `)}run</dd>
-      </dl>
-    </section>
-  )
+/** Says what a run will send, before it starts. */
+function describeRun(
+  { many, headers }: ProduceDraft,
+  { hasPrefix, valueBytes }: { readonly hasPrefix: boolean; readonly valueBytes: number },
+): string {
+  const { total, ratePerSecond, distribution, count, prefix } = many
+  const duration = formatDuration(Math.ceil(total / ratePerSecond) * 1_000)
+  const size = valueBytes > 0 ? `about ${formatBytes(total * valueBytes)}` : 'without values'
+  const keys =
+    distribution === 'none' ? 'No keys' : `${plural(count, 'key')} like ${hasPrefix ? prefix : ''}1`
+  const names = [...headers.map(({ key }) => key), RUN_HEADER].join(', ')
+  return `${plural(total, 'record')} in ${duration}, ${size}. ${keys}. Headers: ${names}.`
 }

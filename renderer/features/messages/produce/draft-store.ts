@@ -11,7 +11,7 @@ import type { ConnectionId } from '#contract/values'
 import { Partitioner } from '#contract/write-plan'
 import { createStore, useStore } from '../../../lib/create-store.ts'
 import { readStored, writeStored } from '../../../lib/local-store.ts'
-import { EMPTY_DRAFT, hasContent, hasSameContent, type ProduceDraft } from './draft.ts'
+import { EMPTY_DRAFT, hasContent, hasSameContent, isUnchangedCopy, type ProduceDraft } from './draft.ts'
 
 /** Maximum number of drafts; the least recently changed one is dropped first. */
 const MAX_DRAFTS = 50
@@ -34,6 +34,13 @@ const StoredPayload = z.object({
   isForm: z.boolean().optional(),
   format: FormatName.optional(),
   envelope: z.string().optional(),
+  source: z
+    .object({
+      text: z.string(),
+      bytes: z.object({ base64: z.string(), encoding: z.string() }).optional(),
+      loss: z.string().optional(),
+    })
+    .optional(),
   file: z.object({ name: z.string(), sizeBytes: z.number(), base64: z.string() }).nullable(),
   schema: z
     .object({ id: z.number(), message: z.string().nullable(), subject: z.string(), version: z.number() })
@@ -49,6 +56,7 @@ export const StoredDraft = z.object({
   headers: z.array(z.object({ id: z.number(), key: z.string(), value: StoredPayload })),
   partition: z.number().nullable(),
   partitioner: Partitioner.optional(),
+  origin: z.string().optional(),
   compression: Compression,
   fillsTemplates: z.boolean(),
   sentCount: z.number(),
@@ -90,7 +98,10 @@ export function useDraft(connectionId: ConnectionId, topic: string): DraftState 
     [key],
   )
   const sentDraft = sentDrafts.get(key)
-  const isUnsent = hasContent(draft) && (sentDraft === undefined || !hasSameContent(sentDraft, draft))
+  const isUnsent =
+    hasContent(draft) &&
+    !isUnchangedCopy(draft) &&
+    (sentDraft === undefined || !hasSameContent(sentDraft, draft))
   return { draft, setDraft, markSent, isUnsent }
 }
 
@@ -134,7 +145,13 @@ function writeDrafts(): void {
 
 function sizeInCharacters({ key, value, headers }: ProduceDraft): number {
   return [key, value, ...headers.map((header) => header.value)].reduce(
-    (sum, { text, hex, file }) => sum + text.length + hex.length + (file?.base64.length ?? 0),
+    (sum, { text, hex, file, source }) =>
+      sum +
+      text.length +
+      hex.length +
+      (file?.base64.length ?? 0) +
+      (source?.text.length ?? 0) +
+      (source?.bytes?.base64.length ?? 0),
     0,
   )
 }

@@ -74,7 +74,7 @@ describe('a draft', () => {
       'a Long as a number',
       { format: 'int64', isReversible: true },
       '\0\0\0\0\0\0\0*',
-      { type: 'text', text: '42', format: 'int64' },
+      { type: 'text', text: '42', format: 'int64', sourceBase64: 'AAAAAAAAACo=' },
     ],
     [
       'MessagePack that would change as bytes',
@@ -203,21 +203,6 @@ it('refuses a blank value that has a format, but sends one that is chosen to be 
   expect(problemsOf({ mode: 'text', format })).toMatchObject([{ message: expect.stringContaining('blank') }])
   expect(problemsOf({ mode: 'empty', format })).toEqual([])
   expect(problemsOf({ mode: 'text' })).toEqual([])
-})
-
-it('indents a copied value only where white space is no data, and keeps its digits', () => {
-  const text = '{"id":9223372036854775807,"price":1.10}'
-  const schema = { key: 1, isInHeader: false, subject: 's', version: 1, message: null }
-  const copy = (fields: Partial<Payload>) =>
-    draftFromRecord(createRecord({ value: { ...textPayload(text), kind: 'json', ...fields } })).value.text
-  const indentedText = '{\n  "id": 9223372036854775807,\n  "price": 1.10\n}'
-  expect(copy({ schema: { ...schema, type: 'AVRO' } })).toBe(indentedText)
-  expect(copy({ directSchema: { avroVersion: 1, avroFiles: [], message: null } })).toBe(indentedText)
-  expect(copy({ format: 'cbor', isReversible: true })).toBe(indentedText)
-  expect(copy({})).toBe(text)
-  expect(copy({ schema: { ...schema, type: 'JSON' } })).toBe(text)
-  expect(copy({ format: 'gzip', isReversible: true })).toBe(text)
-  expect(copy({ directSchema: { decoderVersion: 1, name: 'd.js', source: '' } })).toBe(text)
 })
 
 it.each([

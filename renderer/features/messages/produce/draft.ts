@@ -9,7 +9,8 @@ import type { Compression, EncodingSchema, RunKeys } from '#contract/producing'
 import type { Partitioner, Placement } from '#contract/write-plan'
 import { bytesToHex, decodeUtf8 } from '../../../lib/bytes.ts'
 import { formatJson, parseJson } from '../../../lib/json-lossless.ts'
-import { MAX_CHECKED_CHARACTERS } from './json-problem.ts'
+import { BYTE_ORDER_MARK, looksLikeJson, MAX_COPIED_CHARACTERS, withoutMark } from './json-problem.ts'
+import { restoreLayout } from './restore-layout.ts'
 
 /** How a key, value or header is entered. `empty` and `null` are separate modes, because Kafka distinguishes them. */
 export type PayloadMode = 'text' | 'hex' | 'file' | 'empty' | 'null'
@@ -49,6 +50,18 @@ export interface PayloadDraft {
   readonly envelope?: string | undefined
   /** Whether the user edits the JSON in a form that is generated from the schema, instead of in the text editor. */
   readonly isForm?: boolean | undefined
+  /** Set if `text` was copied from a record. */
+  readonly source?: PayloadSource | undefined
+}
+
+/** What a copied key, value or header was. */
+interface PayloadSource {
+  /** The text in its own layout, which the editor may show indented. */
+  readonly text: string
+  /** Set if the bytes are not the text itself. They are valid while `identifyEncoding` gives `encoding`. */
+  readonly bytes?: { readonly base64: string; readonly encoding: string } | undefined
+  /** What the bytes have, and the text lacks. */
+  readonly loss?: string | undefined
 }
 
 export interface HeaderDraft {
@@ -67,6 +80,8 @@ export interface ProduceDraft {
   readonly partitioner?: Partitioner | undefined
   /** Where the copied record is, until the plan has shown whether its key goes there by itself. */
   readonly sourcePartition?: number | undefined
+  /** Where the copied record is, for example `3 @ 9989`. */
+  readonly origin?: string | undefined
   readonly compression: Compression
   /** If false, placeholders such as `{{uuid}}` are sent literally instead of being expanded. */
   readonly fillsTemplates: boolean
@@ -139,6 +154,22 @@ export function hasContent({ key, value, headers }: ProduceDraft): boolean {
   )
 }
 
+/** Whether the user has changed the text of a copied key, value or header. */
+export function isEdited(draft: PayloadDraft): boolean {
+  return (
+    draft.source !== undefined && (draft.mode !== 'text' || restoreLayout(draft).text !== draft.source.text)
+  )
+}
+
+/** Whether the draft has no text of the user's own, so that nothing is lost with it. */
+export function isUnchangedCopy({ origin, key, value, headers }: ProduceDraft): boolean {
+  const isCopy = (draft: PayloadDraft) =>
+    draft.source === undefined
+      ? draft.text === '' && draft.hex === '' && draft.file === null
+      : !isEdited(draft)
+  return origin !== undefined && [key, value, ...headers.map((header) => header.value)].every(isCopy)
+}
+
 /** Whether two drafts have the same key, value and headers. */
 export function hasSameContent(left: ProduceDraft, right: ProduceDraft): boolean {
   return (
@@ -172,15 +203,27 @@ function schemaKeyOf({ schema }: PayloadDraft): number | string | null {
   return 'id' in schema ? schema.id : JSON.stringify(schema)
 }
 
+/** Returns a text that is equal for drafts whose text is encoded in the same way. */
+export function identifyEncoding(draft: PayloadDraft): string {
+  const { schema, format = 'text', envelope } = draft
+  const name = schema && ('id' in schema ? [schema.id, schema.message] : schema)
+  return JSON.stringify([name ?? null, format, envelope !== undefined])
+}
+
 /** Creates a draft from a record. Sending the draft unchanged produces the same bytes as the record. */
 export function draftFromRecord(record: RecordDetail): ProduceDraft {
   const name = `${record.topic}-${record.partition} @ ${record.offset}`
-  const key = openKey(openInteger(toPayloadDraft(record.key, `${name} key`)), record.key)
-  const value = indentValue(openInteger(toPayloadDraft(record.value, name)), record.value)
+  const key = withSource(
+    openKey(openInteger(toPayloadDraft(record.key, `${name} key`)), record.key),
+    record.key,
+  )
+  const value = indent(
+    withSource(openValue(openInteger(toPayloadDraft(record.value, name, true)), record.value), record.value),
+  )
   const headers = record.headers.map((header, id) => ({
     id,
     key: header.key,
-    value: toPayloadDraft(header.value, `${name} ${header.key}`),
+    value: withSource(toPayloadDraft(header.value, `${name} ${header.key}`), header.value),
   }))
   const texts = [key, value, ...headers.map((header) => header.value)].map(({ text }) => text)
   return {
@@ -189,8 +232,26 @@ export function draftFromRecord(record: RecordDetail): ProduceDraft {
     value,
     headers,
     sourcePartition: key.mode === 'null' ? undefined : record.partition,
+    origin: `${record.partition} @ ${record.offset}`,
     compression: record.compression,
     fillsTemplates: !texts.some(hasTemplateExpression),
+  }
+}
+
+/** Takes the value of a record, and its key and headers unless the draft has its own. */
+export function fillFromRecord(draft: ProduceDraft, record: RecordDetail): ProduceDraft {
+  const copy = draftFromRecord(record)
+  const hasKey = draft.key.mode !== 'text' || draft.key.text !== ''
+  return {
+    ...draft,
+    value: copy.value,
+    headers: draft.headers.length > 0 ? draft.headers : copy.headers,
+    ...(!hasKey && {
+      key: copy.key,
+      sourcePartition: draft.partition === null ? copy.sourcePartition : undefined,
+    }),
+    origin: copy.origin,
+    fillsTemplates: copy.fillsTemplates,
   }
 }
 
@@ -203,7 +264,7 @@ export function keepSourcePartition(
   return isUnknown && sourcePartition !== undefined ? { ...draft, partition: sourcePartition } : draft
 }
 
-function toPayloadDraft(payload: Payload, name: string): PayloadDraft {
+function toPayloadDraft(payload: Payload, name: string, opensMark = false): PayloadDraft {
   const { kind, text, base64, sizeBytes } = payload
   if (kind === 'null' || kind === 'empty') return { ...EMPTY_PAYLOAD, mode: kind }
   if (sizeBytes > MAX_EDITABLE_BYTES) {
@@ -213,10 +274,11 @@ function toPayloadDraft(payload: Payload, name: string): PayloadDraft {
   const format = payload.format === 'connect' ? undefined : payload.format
   if (schema !== null && text !== null) return { ...EMPTY_PAYLOAD, text, schema, format: format ?? 'text' }
   if (payload.isReversible === true && text !== null) return { ...EMPTY_PAYLOAD, text, schema: null, format }
-  const bytes = Uint8Array.from(atob(base64 ?? ''), (character) => character.charCodeAt(0))
+  const bytes = readBytes(payload)
   // Encoding the shown text may not reproduce the bytes. A Connect envelope is shown with converted values.
   const originalText = decodeUtf8(bytes)
-  if (originalText !== null && (originalText === text || payload.format === 'connect'))
+  const hasMark = opensMark && originalText === BYTE_ORDER_MARK + text
+  if (originalText !== null && (originalText === text || hasMark || payload.format === 'connect'))
     return { ...EMPTY_PAYLOAD, text: originalText, schema: null, format: 'text' }
   return { ...EMPTY_PAYLOAD, mode: 'hex', hex: bytesToHex(bytes) }
 }
@@ -237,27 +299,34 @@ function openKey(draft: PayloadDraft, { text }: Payload): PayloadDraft {
   return isOpened ? { ...draft, text: openEnvelope(text ?? ''), envelope: draft.text } : draft
 }
 
-/**
- * Opens an envelope, and indents its payload or the JSON of a binary format. White space is data in JSON itself, also with a JSON Schema, and can be data for
- * a decoder.
- */
-function indentValue(draft: PayloadDraft, { schema: registered, text: shownText }: Payload): PayloadDraft {
-  const { schema, format } = draft
+function openValue(draft: PayloadDraft, { text }: Payload): PayloadDraft {
   const isEnvelope =
-    schema === null && format === 'text' && findEnvelope(draft.text)?.payload.type === 'object'
-  const text = isEnvelope ? openEnvelope(shownText ?? '') : draft.text
-  const isBinary = schema
-    ? 'files' in schema ||
-      'avroFiles' in schema ||
-      registered?.type === 'AVRO' ||
-      registered?.type === 'PROTOBUF'
-    : format === 'messagepack' || format === 'cbor' || format === 'protobuf-raw'
-  const json = (isBinary || isEnvelope) && text.length <= MAX_CHECKED_CHARACTERS ? parseJson(text) : null
+    draft.schema === null && draft.format === 'text' && findEnvelope(draft.text)?.payload.type === 'object'
+  return isEnvelope ? { ...draft, text: openEnvelope(text ?? ''), envelope: draft.text } : draft
+}
+
+function withSource(draft: PayloadDraft, payload: Payload): PayloadDraft {
+  if (draft.mode !== 'text') return draft
+  // Masking replaces the bytes with those of the masked text, which is then encoded like a typed one.
+  const isText = decodeUtf8(readBytes(payload)) === draft.text
+  const source = {
+    text: draft.text,
+    bytes: isText ? undefined : { base64: payload.base64 ?? '', encoding: identifyEncoding(draft) },
+    loss: payload.caveats?.map(({ message }) => message).join(' ') || undefined,
+  }
+  return { ...draft, source }
+}
+
+/** Only the editor has this layout. `restoreLayout` gives the text its own again. */
+function indent(draft: PayloadDraft): PayloadDraft {
+  const text = withoutMark(draft.text)
+  const json = looksLikeJson(text) ? parseJson(text) : null
   const indentedText = json?.isOk ? formatJson(json.root) : text
-  // The editor checks no longer text.
-  return indentedText.length <= MAX_CHECKED_CHARACTERS
-    ? { ...draft, text: indentedText, ...(isEnvelope && { envelope: draft.text }) }
-    : draft
+  return { ...draft, text: indentedText.length <= MAX_COPIED_CHARACTERS ? indentedText : text }
+}
+
+function readBytes({ base64 }: Payload): Uint8Array {
+  return Uint8Array.from(atob(base64 ?? ''), (character) => character.charCodeAt(0))
 }
 
 /** Returns null if the payload has no schema, or if its schema cannot be selected in the Produce panel. */
@@ -274,7 +343,7 @@ function draftSchemaOf({ schema, directSchema }: Payload): DraftSchema | null {
  */
 export function withMode(draft: PayloadDraft, mode: PayloadMode): PayloadDraft {
   if (mode === 'hex' && draft.hex === '' && draft.text !== '') {
-    return { ...draft, mode, hex: bytesToHex(new TextEncoder().encode(draft.text)) }
+    return { ...draft, mode, hex: bytesToHex(new TextEncoder().encode(restoreLayout(draft).text)) }
   }
   if (mode === 'text' && draft.text === '' && draft.mode === 'hex') {
     const hexPairs = draft.hex.match(/[0-9a-f]{2}/gi) ?? []

@@ -1,8 +1,9 @@
 import { MoreHorizontal, Plus } from 'lucide-react'
-import { useRef } from 'react'
-import { Button, IconButton } from '../../../ui/button.tsx'
+import { useRef, useState } from 'react'
+import { cx } from '../../../lib/cx.ts'
+import { Button, IconButton, LinkButton } from '../../../ui/button.tsx'
 import { MenuButton, type MenuEntry } from '../../../ui/menu.tsx'
-import { EMPTY_PAYLOAD, type HeaderDraft, type PayloadMode, withMode } from './draft.ts'
+import { EMPTY_PAYLOAD, type HeaderDraft, isEdited, type PayloadMode, withMode } from './draft.ts'
 import { type PayloadInputProps, PayloadLineEditor } from './payload-input.tsx'
 
 export interface HeaderTableProps {
@@ -14,8 +15,15 @@ export interface HeaderTableProps {
   readonly onSubmit: () => void
 }
 
+/** A longer name scrolls, so that its value keeps some room. */
+const MAX_NAME_COLUMNS = 44
+
+/** More rows would leave the editor of the value fewer than 20 lines in the default window. The CSS has their height. */
+const FOLDED_HEADER_COUNT = 3
+
 export function HeaderTable({ headers, invalidIndexes, suggest, onChange, onSubmit }: HeaderTableProps) {
   const tableRef = useRef<HTMLDivElement>(null)
+  const [isExpanded, setExpanded] = useState(false)
   const updateHeader = (id: number, changes: Partial<HeaderDraft>) =>
     onChange(headers.map((header) => (header.id === id ? { ...header, ...changes } : header)))
   const addHeader = () => {
@@ -26,21 +34,29 @@ export function HeaderTable({ headers, invalidIndexes, suggest, onChange, onSubm
     )
   }
   return (
-    <section className="produce-section" aria-label="Headers">
-      <header className="produce-section-bar">
+    <section className={cx('produce-headers', isExpanded && 'is-expanded')} aria-label="Headers">
+      <div className="produce-label">
         <h3>Headers</h3>
-        <Button variant="quiet" isSmall icon={<Plus size={13} />} onClick={addHeader}>
-          Add
-        </Button>
-      </header>
+        {headers.length > FOLDED_HEADER_COUNT && (
+          <LinkButton aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
+            {isExpanded ? 'Fewer' : `All ${headers.length}`}
+          </LinkButton>
+        )}
+      </div>
       {headers.length > 0 && (
         <div className="header-table" ref={tableRef}>
           {headers.map(({ id, key, value }, index) => (
-            <div key={id} className="header-row" role="group" aria-label={`Header ${key || index + 1}`}>
+            <div
+              key={id}
+              className={cx('header-row', isEdited(value) && 'is-edited')}
+              role="group"
+              aria-label={`Header ${key || index + 1}`}
+            >
               <input
                 className="header-name mono"
                 aria-label="Header name"
                 aria-invalid={invalidIndexes.has(index)}
+                style={{ minWidth: `${Math.min(Math.max(key.length, 16), MAX_NAME_COLUMNS) + 2}ch` }}
                 value={key}
                 placeholder="name"
                 spellCheck={false}
@@ -74,6 +90,9 @@ export function HeaderTable({ headers, invalidIndexes, suggest, onChange, onSubm
           ))}
         </div>
       )}
+      <Button variant="quiet" isSmall icon={<Plus size={13} />} onClick={addHeader}>
+        Add
+      </Button>
     </section>
   )
 }

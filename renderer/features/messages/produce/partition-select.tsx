@@ -11,7 +11,7 @@ import type { TombstoneCheck } from './use-tombstone-check.ts'
 /** The dropdown shows a search field if the topic has more partitions than this. */
 const MAX_PARTITIONS_WITHOUT_SEARCH = 12
 
-/** For keys longer than this, the dropdown does not show which partition the key hashes to. */
+/** For keys longer than this, the plan does not show which partition the key hashes to. */
 const MAX_KEY_CHARACTERS = 100_000
 
 /** The clients whose default each partitioner is. */
@@ -26,45 +26,27 @@ const CLIENTS: Readonly<Record<Partitioner, string>> = {
 type PartitionChoice = Pick<ProduceDraft, 'partition' | 'partitioner'>
 
 export interface PartitionSelectProps {
-  readonly topic: string
   readonly partitionCount: number
-  /** The key that will be sent. */
-  readonly keyInput: PayloadInput
-  readonly plan: WritePlan | undefined
-  /** A tombstone goes where its key is stored, which the hash does not tell. */
-  readonly tombstone?: TombstoneCheck | null
+  readonly hasKey: boolean
   readonly value: PartitionChoice
   readonly onChange: (choice: PartitionChoice) => void
 }
 
-/**
- * Lets the user choose between partitioning by key and a fixed partition. While the user types a key, shows which
- * partition the key hashes to.
- */
-export function PartitionSelect(props: PartitionSelectProps) {
-  const { partitionCount, value, onChange } = props
-  const keyPartition = usePartitionForKey(props)
+/** Lets the user choose between partitioning by key and a fixed partition. */
+export function PartitionSelect({ partitionCount, hasKey, value, onChange }: PartitionSelectProps) {
   const choice = value.partition === null ? (value.partitioner ?? 'key') : String(value.partition)
-  const toOption = (name: string, label: string) => ({
-    value: name,
-    label:
-      name === choice && typeof keyPartition === 'number' ? `${label} → partition ${keyPartition}` : label,
-  })
   return (
     <SelectField
-      ariaLabel="Partition"
-      width={value.partitioner === undefined ? 190 : 290}
+      label="Partition"
       isSearchable={partitionCount > MAX_PARTITIONS_WITHOUT_SEARCH}
       value={choice}
       options={[
-        props.keyInput.type === 'null'
-          ? { value: 'key', label: 'Any partition' }
-          : toOption('key', 'By key hash'),
+        { value: 'key', label: hasKey ? 'By key hash' : 'Any partition' },
         ...Array.from({ length: partitionCount }, (_, partition) => ({
           value: String(partition),
           label: `Partition ${partition}`,
         })),
-        ...Partitioner.options.map((name) => toOption(name, `${name} (${CLIENTS[name]})`)),
+        ...Partitioner.options.map((name) => ({ value: name, label: `${name} (${CLIENTS[name]})` })),
       ]}
       onChange={(next) =>
         onChange({
@@ -76,6 +58,29 @@ export function PartitionSelect(props: PartitionSelectProps) {
   )
 }
 
+interface KeyPlace {
+  readonly topic: string
+  readonly partitionCount: number
+  /** The key that will be sent. */
+  readonly keyInput: PayloadInput
+  readonly plan: WritePlan | undefined
+  /** A tombstone goes where its key is stored, which the hash does not tell. */
+  readonly tombstone: TombstoneCheck | null
+  readonly value: PartitionChoice
+}
+
+/** Returns the sentence of the plan that says where the record goes. It follows each keystroke. */
+export function usePartitionText(place: KeyPlace): string {
+  const { partition, partitioner } = place.value
+  const keyPartition = usePartitionForKey(place)
+  if (partition !== null) return `Goes to partition ${partition}.`
+  if (place.keyInput.type === 'null') return 'Has no key, and goes to any partition.'
+  const reason = partitioner === undefined ? '' : ` (${partitioner})`
+  return typeof keyPartition === 'number'
+    ? `Goes to partition ${keyPartition}, by its key${reason}.`
+    : `Goes to the partition of its key${reason}.`
+}
+
 function usePartitionForKey({
   topic,
   partitionCount,
@@ -83,7 +88,7 @@ function usePartitionForKey({
   plan,
   tombstone,
   value,
-}: PartitionSelectProps): number | null | undefined {
+}: KeyPlace): number | null | undefined {
   const client = useClient()
   const connectionId = useConnectionId()
   const keyLength = keyInput.type === 'text' ? keyInput.text.length : 0

@@ -1,8 +1,11 @@
+import type { ReactNode } from 'react'
 import type { Caveat } from '#contract/caveat'
-import { Button } from '../../../ui/button.tsx'
-import { Notice } from '../../../ui/notice.tsx'
+import type { PayloadInput } from '#contract/producing'
+import { LinkButton } from '../../../ui/button.tsx'
 import type { PayloadDraft, ProduceDraft } from './draft.ts'
+import { looksLikeJson } from './json-problem.ts'
 import type { ShownPlan } from './payload-schema.ts'
+import { restoreLayout } from './restore-layout.ts'
 
 export interface PlanLineProps {
   readonly shownPlan: ShownPlan
@@ -24,11 +27,10 @@ export function listOpenGuesses({ shownPlan, draft, hasKey }: Omit<PlanLineProps
   })
 }
 
-/** Says in one line what Loupe adds to the typed record, before it is sent. An ordinary topic has no such line. */
-export function PlanLine(props: PlanLineProps) {
+/** Says beside Send what will happen: the children, and what Loupe adds to the typed record. */
+export function PlanLine(props: PlanLineProps & { readonly children?: ReactNode }) {
   const { draft, onChange } = props
   const guesses = listOpenGuesses(props)
-  if (guesses.length === 0) return null
   const has = (code: Caveat['code']) => guesses.some((guess) => guess.code === code)
   const asText = (payload: PayloadDraft): PayloadDraft => ({ ...payload, format: 'text', schema: null })
   const turnOff = () =>
@@ -39,13 +41,31 @@ export function PlanLine(props: PlanLineProps) {
       ...(has('guessed-partitioner') && { partitioner: 'murmur2' }),
     })
   return (
-    <Notice role="note" tone={guesses.every(({ effect }) => effect === 'advice') ? 'neutral' : 'notice'}>
-      <span className="fill">{guesses.map(({ message }) => message).join(' ')}</span>
+    <p className="produce-plan" role="note">
+      {props.children}{' '}
+      {guesses.map(({ message, effect }) => (
+        <span key={message} className={effect === 'advice' ? undefined : 'produce-doubt'}>
+          {message}{' '}
+        </span>
+      ))}
       {guesses.some(({ code }) => code.startsWith('guessed')) && (
-        <Button isSmall onClick={turnOff}>
-          Turn off
-        </Button>
+        <LinkButton onClick={turnOff}>Turn off</LinkButton>
       )}
-    </Notice>
+    </p>
   )
+}
+
+/** Says what becomes of the bytes of a copied value. */
+export function describeCopiedBytes(value: PayloadDraft, input: PayloadInput): string {
+  if (value.source === undefined || input.type !== 'text') return ''
+  const isEncoded = (input.schema ?? input.format ?? input.envelope) !== undefined
+  if (
+    input.sourceBase64 !== undefined ||
+    (!isEncoded && value.source.bytes === undefined && input.text === value.source.text)
+  )
+    return 'The value keeps its bytes.'
+  if (isEncoded || value.source.bytes !== undefined) return 'The value is encoded anew.'
+  return restoreLayout(value).edits === null && looksLikeJson(value.source.text)
+    ? ''
+    : 'Other bytes stay as they were.'
 }

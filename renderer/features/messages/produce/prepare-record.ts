@@ -8,9 +8,10 @@ import { formatBytes } from '#contract/logic/text/format-bytes'
 import type { PayloadInput, ProduceInput } from '#contract/producing'
 import { MAX_VALUE_BYTES } from '#contract/values'
 import { bytesToBase64, parseHex, utf8Size } from '../../../lib/bytes.ts'
-import { type PayloadDraft, type ProduceDraft, toEncodingInput } from './draft.ts'
-import { findJsonProblem } from './json-problem.ts'
+import { identifyEncoding, type PayloadDraft, type ProduceDraft, toEncodingInput } from './draft.ts'
+import { findJsonProblem, MAX_COPIED_CHARACTERS, withoutMark } from './json-problem.ts'
 import { isJsonFormat } from './payload-format.ts'
+import { restoreLayout } from './restore-layout.ts'
 
 /** A record that is ready to send. It does not include the connection or the topic. */
 export type PreparedRecord = Pick<
@@ -74,7 +75,10 @@ export function prepareRecord(draft: ProduceDraft, templateValues: TemplateValue
     problems.push({ part: 'value', message, canSendAsText: false })
   }
   if (value.problem === null && value.input.type === 'text') {
-    const problem = findJsonProblem(value.input.text)
+    const problem = findJsonProblem(
+      withoutMark(value.input.text),
+      draft.value.source && MAX_COPIED_CHARACTERS,
+    )
     if (problem !== null)
       problems.push({
         part: 'value',
@@ -130,14 +134,24 @@ function preparePayload(
       }
     }
     case 'text': {
-      const expressions = context === null ? [] : parseTemplate(draft.text, partIndex)
-      const text = context === null ? draft.text : fillTemplate(draft.text, expressions, context)
+      const template = restoreLayout(draft).text
+      const expressions = context === null ? [] : parseTemplate(template, partIndex)
+      const text = context === null ? template : fillTemplate(template, expressions, context)
       if (text === '') return NO_BYTES
       const problem = expressions.find((expression) => expression.problem !== null)?.problem ?? null
       const envelope = draft.envelope === undefined ? {} : { envelope: draft.envelope }
+      const bytes = text === draft.source?.text ? draft.source.bytes : undefined
+      const sourceBase64 =
+        bytes !== undefined && bytes.encoding === identifyEncoding(draft) ? bytes.base64 : null
       return {
-        input: { type: 'text', text, ...toEncodingInput(draft), ...envelope },
-        sizeBytes: utf8Size(text),
+        input: {
+          type: 'text',
+          text,
+          ...toEncodingInput(draft),
+          ...envelope,
+          ...(sourceBase64 !== null && { sourceBase64 }),
+        },
+        sizeBytes: sourceBase64 === null ? utf8Size(text) : atob(sourceBase64).length,
         problem,
       }
     }

@@ -1,31 +1,34 @@
-import { X } from 'lucide-react'
 import { type ReactNode, useDeferredValue, useEffect, useMemo, useState } from 'react'
+import { MASK } from '#broker/base/mask'
 import { AppError } from '#contract/errors'
 import { formatDuration } from '#contract/logic/text/format-duration'
+import { Compression, type ProducedRecord } from '#contract/producing'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
+import { cx } from '../../../lib/cx.ts'
 import { nowMs } from '../../../lib/now.ts'
-import { Button, IconButton } from '../../../ui/button.tsx'
+import { Button, LinkButton } from '../../../ui/button.tsx'
 import { CopyButton } from '../../../ui/copy-button.tsx'
 import { KeyHint } from '../../../ui/key-hint.tsx'
-import { MenuButton } from '../../../ui/menu.tsx'
+import { PopoverButton } from '../../../ui/popover-button.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
+import { SelectField } from '../../../ui/select-field.tsx'
 import { BulkProducePanel } from './bulk-produce-panel.tsx'
-import { keepSourcePartition, type ProduceDraft, withEncodings, withMode } from './draft.ts'
+import { EMPTY_DRAFT, isEdited, keepSourcePartition, withEncodings } from './draft.ts'
 import { useDraft } from './draft-store.ts'
-import { EncodingPickers } from './encoding-pickers.tsx'
+import { FormatButton } from './format-button.tsx'
 import { HeaderTable } from './header-table.tsx'
 import { NamedList } from './named-list.tsx'
 import { useNamedRecords } from './named-store.ts'
-import { PartitionSelect } from './partition-select.tsx'
+import { PartitionSelect, usePartitionText } from './partition-select.tsx'
 import { PayloadLineEditor } from './payload-input.tsx'
-import { PayloadModes } from './payload-modes.tsx'
 import { usePayloadEncoding, useShownPlan } from './payload-schema.ts'
-import { listOpenGuesses, PlanLine } from './plan-line.tsx'
+import { describeCopiedBytes, listOpenGuesses, PlanLine } from './plan-line.tsx'
 import { type Problem, prepareRecord } from './prepare-record.ts'
+import { PanelButtons, showRecordsBeside } from './produce-beside.tsx'
 import type { ProducePanelProps } from './produce-panel-props.ts'
 import { RecordPreviewPane } from './record-preview.tsx'
 import { useEncodedSizes } from './schema-text.ts'
@@ -68,6 +71,11 @@ function SingleRecordPanel(props: ProducePanelProps & { readonly modeSwitch: Rea
   const { draft, setDraft, prepared, sender, sentList, suggest, submit } = form
   const named = useNamedRecords(useConnectionId(), topic)
   const [isPreview, setPreview] = useState(false)
+  const [showsSent, setShowsSent] = useState(false)
+  const show = (record: ProducedRecord) => {
+    showRecordsBeside()
+    props.onShow(record)
+  }
   const invalidParts = new Set(prepared.problems.map(({ part }) => part))
   return (
     <section
@@ -80,12 +88,80 @@ function SingleRecordPanel(props: ProducePanelProps & { readonly modeSwitch: Rea
       }}
     >
       <header className="produce-bar">
-        <h2>Produce</h2>
+        <h2>New record</h2>
+        <span className="fill muted truncate">{draft.origin && `from ${draft.origin}`}</span>
         {props.modeSwitch}
-        <span className="fill" />
-        <SendResult sender={sender} />
+        <Button aria-pressed={showsSent} onClick={() => setShowsSent(!showsSent)}>
+          Sent {sentList.entries.length > 0 && sentList.entries.length}
+        </Button>
+        <SendOptions form={form} partitionCount={partitionCount} />
+        <PanelButtons onClose={onClose} />
+      </header>
+      <div className={cx('produce-row produce-key', isEdited(draft.key) && 'is-edited')}>
+        <span className="produce-label">Key</span>
+        <PayloadLineEditor
+          label="Key"
+          draft={draft.key}
+          placeholder="null"
+          isInvalid={invalidParts.has('key')}
+          suggest={suggest}
+          onChange={(key) => setDraft({ ...draft, key })}
+          onSubmit={submit}
+        />
+        <FormatButton
+          topic={topic}
+          part="key"
+          draft={draft.key}
+          encoding={form.keyEncoding}
+          onChange={(key) => setDraft({ ...draft, key })}
+        />
+      </div>
+      <HeaderTable
+        headers={draft.headers}
+        invalidIndexes={new Set([...invalidParts].filter((part) => typeof part === 'number'))}
+        suggest={suggest}
+        onChange={(headers) => setDraft({ ...draft, headers })}
+        onSubmit={submit}
+      />
+      <ValueEditor
+        topic={topic}
+        draft={draft.value}
+        encoding={form.valueEncoding}
+        sizeBytes={prepared.value.sizeBytes}
+        fillsTemplates={draft.fillsTemplates}
+        suggest={suggest}
+        isPreview={isPreview}
+        preview={<RecordPreviewPane prepareResult={prepared} />}
+        onPreviewChange={setPreview}
+        onChange={(value) => setDraft({ ...draft, value })}
+        onSubmit={submit}
+      />
+      {showsSent && (
+        <div className="produce-side">
+          <NamedList named={named} disabledReason={readOnlyReason} onSend={form.sendAgain} />
+          <SentList
+            topic={topic}
+            entries={sentList.entries}
+            disabledReason={readOnlyReason}
+            onShow={({ stored }) => stored !== null && show(stored)}
+            onSendAgain={form.sendAgain}
+            onEdit={(entry) => entry.draft !== null && setDraft(entry.draft)}
+            onName={named.add}
+            onClear={sentList.clear}
+          />
+        </div>
+      )}
+      <Notices readOnlyReason={readOnlyReason} form={form} />
+      <footer className="produce-footer">
+        <div className="fill">
+          <SendResult sender={sender} onShow={show} />
+          {sender.producedRecord === null && (
+            <PlanLine shownPlan={form.shownPlan} draft={draft} hasKey={form.hasKey} onChange={setDraft}>
+              {form.partitionText} {describeCopiedBytes(draft.value, prepared.value.input)}
+            </PlanLine>
+          )}
+        </div>
         {sender.isBusy && <Button onClick={sender.cancel}>Cancel</Button>}
-        <CopyButton what="as curl" text={() => form.writeCurl().then(forOwnShell)} />
         <Button
           variant="primary"
           isBusy={sender.isBusy}
@@ -94,81 +170,7 @@ function SingleRecordPanel(props: ProducePanelProps & { readonly modeSwitch: Rea
         >
           Send <KeyHint keys="mod+Enter" />
         </Button>
-        <IconButton label="Close" icon={<X size={14} />} onClick={onClose} />
-      </header>
-      <Notices readOnlyReason={readOnlyReason} form={form} />
-      <div className="fill-row">
-        <div className="produce-main fill-column">
-          <div className="produce-row">
-            <span className="produce-label">Key</span>
-            <PayloadModes
-              partLabel="Key"
-              mode={draft.key.mode}
-              onChange={(mode) => setDraft({ ...draft, key: withMode(draft.key, mode) })}
-            />
-            <PayloadLineEditor
-              label="Key"
-              draft={draft.key}
-              isInvalid={invalidParts.has('key')}
-              suggest={suggest}
-              onChange={(key) => setDraft({ ...draft, key })}
-              onSubmit={submit}
-            />
-            {draft.key.mode === 'text' && (
-              <EncodingPickers
-                topic={topic}
-                part="key"
-                draft={draft.key}
-                encoding={form.keyEncoding}
-                onChange={(key) => setDraft({ ...draft, key })}
-              />
-            )}
-            <PartitionSelect
-              topic={topic}
-              partitionCount={partitionCount}
-              keyInput={prepared.record.key}
-              plan={form.shownPlan.plan}
-              tombstone={form.tombstone}
-              value={draft}
-              onChange={(choice) => setDraft({ ...draft, ...choice })}
-            />
-          </div>
-          <ValueEditor
-            topic={topic}
-            draft={draft.value}
-            encoding={form.valueEncoding}
-            sizeBytes={prepared.value.sizeBytes}
-            fillsTemplates={draft.fillsTemplates}
-            suggest={suggest}
-            isPreview={isPreview}
-            preview={<RecordPreviewPane prepareResult={prepared} />}
-            onPreviewChange={setPreview}
-            onChange={(value) => setDraft({ ...draft, value })}
-            onSubmit={submit}
-          />
-        </div>
-        <div className="produce-side">
-          <HeaderTable
-            headers={draft.headers}
-            invalidIndexes={new Set([...invalidParts].filter((part) => typeof part === 'number'))}
-            suggest={suggest}
-            onChange={(headers) => setDraft({ ...draft, headers })}
-            onSubmit={submit}
-          />
-          <CompressionSelector draft={draft} onChange={setDraft} />
-          <NamedList named={named} disabledReason={readOnlyReason} onSend={form.sendAgain} />
-          <SentList
-            topic={topic}
-            entries={sentList.entries}
-            disabledReason={readOnlyReason}
-            onShow={({ stored }) => stored !== null && props.onShow(stored)}
-            onSendAgain={form.sendAgain}
-            onEdit={(entry) => entry.draft !== null && setDraft(entry.draft)}
-            onName={named.add}
-            onClear={sentList.clear}
-          />
-        </div>
-      </div>
+      </footer>
     </section>
   )
 }
@@ -212,6 +214,14 @@ function useRecordForm({ topic, partitionCount, onSent }: ProducePanelProps) {
   const prepared = useEncodedSizes(preparedText, valueState.encoding)
   const [sentId, setSentId] = useState<string | null>(null)
   const tombstone = useTombstoneCheck(prepared.record, { topic, plan: shownPlan.plan, sentId })
+  const partitionText = usePartitionText({
+    topic,
+    partitionCount,
+    keyInput: prepared.record.key,
+    plan: shownPlan.plan,
+    tombstone,
+    value: draft,
+  })
   const submit = async (allowsInvalidJson = false) => {
     if (readOnlyReason !== null || sender.isBusy) return
     const encodings = await Promise.all([keyState.load(), valueState.load()]).catch((error: unknown) => {
@@ -244,14 +254,16 @@ function useRecordForm({ topic, partitionCount, onSent }: ProducePanelProps) {
   return {
     draft,
     setDraft: (next: typeof draft) => {
-      // Clear the validation error, which refers to the previous draft.
-      if (blockingProblems.length > 0) sender.setProblem(null)
+      // The validation error and the acknowledgement refer to the previous draft.
+      if (blockingProblems.length > 0 || sender.producedRecord !== null) sender.setProblem(null)
       setBlockingProblems([])
       setDraft(next)
     },
     prepared,
     shownPlan,
     tombstone,
+    partitionText,
+    hasKey: prepared.record.key.type !== 'null',
     keyEncoding: keyState.encoding,
     valueEncoding: valueState.encoding,
     sender,
@@ -281,13 +293,22 @@ function useRecordForm({ topic, partitionCount, onSent }: ProducePanelProps) {
 type RecordForm = ReturnType<typeof useRecordForm>
 
 /** Shows the result of the last produce request next to the Send button. */
-function SendResult({ sender }: { readonly sender: Sender }) {
+function SendResult({
+  sender,
+  onShow,
+}: {
+  readonly sender: Sender
+  readonly onShow: ProducePanelProps['onShow']
+}) {
   const { producedRecord } = sender
   return (
     <span className="produce-outcome" role="status">
       {producedRecord !== null && (
         <>
           <span className="produce-dot" aria-hidden="true" />
+          <LinkButton className="mono nowrap" title="Show the record" onClick={() => onShow(producedRecord)}>
+            {producedRecord.partition} @ {producedRecord.offset}
+          </LinkButton>
           Acknowledged by all in-sync replicas in {formatDuration(Math.round(producedRecord.elapsedMs))}
         </>
       )}
@@ -303,8 +324,16 @@ function Notices({
   readonly form: RecordForm
 }) {
   const { draft, setDraft, sender, isBlockedByJson, submit, shownPlan } = form
-  const planLine = { shownPlan, draft, hasKey: form.prepared.record.key.type !== 'null' }
-  const saidMessages = listOpenGuesses(planLine).map(({ message }) => message)
+  const parts = [draft.key, draft.value, ...draft.headers.map(({ value }) => value)]
+  const hasMasks = parts.some(
+    ({ mode, text, source }) => mode === 'text' && source?.text.includes(MASK) && text.includes(MASK),
+  )
+  const { input } = form.prepared.value
+  const loss =
+    input.type === 'text' && input.sourceBase64 === undefined ? draft.value.source?.loss : undefined
+  const saidMessages = listOpenGuesses({ shownPlan, draft, hasKey: form.hasKey }).map(
+    ({ message }) => message,
+  )
   const caveats = (form.tombstone?.caveats ?? sender.producedRecord?.caveats)?.filter(
     ({ message }) => !saidMessages.includes(message),
   )
@@ -321,7 +350,16 @@ function Notices({
           )}
         </Notice>
       )}
-      <PlanLine {...planLine} onChange={setDraft} />
+      {hasMasks && (
+        <Notice tone="notice" role="note">
+          The copy has {MASK} in place of masked values, and is sent like that.
+        </Notice>
+      )}
+      {loss !== undefined && (
+        <Notice tone="notice" role="note">
+          {loss} A changed value is encoded from its text alone.
+        </Notice>
+      )}
       <CaveatNotes caveats={caveats ?? []} />
       {!draft.fillsTemplates && (
         <Notice role="note">
@@ -335,37 +373,48 @@ function Notices({
   )
 }
 
-const CODECS = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const
-
-function CompressionSelector({
-  draft,
-  onChange,
+/** The choices that few records need. */
+function SendOptions({
+  form,
+  partitionCount,
 }: {
-  readonly draft: ProduceDraft
-  readonly onChange: (draft: ProduceDraft) => void
+  readonly form: RecordForm
+  readonly partitionCount: number
 }) {
+  const { draft, setDraft } = form
   return (
-    <p className="produce-options">
-      <span className="muted">
-        Timestamp set on send, {draft.compression === 'none' ? 'no compression' : draft.compression}
-      </span>
-      <MenuButton
-        position="bottom-end"
-        label="Compression"
-        entries={[
-          { caption: 'Compression' },
-          ...CODECS.map((compression) => ({
-            id: compression,
-            label: compression,
-            disabledReason: compression === draft.compression ? 'Selected' : null,
-            onSelect: () => onChange({ ...draft, compression }),
-          })),
-        ]}
-      >
-        <Button variant="quiet" isSmall>
-          Change
-        </Button>
-      </MenuButton>
-    </p>
+    <PopoverButton label="More" panelLabel="More about the record" width={300}>
+      {(close) => (
+        // Focus the popover, because focusing a field would open its dropdown.
+        <div className="schema-picker" data-autofocus tabIndex={-1}>
+          <PartitionSelect
+            partitionCount={partitionCount}
+            hasKey={form.hasKey}
+            value={draft}
+            onChange={(choice) => setDraft({ ...draft, ...choice })}
+          />
+          <SelectField
+            label="Compression"
+            help="The timestamp is the time of the send."
+            value={draft.compression}
+            options={Compression.options.map((value) => ({ value, label: value }))}
+            onChange={(compression) => setDraft({ ...draft, compression })}
+          />
+          <span className="produce-more">
+            <Button
+              onClick={() => {
+                setDraft({ ...EMPTY_DRAFT, many: draft.many })
+                close()
+              }}
+            >
+              Start empty
+            </Button>
+            <span className="fill" />
+            Copy as curl
+            <CopyButton what="as curl" text={() => form.writeCurl().then(forOwnShell)} />
+          </span>
+        </div>
+      )}
+    </PopoverButton>
   )
 }

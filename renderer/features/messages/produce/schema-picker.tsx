@@ -6,9 +6,8 @@ import { IgnoreRules } from '../../../domain/records/ignore-rules.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { schemaQueries } from '../../../domain/requests/queries.ts'
 import { Button } from '../../../ui/button.tsx'
-import { PopoverButton } from '../../../ui/popover-button.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
-import type { DraftEncoding, DraftSchema } from './draft.ts'
+import type { DraftSchema } from './draft.ts'
 import {
   defaultSubject,
   inferSubjectNameStrategy,
@@ -17,49 +16,16 @@ import {
 } from './payload-schema.ts'
 import { useSchemaDescription } from './schema-text.ts'
 
-const ABSENT_SCHEMA_LABELS = { none: 'No schema', loading: 'Loading the schema', failed: 'Schema not loaded' }
-
 export interface SchemaPickerProps {
   readonly topic: string
   readonly part: SchemaPart
   readonly schema: DraftSchema | null
-  readonly unknownSchema: DraftEncoding['unknownSchema']
   /** Called with null if the user chooses to send the text without a schema. */
   readonly onChange: (schema: DraftSchema | null) => void
   readonly onInsertSample: (text: string) => void
 }
 
-/**
- * Lets the user choose the schema for a key or value. Renders nothing if there is nothing to choose from: no registry
- * subjects and no schema of the user.
- */
-export function SchemaPicker(props: SchemaPickerProps) {
-  const { part, schema } = props
-  const subjectsQuery = useQuery(schemaQueries.list(useClient(), useConnectionId()))
-  const subjects = subjectsQuery.data?.subjects ?? []
-  const directSchema = useDirectSchema(part)
-  if (subjects.length === 0 && schema === null && directSchema === undefined) return null
-  return (
-    <PopoverButton
-      label={
-        schema === null
-          ? ABSENT_SCHEMA_LABELS[props.unknownSchema ?? 'none']
-          : 'id' in schema
-            ? schema.types
-              ? `One of ${schema.types.length} types`
-              : `${schema.subject} v${schema.version}`
-            : describeDirect(schema).name
-      }
-      panelLabel={`Schema of the ${part}`}
-      title={`Schema of the ${part}`}
-      width={340}
-    >
-      {(close) => <SchemaForm {...props} subjects={subjects} onClose={close} />}
-    </PopoverButton>
-  )
-}
-
-function describeDirect(schema: DirectSchema) {
+export function describeDirect(schema: DirectSchema) {
   if ('files' in schema)
     return {
       name: schema.message,
@@ -83,12 +49,14 @@ const NO_SUBJECT = ''
  */
 const DIRECT_OPTION = '\tfiles'
 
-function SchemaForm(
-  props: SchemaPickerProps & { readonly subjects: readonly string[]; readonly onClose: () => void },
-) {
-  const { topic, part, schema, subjects, onChange, onInsertSample, onClose } = props
+/**
+ * Lets the user choose the schema for a key or value. Renders nothing if there is nothing to choose from: no registry
+ * subjects and no schema of the user.
+ */
+export function SchemaPicker({ topic, part, schema, onChange, onInsertSample }: SchemaPickerProps) {
   const client = useClient()
   const connectionId = useConnectionId()
+  const subjects = useQuery(schemaQueries.list(client, connectionId)).data?.subjects ?? []
   const topicDirectSchema = useDirectSchema(part)
   const isDirect = schema !== null && !('id' in schema)
   const directSchema = isDirect ? schema : topicDirectSchema
@@ -111,16 +79,16 @@ function SchemaForm(
     (name) => name.startsWith(`${topic}-`) || name === defaultSubject(topic, part),
   )
   const sortedSubjects = [...topicSubjects, ...subjects.filter((name) => !topicSubjects.includes(name))]
+  if (subjects.length === 0 && schema === null && directSchema === undefined) return null
   return (
-    // Focus the popover, because focusing the Subject field would open its dropdown.
-    <div className="schema-picker" data-autofocus tabIndex={-1}>
+    <>
       <SelectField
         label="Subject"
         isSearchable
         value={isDirect || types ? DIRECT_OPTION : subject}
         help={
           schema === null
-            ? 'The text is sent unchanged.'
+            ? undefined
             : isDirect
               ? describeDirect(schema).help
               : types
@@ -181,12 +149,11 @@ function SchemaForm(
           disabledReason={schemaDescription.data === undefined ? 'The schema is not loaded.' : null}
           onClick={() => {
             if (schemaDescription.data !== undefined) onInsertSample(schemaDescription.data.sample)
-            onClose()
           }}
         >
           Insert a sample value
         </Button>
       )}
-    </div>
+    </>
   )
 }

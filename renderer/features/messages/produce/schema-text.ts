@@ -47,8 +47,8 @@ export function schemaDescriptionQuery(
 /** Returns the prepared record with the size of its value after encoding, once that size is known. */
 export function useEncodedSizes(prepared: PrepareResult, encoding: DraftEncoding): PrepareResult {
   const { input, sizeBytes } = prepared.value
-  const encodedBytes =
-    useEncodingCheck(encoding, input.type === 'text' ? input.text : '', false)?.sizeBytes ?? sizeBytes
+  const text = input.type === 'text' && input.sourceBase64 === undefined ? input.text : ''
+  const encodedBytes = useEncodingCheck(encoding, text, false)?.sizeBytes ?? sizeBytes
   return {
     ...prepared,
     value: { input, sizeBytes: encodedBytes },

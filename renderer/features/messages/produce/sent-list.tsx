@@ -70,9 +70,7 @@ function SentRow(props: SentListProps & { readonly entry: SentEntry }) {
           </span>
         </>
       ) : (
-        <span className="sent-problem truncate" title={problem ?? ''}>
-          {problem}
-        </span>
+        <span className="sent-problem">{problem}</span>
       )}
       {stored !== null && record !== null ? (
         <IconButton

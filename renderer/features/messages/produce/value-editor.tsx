@@ -6,14 +6,15 @@ import { Button } from '../../../ui/button.tsx'
 import { CodeEditor } from '../../../ui/code-editor/code-editor.tsx'
 import type { CodeEditorProps, TextProblem } from '../../../ui/code-editor/code-editor-props.ts'
 import { useFilterActions } from '../filter-actions.ts'
-import { type DraftEncoding, type PayloadDraft, withMode } from './draft.ts'
-import { EncodingPickers } from './encoding-pickers.tsx'
+import type { DraftEncoding, PayloadDraft } from './draft.ts'
 import { ValueForm } from './form/value-form.tsx'
+import { FormatButton } from './format-button.tsx'
 import { findTemplateProblem, looksLikeJson } from './json-problem.ts'
+import { type EditMarks, markEdits } from './mark-edits.ts'
 import { describeExpectedText, describeUndetectedValue, isJsonFormat } from './payload-format.ts'
 import { FileInput } from './payload-input.tsx'
-import { PayloadModes } from './payload-modes.tsx'
 import { useEncodingCheck, useSchemaDescription } from './schema-text.ts'
+import { StartOffers } from './start-offers.tsx'
 
 export interface ValueEditorProps {
   readonly topic: string
@@ -33,13 +34,13 @@ export interface ValueEditorProps {
 
 /** The editor for the value, or the preview of the complete record. */
 export function ValueEditor(props: ValueEditorProps) {
-  const { draft, encoding, isPreview, onPreviewChange, onChange } = props
+  const { draft, encoding, sizeBytes, isPreview, onPreviewChange, onChange } = props
   const sample = useSchemaDescription(
     encoding.schema && 'message' in encoding.schema ? encoding.schema : null,
   ).data?.sample
   const check = useEncodingCheck(encoding, draft.mode === 'text' ? draft.text : '', props.fillsTemplates)
-  const sizeBytes = check?.sizeBytes ?? props.sizeBytes
-  const isPlainText = ['text', 'auto'].includes(encoding.format ?? 'text')
+  const marks = useMemo(() => markEdits(draft), [draft])
+  const isBlank = draft.mode === 'text' && draft.text === '' && props.isLocked !== true
   const canShowForm = draft.mode === 'text' && sample !== undefined && props.isLocked !== true
   const showsForm = canShowForm && draft.isForm === true
   const isDetected = useFilterActions().formats.value === 'auto' && encoding.schema === null
@@ -49,30 +50,11 @@ export function ValueEditor(props: ValueEditorProps) {
     <div className="produce-value">
       <div className="produce-row">
         <span className="produce-label">Value</span>
-        {props.isLocked === true ? (
-          <span className="muted">locked until the run ends</span>
-        ) : (
-          <PayloadModes
-            partLabel="Value"
-            mode={draft.mode}
-            onChange={(mode) => onChange(withMode(draft, mode))}
-          />
-        )}
-        {draft.mode === 'text' && props.isLocked !== true && (
-          <EncodingPickers
-            topic={props.topic}
-            part="value"
-            draft={draft}
-            encoding={encoding}
-            onChange={onChange}
-          />
-        )}
-        <span className="fill" />
-        {draft.mode === 'text' && draft.text !== '' && !canShowForm && isPlainText && (
-          <span className="muted">{looksLikeJson(draft.text) ? 'JSON' : 'Text'}</span>
-        )}
-        {sizeBytes >= 0 && (
-          <span className="muted">
+        <span className="fill muted">
+          {props.isLocked === true ? 'locked until the run ends' : marks.summary}
+        </span>
+        {sizeBytes > 0 && (
+          <span className="muted nowrap">
             <Bytes value={sizeBytes} />
           </span>
         )}
@@ -98,10 +80,27 @@ export function ValueEditor(props: ValueEditorProps) {
         >
           Preview
         </Button>
+        {props.isLocked !== true && (
+          <FormatButton
+            topic={props.topic}
+            part="value"
+            draft={draft}
+            encoding={encoding}
+            onChange={onChange}
+          />
+        )}
       </div>
       {/* Hide the editor instead of unmounting it, so that it keeps its undo history. */}
       <div className="produce-editor fill-row" hidden={isPreview}>
-        <ValueContent {...props} isForm={showsForm} schemaProblem={check?.problem ?? null} />
+        <ValueContent {...props} isForm={showsForm} marks={marks} schemaProblem={check?.problem ?? null} />
+        {isBlank && !showsForm && (
+          <StartOffers
+            topic={props.topic}
+            onSample={
+              sample === undefined ? undefined : () => onChange({ ...draft, text: sample, source: undefined })
+            }
+          />
+        )}
       </div>
       {isPreview && props.preview}
       {warning !== null && <p className="produce-none">{warning}</p>}
@@ -110,7 +109,11 @@ export function ValueEditor(props: ValueEditorProps) {
 }
 
 function ValueContent(
-  props: ValueEditorProps & { readonly isForm: boolean; readonly schemaProblem: TextProblem | null },
+  props: ValueEditorProps & {
+    readonly isForm: boolean
+    readonly marks: EditMarks
+    readonly schemaProblem: TextProblem | null
+  },
 ) {
   const { schema, format } = props.encoding
   const { draft, schemaProblem, fillsTemplates, suggest, isLocked, onChange, onSubmit } = props
@@ -147,9 +150,10 @@ function ValueContent(
           placeholder={
             schema === null
               ? `${describeExpectedText(format)} Press Ctrl+Space to list the template values.`
-              : 'JSON that matches the schema. Select “Form” to start with a sample.'
+              : 'JSON that matches the schema.'
           }
           {...decorations}
+          {...props.marks.editor}
           {...(suggest === undefined ? {} : { suggest })}
           {...(isLocked === true ? {} : { onChange: (text: string) => onChange({ ...draft, text }) })}
           onSubmit={onSubmit}

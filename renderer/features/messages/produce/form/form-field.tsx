@@ -44,7 +44,7 @@ export function FormField({ label, schema, node, onRemove, ...props }: FormField
   return (
     <div className="value-form-field">
       <div className="value-form-row">
-        <span className="value-form-name mono truncate" title={path}>
+        <span className="value-form-name mono" title={path}>
           {label}
         </span>
         {node === undefined && (
