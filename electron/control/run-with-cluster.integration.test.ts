@@ -1,5 +1,6 @@
 import { execFile } from 'node:child_process'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
+import { createCommandFixture } from '../testing/command-fixture.ts'
 import { commandScript } from '../testing/command-script.ts'
 
 const NO_AUTO_CREATION = ['--config', 'auto.create.topics.enable=false']
@@ -58,4 +59,39 @@ it('names the failed logins of a failed command', async () => {
   )
   expect(stderr).toContain('shop failed to log in: SASL_AUTHENTICATION_FAILED.')
   expect(stderr).toContain('plain connected, but never logged in.')
+})
+
+it('gives a loupe command without a connection the cluster of the run, although the app is open', async () => {
+  const loupe = createCommandFixture()
+  const app = await loupe.startApp()
+  onTestFinished(() => app.dispose().then(loupe.remove))
+  await app.startLocalCluster()
+  const script = `const loupe = (line) =>
+    child_process.execFileSync(process.execPath, [${JSON.stringify(commandScript('loupe'))}, ...line.split(' '), '--format=csv'])
+  loupe('topics create of-the-run --yes')
+  loupe('faults add --client shop --api Produce --error NOT_ENOUGH_REPLICAS --yes')
+  const headers = { authorization: 'Bearer ' + process.env.LOUPE_CONTROL_TOKEN }
+  fetch(process.env.LOUPE_CONTROL_URL + '/faults', { headers }).then((response) => response.json()).then(({ faults }) =>
+    process.stdout.write(JSON.stringify({
+      faultCount: faults.length,
+      topics: String(loupe('topics list')),
+      plugins: String(loupe('connectors plugins')),
+      ofApp: String(loupe('topics list --connection local')),
+    })))`
+  const { stdout, stderr } = await loupe.run([
+    'run',
+    '--security',
+    'sasl_plaintext',
+    '--',
+    process.execPath,
+    '-e',
+    script,
+  ])
+  expect(stdout, stderr).not.toBe('')
+  expect(JSON.parse(stdout)).toEqual({
+    faultCount: 1,
+    topics: expect.stringContaining('of-the-run'),
+    plugins: expect.stringContaining('FileStreamSinkConnector'),
+    ofApp: expect.not.stringContaining('of-the-run'),
+  })
 })

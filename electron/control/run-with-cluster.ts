@@ -12,6 +12,7 @@ import type { Check } from '../cli/lab/check-findings.ts'
 import { toPrintableText } from '../cli/terminal/terminal.ts'
 import { USAGE_EXIT_CODE } from '../flags/options.ts'
 import { LONG_RUNNING_NODE_FLAGS } from '../launcher/run-program.mjs'
+import type { LocalAddress } from '../platform/local-address.ts'
 import type { Baseline } from './baseline.ts'
 import { canExplainFailure, describeFindings, describeNotes } from './describe-findings.ts'
 
@@ -30,6 +31,7 @@ Other options are those of "loupe cluster", such as --brokers and --config.
 
 The command gets KAFKA_BOOTSTRAP_SERVERS, SCHEMA_REGISTRY_URL, KAFKA_CONNECT_URL, KSQL_URL, KAFKA_REST_URL,
 LOUPE_CONTROL_URL and LOUPE_CONTROL_TOKEN; with --security, also KAFKA_CLIENT_PROPERTIES.
+Through LOUPE_RUN_CLUSTER, a loupe command without a connection uses this cluster.
 
 Examples:
   loupe run --apply kafka.yaml --check -- go test ./...
@@ -100,6 +102,7 @@ export async function runWithCluster(clusterScript: string, args: readonly strin
     const exitCode = await runCommand(command, {
       ...env,
       LOUPE_CONTROL_URL: `http://127.0.0.1:${addresses.controlPort}`,
+      LOUPE_RUN_CLUSTER: JSON.stringify({ version: 1, ...toLocalAddress(addresses, token) }),
     })
     const call = async <Reply>(request: { path: string; body?: object }) =>
       (await import('../cli/lab/reach-lab.ts'))
@@ -119,6 +122,24 @@ export async function runWithCluster(clusterScript: string, args: readonly strin
   } finally {
     cluster.stdin?.destroy()
     await whenEnded
+  }
+}
+
+/** `bootstrap` can be a listener of a Compose file with its own logins, so this takes Loupe's own listener. */
+function toLocalAddress(
+  line: Partial<Record<keyof typeof VARIABLES, string>> & {
+    readonly brokers: readonly { readonly host: string; readonly port: number }[]
+    readonly controlPort: number
+  },
+  token: string,
+): LocalAddress {
+  return {
+    bootstrapServers: line.brokers.map(({ host, port }) => `${host}:${port}`).join(','),
+    schemaRegistry: line.schemaRegistry ?? null,
+    connect: line.connect,
+    ksql: line.ksql,
+    propertiesFile: line.clientProperties,
+    lab: { port: line.controlPort, token },
   }
 }
 

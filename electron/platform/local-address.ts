@@ -2,6 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
+import { AppError } from '#contract/errors'
 import { PortOwner } from '#contract/local-cluster'
 import { listProjectDirectories } from './project-clusters.ts'
 
@@ -63,6 +64,19 @@ export function listProjectClusters(dataDirectory: string): ProjectCluster[] {
     const address = readLocalAddress(directory)
     return address === null ? [] : [{ name, address }]
   })
+}
+
+/** Returns the cluster of the `loupe run` in which this process runs, or null. @throws AppError for a damaged variable. */
+export function readRunCluster(): ProjectCluster | null {
+  const text = process.env['LOUPE_RUN_CLUSTER']
+  if (!text) return null
+  try {
+    const address = LocalAddress.extend({ version: z.literal(1) }).parse(JSON.parse(text))
+    return { name: 'the cluster of loupe run', address }
+  } catch (cause) {
+    const message = 'LOUPE_RUN_CLUSTER is not what loupe run has set. Unset it, or pass --bootstrap.'
+    throw new AppError('invalid-input', message, { cause })
+  }
 }
 
 export function toPortOwner({ name, address }: ProjectCluster): PortOwner {

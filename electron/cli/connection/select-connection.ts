@@ -21,7 +21,7 @@ import { findNearestName } from '#contract/logic/text/nearest-name'
 import { RegistryUrlInput } from '#contract/registry-url'
 import { isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { UsageError } from '../../flags/options.ts'
-import type { LocalAddress, ProjectCluster } from '../../platform/local-address.ts'
+import { type LocalAddress, type ProjectCluster, readRunCluster } from '../../platform/local-address.ts'
 import { addStrimziCredentials } from '../../services/connections/kubernetes/add-strimzi-credentials.ts'
 import type { Backend, BackendCall, Call } from '../call.ts'
 import type { ADDRESS_FLAGS, CONNECTION_FLAGS } from '../flags.ts'
@@ -78,14 +78,21 @@ export async function selectConnection(
 }
 
 /**
- * Returns the only local cluster that runs, or else `local`. A cluster that is stopped
- * only for a snapshot counts as running, so that a command never goes to another cluster by bad timing.
+ * Returns the cluster of the surrounding `loupe run`, the only local cluster that runs, or else `local`. A cluster that
+ * is stopped only for a snapshot counts as running, so that a command never goes to another cluster by bad timing.
  */
 export async function findRunningCluster({
   backend,
   terminal,
-}: Pick<BackendCall<typeof CONNECTION_FLAGS>, 'backend' | 'terminal'>): Promise<ConnectionProfile> {
+  flags,
+}: BackendCall<Record<never, never>>): Promise<ConnectionProfile> {
   const { client, isApp, localAddress, projects } = backend
+  const run = readRunCluster()
+  if (run !== null) {
+    // The flag names a cluster only if one runs there. Otherwise, it keeps the command away from the user's data.
+    if (flags['data-dir'] === undefined || !localAddress?.bootstrapServers) return attachProject(backend, run)
+    terminal.note(`Using the cluster in ${flags['data-dir']}, not ${run.name}.`)
+  }
   const profiles = isApp ? (await client.connections.list({})).filter(({ id }) => isLocalId(id)) : []
   if (profiles.length <= 1 && projects.length === 0) return findConnection(backend, LOCAL_CONNECTION_ID)
   const running: (ProjectCluster | { id: string; name: string })[] = [...projects]

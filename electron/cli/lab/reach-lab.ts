@@ -10,6 +10,7 @@ import { ServiceClient, type ServiceRequest } from '#broker/http/service-client'
 import type { ServiceError } from '#broker/http/service-error'
 import { AppError } from '#contract/errors'
 import { type ConnectionId, LOCAL_CONNECTION_ID, withoutVariant } from '#contract/values'
+import { readRunCluster } from '../../platform/local-address.ts'
 import type { Backend } from '../call.ts'
 
 const MAX_RUN_MS = 6 * HOUR_MS
@@ -37,6 +38,9 @@ export function reachLab(
 ): ReachedLab {
   if (controlPort !== undefined)
     return reachControlPort({ port: controlPort, token: process.env['LOUPE_CONTROL_TOKEN'] }, options)
+  const run = readRunCluster()?.address
+  if (run?.lab !== undefined && run.bootstrapServers === bootstrapServers)
+    return reachControlPort(run.lab, options)
   const address =
     withoutVariant(connectionId) === LOCAL_CONNECTION_ID
       ? backend.localAddress

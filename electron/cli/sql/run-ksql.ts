@@ -7,6 +7,7 @@ import { joinChanges } from '#contract/logic/sql/ksql-steps'
 import { classifySqlType, createCsvFormatter, formatRowAsJson } from '#contract/logic/sql/sql-text'
 import type { SqlColumn, SqlRow } from '#contract/sql'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { readRunCluster } from '../../platform/local-address.ts'
 import type { ChangeCall } from '../call.ts'
 import { confirmPlan } from '../changes/confirm-plan.ts'
 import { createWaitReporter } from '../connection/wait-for-registry.ts'
@@ -66,6 +67,7 @@ export async function runKsql(call: KsqlCall, script: string, session = ''): Pro
   const hasOwnServer =
     !call.backend.isApp &&
     flags['ksql-url'] === undefined &&
+    call.connection.name !== readRunCluster()?.name &&
     !connectionId.startsWith(`${LOCAL_CONNECTION_ID}#`)
   if (
     hasOwnServer &&
