@@ -45,9 +45,14 @@ const list = readCommand({
         'state',
         'members',
         'lag',
-        // A list of topics can be wider than its column, so it comes last.
-        ...(isTable ? (['delay', 'verdict', 'owner', 'topics'] as const) : []),
-        ...(isTable ? [] : (['topics', ...listOwnerField(call)] as const)),
+        // A list of topics can be wider than its column, so a terminal shows it last. Scripts count the columns.
+        ...(isTable && process.stdout.isTTY
+          ? (['delay', 'verdict', 'owner', 'topics'] as const)
+          : ([
+              'topics',
+              ...listOwnerField(call),
+              ...(isTable ? (['delay', 'verdict'] as const) : []),
+            ] as const)),
         ...listJsonFields(call, 'isLagPartial', 'delaySeconds', 'delayAccuracy', 'verdict'),
       ],
       rows.map((row, index) => ({
