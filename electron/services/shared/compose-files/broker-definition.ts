@@ -138,6 +138,7 @@ export function readKafkaService(service: ComposeService, calls: readonly Call[]
     name: service.name,
     properties,
     imageConfigs: readUnsaidConfigs(service, {
+      directFile: isDirect ? (operands[0] ?? '') : null,
       hasOwnFile: text !== undefined,
       hasVariables: names.length > 0,
     }),

@@ -35,15 +35,24 @@ const SINGLE_SHARE_REPLICAS = {
 }
 const NO_REBALANCE_DELAY = { 'group.initial.rebalance.delay.ms': '0' }
 
-/**
- * Returns the configs of an image that differ from the defaults of the newest Kafka, although the file does not name them.
- * Confluent's images write a file with only the variables. Apache's does so too, but falls back on Kafka's sample file if
- * there is no variable. The other images edit that sample file, which has no rebalance delay before Kafka 4.0.
- */
-export function readUnsaidConfigs(
-  service: ComposeService,
-  { hasOwnFile, hasVariables }: { readonly hasOwnFile: boolean; readonly hasVariables: boolean },
-): Record<string, string> {
+/** The start script of Lenses' image sets these. */
+const FAST_DATA_DEV = {
+  ...SINGLE_REPLICAS,
+  'group.initial.rebalance.delay.ms': '1000',
+  'log.segment.bytes': '104857600',
+}
+/** Kafka's sample files, in `config` of its archive, or in `/etc/kafka` of Confluent's packages. */
+const SAMPLE_FILE = /(?:^|\/)(?:config|etc\/kafka)\/(kraft\/)?(?:server|broker|reconfig-server)\.properties$/
+
+interface BrokerStart {
+  /** The file that the command passes to `kafka-server-start` itself. Null if the image's script starts the broker. */
+  readonly directFile: string | null
+  readonly hasOwnFile: boolean
+  readonly hasVariables: boolean
+}
+
+/** Returns the configs of an image that differ from the defaults of the newest Kafka, although the file does not name them. */
+export function readUnsaidConfigs(service: ComposeService, start: BrokerStart): Record<string, string> {
   const { image } = service
   // The tag of Debezium's image is its own version.
   const isBefore4 =
@@ -51,15 +60,35 @@ export function readUnsaidConfigs(
     /debezium\/kafka:([0-2]\.|3\.[01]\b)/.test(image)
   // Kafka 4.0 has begun to refuse records that are more than an hour ahead (KIP-1030).
   const ofVersion = isBefore4 ? { 'log.message.timestamp.after.max.ms': '9223372036854775807' } : {}
-  if (image.includes('confluent-local')) return { ...ofVersion, ...SINGLE_REPLICAS, ...NO_REBALANCE_DELAY }
-  const isApache = /(^|\/)apache\/kafka/.test(image)
-  const hasSampleFile = isApache ? !hasVariables : /bitnami|wurstmeister|debezium/.test(image)
-  if (hasOwnFile || !hasSampleFile) return ofVersion
+  if (start.directFile === null) {
+    if (image.includes('confluent-local')) return { ...ofVersion, ...SINGLE_REPLICAS, ...NO_REBALANCE_DELAY }
+    if (image.includes('fast-data-dev')) return { ...ofVersion, ...FAST_DATA_DEV }
+  }
+  const sample = start.hasOwnFile ? null : findSampleFile(service, start)
+  if (sample === null) return ofVersion
+  // Only the sample for ZooKeeper turns the delay off, and Kafka 4.0 has replaced it with the one for KRaft.
   return {
     ...ofVersion,
     ...SINGLE_REPLICAS,
-    ...(isBefore4 ? !isApache && NO_REBALANCE_DELAY : SINGLE_SHARE_REPLICAS),
+    ...(isBefore4 ? sample === 'usual' && NO_REBALANCE_DELAY : SINGLE_SHARE_REPLICAS),
   }
+}
+
+/**
+ * Returns which of Kafka's sample files the broker starts with: `config/server.properties`, or one in `config/kraft`.
+ * Confluent's images write a file with only the variables. Apache's does so too, unless there is no variable.
+ */
+function findSampleFile(
+  { image, environment }: ComposeService,
+  { directFile, hasVariables }: BrokerStart,
+): 'usual' | 'kraft' | null {
+  if (directFile !== null) {
+    const match = SAMPLE_FILE.exec(directFile)
+    return match && (match[1] === undefined ? 'usual' : 'kraft')
+  }
+  if (/(^|\/)apache\/kafka/.test(image)) return hasVariables ? null : 'kraft'
+  if (image.includes('debezium')) return environment.all.get('CLUSTER_ID') ? 'kraft' : 'usual'
+  return /bitnami|wurstmeister/.test(image) ? 'usual' : null
 }
 
 /** Returns the configs that an image sets, unless a variable names them. */

@@ -34,6 +34,13 @@ const DEFAULTS = {
   'loupe.auto.create.topics.wait': 'true',
   'group.max.session.timeout.ms': '300000',
   'message.max.bytes': '1048576',
+  'offsets.topic.num.partitions': '16',
+}
+/** The cluster properties of `--mode dev-container` that clients notice. Source: `setContainerModeCfgFields` of rpk. */
+const DEV_CONTAINER: Readonly<Record<string, string>> = {
+  auto_create_topics_enabled: 'true',
+  group_topic_partitions: '3',
+  group_initial_rebalance_delay: '0',
 }
 const TRANSLATED =
   /^(enable_sasl|kafka_enable_authorization|superusers|sasl_mechanisms|(advertised_)?kafka_api|kafka_api_tls|seed_servers|rpk|developer_mode)$/
@@ -56,19 +63,28 @@ export function readRedpandaService(service: ComposeService, calls: readonly Cal
   const list = (flag: string) => listWhole(flag).flatMap((text) => text.split(',').map((each) => each.trim()))
   const file = readYaml(service, last('--config') ?? '/etc/redpanda/redpanda.yaml')
   const { redpanda, ...sections } = fieldsOf(file ?? { redpanda: { developer_mode: true } })
+  // `developer_mode` in the file implies the mode, and the image's own file has that.
+  const mode =
+    last('--mode') ?? (String(fieldsOf(redpanda)['developer_mode']) === 'true' ? 'dev-container' : '')
+  const bootstrap = readYaml(service, '/etc/redpanda/.bootstrap.yaml')
+  // rpk writes the mode's properties into redpanda.yaml, where a broker with a bootstrap file does not read them.
+  const ofMode = mode === 'dev-container' && bootstrap === null ? DEV_CONTAINER : {}
   const settings: Record<string, unknown> = {
     ...Object.fromEntries(Object.keys(sections).map((name) => [name, ''])),
     ...fieldsOf(redpanda),
-    ...fieldsOf(readYaml(service, '/etc/redpanda/.bootstrap.yaml')),
+    ...fieldsOf(bootstrap),
     ...(options.all.has('--node-id') && { node_id: last('--node-id') }),
+  }
+  for (const [name, value] of Object.entries(ofMode)) {
+    if (name in settings && String(settings[name]) !== value)
+      service.problems.add(`${name} of its redpanda.yaml: the mode dev-container sets it to ${value}.`)
+    delete settings[name]
   }
   for (const pair of listWhole('--set')) {
     const [, name = '', value = ''] = /^(?:redpanda\.)?([^=]*)(?:=(.*))?$/s.exec(pair) ?? []
     settings[name] = name.endsWith('api') || name.endsWith('tls') ? parseYaml(value, `--set ${name}`) : value
   }
-  // Redpanda creates topics on demand only in this mode. `developer_mode` implies it, and the image's own file has that.
-  const mode = last('--mode') ?? (String(settings['developer_mode']) === 'true' ? 'dev-container' : '')
-  settings['auto_create_topics_enabled'] ??= mode === 'dev-container'
+  settings['auto_create_topics_enabled'] ??= ofMode['auto_create_topics_enabled'] ?? false
   if (String(settings['auto_create_topics_enabled']) !== 'true')
     service.problems.add('As in Redpanda without auto_create_topics_enabled, no topic is created on demand.')
   service.problems.add('Loupe acts as Apache Kafka, with its APIs and the names of its configs.')
@@ -152,7 +168,12 @@ export function readRedpandaService(service: ComposeService, calls: readonly Cal
   return {
     name: service.name,
     properties: marked,
-    imageConfigs: { ...DEFAULTS, 'offsets.topic.num.partitions': mode === 'dev-container' ? '3' : '16' },
+    imageConfigs: {
+      ...DEFAULTS,
+      ...Object.fromEntries(
+        Object.entries(ofMode).map(([name, value]) => [KAFKA_NAMES[name] ?? name, value]),
+      ),
+    },
     ports: service.usesHostNetwork ? null : service.ports,
     portCauses: new Map(),
     jaasText: '',
