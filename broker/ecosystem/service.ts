@@ -65,6 +65,8 @@ export interface OpenService {
 export interface HostOptions {
   /** 0 selects any free port. Null selects the service's default port, or the next free one. */
   readonly port: number | null
+  /** The first port that is tried for containers. Default: the service's default port plus 10,000. */
+  readonly firstContainerPort?: number | undefined
   /** Ports that other services will open, which the search for a free port skips. */
   readonly reservedPorts?: readonly number[] | undefined
   /** The ports of the last run. If they are free, they win over the default port and over 0. */
@@ -114,7 +116,8 @@ export async function hostService<Settings extends ServiceSettings>(
   const { containers } = settings
   const openContainerRelay = (bindHost: string) => {
     const listenOn = (relayPort: number) => openPortRelay(relayPort, async () => port, bindHost)
-    const firstPort = options.port === 0 ? 0 : definition.defaultPort + CONTAINER_PORT_OFFSET
+    const firstPort =
+      options.port === 0 ? 0 : (options.firstContainerPort ?? definition.defaultPort + CONTAINER_PORT_OFFSET)
     return listenOnSelectedPort(listenOn, { ...options, firstPort, keptPort: options.kept?.containerPort })
   }
   const containerRelay =

@@ -21,6 +21,7 @@ import { createNodeDisk } from '../node/system/node-disk.ts'
 import { observeRegistry, setLabRegistry } from './cluster-lab.ts'
 import { CONTAINER_LISTENER, containerHostsOf } from './container-access.ts'
 import { internalAccessOf } from './internal-access.ts'
+import { standInPortOf } from './stand-in-port.ts'
 
 /** The services of a cluster. The keys are also the names of their URLs in the JSON line and in the library. */
 export const SERVICES = {
@@ -117,6 +118,7 @@ export async function startServices(
         await hostService<ServiceAccess>(definition, settings, {
           ...options,
           port,
+          firstContainerPort: deployment && standInPortOf(port ?? 0),
           reservedPorts,
           kept,
           onThread,

@@ -70,7 +70,7 @@ export const CLUSTER_HELP = `loupe cluster [options]      (in a checkout: npm ru
   --containers      containers can connect at host.docker.internal:19092, and reach the schema registry at port 18081; see
                     docs/guides/containers.md. Each of the next three flags includes --containers
   --container-host HOST  the name under which containers reach this machine (default: host.docker.internal)
-  --container-port PORT  port of broker 1 for containers (default: --port plus 10000)
+  --container-port PORT  port of broker 1 for containers (default: --port plus 10000; for a file, the report names it)
   --container-bind IP    listen for containers on this address instead of 127.0.0.1. Docker Engine on Linux needs it, usually
                     with 172.17.0.1. Everyone who reaches this address reaches the cluster
   --config K=V      a broker config, for example audit.log.enable=true; repeat the flag for more configs

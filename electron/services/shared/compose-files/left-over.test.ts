@@ -284,7 +284,7 @@ it('leaves an application with Docker although its health check creates a topic'
 
 it.each([
   ['', 'true'],
-  ['--set redpanda.developer_mode=false', 'false'],
+  ['--set redpanda.developer_mode=false', 'true'], // rpk has chosen the mode before it applies --set
   ['--set redpanda.auto_create_topics_enabled=false', 'false'],
 ])("creates topics on demand as Redpanda's image does with the flags '%s'", async (flags, value) => {
   expect((await read(redpanda(flags))).configs['auto.create.topics.enable']).toBe(value)
@@ -385,4 +385,51 @@ it.each([
     imageConfigs['transaction.state.log.replication.factor'],
     'log.message.timestamp.after.max.ms' in imageConfigs,
   ]).toEqual([delay, replicas, acceptsFutureRecords])
+})
+
+it('takes no port that other projects publish, unless the file publishes it too', async () => {
+  const api = { image: 'shop/api', environment: { KAFKA_BROKERS: 'kafka:29092' } }
+  const { listeners } = await read({ api })
+  expect(listeners[0]?.brokers?.[0]?.port).toBe(9_092)
+  expect(listeners[1]).toMatchObject({ name: 'CONTAINERS', port: expect.toSatisfy((port) => port >= 23_240) })
+  const inner = { KAFKA_LISTENERS: 'IN://:29092', KAFKA_ADVERTISED_LISTENERS: 'IN://kafka:29092' }
+  expect((await read(withVariables(inner))).listeners).toMatchObject([{ brokers: [{ port: 0 }] }])
+})
+
+const STRIMZI = 'quay.io/strimzi/kafka:0.45.0-kafka-3.9.0'
+const REDPANDA = { image: 'redpandadata/redpanda:v24.3.5', environment: {} }
+const startWith = (file: string) => `sh -c 'bin/kafka-server-start.sh ${file} --override num.partitions=2'`
+const mount = (target: string) => [{ source: 'own', target }]
+
+it.each([
+  [{ image: STRIMZI, command: startWith('config/server.properties') }, '0', '1'],
+  [{ image: STRIMZI, command: startWith('./config/kraft/server.properties') }, undefined, '1'],
+  [{ image: STRIMZI, command: startWith('/tmp/server.properties') }, undefined, undefined],
+  [
+    { image: 'quay.io/strimzi/kafka:0.46.0-kafka-4.0.0', command: startWith('config/server.properties') },
+    undefined,
+    '1',
+  ],
+  [{ image: 'apache/kafka:3.8.0', command: startWith('/opt/kafka/config/server.properties') }, '0', '1'],
+  [{ image: 'bitnami/kafka:3.6', command: startWith('config/kraft/server.properties') }, undefined, '1'],
+  [{ command: 'kafka-server-start /etc/kafka/server.properties' }, '0', '1'],
+  [{ image: 'debezium/kafka:2.7' }, undefined, '1'],
+  [{ image: 'debezium/kafka:2.7', environment: { CLUSTER_ID: '' } }, '0', '1'],
+  [{ image: 'lensesio/fast-data-dev' }, '1000', '1'],
+  [{ ...REDPANDA, command: 'redpanda start --mode dev-container' }, '0', undefined],
+  [{ ...REDPANDA, command: 'redpanda start' }, '0', undefined],
+  [
+    { ...REDPANDA, command: 'redpanda start --set redpanda.group_initial_rebalance_delay=50' },
+    '50',
+    undefined,
+  ],
+  [{ ...REDPANDA, configs: mount('/etc/redpanda/redpanda.yaml') }, undefined, undefined],
+  [{ ...REDPANDA, configs: mount('/etc/redpanda/.bootstrap.yaml') }, undefined, undefined],
+])('takes the defaults of the start %j', async (kafka, delay, replicas) => {
+  const deployment = await read({ kafka }, { configs: { own: { content: 'rpk: {}' } } })
+  const configs = { ...deployment.imageConfigs, ...deployment.configs }
+  expect([
+    configs['group.initial.rebalance.delay.ms'],
+    configs['transaction.state.log.replication.factor'],
+  ]).toEqual([delay, replicas])
 })

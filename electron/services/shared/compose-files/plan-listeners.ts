@@ -85,8 +85,13 @@ export function planListeners(brokers: readonly BrokerDefinition[], choices: Lis
         ...notes.leftOut.filter((note) => /^The .*listener/.test(note)),
       ].join(' '),
     )
+  // A port that only containers use stays free for the projects that publish it.
+  const opensAdvertisedPort =
+    choices.bindHost !== undefined || opened.some(({ endpoint }) => isLocal(endpoint))
   if (!isAnyPublished)
-    notes.take('The brokers publish no port for clients, so Loupe opens the advertised one.')
+    notes.take(
+      `The brokers publish no port for clients, so Loupe opens ${opensAdvertisedPort ? 'the advertised one' : 'a free one. Publish a port to choose it'}.`,
+    )
   for (const { endpoint } of offered) {
     const isOpen = opened.some((each) => each.endpoint === endpoint)
     const owner =
@@ -106,7 +111,8 @@ export function planListeners(brokers: readonly BrokerDefinition[], choices: Lis
       const addresses = endpointsByBroker.map((own) => {
         const endpoint = own.find((each) => each.name === name)
         if (endpoint === undefined) return { port: 0, advertisedHost: 'localhost' }
-        const wantedPort = isAnyPublished ? (endpoint.hostPort ?? 0) : endpoint.advertisedPort
+        const wantedPort =
+          isAnyPublished || !opensAdvertisedPort ? (endpoint.hostPort ?? 0) : endpoint.advertisedPort
         const isRepeated = usedPorts.has(wantedPort)
         const port = choices.hasFreePorts || isRepeated ? 0 : wantedPort
         usedPorts.add(wantedPort)

@@ -8,9 +8,9 @@
 import { type ContainerOptions, findPortRange, type KafkaRelease } from '#broker'
 import { isIpv4Address } from '#broker/base/ip-address'
 import { type ListenerSettings, type ScramUser } from '#broker/cluster/node-security'
-import { CONTAINER_PORT_OFFSET } from '#broker/http/port-relay'
 import { createContainerListener } from '#broker/launch/container-access'
 import type { DeploymentAccess, DeploymentReport } from '#broker/launch/deployment'
+import { standInPortOf } from '#broker/launch/stand-in-port'
 import { SERVICE_NAMES, SERVICES } from '#broker/launch/start-services'
 import type { Acl } from '#broker/security/acl'
 import { plural } from '#contract/logic/text/format-number'
@@ -26,7 +26,7 @@ import { readCompose, readProperties } from './read-sources.ts'
 
 /** The names of Loupe's own listeners. */
 const OWN_NAMES: readonly string[] = ['INTERNAL', 'CONTROLLER', 'CONTAINERS']
-const FIRST_CONTAINER_PORT = 9_092 + CONTAINER_PORT_OFFSET
+const USUAL_PORT = 9_092
 
 export interface DeploymentSource {
   readonly kind: 'compose' | 'server-properties'
@@ -99,9 +99,10 @@ export async function readDeployment(
       ...portOwners.keys(),
       ...listeners.flatMap((each) => each.brokers?.map(({ port }) => port) ?? []),
     ]
+    const filePort = listeners[0]?.brokers?.[0]?.port || USUAL_PORT
     const port =
       source.containers?.port ??
-      (hasFreePorts ? 0 : await findContainerPort(source, brokers.length, usedPorts))
+      (hasFreePorts ? 0 : await findContainerPort(source, { count: brokers.length, filePort, usedPorts }))
     listeners.push({
       ...createContainerListener({ ...source.containers, port }, { ...inner, port }),
       logins: inner.logins,
@@ -227,12 +228,11 @@ function renameListeners(
 
 async function findContainerPort(
   { containers }: DeploymentSource,
-  count: number,
-  usedPorts: readonly number[],
+  { count, filePort, usedPorts }: { count: number; filePort: number; usedPorts: readonly number[] },
 ): Promise<number> {
   const host = containers?.bindHost ?? '127.0.0.1'
   const overlaps = (first: number) => usedPorts.some((port) => port >= first && port < first + count)
-  let firstPort = FIRST_CONTAINER_PORT
+  let firstPort = standInPortOf(filePort)
   while (overlaps(firstPort)) firstPort += 100
   const port = await findPortRange(host, { firstPort, count }).catch(() =>
     refuse(
