@@ -166,7 +166,16 @@ export const AlertListing = z.object({
   /** Newest first. */
   history: z.array(Alert),
   /** Null if no webhook is set. Only the host is returned, because the full URL of a webhook is a secret. */
-  webhook: z.object({ host: z.string(), kind: WebhookKind, problem: z.string().nullable() }).nullable(),
+  webhook: z
+    .object({
+      host: z.string(),
+      kind: WebhookKind,
+      problem: z.string().nullable(),
+      /** True if the receiver has refused the webhook for good. Nothing is posted until it is saved again. */
+      isStopped: z.boolean(),
+      postsUnreachable: z.boolean(),
+    })
+    .nullable(),
   hasDesktopNotifications: z.boolean(),
 })
 export type AlertListing = z.infer<typeof AlertListing>
@@ -277,6 +286,8 @@ export const metrics = {
       kind: WebhookKind.optional(),
       /** PagerDuty's integration key. Default: the one in the address, or the saved one. */
       routingKey: z.string().trim().max(200).optional(),
+      /** Whether to post that the cluster does not answer. Default: as saved, and false for a new webhook. */
+      postsUnreachable: z.boolean().optional(),
     }),
     output: z.object({}),
   }),

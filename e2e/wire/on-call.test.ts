@@ -289,7 +289,7 @@ describe.each(Object.entries(CLUSTERS))('on %s', (_name, startCluster) => {
     await once(server.listen(0, '127.0.0.1'), 'listening')
     resources.defer(() => void server.close())
     const url = `http://127.0.0.1:${(server.address() as net.AddressInfo).port}/` // the server listens on a port
-    await client.metrics.setWebhook({ connectionId, url })
+    await client.metrics.setWebhook({ connectionId, url, postsUnreachable: true })
     const rule = {
       id: 'lag',
       name: 'Lag',

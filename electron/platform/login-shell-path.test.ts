@@ -12,7 +12,7 @@ it(
     const home = createTemporaryFolder()
     fs.writeFileSync(
       path.join(home, '.bash_profile'),
-      'echo PATH=/wrong; printf hello; export PATH="/my tools:/usr/bin" NODE_EXTRA_CA_CERTS=/ca.pem',
+      'echo PATH=/wrong; printf hello; export PATH="/my tools:/usr/bin" NODE_EXTRA_CA_CERTS=/ca.pem https_proxy=proxy:3128',
     )
     const read = async (more = {}) => {
       const environment = { HOME: home, SHELL: '/bin/bash', PATH: '/usr/bin:/bin', ...more }
@@ -21,7 +21,7 @@ it(
     }
     const variables: NodeJS.ProcessEnv = { HOME: home, SHELL: '/bin/bash' }
     await addLoginShellPath(variables)
-    expect(variables['NODE_EXTRA_CA_CERTS']).toBe('/ca.pem')
+    expect(variables).toMatchObject({ NODE_EXTRA_CA_CERTS: '/ca.pem', https_proxy: 'proxy:3128' })
     expect(await read()).toBe('/my tools:/usr/bin:/bin')
     expect(await read({ TERM: 'xterm' })).toBe('/usr/bin:/bin')
     expect(await read({ SHELL: '/no/such/shell' })).toBe('/usr/bin:/bin')

@@ -3,11 +3,12 @@ import path from 'node:path'
 
 /** The services wait for the shell, so a slow profile must not hold them up for long. */
 const SHELL_TIMEOUT_MS = 3_000
+const NETWORK_VARIABLE = /^(NODE_EXTRA_CA_CERTS|(?:HTTPS?|ALL|NO)_PROXY|(?:https?|all|no)_proxy)=(.+)$/gm
 
 /**
  * Puts the PATH of the user's login shell in front of that of `environment`. An app that starts from the Dock or a menu
  * lacks it, and would not find `kubectl`, `az` or their plug-ins. A start from a terminal has it already. The same
- * holds for NODE_EXTRA_CA_CERTS.
+ * holds for NODE_EXTRA_CA_CERTS and the variables of a proxy.
  */
 export async function addLoginShellPath(environment: NodeJS.ProcessEnv): Promise<void> {
   const { SHELL: shell, TERM: terminal, PATH: ownPath = '' } = environment
@@ -21,8 +22,8 @@ export async function addLoginShellPath(environment: NodeJS.ProcessEnv): Promise
     ).stdin?.end()
   })
   const shellPath = [...output.matchAll(/^PATH=(.*)$/gm)].at(-1)?.[1] ?? ''
-  const extraCertificates = [...output.matchAll(/^NODE_EXTRA_CA_CERTS=(.+)$/gm)].at(-1)?.[1]
-  if (extraCertificates !== undefined) environment['NODE_EXTRA_CA_CERTS'] ??= extraCertificates
+  for (const [, name = '', value] of [...output.matchAll(NETWORK_VARIABLE)].toReversed())
+    environment[name] ??= value
   const folders = [...shellPath.split(path.delimiter), ...ownPath.split(path.delimiter)]
   environment['PATH'] = [...new Set(folders)].filter(Boolean).join(path.delimiter)
 }

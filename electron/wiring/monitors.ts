@@ -93,6 +93,9 @@ export function createMonitors(
     localNodes: (id) => clusters.find(id)?.host.metricsNodes ?? [],
   })
   resources.defer(() => collector.dispose())
+  connections.onEdit((id) => collector.alerts.handleChange(id))
+  clusters.onChange((id) => collector.alerts.handleChange(id))
+  if (!isCommand) resources.defer(clock.after(0, () => void collector.alerts.webhooks.resume()))
   const historyStore = new HistoryStore(database)
   const sampler = new HistorySampler({
     store: historyStore,

@@ -40,7 +40,10 @@ it('sends a firing alert again after an outage of a webhook with a login, until 
     response.writeHead(headers.authorization === login ? (statuses.shift() ?? 200) : 401).end(),
   )
   const { manager, clock, notify, port, connectionId, options } = await startManager(server)
-  await manager.service.setWebhook({ connectionId, url: `http://ops:p%40ss%@127.0.0.1:${port}` }, options)
+  await manager.service.setWebhook(
+    { connectionId, url: `http://ops:p%40ss%@127.0.0.1:${port}`, postsUnreachable: true },
+    options,
+  )
   manager.check(connectionId, [{ metric: UNREACHABLE_METRIC, node: '', item: '', value: 1 }], clock.nowMs())
   await vi.waitFor(async () => {
     clock.advance(30_000)
@@ -59,7 +62,10 @@ it('resolves its alerts in PagerDuty when the webhook is replaced or removed, bu
   })
   const { manager, clock, port, connectionId, options } = await startManager(server)
   const save = (routingKey: string, url: string | null = `http://127.0.0.1:${port}`) =>
-    manager.service.setWebhook({ connectionId, url, kind: 'pagerDuty', routingKey }, options)
+    manager.service.setWebhook(
+      { connectionId, url, kind: 'pagerDuty', routingKey, postsUnreachable: true },
+      options,
+    )
   await save('old')
   manager.check(connectionId, [{ metric: UNREACHABLE_METRIC, node: '', item: '', value: 1 }], clock.nowMs())
   await expect.poll(() => events.length).toBe(3)

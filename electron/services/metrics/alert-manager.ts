@@ -1,42 +1,31 @@
 /** Checks alert rules, stores the alert history, and sends notifications. */
 
-import type { Clock } from '#broker/base/clock'
 import { groupBy } from '#broker/base/group-by'
-import { describeError, type Logger } from '#broker/base/logger'
+import { describeError } from '#broker/base/logger'
 import type { AppServices } from '#contract'
-import { AppError } from '#contract/errors'
-import { findRoutingKey, findWebhookKind } from '#contract/logic/health/webhook-kind'
 import type { AlertRule } from '#contract/metrics'
 import type { ConnectionId } from '#contract/values'
-import type { Platform } from '../../platform/platform.ts'
 import { type AlertChange, AlertChecker } from './alert-checker.ts'
 import { describeAlerts } from './describe-alerts.ts'
-import type { MetricsSettings } from './metrics-settings.ts'
 import { toPrometheusRuleFile } from './promql.ts'
 import type { Sample } from './sample.ts'
-import { postOnce, WebhookOutbox } from './webhooks/webhook-outbox.ts'
-import { ALERTMANAGER_REFRESH_MS, keepsAlerts, type Receiver, toPosts } from './webhooks/webhook-posts.ts'
+import { ALERTMANAGER_REFRESH_MS, keepsAlerts } from './webhooks/webhook-posts.ts'
+import { Webhooks, type WebhooksOptions } from './webhooks/webhooks.ts'
 
-export interface AlertManagerOptions {
-  readonly settings: MetricsSettings
-  readonly platform: Pick<Platform, 'secretCipher' | 'notify'>
-  readonly clock: Clock
-  readonly logger: Logger
-  readonly connectionNameOf: (id: ConnectionId) => string
-  readonly signal: AbortSignal
-}
-
-type WebhookInput = Parameters<AppServices['metrics']['setWebhook']>[0]
+export type AlertManagerOptions = Omit<WebhooksOptions, 'listFiring'>
 
 export class AlertManager {
+  readonly webhooks: Webhooks
+  /** Resolves when the webhooks of the removed connections have had their first attempt. */
+  whenRemoved = Promise.resolve()
   readonly #options: AlertManagerOptions
   readonly #checkers = new Map<ConnectionId, AlertChecker>()
-  readonly #outboxes = new Map<ConnectionId, WebhookOutbox>()
   /** When Alertmanager was last told which alerts still fire. */
   readonly #refreshedAtMs = new Map<ConnectionId, number>()
 
   constructor(options: AlertManagerOptions) {
     this.#options = options
+    this.webhooks = new Webhooks({ ...options, listFiring: (id) => this.#listFiring(id) })
   }
 
   readonly service: Pick<
@@ -44,7 +33,7 @@ export class AlertManager {
     'listAlerts' | 'saveRule' | 'deleteRule' | 'setWebhook' | 'exportRules'
   > = {
     listAlerts: async ({ connectionId }) => {
-      const { rules, webhook } = this.#options.settings.get(connectionId)
+      const { rules } = this.#options.settings.get(connectionId)
       const checker = this.#getOrCreateChecker(connectionId)
       return {
         rules: rules.map((rule) => ({
@@ -53,11 +42,7 @@ export class AlertManager {
           breach: checker.breachOf(rule),
         })),
         history: checker.history,
-        webhook: webhook && {
-          host: webhook.host,
-          kind: webhook.kind,
-          problem: this.#outboxes.get(connectionId)?.problem ?? null,
-        },
+        webhook: this.webhooks.describe(connectionId),
         hasDesktopNotifications: this.#options.platform.notify !== null,
       }
     },
@@ -83,16 +68,10 @@ export class AlertManager {
       if (deletedRule !== undefined) this.#resetRule(connectionId, deletedRule)
       return {}
     },
-    setWebhook: async ({ connectionId, url, ...choice }) => {
-      const webhook = url === null ? null : await this.#testWebhook(connectionId, { url, ...choice })
-      // An address that can no longer be decrypted must not keep the user from replacing it.
-      const previous = await this.#readReceiver(connectionId).catch(() => null)
-      this.#options.settings.update(connectionId, { webhook })
-      this.#outboxes.get(connectionId)?.close()
-      this.#outboxes.delete(connectionId)
-      if (previous?.kind === 'pagerDuty') await this.#resolveAtPrevious(connectionId, previous)
+    setWebhook: async (input) => {
+      await this.webhooks.set(input)
       // A new receiver would otherwise get only the end of an alert that already fires.
-      this.#sendFiring(connectionId)
+      this.#sendFiring(input.connectionId)
       return {}
     },
     exportRules: async ({ connectionId }) => ({
@@ -120,8 +99,7 @@ export class AlertManager {
         ),
       )
     const isRefreshDue = Math.abs(timeMs - (this.#refreshedAtMs.get(id) ?? 0)) >= ALERTMANAGER_REFRESH_MS
-    if (webhook?.kind === 'alertmanager' && isRefreshDue && this.#outboxes.get(id)?.isEmpty !== false)
-      this.#sendFiring(id)
+    if (webhook?.kind === 'alertmanager' && isRefreshDue && this.webhooks.isIdle(id)) this.#sendFiring(id)
     if (checker.history !== history) this.#saveHistory(id)
   }
 
@@ -132,32 +110,27 @@ export class AlertManager {
     this.#refreshedAtMs.set(id, nowMs)
     for (const rule of rules)
       if (webhook?.kind === 'alertmanager' || !isSilenced(rule, nowMs))
-        this.#send(id, this.#getOrCreateChecker(id).listAnnounced(rule.id))
+        this.webhooks.send(id, this.#getOrCreateChecker(id).listAnnounced(rule.id))
   }
 
-  /**
-   * PagerDuty keeps an incident open until it is told of its end, which it would not hear once the webhook has changed. There
-   * is only one attempt: the new key may belong to the same service, where a late repetition would end an alert that fires.
-   */
-  async #resolveAtPrevious(id: ConnectionId, previous: Receiver): Promise<void> {
-    const { settings, clock, signal, logger, connectionNameOf } = this.#options
-    const { rules, webhook } = settings.get(id)
-    const nowMs = clock.nowMs()
-    const alerts = rules
-      .flatMap((rule) => this.#getOrCreateChecker(id).listAnnounced(rule.id))
-      .map((alert) => ({ ...alert, endedAtMs: nowMs }))
+  /** If the connection was removed, ends its alerts at a webhook that would keep them open. */
+  handleChange(id: ConnectionId): void {
+    const { settings, connectionNameOf, logger } = this.#options
+    const { webhook: previous } = settings.get(id)
+    if (previous === null || connectionNameOf(id) !== null) return
+    const left = this.webhooks.leave(id, { previous, next: null, alerts: this.#listFiring(id) })
     try {
-      const current = webhook && (await this.#readReceiver(id))
-      if (alerts.length === 0 || current?.routingKey === previous.routingKey) return
-      for (const post of toPosts(
-        previous,
-        { connectionId: id, clusterName: connectionNameOf(id), alerts },
-        nowMs,
-      ))
-        await postOnce(post, signal)
+      settings.update(id, { webhook: null })
     } catch (error) {
-      logger.warn('failed to resolve the alerts at the previous webhook', { error: describeError(error) })
+      logger.warn('failed to delete the webhook of a removed connection', { error: describeError(error) })
     }
+    this.whenRemoved = this.whenRemoved.then(() => left)
+  }
+
+  #listFiring(id: ConnectionId): AlertChange[] {
+    return this.#options.settings
+      .get(id)
+      .rules.flatMap((rule) => this.#getOrCreateChecker(id).listAnnounced(rule.id))
   }
 
   /** Takes alerts of one rule that have changed in the same way, the worst first. */
@@ -166,56 +139,9 @@ export class AlertManager {
     const [alert] = alerts
     if (alert === undefined) return
     if (!isQuiet)
-      platform.notify?.({ ...describeAlerts(alert, alerts, connectionNameOf(id)), connectionId: id })
+      platform.notify?.({ ...describeAlerts(alert, alerts, connectionNameOf(id) ?? id), connectionId: id })
     // An incident would stay open if the end of its alert fell into a silence.
-    if (!isQuiet || keepsAlerts(settings.get(id).webhook?.kind ?? 'json')) this.#send(id, alerts)
-  }
-
-  #send(id: ConnectionId, alerts: readonly AlertChange[]): void {
-    const { settings, clock, signal, connectionNameOf } = this.#options
-    if (alerts.length === 0 || settings.get(id).webhook === null) return
-    const outbox =
-      this.#outboxes.get(id) ??
-      new WebhookOutbox({ clock, signal, readReceiver: () => this.#readReceiver(id) })
-    this.#outboxes.set(id, outbox)
-    outbox.add({ connectionId: id, clusterName: connectionNameOf(id), alerts })
-  }
-
-  async #readReceiver(id: ConnectionId): Promise<Receiver> {
-    const { settings, platform } = this.#options
-    const { webhook } = settings.get(id)
-    if (webhook === null) throw new AppError('invalid-input', 'Enter the address of the webhook.')
-    const { kind, encryptedUrl, encryptedRoutingKey } = webhook
-    return {
-      kind,
-      url: await platform.secretCipher.decrypt(encryptedUrl),
-      routingKey:
-        encryptedRoutingKey === undefined ? null : await platform.secretCipher.decrypt(encryptedRoutingKey),
-    }
-  }
-
-  /** Sends the test message, and returns what to store. */
-  async #testWebhook(
-    id: ConnectionId,
-    input: Omit<WebhookInput, 'connectionId' | 'url'> & { url?: string | undefined },
-  ) {
-    const { platform, clock, signal, connectionNameOf } = this.#options
-    const { url, ...known } =
-      input.url === undefined
-        ? await this.#readReceiver(id)
-        : { url: input.url, kind: findWebhookKind(input.url), routingKey: findRoutingKey(input.url) }
-    const kind = input.kind ?? known.kind
-    const routingKey = kind === 'pagerDuty' ? input.routingKey || known.routingKey : null
-    if (kind === 'pagerDuty' && routingKey === null)
-      throw new AppError('invalid-input', 'Enter the integration key of the PagerDuty service.')
-    const test = { connectionId: id, clusterName: connectionNameOf(id), alerts: [] }
-    for (const post of toPosts({ kind, url, routingKey }, test, clock.nowMs())) await postOnce(post, signal)
-    return {
-      kind,
-      host: new URL(url).host,
-      encryptedUrl: await platform.secretCipher.encrypt(url),
-      ...(routingKey !== null && { encryptedRoutingKey: await platform.secretCipher.encrypt(routingKey) }),
-    }
+    if (!isQuiet || keepsAlerts(settings.get(id).webhook?.kind ?? 'json')) this.webhooks.send(id, alerts)
   }
 
   #resetRule(id: ConnectionId, rule: AlertRule): void {

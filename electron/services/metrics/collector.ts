@@ -4,6 +4,7 @@ import { setMaxListeners } from 'node:events'
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
+import { AppError } from '#contract/errors'
 import type { GroupStats } from '#contract/history'
 import { joinNames } from '#contract/logic/health/attention'
 import { METRICS_INTERVAL_MS } from '#contract/metrics'
@@ -82,7 +83,7 @@ export class Collector {
     this.alerts = new AlertManager({
       ...options,
       settings: this.settings,
-      connectionNameOf: (id) => connections.profileOf(id).name,
+      connectionNameOf: (id) => findName(connections, id),
       signal,
     })
     const cleanUp = () =>
@@ -181,6 +182,7 @@ export class Collector {
 
   async dispose(): Promise<void> {
     for (const cancel of this.#cancelTimers) cancel()
+    await this.alerts.whenRemoved // a command ends right after it has removed a connection
     this.#abortController.abort()
     await Promise.all(this.#pendingSamples.values()) // bounded: one promise per connection
   }
@@ -214,5 +216,14 @@ export class Collector {
     for (const id of this.#samplers.keys()) if (!ids.includes(id)) this.#samplers.delete(id)
     this.settings.keepOnly(ids)
     await store.cleanUp(clock.nowMs())
+  }
+}
+
+function findName(connections: CollectorOptions['connections'], id: ConnectionId): string | null {
+  try {
+    return connections.profileOf(id).name
+  } catch (error) {
+    if (error instanceof AppError && error.code === 'not-found') return null
+    throw error
   }
 }

@@ -10,6 +10,21 @@ import { Alert, AlertRule, MetricsEndpoint, PinnedChart, WebhookKind } from '#co
 import { ConnectionId, isLocalId } from '#contract/values'
 import { JsonStore } from '../../store/json-store.ts'
 
+/** A webhook of 0.6.0 or earlier has none of the last three fields. */
+export const StoredWebhook = z.object({
+  kind: WebhookKind.default('json'),
+  host: z.string(),
+  encryptedUrl: z.string(),
+  encryptedRoutingKey: z.string().optional(),
+  /** Whether it gets the alert that the cluster does not answer. Default: true. */
+  postsUnreachable: z.boolean().optional(),
+  /** Unless it is true, Loupe connects directly if the proxy fails. */
+  usesProxy: z.boolean().optional(),
+  /** Why Loupe has stopped posting to it. */
+  refusal: z.string().optional(),
+})
+export type StoredWebhook = z.infer<typeof StoredWebhook>
+
 const ClusterSettings = z.object({
   endpoints: z.array(
     MetricsEndpoint.extend({
@@ -21,14 +36,7 @@ const ClusterSettings = z.object({
   pins: z.array(PinnedChart),
   rules: z.array(AlertRule),
   history: z.array(Alert),
-  webhook: z
-    .object({
-      kind: WebhookKind.default('json'),
-      host: z.string(),
-      encryptedUrl: z.string(),
-      encryptedRoutingKey: z.string().optional(),
-    })
-    .nullable(),
+  webhook: StoredWebhook.nullable(),
 })
 type ClusterSettings = z.infer<typeof ClusterSettings>
 

@@ -31,6 +31,7 @@ export function StatusBar({ summaryRef }: { readonly summaryRef: (element: HTMLE
       {profile !== undefined && (
         <>
           <ActiveFaults />
+          <StoppedWebhook connectionId={profile.id} />
           {(state?.state === 'connected' || state?.state === 'failed') && (
             <FiringAlerts connectionId={profile.id} />
           )}
@@ -44,6 +45,16 @@ export function StatusBar({ summaryRef }: { readonly summaryRef: (element: HTMLE
         </>
       )}
     </footer>
+  )
+}
+
+function StoppedWebhook({ connectionId }: { readonly connectionId: string }) {
+  const webhook = useAlerts().data?.webhook
+  if (!webhook?.isStopped) return null
+  return (
+    <PageLink to={routes.metrics(connectionId, { view: 'alerts' })} title={webhook.problem ?? ''}>
+      <StateDot tone="bad" label="Webhook stopped" />
+    </PageLink>
   )
 }
 

@@ -20,6 +20,7 @@ const FILE_CONTENTS: Readonly<Record<string, string>> = {
   'settings.json': 'your settings',
   'staged-changes.json': 'your staged changes',
   'metrics.json': 'your alert rules and metrics settings',
+  'incidents.json': 'the list of open incidents in PagerDuty',
   'sql/history.json': 'the history of SQL queries',
 }
 

@@ -8,6 +8,7 @@ import { nowMs } from '../../lib/now.ts'
 import { Badge, StateDot, type StateDotProps } from '../../ui/badge.tsx'
 import { Button, IconButton, NewButton } from '../../ui/button.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
+import { Notice } from '../../ui/notice.tsx'
 import { PageScroll } from '../../ui/page.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
 import { type ChartContext, formatTimeOrDateTime } from './chart-context.ts'
@@ -37,79 +38,99 @@ export function AlertsView({
   const { rules, history, webhook } = listing
   const [isEditingWebhook, setIsEditingWebhook] = useState(false)
   return (
-    <PageScroll>
-      <div className="row">
-        <p className="fill secondary">
-          Alerts work only while Loupe runs and has this connection open.{' '}
-          {listing.hasDesktopNotifications
-            ? 'They appear as desktop notifications.'
-            : 'Desktop notifications need the desktop app.'}
-        </p>
-        <Button onClick={() => setIsEditingWebhook(true)}>
-          {webhook === null ? 'Add webhook' : `Webhook: ${webhook.host}`}
-        </Button>
-        <NewButton noun="rule" onClick={() => chartContext.editRule({})} />
-      </div>
-      {webhook?.problem && (
-        <StateDot tone="bad" label={`The last notification was not delivered. ${webhook.problem}`} />
+    <>
+      {webhook?.isStopped && (
+        <Notice tone="bad" role="alert">
+          <span className="fill">
+            Loupe has stopped posting alerts, because {webhook.problem} The webhook was probably deleted, or
+            its token revoked.
+          </span>
+          <Button isSmall onClick={() => setIsEditingWebhook(true)}>
+            Edit webhook
+          </Button>
+        </Notice>
       )}
-      <PlainTable className="metric-table">
-        <caption>Rules</caption>
-        <thead>
-          <tr>
-            <th>Name</th>
-            <th>State</th>
-            <th>Condition</th>
-            <th>Severity</th>
-            <th>
-              <span className="visually-hidden">Actions</span>
-            </th>
-          </tr>
-        </thead>
-        <tbody>
-          {rules.map((rule) => (
-            <RuleRow key={rule.id} rule={rule} chartContext={chartContext} />
-          ))}
-        </tbody>
-      </PlainTable>
-      <PlainTable className="metric-table">
-        <caption>History</caption>
-        <thead>
-          <tr>
-            <th>Name</th>
-            <th>Started</th>
-            <th>Duration</th>
-            <th>Value at the start</th>
-            <th>Severity</th>
-          </tr>
-        </thead>
-        <tbody>
-          {history.map((alert) => (
-            <HistoryRow
-              key={`${alert.ruleId} ${alert.subject} ${alert.startedAtMs}`}
-              alert={alert}
-              chartContext={chartContext}
-            />
-          ))}
-          {history.length === 0 && (
+      <PageScroll>
+        <div className="row">
+          <p className="fill secondary">
+            Alerts work only while Loupe runs and has this connection open.{' '}
+            {listing.hasDesktopNotifications
+              ? 'They appear as desktop notifications.'
+              : 'Desktop notifications need the desktop app.'}
+          </p>
+          <Button onClick={() => setIsEditingWebhook(true)}>
+            {webhook === null ? 'Add webhook' : `Webhook: ${webhook.host}`}
+          </Button>
+          <NewButton noun="rule" onClick={() => chartContext.editRule({})} />
+        </div>
+        {webhook?.problem && !webhook.isStopped && (
+          <StateDot tone="bad" label={`The last notification was not delivered. ${webhook.problem}`} />
+        )}
+        <PlainTable className="metric-table">
+          <caption>Rules</caption>
+          <thead>
             <tr>
-              <td colSpan={5} className="muted">
-                No rule has fired yet.
-              </td>
+              <th>Name</th>
+              <th>State</th>
+              <th>Condition</th>
+              <th>Severity</th>
+              <th>
+                <span className="visually-hidden">Actions</span>
+              </th>
             </tr>
-          )}
-        </tbody>
-      </PlainTable>
-      {isEditingWebhook && <WebhookDialog saved={webhook} onClose={() => setIsEditingWebhook(false)} />}
-    </PageScroll>
+          </thead>
+          <tbody>
+            {rules.map((rule) => (
+              <RuleRow
+                key={rule.id}
+                rule={rule}
+                isKeptLocal={webhook?.postsUnreachable === false && rule.metric === 'cluster_unreachable'}
+                chartContext={chartContext}
+              />
+            ))}
+          </tbody>
+        </PlainTable>
+        <PlainTable className="metric-table">
+          <caption>History</caption>
+          <thead>
+            <tr>
+              <th>Name</th>
+              <th>Started</th>
+              <th>Duration</th>
+              <th>Value at the start</th>
+              <th>Severity</th>
+            </tr>
+          </thead>
+          <tbody>
+            {history.map((alert) => (
+              <HistoryRow
+                key={`${alert.ruleId} ${alert.subject} ${alert.startedAtMs}`}
+                alert={alert}
+                chartContext={chartContext}
+              />
+            ))}
+            {history.length === 0 && (
+              <tr>
+                <td colSpan={5} className="muted">
+                  No rule has fired yet.
+                </td>
+              </tr>
+            )}
+          </tbody>
+        </PlainTable>
+        {isEditingWebhook && <WebhookDialog saved={webhook} onClose={() => setIsEditingWebhook(false)} />}
+      </PageScroll>
+    </>
   )
 }
 
 function RuleRow({
   rule,
+  isKeptLocal,
   chartContext,
 }: {
   readonly rule: AlertListing['rules'][number]
+  readonly isKeptLocal: boolean
   readonly chartContext: ChartContext
 }) {
   const { title = '', unit = 'count' } = resolveMetricDefinition(rule.metric) ?? {}
@@ -138,6 +159,7 @@ function RuleRow({
             ? 'The cluster does not answer'
             : `${title}${rule.item && ` of ${rule.item}`} ${rule.comparison === 'above' ? '>' : '<'} ${formatExactValue(rule.threshold, unit)}`}
         {rule.forMs > 0 && ` for ${formatDuration(rule.forMs)}`}
+        {isKeptLocal && <span className="secondary"> (not posted to the webhook)</span>}
       </td>
       <td>{SEVERITY_LABELS[rule.severity]}</td>
       <td className="metric-actions">

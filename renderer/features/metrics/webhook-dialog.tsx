@@ -1,11 +1,13 @@
 import { useState } from 'react'
 import { findRoutingKey, findWebhookKind, WEBHOOK_LABELS } from '#contract/logic/health/webhook-kind'
 import { type AlertListing, WebAddress, WebhookKind } from '#contract/metrics'
+import { isLocalId } from '#contract/values'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
-import { TextField } from '../../ui/text-field.tsx'
+import { Checkbox, TextField } from '../../ui/text-field.tsx'
 import { useAction } from './queries.ts'
 
 const KIND_OPTIONS = WebhookKind.options.map((value) => ({ value, label: WEBHOOK_LABELS[value] }))
@@ -21,6 +23,8 @@ export function WebhookDialog({
   const [text, setText] = useState('')
   const [chosenKind, setChosenKind] = useState<WebhookKind | null>(null)
   const [routingKey, setRoutingKey] = useState('')
+  const [postsUnreachable, setPostsUnreachable] = useState(saved?.postsUnreachable ?? false)
+  const isLocal = isLocalId(useConnectionId())
   const [problem, setProblem] = useState<string>()
   const action = useAction(onClose)
   const address = text.trim()
@@ -28,7 +32,7 @@ export function WebhookDialog({
   const kind = chosenKind ?? (keepsAddress ? saved.kind : findWebhookKind(address))
   const save = (url: string | null | undefined) =>
     action.mutate(({ client, connectionId }) =>
-      client.metrics.setWebhook({ connectionId, url, kind, routingKey }),
+      client.metrics.setWebhook({ connectionId, url, kind, routingKey, postsUnreachable }),
     )
   const submit = () => {
     const error = keepsAddress ? undefined : WebAddress.safeParse(address).error
@@ -71,6 +75,14 @@ export function WebhookDialog({
           placeholder={keepsAddress && saved.kind === kind ? 'The saved key' : ''}
           value={routingKey}
           onChange={setRoutingKey}
+        />
+      )}
+      {!isLocal && (
+        <Checkbox
+          label="Also post when the cluster does not answer"
+          help="This alert also fires when this computer leaves its VPN or network."
+          isChecked={postsUnreachable}
+          onChange={setPostsUnreachable}
         />
       )}
     </Dialog>

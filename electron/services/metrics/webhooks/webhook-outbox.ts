@@ -4,32 +4,28 @@
  */
 import { type Clock, delay } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
-import { HOUR_MS, MIB, MINUTE_MS, SECOND_MS } from '#broker/base/units'
-import { splitLogin } from '#broker/http/http-client'
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '#broker/base/units'
 import { findServiceError } from '#broker/http/service-error'
-import { requestText } from '../http-text.ts'
-import { type Notification, type Receiver, toPosts } from './webhook-posts.ts'
+import { BODY_REFUSALS, type OpenWebhook, postOnce, WEBHOOK_REFUSALS } from './post-once.ts'
+import { keepsAlerts, type Notification, type Post, toPosts } from './webhook-posts.ts'
 
 const FIRST_RETRY_DELAYS_MS = [2 * SECOND_MS, 5 * SECOND_MS, 20 * SECOND_MS]
 const LATER_RETRY_DELAY_MS = MINUTE_MS
 /** A notification is given up at its first failure after this time. */
 const MAX_AGE_MS = HOUR_MS
 const MAX_WAITING_COUNT = 500
-/** The receiver refuses this one body, so another attempt would only hold up the others. */
-const BODY_REFUSALS = [400, 413, 422]
+/** A company's own receiver can answer 404 while it is deployed, so it gets one more attempt after this time. */
+const REFUSAL_RETRY_DELAY_MS = 20 * SECOND_MS
 
 export interface OutboxOptions {
-  readonly readReceiver: () => Promise<Receiver>
+  readonly open: () => Promise<OpenWebhook>
+  /** Called before each attempt, and with the posts of a notification once all have arrived. */
+  readonly onPosting: (webhook: OpenWebhook, posts: readonly Post[]) => void
+  readonly onPosted: (webhook: OpenWebhook, posts: readonly Post[]) => void
+  /** Called when the receiver has refused the webhook itself. The outbox is then closed. */
+  readonly onRefused: (problem: string) => void
   readonly clock: Clock
   readonly signal: AbortSignal
-}
-
-/** @throws AppError that names only the host. */
-export async function postOnce(
-  { url, json }: ReturnType<typeof toPosts>[number],
-  signal: AbortSignal,
-): Promise<void> {
-  await requestText({ ...splitLogin(url), json, maxBytes: MIB, signal }, () => {})
 }
 
 export class WebhookOutbox {
@@ -57,6 +53,7 @@ export class WebhookOutbox {
 
   close(): void {
     this.#closing.abort()
+    this.#waiting.length = 0
   }
 
   async #deliverAll(): Promise<void> {
@@ -67,22 +64,37 @@ export class WebhookOutbox {
   }
 
   async #deliver(notification: Notification, deadlineMs: number): Promise<void> {
-    const { readReceiver, clock, signal } = this.#options
+    const { open, onPosting, onPosted, onRefused, clock, signal } = this.#options
     let sentCount = 0
+    let wasRefused = false
     for (let retryIndex = 0; !signal.aborted; retryIndex += 1) {
+      let isChat = false
       try {
+        const webhook = await open()
+        isChat = webhook.kind !== 'json' && !keepsAlerts(webhook.kind)
         // The posts are made for each attempt, because one for Alertmanager says until when its alerts are valid.
-        for (const post of toPosts(await readReceiver(), notification, clock.nowMs()).slice(sentCount)) {
-          await postOnce(post, signal)
+        const posts = toPosts(webhook, notification, clock.nowMs())
+        onPosting(webhook, posts)
+        for (const post of posts.slice(sentCount)) {
+          await postOnce(webhook, post, signal)
           sentCount += 1
         }
+        onPosted(webhook, posts)
         this.problem = null
         return
       } catch (error) {
+        if (signal.aborted) return
         this.problem = describeError(error)
         const { status = 0, retryAfterMs = 0 } = findServiceError(error) ?? {}
+        const isRefused = WEBHOOK_REFUSALS.includes(status)
+        if (isRefused && (isChat || wasRefused)) {
+          this.close()
+          return onRefused(this.problem)
+        }
+        wasRefused = isRefused
         if (BODY_REFUSALS.includes(status) || clock.nowMs() >= deadlineMs) return
-        const pauseMs = Math.max(FIRST_RETRY_DELAYS_MS[retryIndex] ?? LATER_RETRY_DELAY_MS, retryAfterMs)
+        const usualMs = isRefused ? REFUSAL_RETRY_DELAY_MS : FIRST_RETRY_DELAYS_MS[retryIndex]
+        const pauseMs = Math.max(usualMs ?? LATER_RETRY_DELAY_MS, retryAfterMs)
         await delay(clock, Math.min(pauseMs, MAX_AGE_MS), signal).catch(() => {}) // the loop ends when it is aborted
       }
     }

@@ -34,7 +34,11 @@ export interface Notification {
 export interface Post {
   readonly url: string
   readonly json: object
+  /** Set for PagerDuty. */
+  readonly incident?: { readonly dedupKey: string; readonly action: IncidentAction }
 }
+
+type IncidentAction = 'trigger' | 'resolve'
 
 /** True if the receiver keeps an alert open until it is told of its end. */
 export function keepsAlerts(kind: WebhookKind): boolean {
@@ -79,6 +83,40 @@ export function toPosts(receiver: Receiver, notification: Notification, nowMs: n
   }
 }
 
+/** Returns the keys of the incidents that `posts` are about, or only of those with this action. */
+export function listIncidents(posts: readonly Post[], action?: IncidentAction): string[] {
+  return posts.flatMap(({ incident }) =>
+    incident && (action ?? incident.action) === incident.action ? incident.dedupKey : [],
+  )
+}
+
+/** Identifies the incident of an alert, or that of the test. */
+export function toDedupKey(connectionId: string, alert: AlertChange | undefined): string {
+  const identity = JSON.stringify([connectionId, alert?.ruleId, alert?.subject, alert?.startedAtMs])
+  return createHash('sha256').update(identity).digest('hex')
+}
+
+export function toPagerDutyEnd(receiver: Receiver, dedupKey: string): Post {
+  return toPagerDutyPost(receiver, { dedupKey, action: 'resolve' })
+}
+
+function toPagerDutyPost(
+  { url, routingKey }: Receiver,
+  incident: NonNullable<Post['incident']>,
+  payload?: object,
+): Post {
+  return {
+    url: url.replace(/\/integration\/\w+\/enqueue.*/, '/v2/enqueue'),
+    json: {
+      routing_key: routingKey,
+      event_action: incident.action,
+      dedup_key: incident.dedupKey,
+      ...(payload && { payload }),
+    },
+    incident,
+  }
+}
+
 function describe({ alerts, clusterName }: Notification): { title: string; body: string } {
   const [alert] = alerts
   return alert === undefined
@@ -105,26 +143,18 @@ function toAdaptiveCard(title: string, body: string): object {
 }
 
 /** Each series ends by itself, so it is an event of its own. The test opens an alert of the lowest severity, and resolves it. */
-function toPagerDutyEvents({ url, routingKey }: Receiver, notification: Notification): Post[] {
+function toPagerDutyEvents(receiver: Receiver, notification: Notification): Post[] {
   const { connectionId, clusterName, alerts } = notification
-  const toEvent = (alert: AlertChange | undefined, action: 'trigger' | 'resolve'): Post => {
+  const toEvent = (alert: AlertChange | undefined, action: IncidentAction): Post => {
     const { title, body } = describe({ ...notification, alerts: alert === undefined ? [] : [alert] })
-    const identity = JSON.stringify([connectionId, alert?.ruleId, alert?.subject, alert?.startedAtMs])
     const payload = {
       summary: cut(`${title}. ${body}`, MAX_PAGERDUTY_SUMMARY_CHARACTERS),
       source: clusterName,
       severity: alert?.severity ?? 'info',
       ...(alert && { class: alert.metric, custom_details: { subject: alert.subject, value: alert.value } }),
     }
-    return {
-      url: url.replace(/\/integration\/\w+\/enqueue.*/, '/v2/enqueue'),
-      json: {
-        routing_key: routingKey,
-        event_action: action,
-        dedup_key: createHash('sha256').update(identity).digest('hex'),
-        ...(action === 'trigger' && { payload }),
-      },
-    }
+    const incident = { dedupKey: toDedupKey(connectionId, alert), action }
+    return toPagerDutyPost(receiver, incident, action === 'trigger' ? payload : undefined)
   }
   if (alerts.length === 0) return [toEvent(undefined, 'trigger'), toEvent(undefined, 'resolve')]
   return alerts.map((alert) => toEvent(alert, alert.endedAtMs === null ? 'trigger' : 'resolve'))
