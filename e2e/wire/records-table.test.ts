@@ -17,8 +17,8 @@ import { AUTOMATIC_FORMATS, type RecordPreview } from '#contract/messages'
 import { DEFAULT_RECORD_LAYOUT, DEFAULT_VIEW, SavedView } from '#contract/views'
 import { createCommandFixture } from '../../electron/testing/command-fixture.ts'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../electron/testing/sql-fixture.ts'
-import { FieldCatalog } from '../../renderer/features/messages/table/field-catalog.ts'
-import { listTableFields } from '../../renderer/features/messages/table/table-fields.ts'
+import { FieldCatalog } from '../../renderer/domain/records/table/field-catalog.ts'
+import { listTableFields } from '../../renderer/domain/records/table/table-fields.ts'
 import { countTopValues, negate } from '../../renderer/features/messages/table/top-values.ts'
 import { toViewSql } from '../../renderer/features/messages/table/view-sql.ts'
 
@@ -104,7 +104,7 @@ it.each(SEEDS)('counts, filters and sorts as the search and DuckDB do, with seed
   )
   const { rows, input: wholeInput } = await scan(topic)
   const seen = new FieldCatalog().observe(rows, { addedFields: [NESTED], maxCharacters: 1e9, canWiden: true })
-  const fields = new Map(listTableFields(seen.fields, [], [NESTED]).map((field) => [field.id, field]))
+  const fields = new Map(listTableFields(seen, [], [NESTED]).map((field) => [field.id, field]))
   for (const columnId of ['key', ...[...PATHS, NESTED].map(fieldColumnId)]) {
     const { counts } = countTopValues(rows, columnId, false) ?? expect.fail()
     const sampled = [counts[0], counts[random.below(counts.length)]]
@@ -153,7 +153,7 @@ it('does not mistake a field for one with a similar name, and sorts mixed types 
   ])
   const { rows, input } = await scan('names')
   const seen = new FieldCatalog().observe(rows, { addedFields: [], maxCharacters: 1e9, canWiden: true })
-  const fields = new Map(listTableFields(seen.fields, [], []).map((field) => [field.id, field]))
+  const fields = new Map(listTableFields(seen, [], []).map((field) => [field.id, field]))
   const sortSql = (name: string) =>
     toViewSql(input, fields, {
       sort: { columnId: fieldColumnId([name]), isDescending: false },
@@ -268,7 +268,7 @@ it('writes the SQL of a dotted name and of JSON in a string', async () => {
     fieldCondition(paths[1], 'en'),
   ])
   const seen = new FieldCatalog().observe(rows, { addedFields: paths, maxCharacters: 1e9, canWiden: true })
-  const fields = new Map(listTableFields(seen.fields, [], paths).map((field) => [field.id, field]))
+  const fields = new Map(listTableFields(seen, [], paths).map((field) => [field.id, field]))
   const sql = toViewSql(input, fields, { sort: { columnId: 'record', isDescending: false } }) ?? expect.fail()
   expect(await queryOffsets(sql.text.replace('SELECT *', 'SELECT _offset')), sql.text).toEqual([0])
 })
@@ -286,7 +286,7 @@ it.each([true, false])(
     await app.produce(topic, [toValue('c', null, oslo), toValue('u', oslo, bern), toValue('d', bern, null)])
     const { rows, input } = await scan(topic, [fieldCondition(['city'], 'Bern')])
     const seen = new FieldCatalog().observe(rows, { addedFields: [], maxCharacters: 1e9, canWiden: true })
-    const fields = new Map(listTableFields(seen.fields, [], []).map((field) => [field.id, field]))
+    const fields = new Map(listTableFields(seen, [], []).map((field) => [field.id, field]))
     const sql = toViewSql(input, fields, { countBy: fieldColumnId(['value']) }) ?? expect.fail()
     expect((await app.run(sql.text)).rows.map(String), sql.text).toEqual(['1,2'])
   },

@@ -5,7 +5,7 @@
 import { createContext, useContext } from 'react'
 import type { Condition } from '#contract/logic/filter/condition'
 import { AUTOMATIC_FORMATS, type PayloadFormats, type RecordPreview } from '#contract/messages'
-import { type Highlighter, NO_HIGHLIGHT } from './filter/highlight.ts'
+import { type Highlighter, NO_HIGHLIGHT } from '../../domain/records/highlight.ts'
 
 export interface FilterActions {
   /** Adds a filter condition. `fieldCondition(path, value)` creates one for a JSON field. */

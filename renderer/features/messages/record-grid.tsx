@@ -5,9 +5,20 @@
 
 import { ArrowUp } from 'lucide-react'
 import { type KeyboardEvent, type Ref, useCallback, useEffect, useMemo, useRef } from 'react'
+import { fieldColumnId } from '#contract/logic/records/cells'
 import { plural } from '#contract/logic/text/format-number'
 import type { RecordPreview } from '#contract/messages'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
+import { moveColumn } from '../../domain/records/table/arrange-columns.ts'
+import {
+  hasRecordsFromOtherDays,
+  isNumericField,
+  measureKeyWidth,
+  type RecordColumnOptions,
+  recordColumns,
+  recordRowKey,
+} from '../../domain/records/table/columns.tsx'
+import { describeFieldless } from '../../domain/records/table/field-cell.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { cx } from '../../lib/cx.ts'
 import { columnZoneLabel } from '../../lib/format-time.ts'
@@ -16,19 +27,9 @@ import { usePageState } from '../../navigation/page-state.ts'
 import type { CellPoint } from '../../ui/data-table/columns.ts'
 import type { DataTableProps } from '../../ui/data-table/data-table.tsx'
 import { DataTable, type DataTableHandle } from '../../ui/data-table/data-table.tsx'
-import {
-  hasRecordsFromOtherDays,
-  isNumericField,
-  measureKeyWidth,
-  type RecordColumnOptions,
-  recordColumns,
-  recordRowKey,
-} from './columns.tsx'
 import { useFilterActions } from './filter-actions.ts'
 import { NoRecords, type NoRecordsProps } from './no-records.tsx'
 import { type RecordMenuActions, recordMenu } from './record-menu.ts'
-import { moveColumn } from './table/arrange-columns.ts'
-import { describeFieldless } from './table/field-cell.tsx'
 import { MATCH_COLUMN_ID, MATCH_MENU, measureMatches, withMatchColumn } from './table/match-column.tsx'
 import { useHeaderMenu } from './table/use-header-menu.tsx'
 import type { RecordTable } from './table/use-record-table.ts'
@@ -54,7 +55,7 @@ const NO_ROWS: readonly RecordPreview[] = []
 
 export function RecordGrid(props: RecordGridProps) {
   const { scan, topic, gridRef, table, menu, onActive } = props
-  const { highlight } = useFilterActions()
+  const { highlight, formats } = useFilterActions()
   const columnRoom = useColumnRoom()
   const { model, state } = scan
   const isLive = scan.input?.from.type === 'live'
@@ -73,15 +74,21 @@ export function RecordGrid(props: RecordGridProps) {
     props,
   )
   const storedKey = usePersistedSelection(rows, props)
-  const columns = useRecordColumns(table.isTable ? NO_ROWS : rows, {
-    fields: table.layout.addedFields,
+  const { namedPaths } = table
+  const { addedFields } = table.layout
+  const columns = useJsonColumns(table.isTable ? NO_ROWS : rows, {
+    fields: useMemo(
+      () => [...new Map([...namedPaths, ...addedFields].map((path) => [fieldColumnId(path), path])).values()],
+      [namedPaths, addedFields],
+    ),
+    formats,
     highlight,
     justSent,
   })
   const sheetProps = useSheetProps(props, justSent)
   const matchLength = useMemo(
-    () => (props.isFiltered ? measureMatches(visibleRows) : 0),
-    [props.isFiltered, visibleRows],
+    () => (props.isFiltered ? measureMatches(visibleRows, namedPaths) : 0),
+    [props.isFiltered, visibleRows, namedPaths],
   )
   const ownColumns = table.isTable ? table.columns : columns
   const shownColumns = useMemo(() => withMatchColumn(ownColumns, matchLength), [ownColumns, matchLength])
@@ -173,7 +180,7 @@ export function RecordGrid(props: RecordGridProps) {
 /** Returns the properties that turn the list into a table with a column for each field. */
 function useSheetProps({ messages, table }: RecordGridProps, justSent: RecordColumnOptions['justSent']) {
   const { columns, layout, setLayout, sort } = table
-  const { highlight } = useFilterActions()
+  const { highlight, formats } = useFilterActions()
   const headerMenu = useHeaderMenu(messages, table)
   return {
     isSorted: true,
@@ -195,7 +202,10 @@ function useSheetProps({ messages, table }: RecordGridProps, justSent: RecordCol
             [columnId, targetId],
           ),
         ),
-      spanOf: useCallback((row: RecordPreview) => describeFieldless(row, highlight), [highlight]),
+      spanOf: useCallback(
+        (row: RecordPreview) => describeFieldless(row, { highlight, formats }),
+        [highlight, formats],
+      ),
       remarkOf: (row) =>
         row === justSent?.row ? <span className="just-sent">{justSent.remark}</span> : null,
     },
@@ -219,9 +229,14 @@ function useJustSent(scannedRows: readonly RecordPreview[], { justSent, scan }: 
   }, [scannedRows, justSent, hasScanEnded])
 }
 
-function useRecordColumns(
+function useJsonColumns(
   rows: readonly RecordPreview[],
-  { fields, highlight, justSent }: Pick<RecordColumnOptions, 'fields' | 'highlight' | 'justSent'>,
+  {
+    fields,
+    highlight,
+    formats,
+    justSent,
+  }: Pick<RecordColumnOptions, 'fields' | 'highlight' | 'formats' | 'justSent'>,
 ) {
   const { timeZone } = useSettings().settings
   const showsDates = useMemo(() => hasRecordsFromOtherDays(rows, timeZone, nowMs()), [rows, timeZone])
@@ -241,9 +256,10 @@ function useRecordColumns(
         hasDates: showsDates,
         fields,
         highlight,
+        formats,
         justSent,
       }),
-    [timeZone, showsDates, keyWidth, alignments, fields, highlight, justSent],
+    [timeZone, showsDates, keyWidth, alignments, fields, highlight, formats, justSent],
   )
 }
 

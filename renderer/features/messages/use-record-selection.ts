@@ -3,8 +3,8 @@ import { useCallback, useState } from 'react'
 import { plural } from '#contract/logic/text/format-number'
 import type { RecordPreview } from '#contract/messages'
 import { useOpenCopy } from '../../domain/copy/copy-draft.ts'
+import { recordRowKey } from '../../domain/records/table/columns.tsx'
 import type { MenuEntry } from '../../ui/menu.tsx'
-import { recordRowKey } from './columns.tsx'
 
 export function useRecordSelection(topic: string, rows: readonly RecordPreview[]) {
   const openCopy = useOpenCopy()

@@ -1,14 +1,14 @@
 import { useMemo, useState } from 'react'
 import { pathText } from '#contract/logic/filter/condition'
-import { fieldColumnId } from '#contract/logic/records/cells'
+import { fieldColumnId, pathOfColumn } from '#contract/logic/records/cells'
 import { formatInteger } from '#contract/logic/text/format-number'
 import { matchesFilter } from '#contract/logic/text/list-filter'
 import { DEFAULT_RECORD_LAYOUT } from '#contract/views'
+import { addFields, setVisible } from '../../../domain/records/table/arrange-columns.ts'
+import { listNestedFields } from '../../../domain/records/table/field-catalog.ts'
 import { Button } from '../../../ui/button.tsx'
 import { PopoverButton } from '../../../ui/popover-button.tsx'
 import { Checkbox, TextField } from '../../../ui/text-field.tsx'
-import { addFields, setVisible } from './arrange-columns.ts'
-import { listNestedFields } from './field-catalog.ts'
 import type { RecordTable } from './use-record-table.ts'
 
 /** More check boxes would make the panel slow. The search finds the others. */
@@ -35,10 +35,15 @@ function ColumnsPanel({ table }: { readonly table: RecordTable }) {
   // The list keeps its order while it is open, although an added field moves next to its parent.
   const [choices] = useState(() => [
     ...new Map<string, Choice>([
-      ...columns.slice(1).map(({ id, header }) => [id, { id, name: header, path: null }] as const),
-      ...listNestedFields(table.rows).map(
-        (path) => [fieldColumnId(path), { id: fieldColumnId(path), name: pathText(path), path }] as const,
-      ),
+      ...columns.slice(1).map(({ id, header }) => {
+        const path = pathOfColumn(id)
+        return [id, { id, name: path === null ? header : pathText(path), path: null }] as const
+      }),
+      ...listNestedFields(table.rows)
+        .filter((path) => !table.fields.has(fieldColumnId(path)))
+        .map(
+          (path) => [fieldColumnId(path), { id: fieldColumnId(path), name: pathText(path), path }] as const,
+        ),
     ]).values(),
   ])
   const matches = useMemo(

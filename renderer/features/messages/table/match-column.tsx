@@ -1,8 +1,10 @@
 /** The column that shows where each record has matched the search. It belongs to the search, so no layout stores it. */
+import { readFieldCell } from '#contract/logic/records/cells'
 import type { RecordMatch, RecordPreview } from '#contract/messages'
+import type { FieldPath } from '../../../domain/records/table/field-catalog.ts'
+import { widthOfText } from '../../../domain/records/table/table-columns.tsx'
 import type { Column } from '../../../ui/data-table/columns.ts'
 import type { MenuEntry } from '../../../ui/menu.tsx'
-import { widthOfText } from './table-columns.tsx'
 
 export const MATCH_COLUMN_ID = 'match'
 
@@ -26,9 +28,15 @@ function toText(match: RecordMatch): string {
   return `${nameOf(match)} ${match.before}${match.text}${match.after}`.trim()
 }
 
-/** Returns the characters that the column needs, or 0 if no row has a place. */
-export function measureMatches(rows: readonly RecordPreview[]): number {
-  const lengths = rows.slice(0, SAMPLED_ROW_COUNT).map(({ match }) => (match ? toText(match).length : 0))
+/** Returns the characters that the column needs, or 0 if no row has a place that the columns of `namedPaths` do not show. */
+export function measureMatches(rows: readonly RecordPreview[], namedPaths: readonly FieldPath[]): number {
+  const lengths = rows.slice(0, SAMPLED_ROW_COUNT).map(({ match, value }) => {
+    if (match === undefined) return 0
+    const text = match.before + match.text + match.after
+    const isShown =
+      match.path !== undefined && namedPaths.some((path) => readFieldCell(value, path).text === text)
+    return isShown ? 0 : toText(match).length
+  })
   return Math.min(MAX_LENGTH, Math.ceil(Math.max(0, ...lengths) / LENGTH_STEP) * LENGTH_STEP)
 }
 

@@ -14,13 +14,13 @@ import { compileCellReader, pathOfColumn } from '#contract/logic/records/cells'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { MAX_CONDITIONS } from '#contract/views'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
+import { addFields, moveColumn, setVisible } from '../../../domain/records/table/arrange-columns.ts'
+import { formatInstant, summarizeCell } from '../../../domain/records/table/cell-text.ts'
+import { listNestedFields } from '../../../domain/records/table/field-catalog.ts'
+import { widthOfText } from '../../../domain/records/table/table-columns.tsx'
 import type { TimeZone } from '../../../lib/format-time.ts'
 import type { MenuEntry } from '../../../ui/menu.tsx'
 import type { MessageBrowserState } from '../use-messages.ts'
-import { addFields, moveColumn, setVisible } from './arrange-columns.ts'
-import { formatInstant, summarizeCell } from './cell-text.ts'
-import { listNestedFields } from './field-catalog.ts'
-import { widthOfText } from './table-columns.tsx'
 import { countTopValues, negate, type ValueCount } from './top-values.ts'
 import { useOpenSql } from './use-open-sql.ts'
 import type { RecordTable } from './use-record-table.ts'
@@ -132,6 +132,9 @@ function listLayoutEntries(
       id: 'hide',
       label: 'Hide this column',
       icon: <EyeOff size={14} />,
+      disabledReason: columns.find(({ id }) => id === columnId)?.isAlwaysVisible
+        ? 'The filter names this field.'
+        : null,
       onSelect: () => setLayout(setVisible(layout, [columnId], false)),
     },
   ]

@@ -1,9 +1,9 @@
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
+import { FieldCatalog } from '../../../domain/records/table/field-catalog.ts'
+import { listTableFields } from '../../../domain/records/table/table-fields.ts'
 import { useOpenPage } from '../../../navigation/navigation.tsx'
 import { routes } from '../../../navigation/routes.ts'
 import type { MessageBrowserState } from '../use-messages.ts'
-import { FieldCatalog } from './field-catalog.ts'
-import { listTableFields } from './table-fields.ts'
 import type { RecordTable } from './use-record-table.ts'
 import { toViewSql } from './view-sql.ts'
 
@@ -25,7 +25,7 @@ export function useOpenSql({ scan: { input } }: MessageBrowserState, table: Reco
         maxCharacters: MAX_SAMPLE_CHARACTERS,
         canWiden: false,
       })
-      const filterFields = listTableFields(seen.fields, table.schemas, addedFields).map(
+      const filterFields = listTableFields(seen, table.schemas, addedFields).map(
         (field) => [field.id, field] as const,
       )
       const sql = toViewSql(

@@ -12,7 +12,7 @@ import { parseDurationValue } from '#contract/logic/time/parse-duration'
 import type { PayloadPreview, ScanInput } from '#contract/messages'
 import type { RecordFilter } from '#contract/record-filter'
 import type { RecordSort } from '#contract/views'
-import type { TableField } from './table-fields.ts'
+import type { TableField } from '../../../domain/records/table/table-fields.ts'
 
 const RESULT_ROWS = 1_000
 /** A DOUBLE keeps this many digits. */

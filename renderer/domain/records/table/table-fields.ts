@@ -4,7 +4,7 @@ import type { DeclaredField } from '#contract/messages'
 import type { SavedView } from '#contract/views'
 import {
   type FieldPath,
-  isContentName,
+  MIN_ID_LENGTH,
   type SeenField,
   type SeenFields,
   type SeenKind,
@@ -36,14 +36,14 @@ const FITTING_KINDS: Readonly<Record<DeclaredField['kind'], readonly SeenKind[] 
 
 /** `schemas` has the fields of each schema of the loaded records. `wantedFields` get a column even if no record has them. */
 export function listTableFields(
-  seenFields: ReadonlyMap<string, SeenField>,
+  { fields: seenFields, order }: Pick<SeenFields, 'fields' | 'order'>,
   schemas: readonly (readonly DeclaredField[])[],
   wantedFields: readonly FieldPath[],
 ): TableField[] {
   const declarations = Map.groupBy(schemas.flat(), ({ path }) => fieldColumnId(path))
-  const openedFields = putContentFirst(
-    [...seenFields.values()].filter(({ storedPath }) => storedPath !== undefined),
-  )
+  const openedFields = [...new Set([...order, ...seenFields.keys()])]
+    .flatMap((id) => seenFields.get(id) ?? [])
+    .filter(({ storedPath }) => storedPath !== undefined)
   // A Protobuf record can have another message than the declared one.
   const doSchemasFit = openedFields.every(({ storedPath = [] }) =>
     declarations.has(fieldColumnId(storedPath.slice(0, 1))),
@@ -75,40 +75,69 @@ export function listTableFields(
   })
 }
 
-const isInContent = ({ path }: Pick<SeenField, 'path'>) => path.length > 1 && isContentName(path[0] ?? '')
+type Facts = Pick<SeenFields, 'fields' | 'hasEnoughRows' | 'hasKeys' | 'keyLength'>
 
-/** People tell events apart by their type and their content, and seldom by the id, time or version around them. */
-function putContentFirst(fields: readonly SeenField[]): readonly SeenField[] {
-  if (!fields.some(isInContent)) return fields
-  const rankOf = (field: SeenField) =>
-    isInContent(field)
-      ? 1
-      : /^(op|action|event|(event|message|detail)?[_-]?type|event_?name)$/i.test(field.path[0] ?? '')
-        ? 0
-        : 2
-  return fields.toSorted((left, right) => rankOf(left) - rankOf(right))
+/** Returns the paths of the columns that show the fields of a filter. A field that no record has gets none. */
+export function findNamedPaths(fields: SeenFields['fields'], namedFields: readonly FieldPath[]): FieldPath[] {
+  // A filter ignores letter case, and takes the name "log.level" for a path.
+  const toText = (path: FieldPath = []) => path.join('.').toLowerCase()
+  const paths = namedFields.flatMap((named) => {
+    const exact = fields.get(fieldColumnId(named))
+    const field =
+      exact?.storedPath === undefined
+        ? ([...fields.values()].find(
+            ({ path, storedPath }) =>
+              storedPath && [toText(path), toText(storedPath)].includes(toText(named)),
+          ) ?? exact)
+        : exact
+    return field === undefined ? [] : [field.path]
+  })
+  return [...new Set(paths)]
+}
+
+/** Returns the fields that repeat the key. In one or two rows, a short value can equal the key by chance. */
+export function listKeyCopies({ fields, hasEnoughRows, keyLength }: Facts): FieldPath[] {
+  if (!hasEnoughRows && keyLength < MIN_ID_LENGTH) return []
+  const leaves = [...fields.values()].filter(({ storedPath, isParent }) => storedPath && !isParent)
+  const copies = leaves.filter(({ repeatsKey }) => repeatsKey)
+  // Without any column of a field, a row would look like a record without a value.
+  return copies.length < leaves.length ? copies.map(({ path }) => path) : []
+}
+
+interface QuietOptions {
+  readonly addedFields: readonly FieldPath[]
+  readonly savedView: SavedView | null
+  readonly hidesConstants: boolean
+  readonly keyCopies: readonly FieldPath[]
 }
 
 /**
- * Returns the columns that are hidden until the user shows them: fields that are the same in every row, an object whose
- * fields have columns, and a key that no record has. A saved table keeps the columns that it had.
+ * Returns the columns that are hidden until the user shows them: an object whose fields have columns, a field that repeats
+ * the key or is the same in every row, and a key that no record has. A saved table keeps the columns that it had, and
+ * gains only a field at the top that is new.
  */
 export function listQuietColumns(
-  { fields, hasEnoughRows, hasKeys }: Pick<SeenFields, 'fields' | 'hasEnoughRows' | 'hasKeys'>,
-  addedFields: readonly FieldPath[],
-  savedView: SavedView | null,
-): string[] {
+  { fields, hasEnoughRows, hasKeys }: Facts,
+  { addedFields, savedView, hidesConstants, keyCopies }: QuietOptions,
+): ReadonlySet<string> {
   const opened = [...fields].filter(([, { storedPath }]) => storedPath !== undefined)
-  const contentFields = opened.filter(([, field]) => isInContent(field))
-  const parentIds = contentFields.map(([, { path }]) => fieldColumnId(path.slice(0, -1)))
-  const constantIds = opened.filter(([, { constantText }]) => constantText !== null).map(([id]) => id)
-  const canCompare = hasEnoughRows && constantIds.length < opened.length
-  const ids = [...parentIds, ...(canCompare ? constantIds : []), ...(canCompare && !hasKeys ? ['key'] : [])]
-  const savedIds = savedView?.layout.mode === 'table' ? savedView.columns : null
-  const keptIds = new Set([...addedFields.map(fieldColumnId), ...(savedIds ?? [])])
-  return [...new Set([...ids, ...(savedIds ? contentFields.map(([id]) => id) : [])])].filter(
-    (id) => !keptIds.has(id),
-  )
+  const idsOf = (test: (field: SeenField) => boolean) =>
+    opened.flatMap(([id, field]) => (test(field) ? id : []))
+  const repeatedIds = [
+    ...idsOf(({ isParent, hasOwnValue }) => isParent && !hasOwnValue),
+    ...keyCopies.map(fieldColumnId),
+  ]
+  const constantIds = idsOf(({ constantText }) => constantText !== null)
+  const canCompare =
+    hidesConstants && hasEnoughRows && new Set([...repeatedIds, ...constantIds]).size < opened.length
+  const view = savedView?.layout.mode === 'table' ? savedView : null
+  const ids = new Set([
+    ...repeatedIds,
+    ...(canCompare ? [...constantIds, ...(hasKeys ? [] : ['key'])] : []),
+    ...(view === null ? [] : [...view.layout.order, ...idsOf(({ path }) => path.length > 1)]),
+  ])
+  for (const id of [...addedFields.map(fieldColumnId), ...(view?.columns ?? [])]) ids.delete(id)
+  return ids
 }
 
 /** Returns null if the schemas disagree with each other or with the values. */

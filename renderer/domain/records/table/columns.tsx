@@ -1,15 +1,15 @@
 import { pathText } from '#contract/logic/filter/condition'
 import { fieldColumnId, readFieldCell } from '#contract/logic/records/cells'
 import { openEnvelope } from '#contract/logic/records/wrappers'
-import type { RecordPreview } from '#contract/messages'
-import { AbortedMark } from '../../domain/records/payload-text.tsx'
-import { Bytes, Count, MissingValue, OffsetText, Timestamp } from '../../domain/values/values.tsx'
-import { dayBounds, type TimeZone } from '../../lib/format-time.ts'
-import type { Column } from '../../ui/data-table/columns.ts'
-import type { Highlighter } from './filter/highlight.ts'
-import { PreviewText } from './filter/preview-text.tsx'
-import type { FieldPath } from './table/field-catalog.ts'
-import { FieldCell } from './table/field-cell.tsx'
+import type { PayloadFormats, RecordPreview } from '#contract/messages'
+import { dayBounds, type TimeZone } from '../../../lib/format-time.ts'
+import type { Column } from '../../../ui/data-table/columns.ts'
+import { Bytes, Count, MissingValue, OffsetText, Timestamp } from '../../values/values.tsx'
+import type { Highlighter } from '../highlight.ts'
+import { AbortedMark } from '../payload-text.tsx'
+import type { FieldPath } from './field-catalog.ts'
+import { FieldCell } from './field-cell.tsx'
+import { PreviewText } from './preview-text.tsx'
 
 export function recordRowKey({ topicId, partition, offset }: RecordPreview): string {
   return `${partition}@${offset}/${topicId}`
@@ -72,12 +72,13 @@ export interface RecordColumnOptions {
   /** JSON fields that get their own column, to the left of the Value column. */
   readonly fields: readonly FieldPath[]
   readonly highlight: Highlighter
+  readonly formats: PayloadFormats
   /** The record that was just sent, and its label. */
   readonly justSent: { readonly row: RecordPreview; readonly remark: string } | null
 }
 
 export function recordColumns(options: RecordColumnOptions): readonly Column<RecordPreview>[] {
-  const { zone, hasDates, fields, highlight, justSent, keyWidth, numericFlags } = options
+  const { zone, hasDates, fields, highlight, formats, justSent, keyWidth, numericFlags } = options
   return [
     {
       id: 'partition',
@@ -109,7 +110,7 @@ export function recordColumns(options: RecordColumnOptions): readonly Column<Rec
       header: 'Key',
       width: keyWidth,
       minWidth: 60,
-      cell: ({ key }) => <PreviewText payload={key} part="key" highlight={highlight} />,
+      cell: ({ key }) => <PreviewText payload={key} part="key" {...{ highlight, formats }} />,
     },
     ...fields.map((path, index) => ({
       ...fieldColumn(path, options),
@@ -126,7 +127,7 @@ export function recordColumns(options: RecordColumnOptions): readonly Column<Rec
       cell: (row) => (
         <>
           {row.isAborted === true && <AbortedMark />}
-          <PreviewText payload={row.value} part="value" highlight={highlight} />
+          <PreviewText payload={row.value} part="value" {...{ highlight, formats }} />
           {row === justSent?.row && <span className="just-sent">{justSent.remark}</span>}
         </>
       ),

@@ -1,6 +1,7 @@
 /** Changes the order and the visibility of the columns in a layout. */
 import { fieldColumnId } from '#contract/logic/records/cells'
 import { MAX_FIELD_COLUMNS, type RecordLayout } from '#contract/views'
+import type { Column } from '../../../ui/data-table/columns.ts'
 import type { FieldPath } from './field-catalog.ts'
 
 /** Returns the columns in the user's order. The first stays first, and one that the order lacks follows those it lists. */
@@ -14,6 +15,21 @@ export function orderColumns<Item extends { readonly id: string }>(
     ...columns.slice(0, 1),
     ...columns.slice(1).sort((left, right) => positionOf(left) - positionOf(right)),
   ]
+}
+
+/** Puts the columns of these fields after the position of the record, where neither scrolling nor lack of room hides them. */
+export function putInView<Row>(
+  columns: readonly Column<Row>[],
+  paths: readonly FieldPath[],
+): readonly Column<Row>[] {
+  if (paths.length === 0) return columns
+  const ids = paths.map(fieldColumnId)
+  const others = columns.filter(({ id }) => !ids.includes(id))
+  const named = ids
+    .flatMap((id) => columns.find((column) => column.id === id) ?? [])
+    // The note of a value without fields replaces the other fields, which have more room.
+    .map((column) => ({ ...column, isAlwaysVisible: true, isSpanned: false }))
+  return others.toSpliced(others[1]?.id === 'timestamp' ? 2 : 1, 0, ...named)
 }
 
 /** `ids` are all columns in their present order. */

@@ -4,13 +4,13 @@ import { pathText } from '#contract/logic/filter/condition'
 import { columnName, compileCellReader, listFields, readFieldCell } from '#contract/logic/records/cells'
 import type { RecordPreview } from '#contract/messages'
 import { MAX_DATE_MS } from '#contract/values'
-import { AbortedMark } from '../../../domain/records/payload-text.tsx'
-import { Timestamp } from '../../../domain/values/values.tsx'
 import { formatIso, type TimeZone } from '../../../lib/format-time.ts'
 import type { PlainValue } from '../../../lib/sheet-text.ts'
 import type { Column } from '../../../ui/data-table/columns.ts'
-import { type RecordColumnOptions, recordColumns } from '../columns.tsx'
+import { Timestamp } from '../../values/values.tsx'
+import { AbortedMark } from '../payload-text.tsx'
 import { toPlainValue } from './cell-text.ts'
+import { type RecordColumnOptions, recordColumns } from './columns.tsx'
 import { FieldCell } from './field-cell.tsx'
 import type { TableField } from './table-fields.ts'
 
@@ -25,12 +25,17 @@ const MIN_FIELD_WIDTH = 76
 const UNKNOWN_TEXT_LENGTH = 10
 const HEX_ID_LENGTH = 32
 const MAX_NAME_WIDTH = 560
+/** Of a longer path to a field, the header shows the end. */
+const MAX_PARENT_LENGTH = 22
 /** Fits the header `partition, offset`. */
 const MIN_RECORD_WIDTH = 108
 /** Fits `2023-11-14 22:13:20`. */
 const SHORT_TIME_WIDTH = 156
 
-export interface TableColumnOptions extends Pick<RecordColumnOptions, 'zone' | 'hasDates' | 'highlight'> {
+export interface TableColumnOptions
+  extends Pick<RecordColumnOptions, 'zone' | 'hasDates' | 'highlight' | 'formats'> {
+  /** The hidden field that repeats the key. */
+  readonly keyCopy: readonly string[] | undefined
   /** True if the window is narrow. The time then leaves some of its room to the fields. */
   readonly isNarrow: boolean
   readonly keyLength: number
@@ -44,10 +49,24 @@ export function widthOfText(length: number): number {
   return Math.ceil(length * CHARACTER_WIDTH) + CELL_PADDING
 }
 
+function widthOfDetail(detail: string): number {
+  return Math.ceil(detail.length * DETAIL_CHARACTER_WIDTH) + CELL_PADDING / 2
+}
+
+function describeParent(parent: readonly string[]): string {
+  const ends = parent.map((_, index) => `${index > 0 ? '…' : ''}${parent.slice(index).join('.')}`)
+  return `in ${ends.find((text) => text.length <= MAX_PARENT_LENGTH) ?? ends.at(-1)}`
+}
+
 export function tableColumns(options: TableColumnOptions): readonly Column<RecordPreview>[] {
   const { fields, timeZone, zone, positionLength, showsAborted, keyLength } = options
   const isCompact = options.isNarrow && fields.length > 0
-  const keyWidth = Math.max(MIN_FIELD_WIDTH, widthOfText(keyLength) - CELL_PADDING / 4)
+  const keyDetail = options.keyCopy === undefined ? 'as text' : `also ${options.keyCopy.at(-1)}`
+  const keyWidth = Math.max(
+    MIN_FIELD_WIDTH,
+    widthOfText(keyLength) - CELL_PADDING / 4,
+    widthOfDetail(keyDetail),
+  )
   const plainColumns = recordColumns({ ...options, keyWidth, fields: [], numericFlags: [], justSent: null })
   const reuse = (id: string, changes: Partial<Column<RecordPreview>>): Column<RecordPreview>[] => {
     const read = compileCellReader(id)
@@ -91,7 +110,7 @@ export function tableColumns(options: TableColumnOptions): readonly Column<Recor
       plainValue: ({ timestampMs }) => toPlainTime(timestampMs, timeZone),
     }),
     ...reuse('key', {
-      detail: 'as text',
+      detail: keyDetail,
       plainValue: (row) =>
         row.key.kind === 'binary'
           ? { text: `0x${row.key.text.replaceAll(' ', '')}` }
@@ -117,18 +136,21 @@ function fieldColumn(
   { timeZone, zone, highlight, fields }: TableColumnOptions,
 ): Column<RecordPreview> {
   const { id, path, kind } = field
-  const header = pathText(path)
-  const isOperation = header === 'op' && fields.some((other) => pathText(other.path) === 'after')
+  // The whole path of a nested field would make its column much wider than its values.
+  const header = path.length > 1 ? (path.at(-1) ?? '') : pathText(path)
+  const isOperation = pathText(path) === 'op' && fields.some((other) => pathText(other.path) === 'after')
   const isFirstItem = field.storedPath.includes('0') && !path.includes('0')
   // OpenTelemetry's ids are bytes.
   const isBytes = field.type.startsWith('bytes') || (isFirstItem && header.endsWith('Id'))
   const type = kind === 'time' ? `${field.type}, ${zone}` : field.type
-  const detail = isFirstItem ? `${isBytes ? 'bytes' : type}, first item` : type
+  const ownDetail = isFirstItem ? `${isBytes ? 'bytes' : type}, first item` : type
+  const detail =
+    path.length > 1 ? `${describeParent(path.slice(0, -1))}${kind === 'time' ? `, ${zone}` : ''}` : ownDetail
   return {
     id,
     header,
     detail,
-    hint: header,
+    hint: path.length > 1 ? `${pathText(path)}\n${ownDetail}` : header,
     plainHeader: columnName(id),
     width: Math.max(
       isOperation ? widthOfText('r Snapshot'.length) : MIN_FIELD_WIDTH,
@@ -140,7 +162,7 @@ function fieldColumn(
           : UNKNOWN_TEXT_LENGTH,
       ),
       Math.min(MAX_NAME_WIDTH, Math.ceil(header.length * NAME_CHARACTER_WIDTH) + CELL_PADDING),
-      Math.ceil(detail.length * DETAIL_CHARACTER_WIDTH) + CELL_PADDING / 2,
+      widthOfDetail(detail),
     ),
     isNumeric: kind === 'number',
     isSpanned: true,

@@ -3,12 +3,12 @@ import { listFields } from '#contract/logic/records/cells'
 import { formatAsHex } from '#contract/logic/records/hex-text'
 import { OPERATIONS } from '#contract/logic/records/wrappers'
 import type { RecordPreview } from '#contract/messages'
-import { MissingValue } from '../../../domain/values/values.tsx'
 import { cx } from '../../../lib/cx.ts'
 import type { TimeZone } from '../../../lib/format-time.ts'
-import type { Highlighter } from '../filter/highlight.ts'
-import { PreviewText, renderWithMatches } from '../filter/preview-text.tsx'
+import { MissingValue } from '../../values/values.tsx'
+import type { Highlighter } from '../highlight.ts'
 import { formatInstant, summarizeCell } from './cell-text.ts'
+import { PreviewText, type PreviewTextProps, renderWithMatches } from './preview-text.tsx'
 import type { TableField } from './table-fields.ts'
 
 const MAX_TITLE_CHARACTERS = 1_000
@@ -63,10 +63,12 @@ export function FieldCell({ cell, kind, isBytes, isOperation, timeZone, highligh
 }
 
 /** Returns what stands in place of the fields of a value that has none, or null. */
-export function describeFieldless({ value }: RecordPreview, highlight: Highlighter) {
+export function describeFieldless(
+  { value }: RecordPreview,
+  options: Pick<PreviewTextProps, 'highlight' | 'formats'>,
+) {
   if (listFields(value) !== null) return null
-  if (value.undecodedReason === undefined)
-    return <PreviewText payload={value} part="value" highlight={highlight} />
+  if (value.undecodedReason === undefined) return <PreviewText payload={value} part="value" {...options} />
   return (
     <span className="truncate undecoded-note" title={value.undecodedReason}>
       Not decoded. {value.undecodedReason}{' '}

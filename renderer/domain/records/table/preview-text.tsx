@@ -2,10 +2,10 @@ import { memo, type ReactNode } from 'react'
 import { readInteger } from '#contract/logic/records/hex-text'
 import type { Match } from '#contract/logic/records/text-matches'
 import { findEnvelope } from '#contract/logic/records/wrappers'
-import type { PayloadPreview } from '#contract/messages'
+import type { PayloadFormats, PayloadPreview } from '#contract/messages'
 import { Name } from '../../../ui/name/name.tsx'
-import { useFilterActions } from '../filter-actions.ts'
-import { type Highlighter, previewStartIndex } from './highlight.ts'
+import { type Highlighter, previewStartIndex } from '../highlight.ts'
+import './record-table.css'
 
 /** Maximum number of characters in a cell. More characters would not be visible. */
 const MAX_CELL_CHARACTERS = 280
@@ -16,13 +16,18 @@ export interface PreviewTextProps {
   readonly payload: PayloadPreview
   readonly part: 'key' | 'value'
   readonly highlight: Highlighter
+  readonly formats: PayloadFormats
 }
 
 /**
  * Shows a record key or value on one line. The text starts near the first filter match, so that the match is visible.
  */
-export const PreviewText = memo(function PreviewText({ payload, part, highlight }: PreviewTextProps) {
-  const { formats } = useFilterActions()
+export const PreviewText = memo(function PreviewText({
+  payload,
+  part,
+  highlight,
+  formats,
+}: PreviewTextProps) {
   const { kind, isTruncated } = payload
   if (kind === 'null') return <Placeholder>{part === 'key' ? 'null' : 'tombstone'}</Placeholder>
   if (kind === 'empty') return <Placeholder>empty</Placeholder>

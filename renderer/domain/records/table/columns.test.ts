@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { RecordPreview } from '#contract/messages'
+import { AUTOMATIC_FORMATS, type RecordPreview } from '#contract/messages'
+import { NO_HIGHLIGHT } from '../highlight.ts'
 import { hasRecordsFromOtherDays, recordColumns } from './columns.tsx'
-import { NO_HIGHLIGHT } from './filter/highlight.ts'
 
 const recordAt = (timestampMs: number) => ({ timestampMs }) as RecordPreview // the tested code uses only this field
 const NOW_MS = Date.UTC(2026, 10, 21, 12)
@@ -17,6 +17,7 @@ describe('record table columns', () => {
         numericFlags: [],
         keyWidth: 100,
         highlight: NO_HIGHLIGHT,
+        formats: AUTOMATIC_FORMATS,
         justSent: null,
       }).find(({ id }) => id === 'timestamp')?.minWidth ?? 0
     expect(timestampColumnWidth(true)).toBeGreaterThan(180)

@@ -1,0 +1,70 @@
+/** Finds the fields of a value that get a column: those of `listOpenedFields`, and the leaves inside them. */
+import {
+  type Cell,
+  type CellPayload,
+  listOpenedFields,
+  type OpenedField,
+  readFieldCell,
+} from '#contract/logic/records/cells'
+import { ValueView } from '#contract/logic/records/value-view'
+import { MAX_FIELD_COLUMNS } from '#contract/views'
+
+/** An object at this depth is one column. */
+const MAX_DEPTH = 6
+/** A name that is data, such as an id or a date. An object with only such names would add columns with every record. */
+const DATA_NAME = /^\d|\d{4}|^[\da-f]{8}-/
+
+export interface FoundField extends OpenedField {
+  readonly cell: Cell
+  /** True for an object, or JSON in a string, whose fields have columns of their own. */
+  readonly isParent: boolean
+  /** True for what surrounds the data of a wrapper, such as the `source` of a change event. */
+  readonly isAround: boolean
+}
+
+/** Each parent follows its leaves. Returns null unless the value is a JSON object. */
+export function listLeaves(value: CellPayload): FoundField[] | null {
+  const openedFields = listOpenedFields(value)
+  if (openedFields === null) return null
+  const dataPath = openedFields.reduce<readonly string[]>(
+    (longest, { storedPath }) => (storedPath.length > longest.length ? storedPath : longest),
+    [],
+  )
+  const found: FoundField[] = []
+  const visit = (field: Omit<FoundField, 'isParent'>, view: ValueView | null) => {
+    const { path, storedPath, isAround } = field
+    const children = view?.type === 'object' && path.length < MAX_DEPTH ? view.children : []
+    const isParent = children.some(({ name }) => !DATA_NAME.test(name) || isFieldNumber(name, value))
+    for (const child of isParent ? children.slice(0, MAX_FIELD_COLUMNS + 1) : []) {
+      const { name, type, text } = child
+      const inner = {
+        path: [...path, name],
+        storedPath: [...storedPath, name],
+        cell: { type, text },
+        isAround,
+      }
+      visit(inner, type === 'string' ? child.embedded : child)
+    }
+    found.push({ ...field, isParent })
+  }
+  for (const { path, storedPath } of openedFields) {
+    const cell = readFieldCell(value, path)
+    const isAround = storedPath.length < dataPath.length && storedPath.at(-1) !== 'op'
+    const field = { path, storedPath, cell, isAround }
+    // The fields of the wrapped row are listed already, under their short names.
+    if (isAround && cell.type === 'object' && storedPath.every((name, depth) => dataPath[depth] === name))
+      found.push({ ...field, isParent: true })
+    else visit(field, openCell(cell))
+  }
+  return found
+}
+
+function openCell({ type, text }: Cell): ValueView | null {
+  if (type === 'object') return ValueView.open(text)
+  return type === 'string' && text.startsWith('{') ? ValueView.open(JSON.stringify(text)).embedded : null
+}
+
+/** Protobuf without a schema has numbers for names. */
+function isFieldNumber(name: string, { format }: CellPayload): boolean {
+  return format === 'protobuf-raw' && /^\d+$/.test(name)
+}
