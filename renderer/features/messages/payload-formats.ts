@@ -1,15 +1,15 @@
 /** The formats that the user selects to decode keys and values. The selection is saved per topic. */
 import { useCallback, useState } from 'react'
 import {
-  AUTOMATIC_FORMATS,
   type DecodedFormat,
   FormatName,
   getFormatsStorageKey,
   type PayloadFormat,
-  PayloadFormats,
+  type PayloadFormats,
 } from '#contract/messages'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
-import { readStored, writeStored } from '../../lib/local-store.ts'
+import { readTopicFormats } from '../../domain/records/topic-formats.ts'
+import { writeStored } from '../../lib/local-store.ts'
 
 const FORMAT_LABELS: Readonly<Record<DecodedFormat, string>> = {
   auto: 'Automatic',
@@ -78,8 +78,9 @@ export interface TopicFormats {
 }
 
 export function useTopicFormats(topic: string): TopicFormats {
-  const storageKey = getFormatsStorageKey(useConnectionId(), topic)
-  const [formats, setState] = useState(() => readStored(storageKey, parseFormats) ?? AUTOMATIC_FORMATS)
+  const connectionId = useConnectionId()
+  const storageKey = getFormatsStorageKey(connectionId, topic)
+  const [formats, setState] = useState(() => readTopicFormats(connectionId, topic))
   const setFormats = useCallback(
     (next: PayloadFormats) => {
       setState(next)
@@ -93,8 +94,4 @@ export function useTopicFormats(topic: string): TopicFormats {
 /** Returns true if the key or value format is not `auto`. */
 export function hasExplicitFormat({ key, value }: PayloadFormats): boolean {
   return key !== 'auto' || value !== 'auto'
-}
-
-function parseFormats(storedValue: unknown): PayloadFormats | null {
-  return PayloadFormats.safeParse(storedValue).data ?? null
 }

@@ -237,6 +237,8 @@ const ROW_CHARACTERS = 100
 const MAX_TEXT_LENGTH = 36
 /** The same for a key, and for a hash in hex digits. */
 const MAX_KEY_LENGTH = 72
+/** The same for words, such as the message of a log, which often differ only at their end. */
+const MAX_SENTENCE_LENGTH = 60
 /** A key of this length is an id, however often it occurs. */
 export const MIN_ID_LENGTH = 16
 /** The number of objects whose values decide the order of the columns. */
@@ -254,7 +256,7 @@ function addValue(
 ): SeenField {
   const kind = kindOf(cell)
   const isReadable = cell.type !== 'unread' && !cell.text.includes(MASK)
-  const maxLength = /^[\da-f]{37,}$/i.test(cell.text) ? MAX_KEY_LENGTH : MAX_TEXT_LENGTH
+  const maxLength = findMaxLength(cell)
   const needsLength = row.canWiden && (field?.textLength ?? 0) < maxLength
   const length = needsLength ? Math.min(maxLength, summarizeCell(cell).length) : 0
   const facts = {
@@ -277,6 +279,15 @@ function addValue(
     facts.isParent === field.isParent &&
     facts.hasOwnValue === field.hasOwnValue
   return isSame ? field : { ...field, ...facts, kinds }
+}
+
+function findMaxLength({ type, text }: Cell): number {
+  if (type !== 'string' || text.length <= MAX_TEXT_LENGTH) return MAX_TEXT_LENGTH
+  return /^[\da-f]+$/i.test(text)
+    ? MAX_KEY_LENGTH
+    : text.includes(' ')
+      ? MAX_SENTENCE_LENGTH
+      : MAX_TEXT_LENGTH
 }
 
 /** Returns what the key column shows whole: the key, its number, or the value of a key with one field. */

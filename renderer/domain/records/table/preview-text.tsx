@@ -36,7 +36,7 @@ export const PreviewText = memo(function PreviewText({
   const integer = isUnknownBinary ? readInteger(payload.text) : null
   if (integer !== null && formats[part] !== 'hex')
     return (
-      <span className="preview mono truncate" title={payload.text}>
+      <span className="preview mono truncate" title={`${integer} (${payload.text})`}>
         {integer} <Placeholder>{payload.sizeBytes === 8 ? 'Long' : 'Integer'}</Placeholder>
       </span>
     )

@@ -16,8 +16,11 @@ const MAX_LISTED_COLUMNS = 100
 
 /** Shows and hides the columns of the table, and adds nested fields. */
 export function ColumnsButton({ table }: { readonly table: RecordTable }) {
-  const hiddenCount =
-    [...table.fields.keys()].length - table.visibleIds.filter((id) => table.fields.has(id)).length
+  const visibleIds = new Set(table.visibleIds)
+  // The fields of an object have their own columns.
+  const hiddenCount = [...table.fields.values()].filter(
+    ({ id, kind }) => kind !== 'object' && !visibleIds.has(id),
+  ).length
   return (
     <PopoverButton
       label={hiddenCount > 0 ? `Columns (${hiddenCount} hidden)` : 'Columns'}

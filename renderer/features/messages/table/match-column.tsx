@@ -1,5 +1,5 @@
 /** The column that shows where each record has matched the search. It belongs to the search, so no layout stores it. */
-import { readFieldCell } from '#contract/logic/records/cells'
+import { pathOfColumn, readFieldCell } from '#contract/logic/records/cells'
 import type { RecordMatch, RecordPreview } from '#contract/messages'
 import type { FieldPath } from '../../../domain/records/table/field-catalog.ts'
 import { widthOfText } from '../../../domain/records/table/table-columns.tsx'
@@ -40,14 +40,17 @@ export function measureMatches(rows: readonly RecordPreview[], namedPaths: reado
   return Math.min(MAX_LENGTH, Math.ceil(Math.max(0, ...lengths) / LENGTH_STEP) * LENGTH_STEP)
 }
 
-/** Returns the columns with that of the matches after the time. */
+/** Returns the columns with that of the matches after the time and the fields of the filter. */
 export function withMatchColumn(
   columns: readonly Column<RecordPreview>[],
   length: number,
 ): readonly Column<RecordPreview>[] {
   if (length === 0) return columns
   const width = Math.max(widthOfText(length), MIN_WIDTH)
-  return columns.toSpliced(columns.findIndex(({ id }) => id === 'timestamp') + 1, 0, {
+  const index = columns.findLastIndex(
+    ({ id, isAlwaysVisible }) => id === 'timestamp' || (isAlwaysVisible && pathOfColumn(id) !== null),
+  )
+  return columns.toSpliced(index + 1, 0, {
     id: MATCH_COLUMN_ID,
     header: 'Match',
     detail: 'where the search has matched',

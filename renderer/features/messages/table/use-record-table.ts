@@ -87,14 +87,13 @@ export function useRecordTable(messages: MessageBrowserState, highlight: Highlig
     layout,
     setLayout,
     addColumns: useCallback(
-      (paths) =>
-        setLayout(
-          addFields(
-            layout,
-            columns.map(({ id }) => id),
-            paths,
-          ),
-        ),
+      (paths) => {
+        // A leaf has a column already, perhaps far to the right. It moves next to the key.
+        const ids = columns.map(({ id }) => id)
+        const movedIds = paths.map(fieldColumnId).filter((id) => ids.includes(id))
+        const otherIds = ids.filter((id) => !movedIds.includes(id))
+        setLayout(addFields(layout, otherIds.toSpliced(otherIds.indexOf('key') + 1, 0, ...movedIds), paths))
+      },
       [layout, setLayout, columns],
     ),
     sort,
