@@ -349,9 +349,9 @@ export const copy = {
     item: z.array(Copy),
   }),
   get: query({
-    doc: 'The definition of a copy, and all records that it has skipped.',
+    doc: 'The definition of a copy, how it reads its file, and all records that it has skipped.',
     input: CopyId,
-    output: z.object({ spec: CopySpec, skipped: z.array(SkippedRecord) }),
+    output: z.object({ spec: CopySpec, file: FileLayout.nullable(), skipped: z.array(SkippedRecord) }),
   }),
   schema: query({
     doc: 'A schema with its references, as the field `original` of an export carries it.',

@@ -92,9 +92,10 @@ export class CopyService {
         )
       },
       get: async ({ id }) => {
-        const { spec } = this.#require(id).stored
+        const { spec, decisions } = this.#require(id).stored
         const saved = this.#store.checkpoints(id).value
-        return { spec, skipped: saved?.skipped.slice(0, saved.committed.progress.counts.skipped) ?? [] }
+        const skipped = saved?.skipped.slice(0, saved.committed.progress.counts.skipped) ?? []
+        return { spec, file: decisions.fileLayout ?? null, skipped }
       },
       schema: async ({ connectionId, topic, id }) => {
         // Imported here, because it loads all codecs.

@@ -8,11 +8,13 @@ import { AppError } from '#contract/errors'
 import { exactFigure, withDoubt } from '#contract/figure'
 import { describeReadableFields } from '#contract/logic/copies/describe-copy'
 import { describeLayout } from '#contract/logic/copies/file-layout'
+import { readInteger } from '#contract/logic/records/hex-text'
 import { describeUnreadTail } from '#contract/logic/records/range'
 import type { TextPayload, TextRecord } from '#contract/logic/records/record-text'
 import { openEnvelope } from '#contract/logic/records/wrappers'
 import { PREVIEW_CHARACTERS, WIDE_PREVIEW_CHARACTERS } from '#contract/messages'
 import { formatHex } from '../shared/payloads/payload-format.ts'
+import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
 import { TopicFitter } from '../shared/payloads/topic-fitter.ts'
 import { describeHeldRanges, waitForTransactions } from '../shared/records/held-records.ts'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
@@ -28,7 +30,7 @@ import { Pipeline } from './pipeline.ts'
 import { hasMergedKeys, planTopicTarget } from './plan-target.ts'
 import { RecordConverter, sizeOf } from './record-converter.ts'
 import { toSkippedRecord } from './skipped-record.ts'
-import { BadRecordError, type SourceRecord } from './source-record.ts'
+import { BadRecordError, PARTS, type SourceRecord } from './source-record.ts'
 import { NO_SUBJECTS, planSubjects } from './target-subjects.ts'
 import { describeTopic } from './target-topic.ts'
 import { planSourceRanges, rangesOfSelection } from './topic-source.ts'
@@ -117,7 +119,12 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
       ? written
       : written.toReversed().sort((a, b) => Number(b.before.timestampMs) - Number(a.before.timestampMs))
   const readable = await describeReadable(sample, { call, payloads, isExact })
-  const rows = await describeRows(shown.slice(0, PREVIEW_ROWS), { call, payloads, masker })
+  const pairs = shown.slice(0, PREVIEW_ROWS).map(({ before, after, converted }) => ({
+    before,
+    after,
+    readEncoded: (part: PayloadPart) => (converted && converter?.readEncoded(converted, part)) ?? null,
+  }))
+  const rows = await describeRows(pairs, { call, payloads, masker })
   const subjects =
     target.type === 'topic'
       ? await planSubjects(
@@ -215,6 +222,7 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
     partitions: toPositions(source.ranges),
     sourceId: 'fingerprint' in reader ? reader.fingerprint : (source.sourceTopic?.topicId ?? null),
     layoutVersion: 4,
+    fileLayout: plan.file ?? undefined,
     newSubjects: subjects.schemas,
     caveats: source.caveats,
     sourceClusterId: await context.clients.readClusterId(call.sourceAddress, context.signal),
@@ -313,15 +321,20 @@ function toPositions(ranges: readonly OffsetRange[]): Decisions['partitions'] {
 }
 
 async function describeRows(
-  pairs: readonly Record<'before' | 'after', SourceRecord>[],
+  pairs: readonly (Record<'before' | 'after', SourceRecord> & {
+    readonly readEncoded: (part: PayloadPart) => string | null
+  })[],
   {
     call,
     payloads,
     masker,
   }: { readonly call: PlanCall; readonly payloads: PayloadReader; readonly masker: Masker | null },
 ): Promise<CopyPlan['rows']> {
-  const show = ({ kind, text }: TextPayload) => {
+  const show = ({ kind, text }: TextPayload, part?: PayloadPart) => {
     if (kind === 'null') return null
+    const mayBeInteger = kind === 'binary' && part && payloads.formats[part] === 'auto'
+    const integer = mayBeInteger ? readInteger(Buffer.from(text, 'base64').toString('hex')) : null
+    if (integer !== null) return integer
     // The schema of an envelope would fill the preview.
     return (
       kind === 'binary'
@@ -333,8 +346,8 @@ async function describeRows(
     const { timestampMs, key, value, headers } = toTextRecord(record, payloads, masker)
     return {
       timestampMs: record.details?.hasNoTimestamp ? null : timestampMs,
-      key: show(key),
-      value: show(value),
+      key: show(key, 'key'),
+      value: show(value, 'value'),
       headers: headers
         .slice(0, PREVIEW_HEADERS)
         .map((header) => ({ key: header.key, value: show(header.value) })),
@@ -357,6 +370,13 @@ async function describeRows(
     // A registry that does not answer must not block a copy that needs no schemas.
     const [before, after] = await pipeline.process(unedited).catch(() => [])
     if (!before || !after || before instanceof BadRecordError || after instanceof BadRecordError) continue
+    // A schema can change what a file has, such as an empty cell. The text of a masked function was not encoded.
+    for (const part of maskedPipeline === null ? PARTS : []) {
+      const text = pair.readEncoded(part)
+      // A key that is one string has no quotation marks in the file.
+      if (text !== null && text !== JSON.stringify(after[part]))
+        after[part] = show({ kind: 'json', text: masker?.mask(text) ?? text })
+    }
     rows.push({
       before,
       after: target.type === 'topic' && target.timestamps === 'now' ? { ...after, timestampMs: null } : after,

@@ -67,6 +67,8 @@ export class RecordConverter {
   readonly #placer: RowPlacer | null
   readonly #readsSchemas: boolean
   readonly #encodings = new Map<PayloadPart, readonly Encoding[]>()
+  /** Only in a dry run. */
+  readonly #encodedTexts = new WeakMap<Uint8Array, () => string>()
   readonly #limits
   readonly #notes = new Set<string>()
   #hasExpiredRecords = false
@@ -166,6 +168,12 @@ export class RecordConverter {
         ({ name, type }) =>
           `${subject} has the write rule ${name} (${type}), which a copy does not execute. A field that is clear text in the source stays so.`,
       )
+  }
+
+  /** Returns what a consumer reads in a part that `convert` has encoded from text. Null for any other part. */
+  readEncoded(record: TargetRecord, part: PayloadPart): string | null {
+    const bytes = record[part]
+    return (bytes && this.#encodedTexts.get(bytes)?.()) ?? null
   }
 
   /** Completes the results of `convert`, in the order in which they are written. */
@@ -293,7 +301,12 @@ export class RecordConverter {
       this.#notes.add(
         `Some rows fit several types of ${this.#options.target.topic}. They get the one that it has had most recently.`,
       )
-    if (first !== undefined) return first
+    if (first !== undefined) {
+      const codec = this.#options.isDryRun ? encodings[results.indexOf(first)]?.codec : undefined
+      if (codec)
+        this.#encodedTexts.set(first, () => codec.decode(first.subarray(readSchemaFrame(first)?.sizeBytes)))
+      return first
+    }
     const problems = encodings.map(
       ({ subject }, index) => `The ${part} does not match the schema of ${subject} ${String(results[index])}`,
     )

@@ -11,6 +11,7 @@ import {
   CopyProgress,
   CopySpec,
   type CopySpeed,
+  FileLayout,
   FileSource,
   TopicSource,
 } from '#contract/copy'
@@ -42,6 +43,8 @@ export const Decisions = z.object({
    * NDJSON are split into their objects. Before version 4, `{"Records": […]}` is one row.
    */
   layoutVersion: z.number().int().default(1),
+  /** Only for display. */
+  fileLayout: FileLayout.optional(),
   compression: z.enum(COMPRESSION_NAMES),
   partitioning: z.enum(['same', 'key']),
   hasTransactions: z.boolean(),

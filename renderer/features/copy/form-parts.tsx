@@ -14,6 +14,8 @@ export interface SectionProps {
   readonly draft: CopyDraft
   /** Undefined until the first preview, and after the start. */
   readonly plan: CopyPlan | undefined
+  /** How a copy that has started reads its file. */
+  readonly fileLayout?: CopyPlan['file']
   readonly onChange: (change: Partial<CopyDraft>) => void
 }
 

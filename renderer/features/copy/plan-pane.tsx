@@ -1,7 +1,6 @@
 /** The estimate and the preview of a copy that has not started. */
 
 import { Check } from 'lucide-react'
-import { useState } from 'react'
 import type { CopyPlan, CopySpec } from '#contract/copy'
 import { describeLayout } from '#contract/logic/copies/file-layout'
 import { formatBytes } from '#contract/logic/text/format-bytes'
@@ -11,17 +10,10 @@ import { FigureValue, nounFor } from '../../domain/values/figure-value.tsx'
 import { cx } from '../../lib/cx.ts'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { Figure, Figures } from '../../ui/figure.tsx'
-import { Section } from '../../ui/section.tsx'
-import { Segmented } from '../../ui/segmented.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
 import { Checkbox } from '../../ui/text-field.tsx'
-import { PreviewTable } from './preview-table.tsx'
+import { CopyPreview } from './copy-preview.tsx'
 import { Notices, SchemasSection, SkippedSection } from './result-tables.tsx'
-
-const VIEWS = [
-  { value: 'both', label: 'Before and after' },
-  { value: 'after', label: 'After only' },
-] as const
 
 interface PlanPaneProps {
   readonly plan: CopyPlan
@@ -36,14 +28,12 @@ interface PlanPaneProps {
 }
 
 export function PlanPane({ plan, spec, isOutdated, startProblem, missingText, ...consent }: PlanPaneProps) {
-  const [view, setView] = useState<'both' | 'after'>('both')
   const { sample, durationMs } = plan
   const isWholeSource = plan.sourceRecordCount.kind === 'exact'
   const layout = plan.file !== null && spec.source.type === 'file' ? describeLayout(plan.file) : null
-  const hasRules = spec.rules.length > 0
   const sampleText = `${isWholeSource ? 'all' : 'a sample of'} ${plural(sample.read, 'record')}`
   return (
-    <div className={cx(isOutdated && 'copy-outdated')} aria-busy={isOutdated}>
+    <div className={cx('copy-plan', isOutdated && 'copy-outdated')} aria-busy={isOutdated}>
       <div className="copy-summary">
         <Figures>
           <Figure label={nounFor(plan.recordCount, 'record')}>
@@ -73,7 +63,12 @@ export function PlanPane({ plan, spec, isOutdated, startProblem, missingText, ..
             {[layout.format, layout.header, layout.parts].filter(Boolean).join('. ')}.
           </p>
         )}
-        {missingText === null && <Notices problem={startProblem ?? plan.problem} caveats={plan.caveats} />}
+        {missingText === null && (
+          // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- The keyboard must be able to scroll the warnings.
+          <div className="copy-warnings" role="group" aria-label="Warnings" tabIndex={0}>
+            <Notices problem={startProblem ?? plan.problem} caveats={plan.caveats} />
+          </div>
+        )}
         {missingText === null && plan.hasUnusedMask && (
           <Checkbox
             label="Copy although a rule hides nothing"
@@ -82,12 +77,7 @@ export function PlanPane({ plan, spec, isOutdated, startProblem, missingText, ..
           />
         )}
       </div>
-      <Section
-        title="Preview"
-        remark={`${spec.source.type === 'topic' ? 'Newest matches' : 'First rows'}. Nothing is written.`}
-        aside={hasRules && <Segmented label="Preview" value={view} options={VIEWS} onChange={setView} />}
-      >
-        {plan.rows.length > 0 && <PreviewTable rows={plan.rows} showsBefore={hasRules && view === 'both'} />}
+      <CopyPreview rows={plan.rows} spec={spec}>
         {sample.written === 0 && (
           <EmptyState title={sample.read === 0 ? 'The source has no records' : 'No record to write'}>
             {sample.read > 0 &&
@@ -100,7 +90,7 @@ export function PlanPane({ plan, spec, isOutdated, startProblem, missingText, ..
             {isWholeSource ? '' : 'of the sample '}passed all checks.
           </p>
         )}
-      </Section>
+      </CopyPreview>
       <SkippedSection
         title="Cannot be written"
         records={plan.skipped}

@@ -114,11 +114,17 @@ function TopicSourceFields({ draft, plan, onChange }: SectionProps) {
   )
 }
 
-function FileSourceFields({ draft, plan, upload, onChange }: SectionProps & { readonly upload: FileUpload }) {
+function FileSourceFields({
+  draft,
+  plan,
+  fileLayout,
+  upload,
+  onChange,
+}: SectionProps & { readonly upload: FileUpload }) {
   const { file } = draft
   const resetInput = useRef<() => void>(null)
   const isFile = draft.sourceType === 'file'
-  const layout = plan?.file ?? null
+  const layout = plan?.file ?? fileLayout ?? null
   const detectedLabel =
     file.format === undefined && layout !== null ? `${FORMAT_LABELS[layout.format]} (detected)` : 'Detect'
   const formats = Object.entries(FORMAT_LABELS).map(([value, label]) => ({

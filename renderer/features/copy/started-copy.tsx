@@ -74,6 +74,7 @@ export function StartedCopy({ copy, copies }: { readonly copy: Copy; readonly co
     <CopyLayout
       {...{ draft, state, copies }}
       plan={undefined}
+      fileLayout={detail.data.file}
       upload={NO_UPLOAD}
       onChange={adjust}
       actions={
