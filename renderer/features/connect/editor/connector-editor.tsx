@@ -130,11 +130,11 @@ export function ConnectorEditor({ draft, current, frame = withToolbar }: EditorP
       <div className="page-body" onKeyDown={onKeyDown} onBlur={checks.storeSecrets}>
         <SplitPane
           label="Resize preview"
-          storageKey="connector-preview"
-          sidePosition="bottom"
-          initialSize={Math.min(300, Math.round(window.innerHeight * 0.28))}
-          minSize={44}
-          maxSize={700}
+          storageKey="connector-preview.share"
+          unit="%"
+          initialSize={50}
+          minSize={25}
+          maxSize={70}
           side={<PreviewPane query={checks.preview} draft={draft} onEdit={focusSetting} />}
           main={
             <EditorPanes

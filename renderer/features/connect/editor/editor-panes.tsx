@@ -85,9 +85,10 @@ export function EditorPanes({ view, onFilter, onSubmit, ...props }: EditorPanesP
   return (
     <SplitPane
       label="Resize JSON"
-      storageKey="connector-json"
-      initialSize={Math.round(window.innerWidth * 0.31)}
-      minSize={200}
+      storageKey="connector-json.height"
+      sidePosition="bottom"
+      initialSize={Math.round(window.innerHeight * 0.3)}
+      minSize={100}
       maxSize={1_000}
       main={form}
       side={json}

@@ -1,17 +1,17 @@
-import { useHotkeys } from '@mantine/hooks'
 import { type UseQueryResult } from '@tanstack/react-query'
-import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { useState } from 'react'
 import type { ConnectorPreview } from '#contract/connect'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
+import { SampleStepper } from '../../../domain/records/view/record-change.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { StateDot } from '../../../ui/badge.tsx'
-import { Button, IconButton } from '../../../ui/button.tsx'
+import { Button } from '../../../ui/button.tsx'
 import { Notice } from '../../../ui/notice.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
+import { TabPanel, Tabs } from '../../../ui/tabs.tsx'
 import { usePlugins } from '../connect-cluster.ts'
 import { shortClassName } from '../connector-state.tsx'
-import { listAliases, Step } from './preview-step.tsx'
+import { aliasOf, describeStep, listAliases, Step } from './preview-step.tsx'
 import type { Draft } from './use-draft.ts'
 
 interface PreviewPaneProps {
@@ -21,7 +21,9 @@ interface PreviewPaneProps {
   readonly onEdit: (setting: string) => void
 }
 
-/** Shows one real record after each step. */
+const TABS_ID = 'connector-steps'
+
+/** Shows one real record at a time. Each step of the connector is a tab. */
 export function PreviewPane({ query, draft, onEdit }: PreviewPaneProps) {
   const plugins = usePlugins().data ?? []
   const [chosenIndex, setIndex] = useState(0)
@@ -29,11 +31,13 @@ export function PreviewPane({ query, draft, onEdit }: PreviewPaneProps) {
   const index = Math.min(chosenIndex, records.length - 1)
   const steps = records[index] ?? []
   const failedCount = records.filter((each) => each.at(-1)?.outcome === 'failed').length
-  const move = (step: number) => setIndex((index + records.length + step) % records.length || 0)
-  useHotkeys([
-    ['[', () => move(-1)],
-    [']', () => move(1)],
-  ])
+  // The last transform, unless the record ends at another step.
+  const lastTransform = steps.findLastIndex((each) => aliasOf(each) !== undefined)
+  const usualPosition =
+    steps.at(-1)?.outcome === 'passed' && lastTransform >= 0 ? lastTransform : steps.length - 1
+  const [chosenPosition, setPosition] = useState<number | null>(null)
+  const position = Math.min(chosenPosition ?? usualPosition, steps.length - 1)
+  const step = steps[position]
   const addTransform = (className: string) => {
     if (className === '' || draft.problem !== null) return
     const aliases = listAliases(draft)
@@ -42,6 +46,7 @@ export function PreviewPane({ query, draft, onEdit }: PreviewPaneProps) {
       .replace(/^./, (letter) => letter.toLowerCase())
     const alias = aliases.includes(base) ? `${base}${aliases.length + 1}` : base
     draft.setSettings({ transforms: [...aliases, alias].join(','), [`transforms.${alias}.type`]: className })
+    setPosition(null)
     onEdit(`transforms.${alias}.type`)
   }
   return (
@@ -49,35 +54,11 @@ export function PreviewPane({ query, draft, onEdit }: PreviewPaneProps) {
       <div className="page-toolbar">
         <h2>Preview</h2>
         {query.isFetching && <StateDot tone="busy" label="Reading records" isLabelHidden />}
-        <span className="fill muted truncate">{records.length > 0 && note} Nothing is written.</span>
-        {failedCount > 0 && <StateDot tone="bad" label={`${failedCount} would fail`} />}
-        {records.length > 0 && (
-          <>
-            <span className="connector-ticks" aria-hidden>
-              {[...records.entries()].map(([position, each]) => (
-                <i key={position} data-outcome={each.at(-1)?.outcome} data-current={position === index} />
-              ))}
-            </span>
-            <IconButton
-              label="Previous record"
-              shortcut="["
-              icon={<ChevronLeft size={16} />}
-              onClick={() => move(-1)}
-            />
-            <span className="figure">
-              {index + 1} of {records.length}
-            </span>
-            <IconButton
-              label="Next record"
-              shortcut="]"
-              icon={<ChevronRight size={16} />}
-              onClick={() => move(1)}
-            />
-          </>
-        )}
+        <span className="fill muted truncate">Nothing is written.</span>
+        {records.length > 0 && <SampleStepper index={index} count={records.length} onChange={setIndex} />}
         <SelectField
           ariaLabel="Add transform"
-          width={220}
+          width={160}
           value=""
           onChange={addTransform}
           options={[
@@ -108,18 +89,44 @@ export function PreviewPane({ query, draft, onEdit }: PreviewPaneProps) {
           {query.isError ? errorMessage(query.error) : (note ?? 'The source has no records to preview.')}
         </p>
       )}
-      <ol className="connector-steps">
-        {steps.map((step, position) => (
-          <Step
-            key={position === 0 ? '' : step.label}
-            step={step}
-            previous={steps[position - 1]}
-            peers={records.flatMap((each) => each[position] ?? [])}
-            draft={draft}
-            onEdit={onEdit}
-          />
-        ))}
-      </ol>
+      {step !== undefined && (
+        <>
+          {(failedCount > 0 || note !== null) && (
+            <div className="row connector-step">
+              <span className="fill muted">{note}</span>
+              {failedCount > 0 && (
+                <>
+                  <StateDot tone="bad" label={`${failedCount} would fail`} />
+                  <span className="connector-ticks" aria-hidden>
+                    {[...records.entries()].map(([at, each]) => (
+                      <i key={at} data-outcome={each.at(-1)?.outcome} data-current={at === index} />
+                    ))}
+                  </span>
+                </>
+              )}
+            </div>
+          )}
+          <div className="connector-steps">
+            <Tabs
+              id={TABS_ID}
+              label="Steps"
+              value={String(position)}
+              options={steps.map((each, at) => ({
+                value: String(at),
+                label: `${describeStep(each, steps[at - 1], draft)[0]}${each.outcome === 'failed' ? ' (fails)' : ''}`,
+              }))}
+              onChange={(value) => setPosition(Number(value))}
+            />
+          </div>
+          <TabPanel id={TABS_ID} value={String(position)}>
+            <Step
+              {...{ step, draft, onEdit }}
+              previous={steps[position - 1]}
+              peers={records.flatMap((each) => each[position] ?? [])}
+            />
+          </TabPanel>
+        </>
+      )}
     </section>
   )
 }

@@ -1,15 +1,16 @@
 import { Ellipsis, Pencil } from 'lucide-react'
 import { TRANSFORM_LABEL } from '#broker/base/fixed-phrases'
 import { type PreviewStep } from '#contract/connect'
+import { readInteger } from '#contract/logic/records/hex-text'
+import type { TextRecord } from '../../../domain/records/view/list-changes.ts'
+import { RecordChange } from '../../../domain/records/view/record-change.tsx'
 import { StateDot } from '../../../ui/badge.tsx'
 import { IconButton } from '../../../ui/button.tsx'
 import { MenuButton } from '../../../ui/menu.tsx'
 import { shortClassName } from '../connector-state.tsx'
 import { choiceLabelOf } from './setting-labels.ts'
-import { listStepFields } from './step-fields.ts'
 import { type Draft } from './use-draft.ts'
 
-const MARKS = { added: '+', changed: '~', removed: '−' } as const
 const OUTCOMES = {
   failed: 'Failed',
   dropped: 'This step drops the record.',
@@ -29,65 +30,66 @@ export function listAliases({ config }: Draft): string[] {
   return config['transforms']?.match(/[^\s,]+/g) ?? []
 }
 
-/** One column of the preview. */
+/** The record after one step. A step that fails or drops it shows the record that it has received. */
 export function Step({ step, previous, peers, draft, onEdit }: StepProps) {
-  const alias = step.label.split(TRANSFORM_LABEL)[1]
+  const alias = aliasOf(step)
   const count = (outcome: PreviewStep['outcome']) => peers.filter((each) => each.outcome === outcome).length
-  const [title, subtitle] =
-    alias === undefined
-      ? describeStep(step, previous, draft)
-      : [
-          `${listAliases(draft).indexOf(alias) + 1} ${alias}`,
-          shortClassName(draft.config[`transforms.${alias}.type`]),
-        ]
+  const hasPassed = step.outcome === 'passed'
+  const shown = hasPassed ? step : previous
   return (
-    <li>
-      <header className="row">
-        <div className="fill truncate">
-          <h3 className="truncate">{title}</h3>
-          <span className="section-help">{subtitle}</span>
-        </div>
-        {alias !== undefined && <TransformButtons alias={alias} draft={draft} onEdit={onEdit} />}
-      </header>
-      <div className="connector-step-body" tabIndex={0} role="group" aria-label={title}>
-        {step.outcome === 'passed' ? (
-          <dl className="mono">
-            {/* Only a transform has the same form of record before and after it. */}
-            {listStepFields(step, alias === undefined ? undefined : previous).map(
-              ({ name, text, change }) => (
-                <div key={name} data-change={change}>
-                  <dt className="truncate" title={name}>
-                    {change === null ? '\u00a0' : MARKS[change]} {name}
-                  </dt>
-                  <dd className="truncate" title={text}>
-                    {text}
-                  </dd>
-                </div>
-              ),
-            )}
-          </dl>
-        ) : (
-          <p className={step.outcome === 'failed' ? 'connector-error' : 'secondary'}>
-            {step.error ?? OUTCOMES[step.outcome]}
-          </p>
-        )}
-      </div>
-      <footer className="section-help">
+    <>
+      <header className="row connector-step">
+        <span className="fill secondary">{describeStep(step, previous, draft)[1]}</span>
         {count('failed') > 0 ? (
           <StateDot tone="bad" label={`${count('failed')} of ${peers.length} fail here`} />
         ) : (
-          `${count('passed')} of ${peers.length} passed`
+          <span className="muted">{`${count('passed')} of ${peers.length} passed`}</span>
         )}
-      </footer>
-    </li>
+        {alias !== undefined && <TransformButtons alias={alias} draft={draft} onEdit={onEdit} />}
+      </header>
+      {step.outcome !== 'passed' && (
+        <p
+          className={`connector-preview-note ${step.outcome === 'failed' ? 'connector-error' : 'secondary'}`}
+        >
+          {step.error ?? OUTCOMES[step.outcome]}
+        </p>
+      )}
+      {shown?.outcome === 'passed' && (
+        <RecordChange
+          // Only a transform has the same form of record before and after it.
+          before={hasPassed && alias !== undefined && previous !== undefined ? toRecord(previous) : null}
+          after={toRecord(shown)}
+        />
+      )}
+    </>
   )
 }
 
-function describeStep(
-  { label }: PreviewStep,
+export function aliasOf({ label }: PreviewStep): string | undefined {
+  return label.split(TRANSFORM_LABEL)[1]
+}
+
+function toRecord({ topic, key = null, value = null, headers = [] }: PreviewStep): TextRecord {
+  const integer = key?.startsWith('0x') ? readInteger(key.slice(2)) : null
+  return {
+    topic,
+    key: integer === null ? key : `${integer} (${key?.length === '0x'.length + 16 ? 'Long' : 'Integer'})`,
+    value,
+    headers: headers.map(([name, text]) => ({ key: name, value: text })),
+  }
+}
+
+export function describeStep(
+  step: PreviewStep,
   previous: PreviewStep | undefined,
-  { config }: Draft,
+  draft: Draft,
 ): [title: string, subtitle: string] {
+  const [{ label }, { config }, alias] = [step, draft, aliasOf(step)]
+  if (alias !== undefined)
+    return [
+      `${listAliases(draft).indexOf(alias) + 1} ${alias}`,
+      shortClassName(config[`transforms.${alias}.type`]),
+    ]
   if (label === 'the source') return ['From the source', 'One of its first records']
   if (label === 'the sink') return ['To the sink', 'Checked without its server']
   if (previous === undefined) return ['In Kafka', label.replace('offset', 'Offset')]
