@@ -65,16 +65,15 @@ export class TracedValue {
     )
     const [keyFields = [], fields = []] = [key, value].map((payload) => this.#findFields(payload))
     const [keyField, field] = [keyFields, fields].map((each) => each.find(({ isDirect }) => isDirect))
-    const isInText = [key, value, ...headers.map((each) => each.value)].some(
-      ({ kind, text }) => kind !== 'binary' && this.#forms.some((form) => this.#fold(text).includes(form)),
-    )
     const place =
       (isKey && 'As the key') ||
       (keyField && `In the key's field ${shorten(keyField.name)}`) ||
       (header && `In the header ${shorten(header.key)}`) ||
       (field && `In the field ${shorten(field.name)}`) ||
       (this.#isWhole(value) && 'As the value') ||
-      (isInText || fields.length > 0 ? 'In an array, or inside a text' : 'In a masked or binary part')
+      (fields[0]?.path && `In the field ${shorten(fields[0].path)}`) ||
+      this.#describeText({ key, value, headers }) ||
+      (fields.length > 0 ? 'In the value' : 'In a masked or binary part')
     const path = isKey || keyField || header ? undefined : (field ?? fields[0])?.path
     const keyText = key.kind === 'null' ? null : showPayload(key, 'key')
     const hasOtherCase = keyText !== this.#value && this.#fold(keyText ?? '') === this.#forms[0]
@@ -87,6 +86,21 @@ export class TracedValue {
       key: isKey && !hasOtherCase ? null : keyText,
       value: value.kind === 'null' ? 'tombstone' : showPayload(value, 'value'),
     }
+  }
+
+  /** Names the first part whose text contains the value. */
+  #describeText({ key, value, headers }: Pick<WholeRecord, 'key' | 'value' | 'headers'>): string | undefined {
+    const contains = (text: string) => this.#forms.some((form) => this.#fold(text).includes(form))
+    const isIn = ({ kind, text }: Payload) => kind !== 'binary' && contains(text)
+    const scalars =
+      value.kind === 'json'
+        ? ValueView.open(openEnvelope(value.text)).listScalars({ entersStrings: true })
+        : []
+    const path = scalars.find((scalar) => contains(scalar.text))?.storedPath ?? []
+    if (path.length > 0) return `Inside the field ${shorten(pathText(path))}`
+    const header = headers.find((each) => isIn(each.value))
+    if (header !== undefined) return `Inside the header ${shorten(header.key)}`
+    return isIn(key) ? 'Inside the key' : isIn(value) ? 'Inside the value' : undefined
   }
 
   #fold(text: string): string {

@@ -1,5 +1,5 @@
 import { useMutation } from '@tanstack/react-query'
-import { useMemo, useRef } from 'react'
+import { useMemo, useRef, useState } from 'react'
 import { plural } from '#contract/logic/text/format-number'
 import { isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -11,11 +11,12 @@ import { usePageState } from '../../navigation/page-state.ts'
 import { Button } from '../../ui/button.tsx'
 import type { DataTableHandle } from '../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
+import { InspectorBeside } from '../../ui/inspector-panel.tsx'
 import { Notice } from '../../ui/notice.tsx'
 import { Page } from '../../ui/page.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
-import { StatusBarText } from '../../ui/slots.tsx'
+import { StatusBarText, useInspector } from '../../ui/slots.tsx'
 import { SplitPane } from '../../ui/split-pane.tsx'
 import type { GraphNode } from './flow-graph.ts'
 import { FlowMap, type FlowMapHandle } from './flow-map.tsx'
@@ -25,7 +26,8 @@ import { FlowToolbar } from './flow-toolbar.tsx'
 import { NodeDetails } from './node-details.tsx'
 import { findNodePage } from './node-kinds.ts'
 import { TopicList } from './topic-list.tsx'
-import { TracePanel } from './trace-panel.tsx'
+import { TracedRecordInspector, TracePanel } from './trace-panel.tsx'
+import type { TraceStep } from './trace-steps.ts'
 import { type FlowView, useFlowView } from './use-flow-view.ts'
 
 const VIEWS = [
@@ -47,8 +49,20 @@ export function DataFlowPage() {
   )
   const detailGraph = selectedId?.startsWith('fold:') ? drawn : all
   const selected = detailGraph.nodes.find(({ id }) => id === selectedId)
+  const inspector = useInspector()
+  const [stepKey, setStepKey] = useState<string | null>(null)
+  const openStep = view.steps.find(({ key, kind }) => key === stepKey && kind === 'topic')
+  const openRecord = openStep?.nodeId === selectedId ? openStep.record : null
+  const selectStep = ({ key, nodeId, kind, record }: TraceStep) => {
+    select(nodeId)
+    setStepKey(key)
+    if (kind === 'topic' && record !== null) inspector.setOpen(true)
+  }
   const actions = {
-    onSelect: select,
+    onSelect: (id: string | null) => {
+      select(id)
+      setStepKey(null)
+    },
     onOpen: (node: GraphNode) => {
       const page = findNodePage(connectionId, node)
       if (node.fold !== undefined) view.setSearchText(node.fold.prefix)
@@ -92,9 +106,12 @@ export function DataFlowPage() {
   const side = (control.trace !== null || selected !== undefined) && (
     <div className="fill-row">
       {control.trace !== null && (
-        <TracePanel control={control} trace={control.trace} steps={view.steps} onSelect={select} />
+        <TracePanel control={control} trace={control.trace} steps={view.steps} onSelect={selectStep} />
       )}
-      {selected !== undefined && (
+      {control.trace !== null && openRecord && (
+        <TracedRecordInspector record={openRecord} value={control.trace.request.value} />
+      )}
+      {selected !== undefined && !openRecord && (
         <NodeDetails
           node={selected}
           graph={detailGraph}
@@ -128,7 +145,7 @@ export function DataFlowPage() {
       <SplitPane
         main={
           <SplitPane
-            main={main}
+            main={<InspectorBeside>{main}</InspectorBeside>}
             side={
               view.isLarge && params.view === 'map' && control.trace === null ? (
                 <TopicList view={view} />

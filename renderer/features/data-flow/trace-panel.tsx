@@ -1,27 +1,32 @@
 import { useMemo } from 'react'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
+import type { ConnectionId } from '#contract/values'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
-import { OffsetText, Timestamp } from '../../domain/values/values.tsx'
+import { createHighlighter } from '../../domain/records/highlight.ts'
+import { readTopicFormats } from '../../domain/records/topic-formats.ts'
+import { linkToRecord, StoredRecordInspector } from '../../domain/records/view/stored-record.tsx'
+import { Timestamp } from '../../domain/values/values.tsx'
 import { timestampAsText } from '../../lib/record-time.ts'
 import { PageLink, useOpenPage } from '../../navigation/navigation.tsx'
-import { routes } from '../../navigation/routes.ts'
 import { Button } from '../../ui/button.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { DataTable } from '../../ui/data-table/data-table.tsx'
 import { EmptyState, ErrorState } from '../../ui/empty-state.tsx'
+import { Name } from '../../ui/name/name.tsx'
 import { NodeName } from './node-name.tsx'
 import type { TraceStep } from './trace-steps.ts'
 import type { Trace, TraceControl } from './use-trace.ts'
 
-const linkToRecord = (connectionId: string, { topic, partition, offset }: NonNullable<TraceStep['record']>) =>
-  routes.topic(connectionId, topic, { since: `offset ${offset}`, parts: String(partition) })
+/** The longest place that takes room from the other columns, in pixels. */
+const MAX_PLACE_WIDTH = 440
+const CHARACTER_WIDTH = 6.4
 
 const delayText = ({ delay }: TraceStep) =>
   delay === null ? '' : `${formatDuration(delay.ms)} after ${delay.topic}`
 
-const createColumns = (connectionId: string): readonly Column<TraceStep>[] => [
+const createColumns = (connectionId: ConnectionId, textWidth: number): readonly Column<TraceStep>[] => [
   {
     id: 'number',
     header: 'Step',
@@ -36,7 +41,7 @@ const createColumns = (connectionId: string): readonly Column<TraceStep>[] => [
   {
     id: 'where',
     header: 'Where',
-    width: 150,
+    width: 200,
     besideName: 20,
     nameOf: ({ name }) => name,
     isAlwaysVisible: true,
@@ -46,7 +51,7 @@ const createColumns = (connectionId: string): readonly Column<TraceStep>[] => [
     id: 'time',
     header: 'Time',
     width: 156,
-    isAlwaysVisible: true,
+    priority: 2,
     cell: ({ record, kind }) =>
       kind === 'topic' && record && <Timestamp ms={record.timestampMs} form="short" />,
   },
@@ -54,7 +59,8 @@ const createColumns = (connectionId: string): readonly Column<TraceStep>[] => [
     id: 'delay',
     header: 'Delay',
     hint: 'The difference from the timestamp of the previous hop',
-    width: 88,
+    width: 80,
+    priority: 1,
     isNumeric: true,
     cell: (step) =>
       step.delay && (
@@ -64,39 +70,38 @@ const createColumns = (connectionId: string): readonly Column<TraceStep>[] => [
       ),
   },
   {
-    id: 'partition',
-    header: 'P',
-    hint: 'Partition',
-    width: 44,
+    id: 'record',
+    header: 'Record',
+    hint: 'Partition and offset',
+    width: 104,
     isAlwaysVisible: true,
-    isNumeric: true,
-    cell: ({ record }) => record?.partition,
-  },
-  {
-    id: 'offset',
-    header: 'Offset',
-    width: 76,
-    isAlwaysVisible: true,
-    isNumeric: true,
     cell: ({ record }) =>
       record && (
-        <PageLink to={linkToRecord(connectionId, record)}>
-          <OffsetText value={record.offset} />
+        <PageLink className="mono" to={linkToRecord({ ...record, connectionId })}>
+          {record.partition} @ {record.offset}
         </PageLink>
       ),
   },
   {
     id: 'text',
     header: 'What happened',
-    width: 140,
+    width: textWidth,
     isAlwaysVisible: true,
     isFlexible: true,
     maxWidth: 2_000,
-    cell: ({ text, state, kind, record }) => (
+    cell: ({ text, state }) => (
       <span className={state === 'passed' ? 'truncate' : 'flow-notice truncate'} title={text}>
-        {text} {kind === 'topic' && <span className="mono muted">{record?.value}</span>}
+        {text}
       </span>
     ),
+  },
+  {
+    id: 'key',
+    header: 'Key',
+    hint: 'Unless it is the traced value',
+    width: 120,
+    nameOf: ({ kind, record }) => (kind === 'topic' ? record?.key : null),
+    cell: ({ kind, record }) => kind === 'topic' && record?.key && <Name text={record.key} />,
   },
 ]
 
@@ -104,13 +109,19 @@ interface TracePanelProps {
   readonly control: TraceControl
   readonly trace: Trace
   readonly steps: readonly TraceStep[]
-  readonly onSelect: (nodeId: string) => void
+  readonly onSelect: (step: TraceStep) => void
 }
 
 export function TracePanel({ control, trace, steps, onSelect }: TracePanelProps) {
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
-  const columns = useMemo(() => createColumns(connectionId), [connectionId])
+  // The sentences about readers and gaps are longer. The details of their nodes show them whole.
+  const placeLength = Math.max(
+    0,
+    ...steps.map(({ state, kind, text }) => (kind === 'topic' && state !== 'gap' ? text.length : 0)),
+  )
+  const textWidth = Math.min(MAX_PLACE_WIDTH, Math.max(140, Math.ceil(placeLength * CHARACTER_WIDTH) + 20))
+  const columns = useMemo(() => createColumns(connectionId, textWidth), [connectionId, textWidth])
   const summary = summarize(trace, steps)
   const toText = () => [`Trace: ${summary}`, ...steps.map(stepAsText)].join('\n')
   return (
@@ -145,11 +156,30 @@ export function TracePanel({ control, trace, steps, onSelect }: TracePanelProps)
         columns={columns}
         copyText={stepAsText}
         isLoading={trace.state === 'running' && steps.length === 0}
-        onActiveChange={(step) => step && onSelect(step.nodeId)}
-        onOpen={({ record }) => record && openPage(linkToRecord(connectionId, record))}
+        onActiveChange={(step) => step && onSelect(step)}
+        onOpen={({ record }) => record && openPage(linkToRecord({ ...record, connectionId }))}
         empty={<NoSteps trace={trace} />}
       />
     </section>
+  )
+}
+
+/** Shows the record of a step in the inspector, with the traced value marked. */
+export function TracedRecordInspector({
+  record,
+  value,
+}: {
+  readonly record: NonNullable<TraceStep['record']>
+  readonly value: string
+}) {
+  const connectionId = useConnectionId()
+  const search = useMemo(() => {
+    const condition = { target: { type: 'any' }, operator: 'contains', value, isNegated: false } as const
+    return { highlight: createHighlighter([condition], false), match: undefined }
+  }, [value])
+  const formats = readTopicFormats(connectionId, record.topic)
+  return (
+    <StoredRecordInspector location={{ ...record, connectionId, topicId: null, formats }} search={search} />
   )
 }
 
@@ -187,7 +217,11 @@ function stepAsText(step: TraceStep): string {
   const { number, name, kind, record, text } = step
   const position =
     kind === 'topic' && record
-      ? [timestampAsText(record.timestampMs), `partition ${record.partition}, offset ${record.offset}`]
+      ? [
+          timestampAsText(record.timestampMs),
+          `partition ${record.partition}, offset ${record.offset}`,
+          record.key && `key ${record.key}`,
+        ]
       : []
   return `${number ?? '-'}. ${[name, ...position, delayText(step), text].filter(Boolean).join(' · ')}`
 }

@@ -108,7 +108,7 @@ function listRecordSteps(topics: readonly TracedTopic[], graph: FlowGraph): Omit
       state: 'passed',
       record,
       delay: previous === undefined ? null : { ms: timeMs - previous.timeMs, topic: previous.record.topic },
-      text: record.key === null ? place : `${place}; the key is ${record.key}`,
+      text: place,
     }
   })
 }
