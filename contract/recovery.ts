@@ -61,7 +61,7 @@ export const recovery = {
       topicId: z.string().nullish(),
       /** Cuts causes and messages at `PREVIEW_CHARACTERS`, instead of the length that a list can show. */
       hasLongMessages: z.boolean().optional(),
-      /** Returns the payload of Connect's envelope, whose beginning is the same for all letters. */
+      /** For a table of fields: returns the payload of Connect's envelope, and `PREVIEW_CHARACTERS` of each value. */
       opensEnvelopes: z.boolean().optional(),
     }),
     output: z.object({

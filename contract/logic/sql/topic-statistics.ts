@@ -69,8 +69,11 @@ export function buildLatestValuesSql(
   topic: string,
   { keyText, showsDeleted }: { readonly keyText: string; readonly showsDeleted: boolean },
 ): string {
+  const text = quoteStringLiteral(keyText)
+  // The table shows the bytes of a Long or an Integer as its number.
   return `FROM ${quoteIdentifier(topic)}
-WHERE contains(lower(_key), lower(${quoteStringLiteral(keyText)}))
+WHERE contains(lower(_key), lower(${text}))
+  OR (starts_with(_key, '0x00') AND contains(TRY_CAST(_key AS BIGINT)::VARCHAR, ${text}))
 QUALIFY _offset = max(_offset) OVER (PARTITION BY _partition, _key)
   AND (_value_size IS NOT NULL OR ${showsDeleted})
 ORDER BY _key, _partition

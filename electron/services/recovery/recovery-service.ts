@@ -96,7 +96,7 @@ async function listDeadLetters(context: RecoveryContext, input: InputOf<'deadLet
     return {
       ...toPreview(
         opensEnvelopes ? { ...row, key: openPreview(row.key), value: openPreview(row.value) } : row,
-        LIST_CHARACTERS,
+        opensEnvelopes ? PREVIEW_CHARACTERS : LIST_CHARACTERS,
       ),
       ...description,
       ...(rootCause !== null && !headerNames?.cause && !headerNames?.message && { rootCause }),

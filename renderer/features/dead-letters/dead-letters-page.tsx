@@ -4,22 +4,22 @@ import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { positionKey, RecordTable } from '../../domain/records/table/record-table.tsx'
 import { useMaskingKey } from '../../domain/records/use-masking.ts'
 import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { PageLink, useCurrentPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
-import { DataTable } from '../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { InspectorBeside } from '../../ui/inspector-panel.tsx'
 import { Page, Stat } from '../../ui/page.tsx'
 import { useInspector } from '../../ui/slots.tsx'
 import { CauseList } from './cause-list.tsx'
-import { LETTER_COLUMNS } from './columns.tsx'
+import { chooseArrangement, describeSent } from './columns.tsx'
 import { HeaderNamesDialog } from './header-names-dialog.tsx'
 import { LetterInspector } from './letter-inspector.tsx'
 import { SendBackDialog, type SendBackRequest } from './send-back-dialog.tsx'
-import { type DeadLettersState, letterKey, useDeadLetters } from './use-dead-letters.ts'
+import { type DeadLettersState, useDeadLetters } from './use-dead-letters.ts'
 import './dead-letters.css'
 import { Notice } from '../../ui/notice.tsx'
 
@@ -47,9 +47,9 @@ function DeadLetters({ topic }: { readonly topic: string }) {
   const isRecounting = sentCount > 0 && (query.isFetching || query.isError)
   const cause = causes.find(({ id }) => id === causeId)
   const rows = cause?.letters ?? letters
-  const active = rows.find((row) => letterKey(row) === activeKey) ?? null
+  const active = rows.find((row) => positionKey(row) === activeKey) ?? null
   const lettersToSend = rows.filter((row) =>
-    selected.size > 0 ? selected.has(letterKey(row)) : row.sent === null,
+    selected.size > 0 ? selected.has(positionKey(row)) : row.sent === null,
   )
   return (
     <Page
@@ -116,16 +116,18 @@ function DeadLetters({ topic }: { readonly topic: string }) {
                 setSelected(NO_KEYS)
               }}
             />
-            <DataTable
+            <RecordTable
               label={`Dead letters of ${topic}`}
               storageKey="dead-letters"
               rows={rows}
-              rowKey={letterKey}
-              columns={LETTER_COLUMNS}
+              formats={formats}
+              hidesConstants={false}
+              arrange={chooseArrangement(rows)}
+              remarkOf={describeSent}
               isLoading={query.isPending}
               selection={{ selected, onChange: setSelected }}
               onActiveChange={(row) => {
-                setActiveKey(row && letterKey(row))
+                setActiveKey(row && positionKey(row))
                 if (row !== null && active === null) inspector.setOpen(true)
               }}
               onOpen={() => inspector.setOpen(true)}

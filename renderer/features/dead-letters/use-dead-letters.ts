@@ -26,8 +26,6 @@ export interface Cause extends Pick<DeadLetter, 'cause' | 'originalTopic' | 'mes
   readonly unsentCount: number
 }
 
-export const letterKey = ({ partition, offset }: DeadLetter) => `${partition}@${offset}`
-
 export type DeadLettersState = ReturnType<typeof useDeadLetters>
 
 export function useDeadLetters(topic: string) {

@@ -1,11 +1,12 @@
-import { formatInteger } from '#contract/logic/text/format-number'
+import { useCallback, useMemo } from 'react'
 import type { RecordPreview } from '#contract/messages'
-import { AbortedMark, PayloadText } from '../../domain/records/payload-text.tsx'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { RecordTable } from '../../domain/records/table/record-table.tsx'
+import { readTopicFormats } from '../../domain/records/topic-formats.ts'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
-import { Timestamp } from '../../domain/values/values.tsx'
-import { cx } from '../../lib/cx.ts'
+import type { Column } from '../../ui/data-table/columns.ts'
 import { partitionKey } from './draft.ts'
-import { type Position, useNearbyRecords } from './use-records.ts'
+import { type NearbyRecords, type Position, useNearbyRecords } from './use-records.ts'
 
 export interface NearbyRecordsPanelProps {
   /** Null when no partition with an offset is selected. */
@@ -17,41 +18,55 @@ export interface NearbyRecordsPanelProps {
   readonly isDragging: boolean
 }
 
-/** Lists the records just before and after an offset. A divider shows where the group will resume. */
+/** Lists the records just before and after an offset. A column says where the group will resume. */
 export function NearbyRecordsPanel({ position, isNewOffset, counts, isDragging }: NearbyRecordsPanelProps) {
   const { data, error, refetch } = useNearbyRecords(position, { ...counts, isEnabled: !isDragging })
   if (position === null) return <section className="reset-nearby" aria-label="Records" />
   const title = `${partitionKey(position)} around its ${isNewOffset ? 'new' : 'committed'} offset`
   return (
     <section className="reset-nearby" aria-label={title}>
-      <h2>{title}</h2>
+      <h2>
+        {title}
+        {data?.after.length === 0 && (
+          <span className="reset-here"> The group resumes at the next new record</span>
+        )}
+      </h2>
       {error !== null && <LoadFailure what="The records" error={error} onRetry={() => void refetch()} />}
-      {data?.before.map((record) => (
-        <NearbyRecord key={record.offset} record={record} isBefore />
-      ))}
-      {data !== undefined && (
-        <p className="reset-here">
-          {data.after.length === 0 ? 'The group resumes at the next new record' : 'The group resumes here'}
-        </p>
-      )}
-      {data?.after.map((record) => (
-        <NearbyRecord key={record.offset} record={record} />
-      ))}
+      {data !== undefined && <NearbyTable key={data.topic} {...data} />}
     </section>
   )
 }
 
-function NearbyRecord({ record, isBefore }: { readonly record: RecordPreview; readonly isBefore?: boolean }) {
-  const { offset, timestampMs, key, value } = record
+function NearbyTable({ topic, before, after }: NearbyRecords) {
+  const connectionId = useConnectionId()
+  const rows = useMemo(() => [...before, ...after], [before, after])
+  const formats = useMemo(() => readTopicFormats(connectionId, topic), [connectionId, topic])
+  const [next] = after
+  const arrange = useCallback(
+    (columns: readonly Column<RecordPreview>[]) => {
+      const describe = (row: RecordPreview) =>
+        row === next ? 'resumes here' : before.includes(row) ? 'is past it' : ''
+      return columns.toSpliced(1, 0, {
+        id: 'group',
+        header: 'The group',
+        width: 100,
+        isAlwaysVisible: true,
+        cell: (row) => <span className={row === next ? 'reset-here' : 'muted'}>{describe(row)}</span>,
+        sortBy: ({ offset }) => offset,
+        plainValue: (row) => ({ text: describe(row) }),
+      })
+    },
+    [before, next],
+  )
+  if (rows.length === 0) return null
   return (
-    <div className={cx('reset-record', isBefore === true && 'reset-record--before')}>
-      <span className="reset-number">{formatInteger(offset)}</span>
-      <Timestamp ms={timestampMs} />
-      <PayloadText kind={key.kind} text={key.text} isTruncated={key.isTruncated} isInline />
-      <span className="truncate">
-        {record.isAborted === true && <AbortedMark />}
-        <PayloadText kind={value.kind} text={value.text} isTruncated={value.isTruncated} isInline />
-      </span>
-    </div>
+    <RecordTable
+      label="Records around the offset"
+      storageKey="reset-nearby"
+      {...{ rows, formats, arrange }}
+      hidesConstants={false}
+      csv={false}
+      rowTone={(row) => (row === next ? 'marked' : undefined)}
+    />
   )
 }

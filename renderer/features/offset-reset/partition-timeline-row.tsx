@@ -5,6 +5,10 @@ import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { RecordPreview } from '#contract/messages'
 import type { PlannedOffset } from '#contract/offsets'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { NO_HIGHLIGHT } from '../../domain/records/highlight.ts'
+import { PreviewText } from '../../domain/records/table/preview-text.tsx'
+import { readTopicFormats } from '../../domain/records/topic-formats.ts'
 import { FigureValue } from '../../domain/values/figure-value.tsx'
 import { OffsetText, Timestamp } from '../../domain/values/values.tsx'
 import { cx } from '../../lib/cx.ts'
@@ -125,7 +129,7 @@ function FirstRecord({ plannedOffset, isSelected, isApplied, firstRecord }: Part
       {showsFirstRecord && firstRecord !== null && firstRecord !== undefined && (
         <>
           <Timestamp ms={firstRecord.timestampMs} form="short" />
-          <span className="mono truncate">{firstRecord.key.text}</span>
+          <FirstKey topic={plannedOffset.topic} payload={firstRecord.key} />
         </>
       )}
       {(note !== null || problem !== null) && (
@@ -135,6 +139,13 @@ function FirstRecord({ plannedOffset, isSelected, isApplied, firstRecord }: Part
         </span>
       )}
     </span>
+  )
+}
+
+function FirstKey({ topic, payload }: { readonly topic: string; readonly payload: RecordPreview['key'] }) {
+  const formats = readTopicFormats(useConnectionId(), topic)
+  return (
+    payload.kind !== 'null' && <PreviewText {...{ payload, formats }} part="key" highlight={NO_HIGHLIGHT} />
   )
 }
 

@@ -8,6 +8,7 @@ import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { readTopicFormats } from '../../domain/records/topic-formats.ts'
 import { HAS_RECORDS_META } from '../../domain/records/use-masking.ts'
 import { type PartitionId, partitionKey } from './draft.ts'
 
@@ -50,6 +51,8 @@ export function useFirstRecords(positions: readonly Position[], isEnabled: boole
 }
 
 export interface NearbyRecords {
+  /** While other records load, these are still shown. */
+  readonly topic: string
   /** The records before the position, in ascending offset order. */
   readonly before: readonly RecordPreview[]
   readonly after: readonly RecordPreview[]
@@ -69,7 +72,7 @@ export function useNearbyRecords(
     queryKey: [...connectionKey(connectionId), NEARBY_RECORDS_KEY, position, counts],
     meta: HAS_RECORDS_META,
     queryFn: async ({ signal }): Promise<NearbyRecords> => {
-      if (position === null) return { before: [], after: [] }
+      if (position === null) return { topic: '', before: [], after: [] }
       const source = { client, connectionId, position, signal }
       const [before, after] = await Promise.all([
         readRecords(source, {
@@ -85,7 +88,7 @@ export function useNearbyRecords(
           limit: counts.after,
         }),
       ])
-      return { before: before.toReversed(), after }
+      return { topic: position.topic, before: before.toReversed(), after }
     },
     enabled: isEnabled && position !== null,
     placeholderData: keepPreviousData,
@@ -134,6 +137,8 @@ async function readRecords(
     filters: [],
     predicate: '',
     isolation: 'readUncommitted',
+    formats: readTopicFormats(connectionId, position.topic),
+    readsWideValues: true,
     ...range,
   }
   const records: RecordPreview[] = []

@@ -12,16 +12,15 @@ import { useConnectionId } from '../../../domain/connection/connection-context.t
 import { Delay } from '../../../domain/groups/delay.tsx'
 import { Verdict } from '../../../domain/groups/verdict.tsx'
 import { CompareDialog } from '../../../domain/records/compare-dialog.tsx'
-import { PayloadText } from '../../../domain/records/payload-text.tsx'
 import { HAS_RECORDS_META } from '../../../domain/records/use-masking.ts'
 import { formatLocation } from '../../../domain/records/use-record.ts'
+import { StoredRecord } from '../../../domain/records/view/stored-record.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { Timestamp } from '../../../domain/values/values.tsx'
 import { PageLink } from '../../../navigation/navigation.tsx'
 import { routes } from '../../../navigation/routes.ts'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'
-import { Properties } from '../../../ui/page.tsx'
 import { Skeleton } from '../../../ui/skeleton.tsx'
 import type { SkipTarget } from './skip-dialog.tsx'
 import type { StuckRow } from './stuck-rows.ts'
@@ -141,14 +140,10 @@ export function StuckPartition({
           <li key={text}>{text}</li>
         ))}
       </ul>
-      {record !== null && (
-        <Properties
-          items={[
-            ['Time', <Timestamp key="time" ms={record.timestampMs} form="full" />],
-            ['Key', <PayloadText {...record.key} key="key" />],
-            ['Value', <PayloadText {...record.value} key="value" />],
-          ]}
-        />
+      {location && (
+        <div className="stuck-record">
+          <StoredRecord location={location} actions={<Timestamp ms={location.timestampMs} form="full" />} />
+        </div>
       )}
       {isComparing && location && previousOffset !== null && (
         <CompareDialog

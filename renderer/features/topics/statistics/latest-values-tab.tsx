@@ -1,6 +1,4 @@
 import { useMemo, useState } from 'react'
-import { type CellPayload, listOpenedFields, readFieldCell } from '#contract/logic/records/cells'
-import { openEnvelope } from '#contract/logic/records/wrappers'
 import { formatRowAsJson } from '#contract/logic/sql/sql-text'
 import {
   buildLatestValuesSql,
@@ -8,22 +6,25 @@ import {
   RECORD_COLUMN_PATTERN,
 } from '#contract/logic/sql/topic-statistics'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
-import type { SqlRow } from '#contract/sql'
+import type { RecordPreview } from '#contract/messages'
 import type { TopicDetail } from '#contract/topics'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
+import { RecordTable } from '../../../domain/records/table/record-table.tsx'
+import { toPayload, toRow } from '../../../domain/records/table/text-row.ts'
+import { readTopicFormats } from '../../../domain/records/topic-formats.ts'
+import { linkToRecord, StoredRecordInspector } from '../../../domain/records/view/stored-record.tsx'
 import { useOpenPage } from '../../../navigation/navigation.tsx'
-import { routes } from '../../../navigation/routes.ts'
 import type { Column } from '../../../ui/data-table/columns.ts'
-import { DataTable } from '../../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
+import { InspectorBeside } from '../../../ui/inspector-panel.tsx'
 import { Notice } from '../../../ui/notice.tsx'
-import { StatusBarText } from '../../../ui/slots.tsx'
+import { StatusBarText, useInspector } from '../../../ui/slots.tsx'
 import { Checkbox, TextField } from '../../../ui/text-field.tsx'
 import { TopicQuery, type TopicQueryResult } from './topic-query.tsx'
 
-const MAX_FIELD_COLUMNS = 50
-const SAMPLED_ROW_COUNT = 100
-const MAX_CELL_CHARACTERS = 300
+/** SQL has neither the size of a whole record nor the number of its headers. */
+const arrange = (columns: readonly Column<RecordPreview>[]) =>
+  columns.filter(({ id }) => !['size', 'headers', 'schema'].includes(id))
 
 /** The last record of each key: what remains of the topic after compaction. */
 export function LatestValuesTab({ detail }: { readonly detail: TopicDetail }) {
@@ -49,15 +50,24 @@ export function LatestValuesTab({ detail }: { readonly detail: TopicDetail }) {
         </>
       }
     >
-      {(result) => <LatestValues topic={detail.name} result={result} />}
+      {(result) => <LatestValues detail={detail} result={result} />}
     </TopicQuery>
   )
 }
 
-function LatestValues({ topic, result }: { readonly topic: string; readonly result: TopicQueryResult }) {
+function LatestValues({
+  detail: { name: topic, topicId },
+  result,
+}: {
+  readonly detail: TopicDetail
+  readonly result: TopicQueryResult
+}) {
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
-  const { rows, columns, cellOf } = useMemo(() => toTable(result), [result])
+  const inspector = useInspector()
+  const rows = useMemo(() => toRows(result), [result])
+  const formats = useMemo(() => readTopicFormats(connectionId, topic), [connectionId, topic])
+  const [active, setActive] = useState<RecordPreview | null>(null)
   return (
     <>
       {result.rows.length > MAX_LATEST_KEYS && (
@@ -65,28 +75,28 @@ function LatestValues({ topic, result }: { readonly topic: string; readonly resu
           Only the first {formatInteger(MAX_LATEST_KEYS)} keys are shown. Filter by key to see others.
         </Notice>
       )}
-      <DataTable
-        label={`Latest values of ${topic}`}
-        storageKey="latest-values"
-        rows={rows}
-        columns={columns}
-        rowKey={(row) => `${cellOf(row, '_partition')}@${cellOf(row, '_offset')}`}
-        copyText={(row) => cellOf(row, '_key') ?? ''}
-        onOpen={(row) =>
-          openPage(
-            routes.topic(connectionId, topic, {
-              tab: 'messages',
-              since: `offset ${cellOf(row, '_offset')}`,
-              parts: cellOf(row, '_partition'),
-            }),
-          )
-        }
-        empty={
-          <EmptyState title="No keys">
-            No record has a matching key, or all of these keys are deleted.
-          </EmptyState>
-        }
-      />
+      <InspectorBeside>
+        <RecordTable
+          label={`Latest values of ${topic}`}
+          storageKey="latest-values"
+          {...{ rows, formats, arrange }}
+          hidesConstants={false}
+          onActiveChange={(row) => {
+            setActive(row)
+            if (row !== null && active === null) inspector.setOpen(true)
+          }}
+          onPreview={inspector.toggle}
+          onOpen={(row) => openPage(linkToRecord({ ...row, connectionId, topic }))}
+          empty={
+            <EmptyState title="No keys">
+              No record has a matching key, or all of these keys are deleted.
+            </EmptyState>
+          }
+        />
+      </InspectorBeside>
+      {active !== null && rows.includes(active) && (
+        <StoredRecordInspector location={{ ...active, connectionId, topic, topicId, formats }} />
+      )}
       <StatusBarText>
         <span>{plural(rows.length, 'key')}</span>
       </StatusBarText>
@@ -94,76 +104,30 @@ function LatestValues({ topic, result }: { readonly topic: string; readonly resu
   )
 }
 
-function toTable({ rows, columns }: TopicQueryResult) {
+function toRows({ rows, columns }: TopicQueryResult): RecordPreview[] {
   const indexByName = new Map(columns.map(({ name }, index) => [name, index]))
-  const readStored = (row: SqlRow, name: string) => row[indexByName.get(name) ?? -1] ?? null
-  const fields = columns.filter(({ name }) => !RECORD_COLUMN_PATTERN.test(name))
-  const values = new WeakMap<SqlRow, CellPayload>()
-  const toValue = (row: SqlRow) => {
-    const value = values.get(row) ?? {
-      kind: 'json',
-      text: formatRowAsJson(
+  const fields = columns.filter(({ name }) => !RECORD_COLUMN_PATTERN.test(name) && name !== '_value')
+  return rows.slice(0, MAX_LATEST_KEYS).map((row) => {
+    const read = (name: string) => row[indexByName.get(name) ?? -1] ?? null
+    // `_value` has a value that the columns of the fields do not hold.
+    const value =
+      read('_value') ??
+      formatRowAsJson(
         fields,
-        fields.map(({ name }) => readStored(row, name)),
-      ),
-    }
-    values.set(row, value)
-    return value
-  }
-  // As on the Messages tab, an envelope or a change event opens as the data inside it.
-  const openedFields = rows
-    .slice(0, SAMPLED_ROW_COUNT)
-    .flatMap((row) => listOpenedFields(toValue(row)) ?? [])
-    .filter(({ path }) => path.length === 1)
-  const isWrapped = openedFields.some(({ storedPath }) => storedPath.length > 1)
-  const names = isWrapped
-    ? [...new Set(openedFields.flatMap(({ path }) => path))]
-    : fields.map(({ name }) => name)
-  const cellOf = (row: SqlRow, name: string) => {
-    const storedText = readStored(row, name)
-    if (name === '_key') return storedText && openEnvelope(storedText)
-    if (indexByName.has(name)) return storedText
-    const { type, text } = readFieldCell(toValue(row), [name])
-    return type === 'missing' || type === 'null' ? null : text
-  }
-  const createColumn = (name: string, header: string, width: number): Column<SqlRow> => {
-    const isNumeric = /^(INTEGER|BIGINT|DOUBLE|DECIMAL)/.test(
-      columns[indexByName.get(name) ?? -1]?.type ?? '',
+        fields.map(({ name }) => read(name)),
+      )
+    // SQL writes a time in UTC.
+    const timestampMs = Date.parse(
+      `${read('_timestamp')
+        ?.replace(' ', 'T')
+        .replace(/(?:Z|\+00(?::00)?)$/, '')}Z`,
     )
-    return {
-      id: name,
-      header,
-      width,
-      isNumeric,
-      isFlexible: name === '_value',
-      cell: (row) => {
-        const text = cellOf(row, name)?.slice(0, MAX_CELL_CHARACTERS)
-        if (text === '') return <span className="payload-word">empty</span>
-        if (text !== undefined)
-          return (
-            <span className="mono truncate" title={text}>
-              {text}
-            </span>
-          )
-        if (cellOf(row, '_value_size') === null) return <span className="payload-word">deleted</span>
-        // The value is in the columns of its fields. The word null would suggest a tombstone.
-        return name === '_value' ? null : <span className="payload-word">null</span>
-      },
-      sortBy: (row) => (isNumeric ? Number(cellOf(row, name)) : cellOf(row, name)),
-    }
-  }
-  return {
-    cellOf,
-    rows: rows.slice(0, MAX_LATEST_KEYS),
-    columns: [
-      createColumn('_key', 'Key', 130),
-      createColumn('_partition', 'P', 44),
-      createColumn('_offset', 'Offset', 76),
-      createColumn('_timestamp', 'Time (UTC)', 190),
-      ...names.map((name, index) => ({
-        ...createColumn(name, name === '_value' ? 'Value' : name, 150),
-        isHiddenByDefault: index >= MAX_FIELD_COLUMNS,
-      })),
-    ],
-  }
+    return toRow({
+      partition: Number(read('_partition')),
+      offset: Number(read('_offset')),
+      timestampMs: Number.isNaN(timestampMs) ? -1 : timestampMs,
+      key: toPayload(read('_key')),
+      value: toPayload(read('_value_size') === null ? null : value),
+    })
+  })
 }
