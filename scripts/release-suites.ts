@@ -84,7 +84,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   },
   themes: {
     files: specs('dialogs'),
-    fullFiles: specs('screens', 'company'),
+    fullFiles: specs('screens', 'company', 'record-views'),
     guards: ['renderer/styles/', 'renderer/ui/'],
   },
   java: {

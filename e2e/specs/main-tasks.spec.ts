@@ -30,7 +30,7 @@ test('shows the topics and records of the demo data', async ({ loupe }) => {
     await expect(page.getByRole('link', { name: topic, exact: true })).toBeVisible()
   }
   await page.getByRole('link', { name: 'orders', exact: true }).click()
-  await expect(page.getByRole('grid', { name: 'Records of orders' })).toContainText('orderId')
+  await expect(page.getByRole('grid', { name: 'Records of orders' })).toContainText('totalCents')
 })
 
 test('creates a topic', async ({ loupe }) => {

@@ -92,7 +92,7 @@ test('keeps unsubmitted filter text after switching tabs or reloading', async ({
 test('adds a field of the selected value as a column and as a filter', async ({ loupe }) => {
   const { page } = loupe
   await filterChip(page, 'Remove c-').click()
-  await expect(recordGrid(page)).toContainText('orderId')
+  await expect(recordGrid(page)).toContainText('totalCents')
   await page.getByRole('radio', { name: 'JSON' }).click()
   const valueCell = recordGrid(page).getByRole('gridcell').filter({ hasText: '"orderId"' }).first()
   await valueCell.click({ button: 'right', position: { x: 60, y: 12 } })
@@ -276,7 +276,7 @@ test('gives a record the whole page, and closes it when a search no longer lists
   await page.keyboard.press('f')
   await filterField(page).fill('id < 0')
   await filterField(page).press('Enter')
-  await expect(grid.locator('.match-cell')).toHaveText('id-9223372036854775808')
+  await expect(grid.locator('.table-body [data-column^="field:"]')).toHaveText(['-9223372036854775808'])
   await expect(inspector).toBeHidden()
   await filterField(page).press('Backspace')
 })

@@ -21,7 +21,7 @@ test('shows an outage banner and a diagnosis of each broker when all brokers are
   await goTo(page, 'Topics')
   await expect(page.getByRole('grid', { name: 'Topics' }).getByTitle('Healthy').first()).toBeVisible()
   await goToRoute(page, '#/c/local/topics/orders')
-  await expect(page.getByRole('grid', { name: 'Records of orders' })).toContainText('orderId')
+  await expect(page.getByRole('grid', { name: 'Records of orders' })).toContainText('totalCents')
   await goTo(page, 'Local clusters')
   for (const id of BROKER_IDS) {
     await selectAction(page, `Broker ${id}`, 'Freeze…')

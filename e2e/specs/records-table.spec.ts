@@ -108,25 +108,21 @@ test('sorts exactly, says what that covers, and filters by a top value', async (
   await tabs.getByText('shop.payments').click()
 })
 
-test('splits, moves and hides columns, and copies cells as text with the keyboard', async ({
-  loupe: { page },
-}) => {
-  await openMenu(page, 'payer')
-  await choose(page, 'Split into its fields')
+test('moves and hides columns, and copies cells as text with the keyboard', async ({ loupe: { page } }) => {
   await headerOf(page, 'note').getByRole('button').first().dragTo(headerOf(page, 'amount'))
   await openMenu(page, 'paidAt')
   await choose(page, 'Hide this column')
   await expect(page.locator('.sheet-name')).toHaveText([
     'Record',
     'Time',
+    'method',
     'Key',
     'orderId',
     'note',
     'amount',
-    'method',
-    'payer.customer',
-    'payer.country',
+    'customer',
     'approved',
+    'country',
   ])
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
   await cellsOf(page, 'orderId').first().click()
@@ -186,7 +182,7 @@ test('saves a view, stars it, and brings it back from the side bar, the palette 
     .setInputFiles({ name: file.name, mimeType: 'application/json', buffer: Buffer.from(file.text) })
   await expect(page.getByRole('dialog')).toContainText('The view was made for the topic shop.payments.')
   await page.getByRole('button', { name: 'Import view' }).click()
-  await expect(page.getByText(/has not found in the loaded records: orderId, note/)).toBeVisible()
+  await expect(page.getByText(/has not found in the loaded records: method, orderId, note/)).toBeVisible()
   await expect(page.getByText('No record has the field method.')).toBeVisible()
   await page.keyboard.press('Control+k')
   await page.keyboard.type('1.50')
@@ -273,11 +269,12 @@ test('keeps ten rows, both filters and Export in view beside the inspector', asy
     const inView = [
       page.getByRole('complementary', { name: 'Inspector' }).getByText('approved'),
       page.getByRole('button', { name: 'Edit as new' }),
-      page.locator('.table-body [data-column="match"]').nth(9),
+      cellsOf(page, 'amount').nth(9),
+      cellsOf(page, 'method').nth(9),
       page.getByRole('button', { name: 'Export', exact: true }),
       ...(await page.locator('.messages-toolbar .chip').all()),
     ]
-    expect(inView).toHaveLength(6)
+    expect(inView).toHaveLength(7)
     for (const locator of inView) await expect(locator).toBeInViewport({ ratio: 0.99 })
     for (const colorScheme of ['dark', 'light'] as const) {
       await page.emulateMedia({ colorScheme })

@@ -38,7 +38,7 @@ test('skips a broken record, undoes the skip, and sends the repaired copy back',
   await expect(partition).toContainText('The value is not valid JSON.')
   await saveScreenshotVariants(page, 'stuck')
   await partition.getByRole('button', { name: 'Compare with previous' }).click()
-  await expect(dialog.getByRole('row').last()).toHaveText('Value{"id":2}{"id":')
+  await expect(dialog.getByRole('row').last()).toHaveText('~Value{"id":2}{"id":')
   await page.keyboard.press('Escape')
   await partition.getByRole('button', { name: 'Skip this record…' }).click()
   await dialog.getByRole('button', { name: 'Skip', exact: true }).click()

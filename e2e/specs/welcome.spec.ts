@@ -53,5 +53,5 @@ test('starts the connectors with their page, removes the shop, and starts it aga
   await expect(page.getByRole('dialog')).toBeHidden()
   expect(fs.existsSync(folder)).toBe(false)
   await page.getByRole('link', { name: 'Find a record' }).click()
-  await expect(page.getByRole('grid', { name: 'Records of orders' })).toContainText('orderId')
+  await expect(page.getByRole('grid', { name: 'Records of orders' })).toContainText('totalCents')
 })
