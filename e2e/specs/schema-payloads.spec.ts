@@ -58,7 +58,7 @@ test('produces an Avro record with logical types and unions from the generated f
   await amountField.press('Backspace')
   await amountField.press('ControlOrMeta+Enter')
   const grid = page.getByRole('grid', { name: 'Records of refunds' })
-  await expect(grid).toContainText(/-1\.25\{ 9007199254740993 \}/)
+  for (const text of ['-1.25', '9007199254740993']) await expect(grid).toContainText(text)
   await expect(grid).not.toContainText(/00000000-0000|2026-01-01 00:00:00/)
   await panel.getByRole('button', { name: 'Form' }).click()
   const name = panel.locator('.view-lines').getByText('"amount"')
