@@ -181,6 +181,24 @@ it('does not stop a cluster for a snapshot that has no space', async () => {
   expect(await readStartTimes()).toEqual(before)
 })
 
+it('says that the data is replaced, if the cluster does not start after a restore', async () => {
+  const snapshotId = (await local().snapshots(of, context))[0]?.id ?? ''
+  const port = Number((await local().status(of, context)).bootstrapServers.split(':')[1])
+  await local().configure({ ...of, port }, context)
+  const intruder = net.createServer()
+  const { copyFile } = fs.promises
+  const copy = vi.spyOn(fs.promises, 'copyFile').mockImplementationOnce(async (...paths) => {
+    await new Promise<void>((resolve) => intruder.listen(port, '127.0.0.1', resolve))
+    return copyFile(...paths)
+  })
+  onTestFinished(() => copy.mockRestore())
+  const job = await finish(local().restoreSnapshot({ ...of, snapshotId }, context))
+  await new Promise((resolve) => intruder.close(resolve))
+  expect(job?.result).toMatch(new RegExp(`^The snapshot has replaced the cluster's data, .*${port}`))
+  await local().start(of, context)
+  expect(await listTopics()).toEqual(['orders'])
+})
+
 it('counts added brokers in a snapshot, and names a broker or a store that is left behind', async () => {
   await local().addBroker(of, context)
   await local().cutOff({ ...of, groups: [[1], [2, 101]] }, context)

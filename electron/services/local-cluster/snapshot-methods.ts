@@ -1,5 +1,6 @@
 /** The methods of the `localCluster` service that save, restore and delete snapshots. */
 import type { Clock } from '#broker/base/clock'
+import { describeError } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { describePlace } from '#contract/remote-tier'
@@ -45,10 +46,19 @@ export function createSnapshotMethods(
       return startJob(cluster, `Restore snapshot ${snapshot.name}`, async (context) => {
         const fail = explain('The snapshot was not restored.')
         await requireSpaceBeforeStop(cluster, snapshot.sizeBytes).catch(fail)
-        await cluster.host.whileStopped('replace', async ({ directory }) => {
-          await cluster.snapshots.restore(directory, snapshot, context).catch(fail)
-          cluster.settings.update({ brokerCount: snapshot.brokerCount })
-        })
+        let isReplaced = false
+        await cluster.host
+          .whileStopped('replace', async ({ directory }) => {
+            await cluster.snapshots.restore(directory, snapshot, context).catch(fail)
+            isReplaced = true
+            cluster.settings.update({ brokerCount: snapshot.brokerCount })
+          })
+          .catch((cause: unknown) => {
+            if (!isReplaced) throw cause
+            const effect =
+              "The snapshot has replaced the cluster's data, but the cluster did not start again."
+            throw new AppError('cluster-error', `${effect} ${describeError(cause)}`, { cause })
+          })
         const place = describePlace(cluster.settings.read().remoteTier)
         if ((snapshot.remotePlace ?? place) === place) return 'The snapshot is restored.'
         return `The snapshot is restored. It was saved when tiered topics used ${snapshot.remotePlace}, but they now use ${place}. If remote records cannot be read, choose the earlier store again in Tiered storage.`
