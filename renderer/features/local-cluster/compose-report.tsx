@@ -1,9 +1,27 @@
+import { useEffect } from 'react'
 import type { LocalClusterStatus } from '#contract/local-cluster'
+import { asBoolean, readStored, writeStored } from '../../lib/local-store.ts'
 import { Fold } from '../../ui/fold.tsx'
 
-/** Says what a cluster has taken from its Compose file, and what it has left out. */
-export function ComposeReport({ status: { settings, report } }: { readonly status: LocalClusterStatus }) {
-  if (settings.composeFile === undefined) return null
+/** Says what a cluster has taken from its Compose file, and what it has left out. It opens by itself only once. */
+export function ComposeReport({ status }: { readonly status: LocalClusterStatus }) {
+  const { connectionId } = status
+  if (status.settings.composeFile === undefined) return null
+  return <Report key={connectionId} status={status} storageKey={`compose-report.seen.${connectionId}`} />
+}
+
+function Report({
+  status: { settings, report },
+  storageKey,
+}: {
+  readonly status: LocalClusterStatus
+  readonly storageKey: string
+}) {
+  const hasReport = Boolean(report)
+  useEffect(() => {
+    if (hasReport) writeStored(storageKey, true)
+  }, [hasReport, storageKey])
+  const leftOutCount = report?.leftOut.length ?? 0
   const sections = Object.entries({
     Taken: report?.taken ?? [],
     'Left out or changed': report?.leftOut ?? [],
@@ -11,7 +29,11 @@ export function ComposeReport({ status: { settings, report } }: { readonly statu
   }).filter(([, lines]) => lines.length > 0)
   return (
     <div className="compose-report">
-      <Fold title="From a Compose file" summary={settings.composeFile} startsOpen>
+      <Fold
+        title="From a Compose file"
+        summary={`${leftOutCount > 0 ? `${leftOutCount} left out or changed · ` : ''}${settings.composeFile}`}
+        startsOpen={readStored(storageKey, asBoolean) !== true}
+      >
         <div
           className="compose-report__text"
           tabIndex={0}
