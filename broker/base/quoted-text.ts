@@ -45,6 +45,19 @@ export function replaceQuotes(
   })
 }
 
+/** Turns the marks into quotation marks, for a message that masking has passed and that only a person reads. */
+export function showQuotes(text: string): string {
+  if (!text.includes('⟦')) return text
+  return text.replace(QUOTE, (_, content: string) => {
+    const [value = '', field] = content.split(FIELD_SEPARATOR).reverse()
+    return field === undefined ? `“${value}”` : `“${value}” in ${field}`
+  })
+}
+
+/** The fields of results that hold sentences. A key, a value or a config that has such a mark keeps it. */
+export const SENTENCE_FIELD =
+  /^(?:message|problem|reason|error|failure|warning|note|cause|trace|result|summary|undecodedReason)s?$/
+
 /** Lets a caller split a text into lines, none of which is then inside a quote. A shortened quote loses its field. */
 export function keepFirstLineOfQuotes(text: string): string {
   return text.replace(QUOTE, (quote: string, content: string) =>

@@ -198,7 +198,7 @@ test('fixes a setting that Java ignores, and exports what means the same there',
   await page.getByLabel('Config to paste').fill(JSON.stringify(config))
   await click(page, 'Use this config')
   await expect(page.getByRole('region', { name: 'Preview' })).toContainText(
-    'has not hidden ⟦card⟧ in payments',
+    'has not hidden “card” in payments',
   )
   await saveScreenshotVariants(page, 'connect-differences')
   await expectAccessible(page)

@@ -8,6 +8,7 @@ import { type AppClient, contract } from '#contract'
 import { createClient } from '#contract/client'
 import type { Transport } from '#contract/envelope'
 import { createStore, type Store } from '../lib/create-store.ts'
+import { showQuotesIn } from './show-quotes-in.ts'
 import { type AuthError, findAuthError } from './websocket-transport.ts'
 
 const BACKOFF = { firstMs: 250, maxMs: 10_000 }
@@ -52,7 +53,7 @@ export function createBackendConnection(openTransport: () => Promise<Transport>)
     isOpening = true
     if (timer !== null) clearTimeout(timer)
     try {
-      const clientHandle = createClient(contract, await openTransport())
+      const clientHandle = createClient(contract, showQuotesIn(await openTransport()))
       store.set({ state: 'open', client: clientHandle.client, failedAttempts: 0, authError: null })
       clientHandle.onClose(() => {
         store.update((connection) => ({ ...connection, state: 'lost' }))

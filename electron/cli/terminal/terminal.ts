@@ -2,6 +2,7 @@
 
 import readline from 'node:readline/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { showQuotes } from '#broker/base/quoted-text'
 import type { Caveat } from '#contract/caveat'
 import { onStopRequest } from '../../platform/lifetime.ts'
 import { describeCaveat } from '../watch-caveats.ts'
@@ -90,7 +91,7 @@ export class Terminal {
   }
 
   note(line: string): void {
-    this.printToStderr(`loupe: ${toPrintableText(line.replace(/(?<!\s)\s*\n\s*/g, ' '))}\n`)
+    this.printToStderr(`loupe: ${toPrintableText(showQuotes(line).replace(/(?<!\s)\s*\n\s*/g, ' '))}\n`)
   }
 
   /** Keeps `report` from repeating caveats that the result itself shows. */
