@@ -218,15 +218,24 @@ export function resourceNoun(type: AclResourceType): string {
   return RESOURCE_NOUNS[type]
 }
 
+/** True for a name such as `payments.*` with the pattern LITERAL. It looks like a prefix, but matches only itself. */
+export function hasLiteralStar({ resourceName, pattern }: Pick<Acl, 'resourceName' | 'pattern'>): boolean {
+  return pattern === 'LITERAL' && resourceName !== ACL_WILDCARD && resourceName.includes('*')
+}
+
+/** `released` is the form that scripts read. It does not mark a literal star. */
+export type AclTextForm = 'shown' | 'released'
+
 /** Describes the resources that an ACL applies to, for example `topic orders.eu`, `topics orders*` or `all topics`. */
-export function resourceText({
-  resourceType,
-  resourceName,
-  pattern,
-}: Pick<Acl, 'resourceType' | 'resourceName' | 'pattern'>): string {
+export function resourceText(
+  { resourceType, resourceName, pattern }: Pick<Acl, 'resourceType' | 'resourceName' | 'pattern'>,
+  form: AclTextForm = 'shown',
+): string {
   const noun = resourceNoun(resourceType)
   if (resourceType === 'CLUSTER') return noun
   if (pattern === 'PREFIXED') return `${noun}s ${resourceName}*`
+  if (form === 'shown' && hasLiteralStar({ resourceName, pattern }))
+    return `${noun} "${resourceName}" (literal, no prefix)`
   return resourceName === ACL_WILDCARD ? `all ${noun}s` : `${noun} ${resourceName}`
 }
 
@@ -266,9 +275,9 @@ export function aclCommand(action: '--add' | '--remove', acl: Acl): readonly str
 }
 
 /** Describes an ACL without its principal and permission type, for example `Read on topics orders*, from any host`. */
-export function aclText(acl: Acl): string {
+export function aclText(acl: Acl, form?: AclTextForm): string {
   const host = acl.host === ACL_WILDCARD ? 'any host' : acl.host
-  return `${toKafkaCliName(acl.operation)} on ${resourceText(acl)}, from ${host}`
+  return `${toKafkaCliName(acl.operation)} on ${resourceText(acl, form)}, from ${host}`
 }
 
 /** Returns the sorted list of all principals that appear in an ACL or are super users. */

@@ -262,6 +262,12 @@ export const ClusterChange = z.discriminatedUnion('type', [
 ])
 export type ClusterChange = z.infer<typeof ClusterChange>
 
+const ChangeLine = z.object({
+  property: z.string(),
+  before: z.string().nullable(),
+  after: z.string().nullable(),
+})
+
 /** Describes what a change would do, based on the current state of the cluster. */
 export const ChangePreview = z.object({
   /** A key that identifies the changed object and property. A plan contains at most one change for each target. */
@@ -273,6 +279,8 @@ export const ChangePreview = z.object({
   property: z.string(),
   before: z.string().nullable(),
   after: z.string().nullable(),
+  /** For people, these lines replace the three fields above, which scripts read. For example one line for each setting. */
+  lines: z.array(ChangeLine).optional(),
   consequence: z.string(),
   /** True when the change cannot be undone. */
   isPermanent: z.boolean(),

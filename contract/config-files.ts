@@ -1,6 +1,7 @@
 /** Compares a cluster with YAML files or with another cluster, and writes it as YAML. `changes.ts` applies a plan. */
 
 import { z } from 'zod'
+import { aclText } from './acls.ts'
 import { Caveats } from './caveat.ts'
 import { ChangePreview, ClusterChange } from './changes.ts'
 import { ConnectUrlChoice } from './connect.ts'
@@ -160,4 +161,12 @@ export function fillPlaceholders(
 /** Prepares a text for the quotes of a JAAS option. */
 export function escapeJaas(text: string): string {
   return text.replaceAll(/["\\]/g, '\\$&')
+}
+
+/** Returns the property of a difference as people read it. */
+export function describeProperty({
+  property,
+  change,
+}: Pick<ClusterDifference, 'property' | 'change'>): string {
+  return change !== null && 'acl' in change ? aclText(change.acl) : property
 }

@@ -1,17 +1,27 @@
 /** The steps of every change: show the plan, get the user's consent, apply it, and report each result. */
 
+import { countOf } from '#broker/base/count-of'
 import { advice, type Caveat } from '#contract/caveat'
 import { type ChangePreview, type ClusterChange, getConfirmationText } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { toReviewedChange } from '#contract/logic/changes/change-batches'
 import { summarizeProblems } from '#contract/logic/changes/change-results'
 import type { ChangeCall } from '../call.ts'
-import { formatTable, printRows, type Row } from '../terminal/output.ts'
+import {
+  formatTable,
+  isForPeople,
+  MAX_PLAN_CELL_LINES,
+  type OutputCall,
+  printRows,
+  type Row,
+} from '../terminal/output.ts'
 import { EXIT_CODES } from '../terminal/terminal.ts'
 
 export interface Plan {
   /** All rows have the same fields. */
   readonly rows: readonly Row[]
+  /** The preview of each row. */
+  readonly previews?: readonly ChangePreview[]
   /** Consequences that the user should read before answering. */
   readonly notes?: readonly string[]
   readonly caveats?: readonly Caveat[]
@@ -56,14 +66,38 @@ export async function confirmPlan(call: PlanCall, plan: Plan): Promise<string | 
 /** In a dry run, the plan is the result and goes to stdout. */
 async function showPlan(
   call: PlanCall,
-  { rows, notes = [], caveats = [] }: Omit<Plan, 'objectName'>,
+  { rows, previews, notes = [], caveats = [] }: Omit<Plan, 'objectName'>,
 ): Promise<void> {
   const { flags, terminal, connection } = call
-  const fields = Object.keys(rows[0] ?? {})
-  if (flags['dry-run']) await printRows(call, fields, rows)
-  else terminal.printToStderr(`Plan for ${connection.name}:\n${formatTable(fields, rows)}`)
+  const format = () => formatPlan(call, { rows, ...(previews && { previews }) })
+  if (!flags['dry-run']) terminal.printToStderr(`Plan for ${connection.name}:\n${format()}`)
+  else if (flags.format === 'table') await terminal.print(format())
+  else await printRows(call, Object.keys(rows[0] ?? {}), rows)
   terminal.report([...notes.map((note) => advice(note)), ...caveats])
   if (flags['dry-run']) terminal.note('This is a dry run. Nothing was changed.')
+}
+
+/** In a terminal, a change gets one row for each of its lines, and no name or reason is cut. */
+export function formatPlan(
+  call: Pick<OutputCall, 'flags'>,
+  { rows, previews = [] }: Pick<Plan, 'rows' | 'previews'>,
+): string {
+  const fields = Object.keys(rows[0] ?? {})
+  const blankRow = Object.fromEntries(fields.map((field) => [field, '']))
+  const toLines = (row: Row, index: number) =>
+    previews[index]?.lines?.map((line, position) => ({ ...(position === 0 ? row : blankRow), ...line })) ??
+    row
+  return formatTable(fields, isForPeople(call) ? rows.flatMap<Row>(toLines) : rows, MAX_PLAN_CELL_LINES)
+}
+
+/** In a terminal, the result of a change with many lines does not repeat them. */
+export function toResultCells(
+  call: Pick<OutputCall, 'flags'>,
+  { lines }: Pick<ChangePreview, 'lines'> = {},
+): Row {
+  if (lines === undefined || !isForPeople(call)) return {}
+  const [line] = lines
+  return line !== undefined && lines.length === 1 ? line : { after: countOf(lines.length, 'setting') }
 }
 
 /** Previews, confirms and applies changes. If the preview finds a problem, none is applied. Returns the exit code. */
@@ -90,6 +124,7 @@ export async function applyChanges(
   const { rows, notes } = toPlan(previews)
   const confirmation = await confirmPlan(call, {
     rows,
+    previews,
     notes: [...conflicts, ...notes],
     caveats,
     objectName: getConfirmationText(changes, call.connection.name),
@@ -101,6 +136,7 @@ export async function applyChanges(
   )
   const resultRows = rows.map((row, index) => ({
     ...row,
+    ...toResultCells(call, previews[index]),
     result: results[index]?.state ?? null,
     error: results[index]?.error ?? null,
   }))
@@ -119,8 +155,9 @@ export async function applyChanges(
 async function showNewPlan(call: ChangeCall, changes: ClusterChange[]): Promise<void> {
   const { client, connectionId, terminal } = call
   if (changes.length === 0) return
-  const { rows, notes } = toPlan(await client.changes.preview({ connectionId, changes }, call.options))
-  terminal.printToStderr(`The plan is now:\n${formatTable(Object.keys(rows[0] ?? {}), rows)}`)
+  const previews = await client.changes.preview({ connectionId, changes }, call.options)
+  const { rows, notes } = toPlan(previews)
+  terminal.printToStderr(`The plan is now:\n${formatPlan(call, { rows, previews })}`)
   for (const note of new Set(notes)) terminal.note(note)
 }
 

@@ -7,7 +7,7 @@ import { applyChanges } from '../changes/confirm-plan.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { type FlagValues, listFlag, parseChoice, switchFlag, textFlag } from '../flags.ts'
 import { checkAccess, listAcls } from '../read-cluster.ts'
-import { printObject, printRows, reportWarnings } from '../terminal/output.ts'
+import { isForPeople, printObject, printRows, reportWarnings } from '../terminal/output.ts'
 
 const ACCESS_FLAGS = {
   principal: textFlag('NAME', 'the principal, such as User:billing'),
@@ -56,7 +56,13 @@ const check = readCommand({
     const acl = result.denying ?? result.allowing
     await printObject(
       call,
-      { isAllowed, decidedBy, acl: acl && `${acl.permission} ${acl.principal}: ${aclText(acl)}` },
+      {
+        isAllowed,
+        decidedBy,
+        acl:
+          acl &&
+          `${acl.permission} ${acl.principal}: ${aclText(acl, isForPeople(call) ? 'shown' : 'released')}`,
+      },
       {},
     )
     const maySkipAcls = decidedBy !== 'no-authorizer' && result.isSuperUser === null

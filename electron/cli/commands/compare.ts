@@ -2,7 +2,7 @@
 
 import { countOf } from '#broker/base/count-of'
 import { advice, incomplete } from '#contract/caveat'
-import { MAX_LOCAL_COPY_RECORDS } from '#contract/config-files'
+import { describeProperty, MAX_LOCAL_COPY_RECORDS } from '#contract/config-files'
 import { BootstrapServers, type ConnectionProfile } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { UsageError } from '../../flags/options.ts'
@@ -13,11 +13,14 @@ import { backendCommand } from '../command.ts'
 import { findRunningCluster, selectConnection } from '../connection/select-connection.ts'
 import { copyExactly, EXACT_FLAGS, listExactFlags, openCopy, startAgain } from '../copies/exact-copy.ts'
 import { CHANGE_FLAGS, FORMAT_FLAGS, integerFlag, NO_LOGIN_FLAGS, switchFlag } from '../flags.ts'
-import { printRows } from '../terminal/output.ts'
+import { keepDifferingParts } from '../terminal/keep-differing-parts.ts'
+import { formatTable, isForPeople, MAX_PLAN_CELL_LINES, printRows } from '../terminal/output.ts'
 import { EXIT_CODES } from '../terminal/terminal.ts'
 import { confirmAndApply, PASSWORD_FLAGS, refuseProblems, scopeFlag } from './config-files.ts'
 
+/** For a table in a pipe. */
 const MAX_CELL_CHARACTERS = 60
+const FIELDS = ['kind', 'name', 'property', 'source', 'target', 'note'] as const
 const FLAGS = { only: scopeFlag('only this scope'), ...FORMAT_FLAGS }
 
 export const compare = backendCommand({
@@ -44,7 +47,16 @@ export const compare = backendCommand({
       target: toCell(target),
       note,
     }))
-    await printRows(call, ['kind', 'name', 'property', 'source', 'target', 'note'], rows)
+    if (isForPeople(call)) {
+      const shownRows = differences.map(({ kind, name, source, target, note, ...rest }) => ({
+        kind,
+        name,
+        property: describeProperty(rest),
+        ...(kind === 'schema' ? keepDifferingParts({ source, target }) : { source, target }),
+        note,
+      }))
+      await terminal.print(formatTable(FIELDS, shownRows, MAX_PLAN_CELL_LINES))
+    } else await printRows(call, FIELDS, rows)
     terminal.report([...caveats, ...gaps.map((gap) => incomplete('unknown', gap))])
     if (gaps.length > 0) return EXIT_CODES.failed
     return flags['exit-code'] && rows.length > 0 ? EXIT_CODES.drift : 0

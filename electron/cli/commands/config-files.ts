@@ -12,7 +12,7 @@ import { UsageError } from '../../flags/options.ts'
 import { listConfigFiles } from '../../services/config-files/disk-files.ts'
 import type { ChangeCall, ClusterCall } from '../call.ts'
 import { applySteps, type Step } from '../changes/apply-steps.ts'
-import { confirmPlan, listClusterWideNotes } from '../changes/confirm-plan.ts'
+import { confirmPlan, formatPlan, listClusterWideNotes, toResultCells } from '../changes/confirm-plan.ts'
 import { fillSecrets, savePasswords } from '../changes/fill-secrets.ts'
 import { changeCommand, clusterCommand, readCommand } from '../command.ts'
 import { type Flag, listFlag, switchFlag, textFlag } from '../flags.ts'
@@ -44,7 +44,10 @@ export const plan = readCommand({
   flags: { 'exit-code': switchFlag(`exit with ${EXIT_CODES.drift} if there is a difference`), ...PLAN_FLAGS },
   run: async (call) => {
     const { steps, manualSteps } = await readPlan(call)
-    if (steps.length > 0 || call.flags.format !== 'table') await printRows(call, FIELDS, steps.map(toRow))
+    const rows = steps.map(toRow)
+    if (call.flags.format !== 'table') await printRows(call, FIELDS, rows)
+    else if (rows.length > 0)
+      await call.terminal.print(formatPlan(call, { rows, previews: steps.map(({ preview }) => preview) }))
     return call.flags['exit-code'] && steps.length + manualSteps.length > 0 ? EXIT_CODES.drift : 0
   },
 })
@@ -147,6 +150,7 @@ export async function confirmAndApply(
   if (
     (await confirmPlan(call, {
       rows: steps.map(toRow),
+      previews: steps.map(({ preview }) => preview),
       caveats: listCaveats(steps),
       objectName,
     })) === null
@@ -156,6 +160,7 @@ export async function confirmAndApply(
   const results = await terminal.withoutInterruption(() => applySteps(call, steps))
   const rows = steps.map((step, index) => ({
     ...toRow(step),
+    ...toResultCells(call, step.preview),
     result: results[index]?.state ?? 'skipped',
     error: results[index]?.error ?? null,
   }))

@@ -15,7 +15,7 @@ it.for(listSeeds(20))('keeps each cell in its column, and loses no character, se
   const [heading = '', ...lines] = fitTable(
     [['GROUP', 'LAG', 'TOPIC', 'REASON'], cells],
     [false, true, false, false],
-    120,
+    { width: 120 },
   )
     .trimEnd()
     .split('\n')
@@ -40,7 +40,7 @@ it('marks a cell that it cuts, and keeps its end', () => {
       [offsets, 'done'],
     ],
     [false, false],
-    120,
+    { width: 120 },
   )
     .trimEnd()
     .split('\n')
@@ -58,7 +58,7 @@ it('keeps a time whole, and gives the room of an empty column to the others', ()
     'v'.repeat(900),
   ]
   const rows = [['TIME', 'TOPIC', 'PASSED-BY', 'KEY', 'PLACE', 'VALUE'], cells]
-  const lines = fitTable(rows, Array(6).fill(false), 120).trimEnd().split('\n')
+  const lines = fitTable(rows, Array(6).fill(false), { width: 120 }).trimEnd().split('\n')
   expect(lines[0]).not.toContain('PASSED-BY')
   expect(lines[1]).toMatch(/^2027-01-01T08:17:49.440Z {2}t/)
   expect(lines).toHaveLength(5)

@@ -17,7 +17,10 @@ const MAX_WHOLE_WIDTH = 24
 export function fitTable(
   rows: readonly (readonly string[])[],
   alignments: readonly boolean[],
-  terminalWidth: number,
+  {
+    width: terminalWidth,
+    maxCellLines = MAX_CELL_LINES,
+  }: { readonly width: number; readonly maxCellLines?: number | undefined },
 ): string {
   const measure = (index: number) =>
     rows.reduce((width, cells) => Math.max(width, cells[index]?.length ?? 0), 1)
@@ -31,7 +34,7 @@ export function fitTable(
   const select = <Item>(items: readonly Item[]) => items.filter((_, index) => isShown[index])
   const isRightAligned = select(alignments)
   const texts = rows.map((cells) => select(cells).map(toPrintableText))
-  const lastMaxLineCount = DATA_HEADINGS.includes(texts[0]?.at(-1) ?? '') ? MAX_CELL_LINES : Infinity
+  const lastMaxLineCount = DATA_HEADINGS.includes(texts[0]?.at(-1) ?? '') ? maxCellLines : Infinity
   const widths = chooseWidths(
     isRightAligned.map((_, index) =>
       texts.reduce((width, cells) => Math.max(width, cells[index]?.length ?? 0), 1),
@@ -41,7 +44,7 @@ export function fitTable(
   return texts
     .flatMap((cells) => {
       const columns = widths.map((width, index) =>
-        wrap(cells[index] ?? '', width, index === widths.length - 1 ? lastMaxLineCount : MAX_CELL_LINES),
+        wrap(cells[index] ?? '', width, index === widths.length - 1 ? lastMaxLineCount : maxCellLines),
       )
       return Array.from({ length: Math.max(...columns.map(({ length }) => length)) }, (_, line) => {
         const padded = columns.map((lines, index) =>

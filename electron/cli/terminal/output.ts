@@ -1,5 +1,6 @@
 /** Prints results as a table, as JSON or as CSV. The field names of JSON and CSV are part of the released interface. */
 
+import { SENTENCE_FIELD, showQuotes } from '#broker/base/quoted-text'
 import { type Caveat, incomplete } from '#contract/caveat'
 import { ACCURACY_MARKS, type Figure, numberOf } from '#contract/figure'
 import type { Gap } from '#contract/gaps'
@@ -12,6 +13,8 @@ import { EXIT_CODES, toPrintableText } from './terminal.ts'
 
 /** Outside a terminal, a longer value is printed in full, but does not widen its column. */
 const MAX_COLUMN_WIDTH = 60
+/** For a table that the user approves. Only a list of hundreds of partitions or a large schema is longer. */
+export const MAX_PLAN_CELL_LINES = 40
 const MARKED_NUMBER = /^[≥≤≈]\d+$/
 
 type Cell = string | number | boolean | null | readonly (string | number)[]
@@ -47,7 +50,7 @@ export function printObject(call: OutputCall, facts: Row, lists: Readonly<Record
     const [rows = [facts]] = Object.values(lists)
     return printRows(call, fieldsOf(rows), rows)
   }
-  const factRows = Object.entries(facts).map(([name, cell]) => [toHeading(name), toText(cell, '-')])
+  const factRows = Object.entries(facts).map(([name, cell]) => [toHeading(name), toShownText(name, cell)])
   const formatFact = createLineFormatter(factRows, [])
   const tables = Object.values(lists).flatMap((rows) =>
     rows.length === 0 ? [] : formatTable(fieldsOf(rows), rows),
@@ -58,15 +61,18 @@ export function printObject(call: OutputCall, facts: Row, lists: Readonly<Record
 export function formatTable<Field extends string>(
   fields: readonly Field[],
   rows: readonly Readonly<Record<Field, Cell>>[],
+  maxCellLines?: number,
 ): string {
-  const lines = [fields.map(toHeading), ...rows.map((row) => fields.map((field) => toText(row[field], '-')))]
+  const lines = [
+    fields.map(toHeading),
+    ...rows.map((row) => fields.map((field) => toShownText(field, row[field]))),
+  ]
   const isNumber = fields.map((field) =>
     rows.some((row) => typeof row[field] === 'number' || MARKED_NUMBER.test(String(row[field]))),
   )
   // A script that reads a table through a pipe expects one line for each row.
-  const { isTTY, columns } = process.stdout
-  return isTTY && columns > 0 && fields.length > 0
-    ? fitTable(lines, isNumber, columns)
+  return isTerminal() && fields.length > 0
+    ? fitTable(lines, isNumber, { width: process.stdout.columns, maxCellLines })
     : lines.map(createLineFormatter(lines, isNumber)).join('')
 }
 
@@ -88,6 +94,20 @@ export function createLineFormatter(
     return `${paddedCells.join('  ').trimEnd()}\n`
   }
   return Object.assign(formatLine, { widths })
+}
+
+function isTerminal(): boolean {
+  return process.stdout.isTTY && process.stdout.columns > 0
+}
+
+/** True if the output is a table in a terminal. Any other output keeps its released form. */
+export function isForPeople({ flags }: Pick<OutputCall, 'flags'>): boolean {
+  return flags.format === 'table' && isTerminal()
+}
+
+function toShownText(field: string, cell: Cell | undefined): string {
+  const text = toText(cell, '-')
+  return isTerminal() && SENTENCE_FIELD.test(field) ? showQuotes(text) : text
 }
 
 function toText(cell: Cell | undefined, nullText: string): string {

@@ -78,12 +78,19 @@ export const saveConnector = toHandler<ChangeOf<'saveConnector'>>({
     const format = (values: ConnectorConfig) =>
       names.map((name) => `${name}=${connect.mask(values)[name] ?? '(not set)'}`).join(', ') ||
       UNCHANGED_CONFIG
+    const [before, after] = [connect.mask(current ?? {}), connect.mask(config)]
+    const lines = names.map((name) => ({
+      property: name,
+      before: before[name] ?? null,
+      after: after[name] ?? null,
+    }))
     const state = { object: `connector/${connector}`, before: current ?? {}, after: config }
     if (current === null)
       return {
         state,
         action: 'Create connector',
         after: format(config),
+        lines,
         consequence: 'The connector starts at the offsets that its name has, if any.',
         undo: { type: 'deleteConnector', connector, connectUrl },
       }
@@ -100,6 +107,7 @@ export const saveConnector = toHandler<ChangeOf<'saveConnector'>>({
       action: 'Change connector',
       before: format(current),
       after: format(config),
+      ...(lines.length > 0 && { lines }),
       consequence: 'The tasks restart with the new config.',
       undo: { type, connector, connectUrl, config: current },
     }

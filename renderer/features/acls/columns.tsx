@@ -1,4 +1,4 @@
-import { ACL_WILDCARD, type Acl, resourceNoun, resourceText } from '#contract/acls'
+import { ACL_WILDCARD, type Acl, hasLiteralStar, resourceNoun, resourceText } from '#contract/acls'
 import { Badge } from '../../ui/badge.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { textColumn } from '../../ui/data-table/text-column.tsx'
@@ -18,7 +18,7 @@ const principalColumn: Column<AclRow> = {
 const resourceColumn: Column<AclRow> = {
   id: 'resource',
   header: 'Resource',
-  hint: 'A trailing * matches all resources with that prefix',
+  hint: 'A trailing * matches all resources with that prefix, unless it is marked as literal',
   width: 220,
   besideName: 8,
   nameOf: ({ acls: [acl] }) => resourceText(acl),
@@ -84,6 +84,11 @@ function ResourceCell({ acl }: { readonly acl: Acl }) {
     <span className="row fill" title={resourceText(acl)}>
       <span className="muted">{resourceNoun(resourceType)}</span>{' '}
       <Name text={pattern === 'PREFIXED' ? `${resourceName}*` : resourceName} />
+      {hasLiteralStar(acl) && (
+        <Badge tone="notice" title="Kafka takes this * as a character of the name">
+          literal, no prefix
+        </Badge>
+      )}
     </span>
   )
 }

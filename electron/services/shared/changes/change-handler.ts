@@ -80,7 +80,10 @@ export function toPropertyState(
 }
 
 export interface ChangeDescription
-  extends Pick<ChangePreview, 'destroysData' | 'affects' | 'conflict' | 'use' | 'caveat' | 'identity'> {
+  extends Pick<
+    ChangePreview,
+    'destroysData' | 'affects' | 'conflict' | 'use' | 'caveat' | 'identity' | 'lines'
+  > {
   readonly state?: ObjectState
   /** The harm that the handler has found while it read the object. The preview has it among its caveats. */
   readonly risk?: string | null | undefined
