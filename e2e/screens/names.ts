@@ -34,9 +34,32 @@ export async function findUnreadable(page: Page): Promise<string[]> {
   return [...new Set(problems)]
 }
 
-function listCutTexts(page: Page): Promise<CutText[]> {
-  return page.evaluate(() => {
-    const root = [...document.querySelectorAll('[role="dialog"]')].at(-1) ?? document.body
+/**
+ * For what the user approves: returns each text in the last match of `selector` that is cut, even with a sign, or that needs
+ * scrolling sideways.
+ */
+export async function findCutTexts(page: Page, selector: string): Promise<string[]> {
+  const cuts = await listCutTexts(page, selector)
+  const overflows = await page
+    .locator(selector)
+    .last()
+    .evaluate((root) =>
+      [root, ...root.querySelectorAll('*:not(.monaco-editor *, pre, textarea, input)')]
+        .filter((element) => {
+          const { overflowX, webkitLineClamp } = getComputedStyle(element)
+          return (
+            (/auto|scroll/.test(overflowX) && element.scrollWidth > element.clientWidth + 1) ||
+            (webkitLineClamp !== 'none' && element.scrollHeight > element.clientHeight + 1)
+          )
+        })
+        .map(({ textContent }) => `out of view: ${textContent.slice(0, 200)}`),
+    )
+  return [...cuts.map(({ whole, shown }) => `cut: "${shown}" of ${whole}`), ...overflows]
+}
+
+function listCutTexts(page: Page, selector = '[role="dialog"]'): Promise<CutText[]> {
+  return page.evaluate((rootSelector) => {
+    const root = [...document.querySelectorAll(rootSelector)].at(-1) ?? document.body
     const range = document.createRange()
     const listTexts = (element: Element) => {
       const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT)
@@ -133,5 +156,5 @@ function listCutTexts(page: Page): Promise<CutText[]> {
         unusedWidth: measureUnused(element),
       }
     })
-  })
+  }, selector)
 }

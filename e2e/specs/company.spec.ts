@@ -1,8 +1,11 @@
 /**
  * Reads the screens of a company's cluster as a person does, in the default window and in a large one. It fails on two names
  * that look the same, on text that is cut without a sign, and on a name that is cut beside unused room. A full run also
- * opens the other views of each page.
+ * opens the other views of each page, and more dialogs. In a dialog or a plan, no text may be cut at all.
  */
+
+import fs from 'node:fs'
+import path from 'node:path'
 import type { Page } from '@playwright/test'
 import { IS_FULL_RUN } from '#broker/testing/full-run'
 import { scaleTimeout } from '#broker/testing/time-limits'
@@ -15,9 +18,10 @@ import {
   runCompanyClients,
 } from '../../electron/testing/company/running-clients.ts'
 import { expect, test } from '../fixtures.ts'
-import { findUnreadable } from '../screens/names.ts'
+import { releaseTest } from '../release-test.ts'
+import { findCutTexts, findUnreadable } from '../screens/names.ts'
 import { saveScreenshot } from '../screens/screenshot.ts'
-import { goToRoute, openView, waitForLocalCluster } from '../screens/shell.ts'
+import { goTo, goToRoute, openView, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
 test.use({ sampleSeconds: 2 })
@@ -162,3 +166,110 @@ test('shows the retention of the topic that a new one is similar to', async ({ l
   await expect(page.getByRole('dialog').getByLabel('Retention')).toHaveValue('5 d')
   await expect(page.getByRole('dialog').getByLabel('More configs')).toHaveValue('')
 })
+
+const DIALOG = '[role="dialog"]'
+const click = (page: Page, name: string | RegExp) =>
+  page.getByRole('button', { name, exact: true }).last().click()
+
+async function expectWhole(page: Page, name: string, selector = DIALOG): Promise<void> {
+  await expect(page.locator(selector).last(), name).toBeVisible()
+  await expect
+    .configure({ soft: true })
+    .poll(() => findCutTexts(page, selector), { message: name, timeout: scaleTimeout(1_000) })
+    .toEqual([])
+  await saveScreenshot(page, `company-whole-${name.replaceAll(/\W+/g, '-')}`)
+}
+
+test('shows each name of a plan and of staged changes whole', async ({ loupe: { page, dataDirectory } }) => {
+  await expectWhole(page, 'similar topic')
+  await page.keyboard.press('Escape')
+  const file = path.join(dataDirectory, 'billing-payment-authorization.yaml')
+  const head = (kind: string, name: string) =>
+    `apiVersion: kafka.strimzi.io/v1\nkind: ${kind}\nmetadata: {name: "${name}"}\nspec:`
+  const acl = (name: string, patternType: string) =>
+    `{resource: {type: topic, name: "${name}", patternType: ${patternType}}, operations: [Write], type: deny}`
+  const documents = [
+    `${head('KafkaTopic', TOPIC)} {config: {message.timestamp.before.max.ms: 86400000}}`,
+    `${head('KafkaUser', 'checkout-service-payment-authorization-reader')} {authorization: {type: simple, acls: [${acl(TOPIC, 'prefix')}, ${acl('payments.*', 'literal')}]}}`,
+  ]
+  fs.writeFileSync(file, documents.join('\n---\n'))
+  await goTo(page, 'Config as code')
+  await click(page, 'Open file or folder')
+  await page.getByLabel('Path').fill(file)
+  await click(page, 'Open')
+  await expect(page.locator(DIALOG)).toBeHidden()
+  await click(page, 'Plan')
+  await expect(page.getByRole('region', { name: 'Plan' })).toContainText('"payments.*" (literal, no prefix)')
+  await expectWhole(page, 'plan', '.configuration-plan-lines')
+  await click(page, /^Stage \d+ changes/)
+  await expect(page.getByRole('region', { name: 'Staged changes' })).toContainText('(literal, no prefix)')
+  await expectWhole(page, 'staged changes', '.changes')
+  const style = await page.addStyleTag({
+    content:
+      '.change-line .name { display: block; white-space: nowrap; overflow: hidden; text-overflow: ellipsis } wbr { display: none }',
+  })
+  expect((await findCutTexts(page, '.changes')).join()).toContain('cut: ')
+  await style.evaluate((element) => element.parentNode?.removeChild(element))
+  await click(page, /^Apply \d/)
+  await click(page, 'Done')
+  await goToRoute(page, '#/activity')
+  for (const name of ['Connection', 'Before and after', 'Result'])
+    await expect(page.getByRole('columnheader', { name })).toBeInViewport({ ratio: 1 })
+  await saveScreenshot(page, 'company-activity')
+})
+
+const SUBJECT = 'prod.eu-west-1.billing.payment-authorization-snapshots.v1-value'
+
+/** Each route, a text of its page, its menu, and the entries that open a dialog. */
+const DIALOGS = [
+  [
+    `topics/${TOPIC}?tab=partitions`,
+    'Leader',
+    'Topic actions',
+    ['Add partitions', 'Delete all records', 'Delete topic'],
+  ],
+  [`groups/${FURTHEST_BEHIND_GROUP}`, LARGE_TOPICS.json, 'Group actions', ['Clone group', 'Delete group']],
+  [`schemas/${SUBJECT}`, 'acquiringBank', 'Schema actions', ['Change compatibility', 'Delete']],
+] as const
+
+releaseTest(
+  'shows each name and reason of a dialog, of Evolve and of a new mirror whole',
+  async ({ loupe: { page } }) => {
+    test.setTimeout(scaleTimeout(120_000))
+    for (const [route, text, menu, entries] of DIALOGS) {
+      await open(page, route, text)
+      for (const entry of entries) {
+        await click(page, menu)
+        await page.getByRole('menuitem', { name: entry }).first().click()
+        await expectWhole(page, entry)
+        await page.keyboard.press('Escape')
+        await expect(page.locator(DIALOG)).toBeHidden()
+      }
+    }
+    await saveScreenshot(page, 'company-versions')
+    await openView(page, 'Evolve')
+    await page.locator('.monaco-editor').first().click()
+    await page.keyboard.press('ControlOrMeta+a')
+    const fields = [{ name: 'acquiringBankSettlementReferenceOfTheOriginalAuthorization', type: 'long' }]
+    await page.keyboard.press('Delete')
+    await page.keyboard.insertText(
+      JSON.stringify({ type: 'record', name: 'Snapshot', namespace: 'com.example.platform.events', fields }),
+    )
+    await expect(page.locator('.result-reason').first()).toContainText('OfTheOriginalAuthorization')
+    await expectWhole(page, 'evolve', '.evolve-results')
+
+    await goTo(page, 'Local clusters')
+    await click(page, 'New cluster')
+    await page.getByLabel('Name').fill('standby')
+    await page.keyboard.press('Enter')
+    await expect(page.getByRole('radio', { name: /Running.*standby/ })).toBeChecked({
+      timeout: scaleTimeout(60_000),
+    })
+    await goToRoute(page, '#/c/local/new-mirror')
+    await page.getByRole('textbox', { name: 'Topics' }).fill(TOPIC)
+    await expect(page.getByRole('table', { name: 'Topics to copy' })).toContainText(TOPIC, {
+      timeout: scaleTimeout(30_000),
+    })
+    await expectWhole(page, 'mirror', '[aria-label="Checks"]')
+  },
+)

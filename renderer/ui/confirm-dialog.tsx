@@ -1,5 +1,6 @@
 import { type ReactNode, useState } from 'react'
 import { Dialog, DialogFooter, DialogProblem } from './dialog.tsx'
+import { WholeText } from './name/whole-text.tsx'
 import { TextField } from './text-field.tsx'
 
 export interface ConfirmDialogProps {
@@ -52,7 +53,7 @@ export function ConfirmDialog(props: ConfirmDialogProps) {
         />
       }
     >
-      {children}
+      <WholeText>{children}</WholeText>
       {nameToType !== undefined && (
         <TextField
           label={

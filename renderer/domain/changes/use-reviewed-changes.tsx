@@ -11,7 +11,7 @@ import { CaveatNotes } from '../caveats/caveat-notes.tsx'
 import { useConnection } from '../connection/connection-context.tsx'
 import { describeEffect } from './describe-effect.ts'
 import { type ChangeRequest, useGuardedAction } from './guarded-action.tsx'
-import { ValueChange } from './value-change.tsx'
+import { ValueChanges } from './value-change.tsx'
 import './change-preview.css'
 
 /**
@@ -73,8 +73,8 @@ function PreviewLines({ preview, title }: { readonly preview: ChangePreview; rea
         {preview.action !== title && `${preview.action}: `}
         <span className="mono">{preview.objectName}</span>
       </p>
-      <p className="row">
-        {preview.property} <ValueChange {...preview} />
+      <p>
+        <ValueChanges preview={preview} />
       </p>
       {preview.destroysData || preview.affects !== undefined ? (
         <Notice>{effect}</Notice>

@@ -1,5 +1,7 @@
+import type { ChangePreview } from '#contract/changes'
 import { readableConfigValue } from '#contract/logic/changes/config-units'
 import { formatInteger } from '#contract/logic/text/format-number'
+import './change-preview.css'
 
 export interface ValueChangeProps {
   /** The changed property, such as the name of a config. */
@@ -18,4 +20,13 @@ export function ValueChange({ property, before, after }: ValueChangeProps) {
       <strong>{after === null ? 'none' : formatValue(after)}</strong>
     </span>
   )
+}
+
+/** Shows each changed property of a preview on a line of its own. */
+export function ValueChanges({ preview }: { readonly preview: ChangePreview }) {
+  return (preview.lines ?? [preview]).map((line) => (
+    <span key={line.property} className="value-change-line">
+      {line.property}: <ValueChange {...line} />
+    </span>
+  ))
 }

@@ -13,12 +13,18 @@ export const activityColumns: readonly Column<ActivityEntry>[] = [
   {
     id: 'time',
     header: 'Time',
-    width: 116,
+    width: 104,
     isAlwaysVisible: true,
     cell: ({ timeMs }) => <Timestamp ms={timeMs} form="timeOfDay" />,
   },
-  { id: 'connection', header: 'Connection', width: 150, cell: (entry) => <ConnectionCell entry={entry} /> },
-  { id: 'action', header: 'Action', width: 140, isAlwaysVisible: true, cell: ({ action }) => action },
+  {
+    id: 'connection',
+    header: 'Connection',
+    width: 124,
+    isAlwaysVisible: true,
+    cell: (entry) => <ConnectionCell entry={entry} />,
+  },
+  { id: 'action', header: 'Action', width: 124, isAlwaysVisible: true, cell: ({ action }) => action },
   {
     id: 'object',
     header: 'On',
@@ -30,22 +36,22 @@ export const activityColumns: readonly Column<ActivityEntry>[] = [
   {
     id: 'values',
     header: 'Before and after',
-    width: 200,
+    width: 250,
     isFlexible: true,
-    priority: 1,
+    isAlwaysVisible: true,
     cell: (entry) => <ValuesCell entry={entry} />,
   },
   {
     id: 'result',
     header: 'Result',
-    width: 170,
-    priority: 2,
+    width: 96,
+    isAlwaysVisible: true,
     cell: (entry) => <ResultCell entry={entry} />,
   },
   {
     id: 'undo',
     header: 'Undo',
-    width: 76,
+    width: 68,
     isAlwaysVisible: true,
     cell: (entry) => <UndoCell entry={entry} />,
   },
@@ -85,8 +91,11 @@ function ValuesCell({ entry }: { readonly entry: ActivityEntry }) {
   const { property, before, after } = parsePropertyValues(entry)
   if (property === null) return <span className="truncate">{after ?? before}</span>
   return (
-    <span className="row truncate">
-      {property} <ValueChange property={property} before={before} after={after} />
+    <span className="row activity-values">
+      <span className="truncate" title={property}>
+        {property}
+      </span>{' '}
+      <ValueChange property={property} before={before} after={after} />
     </span>
   )
 }

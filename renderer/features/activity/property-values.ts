@@ -1,6 +1,7 @@
 import type { ActivityEntry } from '#contract/activity'
 
-const PROPERTY_PATTERN = /^([\w.-]+)=([\s\S]*)$/
+/** The name of a config, or an ACL such as `Read on topic orders`. */
+const PROPERTY_PATTERN = /^([\w.-]+|\w+ on [^=]+(?==(?:Allow|Deny|none)$))=([\s\S]*)$/
 
 export interface PropertyValues {
   /** Null if the values have no property name. */

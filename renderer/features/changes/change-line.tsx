@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { ChangePreview } from '#contract/changes'
-import { ValueChange } from '../../domain/changes/value-change.tsx'
+import { ValueChange, ValueChanges } from '../../domain/changes/value-change.tsx'
 import { cx } from '../../lib/cx.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Name } from '../../ui/name/name.tsx'
@@ -26,11 +26,22 @@ export function ChangeLine(props: ChangeLineProps) {
   return (
     <li className={cx('change-line', isMuted === true && 'muted')}>
       {leadingContent}
-      <Name text={preview.objectName} />
-      <span className={cx('truncate', isDeletion && 'change-line-deletion')}>
-        {isDeletion ? preview.action : preview.property}
-      </span>
-      {editor || <ValueChange {...preview} />}
+      <Name text={preview.objectName} wraps />
+      {editor ? (
+        <span className="row">
+          {preview.property} {editor}
+        </span>
+      ) : (
+        <span>
+          {isDeletion ? (
+            <>
+              <span className="change-line-deletion">{preview.action}</span> <ValueChange {...preview} />
+            </>
+          ) : (
+            <ValueChanges preview={preview} />
+          )}
+        </span>
+      )}
       <span className="truncate change-line-note">
         {tone === null ? note : <StateDot tone={tone} label={note} />}
       </span>

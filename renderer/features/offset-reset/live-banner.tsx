@@ -142,16 +142,10 @@ function Banner({ tone, title, aside, action, children }: BannerProps) {
     <Notice tone={tone} role="status">
       {tone !== 'good' && <Icon size={14} aria-hidden="true" />}
       <b>{title}</b>
-      <span className="truncate" title={typeof children === 'string' ? children : undefined}>
-        {children}
-      </span>
+      <span>{children}</span>
       <span className="fill" />
       {action}
-      {aside !== undefined && (
-        <span className="truncate reset-strip-aside" title={aside}>
-          {aside}
-        </span>
-      )}
+      {aside !== undefined && <span className="reset-strip-aside">{aside}</span>}
     </Notice>
   )
 }

@@ -27,6 +27,8 @@ const fieldColumns: readonly Column<FieldRow>[] = [
     id: 'type',
     header: 'Type',
     width: 150,
+    isFlexible: true,
+    maxWidth: 320,
     priority: 2,
     cell: ({ type, isRemoved }) => (
       <span className={isRemoved ? 'truncate muted' : 'truncate'} title={type}>
@@ -63,6 +65,7 @@ const fieldColumns: readonly Column<FieldRow>[] = [
     id: 'doc',
     header: 'Description',
     width: 180,
+    minWidth: 110,
     isFlexible: true,
     cell: ({ doc }) => (
       <span className="truncate secondary" title={doc ?? undefined}>
@@ -71,6 +74,12 @@ const fieldColumns: readonly Column<FieldRow>[] = [
     ),
   },
 ]
+
+const HAS_CONTENT: Readonly<Record<string, (row: FieldRow) => boolean>> = {
+  changes: ({ changes }) => changes.length > 0,
+  default: ({ defaultValue }) => defaultValue !== null,
+  doc: ({ doc }) => Boolean(doc),
+}
 
 const fieldKey = ({ path, isRemoved }: FieldRow) => `${isRemoved ? '-' : ''}${path}`
 const getRowTone = ({ isRemoved, changes }: FieldRow) =>
@@ -89,12 +98,17 @@ export function FieldTable({ subject, from, to }: VersionChangesProps) {
         : buildFieldRows(comparisonQuery.data.fields, from === null ? [] : comparisonQuery.data.changes),
     [comparisonQuery.data, from],
   )
+  // An empty column would take the room of one that says something.
+  const columns = useMemo(
+    () => fieldColumns.filter(({ id }) => HAS_CONTENT[id] === undefined || rows.some(HAS_CONTENT[id])),
+    [rows],
+  )
   return (
     <DataTable
       label={`Fields of version ${to}`}
       rows={rows}
       rowKey={fieldKey}
-      columns={fieldColumns}
+      columns={columns}
       storageKey="schema-fields"
       rowTone={getRowTone}
       isLoading={comparisonQuery.isPending}

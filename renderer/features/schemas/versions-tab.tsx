@@ -41,7 +41,7 @@ export function VersionsTab(props: VersionsTabProps) {
       label="Resize versions"
       storageKey="schema.versions"
       sidePosition="left"
-      initialSize={330}
+      initialSize={300}
       minSize={200}
       maxSize={520}
       side={

@@ -23,6 +23,7 @@ import { copyText } from '../../lib/clipboard.ts'
 import { cx } from '../../lib/cx.ts'
 import { useExportRequest } from '../csv-export.ts'
 import type { MenuEntry } from '../menu.tsx'
+import { WholeTextContext } from '../name/whole-text.tsx'
 import { Notice } from '../notice.tsx'
 import { useScrollMemory } from '../scroll-memory.ts'
 import { HiddenColumnsSign } from './column-menu.tsx'
@@ -162,102 +163,104 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   const isActiveRowRendered = virtualizer.getVirtualItems().some((item) => item.index === activeIndex)
 
   return (
-    <div className="fill-column">
-      <div
-        ref={scroller}
-        className={cx(
-          'table',
-          errorOrEmptyState !== undefined && 'table--replaced',
-          sheet !== undefined && 'table--sheet',
-          props.shouldReuseRowElements === true && 'table--long',
-        )}
-        role="grid"
-        aria-label={props.label}
-        aria-rowcount={sortedRows.length + 1}
-        aria-multiselectable={selection === undefined && sheet === undefined ? undefined : true}
-        aria-busy={props.isLoading}
-        aria-activedescendant={isActiveRowRendered ? `${id}-row-${activeIndex}` : undefined}
-        tabIndex={0}
-        data-grid=""
-        data-exports-csv={table.canExport || undefined}
-        onKeyDown={table.onKeyDown}
-        onFocus={onFocus}
-        onScroll={({ currentTarget: element }) => {
-          if (sheet !== undefined) element.toggleAttribute('data-sideways', element.scrollLeft > 0)
-          props.onScroll?.(element.scrollTop)
-        }}
-        {...cells?.pointerHandlers}
-        // The style is inline, because it depends on the column widths that the user has set.
-        style={
-          {
-            '--columns': template,
-            '--table-min': `${minWidth}px`,
-            '--first-width': `${firstWidth}px`,
-          } as CSSProperties
-        }
-      >
-        <span ref={fitted.ruler} className="table-ruler mono" aria-hidden="true" />
-        <TableHeader
-          columns={renderedColumns}
-          sort={sort}
-          onSort={preferences.setSort}
-          onResize={(columnId, width) =>
-            preferences.setLayout((current) => withWidth(current, columnId, width))
+    <WholeTextContext value={false}>
+      <div className="fill-column">
+        <div
+          ref={scroller}
+          className={cx(
+            'table',
+            errorOrEmptyState !== undefined && 'table--replaced',
+            sheet !== undefined && 'table--sheet',
+            props.shouldReuseRowElements === true && 'table--long',
+          )}
+          role="grid"
+          aria-label={props.label}
+          aria-rowcount={sortedRows.length + 1}
+          aria-multiselectable={selection === undefined && sheet === undefined ? undefined : true}
+          aria-busy={props.isLoading}
+          aria-activedescendant={isActiveRowRendered ? `${id}-row-${activeIndex}` : undefined}
+          tabIndex={0}
+          data-grid=""
+          data-exports-csv={table.canExport || undefined}
+          onKeyDown={table.onKeyDown}
+          onFocus={onFocus}
+          onScroll={({ currentTarget: element }) => {
+            if (sheet !== undefined) element.toggleAttribute('data-sideways', element.scrollLeft > 0)
+            props.onScroll?.(element.scrollTop)
+          }}
+          {...cells?.pointerHandlers}
+          // The style is inline, because it depends on the column widths that the user has set.
+          style={
+            {
+              '--columns': template,
+              '--table-min': `${minWidth}px`,
+              '--first-width': `${firstWidth}px`,
+            } as CSSProperties
           }
-          selectAll={
-            selection === undefined ? null : (
-              <SelectAll selection={selection} rows={sortedRows} rowKey={rowKey} />
-            )
-          }
-          hiddenSign={
-            hasHiddenSign(props) && <HiddenColumnsSign columns={props.columns} preferences={preferences} />
-          }
-          onContextMenu={menus.onHeaderContextMenu}
-          sheetActions={sheet && { onMenu: menus.openColumnMenu, onMoveColumn: sheet.onMoveColumn }}
-        />
-        {errorOrEmptyState === undefined && props.isLoading === true && (
-          <TableSkeleton columns={renderedColumns} hasSelection={selection !== undefined} />
-        )}
-        {errorOrEmptyState === undefined && props.isLoading !== true && (
-          <TableBody
-            id={id}
-            grid={grid}
-            rowKey={rowKey}
+        >
+          <span ref={fitted.ruler} className="table-ruler mono" aria-hidden="true" />
+          <TableHeader
             columns={renderedColumns}
-            selectedKeys={selection?.selected}
-            rowTone={props.rowTone}
-            shouldReuseRowElements={props.shouldReuseRowElements === true}
-            actions={rowActions}
-            sheet={sheet}
-            selectedCells={cells?.selected ?? null}
-            onMouseDown={props.onOpen && preventTextSelection}
+            sort={sort}
+            onSort={preferences.setSort}
+            onResize={(columnId, width) =>
+              preferences.setLayout((current) => withWidth(current, columnId, width))
+            }
+            selectAll={
+              selection === undefined ? null : (
+                <SelectAll selection={selection} rows={sortedRows} rowKey={rowKey} />
+              )
+            }
+            hiddenSign={
+              hasHiddenSign(props) && <HiddenColumnsSign columns={props.columns} preferences={preferences} />
+            }
+            onContextMenu={menus.onHeaderContextMenu}
+            sheetActions={sheet && { onMenu: menus.openColumnMenu, onMoveColumn: sheet.onMoveColumn }}
+          />
+          {errorOrEmptyState === undefined && props.isLoading === true && (
+            <TableSkeleton columns={renderedColumns} hasSelection={selection !== undefined} />
+          )}
+          {errorOrEmptyState === undefined && props.isLoading !== true && (
+            <TableBody
+              id={id}
+              grid={grid}
+              rowKey={rowKey}
+              columns={renderedColumns}
+              selectedKeys={selection?.selected}
+              rowTone={props.rowTone}
+              shouldReuseRowElements={props.shouldReuseRowElements === true}
+              actions={rowActions}
+              sheet={sheet}
+              selectedCells={cells?.selected ?? null}
+              onMouseDown={props.onOpen && preventTextSelection}
+            />
+          )}
+        </div>
+        {errorOrEmptyState !== undefined && (
+          <div className="table-replacement" tabIndex={0}>
+            {errorOrEmptyState}
+          </div>
+        )}
+        {table.isExporting && (
+          <TableExport
+            label={props.label}
+            isIncomplete={(props.csv || undefined)?.isIncomplete}
+            rows={(props.csv || undefined)?.rows ?? sortedRows}
+            columns={table.chosenColumns}
+            readAll={(props.csv || undefined)?.readAll}
+            onFail={table.setProblem}
+            onEnd={() => table.setExporting(false)}
           />
         )}
+        {table.problem !== null && (
+          <Notice role="alert" onDismiss={() => table.setProblem(null)}>
+            <span className="fill">{table.problem}</span>
+          </Notice>
+        )}
+        {props.footer !== undefined && <div className="table-footer">{props.footer}</div>}
+        {menus.element}
       </div>
-      {errorOrEmptyState !== undefined && (
-        <div className="table-replacement" tabIndex={0}>
-          {errorOrEmptyState}
-        </div>
-      )}
-      {table.isExporting && (
-        <TableExport
-          label={props.label}
-          isIncomplete={(props.csv || undefined)?.isIncomplete}
-          rows={(props.csv || undefined)?.rows ?? sortedRows}
-          columns={table.chosenColumns}
-          readAll={(props.csv || undefined)?.readAll}
-          onFail={table.setProblem}
-          onEnd={() => table.setExporting(false)}
-        />
-      )}
-      {table.problem !== null && (
-        <Notice role="alert" onDismiss={() => table.setProblem(null)}>
-          <span className="fill">{table.problem}</span>
-        </Notice>
-      )}
-      {props.footer !== undefined && <div className="table-footer">{props.footer}</div>}
-      {menus.element}
-    </div>
+    </WholeTextContext>
   )
 }
 

@@ -2,10 +2,19 @@
  * Shows the name of a topic, a group, a principal or any other resource. The page always contains the whole name, also
  * where an ellipsis stands for a part of it, so a copy, an export and a screen reader get all of it.
  */
-import { type CSSProperties, Fragment, type ReactNode, useLayoutEffect, useRef, useState } from 'react'
+import {
+  type CSSProperties,
+  Fragment,
+  type ReactNode,
+  useContext,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react'
 import { cx } from '../../lib/cx.ts'
 import { countColumns, findCommonName, type NamePart } from './cut-name.ts'
 import { watchName } from './shown-names.ts'
+import { WholeTextContext } from './whole-text.tsx'
 import './name.css'
 
 export interface NameProps {
@@ -16,7 +25,8 @@ export interface NameProps {
 }
 
 export function Name({ text, wraps = false, className }: NameProps) {
-  if (!wraps) return <OneLineName text={text} className={className} />
+  const isWhole = useContext(WholeTextContext)
+  if (!wraps && !isWhole) return <OneLineName text={text} className={className} />
   return (
     <span className={cx('name name--wraps mono', className)}>
       {muteLesserParts(text, [{ text, isHidden: false }], addLineBreaks)}

@@ -3,13 +3,14 @@ import { MAX_CHANGES } from '#contract/changes'
 import type { ConfigPlan } from '#contract/config-files'
 import { plural } from '#contract/logic/text/format-number'
 import { describeEffect } from '../../../domain/changes/describe-effect.ts'
-import { ValueChange } from '../../../domain/changes/value-change.tsx'
+import { ValueChanges } from '../../../domain/changes/value-change.tsx'
 import { useConnection } from '../../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { Badge, StateDot } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { EmptyState, ErrorState } from '../../../ui/empty-state.tsx'
 import { Name } from '../../../ui/name/name.tsx'
+import { WholeText } from '../../../ui/name/whole-text.tsx'
 import { Notice } from '../../../ui/notice.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
 import { TextField } from '../../../ui/text-field.tsx'
@@ -55,7 +56,9 @@ export function PlanPane({
             A plan compares all open files with the cluster, and changes nothing.
           </EmptyState>
         ) : (
-          <PlanLines plan={plan} onShowLine={onShowLine} />
+          <WholeText>
+            <PlanLines plan={plan} onShowLine={onShowLine} />
+          </WholeText>
         )}
       </div>
       <footer className="stack">
@@ -120,15 +123,10 @@ function PlanLines({
             <Badge tone={preview.destroysData || /^(Delete|Drop)/.test(preview.action) ? 'bad' : 'neutral'}>
               {preview.action}
             </Badge>
-            <span className="fill">
-              <Name text={preview.objectName} />
-            </span>
-            <span className="muted truncate">{source}</span>
+            <span className="muted fill configuration-source">{source}</span>
           </span>
-          <span className="row">
-            <span className="secondary nowrap">{preview.property}</span>
-            <ValueChange {...preview} />
-          </span>
+          <Name text={preview.objectName} />
+          <ValueChanges preview={preview} />
           {(preview.isPermanent || preview.affects !== undefined || preview.caveats.length > 0) && (
             <span className="secondary">{describeEffect(preview)}</span>
           )}

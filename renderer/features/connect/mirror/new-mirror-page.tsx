@@ -13,6 +13,7 @@ import { Button } from '../../../ui/button.tsx'
 import { CopyButton } from '../../../ui/copy-button.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
 import { Fold } from '../../../ui/fold.tsx'
+import { Name } from '../../../ui/name/name.tsx'
 import { Page } from '../../../ui/page.tsx'
 import { PlainTable } from '../../../ui/plain-table.tsx'
 import { Skeleton } from '../../../ui/skeleton.tsx'
@@ -180,8 +181,12 @@ function PlanDetails({ topics, configs }: MirrorPlan) {
           <Rows items={topics} noun="topic">
             {({ topic, remoteTopic, partitionCount }) => (
               <tr key={topic}>
-                <td className="mono">{topic}</td>
-                <td className="mono">{remoteTopic}</td>
+                <td data-wraps>
+                  <Name text={topic} wraps />
+                </td>
+                <td data-wraps>
+                  <Name text={remoteTopic} wraps />
+                </td>
                 <td data-numeric>{partitionCount}</td>
               </tr>
             )}

@@ -102,7 +102,7 @@ function ImpactRows({ impact, isDone }: { readonly impact: DraftImpact; readonly
             <StateDot tone="bad" label="Not readable" />
           </th>
           <td title={failure ?? undefined}>
-            <span className="truncate result-text">{failure}</span>
+            <span className="result-text">{failure}</span>
           </td>
           <td className="number-column">{formatInteger(failedCount)}</td>
         </tr>
@@ -110,10 +110,10 @@ function ImpactRows({ impact, isDone }: { readonly impact: DraftImpact; readonly
       {fields.map(({ path, effect, records, example }) => (
         <tr key={`${path} ${effect}`}>
           <th scope="row" title={path}>
-            <Name text={path} />
+            <Name text={path} wraps />
           </th>
           <td title={isMasking ? undefined : (example ?? undefined)}>
-            <span className="truncate result-text">
+            <span className="result-text">
               {EFFECT_LABELS[effect]}
               {example !== null && !isMasking && (
                 <>
