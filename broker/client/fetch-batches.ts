@@ -14,6 +14,7 @@ import type { ClientCore } from './client-core.ts'
 import type { FetchedPartition, Isolation, TopicPartition } from './client-types.ts'
 import { SHARED_CONNECTION } from './connection-pool.ts'
 import { errorFromCode, throwIfError } from './failures.ts'
+import { groupByTopic } from './send-items.ts'
 
 /** Maximum number of concurrent fetches per broker. Further fetches are queued. */
 const MAX_FETCHES_PER_BROKER = 16
@@ -29,6 +30,8 @@ export interface FetchQuery {
   readonly broker: number
   readonly partitions: readonly (TopicPartition & {
     readonly fetchOffset: number
+    /** The caller needs no record from this offset on. Kafka has no such field, so only a wrapper of the client can use it. */
+    readonly endOffset?: number
     readonly maxBytes: number
     readonly leaderEpoch?: number
     /** The expected topic id. Default: the id in the cached metadata. */
@@ -41,6 +44,11 @@ export interface FetchQuery {
   readonly isolation: Isolation
   /** If true, the fetch saves the round trips of a new connection, but delays the client's other requests to its broker. */
   readonly sharesConnection?: boolean | undefined
+  /**
+   * If true, the fetch follows the other such fetches of its broker on one connection, without waiting for their responses. That
+   * keeps a slow link full. A fetch that is cancelled or times out closes the connection, and the others fail with it.
+   */
+  readonly isPipelined?: boolean | undefined
 }
 
 interface FetchSlots {
@@ -63,18 +71,24 @@ export class FetchConnections {
   async fetch(query: FetchQuery, scope: CallScope): Promise<FetchedPartition[]> {
     if (query.sharesConnection)
       return sendFetch(this.#core, query, { scope, connectionName: SHARED_CONNECTION })
+    if (query.isPipelined) return this.#fetchOn(`fetches-of-${query.broker}`, query, scope)
     const slots = this.#getOrCreateSlots(query.broker)
     const slot = await this.#acquireSlot(slots, scope)
-    const connectionName = `fetch-of-${query.broker}-${slot}`
+    try {
+      return await this.#fetchOn(`fetch-of-${query.broker}-${slot}`, query, scope)
+    } finally {
+      slots.usedSlots.delete(slot)
+      slots.waitingFetches.shift()?.()
+    }
+  }
+
+  async #fetchOn(connectionName: string, query: FetchQuery, scope: CallScope): Promise<FetchedPartition[]> {
     try {
       return await sendFetch(this.#core, query, { scope, connectionName })
     } catch (error) {
       // Close the connection, because this fetch is still pending on the broker and would delay the next fetch.
       if (scope.signal.aborted || scope.remainingMs <= 0) this.#core.pool.closeByName(connectionName)
       throw error
-    } finally {
-      slots.usedSlots.delete(slot)
-      slots.waitingFetches.shift()?.()
     }
   }
 
@@ -115,8 +129,8 @@ async function sendFetch(
   query: FetchQuery,
   options: { readonly scope: CallScope; readonly connectionName: string },
 ): Promise<FetchedPartition[]> {
-  const topicNames = [...new Set(query.partitions.map(({ topic }) => topic))]
-  const idByName = new Map(topicNames.map((name) => [name, core.peekTopic(name)?.topicId ?? null]))
+  const topics = groupByTopic(query.partitions)
+  const idByName = new Map(topics.map(([name]) => [name, core.peekTopic(name)?.topicId ?? null]))
   for (const { topic, topicId } of query.partitions) {
     if (typeof topicId === 'string') idByName.set(topic, topicId)
   }
@@ -130,17 +144,15 @@ async function sendFetch(
       isolationLevel: query.isolation === 'readCommitted' ? READ_COMMITTED : 0,
       sessionId: 0,
       sessionEpoch: -1,
-      topics: topicNames.map((name) => ({
+      topics: topics.map(([name, partitions]) => ({
         topic: version <= LAST_VERSION_BY_NAME ? name : '',
         ...(version > LAST_VERSION_BY_NAME ? { topicId: idByName.get(name) ?? undefined } : {}),
-        partitions: query.partitions
-          .filter(({ topic }) => topic === name)
-          .map(({ partition, fetchOffset, maxBytes, leaderEpoch }) => ({
-            partition,
-            fetchOffset,
-            partitionMaxBytes: maxBytes,
-            currentLeaderEpoch: leaderEpoch ?? -1,
-          })),
+        partitions: partitions.map(({ partition, fetchOffset, maxBytes, leaderEpoch }) => ({
+          partition,
+          fetchOffset,
+          partitionMaxBytes: maxBytes,
+          currentLeaderEpoch: leaderEpoch ?? -1,
+        })),
       })),
     }),
     {

@@ -5,12 +5,8 @@ import type { ClientCore } from '../client-core.ts'
 import type { Isolation } from '../client-types.ts'
 import type { RecordVisitor } from '../records/fetched-batches.ts'
 import type { PartitionReader } from '../records/partition-reader.ts'
-import {
-  type ReadFailure,
-  RecordReader,
-  type RecordSource,
-  TopicReplacedError,
-} from '../records/record-reader.ts'
+import type { ReadFailure, RecordSource } from '../records/reader-options.ts'
+import { RecordReader, TopicReplacedError } from '../records/record-reader.ts'
 import { type AssignedPartition, AssignedPartitions } from './assigned-partitions.ts'
 import type { ConsumerBatch, ConsumerOptions, ConsumerRecord } from './consumer-types.ts'
 

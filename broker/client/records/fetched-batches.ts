@@ -113,6 +113,13 @@ export class FetchedBatches {
     return this.#batches.length === 0 && this.#bytes.length > 0
   }
 
+  /** Also returns the records before the requested offset that are in its batch, from `minOffset` on. Call it before `read`. */
+  startAtBatch(minOffset: number): void {
+    const batch = this.#batches.find(({ lastOffset }) => lastOffset >= this.#nextOffset)
+    if (batch === undefined || 'isLegacy' in batch) return
+    this.#nextOffset = Math.min(this.#nextOffset, Math.max(minOffset, batch.baseOffset))
+  }
+
   /**
    * Passes records below `endOffset` to `visit`. Returns true if reading stopped early: `visit` asked to stop, `filter`
    * rejected a batch (which is skipped), or `endOffset` was reached. Returns false when all batches have been read.

@@ -18,6 +18,11 @@ const MAX_BUFFERED_RESPONSES = 2
 export interface ReadPosition {
   readonly offset: number
   readonly endOffset?: number
+  /**
+   * For `seek`: the read starts at the first record of the batch that contains `offset`, but not before this offset. A broker
+   * sends the whole batch anyway.
+   */
+  readonly minOffset?: number | undefined
 }
 
 /** Reads one partition for a `RecordReader`. It holds the read position and at most two buffered responses. */
@@ -47,13 +52,22 @@ export class PartitionReader implements TopicPartition {
   highWatermark: number | null = null
   #offset: number
   #endOffset: number
+  #startOffset: number
+  /** Null once the first batch has arrived. */
+  #minOffset: number | null = null
   #bufferedResponses: FetchedBatches[] = []
 
   constructor(partition: TopicPartition, position: ReadPosition) {
     this.topic = partition.topic
     this.partition = partition.partition
     this.#offset = position.offset
+    this.#startOffset = position.offset
     this.#endOffset = position.endOffset ?? Number.POSITIVE_INFINITY
+  }
+
+  /** Where the read has started since the last `seek`. */
+  get startOffset(): number {
+    return this.#startOffset
   }
 
   /** Offset of the next record that `read` returns. */
@@ -87,6 +101,8 @@ export class PartitionReader implements TopicPartition {
   seek(position: ReadPosition): void {
     this.#offset = position.offset
     this.#endOffset = position.endOffset ?? Number.POSITIVE_INFINITY
+    this.#startOffset = position.offset
+    this.#minOffset = position.minOffset ?? null
     this.#bufferedResponses = []
     this.isBeyondStableOffset = false
     this.seekCount += 1
@@ -106,6 +122,12 @@ export class PartitionReader implements TopicPartition {
 
   /** Adds the batches that were fetched at `fetchOffset`. */
   addFetchedBatches(batches: FetchedBatches): void {
+    if (this.#minOffset !== null) {
+      batches.startAtBatch(this.#minOffset)
+      this.#offset = batches.nextOffset
+      this.#startOffset = batches.nextOffset
+      this.#minOffset = null
+    }
     this.#bufferedResponses.push(batches)
   }
 

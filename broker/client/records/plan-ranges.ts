@@ -1,7 +1,7 @@
 import type { Int64 } from '../../base/int64.ts'
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '../admin/offsets-admin.ts'
 import type { CallOptions, Isolation, TopicMetadata } from '../client-types.ts'
-import type { RecordSource } from './record-reader.ts'
+import type { RecordSource } from './reader-options.ts'
 
 /** The start position for all partitions. Timestamps are in ms since 1970. */
 export type RangeStart =

@@ -1,12 +1,8 @@
 import { ChangeNotifier } from '../../base/change-notifier.ts'
 import type { TopicPartition } from '../client-types.ts'
 import type { PartitionReader } from './partition-reader.ts'
-import {
-  type ReadFailure,
-  RecordReader,
-  type RecordReaderOptions,
-  type RecordSource,
-} from './record-reader.ts'
+import type { ReadFailure, RecordReaderOptions, RecordSource } from './reader-options.ts'
+import { RecordReader } from './record-reader.ts'
 
 /** The offsets from `from` (inclusive) to `to` (exclusive) of one partition. */
 export interface PartitionRange extends TopicPartition {

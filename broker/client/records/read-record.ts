@@ -2,7 +2,7 @@ import type { RecordView } from '../../wire/record.ts'
 import type { BatchHeader } from '../../wire/record-batch.ts'
 import type { CallOptions, TopicPartition } from '../client-types.ts'
 import { pollRanges } from './poll-ranges.ts'
-import type { RecordReaderOptions, RecordSource } from './record-reader.ts'
+import type { RecordReaderOptions, RecordSource } from './reader-options.ts'
 
 /** Default time limit to read a record. It is long enough for the election of a new leader. */
 const DEFAULT_TIMEOUT_MS = 10_000

@@ -11,13 +11,8 @@ import { encodeBatch } from '../../wire/record-batch-records.ts'
 import type { CallOptions, ClusterMetadata, FetchedPartition } from '../client-types.ts'
 import type { FetchQuery } from '../fetch-batches.ts'
 import type { PartitionReader } from './partition-reader.ts'
-import {
-  type ReadFailure,
-  RecordReader,
-  type RecordReaderOptions,
-  type RecordSource,
-  TopicReplacedError,
-} from './record-reader.ts'
+import type { ReadFailure, RecordReaderOptions, RecordSource } from './reader-options.ts'
+import { RecordReader, TopicReplacedError } from './record-reader.ts'
 
 /** A cluster with one topic `t`. Tests change its state while the reader is running. */
 class ScriptedCluster implements RecordSource {

@@ -1,31 +1,22 @@
 /**
  * Reads records of partitions from their leaders. The consumer, the message browser and the inspector use this class.
  *
- * There is at most one fetch per leader in flight. After an election, the reader continues at the new leader. If a
+ * There is at most one fetch per leader in flight, unless the source combines fetches. After an election, the reader continues at the new leader. If a
  * topic is deleted and re-created, the reader reports `TopicReplacedError` instead of reading the new topic. Failed
  * fetches are retried. The reader does not start fetches by itself: the caller must call `sendFetches` after each
  * `onChange` callback.
  */
-import type { CancelTimer, Clock } from '../../base/clock.ts'
+import type { CancelTimer } from '../../base/clock.ts'
 import { partitionKey } from '../../base/partition-key.ts'
-import type { Random } from '../../base/random.ts'
 import { MIB } from '../../base/units.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
-import type { Admin } from '../admin/admin.ts'
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '../admin/offsets-admin.ts'
-import type {
-  CallOptions,
-  ClusterMetadata,
-  FetchedPartition,
-  Isolation,
-  TopicMetadata,
-  TopicPartition,
-} from '../client-types.ts'
+import type { FetchedPartition, Isolation, TopicMetadata, TopicPartition } from '../client-types.ts'
 import { isKafkaError, MISSING_TOPIC_ERRORS, STALE_METADATA_ERRORS, UnreachableError } from '../failures.ts'
-import type { FetchQuery } from '../fetch-batches.ts'
 import { backoffMs } from '../retry.ts'
 import { FetchedBatches } from './fetched-batches.ts'
 import { PartitionReader, type ReadPosition } from './partition-reader.ts'
+import type { RecordReaderOptions, RecordSource } from './reader-options.ts'
 
 /** Maximum size of a response. If the first batch is larger, the broker still returns the whole batch. */
 const MAX_FETCH_BYTES = 16 * MIB
@@ -34,6 +25,9 @@ const MAX_DECOMPRESSED_AHEAD_BYTES = 128 * MIB
 /** Lower and upper bound for the `partitionMaxBytes` field of a Fetch request. */
 const MIN_PARTITION_BYTES = 64 * 1024
 const MAX_PARTITION_BYTES = MIB
+/** The same if the source combines fetches: for all partitions together, and for one, which must fill a slow link alone. */
+const MAX_COMBINED_BYTES = 48 * MIB
+const MAX_COMBINED_PARTITION_BYTES = 2 * MIB
 /**
  * If the first batch is truncated, the reader doubles the partition's fetch size, up to this limit. Only brokers before
  * Kafka 0.10.1 truncate the first batch.
@@ -57,84 +51,6 @@ const THROTTLED_PAUSE_MS = 50
  * MISSING_TOPIC_DIVISOR`.
  */
 const MISSING_TOPIC_DIVISOR = 4
-
-/** The functions of the Kafka client that a reader needs. */
-export interface RecordSource {
-  readonly admin: Pick<Admin, 'listOffsets'>
-  metadata(
-    options: CallOptions & { readonly topics?: readonly string[]; readonly fresh?: boolean },
-  ): Promise<ClusterMetadata>
-  fetchBatches(options: CallOptions & FetchQuery): Promise<readonly FetchedPartition[]>
-}
-
-/** A failed fetch of a partition. */
-export interface ReadFailure {
-  readonly error: KafkaError
-  /** How long the fetches of the partition have been failing. */
-  readonly failingForMs: number
-  /** True if a retry cannot help, or if all attempts have failed for `maxFailureMs`. */
-  readonly isPermanent: boolean
-  /** The broker that was asked. Absent if the partition has no leader. */
-  readonly leaderId?: number | undefined
-}
-
-/** The isolation level, time limits and callbacks of a `RecordReader`. */
-export interface RecordReaderOptions {
-  readonly runtime: { readonly clock: Clock; readonly random: Random }
-  readonly isolation: Isolation
-  /**
-   * If true, and the isolation level is `readUncommitted`, records of aborted transactions are flagged with
-   * `isAborted`. Brokers list aborted transactions only in `readCommitted` fetches, so the reader uses `readCommitted`
-   * up to the last stable offset.
-   */
-  readonly markAbortedRecords?: boolean
-  /** Maximum time that the leader waits for records. */
-  readonly maxWaitMs: number
-  /** The leader waits, for at most `maxWaitMs`, until it has this many bytes; default 1. */
-  readonly minBytes?: number | undefined
-  /** Maximum size of a response; default 16 MiB. */
-  readonly maxBytes?: number | undefined
-  /** Maximum size of one partition in a response. Default: its share of `maxBytes`, between 64 KiB and 1 MiB. */
-  readonly partitionMaxBytes?: number | undefined
-  /**
-   * For a short read: returns the bytes that a partition should fetch now, within the usual limit. A broker returns
-   * nothing if they are fewer than a batch, except for the first partition of a fetch. The fetches of such a reader share
-   * the client's ordinary connections.
-   */
-  readonly sizeFetch?: ((partition: PartitionReader, offset: number) => number) | undefined
-  /** True to decompress on other cores. Only a search needs that, which does little else with most batches. */
-  readonly decompressesAhead?: boolean
-  /** Timeout for one fetch, including `maxWaitMs`. */
-  readonly fetchTimeoutMs: number
-  /**
-   * A failure becomes permanent when the fetches of a partition have been failing for this long. Default: unlimited.
-   */
-  readonly maxFailureMs?: number
-  /**
-   * What to do if the fetch offset is out of range, for example because retention deleted the records. With `continue`,
-   * the reader seeks to the nearest valid offset. With `report`, it passes OFFSET_OUT_OF_RANGE to `onFailure`.
-   */
-  readonly outOfRange: 'continue' | 'report'
-  /** With `continue`: called with the number of offsets that the reader has skipped, because they were deleted. */
-  readonly onDeleted?: ((offsetCount: number) => void) | undefined
-  /**
-   * Called when records have arrived or a fetch is due. The callback must call `sendFetches`, and then read the
-   * buffered records.
-   */
-  readonly onChange: () => void
-  /**
-   * Called when a fetch has failed. The reader retries after a pause. The callback can seek to another offset, or pause
-   * or remove the partition.
-   */
-  readonly onFailure: (partition: PartitionReader, failure: ReadFailure) => void
-  /**
-   * How often to refresh the metadata in order to detect new partitions and re-created topics. By default, the reader
-   * requests metadata only after failures.
-   */
-  readonly refreshIntervalMs?: number
-  /** Called with the metadata of each topic after every successful metadata request. */
-  readonly onTopicMetadata?: (topic: TopicMetadata) => void
-}
 
 /**
  * The topic was deleted, and another topic with the same name exists. Call `seekInRecreatedTopic` to read the new
@@ -219,6 +135,7 @@ export class RecordReader {
       }
       const leader = this.#findLeaderId(partition)
       if (leader === null) this.#needsMetadataRefresh = true
+      else if (this.#source.combinesFetches === true) void this.#fetch(leader, [partition])
       else if (!this.#leadersWithFetchInFlight.has(leader)) {
         const leaderPartitions = partitionsByLeader.get(leader)
         if (leaderPartitions === undefined) partitionsByLeader.set(leader, [partition])
@@ -282,10 +199,12 @@ export class RecordReader {
         leaderId: leader,
       }),
     )
-    const bytesPerPartition = Math.floor(maxBytes / partitions.length)
+    const shareBytes =
+      this.#source.combinesFetches === true
+        ? Math.min(MAX_COMBINED_PARTITION_BYTES, MAX_COMBINED_BYTES / this.#partitions.size)
+        : Math.min(MAX_PARTITION_BYTES, maxBytes / partitions.length)
     const partitionMaxBytes =
-      this.#options.partitionMaxBytes ??
-      Math.min(MAX_PARTITION_BYTES, Math.max(MIN_PARTITION_BYTES, bytesPerPartition))
+      this.#options.partitionMaxBytes ?? Math.max(MIN_PARTITION_BYTES, Math.floor(shareBytes))
     this.#leadersWithFetchInFlight.add(leader)
     for (const partition of partitions) {
       partition.isFetching = true
@@ -304,6 +223,7 @@ export class RecordReader {
           topicId: partition.topicId,
           partition: partition.partition,
           fetchOffset: offset,
+          endOffset: partition.endOffset,
           maxBytes:
             this.#maxBytesByPartition.get(partition) ??
             Math.min(partitionMaxBytes, sizeFetch?.(partition, offset) ?? partitionMaxBytes),
