@@ -41,7 +41,8 @@ it('tells the age of a running group after idle groups have spent the budget of 
     ]
   }
   expect(await read('idle', [0, 1, 2, 3, 4, 5])).toHaveLength(6)
-  expect(await read('idle', [10])).toEqual([])
-  expect(await read('running', [11])).toMatchObject([{ timestampMs: nowMs - 4 * HOUR_MS, isBound: true }])
+  const bound = [{ timestampMs: nowMs - 4 * HOUR_MS, isBound: true }]
+  expect(await read('idle', [10])).toMatchObject(bound)
+  expect(await read('running', [11])).toMatchObject(bound)
   expect(await read('suspect', [11])).toMatchObject([{ timestampMs, offset: 11 }])
 })

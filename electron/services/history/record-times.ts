@@ -1,18 +1,17 @@
 /**
  * Reads when the next record of a group was written. A broker sends at least one batch, so a remote cluster has a budget
- * of bytes. A group that stands still costs one fetch. For one that moves, the time is interpolated until the next fetch.
+ * of bytes. A group that stands still costs one batch. For one that moves, the time is interpolated until the next fetch.
  */
-import { KafkaError, type TopicPartition } from '#broker'
+import { KafkaError } from '#broker'
 import { BoundedCache } from '#broker/base/bounded-cache'
 import { groupBy } from '#broker/base/group-by'
 import { partitionKey } from '#broker/base/partition-key'
 import { KIB, MIB, MINUTE_MS } from '#broker/base/units'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
-import { EARLIEST, readOffsets } from '../shared/offsets/read-offsets.ts'
-import { countRecords } from '../shared/records/count-records.ts'
 import { toOperations } from '../shared/rights/rights.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { boundAges } from './bound-ages.ts'
+import { type Position, readNextRecords, splitIntoRounds } from './read-next-records.ts'
 
 /** `maxAgeMs` applies to the reading of a group that has moved. */
 const LIMITS = {
@@ -21,19 +20,15 @@ const LIMITS = {
 } as const
 /** How many bursts may be spent when a position is fetched. A cluster has many idle groups, and they must not use up all. */
 const BURSTS = { suspect: 8, running: 2, idle: 1 } as const
-/** What a fetch costs beside its batch. */
-const FETCH_BYTES = KIB
-const MAX_FETCHES_PER_CALL = 256
-const MAX_PARALLEL_FETCHES = 8
+const MAX_POSITIONS_PER_CALL = 4_096
+const MAX_PARALLEL_ROUNDS = 8
 const MAX_REMEMBERED_POSITIONS = 50_000
 /** A fetch that has found no committed record is repeated after this time. */
 const RETRY_AFTER_MS = MINUTE_MS
 
-/** A group waits at `offset`, which is below `endOffset`. */
-export interface WaitingPosition extends TopicPartition {
+/** Where a group waits. */
+export interface WaitingPosition extends Position {
   readonly groupId: string
-  readonly offset: number
-  readonly endOffset: number
   /** The last stable offset, if it is known. */
   readonly stableOffset?: number | undefined
   /** True if the group was here in the snapshot before. The time of such a position is read, and not interpolated. */
@@ -66,16 +61,16 @@ interface Memory {
   spentAtMs: number
 }
 
-const NO_ANSWER = { time: null, batchBytes: 0 }
+const toOffsetKey = (row: Position) => `${partitionKey(row)} ${row.offset}`
 
 const memories = new WeakMap<ClusterView, Memory>()
 
 /** Returns the times that are known within the budget and before `signal` aborts. The first positions have priority. */
-export async function readRecordTimes<Position extends WaitingPosition>(
+export async function readRecordTimes<Row extends WaitingPosition>(
   client: ClusterView,
-  positions: readonly Position[],
+  positions: readonly Row[],
   { nowMs, signal }: { readonly nowMs: number; readonly signal: AbortSignal },
-): Promise<Map<Position, RecordTime>> {
+): Promise<Map<Row, RecordTime>> {
   if (positions.length === 0) return new Map()
   const limits = LIMITS[client.link === null ? 'local' : 'remote']
   const memory = memories.get(client) ?? {
@@ -89,12 +84,12 @@ export async function readRecordTimes<Position extends WaitingPosition>(
   const names = [...new Set(positions.map(({ topic }) => topic))]
   const { topics } = await client.metadata({ topics: names, signal })
   // A topic that was created again has other records at the same offsets.
-  const keyOf = (row: Position) => `${topics.get(row.topic)?.topicId} ${partitionKey(row)} ${row.groupId}`
-  const findReading = (row: Position) => {
+  const keyOf = (row: Row) => `${topics.get(row.topic)?.topicId} ${partitionKey(row)} ${row.groupId}`
+  const findReading = (row: Row) => {
     const reading = memory.readings.get(keyOf(row))
     return reading !== undefined && reading.offset <= row.offset ? reading : undefined
   }
-  const isOutdated = (row: Position) => {
+  const isOutdated = (row: Row) => {
     const reading = findReading(row)
     if (reading === undefined) return false
     const { time, endOffset, readAtMs } = reading
@@ -110,49 +105,42 @@ export async function readRecordTimes<Position extends WaitingPosition>(
     return hasNewRecords || isReleased || ((time === null || isHeld) && nowMs - readAtMs >= RETRY_AFTER_MS)
   }
   // Brokers log a refused fetch.
-  const mayRead = ({ topic }: Position) => {
+  const mayRead = ({ topic }: Row) => {
     const operations = topics.get(topic)?.authorizedOperations
     return operations === undefined || toOperations(operations).includes('READ')
   }
   const due = [...positions.filter((row) => !findReading(row)), ...positions.filter(isOutdated)]
   const bounded = positions.filter((row) => findReading(row)?.time?.isBound && !isOutdated(row))
   const wanted = [...due, ...bounded].filter(mayRead).sort((a, b) => BURSTS[b.urgency] - BURSTS[a.urgency])
-  const hasBudget = ({ urgency }: Position) => memory.spentBytes < BURSTS[urgency] * limits.burstBytes
-  const unaffordable = new Set<Position>()
+  const hasBudget = ({ urgency }: Row) => memory.spentBytes < BURSTS[urgency] * limits.burstBytes
+  const unaffordable = new Set<Row>()
   // Several groups often stand at the same offset.
-  const byOffset = groupBy(wanted, (row) => `${partitionKey(row)} ${row.offset}`)
-  await inParallel(
-    [...byOffset.values()].slice(0, MAX_FETCHES_PER_CALL),
-    MAX_PARALLEL_FETCHES,
-    async (rows) => {
-      const [first] = rows
-      if (first === undefined || signal.aborted) return
-      if (!hasBudget(first)) {
-        for (const row of rows) if (row.urgency !== 'idle') unaffordable.add(row)
-        return
+  const byOffset = groupBy(wanted, toOffsetKey)
+  const firstRows = [...byOffset.values()].flatMap(([first]) => first ?? []).slice(0, MAX_POSITIONS_PER_CALL)
+  const rounds = [...groupBy(firstRows, ({ urgency }) => urgency).values()].flatMap(splitIntoRounds)
+  await inParallel(rounds, MAX_PARALLEL_ROUNDS, async (round) => {
+    const shouldStop = () => signal.aborted || !round.every(hasBudget)
+    const onFetched = (sizeBytes: number) => void (memory.spentBytes += sizeBytes)
+    const options = { maxBytes: limits.bytesPerMinute, onFetched, shouldStop, signal }
+    const times = shouldStop() ? null : await readNextRecords(client, round, options)
+    for (const first of round) {
+      const time = times?.get(first) ?? null
+      for (const row of byOffset.get(toOffsetKey(first)) ?? []) {
+        if (time === null && shouldStop()) unaffordable.add(row)
+        else
+          memory.readings.set(keyOf(row), {
+            offset: row.offset,
+            endOffset: row.endOffset,
+            readAtMs: nowMs,
+            time,
+          })
       }
-      const { time, batchBytes } = await readNextRecord(client, first, {
-        maxBytes: limits.bytesPerMinute,
-        signal,
-      }).catch((error: unknown) => {
-        if (error instanceof KafkaError || signal.aborted) return NO_ANSWER
-        throw error
-      })
-      memory.spentBytes += FETCH_BYTES + batchBytes
-      if (time === null && signal.aborted) return
-      for (const row of rows)
-        memory.readings.set(keyOf(row), {
-          offset: row.offset,
-          endOffset: row.endOffset,
-          readAtMs: nowMs,
-          time,
-        })
-    },
-  )
+    }
+  })
   // A single offset can be the marker of a transaction, which no consumer commits.
   const hidden = due
     .filter((row) => (!mayRead(row) || unaffordable.has(row)) && row.endOffset - row.offset > 1)
-    .slice(0, MAX_FETCHES_PER_CALL)
+    .slice(0, MAX_POSITIONS_PER_CALL)
   const agesMs = await boundAges(client, hidden, { nowMs, signal }).catch((error: unknown) => {
     // The fetched times still count.
     if (error instanceof KafkaError || signal.aborted) return []
@@ -175,27 +163,4 @@ export async function readRecordTimes<Position extends WaitingPosition>(
       return [[row, { timestampMs, isHeld: false, ...(time.isBound && { isBound: true }) }]]
     }),
   )
-}
-
-async function readNextRecord(
-  client: ClusterView,
-  { topic, partition, offset, endOffset }: WaitingPosition,
-  { maxBytes, signal }: { readonly maxBytes: number; readonly signal: AbortSignal },
-): Promise<{ readonly time: RecordTime | null; readonly batchBytes: number }> {
-  const readFrom = async (from: number) => {
-    const range = { topic, partition, from: Math.min(from, endOffset), to: endOffset }
-    const [count] = await countRecords(client, [range], { maxBytes, stopsAtRecord: true, signal })
-    if (count === undefined || (count.nextRecord === undefined && count.endOffset < endOffset)) return null
-    const { timestampMs = -1, batchBytes = 0 } = count.nextRecord ?? {}
-    const isHeld = count.nextRecord !== undefined && count.isAtRecord !== true
-    return {
-      time: { offset: count.endOffset, timestampMs: timestampMs < 0 ? null : timestampMs, isHeld },
-      batchBytes,
-    }
-  }
-  const answer = await readFrom(offset)
-  if (answer !== null) return answer
-  // Retention can have deleted the record since the start of the log was read.
-  const [start] = await readOffsets(client, [{ topic, partition, timestampMs: EARLIEST }], signal)
-  return (start !== undefined && start.offset > offset ? await readFrom(start.offset) : null) ?? NO_ANSWER
 }

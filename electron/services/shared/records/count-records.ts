@@ -1,5 +1,5 @@
 /** Counts the records in ranges of offsets by reading them. Markers, aborted records and compaction leave gaps in offsets. */
-import { KafkaError, type PartitionRange, pollRanges, systemRuntime } from '#broker'
+import { KafkaError, type PartitionRange, type PartitionReader, pollRanges, systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
 import { partitionKey } from '#broker/base/partition-key'
 import { MIB } from '#broker/base/units'
@@ -8,7 +8,10 @@ import { MIB } from '#broker/base/units'
 const TIMEOUT_MS = 3_000
 /** Keeps the time for one response short, because the caller's thread decodes it. */
 const MAX_RESPONSE_BYTES = MIB
-/** Enough for the markers of a few transactions, which have 78 bytes each. */
+/**
+ * Enough for the markers of a few transactions, which have 78 bytes each. A broker returns a larger batch only to the first
+ * partition of a fetch, so each further fetch of a partition asks for twice as much.
+ */
 const SEEK_FETCH_BYTES = 1_024
 
 /** What a range contains from its start up to `endOffset`. */
@@ -20,7 +23,7 @@ export interface RangeCount {
   /** Set if `stopsAtRecord` has stopped the count. */
   readonly isAtRecord?: boolean
   /** The record before which the count has stopped. It is in an open transaction unless `isAtRecord`. */
-  readonly nextRecord?: { readonly timestampMs: number; readonly batchBytes: number }
+  readonly nextRecord?: { readonly timestampMs: number }
 }
 
 interface CountOptions {
@@ -28,6 +31,8 @@ interface CountOptions {
   readonly maxBytes: number
   /** If true, each range stops before its first committed record. */
   readonly stopsAtRecord?: boolean
+  /** Asked after each response, and when `signal` aborts. If it returns true, the count returns what it has. */
+  readonly shouldStop?: () => boolean
   readonly signal: AbortSignal
 }
 
@@ -38,7 +43,7 @@ interface CountOptions {
 export async function countRecords(
   client: Parameters<typeof pollRanges>[0],
   ranges: readonly PartitionRange[],
-  { maxBytes, stopsAtRecord = false, signal }: CountOptions,
+  { maxBytes, stopsAtRecord = false, shouldStop = () => false, signal }: CountOptions,
 ): Promise<RangeCount[]> {
   const counts = new Map<string, { -readonly [Field in keyof RangeCount]: RangeCount[Field] }>(
     ranges.map((range) => [
@@ -47,6 +52,12 @@ export async function countRecords(
     ]),
   )
   assert(counts.size === ranges.length, 'a partition has one range')
+  const fetchCounts = new Map<PartitionReader, number>()
+  const sizeFetch = (partition: PartitionReader) => {
+    const fetchCount = fetchCounts.get(partition) ?? 0
+    fetchCounts.set(partition, fetchCount + 1)
+    return SEEK_FETCH_BYTES * 2 ** fetchCount
+  }
   const polls = pollRanges(client, ranges, {
     runtime: systemRuntime,
     signal,
@@ -56,36 +67,41 @@ export async function countRecords(
     maxWaitMs: 0,
     maxBytes: Math.min(maxBytes, MAX_RESPONSE_BYTES),
     maxFailureMs: TIMEOUT_MS,
-    ...(stopsAtRecord && { sizeFetch: () => SEEK_FETCH_BYTES }),
+    ...(stopsAtRecord && { sizeFetch }),
     onFailure: () => 'skip',
   })
   let sizeBytes = 0
-  for await (const readers of polls) {
-    for (const reader of readers) {
-      const count = counts.get(partitionKey(reader))
-      assert(count !== undefined, 'only the requested partitions are read')
-      let stopOffset: number | null = null
-      let lastBatch: unknown = null
-      try {
-        reader.read((record, batch, isAborted) => {
-          if (batch !== lastBatch) sizeBytes += batch.sizeBytes
-          lastBatch = batch
-          const isUndecided = batch.isTransactional && !isAborted && reader.isBeyondStableOffset
-          count.isAtRecord = stopsAtRecord && !isAborted && !isUndecided
-          if (isUndecided || count.isAtRecord) {
-            stopOffset = record.offset
-            count.nextRecord = { timestampMs: Number(record.timestampMs), batchBytes: batch.sizeBytes }
-          } else count[isAborted ? 'abortedCount' : 'committedCount'] += 1
-          return stopOffset === null
-        })
-      } catch (error) {
-        if (!(error instanceof KafkaError)) throw error
-        stopOffset = reader.offset
-      }
-      count.endOffset = stopOffset ?? reader.offset
-      if (stopOffset !== null) reader.seek({ offset: stopOffset, endOffset: stopOffset })
+  const countBuffered = (reader: PartitionReader) => {
+    const count = counts.get(partitionKey(reader))
+    assert(count !== undefined, 'only the requested partitions are read')
+    let stopOffset: number | null = null
+    let lastBatch: unknown = null
+    try {
+      reader.read((record, batch, isAborted) => {
+        if (batch !== lastBatch) sizeBytes += batch.sizeBytes
+        lastBatch = batch
+        const isUndecided = batch.isTransactional && !isAborted && reader.isBeyondStableOffset
+        count.isAtRecord = stopsAtRecord && !isAborted && !isUndecided
+        if (isUndecided || count.isAtRecord) {
+          stopOffset = record.offset
+          count.nextRecord = { timestampMs: Number(record.timestampMs) }
+        } else count[isAborted ? 'abortedCount' : 'committedCount'] += 1
+        return stopOffset === null
+      })
+    } catch (error) {
+      if (!(error instanceof KafkaError)) throw error
+      stopOffset = reader.offset
     }
-    if (sizeBytes > maxBytes) break
+    count.endOffset = stopOffset ?? reader.offset
+    if (stopOffset !== null) reader.seek({ offset: stopOffset, endOffset: stopOffset })
+  }
+  try {
+    for await (const readers of polls) {
+      for (const reader of readers) countBuffered(reader)
+      if (sizeBytes > maxBytes || shouldStop()) break
+    }
+  } catch (error) {
+    if (!(signal.aborted && shouldStop())) throw error
   }
   return [...counts.values()]
 }
