@@ -7,6 +7,9 @@ import { DEFAULT_REMOTE_TIER, RemoteTier } from './remote-tier.ts'
 /** Maximum number of entries in each list of `MaskingRules`. */
 const MAX_MASKING_RULES = 100
 
+/** The highest value of `keptRecordsMib`. */
+export const MAX_KEPT_RECORDS_MIB = 4_096
+
 const RuleList = z.array(z.string().min(1).max(500)).max(MAX_MASKING_RULES)
 
 /** Rules that select the sensitive parts of records. These parts are hidden while masking is on. */
@@ -59,6 +62,8 @@ export const Settings = z.object({
   masksForAssistants: z.boolean(),
   /** Maximum number of records that a scan shows. */
   scanLimit: z.number().int().min(10).max(100_000),
+  /** The memory for the fetched batches of remote clusters, which later reads use again. 0 keeps none. */
+  keptRecordsMib: z.number().int().min(0).max(MAX_KEPT_RECORDS_MIB),
   /** False until the user leaves the welcome page. */
   hasSeenWelcome: z.boolean(),
 })
@@ -95,6 +100,7 @@ export const DEFAULT_SETTINGS: Settings = {
   assistantAccess: {},
   masksForAssistants: true,
   scanLimit: 500,
+  keptRecordsMib: 256,
   hasSeenWelcome: false,
 }
 

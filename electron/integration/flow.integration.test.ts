@@ -1,6 +1,6 @@
 /** The map and the trace on a real cluster. */
 import path from 'node:path'
-import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { createClientRuntime, KafkaClient, systemRuntime } from '#broker'
 import { OPERATION, PATTERN, PERMISSION, RESOURCE } from '#broker/security/acl'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
@@ -11,6 +11,7 @@ import type { TraceEvent } from '#contract/flow'
 import { AUTOMATIC_FORMATS } from '#contract/messages'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { trace as runTrace } from '../services/flow/trace.ts'
+import { readTopics } from '../services/messages/read-topics.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import type { App } from '../wiring/create-app.ts'
 
@@ -187,8 +188,16 @@ it('reads in rounds, newest first, sends matches at once, and lists what its bud
         readGroups: async () => ({ groups: [] }) as never,
         readFormats: async () => AUTOMATIC_FORMATS,
         // Each round ends after its first windows.
-        read: (input, options) =>
-          app.services.messages.read({ ...input, budget: { sizeBytes: 1, durationMs: 0 } }, options),
+        read: (inputs, signal) =>
+          readTopics(inputs, {
+            clock: systemRuntime.clock,
+            signal,
+            read: (input, readSignal) =>
+              app.services.messages.read(
+                { ...input, budget: { sizeBytes: 1, durationMs: 0 } },
+                { signal: readSignal },
+              ),
+          }),
       },
     )
     for await (const event of run) events.push(event)
@@ -214,22 +223,27 @@ it('reads in rounds, newest first, sends matches at once, and lists what its bud
   ])
 })
 
-it('searches no further topic after a trace is stopped', async () => {
-  const topics = Array.from({ length: 20 }, (_, index) => `many-${index}`)
+it('reads many small topics together, and stops at its limit of matches', async () => {
+  const topics = Array.from({ length: 120 }, (_, index) => `many-${index}`)
   await client.admin.createTopics(topics.map((name) => ({ name, partitionCount: 1, replicationFactor: 1 })))
   const producer = client.producer({})
-  await Promise.all(topics.map((topic) => producer.send(record(topic, '7', '{}'))))
+  await Promise.all(
+    topics.flatMap((topic) =>
+      Array.from({ length: 10 }, (_, index) => producer.send(record(topic, '7', `{"id":"n${index}"}`))),
+    ),
+  )
   await producer.close()
-  const read = vi.spyOn(app.services.messages, 'read')
   const controller = new AbortController()
   const input = { connectionId, value: '7', topics, fromMs: null, allowsLarge: false }
   for await (const event of app.services.flow.trace(input, { signal: controller.signal }))
     if (event.type === 'topic') controller.abort()
-  expect(read.mock.calls.every(([, { signal }]) => signal.aborted)).toBe(true)
-  // The second trace gives the first one the time to go on.
-  expect(await trace('7', topics)).toHaveLength(topics.length)
-  expect(read.mock.calls.length).toBeLessThan(2 * topics.length)
-  read.mockRestore()
+  expect(await trace('n3', topics)).toMatchObject(
+    topics.map(() => ({ records: [{ offset: 3 }], caveats: [] })),
+  )
+  const limited = await trace('7', topics)
+  expect(limited).toHaveLength(topics.length)
+  const unread = limited.filter(({ records }) => records.length === 0)
+  expect(unread).toMatchObject(Array.from({ length: 20 }, () => ({ caveats: [{ code: 'limited' }] })))
 })
 
 it('names the topics that the user may not read or describe, and traces the others', async () => {

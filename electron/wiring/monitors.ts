@@ -18,6 +18,7 @@ import { HistoryStore } from '../services/history/history-store.ts'
 import { createTrafficReader } from '../services/history/read-traffic.ts'
 import { HistorySampler } from '../services/history/sampler.ts'
 import type { LocalClusters } from '../services/local-cluster/local-clusters.ts'
+import type { Reader } from '../services/messages/open-reader.ts'
 import { Collector } from '../services/metrics/collector.ts'
 import { MetricStore } from '../services/metrics/metric-store.ts'
 import { Demand } from '../services/shared/cluster/demand.ts'
@@ -117,7 +118,13 @@ export function createMonitors(
 /** Creates the services that join what the others report. */
 export function createOverviews(
   { isCommand }: MonitorContext,
-  { connections, clusters, workspace, balancer }: MonitoredParts & { readonly balancer: BalancerService },
+  {
+    connections,
+    clusters,
+    workspace,
+    reader,
+    balancer,
+  }: MonitoredParts & { readonly reader: Reader; readonly balancer: BalancerService },
   parts: { collector: Collector; historySources: HistoryDependencies; sources: ReadingServices['sources'] },
 ): Pick<AppServices, 'flow' | 'health'> {
   const { historySources } = parts
@@ -130,6 +137,8 @@ export function createOverviews(
       history: () => services().history,
       client: (id) => connections.client(id),
     }),
+    readTopics: (connectionId, inputs, signal) =>
+      reader.records.readTopics({ ...connections.address(connectionId), inputs }, { signal }),
     readFormats: (connectionId, topic) => readTopicFormats(workspace, { connectionId, topic }),
   }
   const health = createHealthService({

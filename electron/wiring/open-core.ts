@@ -11,6 +11,7 @@ import {
 import type { Clock } from '#broker/base/clock'
 import type { DisposableStack } from '#broker/base/disposable'
 import type { Logger } from '#broker/base/logger'
+import { MIB } from '#broker/base/units'
 import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import type { startDemo } from '../../resources/demo/demo.ts'
 import type { removeDemo } from '../../resources/demo/remove-demo.ts'
@@ -29,6 +30,7 @@ import { type HostPlace, LocalClusters } from '../services/local-cluster/local-c
 import { toRemoteTierConfigs } from '../services/local-cluster/remote-tier-configs.ts'
 import type { Reader } from '../services/messages/open-reader.ts'
 import { ReaderThread } from '../services/messages/reader-thread.ts'
+import { KeptBatches } from '../services/shared/fetching/kept-batches.ts'
 import type { SqlOptions } from '../services/sql/sql-service.ts'
 import { Database } from '../store/database.ts'
 import { LocalClusterStore } from '../store/local-cluster-store.ts'
@@ -76,6 +78,7 @@ type Stores = Awaited<ReturnType<typeof openStores>>
 export interface Core extends Stores {
   readonly clusters: LocalClusters
   readonly connections: Connections
+  readonly keptBatches: KeptBatches | undefined
   readonly jobs: JobManager
   readonly reader: Reader
 }
@@ -91,7 +94,8 @@ export async function openCore(context: AppContext, demo: DemoCode): Promise<Cor
   const { logger, resources } = context
   const stores = await openStores(context)
   const clusters = createLocalClusters(context, { ...stores, demo, core: () => core })
-  const connections = createConnections(context, stores, clusters)
+  const keptBatches = context.isCommand === true ? undefined : openKeptBatches(context, stores.settings)
+  const connections = createConnections(context, { ...stores, keptBatches }, clusters)
   const jobs = new JobManager({
     clock: context.clock,
     recordActivity: (entry) => stores.activity.record(entry),
@@ -99,7 +103,7 @@ export async function openCore(context: AppContext, demo: DemoCode): Promise<Cor
   resources.defer(() => jobs.dispose())
   const reader = context.reader ?? new ReaderThread(logger.child('reader'))
   resources.defer(() => reader.dispose())
-  const core: Core = { ...stores, clusters, connections, jobs, reader }
+  const core: Core = { ...stores, clusters, connections, keptBatches, jobs, reader }
   return core
 }
 
@@ -209,13 +213,21 @@ function createClusterHost(
   return clusterHost
 }
 
+function openKeptBatches({ clock, resources }: AppContext, settings: SettingsStore): KeptBatches {
+  const keptBatches = new KeptBatches(clock, settings.value.keptRecordsMib * MIB)
+  settings.onChange(() => keptBatches.store.resize(settings.value.keptRecordsMib * MIB))
+  resources.defer(() => keptBatches.close())
+  return keptBatches
+}
+
 function createConnections(
   { logger, resources }: AppContext,
-  stores: Stores,
+  stores: Stores & Pick<Core, 'keptBatches'>,
   clusters: LocalClusters,
 ): Connections {
-  const { settings, profiles, secrets, activity } = stores
+  const { settings, profiles, secrets, activity, keptBatches } = stores
   const connections = new Connections({
+    keptBatches,
     profiles,
     secrets,
     runtime: systemRuntime,

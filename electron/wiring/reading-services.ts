@@ -23,7 +23,7 @@ export type ReadingServices = ReturnType<typeof createReadingServices>
 
 export function createReadingServices(context: AppContext, core: Core, services: () => AppServices) {
   const { platform, clock, resources } = context
-  const { settings, workspace, database, activity, clusters, connections, jobs, reader } = core
+  const { settings, workspace, database, activity, clusters, connections, keptBatches, jobs, reader } = core
   const loginPrompts = new LoginPrompts()
   resources.defer(() => loginPrompts.close())
   const lifetime = new AbortController()
@@ -46,6 +46,7 @@ export function createReadingServices(context: AppContext, core: Core, services:
     groups: owners.withGroupOwners(createGroupsService(connections, clock)),
     messages: createMessagesService(connections, {
       records: reader.records,
+      keptBatches,
       clock,
       random: systemRuntime.random,
     }),

@@ -333,6 +333,7 @@ export class Connections implements ClusterAccess {
       bootstrapServers: hasOnlyRegistry ? [] : splitBootstrapServers(profile),
       access: this.#openClients.get(connectionId)?.access ?? null,
       linkId: isLocalId(connectionId) ? undefined : this.trafficOf(connectionId).linkId,
+      store: isLocalId(connectionId) ? undefined : this.#options.keptBatches?.addressOf(connectionId),
       schemaRegistry: this.#getRegistryEndpoint(profile),
       restoreId: this.#findLocal(withoutVariant(connectionId))?.host.restoreId,
       securityFolder: getClientConfigFolder(profile),
@@ -504,6 +505,7 @@ export class Connections implements ClusterAccess {
   }
 
   #closeClient(id: ConnectionId): void {
+    this.#options.keptBatches?.forgetConnection(id)
     const openClient = this.#openClients.get(id)
     if (openClient === undefined) return
     this.#openClients.delete(id)

@@ -12,6 +12,7 @@ import type { SecretStore } from '../../store/secret-store.ts'
 import type { RecordActivity, RecordAhead } from '../shared/cluster/cluster-access.ts'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import type { LocalConnection } from '../shared/cluster/local-connection.ts'
+import type { KeptBatches } from '../shared/fetching/kept-batches.ts'
 import type { BrokerAddress } from './diagnose-brokers.ts'
 import { deriveKafkaVersion } from './kafka-version.ts'
 
@@ -34,6 +35,8 @@ export interface ConnectionsOptions {
   readonly recordActivity: RecordActivity
   /** Without it, an entry is written only after its change. */
   readonly recordAhead?: RecordAhead
+  /** A command has none, because it ends after one read. */
+  readonly keptBatches?: KeptBatches | undefined
 }
 
 export interface OpenClient {

@@ -71,7 +71,9 @@ export async function openSource(
     }
   }
   const schemas = openRegistrySchemas(sourceAddress, source.topic)
-  const reader = new TopicReader({ ...options, source, client: options.clients.of(sourceAddress) })
+  // What is written to a cluster is always read from one.
+  const store = target.type === 'file' ? sourceAddress?.store : undefined
+  const reader = new TopicReader({ ...options, source, store, client: options.clients.of(sourceAddress) })
   return { reader, payloads: new PayloadReader(schemas, source, ignoreRules) }
 }
 

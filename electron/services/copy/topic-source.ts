@@ -15,6 +15,8 @@ import { type Caveat } from '#contract/caveat'
 import type { CopyProgress, SelectedRecord, TopicSource } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
+import { LongReadSource } from '../shared/fetching/long-read-source.ts'
+import type { StoreAddress } from '../shared/fetching/store-channel.ts'
 import { describeDeleted } from '../shared/records/omissions.ts'
 import { countOffsets, planScan, type ScanPlan } from '../shared/records/scan-ranges.ts'
 import { compileTimeRange } from '../shared/records/time-range.ts'
@@ -32,6 +34,7 @@ const MERGE_WAIT_MS = 2
 
 interface TopicReaderOptions {
   readonly client: KafkaClient
+  readonly store?: StoreAddress | undefined
   readonly source: TopicSource
   readonly topicId: string | null
   readonly partitions: CopyProgress['partitions']
@@ -112,10 +115,10 @@ export class TopicReader implements Source {
   }
 
   #poll(ranges: readonly OffsetRange[], maxOpenPartitions: number) {
-    const { client, source, topicId, signal } = this.#options
+    const { client, store, source, topicId, signal } = this.#options
     const { topic, isolation } = source
     return pollRanges(
-      client,
+      store === undefined ? client : new LongReadSource(client, { clock: systemRuntime.clock, store }),
       ranges.map((range) => ({ ...range, topic, topicId })),
       {
         runtime: systemRuntime,

@@ -19,7 +19,7 @@ import { buildMap, type FlowFacts } from './build-map.ts'
 import { markFindings } from './mark-findings.ts'
 import { type FlowConnector, type FlowProducer, readConnectors, readProducers } from './read-sources.ts'
 import { readStreamsGroups } from './read-streams-groups.ts'
-import { trace } from './trace.ts'
+import { type TraceContext, trace } from './trace.ts'
 
 const STATE_MAX_AGE_MS = 4_000
 /** Finding the producers takes a request about every partition. */
@@ -32,7 +32,7 @@ export interface FlowDependencies {
   readonly signal: AbortSignal
   readonly services: () => Pick<
     AppServices,
-    'connect' | 'mirror' | 'ksql' | 'messages' | 'topics' | 'health' | 'transactions'
+    'connect' | 'mirror' | 'ksql' | 'topics' | 'health' | 'transactions'
   >
   readonly findLab: (connectionId: ConnectionId) => ApplicationLab | null
   readonly readTraffic: (
@@ -40,6 +40,10 @@ export interface FlowDependencies {
     signal: AbortSignal,
     options?: { readonly isFresh: boolean },
   ) => Promise<Traffic>
+  readonly readTopics: (
+    connectionId: ConnectionId,
+    ...args: Parameters<TraceContext['read']>
+  ) => ReturnType<TraceContext['read']>
   readonly readFormats: (connectionId: ConnectionId, topic: string) => Promise<PayloadFormats>
   /** The Connect clusters that can be asked without starting one. Undefined stands for the built-in runtime. */
   readonly listConnectUrls: (connectionId: ConnectionId) => readonly (string | undefined)[]
@@ -124,7 +128,7 @@ export function createFlowService(dependencies: FlowDependencies): AppServices['
       try {
         yield* trace(input, {
           client: access.client(connectionId),
-          read: services().messages.read,
+          read: (inputs, readSignal) => dependencies.readTopics(connectionId, inputs, readSignal),
           // The last sample lacks a group that is only seconds old.
           readGroups: (readSignal) => readTraffic(connectionId, readSignal, { isFresh: true }),
           readFormats: (topic) => dependencies.readFormats(connectionId, topic),

@@ -40,9 +40,12 @@ export async function planTrace(
       partitions.map((each) => ({ ...each, timestampMs })),
       signal,
     )
-  const logStarts = await readAt(EARLIEST)
-  const starts = fromMs === null ? logStarts : await readAt(fromMs)
-  const ends = await readAt(LATEST)
+  const [logStarts, ends, timeStarts] = await Promise.all([
+    readAt(EARLIEST),
+    readAt(LATEST),
+    fromMs === null ? null : readAt(fromMs),
+  ])
+  const starts = timeStarts ?? logStarts
   for (const [index, { topic, partition }] of partitions.entries()) {
     const [entry, start, end] = [plan.get(topic), starts[index], ends[index]]
     if (entry === undefined || start === undefined || end === undefined) continue

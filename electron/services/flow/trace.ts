@@ -2,49 +2,47 @@
  * Searches topics for one value with the message search, which decodes and masks records in the reader thread. A topic
  * that fails or reaches a limit is reported with the reason, and the trace continues with the others.
  *
- * The trace has the budget of one search, and spends it in rounds. In each round, every topic that has unread records gets an
- * equal share of what is left, and continues from its newest unread record. So one huge topic cannot keep the others from being
- * read, and the share that a small topic does not need goes to the large ones.
+ * The trace has the budget of one search, and spends it in rounds. In each round, every topic that has unread records gets a
+ * share of what is left (`plan-round.ts`), and continues from its newest unread record. So one huge topic cannot keep the others
+ * from being read, and the share that a small topic does not need goes to the large ones.
  */
 
 import { systemRuntime } from '#broker'
+import { assert } from '#broker/base/assert'
 import { countOf } from '#broker/base/count-of'
 import { groupBy } from '#broker/base/group-by'
 import { clampInt64 } from '#broker/base/int64'
 import { describeError } from '#broker/base/logger'
-import { MIB } from '#broker/base/units'
 import type { AppServices } from '#contract'
 import { type Caveat, incomplete, mergeCaveats } from '#contract/caveat'
 import type { TracedRecord, TracedTopic, TraceEvent } from '#contract/flow'
-import { type PayloadFormats, type ReadEvent, SEARCH_BUDGET, type SearchBudget } from '#contract/messages'
+import {
+  type PayloadFormats,
+  type ReadEvent,
+  type ScanInput,
+  SEARCH_BUDGET,
+  type SearchBudget,
+} from '#contract/messages'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { Outage, outlastOutage } from '../shared/cluster/outage.ts'
 import type { Traffic } from '../shared/cluster/traffic.ts'
 import { COORDINATOR_TIMEOUT_MS, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
+import type { TopicEvent } from '../shared/records/topic-events.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
 import { watchValue } from '../shared/runtime/watch.ts'
+import { planRound } from './plan-round.ts'
 import { type PlannedTopic, planTrace } from './plan-trace.ts'
 import { TracedValue } from './traced-value.ts'
 
-const TRACE_LIMITS = {
-  /** The share of a topic in one round. A smaller one is not worth a request, and a larger one delays the other topics. */
-  minRoundBytes: MIB,
-  maxRoundBytes: 256 * MIB,
-  minRoundMs: 200,
-  maxRoundMs: 15_000,
-  matchesPerTopic: 100,
-  matches: 1_000,
-  readersPerTopic: 100,
-  parallelTopics: 4,
-}
+const TRACE_LIMITS = { matchesPerTopic: 100, matches: 1_000, readersPerTopic: 100 }
 
 type TraceInput = Parameters<AppServices['flow']['trace']>[0]
 
 export interface TraceContext {
   readonly client: ClusterView
-  readonly read: AppServices['messages']['read']
+  readonly read: (inputs: readonly ScanInput[], signal: AbortSignal) => AsyncIterable<readonly TopicEvent[]>
   readonly readGroups: (signal: AbortSignal) => Promise<Traffic>
   readonly readFormats: (topic: string) => Promise<PayloadFormats>
   readonly signal: AbortSignal
@@ -58,6 +56,13 @@ interface TopicSearch extends Omit<PlannedTopic, 'ranges'> {
   readonly records: TracedRecord[]
   readonly caveats: Caveat[]
   wasSearched: boolean
+}
+
+/** The part of a search in one round. */
+interface Share {
+  readonly search: TopicSearch
+  progress?: Extract<ReadEvent, { type: 'progress' }>
+  hasMatches?: boolean
 }
 
 export async function* trace(input: TraceInput, context: TraceContext): AsyncGenerator<TraceEvent> {
@@ -103,6 +108,7 @@ class TraceRun {
   /** Null stands for new progress. */
   readonly #emit: (event: TraceEvent | null) => void
   readonly #endedTopics: string[] = []
+  readonly #endings: Promise<void>[] = []
   readonly #value: TracedValue
   #groups: Promise<Traffic> | null = null
   #readCount = 0
@@ -123,7 +129,6 @@ class TraceRun {
   /** Never rejects. */
   async search(topics: readonly PlannedTopic[]): Promise<void> {
     const { signal, budget = SEARCH_BUDGET } = this.#context
-    const { minRoundBytes, maxRoundBytes, minRoundMs, maxRoundMs, parallelTopics } = TRACE_LIMITS
     const { clock } = systemRuntime
     const endMs = clock.monotonicMs() + budget.durationMs
     const findRest = (): SearchBudget =>
@@ -139,22 +144,13 @@ class TraceRun {
         const caveats = topic.problem === null ? [] : [incomplete('unreadable', topic.problem)]
         return { ...topic, records: [], caveats, wasSearched: false }
       })
-    const endings: Promise<void>[] = []
     while (searches.length > 0 && canRead()) {
-      const { sizeBytes, durationMs } = findRest()
-      const share = {
-        sizeBytes: Math.ceil(clamp(sizeBytes / searches.length, minRoundBytes, maxRoundBytes)),
-        durationMs: clamp(
-          (durationMs * parallelTopics) / Math.max(parallelTopics, searches.length),
-          minRoundMs,
-          maxRoundMs,
-        ),
-      }
-      await inParallel(searches, parallelTopics, async (search) => {
-        if (!canRead()) return
-        await this.#readShare(search, share)
-        if (search.ranges.length === 0) endings.push(this.#endTopic(search))
-      })
+      const lanes = planRound(searches, findRest()).map(({ groups, parallelCount, share }) =>
+        inParallel(groups, parallelCount, async (group) => {
+          if (canRead()) await this.#readShares(group, share)
+        }),
+      )
+      await Promise.all(lanes)
       searches = searches.filter(({ ranges }) => ranges.length > 0)
     }
     const isAtLimit = this.#matchCount >= TRACE_LIMITS.matches
@@ -165,56 +161,81 @@ class TraceRun {
       search.caveats.push(
         incomplete('limited', `The trace ${reason}, and has not read the oldest ${unread}.`),
       )
-      endings.push(this.#endTopic(search))
+      this.#endings.push(this.#endTopic(search))
     }
-    await Promise.all(endings)
+    await Promise.all(this.#endings)
   }
 
-  /** Continues a search. Leaves its ranges empty unless it has ended because of the budget. */
-  async #readShare(search: TopicSearch, budget: SearchBudget): Promise<void> {
+  /** Continues the searches. A search keeps ranges only if it has ended because of a budget or of the trace's limit. */
+  async #readShares(searches: readonly TopicSearch[], budget: SearchBudget): Promise<void> {
     const { read, readFormats, signal } = this.#context
-    const { topic, topicId, ranges, records, caveats } = search
-    let progress: Extract<ReadEvent, { type: 'progress' }> | undefined
-    search.ranges = []
+    const shares = new Map(searches.map((search): [string, Share] => [search.topic, { search }]))
     try {
-      const scan = {
-        connectionId: this.#input.connectionId,
-        topic,
-        from: { type: 'earliest' },
-        to: { type: 'latest' },
-        order: 'newest',
-        isolation: 'readCommitted',
-        predicate: '',
-        filters: this.#value.filters,
-        ranges,
-        topicId,
-        limit: TRACE_LIMITS.matchesPerTopic - records.length,
-        readLimit: null,
-        budget,
-        formats: await readFormats(topic),
-      } as const
-      for await (const event of read({ ...scan, partitions: [] }, { signal })) {
-        if (event.type === 'records') {
-          const matches = event.records.map((record) => this.#value.describe(record))
-          records.push(...matches)
-          this.#matchCount += matches.length
-          this.#emit({ type: 'matches', topic, records: matches })
-        } else if (event.type === 'progress') {
-          this.#readCount += event.scannedRecords - (progress?.scannedRecords ?? 0)
-          this.#readBytes += event.scannedBytes - (progress?.scannedBytes ?? 0)
-          progress = event
-          if (event.scannedRecords > 0) this.#emit(null)
-        } else if (event.reason !== 'end' && records.length >= TRACE_LIMITS.matchesPerTopic)
-          caveats.push(incomplete('limited', `Only the newest ${records.length} matches are shown.`))
-        else if (event.reason !== 'end') search.ranges = [...event.rest]
+      const inputs = searches.map(
+        async ({ topic, topicId, ranges, records }): Promise<ScanInput> => ({
+          connectionId: this.#input.connectionId,
+          topic,
+          from: { type: 'earliest' },
+          to: { type: 'latest' },
+          order: 'newest',
+          isolation: 'readCommitted',
+          partitions: [],
+          predicate: '',
+          filters: this.#value.filters,
+          ranges,
+          topicId,
+          limit: TRACE_LIMITS.matchesPerTopic - records.length,
+          readLimit: null,
+          budget,
+          formats: await readFormats(topic),
+        }),
+      )
+      for await (const events of read(await Promise.all(inputs), signal)) {
+        for (const event of events) {
+          const share = shares.get(event.topic)
+          if (share !== undefined && !this.#apply(share, event)) shares.delete(event.topic)
+        }
+        if (shares.size === 0) return
       }
+      assert(signal.aborted, 'each read ends with an event')
     } catch (error) {
-      caveats.push(incomplete('unreadable', describeError(error)))
+      for (const share of shares.values())
+        this.#apply(share, { type: 'error', topic: share.search.topic, message: describeError(error) })
     }
+  }
+
+  /** Returns false when the share has ended. */
+  #apply(share: Share, event: TopicEvent): boolean {
+    const { search, progress } = share
+    const { topic, records, caveats } = search
+    if (event.type === 'records') {
+      // The topics of a group are read together, so most can still be unread when the trace reaches its limit.
+      if (this.#matchCount >= TRACE_LIMITS.matches && share.hasMatches !== true) return false
+      const matches = event.records.map((record) => this.#value.describe(record))
+      share.hasMatches = true
+      records.push(...matches)
+      this.#matchCount += matches.length
+      this.#emit({ type: 'matches', topic, records: matches })
+      return true
+    }
+    if (event.type === 'progress') {
+      this.#readCount += event.scannedRecords - (progress?.scannedRecords ?? 0)
+      this.#readBytes += event.scannedBytes - (progress?.scannedBytes ?? 0)
+      share.progress = event
+      if (event.scannedRecords > 0) this.#emit(null)
+      return true
+    }
+    search.ranges = []
+    if (event.type === 'error') caveats.push(incomplete('unreadable', event.message))
+    else if (event.reason !== 'end' && records.length >= TRACE_LIMITS.matchesPerTopic)
+      caveats.push(incomplete('limited', `Only the newest ${records.length} matches are shown.`))
+    else if (event.reason !== 'end') search.ranges = [...event.rest]
     // The next round tries a partition that has failed again, and reports it if it fails again.
     const isFinal = ({ code }: Caveat) => search.ranges.length === 0 || code !== 'unreadable'
     caveats.push(...(progress?.caveats.filter(isFinal) ?? []))
     search.wasSearched ||= records.length > 0 || (progress?.scannedRecords ?? 0) > 0
+    if (search.ranges.length === 0) this.#endings.push(this.#endTopic(search))
+    return false
   }
 
   async #endTopic(search: TopicSearch): Promise<void> {
@@ -284,10 +305,6 @@ class TraceRun {
       return []
     }
   }
-}
-
-function clamp(value: number, min: number, max: number): number {
-  return Math.min(max, Math.max(min, value))
 }
 
 function toTopicEvent(topic: string, caveats: readonly Caveat[]): Extract<TraceEvent, { type: 'topic' }> {

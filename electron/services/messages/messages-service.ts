@@ -8,6 +8,7 @@ import { AUTOMATIC_FORMATS, type ScanInput } from '#contract/messages'
 import { sendBytes } from '../../host/contract-bytes.ts'
 import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { locateKey } from '../shared/cluster/key-partition.ts'
+import type { KeptBatches } from '../shared/fetching/kept-batches.ts'
 import { fetchTopicMetadata } from '../shared/records/scan-ranges.ts'
 import { estimateHistogram } from './histogram.ts'
 import type { RecordsService } from './records-service.ts'
@@ -16,13 +17,15 @@ export function createMessagesService(
   access: ClusterAccess,
   dependencies: {
     readonly records: RecordsService
+    readonly keptBatches?: KeptBatches | undefined
     readonly clock: Clock
     readonly random: Random
   },
 ): AppServices['messages'] {
-  const { records, clock, random } = dependencies
+  const { records, keptBatches, clock, random } = dependencies
   const toCall = async <Input extends ScanInput>(input: Input, context: CallContext) => {
     const cluster = access.address(input.connectionId)
+    if (input.isRefresh && cluster.store) keptBatches?.store.forgetTopic(cluster.store.scopeId, input.topic)
     const filters = await settleTypedTexts(input, (probe) =>
       records.scan({ ...cluster, input: probe }, context),
     )

@@ -18,6 +18,7 @@ import type {
 } from '#contract/messages'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import type { HeaderRowEvent, RowContent } from '../shared/records/header-rows.ts'
+import type { TopicEvent } from '../shared/records/topic-events.ts'
 
 export interface ScanCall extends ClusterAddress {
   readonly input: ScanInput
@@ -39,6 +40,12 @@ export const readerContract = {
       doc: 'Same as messages.read.',
       input: z.custom<ScanCall & { input: { includesBytes?: boolean | undefined } }>(),
       item: z.custom<ReadEvent>(),
+      maxUnread: 2,
+    }),
+    readTopics: stream({
+      doc: 'Like `read` for several topics at once, which share their requests. For a trace.',
+      input: z.custom<ClusterAddress & { readonly inputs: readonly ScanInput[] }>(),
+      item: z.custom<readonly TopicEvent[]>(),
       maxUnread: 2,
     }),
     readLines: stream({

@@ -19,6 +19,8 @@ export class ReaderThread implements Reader {
     return {
       scan: (call, context) => thread.stream(context, ({ records }) => records.scan(call, context)),
       read: (call, context) => thread.stream(context, ({ records }) => records.read(call, context)),
+      readTopics: (call, context) =>
+        thread.stream(context, ({ records }) => records.readTopics(call, context)),
       readLines: (call, context) => thread.stream(context, ({ records }) => records.readLines(call, context)),
       readRows: (call, context) => thread.stream(context, ({ records }) => records.readRows(call, context)),
       readValue: (call, context) => thread.stream(context, ({ records }) => records.readValue(call, context)),

@@ -25,11 +25,13 @@ import { HEADER_ROW_CREATORS } from './header-row.ts'
 import { maskDetail, maskPayload } from './mask-records.ts'
 import { splitPayload, toPayload } from './payload.ts'
 import type { SpareThreads } from './prefilter-pool.ts'
+import { readTopics } from './read-topics.ts'
 import type { readerContract } from './reader-contract.ts'
 import { createPayloadReader } from './record-payload.ts'
 import { headersSizeBytes } from './record-rows.ts'
 import { rehearseRead } from './rehearse-read.ts'
 import { scan } from './scan.ts'
+import { openScanSource } from './scan-source.ts'
 import { createValueRowMaker } from './value-row.ts'
 import { limitWideValues } from './wide-values.ts'
 
@@ -56,9 +58,27 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
   const scanOptionsFor = (address: ClusterAddress, input: ScanInput, signal: AbortSignal) => ({
     ...options,
     ...dependenciesFor(address),
+    ...openScanSource(options.clientFor(address), { address, input, clock: options.clock }),
     input: withTopicFormats(input),
     signal,
   })
+  const read: RecordsService['read'] = async function* ({ input, ...address }, { signal }) {
+    try {
+      const scanOptions = scanOptionsFor(address, input, signal)
+      const toRow = input.includesBytes ? createRowWithBytes(scanOptions.masker !== null) : toExportRow
+      for await (const event of scan({ ...scanOptions, toRow }))
+        yield event.type === 'records'
+          ? {
+              ...event,
+              records: event.records
+                .filter(isExportRow)
+                .map((row) => ({ ...row, headers: [...row.headers] })),
+            }
+          : event
+    } catch (error) {
+      if (!signal.aborted) throw toAppError(error, `Reading ${input.topic}`)
+    }
+  }
   let hasRehearsed = false
   return {
     logIn: async (address, { signal }) => {
@@ -75,23 +95,13 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
         if (!signal.aborted) throw toAppError(error, `Reading ${input.topic}`)
       }
     },
-    read: async function* ({ input, ...address }, { signal }) {
-      try {
-        const scanOptions = scanOptionsFor(address, input, signal)
-        const toRow = input.includesBytes ? createRowWithBytes(scanOptions.masker !== null) : toExportRow
-        for await (const event of scan({ ...scanOptions, toRow }))
-          yield event.type === 'records'
-            ? {
-                ...event,
-                records: event.records
-                  .filter(isExportRow)
-                  .map((row) => ({ ...row, headers: [...row.headers] })),
-              }
-            : event
-      } catch (error) {
-        if (!signal.aborted) throw toAppError(error, `Reading ${input.topic}`)
-      }
-    },
+    read,
+    readTopics: ({ inputs, ...address }, context) =>
+      readTopics(inputs, {
+        ...context,
+        clock: options.clock,
+        read: (input, signal) => read({ ...address, input }, { ...context, signal }),
+      }),
     readLines: async function* ({ input, ...address }, { signal }) {
       try {
         const scanOptions = scanOptionsFor(address, input, signal)
@@ -104,17 +114,9 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
     },
     readRows: async function* ({ input, content, ...address }, { signal }) {
       try {
-        const dependencies = dependenciesFor(
-          content === 'bytes' ? { ...address, masking: undefined } : address,
-        )
+        const cluster = content === 'bytes' ? { ...address, masking: undefined } : address
         const toRow = HEADER_ROW_CREATORS[content]
-        for await (const event of scan({
-          ...options,
-          ...dependencies,
-          input: withTopicFormats(input),
-          signal,
-          toRow,
-        }))
+        for await (const event of scan({ ...scanOptionsFor(cluster, input, signal), toRow }))
           yield event.type === 'records' ? { ...event, records: event.records.filter(isExportRow) } : event
       } catch (error) {
         if (!signal.aborted) throw toAppError(error, `Reading ${input.topic}`)

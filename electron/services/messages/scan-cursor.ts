@@ -26,6 +26,11 @@ export interface CursorOptions {
   readonly bufferLimit: BufferLimit
   /** Number of offsets in the first window of a newest-first scan. */
   readonly windowSize: number
+  /**
+   * True to extend a window to the start of its first batch, so that the next window does not fetch that batch again. A scan
+   * without a filter would make rows of all these records.
+   */
+  readonly takesWholeBatches?: boolean
   /** True to fetch also while the buffer of rows is full. */
   readonly fetchesAhead?: boolean
   /** True to fetch only when the merge has taken all rows. */
@@ -101,6 +106,7 @@ export class PartitionCursor {
   #windowStartOffset: number | null = null
   #windowFirstTimestampMs: Int64 | null = null
   #hasDroppedRows = false
+  #takesWholeBatches: boolean
   readonly #skippedBatches = new SkippedBatchList()
 
   /** `reader` must be positioned at the start of the range. */
@@ -114,6 +120,7 @@ export class PartitionCursor {
     this.#direction = options.direction
     this.#bufferLimit = options.bufferLimit
     this.#windowSize = options.windowSize
+    this.#takesWholeBatches = options.takesWholeBatches ?? false
     this.#fetchesAhead = options.fetchesAhead ?? false
     this.#fetchesWhenEmpty = options.fetchesWhenEmpty ?? false
     this.#predecessor = options.predecessor
@@ -204,7 +211,11 @@ export class PartitionCursor {
     this.#windowStartCounts = this.#counts
     this.#windowFirstTimestampMs = null
     this.#hasDroppedRows = false
-    this.reader.seek({ offset: this.#windowStartOffset, endOffset: this.#unreadEndOffset })
+    this.reader.seek({
+      offset: this.#windowStartOffset,
+      endOffset: this.#unreadEndOffset,
+      minOffset: this.#takesWholeBatches ? this.#fromOffset : undefined,
+    })
   }
 
   /** Tracks the timestamp of every scanned record, whether or not it matches. */
@@ -232,15 +243,16 @@ export class PartitionCursor {
       this.#windowRows.trimToLimits(this.#bufferLimit)
       this.matchedRecords -= rowCount - this.#windowRows.length
       this.#hasDroppedRows = true
+      this.#takesWholeBatches = false // so many records match that the windows must be able to shrink
     }
     return true
   }
 
   /** Closes the window if all of its records were read. */
   closeWindowIfRead(): void {
-    if (this.#direction === 'backward' && this.#windowStartOffset !== null && this.reader.isAtEnd) {
-      this.#closeWindow(this.#windowStartOffset)
-    }
+    if (this.#windowStartOffset === null) return
+    this.#windowStartOffset = Math.min(this.#windowStartOffset, this.reader.startOffset)
+    if (this.reader.isAtEnd) this.#closeWindow(this.#windowStartOffset)
   }
 
   /** Adds an undecodable batch to the list of skipped batches. The reader has already skipped the batch. */

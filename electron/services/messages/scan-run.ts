@@ -242,6 +242,7 @@ export class ScanRun {
     this.#cursorOptions = {
       ...cursorOptionsFor(input, Math.max(1, plan.ranges.length), isBulk),
       fetchesWhenEmpty: isPage,
+      takesWholeBatches: this.#matcher.isFiltering,
     }
     this.#reader = new RecordReader(options.client, {
       runtime: { clock, random },

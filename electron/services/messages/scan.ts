@@ -48,6 +48,8 @@ export interface ScanOptions
     | 'spareThreads'
   > {
   readonly signal: AbortSignal
+  /** Returns the bytes that have come from a remote cluster. */
+  readonly countFetchedBytes?: (() => number) | undefined
 }
 
 export async function* scan(options: ScanOptions): AsyncGenerator<ScanEvent> {
@@ -201,6 +203,7 @@ function createProgressEvent(state: ScanState, options: ScanOptions): ScanEvent 
   const caveats = listScanCaveats(options.input, progress, state.run)
   return {
     ...progress,
+    ...(options.countFetchedBytes && { fetchedBytes: options.countFetchedBytes() }),
     caveats: [...caveats, ...state.heldWatch.caveats, ...(state.run.defaultsWatch?.caveats ?? [])],
   }
 }

@@ -10,6 +10,7 @@ import { AppError } from '#contract/errors'
 import type { PayloadFormats } from '#contract/messages'
 import { type KeySample, locateKey } from '../shared/cluster/key-partition.ts'
 import { outlastOutage } from '../shared/cluster/outage.ts'
+import type { StoreAddress } from '../shared/fetching/store-channel.ts'
 import type { HeldRange } from '../shared/records/held-records.ts'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
 import type { ScanRequirements } from './parse-statement.ts'
@@ -33,6 +34,7 @@ const TIMESTAMP_SAMPLE_COUNT = 100
 
 export interface TopicReadContext {
   readonly client: KafkaClient
+  readonly store?: StoreAddress | undefined
   readonly topic: string
   /** Null accepts any topic with that name. */
   readonly topicId: string | null

@@ -16,6 +16,8 @@ import { assert } from '#broker/base/assert'
 import { AppError } from '#contract/errors'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
 import { shouldWaitFor } from '../shared/cluster/outage.ts'
+import { LongReadSource } from '../shared/fetching/long-read-source.ts'
+import type { StoreAddress } from '../shared/fetching/store-channel.ts'
 import { describeReplaced } from '../shared/records/omissions.ts'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
 
@@ -28,6 +30,7 @@ const MAX_OPEN_PARTITIONS = 32
 
 export interface ReadRangesOptions {
   readonly client: KafkaClient
+  readonly store?: StoreAddress | undefined
   readonly topic: string
   readonly topicId: string | null
   readonly ranges: readonly OffsetRange[]
@@ -47,6 +50,7 @@ export interface ReadRangesOptions {
  */
 export async function readRanges({
   client,
+  store,
   topic,
   topicId,
   ranges,
@@ -57,7 +61,7 @@ export async function readRanges({
   if (maxRecords <= 0) return 0
   let deletedCount = 0
   const polls = pollRanges(
-    client,
+    store === undefined ? client : new LongReadSource(client, { clock: systemRuntime.clock, store }),
     ranges.map((range) => ({ ...range, topic, topicId })),
     {
       runtime: systemRuntime,

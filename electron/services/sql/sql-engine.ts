@@ -208,6 +208,7 @@ export class SqlEngine {
       formats: source.formats,
       masker: source.address.masking === undefined ? null : new Masker(source.address.masking),
       client: this.#clients.clientFor(source.address),
+      store: source.address.store,
       schemas: schemas && report ? waitForSchemas(schemas, { signal, onWait }) : schemas,
       impatientSchemas: schemas,
     }

@@ -13,6 +13,7 @@ import { commandConfigArgs, formatShellCommand } from '#contract/logic/shell/she
 import type { MaskingRules } from '#contract/settings'
 import type { ConnectionId } from '#contract/values'
 import type { StoredDoubt } from '../changes/sent-request.ts'
+import type { StoreAddress } from '../fetching/store-channel.ts'
 import type { GlueEndpoint } from '../payloads/glue-client.ts'
 import { asSentence } from '../runtime/sentence.ts'
 import type { ClusterView } from './cluster-view.ts'
@@ -24,6 +25,8 @@ export interface ClusterAddress {
   readonly access: ClientAccess | null
   /** Set for a remote cluster, whose traffic is counted (`openThreadRuntime`). */
   readonly linkId?: string | undefined
+  /** Where long reads keep their batches. Set for a remote cluster in the app, unless the user keeps none. */
+  readonly store?: StoreAddress | undefined
   /** Null if the connection has no schema registry. */
   readonly schemaRegistry: HttpEndpoint | null
   /** Set if the connection can read schemas from AWS Glue. */

@@ -1,0 +1,68 @@
+/**
+ * Decides whether the kept batches of a partition are still what a fetch would return. Below its last stable offset, a log changes
+ * in only these ways, and each has its check:
+ *
+ * - The topic is created again. Batches are kept under the id of their topic, which the fetch of the check names too.
+ * - Its end is truncated, or it returns to a backup. Batches are kept under the leader's epoch, and the newest one must still be
+ *   in the log. Two logs that have the same offset in the same epoch are equal up to there (KIP-101).
+ * - Its start is deleted. The fetch of the check returns the log start offset.
+ * - It is compacted. `cleanup.policy` must be `delete` when batches are kept, and when they are used.
+ *
+ * The check always sends a Fetch, because that alone proves the right to read.
+ */
+import type { BatchHeader, FetchedPartition } from '#broker'
+import { KIB } from '#broker/base/units'
+import { tryReadBatchHeader } from '#broker/wire/record-batch'
+import type { FetchPipeline, PartitionFetch } from './fetch-pipeline.ts'
+import type { GatheredLookups } from './gathered-lookups.ts'
+
+/** A larger batch is looked up by its timestamp, which needs no transfer. */
+const MAX_REFETCHED_BYTES = 4 * KIB
+
+interface CheckOptions {
+  readonly lookups: Pick<GatheredLookups, 'listOffsets'>
+  readonly fetch: FetchPipeline['fetch']
+  /** Names the partition, its leader and the limits. */
+  readonly base: Omit<PartitionFetch, 'expectedBytes'>
+}
+
+/** Returns the leader's response if the log still has this batch. @throws KafkaError. */
+export async function confirmNewestBatch(
+  newest: BatchHeader,
+  { lookups, fetch, base }: CheckOptions,
+): Promise<FetchedPartition | 'outdated' | 'throttled'> {
+  const { target, signal, timeoutMs } = base
+  const fetchAt = async (fetchOffset: number, maxBytes: number) => {
+    const response = await fetch({
+      ...base,
+      target: { ...target, fetchOffset, maxBytes },
+      isolation: 'readCommitted',
+      expectedBytes: maxBytes,
+      maxWaitMs: 0,
+    })
+    if (response === null) return 'throttled'
+    return response.error === null && response.lastStableOffset > newest.lastOffset ? response : 'outdated'
+  }
+  if (newest.sizeBytes > MAX_REFETCHED_BYTES && newest.maxTimestampMs >= 0) {
+    const { topic, partition } = target
+    const [response, [found]] = await Promise.all([
+      fetchAt(newest.lastOffset + 1, 1),
+      lookups.listOffsets([{ topic, partition, timestampMs: newest.maxTimestampMs }], { signal, timeoutMs }),
+    ])
+    // Otherwise, an earlier batch may only have a later timestamp.
+    const isFound =
+      found?.timestampMs === newest.maxTimestampMs &&
+      found.leaderEpoch === newest.partitionLeaderEpoch &&
+      found.offset >= newest.baseOffset &&
+      found.offset <= newest.lastOffset
+    if (typeof response === 'string' || isFound) return response
+  }
+  const response = await fetchAt(newest.lastOffset, newest.sizeBytes)
+  if (typeof response === 'string') return response
+  const batch = tryReadBatchHeader(response.records)
+  const isSame =
+    batch?.crc === newest.crc &&
+    batch.baseOffset === newest.baseOffset &&
+    batch.partitionLeaderEpoch === newest.partitionLeaderEpoch
+  return isSame ? response : 'outdated'
+}

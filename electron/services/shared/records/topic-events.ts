@@ -1,0 +1,7 @@
+import type { ReadEvent } from '#contract/messages'
+
+/** An event of one of several reads. `error` ends only the read of its topic. */
+export type TopicEvent = { readonly topic: string } & (
+  | ReadEvent
+  | { readonly type: 'error'; readonly message: string }
+)
