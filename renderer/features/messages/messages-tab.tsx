@@ -92,6 +92,7 @@ function MessageBrowser({
               table={table}
               onRefresh={() => {
                 setJustSent(null)
+                scan.noteRefresh()
                 refresh()
               }}
               onFocusRows={() => gridRef.current?.focus()}
@@ -338,7 +339,8 @@ function useSaveScanSpeed({ scan }: MessageBrowserState): void {
   useEffect(() => {
     if (state !== 'ended' || input === null || input.from.type === 'live') return
     const { scannedRecords: records, scannedBytes: bytes, elapsedMs: ms } = model
-    storeScanSpeed(input.connectionId, { records, bytes, ms })
+    // Batches from memory tell nothing about the link.
+    if ((model.fetchedBytes ?? bytes) >= bytes / 2) storeScanSpeed(input.connectionId, { records, bytes, ms })
   }, [state, input, model])
 }
 

@@ -19,6 +19,7 @@ function renderList(changes: Partial<Scan>) {
     continue: noop,
     stop: noop,
     readMore: noop,
+    noteRefresh: noop,
     ...changes,
   }
   return renderWidget(

@@ -9,7 +9,11 @@ export const SETTING_LABELS = {
     localBrokerCount: 'Brokers',
     demoData: 'Demo data',
   },
-  Messages: { scanLimit: 'Records per scan', masking: 'Mask sensitive data' },
+  Messages: {
+    scanLimit: 'Records per scan',
+    keptRecords: 'Memory for remote records',
+    masking: 'Mask sensitive data',
+  },
   'Coding assistants': { mcp: 'MCP server', masksForAssistants: 'Mask records for assistants' },
 } as const
 

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import { z } from 'zod'
-import type { Settings } from '#contract/settings'
+import { MAX_KEPT_RECORDS_MIB, type Settings } from '#contract/settings'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { openConnectionDialog } from '../../domain/connection/connection-dialog-store.ts'
@@ -122,6 +122,27 @@ export function SettingsPage() {
                 onChange={(scanLimit) => {
                   if (scanLimit !== null && scanLimit >= 10 && scanLimit <= 100_000)
                     updateSettings({ scanLimit })
+                }}
+              />
+            </Setting>
+            <Setting
+              id="keptRecords"
+              label={SETTING_LABELS.Messages.keptRecords}
+              help="In MiB. The next search of a topic uses what the last one has fetched. 0 keeps nothing."
+            >
+              <NumberField
+                ariaLabel="Memory for remote records, in MiB"
+                value={settings.keptRecordsMib}
+                min={0}
+                max={MAX_KEPT_RECORDS_MIB}
+                width={112}
+                onChange={(keptRecordsMib) => {
+                  if (
+                    keptRecordsMib !== null &&
+                    keptRecordsMib >= 0 &&
+                    keptRecordsMib <= MAX_KEPT_RECORDS_MIB
+                  )
+                    updateSettings({ keptRecordsMib })
                 }}
               />
             </Setting>

@@ -25,6 +25,7 @@ interface Totals {
   readonly scannedRecords: number
   readonly matchedRecords: number
   readonly scannedBytes: number
+  readonly fetchedBytes?: number | undefined
   readonly elapsedMs: number
   readonly skipped: readonly SkippedPartition[]
   readonly undecoded: UndecodedRecords | null
@@ -42,6 +43,8 @@ export interface ScanModel {
   readonly scannedRecords: number
   readonly matchedRecords: number
   readonly scannedBytes: number
+  /** Set in a search of a remote cluster: what it has sent. The other bytes were kept from earlier reads. */
+  readonly fetchedBytes?: number | undefined
   readonly elapsedMs: number
   readonly end: 'end' | 'limit' | 'budget' | null
   /**
@@ -124,6 +127,10 @@ export function applyEvents(
         scannedRecords: previousTotals.scannedRecords + event.scannedRecords,
         matchedRecords: previousTotals.matchedRecords + event.matchedRecords,
         scannedBytes: previousTotals.scannedBytes + event.scannedBytes,
+        fetchedBytes:
+          event.fetchedBytes === undefined
+            ? undefined
+            : (previousTotals.fetchedBytes ?? 0) + event.fetchedBytes,
         elapsedMs: previousTotals.elapsedMs + event.elapsedMs,
         endOffsets: raiseEndOffsets(nextModel.endOffsets, event.partitions),
         rest: event.rest,
@@ -161,14 +168,14 @@ export function applyEvents(
  */
 export function modelForResuming(model: ScanModel): ScanModel {
   const rows = model.rows.slice(0, model.confirmedRowCount)
-  const { scannedBytes, elapsedMs } = model
+  const { scannedBytes, fetchedBytes, elapsedMs } = model
   const counts = {
     scannedRecords: model.scannedRecords - model.restScannedRecords,
     matchedRecords: rows.length,
     undecoded: withoutRest(model.undecoded),
   }
   const skipped = getSkippedPartitions(model)
-  const previousTotals = { rowCount: rows.length, ...counts, scannedBytes, elapsedMs, skipped }
+  const previousTotals = { rowCount: rows.length, ...counts, scannedBytes, fetchedBytes, elapsedMs, skipped }
   const partitions = model.partitions.map((partitionState) => ({ ...partitionState, skipped: null }))
   return {
     ...model,

@@ -67,6 +67,7 @@ export class ScanSession {
   #liveExtent: LiveExtent = new Map()
   #abortController = new AbortController()
   #gate = new Gate()
+  #isRefreshDue = false
 
   /**
    * Starts a scan, unless the current scan has the same key. If only the filter has changed, the loaded rows that match
@@ -111,6 +112,11 @@ export class ScanSession {
       staleRows: matchResult?.rows ?? this.#lastLoadedRows.rows,
       staleRowsMatchFilter: matchResult !== null,
     })
+  }
+
+  /** Makes the next scan read from the cluster, and not from the batches that the app has kept. */
+  noteRefresh(): void {
+    this.#isRefreshDue = true
   }
 
   /** Continues a scan that has reached its limit or was stopped. */
@@ -212,7 +218,15 @@ export class ScanSession {
     this.store.set({ ...initialSnapshot, state: 'running' })
     // Without its schema, a record shows as bytes, but a filter would miss it.
     const isFiltered = input.filters.length > 0 || input.predicate !== ''
-    const events = client.messages.scan(isFiltered ? { ...input, waitsForRegistry: true } : input, { signal })
+    const events = client.messages.scan(
+      {
+        ...input,
+        ...(isFiltered && { waitsForRegistry: true }),
+        ...(this.#isRefreshDue && { isRefresh: true }),
+      },
+      { signal },
+    )
+    this.#isRefreshDue = false
     void this.#consumeEvents(events, { input, signal, gate: this.#gate })
   }
 

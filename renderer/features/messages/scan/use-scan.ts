@@ -12,6 +12,8 @@ export interface Scan extends ScanSnapshot {
   readonly stop: () => void
   /** Continues a scan that has reached its limit or was stopped. */
   readonly readMore: () => void
+  /** Makes the next scan read from the cluster. */
+  readonly noteRefresh: () => void
 }
 
 /**
@@ -34,6 +36,7 @@ export function useScan(request: ScanRequest | null): Scan {
       continue: () => session.continue(),
       stop: () => session.stop(),
       readMore: () => session.readMore(client),
+      noteRefresh: () => session.noteRefresh(),
     }),
     [snapshot, session, client],
   )
