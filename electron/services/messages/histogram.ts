@@ -4,7 +4,8 @@
  * records into a bucket although they are older, the histogram comes from samples instead (`histogram-samples.ts`).
  */
 import type { OffsetRange } from '#broker'
-import type { Histogram, RangeInput, ScanInput } from '#contract/messages'
+import type { Histogram } from '#contract/histogram'
+import type { RangeInput, ScanInput } from '#contract/messages'
 import { MAX_DATE_MS } from '#contract/values'
 import type { OffsetSource } from '../shared/cluster/outage.ts'
 import {

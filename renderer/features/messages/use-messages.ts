@@ -2,8 +2,9 @@
 
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
+import { type Histogram } from '#contract/histogram'
 import { buildScanRequest, requiredKey } from '#contract/logic/records/scan-request'
-import { type Histogram, MAX_KEY_SAMPLES, type PayloadFormat, type ScanInput } from '#contract/messages'
+import { MAX_KEY_SAMPLES, type PayloadFormat, type ScanInput } from '#contract/messages'
 import { DEFAULT_VIEW, type MessagesView, type SavedView } from '#contract/views'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'

@@ -21,7 +21,7 @@ const MAX_REFETCHED_BYTES = 4 * KIB
 
 interface CheckOptions {
   readonly lookups: Pick<GatheredLookups, 'listOffsets'>
-  readonly fetch: FetchPipeline['fetch']
+  readonly send: FetchPipeline['fetch']
   /** Names the partition, its leader and the limits. */
   readonly base: Omit<PartitionFetch, 'expectedBytes'>
 }
@@ -29,11 +29,11 @@ interface CheckOptions {
 /** Returns the leader's response if the log still has this batch. @throws KafkaError. */
 export async function confirmNewestBatch(
   newest: BatchHeader,
-  { lookups, fetch, base }: CheckOptions,
+  { lookups, send, base }: CheckOptions,
 ): Promise<FetchedPartition | 'outdated' | 'throttled'> {
   const { target, signal, timeoutMs } = base
   const fetchAt = async (fetchOffset: number, maxBytes: number) => {
-    const response = await fetch({
+    const response = await send({
       ...base,
       target: { ...target, fetchOffset, maxBytes },
       isolation: 'readCommitted',

@@ -152,7 +152,7 @@ export class LongReadSource implements RecordSource {
     const newest = await call('findNewest', place)
     if (newest !== null) {
       const [response, isNeverCompacted] = await Promise.all([
-        confirmNewestBatch(newest, { lookups: this.#parts.lookups, fetch: this.#fetch, base: fetch }),
+        confirmNewestBatch(newest, { lookups: this.#parts.lookups, send: this.#fetch, base: fetch }),
         this.#isNeverCompacted(fetch),
       ])
       if (response === 'throttled') return response

@@ -1,0 +1,22 @@
+import { z } from 'zod'
+import { PartitionIndex } from './values.ts'
+
+/** Maximum number of bars of a histogram. */
+export const MAX_HISTOGRAM_BUCKETS = 200
+
+/**
+ * The number of records over time. It is estimated from offset lookups by timestamp (ListOffsets). A few
+ * batches are read only if one bar has many of the records, to find those whose timestamps are out of order.
+ */
+export const Histogram = z.object({
+  /** Start of the first bar and end of the last bar, in Unix milliseconds. Equal when the range is empty. */
+  fromMs: z.number(),
+  toMs: z.number(),
+  /** Number of records in each bar. All bars cover the same length of time. */
+  counts: z.array(z.number().int()),
+  /** Number of offsets in the whole range. Compacted and transactional topics have fewer records than offsets. */
+  recordCount: z.number().int(),
+  /** Partitions whose offsets could not be read. The counts do not include them. */
+  missingPartitions: z.array(PartitionIndex),
+})
+export type Histogram = z.infer<typeof Histogram>
