@@ -24,7 +24,7 @@ export function listScanCaveats(
   run: Pick<ScanRun, 'hasMissedMaskedRecord' | 'hasFoundMaskedRecord' | 'deletedCount' | 'isReplaced'>,
 ): Caveat[] {
   const { topic, filters, predicate } = input
-  const replacedText = new TopicReplacedError(topic).message
+  const replacedText = run.isReplaced ? new TopicReplacedError(topic).message : undefined
   const caveats = [
     ...(run.isReplaced ? [describeReplaced(topic)] : []),
     ...describeUnreadable(partitions.filter(({ error }) => error !== replacedText)),

@@ -1,4 +1,5 @@
 /** Searches for a text in UTF-8 bytes. */
+import { BoundedCache } from '#broker/base/bounded-cache'
 import { compileSpellingSearch, findSearchAnchor } from '#contract/logic/filter/escaped-text'
 import { foldCase } from '#contract/logic/filter/letter-case'
 
@@ -13,6 +14,8 @@ const FIRST_CHUNK_BYTES = 1024
 /** From this length on, skipping in JavaScript is faster than reading each byte in native code. */
 const MIN_SKIPPING_LENGTH = 8
 const PAIR_COUNT = 8_192
+/** A trace looks for the same few texts in thousands of topics, and each search has a table of 16 KiB. */
+const skippingSearches = new BoundedCache<string, (bytes: Buffer, from: number) => number>(32)
 
 /** Returns a function that searches for `text`, in all the spellings of `buildSearchPatterns`. */
 export function compileByteSearch(text: string, isCaseSensitive: boolean): ByteSearch {
@@ -57,7 +60,10 @@ export function compileAsciiSearch(
   text: string,
   isCaseSensitive: boolean,
 ): (bytes: Buffer, from: number) => number {
-  if (text.length >= MIN_SKIPPING_LENGTH) return compileSkippingSearch(text, isCaseSensitive)
+  if (text.length >= MIN_SKIPPING_LENGTH)
+    return skippingSearches.getOrCreate(`${isCaseSensitive} ${text}`, () =>
+      compileSkippingSearch(text, isCaseSensitive),
+    )
   if (isCaseSensitive || text.toLowerCase() === text.toUpperCase()) {
     const needle = Buffer.from(text)
     return (bytes, from) => bytes.indexOf(needle, from)
