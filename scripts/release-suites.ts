@@ -293,6 +293,10 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     fullFiles: app('exact-copy'),
     guards: [...services('copy', 'producing'), 'electron/cli/commands/produce.ts', ...features('copy')],
   },
+  'long-reads': {
+    fullFiles: app('kept-batches'),
+    guards: [...services('shared/fetching'), 'broker/client/records/'],
+  },
   demo: {
     files: [...app('demo-services'), ...wire('tutorial'), ...specs('welcome')],
     guards: ['resources/demo/', 'docs/tutorial.md', ...features('welcome')],

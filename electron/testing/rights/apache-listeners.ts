@@ -18,7 +18,9 @@ const JAVA = ['-Xmx512m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-cp', 
 
 export const REQUIRES_APACHE_KAFKA = skipUnless(CLASSPATH !== '', 'LOUPE_KAFKA_CLASSPATH is not set')
 
-export async function startApacheListeners(): Promise<Listeners> {
+export async function startApacheListeners(
+  otherConfigs: Readonly<Record<string, string | number>> = {},
+): Promise<Listeners> {
   const [open = '', secured = '', controller = ''] = await findFreeAddresses(3)
   const configs = {
     'node.id': 1,
@@ -38,6 +40,7 @@ export async function startApacheListeners(): Promise<Listeners> {
     'transaction.state.log.replication.factor': 1,
     'transaction.state.log.num.partitions': 2,
     'transaction.state.log.min.isr': 1,
+    ...otherConfigs,
   }
   const stop = await startApacheBroker(configs, open)
   return { open, secured, stop }
@@ -84,7 +87,7 @@ export async function startApacheBroker(configs: Readonly<Record<string, string 
   return stop
 }
 
-async function findFreeAddresses(count: number): Promise<string[]> {
+export async function findFreeAddresses(count: number): Promise<string[]> {
   const servers = Array.from({ length: count }, () => net.createServer().listen(0, '127.0.0.1'))
   await Promise.all(servers.map((server) => once(server, 'listening')))
   // The cast is safe, because each server listens on a port.
