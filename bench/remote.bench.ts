@@ -1,7 +1,7 @@
 /**
  * Measures what Loupe costs a distant cluster: three brokers with SCRAM, 1,500 topics, 5,000 partitions with three
  * replicas each, and 200 groups, 75 ms away in each direction. Each page has its own connection and proxy, so that all
- * are measured at once. It takes about ten minutes.
+ * are measured at once. Before that, `far-searches.ts` measures searches over a VPN. It takes about 15 minutes.
  */
 import { execFile } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
@@ -23,6 +23,7 @@ import {
   startLoupeListeners,
 } from '../electron/testing/rights/shared-cluster.ts'
 import { measureInApp } from './app-page.ts'
+import { measureFarSearches } from './far-searches.ts'
 import type { Metric } from './metric.ts'
 
 const DELAY_MS = 75
@@ -70,6 +71,11 @@ export function run(): Promise<readonly Metric[] | null> {
   return measureInApp(async (page, _, dataDirectory) => {
     const resources = new AsyncDisposableStack()
     try {
+      const { client } = resources.adopt(
+        await openBackend(dataDirectory, 'read'),
+        async (each) => void (await each.close()),
+      )
+      const searches = await measureFarSearches(client, dataDirectory)
       const listeners = resources.adopt(
         await startLoupeListeners(3),
         async (each) => void (await each.stop()),
@@ -80,10 +86,6 @@ export function run(): Promise<readonly Metric[] | null> {
         runtime: systemRuntime,
       }
       const owner = resources.adopt(new KafkaClient(options), (each) => each.close())
-      const { client } = resources.adopt(
-        await openBackend(dataDirectory, 'read'),
-        async (each) => void (await each.close()),
-      )
       const setup = { page, client, listeners, resources }
       await grant(owner, 'reader', READER_RULES)
       await fillOrders(owner)
@@ -91,6 +93,7 @@ export function run(): Promise<readonly Metric[] | null> {
       const small = await measureSmallCluster(setup)
       await addTopicsAndGroups(owner, 0.1, 1)
       return [
+        ...searches,
         ...(await measureCommands(setup, dataDirectory)),
         ...(await measureRecordPages(setup)),
         ...(await measurePages(setup)),

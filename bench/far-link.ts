@@ -1,0 +1,60 @@
+/** One slow link in front of several servers on this machine. All connections share its bandwidth in turns, as TCP's do. */
+import { once } from 'node:events'
+import net from 'node:net'
+import { setTimeout as sleep } from 'node:timers/promises'
+
+/** The link listens here, at the same ports as the servers on 127.0.0.1. */
+export const FAR_HOST = '127.0.0.2'
+/** A sender may be this far ahead of the link. It bridges the jitter of timers. */
+const QUEUE_MS = 15
+
+export type FarLink = Awaited<ReturnType<typeof startFarLink>>
+
+export async function startFarLink(
+  ports: readonly number[],
+  { roundTripMs, bitsPerSecond }: { readonly roundTripMs: number; readonly bitsPerSecond: number },
+) {
+  const sockets = new Set<net.Socket>()
+  const [up, down] = [{ freeAtMs: 0 }, { freeAtMs: 0 }]
+  let sizeBytes = 0
+  const relay = (from: net.Socket, to: net.Socket, direction: typeof up) => {
+    let tail: Promise<unknown> = Promise.resolve()
+    sockets.add(from)
+    from.on('data', (chunk: Buffer) => {
+      const nowMs = performance.now()
+      direction.freeAtMs = Math.max(nowMs, direction.freeAtMs) + (8_000 * chunk.length) / bitsPerSecond
+      const busyMs = direction.freeAtMs - nowMs
+      sizeBytes += chunk.length
+      const whenDue = sleep(busyMs + roundTripMs / 2)
+      tail = tail.then(() => whenDue).then(() => to.write(chunk))
+      if (busyMs < QUEUE_MS) return
+      from.pause()
+      setTimeout(() => from.resume(), busyMs - QUEUE_MS)
+    })
+    from.on('error', () => {}) // `close` follows
+    from.on('close', () => {
+      sockets.delete(from)
+      void tail.then(() => to.destroy())
+    })
+  }
+  const servers = ports.map((port) =>
+    net
+      .createServer({ noDelay: true, pauseOnConnect: true }, (client) => {
+        const server = net.connect({ host: '127.0.0.1', port, noDelay: true })
+        relay(client, server, up)
+        relay(server, client, down)
+        setTimeout(() => client.resume(), roundTripMs) // TCP's handshake
+      })
+      .listen(port, FAR_HOST),
+  )
+  await Promise.all(servers.map((server) => once(server, 'listening')))
+  return {
+    bootstrap: ports.map((port) => `${FAR_HOST}:${port}`).join(','),
+    /** In both directions, since the start. */
+    countBytes: () => sizeBytes,
+    close: () => {
+      for (const server of servers) server.close()
+      for (const socket of sockets) socket.destroy()
+    },
+  }
+}
