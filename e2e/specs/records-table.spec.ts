@@ -167,6 +167,9 @@ test('saves a view, stars it, and brings it back from the side bar, the palette 
     .getByRole('link', { name: /^1\.50/ })
     .click()
   await expect(viewsButton).toHaveText('1.50')
+  await expect(page.getByRole('complementary', { name: 'Inspector' })).toBeVisible()
+  await expect(cellsOf(page, 'method').first()).toBeInViewport()
+  await page.getByRole('button', { name: 'Close inspector' }).last().click()
   await expect(cellsOf(page, 'payer', 'customer').first()).toHaveText('c-600')
 
   const wideValue = JSON.stringify(

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { page } from 'vitest/browser'
 import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/messages'
 import { renderWithClient } from '../../../testing/render-with-client.tsx'
 import { RecordTable } from './record-table.tsx'
@@ -26,17 +27,21 @@ const renderTable = (formats: PayloadFormats) =>
 
 it('shows a Long key in place of the field that repeats it, and sorts a leaf exactly', async () => {
   const screen = await renderTable(AUTOMATIC_FORMATS)
-  await expect.element(screen.getByRole('row').nth(4)).toHaveTextContent('3 Longtombstone')
+  await expect.poll(() => screen.getByRole('row').nth(4).query()?.textContent).toContain('3 Longtombstone')
   await expect.element(screen.getByText('also id')).toBeVisible()
   expect(screen.getByText('id', { exact: true }).query()).toBeNull()
   await screen.getByText('sum').click()
-  await expect.element(screen.getByRole('row').nth(1)).toHaveTextContent('1 Long9007199254740993')
+  await expect
+    .poll(() => screen.getByRole('row').nth(1).query()?.textContent)
+    .toContain('1 Long9007199254740993')
   await screen.getByRole('button', { name: 'Column menu' }).first().click()
-  await screen.getByRole('menuitem', { name: 'Show body.id' }).click()
+  await page.getByRole('menuitem', { name: 'Show body.id' }).click()
   await expect.element(screen.getByText('id', { exact: true })).toBeVisible()
 })
 
 it('shows the bytes of a key if that is the format of the topic', async () => {
   const screen = await renderTable({ key: 'hex', value: 'auto' })
-  await expect.element(screen.getByRole('row').nth(2)).toHaveTextContent('00 00 00 00 00 00 00 01')
+  await expect
+    .poll(() => screen.getByRole('row').nth(2).query()?.textContent)
+    .toContain('00 00 00 00 00 00 00 01')
 })

@@ -15,7 +15,7 @@ it('shows a changed field first, and a long one from its first difference', asyn
   const row = screen.getByRole('row').nth(1)
   await expect.poll(() => row.element().textContent).toMatch(/^~to\.note…x{100}old" Show all…x{100}new"/)
   await row.getByRole('button', { name: 'Show all' }).last().click()
-  await expect.element(row).toHaveTextContent(`"${text}new"`)
+  await expect.poll(() => row.query()?.textContent).toContain(`"${text}new"`)
 })
 
 it('says that nothing changes, and shows the fields of a wide record on request', async () => {

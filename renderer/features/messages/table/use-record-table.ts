@@ -49,6 +49,10 @@ export function useRecordTable(messages: MessageBrowserState, highlight: Highlig
   const isUnfiltered =
     scan.input?.filters.length === 0 && scan.input.predicate === '' && model.rows.length > 0
   const { conditions } = messages.view
+  const savedIds = useMemo(
+    () => listNamedFields(savedView?.search.conditions ?? []).map(fieldColumnId),
+    [savedView],
+  )
   const { fields, schemas, namedPaths, onVisibleRows, ...found } = useRecordColumns({
     rows: model.rows,
     earlierRows: rows === model.rows ? undefined : rows,
@@ -58,17 +62,21 @@ export function useRecordTable(messages: MessageBrowserState, highlight: Highlig
     hidesConstants: useStickyFlag(isUnfiltered, true),
     showsAborted: messages.view.hasUncommitted,
     // The fields of a saved filter stay where the view has them.
-    namedFields: useMemo(() => {
-      const savedIds = listNamedFields(savedView?.search.conditions ?? []).map(fieldColumnId)
-      return listNamedFields(conditions).filter((path) => !savedIds.includes(fieldColumnId(path)))
-    }, [conditions, savedView]),
+    namedFields: useMemo(
+      () => listNamedFields(conditions).filter((path) => !savedIds.includes(fieldColumnId(path))),
+      [conditions, savedIds],
+    ),
     addedFields,
     savedView,
     highlight,
   })
   const columns = useMemo(
-    () => putInView(orderColumns(found.columns, layout.order), namedPaths),
-    [found.columns, layout.order, namedPaths],
+    () =>
+      putInView(orderColumns(found.columns, layout.order), namedPaths).map((column) =>
+        // Beside an open record, the time and the key give way first.
+        savedIds.includes(column.id) ? { ...column, priority: 3 } : column,
+      ),
+    [found.columns, layout.order, namedPaths, savedIds],
   )
   const isTable = layout.mode === null ? found.isStructured === true : layout.mode === 'table'
   const sort = isTable ? messages.sort : null
