@@ -20,6 +20,10 @@ const PAYLOAD_FORMATS = words(`
   .flatMap((format) => [`key-format=${format}`, `value-format=${format}`])
   .concat(words('key-schema= value-schema= key-avro-subject= value-avro-subject= key-type= value-type='))
 
+const PARTITIONER = ['', ...words('auto murmur2 crc32 fnv1a streams-window kafkajs-legacy')].map(
+  (name) => `partitioner=${name}`,
+)
+
 /** The flags of each `loupe` command. `name/x` is a short form, and `name=x` one of the choices. */
 export const COMMAND_FLAGS = {
   app: [],
@@ -60,6 +64,7 @@ export const COMMAND_FLAGS = {
     ...FORMAT,
     ...CHANGE,
     ...PAYLOAD_FORMATS,
+    ...PARTITIONER,
     ...words(`
       key= key/k key-separator= key-separator/K tombstones header= header/H partition= partition/p compression=
       compression=none compression=gzip compression=snappy compression=lz4 compression=zstd key-decoder=
@@ -81,6 +86,7 @@ export const COMMAND_FLAGS = {
     ...FORMAT,
     ...CHANGE,
     ...PAYLOAD_FORMATS,
+    ...PARTITIONER,
     ...words(`
       target-connection= target-bootstrap= target-command-config= target-schema-registry= from= to= partition=
       partition/p read-uncommitted key-decoder= value-decoder= filter= where= case-sensitive mask= hash= remove=
@@ -94,7 +100,9 @@ export const COMMAND_FLAGS = {
     ...LOGIN,
     ...FORMAT,
     ...CHANGE,
+    ...PARTITIONER,
     ...words(`
+      key-format= key-format=auto key-format=text value-format= value-format=auto value-format=text
       file-format= file-format=ndjson file-format=json file-format=csv file-format=parquet file-format=lines
       file-format=console file-format=avro file-format=xlsx first-row= first-row=names first-row=data separator=
       key-separator= sheet= column-type= key-column= value-column= headers-column= timestamp-column=
@@ -271,7 +279,7 @@ export const COMMAND_FLAGS = {
       kafka-version=4.3 kafka-version=4.4 secure compose= data-dir=
     `),
   ],
-  'local-clusters start': [...CLUSTER, ...LOGIN, ...FORMAT, ...CHANGE],
+  'local-clusters start': [...CLUSTER, ...LOGIN, ...FORMAT, ...CHANGE, 'take-ports'],
   'local-clusters stop': [...CLUSTER, ...LOGIN, ...FORMAT, ...CHANGE],
   'local-clusters delete': [...CLUSTER, ...LOGIN, ...FORMAT, ...CHANGE],
   'snapshots list': [...CLUSTER, ...LOGIN, ...FORMAT],
@@ -418,7 +426,10 @@ export const JSON_FIELDS = {
   'groups reset billing --to earliest --topic orders --yes': words(
     '[].topic [].partition [].previousOffset [].committedOffset [].error',
   ),
-  'groups list': words('[].group [].type [].state [].members [].lag [].topics [].owner [].isLagPartial'),
+  'groups list': words(`
+    [].group [].type [].state [].members [].lag [].topics [].owner [].isLagPartial [].delaySeconds [].delayAccuracy
+    [].verdict
+  `),
   'groups describe billing': words(`
     group type state assignor coordinator lag partitions partitions[].topic partitions[].partition
     partitions[].committedOffset partitions[].startOffset partitions[].endOffset partitions[].lag

@@ -208,9 +208,15 @@ describe.each([
     entryCount: 22,
     queryIds: ['CSAS_LOCATED_6', 'CTAS_PER_PAGE_3', 'CTAS_SPENT_1'],
   },
+  {
+    commit: '86963be9',
+    clusterId: 'TQahmassTDCGvVH64rnI_g',
+    entryCount: 22,
+    queryIds: ['CSAS_LOCATED_6', 'CTAS_PER_PAGE_3', 'CTAS_SPENT_1'],
+  },
 ])('the data of release $commit', ({ commit, clusterId, entryCount, queryIds }) => {
   const dataDirectory = useReleasedData(commit)
-  const hasExactCopy = ['5259485f', '1289d5d8', '1a961a41'].includes(commit)
+  const hasExactCopy = ['5259485f', '1289d5d8', '1a961a41', '86963be9'].includes(commit)
   let app: App
   let client: KafkaClient
   const readStatus = () => app.services.localCluster.status({}, CALL_CONTEXT)
@@ -229,7 +235,24 @@ describe.each([
     await app.dispose()
   })
 
-  if (commit === '1a961a41')
+  if (commit === '86963be9')
+    it('has the rule for a stuck group, and a webhook that gets the same alerts as before', async () => {
+      const listing = await app.services.metrics.listAlerts(
+        { connectionId: LOCAL_CONNECTION_ID },
+        CALL_CONTEXT,
+      )
+      expect(listing.rules).toContainEqual(
+        expect.objectContaining({ name: 'A group is stuck', metric: 'group_stuck' }),
+      )
+      expect(listing.webhook).toMatchObject({
+        kind: 'discord',
+        host: '127.0.0.1:1987',
+        isStopped: false,
+        postsUnreachable: true,
+      })
+    })
+
+  if (['1a961a41', '86963be9'].includes(commit))
     it("has the user's alert rule", async () => {
       const { rules } = await app.services.metrics.listAlerts(
         { connectionId: LOCAL_CONNECTION_ID },

@@ -1,7 +1,7 @@
 /**
  * The names that users' programs and scripts rely on, from the releases at the commits c451160c, 4e2c4201, 92823404,
- * c39e5ace, 5259485f, 1289d5d8 and 1a961a41. `released-commands.ts` and `released-routes.ts` continue the lists. Add the
- * names of each new release. Never remove or change a name: keep it working instead.
+ * c39e5ace, 5259485f, 1289d5d8, 1a961a41 and 86963be9. `released-commands.ts` and `released-routes.ts` continue the lists.
+ * Add the names of each new release. Never remove or change a name: keep it working instead.
  */
 
 export const words = (text: string) => text.trim().split(/\s+/)
@@ -68,6 +68,7 @@ export const FLAGS = {
     containers container-host= container-port= container-bind= apply= control-token= no-connect connect-folder=
     connect-plugins= connect-env= no-ksql ksql-functions= no-rest-proxy rest-proxy-dialect=
     for-tests java-plugin= kafka-home= keep-requests compose= compose-service= server-properties= bind= from=
+    keep-data
   `),
 }
 
@@ -101,7 +102,7 @@ export const PYTHON_FUNCTIONS = {
   wait_until_caught_up: words('group topics timeout'),
   wait_for_records: words('topic count filter timeout'),
   records: words('topic filter'),
-  produce: words('topic value key headers partition timestamp_ms'),
+  produce: words('topic value key headers partition timestamp_ms partitioner'),
   create_topic: words('topic partitions configs'),
   compact: words('topic'),
   apply_retention: words('topic'),
@@ -141,6 +142,7 @@ export const JAVA_DECLARATIONS = [
   'List<TestRecord> records(String topic, String filter)',
   'void produce(String topic, String key, String value)',
   'void produce(String topic, String key, String value, Map<String, String> headers)',
+  'void produce(String topic, String key, String value, Map<String, String> headers, String partitioner)',
   'void produceBytes(String topic, String key, byte[] value)',
   'void createTopic(String topic, int partitions, Map<String, String> configs)',
   'void compact(String topic)',
@@ -190,7 +192,7 @@ export const MCP_TOOLS = {
   delete_topic: words('connection! topic! dryRun'),
   reset_group_offsets: words('connection! group! to! topics dryRun'),
   register_schema: words('connection! subject! schema! type references dryRun'),
-  produce_records: words('connection! topic! records!'),
+  produce_records: words('connection! topic! records! partitioner literal'),
   list_connectors: words('connection! connectUrl'),
   explain_connector: words('connection! connector! connectUrl'),
   preview_connector: words('connection! connector settings connectUrl'),
