@@ -4,6 +4,7 @@ import { systemClock } from '../node/system/system-clock.ts'
 import { ClusterFixture } from '../testing/cluster-fixture.ts'
 import { alterReplicaLogDirs } from '../wire/generated/alter-replica-log-dirs.ts'
 import { describeLogDirs } from '../wire/generated/describe-log-dirs.ts'
+import { offsetForLeaderEpoch } from '../wire/generated/offset-for-leader-epoch.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
 import { splitBatches } from '../wire/record-batch.ts'
 
@@ -102,6 +103,18 @@ describe('AlterReplicaLogDirs', () => {
     expect(await requestMove(currentReplica?.logDir ?? FIRST_DIRECTORY)).toBe('NONE')
     expect(await findFutureReplica()).toBeUndefined()
     expect((await fetchAllOffsets()).length).toBe(20)
+  })
+
+  it('still knows a leader epoch without records after a move', async () => {
+    await startClusterWithTopic()
+    const targetDirectory =
+      (await describeReplicas('t'))[0]?.logDir === FIRST_DIRECTORY ? SECOND_DIRECTORY : FIRST_DIRECTORY
+    expect(await requestMove(targetDirectory)).toBe('NONE')
+    await cluster.until(createIsInDirectoryCheck(targetDirectory))
+    const partitions = [{ partition: 0, currentLeaderEpoch: -1, leaderEpoch: 0 }]
+    const request = { replicaId: -1, topics: [{ topic: 't', partitions }] }
+    const { topics } = await cluster.call(offsetForLeaderEpoch, request, { version: 4 })
+    expect(topics[0]?.partitions).toMatchObject([{ errorCode: 0, leaderEpoch: 0, endOffset: 0 }])
   })
 
   it('rejects a move if the directory is unknown or has failed, or if the topic is unknown, as Kafka does', async () => {

@@ -203,12 +203,13 @@ export class ReplicaMoves {
     }
     this.#quota.record(copiedBytes)
     if (futureLog.logEndOffset !== log.logEndOffset || futureLog.recoveryPoint < log.recoveryPoint) return
-    if (log.latestLeaderEpoch > futureLog.latestLeaderEpoch)
-      futureLog.assignLeaderEpoch(log.latestLeaderEpoch)
+    const { latestLeaderEpoch } = log
     const newLog = this.#logs.replaceWithFutureReplica(log, {
       manager,
       syncedOffset: futureLog.recoveryPoint,
     })
+    // An epoch without records exists only in memory. Without it, the leader would refuse the fetches of earlier epochs.
+    newLog.assignLeaderEpoch(latestLeaderEpoch)
     partition.replaceLog(newLog)
     this.#moves.delete(partition)
     this.#logger.info('moved a replica to another log directory', {

@@ -32,4 +32,5 @@ export const KEPT_SEEDS: readonly number[] = [
   16500454, // a former leader refuses a position that the current leader still has
   27011922, // an eligible replica has lost the decision of a transaction in a power failure
   27012954, // a slow sync of a deleted log writes an index into the folder of the re-created topic
+  32000863, // a leader moves to another directory before the first record of its epoch
 ]
