@@ -256,6 +256,7 @@ test('starts with the newest record in an editor of 20 lines, and changes one ne
   const topic = 'transfers'
   const value =
     '\ufeff{"id" : 9007199254740993,\r\n "body": {"amount":10.10, "to":"\\u00e4", "status":"RJCT"}}\n'
+  await waitForLocalCluster(page)
   const address = await readBrokerAddress(page)
   await withKafkaClient(address, (client) =>
     createTopic(client, { name: topic, values: [Buffer.from('older'), Buffer.from(value)] }),

@@ -195,6 +195,7 @@ it('says that the data is replaced, if the cluster does not start after a restor
   const job = await finish(local().restoreSnapshot({ ...of, snapshotId }, context))
   await new Promise((resolve) => intruder.close(resolve))
   expect(job?.result).toMatch(new RegExp(`^The snapshot has replaced the cluster's data, .*${port}`))
+  await local().configure({ ...of, port: 0 }, context)
   await local().start(of, context)
   expect(await listTopics()).toEqual(['orders'])
 })
