@@ -20,12 +20,13 @@ const ROWS = [...VALUES, null].map((value, offset) =>
 
 const renderTable = (formats: PayloadFormats) =>
   renderWithClient(
-    <div style={{ display: 'flex', width: 1_000, height: 300 }}>
+    <div style={{ display: 'flex', width: 1_000, height: 300, margin: 40 }}>
       <RecordTable label="Records" storageKey="test" rows={ROWS} formats={formats} hidesConstants={false} />
     </div>,
   )
 
 it('shows a Long key in place of the field that repeats it, and sorts a leaf exactly', async () => {
+  await page.viewport(1_280, 773)
   const screen = await renderTable(AUTOMATIC_FORMATS)
   await expect.poll(() => screen.getByRole('row').nth(4).query()?.textContent).toContain('3 Longtombstone')
   await expect.element(screen.getByText('also id')).toBeVisible()
