@@ -54,31 +54,59 @@ export function listExamples(folder: string): string[][] {
     .filter(
       (words) =>
         !words.some((word) =>
-          /^([|<>\\]|-[bcfy]$|--(bootstrap|co(nn|mmand)|schema-reg|follow|format|yes|view))|\$/.test(word),
+          /^([|<>\\]|-[bcfy]$|--(bootstrap|co(nn|mmand)|kube|schema-reg|follow|format|yes|view))|\$/.test(
+            word,
+          ),
         ),
     )
     .map((words) => words.map((word) => word.replace(/^(["'])(.*)\1$/, '$2')))
 }
 
+export interface ReleaseCluster {
+  readonly script: string
+  readonly home: string
+  readonly env: NodeJS.ProcessEnv & Record<string, string>
+  readonly bootstrap: string
+  readonly schemaRegistry: string
+  readonly controlPort: number
+}
+
 /** Each release gets a cluster of its own version. */
-export async function askRelease(
+export async function withCluster<Result>(
   folder: string,
-  examples: readonly string[][],
-): Promise<Map<string, Answer>> {
+  use: (cluster: ReleaseCluster) => Promise<Result>,
+  furtherFlags: readonly string[] = [],
+): Promise<Result> {
   const home = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-release-'))
   const script = path.join(folder, 'dist/main/loupe.js')
   const env = { ...process.env, LOUPE_HOME: home, TZ: 'UTC' }
-  const answers = new Map<string, Answer>()
   const flags =
     '--ephemeral --brokers 1 --port 0 --control-port 0 --no-connect --no-ksql --no-rest-proxy'.split(' ')
-  const cluster = spawn(process.execPath, [script, 'cluster', ...flags], {
+  const cluster = spawn(process.execPath, [script, 'cluster', ...flags, ...furtherFlags], {
     env,
     stdio: ['ignore', 'pipe', 'ignore'],
   })
-  const assistant = new Client({ name: 'test', version: '1' })
   try {
     const [line] = await once(readline.createInterface(cluster.stdout), 'line')
-    const { bootstrap, schemaRegistry, controlPort } = JSON.parse(line)
+    return await use({ ...JSON.parse(line), script, home, env })
+  } finally {
+    cluster.kill()
+    await once(cluster, 'exit')
+    fs.rmSync(home, { recursive: true, force: true })
+  }
+}
+
+export function askRelease(folder: string, examples: readonly string[][]): Promise<Map<string, Answer>> {
+  return withCluster(folder, (cluster) => askCluster(cluster, { folder, examples }))
+}
+
+async function askCluster(
+  { script, home, env, bootstrap, schemaRegistry, controlPort }: ReleaseCluster,
+  { folder, examples }: { readonly folder: string; readonly examples: readonly string[][] },
+): Promise<Map<string, Answer>> {
+  const answers = new Map<string, Answer>()
+  const assistant = new Client({ name: 'test', version: '1' })
+  try {
     for (const [index, [method, route, body]] of KIT_CALLS.entries()) {
       const response = await fetch(`http://127.0.0.1:${controlPort}${route}`, {
         method,
@@ -140,9 +168,6 @@ export async function askRelease(
     return answers
   } finally {
     await assistant.close()
-    cluster.kill()
-    await once(cluster, 'exit')
-    fs.rmSync(home, { recursive: true, force: true })
   }
 }
 
@@ -204,7 +229,7 @@ async function writeWithKits(folder: string, { env, cwd }: RunOptions): Promise<
   ]
 }
 
-async function run(
+export async function run(
   args: readonly string[],
   { input = '', program = process.execPath, ...options }: RunOptions,
 ) {

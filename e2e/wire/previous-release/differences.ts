@@ -12,50 +12,6 @@ export interface Difference {
 }
 
 /** A topic is named after its client and its number of records, and `new-…` is a key that it lacks. */
-const OF_040: readonly Difference[] = [
-  {
-    questions: /^loupe consume orders --filter day >= "03\/15\/2026"$/,
-    why: 'It was refused, although the date has only one meaning, and 0.3.0 had answered it.',
-    entry: 'A filter accepts the times of logs, and a date such as `03/15/2026`',
-  },
-  {
-    questions: /^loupe consume orders --filter version = "1\.10"$/,
-    why: 'It also found version 1.1.',
-    entry: 'a number in quotation marks is a text',
-  },
-  {
-    questions: /^loupe consume orders --filter says "hi"$/,
-    why: 'It found nothing, although a record contains the text.',
-    entry: 'A search missed a text with',
-  },
-  {
-    questions:
-      /^loupe consume orders --where value\?\.(?:tags\?\.map|id === 1 && BigInt\(value\.id\) !== 1)$/,
-    why: 'JavaScript gives another answer.',
-    entry: 'JavaScript conditions follow JavaScript again',
-  },
-  {
-    questions: /«(?:.*\W)?value ?(?:[<>=!~≠≥]|(?:not )?in )/,
-    why: 'The value "paid" of a JSON serializer was not equal to paid, although the table shows it so.',
-    entry: 'A key or value that is a JSON string is compared without its quotation marks',
-  },
-  {
-    questions: /«id=17&status»/,
-    why: 'A pasted part of a URL found nothing, although a record contains it.',
-    entry: 'A pasted text that only looks like a condition',
-  },
-  {
-    questions: /^the command writes \S+ to (?:Connect|Spring|Streams)-(?:[3-9]|\d\d): content$/,
-    why: 'The consumers of the topic could not read the record.',
-    entry: '0.4.0 wrote what their consumers could not read',
-  },
-  {
-    questions: / writes (?:k-1 to kcat-\d+|\S+ to kcat-(?:[89]|\d\d)): partition$/,
-    why: "The key went to another partition than with the topic's producer.",
-    entry: 'or put a key into a second partition',
-  },
-]
-
 const OF_050: readonly Difference[] = [
   {
     questions: /^run_sql$/,
@@ -73,10 +29,43 @@ const OF_050: readonly Difference[] = [
     why: 'The header said that the number 42 is an order.',
     entry: 'A value of another kind, such as a number among objects, gets no type header',
   },
+  {
+    questions: /«(?: ?500 | 1|id ?= ?1|total>5|version exists)»/,
+    why: 'A condition also found its own text in other records, and a text lost its spaces.',
+    entry: '`id=1` also found `?id=17`, and a filter lost the spaces around a text',
+  },
+  {
+    questions: / writes (?:new-\d to kcat-[2-7]: partition|\S+ to (?:Connect|Spring|Streams)-[12]: content)$/,
+    why: 'A few records of another client changed what was written, although they prove no rule of the topic.',
+    entry: 'One envelope or two keys of another client could change their bytes or their partition',
+  },
+  {
+    questions: /^the command writes new-[2-4] to Connect-\d+: /,
+    why: 'The command stopped at a line that did not fit its guess, and wrote none of the later lines.',
+    entry: 'a line that does not fit a guessed envelope, Long or format is sent as it is',
+  },
+  {
+    questions: /^Python writes new-5 to \S+: content$/,
+    why: 'It differed from `json.dumps`.',
+    entry: 'The Python kit wrote the name of an Enum key instead of its value',
+  },
+  {
+    questions: /^copy (?:envelope|changes) --(?:mask|hash|remove) /,
+    why: 'The rules missed the row, which arrived readable.',
+    entry: '`--mask email` left the rows inside `payload`, `before` and `after` readable',
+  },
+]
+
+const OF_060: readonly Difference[] = [
+  {
+    questions: /^copy envelope --remove email$/,
+    why: 'The record lacked a field that its own schema requires, so Connect could not read it.',
+    entry: 'a copy to a topic masks a required field instead of removing it',
+  },
 ]
 
 /** By the commit of the release. */
 export const DIFFERENCES: Readonly<Record<string, readonly Difference[]>> = {
-  '1289d5d8': OF_040,
   '1a961a41': OF_050,
+  '86963be9': OF_060,
 }
