@@ -3,11 +3,11 @@ import {
   EARLIEST_LOCAL_TIMESTAMP,
   EARLIEST_PENDING_UPLOAD_TIMESTAMP,
   EARLIEST_TIMESTAMP,
-  type IsolationLevel,
   LATEST_TIERED_TIMESTAMP,
   LATEST_TIMESTAMP,
   MAX_TIMESTAMP,
-} from '../replication/partition.ts'
+} from '../replication/find-offset.ts'
+import type { IsolationLevel } from '../replication/partition.ts'
 import {
   type ListOffsetsRequest,
   type ListOffsetsRequestPartition,

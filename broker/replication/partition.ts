@@ -17,23 +17,11 @@ import { type BrokerImage, isEligibleBroker } from '../metadata/brokers.ts'
 import type { PartitionImage } from '../metadata/topics.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { Uuid } from '../wire/reader.ts'
+import { findLocalOffset, MAX_TIMESTAMP } from './find-offset.ts'
 import { type FollowerFetch, Followers } from './followers.ts'
 import { type PartitionReaders } from './partition-readers.ts'
 import { WatchList } from './purgatory.ts'
 import type { ReplicaMetrics } from './replica-metrics.ts'
-
-/** Special ListOffsets timestamp for the latest offset. */
-export const LATEST_TIMESTAMP = -1
-/** Special ListOffsets timestamp for the log start offset. */
-export const EARLIEST_TIMESTAMP = -2
-/** Special ListOffsets timestamp for the record with the largest timestamp. */
-export const MAX_TIMESTAMP = -3
-/** Special ListOffsets timestamp for the first offset in local storage. */
-export const EARLIEST_LOCAL_TIMESTAMP = -4
-/** Special ListOffsets timestamp for the last offset in remote storage. */
-export const LATEST_TIERED_TIMESTAMP = -5
-/** Special ListOffsets timestamp for the first offset that has not been copied to remote storage. */
-export const EARLIEST_PENDING_UPLOAD_TIMESTAMP = -6
 
 /** The value used when a request has no leader epoch. `checkEpoch` always accepts this value. */
 const ANY_EPOCH = -1
@@ -439,7 +427,7 @@ export class Partition {
     return isolation === 'readCommitted' ? this.log.lastStableOffset : this.highWatermark
   }
 
-  /** Like `offsetForTimestamp`, for both tiers. */
+  /** Returns the ListOffsets result, or null if no record matches `timestampMs`. @throws KafkaError as `findLocalOffset`. */
   async findOffset(timestampMs: Int64, isolation: IsolationLevel): Promise<TimestampedOffset | null> {
     const localMatch = this.offsetForTimestamp(timestampMs, isolation)
     const reader = this.#services.remoteReader
@@ -453,43 +441,13 @@ export class Partition {
     return match !== null && match.offset < endOffset ? match : localMatch
   }
 
-  /**
-   * Returns the ListOffsets result, but searches only the local part. Returns null if no record matches `timestampMs`.
-   * @throws KafkaError UNSUPPORTED_VERSION for an unknown special timestamp; OFFSET_NOT_AVAILABLE for
-   * `LATEST_TIMESTAMP` after an election, until the high watermark reaches the start offset of the new leader epoch.
-   */
+  /** Like `findOffset`, but searches only the local part. */
   offsetForTimestamp(timestampMs: Int64, isolation: IsolationLevel): TimestampedOffset | null {
-    switch (timestampMs) {
-      case LATEST_TIMESTAMP:
-        if (isolation !== 'logEnd' && this.highWatermark < this.#epochStartOffset) {
-          throw new KafkaError('OFFSET_NOT_AVAILABLE')
-        }
-        return this.#resultWithoutTimestamp(this.visibleEndOffset(isolation), this.leaderEpoch)
-      case EARLIEST_TIMESTAMP:
-        return this.#resultWithoutTimestamp(this.log.logStartOffset)
-      case EARLIEST_LOCAL_TIMESTAMP:
-        return this.#resultWithoutTimestamp(this.log.tiers.localStartOffset)
-      case LATEST_TIERED_TIMESTAMP: {
-        const offset = this.log.tiers.copiedEndOffset - 1
-        return offset < this.log.logStartOffset ? null : this.#resultWithoutTimestamp(offset)
-      }
-      case EARLIEST_PENDING_UPLOAD_TIMESTAMP: {
-        const { isTiered, copiedEndOffset } = this.log.tiers
-        if (!isTiered || copiedEndOffset >= this.visibleEndOffset(isolation)) return null
-        return this.#resultWithoutTimestamp(copiedEndOffset)
-      }
-      case MAX_TIMESTAMP: {
-        const newestRecord = this.log.findMaxTimestamp()
-        return newestRecord !== null && newestRecord.offset < this.visibleEndOffset(isolation)
-          ? newestRecord
-          : null
-      }
-      default: {
-        if (timestampMs < 0)
-          throw new KafkaError('UNSUPPORTED_VERSION', `Unknown special timestamp ${timestampMs}`)
-        return this.log.findOffsetByTimestamp(timestampMs, this.visibleEndOffset(isolation))
-      }
-    }
+    return findLocalOffset(this.log, timestampMs, {
+      endOffset: this.visibleEndOffset(isolation),
+      isEndKnown: isolation === 'logEnd' || this.highWatermark >= this.#epochStartOffset,
+      leaderEpoch: this.leaderEpoch,
+    })
   }
 
   /**
@@ -518,10 +476,6 @@ export class Partition {
 
   get effectiveMinIsr(): number {
     return Math.min(this.#settings.minInSyncReplicas, this.#image.replicas.length)
-  }
-
-  #resultWithoutTimestamp(offset: number, leaderEpoch = this.log.leaderEpochOf(offset)): TimestampedOffset {
-    return { offset, timestampMs: -1, leaderEpoch }
   }
 
   get #followerIds(): readonly number[] {

@@ -20,14 +20,14 @@ import { listOffsets } from '../wire/generated/list-offsets.ts'
 import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
 import { type FetchPosition, FollowerFetchSession, partitionKey } from './fetch-session.ts'
-import { IDLE_RECHECK_MS } from './followers.ts'
 import {
   EARLIEST_LOCAL_TIMESTAMP,
   EARLIEST_TIMESTAMP,
   LATEST_TIERED_TIMESTAMP,
   LATEST_TIMESTAMP,
-  type Partition,
-} from './partition.ts'
+} from './find-offset.ts'
+import { IDLE_RECHECK_MS } from './followers.ts'
+import type { Partition } from './partition.ts'
 import type { ReplicationQuota } from './replication-quota.ts'
 
 const CONNECT_TIMEOUT_MS = 2 * SECOND_MS

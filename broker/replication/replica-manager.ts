@@ -18,6 +18,7 @@ import { directoryOf, isLastResortReplica, type PartitionImage, type TopicImage 
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { Uuid } from '../wire/reader.ts'
 import { AlterPartitionSender } from './alter-partition-sender.ts'
+import { CountFlusher } from './count-flusher.ts'
 import { DirectoryAssignments, type UnreportedReplica } from './directory-assignments.ts'
 import type { FollowerFetch } from './followers.ts'
 import { type BacklogItem, ImageBacklog } from './image-backlog.ts'
@@ -33,8 +34,6 @@ import { quotaLimitsOf } from './replication-settings.ts'
 
 /** Minimum interval between the checks that remove lagging followers from the ISR. */
 const MIN_ISR_CHECK_INTERVAL_MS = 100
-
-const FLUSH_RETRY_MS = 1_000
 
 /** Receives leadership changes. Coordinators use them to load and unload their partitions. */
 export interface LeadershipListener {
@@ -75,7 +74,7 @@ export class ReplicaManager {
   readonly leaderQuota: ReplicationQuota
   readonly #replicasByTopic = new Map<string, Map<number, Partition>>()
   readonly #offlineReplicas: OfflineReplicas
-  readonly #flushingPartitions = new Set<Partition>()
+  readonly #flusher: CountFlusher
   readonly #backlog: ImageBacklog
   #isApplyingBacklog = false
   #upToDate = deferred<void>()
@@ -99,6 +98,12 @@ export class ReplicaManager {
     this.#topicSettings = options.topicSettings
     this.#purgatory = new Purgatory(runtime.clock)
     this.#onFatal = onFatal
+    this.#flusher = new CountFlusher({
+      clock: runtime.clock,
+      logger,
+      onFlushed: (partition) => this.wake(partition),
+      onFatal,
+    })
     this.#alterPartitionSender = new AlterPartitionSender({
       brokerId,
       brokerEpoch,
@@ -140,7 +145,7 @@ export class ReplicaManager {
       ),
       onMoved: (partition) => {
         this.#purgatory.wake(partition.watchers)
-        if (partition.log.isFlushDueByMessageCount) this.#flushIfDue(partition).catch(onFatal)
+        this.#flusher.flushIfDue(partition)
         this.#assignments.scheduleReport()
       },
       onFatal,
@@ -342,7 +347,7 @@ export class ReplicaManager {
     if (!appendResult.isDuplicate) {
       this.recordsIn += recordCount
       this.#purgatory.wake(partition.watchers)
-      if (partition.log.isFlushDueByMessageCount) this.#flushIfDue(partition).catch(this.#onFatal)
+      this.#flusher.flushIfDue(partition)
     }
     return appendResult
   }
@@ -362,40 +367,6 @@ export class ReplicaManager {
       if (fullDiskError !== null && hasOtherInSyncReplica)
         this.#logs.failFullDirectory(partition.log, fullDiskError)
       throw error
-    }
-  }
-
-  /**
-   * Flushes the log to disk if `flush.messages` requires it. If records are appended during a flush, the next flush
-   * writes all of them together.
-   */
-  async #flushIfDue(partition: Partition): Promise<void> {
-    if (this.#flushingPartitions.has(partition)) return
-    this.#flushingPartitions.add(partition)
-    let { log } = partition
-    try {
-      while (partition.log.isFlushDueByMessageCount) {
-        log = partition.log
-        await log.flush()
-        partition.handleFsyncResult(true)
-        this.#purgatory.wake(partition.watchers)
-      }
-    } catch (error) {
-      if (!(error instanceof KafkaError)) throw error
-      if (partition.log !== log) return // the replica was moved to another directory, where all records are synced
-      this.#logger.error('flushing a log to disk failed', {
-        topic: partition.topic,
-        partition: partition.partition,
-        error: describeError(error),
-      })
-      partition.handleFsyncResult(false)
-      // Without another append, the high watermark would stay behind after a full disk.
-      this.#clock.after(FLUSH_RETRY_MS, () => {
-        if (!partition.log.isClosed) this.#flushIfDue(partition).catch(this.#onFatal)
-      })
-      this.#purgatory.wake(partition.watchers)
-    } finally {
-      this.#flushingPartitions.delete(partition)
     }
   }
 
@@ -571,7 +542,7 @@ export class ReplicaManager {
 
   #startLeading(partition: Partition): void {
     // Recovered records count as unsynced, so `flush.messages` would hide them until the next append.
-    if (partition.log.isFlushDueByMessageCount) this.#flushIfDue(partition).catch(this.#onFatal)
+    this.#flusher.flushIfDue(partition)
     for (const listener of this.#listeners) listener.onLeader(partition)
   }
 

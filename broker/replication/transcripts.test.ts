@@ -14,13 +14,8 @@ import { encodeTestBatch, openTestLog, TEST_TOPIC_ID } from '../testing/log-fixt
 import { describeTranscripts, EventLine, type RunEvent } from '../testing/transcripts.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { splitBatches, writeBaseOffset, writePartitionLeaderEpoch } from '../wire/record-batch.ts'
-import {
-  EARLIEST_TIMESTAMP,
-  type IsolationLevel,
-  type IsrProposal,
-  LATEST_TIMESTAMP,
-  Partition,
-} from './partition.ts'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from './find-offset.ts'
+import { type IsolationLevel, type IsrProposal, Partition } from './partition.ts'
 import { truncateDivergingLog } from './replica-fetcher.ts'
 
 const LOCAL_BROKER_ID = 1

@@ -1,6 +1,6 @@
 import type { TopicsImage } from '../metadata/topics.ts'
 import type { BrokerChannels } from '../net/broker-channels.ts'
-import { LATEST_TIMESTAMP } from '../replication/partition.ts'
+import { LATEST_TIMESTAMP } from '../replication/find-offset.ts'
 import type { ReplicaManager } from '../replication/replica-manager.ts'
 import { listOffsets } from '../wire/generated/list-offsets.ts'
 import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'

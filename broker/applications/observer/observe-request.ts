@@ -3,7 +3,7 @@
 import { BoundedCache } from '../../base/bounded-cache.ts'
 import type { Int64 } from '../../base/int64.ts'
 import { CONFIG_RESOURCE } from '../../metadata/configs.ts'
-import { LATEST_TIMESTAMP } from '../../replication/partition.ts'
+import { LATEST_TIMESTAMP } from '../../replication/find-offset.ts'
 import type { AnyApiCodec, ApiCodec } from '../../wire/codec.ts'
 import { decodeSubscribedTopics } from '../../wire/consumer-protocol.ts'
 import { alterConfigs } from '../../wire/generated/alter-configs.ts'
