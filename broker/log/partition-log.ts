@@ -10,7 +10,6 @@ import { createAppendResult, createDuplicateResult } from './append-result.ts'
 import { assignBatchOffsets, checkFetchedBatches, prepareForAppend } from './batch-preparation.ts'
 import { replaceWithoutSync } from './checkpoint.ts'
 import { createCompaction } from './create-compaction.ts'
-import { FileHandles } from './file-handles.ts'
 import { LeaderEpochs } from './leader-epochs.ts'
 import type { LogCompaction } from './log-compaction.ts'
 import { LogFlusher } from './log-flusher.ts'
@@ -26,15 +25,16 @@ import type {
   TimestampedOffset,
 } from './log-types.ts'
 import { checkDeleteOffset, checkFetchOffset } from './offset-checks.ts'
+import { openLogFiles } from './open-log-files.ts'
 import { checkProducedBatches } from './producer-checks.ts'
 import { encodeProducerSnapshot } from './producer-snapshot.ts'
 import { type ProducerChecks, ProducerStates } from './producer-state.ts'
 import { recoverEpochs } from './recover-epochs.ts'
-import { initialRecoveryPoint, loadSegments, removeSnapshots, restoreProducers } from './recovery.ts'
+import { initialRecoveryPoint, removeSnapshots, restoreProducers } from './recovery.ts'
 import { LogTiers } from './remote/log-tiers.ts'
-import { type RemoteCheckpoint, recoverRemoteCheckpoint } from './remote/remote-checkpoint.ts'
+import { type RemoteCheckpoint } from './remote/remote-checkpoint.ts'
 import { splitIntoSegmentChunks } from './segment-chunks.ts'
-import { LEADER_EPOCH_FILE, segmentFileName } from './segment-names.ts'
+import { segmentFileName } from './segment-names.ts'
 import { EMPTY_READ_RESULT } from './segment-reads.ts'
 import { type RetentionState, SegmentStore } from './segment-store.ts'
 import { toStorageError, wrapDiskErrors } from './storage-error.ts'
@@ -85,41 +85,13 @@ export class PartitionLog {
     this.#runtime = runtime
     this.#logger = logger
     this.#config = config
-    const handles = options.handles ?? new FileHandles(runtime.disk)
     this.#onLogStartOffsetMoved = options.onLogStartOffsetMoved ?? (() => {})
     this.#onTruncated = options.onTruncated ?? (() => {})
-    const files = runtime.disk.list(directory)
-    const isMissing = !files.some(({ name }) => name === LEADER_EPOCH_FILE)
-    this.#epochs = new LeaderEpochs({ disk: runtime.disk, directory, logger, isMissing })
-    this.#transactionIndex = new TransactionIndex({ disk: runtime.disk, directory, handles, files })
-    const parts = {
-      directory,
-      disk: runtime.disk,
-      handles,
-      logger,
-      producers: this.#producers,
-      transactions: this.#transactionIndex,
-      epochs: this.#epochs,
-    }
-    const remotePart = recoverRemoteCheckpoint(parts)
-    const segments = loadSegments({
-      ...parts,
-      files: remotePart === null ? files : runtime.disk.list(directory), // its recovery changes files
-      config,
-      nowMs: runtime.clock.nowMs(),
-      recoveryPoint: options.recoveryPoint ?? 0,
-      hadCleanShutdown: options.hadCleanShutdown ?? false,
-    })
+    const { parts, remotePart, segments, segmentStore } = openLogFiles(options, this.#producers)
     const startOffset = options.logStartOffset ?? 0
-    this.#segmentStore = new SegmentStore({
-      directory,
-      logName: this.#name,
-      runtime,
-      handles,
-      logger,
-      segments,
-      startOffset,
-    })
+    this.#epochs = parts.epochs
+    this.#transactionIndex = parts.transactions
+    this.#segmentStore = segmentStore
     this.#logEndOffset = this.#segmentStore.nextOffset
     const allParts = { ...parts, log: this, segmentStore: this.#segmentStore }
     this.tiers = new LogTiers(allParts, remotePart)
