@@ -15,13 +15,9 @@ import type { RegistryState } from './registry-state.ts'
 import { type RegistryConfig, SCHEMA_TYPES, type SchemaInput, type StoredSchema } from './registry-types.ts'
 import { followRetiredReference } from './retired-references.ts'
 import { schemaGuid } from './schema-guid.ts'
+import { attachmentsKey, SchemaIdentity, type SchemaQuery } from './schema-identity.ts'
 import type { SchemaLog } from './schema-log.ts'
-import {
-  hasProperties,
-  metadataAndRulesKey,
-  withConfiguredMetadataAndRules,
-  withRulesOf,
-} from './schema-metadata.ts'
+import { hasProperties, withConfiguredMetadataAndRules, withRulesOf } from './schema-metadata.ts'
 import { SchemaParser, type SchemaSource } from './schema-parser.ts'
 
 /** A version number from a request path. `latest` and `-1` select the latest version. */
@@ -29,27 +25,16 @@ export type VersionText = string
 
 const LATEST_VERSION_KEYWORDS: readonly VersionText[] = ['latest', '-1']
 
-type SchemaKeys = Pick<ParsedSchema, 'canonicalKey' | 'normalizedKey'>
-
-interface SchemaQuery {
-  readonly input: SchemaInput
-  readonly parsedSchema: ParsedSchema
-  readonly isNormalized: boolean
-}
-
 /** Implements the operations of the REST API. It stores every change in the `_schemas` topic. */
 export class Registry {
   readonly #log: SchemaLog
   readonly #parser: SchemaParser
-  /**
-   * Caches the comparison keys of stored schemas, because parsing all schemas for each registration would take seconds.
-   * The value is null for a schema that this registry cannot parse.
-   */
-  readonly #keysBySchema = new WeakMap<StoredSchema, SchemaKeys | null>()
+  readonly #identity: SchemaIdentity
 
   constructor(log: SchemaLog) {
     this.#log = log
     this.#parser = new SchemaParser(log.state)
+    this.#identity = new SchemaIdentity(this.#parser)
   }
 
   get state(): RegistryState {
@@ -82,7 +67,7 @@ export class Registry {
       const parsedSchema = this.#parser.parse({ ...input, subject })
       const isNormalized = normalize || config.normalize === true
       const existingVersion =
-        this.#findIdenticalSchema(versions, { input, parsedSchema, isNormalized }) ??
+        this.#identity.findIdentical(versions, { input, parsedSchema, isNormalized }) ??
         (inherits
           ? this.#findWithAnyRules(versions, { input: requestedSchema, parsedSchema, isNormalized })
           : undefined)
@@ -128,7 +113,7 @@ export class Registry {
       const storedSchema: StoredSchema = {
         subject,
         version,
-        id: this.#assignSchemaId(subject, { input, parsedSchema }),
+        id: this.#identity.assignId(this.state, subject, { input, parsedSchema }),
         schemaType: schemaTypeOf(input),
         references: input.references,
         metadata: input.metadata,
@@ -159,7 +144,7 @@ export class Registry {
     const isNormalized = normalize || config.normalize === true
     const parsedSchema = this.#parser.parse({ ...input, subject })
     const matchingVersion =
-      this.#findIdenticalSchema(versions, { input, parsedSchema, isNormalized }) ??
+      this.#identity.findIdentical(versions, { input, parsedSchema, isNormalized }) ??
       this.#findWithAnyRules(versions, { input: requestedSchema, parsedSchema, isNormalized }) ??
       this.#findSourceOfDescriptor(versions, input, parsedSchema)
     if (matchingVersion === undefined) throw new RegistryError(40403, 'Schema not found')
@@ -398,28 +383,11 @@ export class Registry {
     }
   }
 
-  /**
-   * Returns the latest version that has the same schema, references, metadata and rules as `input`, or undefined. An
-   * import can store several spellings of a schema, so one with the same text comes first.
-   */
-  #findIdenticalSchema(versions: readonly StoredSchema[], query: SchemaQuery): StoredSchema | undefined {
-    const { input, parsedSchema, isNormalized } = query
-    const inputKey = attachmentsKey(input, isNormalized)
-    const matches = versions.filter((storedSchema) => {
-      if (attachmentsKey(storedSchema, isNormalized) !== inputKey) return false
-      const storedKeys = this.#getSchemaKeys(storedSchema)
-      return isNormalized
-        ? storedKeys?.normalizedKey === parsedSchema.normalizedKey
-        : storedKeys?.canonicalKey === parsedSchema.canonicalKey
-    })
-    return matches.findLast(({ schema }) => schema === parsedSchema.text) ?? matches.at(-1)
-  }
-
   /** A serializer knows only the text of its schema, and learns the rules from the registry. */
   #findWithAnyRules(versions: readonly StoredSchema[], query: SchemaQuery): StoredSchema | undefined {
     if (versions.every(({ ruleSet }) => ruleSet === null)) return undefined
     return versions.findLast((stored) =>
-      this.#findIdenticalSchema([stored], {
+      this.#identity.findIdentical([stored], {
         ...query,
         input: this.#withDefaultsAndPinnedReferences(stored.subject, withRulesOf(stored, query.input)),
       }),
@@ -440,57 +408,13 @@ export class Registry {
     const candidates = versions.filter(
       (version) =>
         attachmentsKey(version, true) === attachmentsKey(input, true) &&
-        this.#getSchemaKeys(version) !== null,
+        this.#identity.keysOf(version) !== null,
     )
     return (
       candidates.findLast((version) => this.getSchemaText(version, 'serialized') === input.schema) ??
-      this.#findIdenticalSchema(candidates, { input, parsedSchema, isNormalized: true }) ??
+      this.#identity.findIdentical(candidates, { input, parsedSchema, isNormalized: true }) ??
       candidates.findLast(({ schema }) => schema === descriptor.reducedText)
     )
-  }
-
-  /**
-   * Returns the comparison keys of a schema, or null if it cannot be parsed. Parsing can fail if another registry wrote
-   * the schema.
-   */
-  #getSchemaKeys(storedSchema: StoredSchema): SchemaKeys | null {
-    const cachedKeys = this.#keysBySchema.get(storedSchema)
-    if (cachedKeys !== undefined) return cachedKeys
-    let schemaKeys: SchemaKeys | null
-    try {
-      const { canonicalKey, normalizedKey } = this.#parser.parse(storedSchema)
-      schemaKeys = { canonicalKey, normalizedKey }
-    } catch (error) {
-      if (!(error instanceof RegistryError)) throw error
-      schemaKeys = null
-    }
-    this.#keysBySchema.set(storedSchema, schemaKeys)
-    return schemaKeys
-  }
-
-  /**
-   * Returns the id for a new version. Identical schemas share one id across all subjects of a context.
-   * @throws RegistryError 42205 if an imported id belongs to another schema, because records with that id would become
-   * unreadable.
-   */
-  #assignSchemaId(
-    subject: string,
-    { input, parsedSchema }: { readonly input: SchemaInput; readonly parsedSchema: ParsedSchema },
-  ): number {
-    const { context } = parseSubject(subject)
-    const candidates = [...this.state.versionsInContext(context)].filter(
-      ({ id }) => input.id === null || id === input.id,
-    )
-    const query = { input, parsedSchema, isNormalized: false }
-    const id = this.#findIdenticalSchema(candidates, query)?.id
-    // Loupe 0.1.0 gave one id to Protobuf files that differ in options or services. Such an id gets no further use.
-    const isUnambiguous = candidates.every(
-      (other) => other.id !== id || this.#findIdenticalSchema([other], query) !== undefined,
-    )
-    if (id !== undefined && (isUnambiguous || input.id !== null)) return id
-    if (input.id === null) return this.state.nextId(context)
-    if (candidates.length === 0) return input.id
-    throw new RegistryError(42205, `Overwrite new schema with id ${input.id} is not permitted.`)
   }
 }
 
@@ -511,18 +435,6 @@ function schemaTypeOf({ schemaType }: SchemaInput): StoredSchema['schemaType'] {
   const type = SCHEMA_TYPES.find((candidate) => candidate === schemaType)
   if (type === undefined) throw new RegistryError(42201, `The schema type ${schemaType} is not supported.`)
   return type
-}
-
-/** Returns a key for all that identifies a schema beside its text. */
-function attachmentsKey(schema: SchemaInput | StoredSchema, isNormalized: boolean): string {
-  const references = schema.references.map(({ name, subject, version }) =>
-    JSON.stringify([name, subject, version]),
-  )
-  return [
-    schema.schemaType,
-    isNormalized ? references.sort() : references,
-    metadataAndRulesKey(schema),
-  ].join()
 }
 
 /** Confluent's registry reserves these names for its settings. */
