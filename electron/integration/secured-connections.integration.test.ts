@@ -22,11 +22,11 @@ import { toAllowAcl } from '#broker/testing/access-table'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
+import type { TestStep } from '#contract/connection-checks'
 import {
   type ConnectionSecrets,
   type ConnectionSecurity,
   NO_CONNECTION_SECURITY,
-  type TestStep,
 } from '#contract/connections'
 import { AUTOMATIC_FORMATS, type ScanInput } from '#contract/messages'
 import { ConnectionId } from '#contract/values'

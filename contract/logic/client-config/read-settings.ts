@@ -2,7 +2,8 @@
 
 import { groupBy } from '#broker/base/group-by'
 import { isStackOverflow } from '#broker/base/is-stack-overflow'
-import { SecurityProtocol, type SuppliedSetting } from '../../connections.ts'
+import type { SuppliedSetting } from '../../connection-checks.ts'
+import { SecurityProtocol } from '../../connections.ts'
 import { markForAcceptance } from '../connections/local-actions.ts'
 import { GOOGLE_LOGIN, toAzureLogin } from '../connections/token-presets.ts'
 import { unwrapText } from '../text/text-file.ts'

@@ -1,5 +1,7 @@
 /** Finds the settings that Loupe can do without, but that the application of the pasted text needs. */
-import { NO_CONNECTION_SECURITY, type SuppliedSetting } from '../../connections.ts'
+
+import type { SuppliedSetting } from '../../connection-checks.ts'
+import { NO_CONNECTION_SECURITY } from '../../connections.ts'
 import type { ConfigEntries } from './config-entries.ts'
 import type { CollectedSettings } from './setting-readers.ts'
 

@@ -1,5 +1,7 @@
 /** `loupe connections` */
-import { Environment, type SuppliedSetting } from '#contract/connections'
+
+import type { SuppliedSetting } from '#contract/connection-checks'
+import { Environment } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { UsageError } from '../../flags/options.ts'

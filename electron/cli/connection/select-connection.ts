@@ -3,6 +3,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import type { z } from 'zod'
+import type { SuppliedSetting } from '#contract/connection-checks'
 import {
   type AttachInput,
   BootstrapServers,
@@ -10,7 +11,6 @@ import {
   GuardMode,
   NO_CONNECTION_SECURITY,
   SecurityProtocol,
-  type SuppliedSetting,
 } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { describeSuppliedSettings } from '#contract/logic/client-config/supplied-settings'

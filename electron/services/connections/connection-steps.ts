@@ -8,7 +8,7 @@ import { KUBERNETES_CONTEXT } from '#broker/base/fixed-phrases'
 import { describeError } from '#broker/base/logger'
 import { type NetworkConnection, NetworkError, UnknownCertificateError } from '#broker/base/network'
 import { parseAddress } from '#broker/net/parse-address'
-import type { TestStep } from '#contract/connections'
+import type { TestStep } from '#contract/connection-checks'
 import { asSentence } from '../shared/runtime/sentence.ts'
 
 /** Timeout of one step. */

@@ -7,7 +7,7 @@ import { type ClientAccess, KafkaClient } from '#broker'
 import { NO_BROKER } from '#broker/base/fixed-phrases'
 import { describeError } from '#broker/base/logger'
 import { apiVersions } from '#broker/wire/generated/api-versions'
-import type { BrokerDiagnosis, TestStep } from '#contract/connections'
+import type { BrokerDiagnosis, TestStep } from '#contract/connection-checks'
 import { AppError } from '#contract/errors'
 import { resolveHost, runStep, STEP_TIMEOUT_MS, type StepContext, testConnect } from './connection-steps.ts'
 

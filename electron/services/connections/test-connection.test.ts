@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { systemRuntime } from '#broker'
 import { NetworkError } from '#broker/base/network'
-import type { TestStep } from '#contract/connections'
+import type { TestStep } from '#contract/connection-checks'
 import { PLAINTEXT_SETTINGS } from '../../testing/connections-fixture.ts'
 import { testConnection } from './test-connection.ts'
 

@@ -15,13 +15,12 @@ import { requestAccessToken } from '#broker/http/http-client'
 import type { TokenSource } from '#broker/http/token-source'
 import { describeAwsSource } from '#broker/net/aws-credentials'
 import { listSubjects } from '#broker/registry-client/list-subjects'
+import type { SuppliedSetting, TestStep } from '#contract/connection-checks'
 import {
   type ConnectionSecrets,
   type ConnectionSecurity,
   LOGIN_LABELS,
   type SaslMechanism,
-  type SuppliedSetting,
-  type TestStep,
 } from '#contract/connections'
 import { describeSuppliedSettings } from '#contract/logic/client-config/supplied-settings'
 import { type ClusterAddress } from '../shared/cluster/cluster-access.ts'

@@ -1,4 +1,4 @@
-import type { BrokerDiagnosis, TestStep } from '#contract/connections'
+import type { BrokerDiagnosis, TestStep } from '#contract/connection-checks'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { plural } from '#contract/logic/text/format-number'
 import { useContractStream } from '../../bridge/contract-requests.ts'

@@ -1,5 +1,7 @@
 /** Builds the table rows and the summary that show the result of a connection test. */
-import type { ConnectionSecurity, TestStep } from '#contract/connections'
+
+import type { TestStep } from '#contract/connection-checks'
+import type { ConnectionSecurity } from '#contract/connections'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 
 type StepName = TestStep['step']

@@ -1,6 +1,6 @@
 import { type ReactNode, useCallback, useState } from 'react'
 import type { UnknownCertificate } from '#contract/certificates'
-import type { SuppliedSetting, TestStep } from '#contract/connections'
+import type { SuppliedSetting, TestStep } from '#contract/connection-checks'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
