@@ -42,8 +42,15 @@ import { maskRow } from './mask-records.ts'
 import { PageSizer } from './page-sizer.ts'
 import { PrefilterPool, type SpareThreads } from './prefilter-pool.ts'
 import { toRecordRow } from './record-rows.ts'
-import { FIRST_BUDGET_WINDOW_OFFSETS } from './scan-budget.ts'
 import { type CursorOptions, PartitionCursor } from './scan-cursor.ts'
+import {
+  cursorOptionsFor,
+  isLongScan,
+  isNewestFirst,
+  MAX_BUFFERED_ROWS,
+  MAX_BULK_PARTITIONS,
+  MAX_PAGE_ROWS,
+} from './scan-shape.ts'
 
 /** Maximum decoding time before the scan yields to the event loop. */
 const DECODE_TIME_SLICE_MS = 16
@@ -60,33 +67,6 @@ const MAX_FAILING_MS = 8_000
 
 /** How often a live tail checks for new partitions. */
 const LIVE_METADATA_REFRESH_MS = 5_000
-
-/** Maximum total memory of the buffered rows of all partitions. */
-const MAX_BUFFERED_BYTES = 64 * 1024 * 1024
-
-/** Maximum total number of buffered rows of all partitions. */
-const MAX_BUFFERED_ROWS = 100_000
-
-/**
- * The capacity of a partition's buffer is (row limit / partition count) times this factor, but at least
- * `MIN_PARTITION_BUFFER_ROWS` rows.
- */
-const PARTITION_BUFFER_FACTOR = 4
-const MIN_PARTITION_BUFFER_ROWS = 16
-
-/**
- * A newest-first scan reads backward in windows of offsets. The first window includes this many extra offsets, so that
- * one window is usually enough.
- */
-const FIRST_WINDOW_EXTRA_OFFSETS = 10
-
-/** A bulk read buffers fetched bytes and few rows, which are then still in the processor's cache when they are sent. */
-const BULK_BUFFER_ROWS = 256
-/** Limits the memory of a bulk read, because each partition can buffer two fetches. */
-const MAX_BULK_PARTITIONS = 32
-
-/** An unfiltered read of up to this many rows is a page. */
-const MAX_PAGE_ROWS = 5_000
 
 const OUTAGE_NOTE = `A broker does not answer. Waiting for it for up to ${MAX_CLUSTER_OUTAGE_MS / MINUTE_MS} minutes.`
 
@@ -554,33 +534,5 @@ export class ScanRun {
     } finally {
       this.#openingPartitions.delete(partition)
     }
-  }
-}
-
-/** Returns true for a search, or a read of more than a page. A page rather shows at once which partitions it lacks. */
-export function isLongScan({ from, filters, predicate, limit }: ScanInput): boolean {
-  return from.type !== 'live' && (filters.length > 0 || predicate !== '' || limit > MAX_PAGE_ROWS)
-}
-
-/** Returns true if the scan reads backward. A live tail always reads forward and ignores `order`. */
-export function isNewestFirst({ from, order }: Pick<ScanInput, 'from' | 'order'>): boolean {
-  return order === 'newest' && from.type !== 'live'
-}
-
-function cursorOptionsFor(input: ScanInput, partitionCount: number, isBulk: boolean): CursorOptions {
-  const rowsPerPartition = Math.ceil(Math.min(input.limit, MAX_BUFFERED_ROWS) / partitionCount)
-  return {
-    direction: isNewestFirst(input) ? 'backward' : 'forward',
-    bufferLimit: {
-      rows: isBulk
-        ? BULK_BUFFER_ROWS
-        : Math.max(
-            MIN_PARTITION_BUFFER_ROWS,
-            Math.min(input.limit, rowsPerPartition * PARTITION_BUFFER_FACTOR),
-          ),
-      bytes: Math.floor(MAX_BUFFERED_BYTES / partitionCount),
-    },
-    fetchesAhead: isBulk,
-    windowSize: input.budget ? FIRST_BUDGET_WINDOW_OFFSETS : rowsPerPartition + FIRST_WINDOW_EXTRA_OFFSETS,
   }
 }

@@ -5,7 +5,7 @@ import type { ScanInput } from '#contract/messages'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import { LongReadSource } from '../shared/fetching/long-read-source.ts'
 import type { ScanOptions } from './scan.ts'
-import { isLongScan, isNewestFirst } from './scan-run.ts'
+import { isLongScan, isNewestFirst } from './scan-shape.ts'
 
 /** A page sizes its own fetches, and a live tail waits in long polls. A forward read that keeps nothing has nothing to gain. */
 export function openScanSource(

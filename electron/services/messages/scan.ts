@@ -16,7 +16,8 @@ import { ScanBudget } from './scan-budget.ts'
 import { listScanCaveats, type ScanProgress } from './scan-caveats.ts'
 import type { PartitionCursor } from './scan-cursor.ts'
 import { type MergeOptions, takeMergedRows } from './scan-merge.ts'
-import { isLongScan, isNewestFirst, ScanRun, type ScanRunOptions } from './scan-run.ts'
+import { ScanRun, type ScanRunOptions } from './scan-run.ts'
+import { isLongScan, isNewestFirst } from './scan-shape.ts'
 
 /** Minimum time between two `records` events, and between two `progress` events. */
 const ROWS_INTERVAL_MS = 50

@@ -1,0 +1,59 @@
+/** Tells the kinds of scans apart, and sizes the buffers of their partitions. */
+import type { ScanInput } from '#contract/messages'
+import { FIRST_BUDGET_WINDOW_OFFSETS } from './scan-budget.ts'
+import type { CursorOptions } from './scan-cursor.ts'
+
+/** Maximum total memory of the buffered rows of all partitions. */
+const MAX_BUFFERED_BYTES = 64 * 1024 * 1024
+
+/** Maximum total number of buffered rows of all partitions. */
+export const MAX_BUFFERED_ROWS = 100_000
+
+/**
+ * The capacity of a partition's buffer is (row limit / partition count) times this factor, but at least
+ * `MIN_PARTITION_BUFFER_ROWS` rows.
+ */
+const PARTITION_BUFFER_FACTOR = 4
+const MIN_PARTITION_BUFFER_ROWS = 16
+
+/**
+ * A newest-first scan reads backward in windows of offsets. The first window includes this many extra offsets, so that
+ * one window is usually enough.
+ */
+const FIRST_WINDOW_EXTRA_OFFSETS = 10
+
+/** A bulk read buffers fetched bytes and few rows, which are then still in the processor's cache when they are sent. */
+const BULK_BUFFER_ROWS = 256
+/** Limits the memory of a bulk read, because each partition can buffer two fetches. */
+export const MAX_BULK_PARTITIONS = 32
+
+/** An unfiltered read of up to this many rows is a page. */
+export const MAX_PAGE_ROWS = 5_000
+
+/** Returns true for a search, or a read of more than a page. A page rather shows at once which partitions it lacks. */
+export function isLongScan({ from, filters, predicate, limit }: ScanInput): boolean {
+  return from.type !== 'live' && (filters.length > 0 || predicate !== '' || limit > MAX_PAGE_ROWS)
+}
+
+/** Returns true if the scan reads backward. A live tail always reads forward and ignores `order`. */
+export function isNewestFirst({ from, order }: Pick<ScanInput, 'from' | 'order'>): boolean {
+  return order === 'newest' && from.type !== 'live'
+}
+
+export function cursorOptionsFor(input: ScanInput, partitionCount: number, isBulk: boolean): CursorOptions {
+  const rowsPerPartition = Math.ceil(Math.min(input.limit, MAX_BUFFERED_ROWS) / partitionCount)
+  return {
+    direction: isNewestFirst(input) ? 'backward' : 'forward',
+    bufferLimit: {
+      rows: isBulk
+        ? BULK_BUFFER_ROWS
+        : Math.max(
+            MIN_PARTITION_BUFFER_ROWS,
+            Math.min(input.limit, rowsPerPartition * PARTITION_BUFFER_FACTOR),
+          ),
+      bytes: Math.floor(MAX_BUFFERED_BYTES / partitionCount),
+    },
+    fetchesAhead: isBulk,
+    windowSize: input.budget ? FIRST_BUDGET_WINDOW_OFFSETS : rowsPerPartition + FIRST_WINDOW_EXTRA_OFFSETS,
+  }
+}
