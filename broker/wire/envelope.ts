@@ -63,7 +63,7 @@ export interface OpenedEnvelope {
  * Decodes the principal and the request header in an Envelope. @throws KafkaError PRINCIPAL_DESERIALIZATION_FAILURE,
  * INVALID_REQUEST.
  */
-export function openEnvelope({ requestData, requestPrincipal }: EnvelopeRequest): OpenedEnvelope {
+export function readForwardedRequest({ requestData, requestPrincipal }: EnvelopeRequest): OpenedEnvelope {
   if (requestPrincipal === null) throw new KafkaError('PRINCIPAL_DESERIALIZATION_FAILURE')
   const principalReader = new Reader(requestPrincipal)
   const principal = defaultPrincipalData.decode(principalReader, principalReader.int16())

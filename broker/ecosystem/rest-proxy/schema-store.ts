@@ -13,7 +13,7 @@ import type { SchemaCodec, SchemaText } from '../../serde/schema-codec.ts'
 import { readSchemaFrame, type SchemaIdOrGuid, withSchemaFrame } from '../../serde/schema-frame.ts'
 import { InvalidSchemaError, type SchemaType } from '../../serde/schema-source.ts'
 import { TimeLimitError, TimeLimiter } from '../time-limit.ts'
-import { encodeText } from './encode-text.ts'
+import { encodeStringField } from './encode-string-field.ts'
 import { ProxyError } from './proxy-error.ts'
 
 const MAX_CACHED_SCHEMAS = 200
@@ -87,7 +87,7 @@ export class SchemaStore {
   encode({ id, type, codec }: FoundSchema, text: string, place: string): Buffer {
     // JSON can keep half a character as an escape, but the strings of Avro and Protobuf are UTF-8.
     if (type !== 'JSON' && /\\ud[89a-f]/i.test(text))
-      for (const [token] of text.matchAll(JSON_STRINGS)) encodeText(JSON.parse(token), place)
+      for (const [token] of text.matchAll(JSON_STRINGS)) encodeStringField(JSON.parse(token), place)
     let payload: Buffer = Buffer.alloc(0)
     const encode = () => {
       payload = codec.encode(text)

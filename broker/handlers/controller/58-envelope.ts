@@ -1,4 +1,4 @@
-import { encodeForwardedResponse, openEnvelope } from '../../wire/envelope.ts'
+import { encodeForwardedResponse, readForwardedRequest } from '../../wire/envelope.ts'
 import { envelope } from '../../wire/generated/envelope.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { controllerHandler } from './services.ts'
@@ -13,7 +13,7 @@ export const envelopeHandler = controllerHandler({
   async handle(request, context) {
     const { services } = context
     if (!services.controller.isActive) throw new KafkaError('NOT_CONTROLLER')
-    const { header, body, principal } = openEnvelope(request)
+    const { header, body, principal } = readForwardedRequest(request)
     const handler = services.handlers().get(header.apiKey)
     if (handler?.fail === undefined || handler.api.key === envelope.key)
       throw new KafkaError('UNSUPPORTED_VERSION')

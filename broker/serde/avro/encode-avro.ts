@@ -20,7 +20,7 @@ import {
   type UnionType,
 } from './avro-type.ts'
 import { AvroWriter } from './avro-writer.ts'
-import { parseTime } from './logical-time.ts'
+import { parseLogicalTime } from './logical-time.ts'
 import { hasWrappers, possibleJsonTypes } from './union-text.ts'
 
 const MAX_INT = 2_147_483_647n
@@ -253,7 +253,9 @@ function symbolIndex(type: EnumType, node: JsonNode): number {
 
 function parseInteger(type: PrimitiveType, node: JsonNode): Int64 {
   const time =
-    node.kind === 'string' && type.logical?.name === 'time' ? parseTime(node.value, type.logical) : null
+    node.kind === 'string' && type.logical?.name === 'time'
+      ? parseLogicalTime(node.value, type.logical)
+      : null
   const value = BigInt(
     time ?? (node.kind === 'number' && /^-?\d+$/.test(node.text) ? node.text : throwTypeMismatch(type, node)),
   )

@@ -52,7 +52,7 @@ const TIMESTAMP_PATTERN = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d)(?::(\d\d)(?:\.(\d{1
  * Parses ISO 8601 text. Returns null if the text is not a date or time of this type, or if it has too many fractional
  * second digits. A count of nanoseconds can exceed 64 bits.
  */
-export function parseTime(text: string, { kind, fractionDigits }: TimeType): Int64 | null {
+export function parseLogicalTime(text: string, { kind, fractionDigits }: TimeType): Int64 | null {
   if (kind === 'date') {
     const seconds = DATE_PATTERN.test(text) ? parseEpochSeconds(`${text}T00:00:00`) : null
     return seconds === null ? null : seconds / DAY_SECONDS

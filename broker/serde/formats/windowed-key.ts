@@ -3,7 +3,7 @@
  * text is a JSON object such as `{"key":"user-7","windowStart":"2023-11-14T22:13:20.000Z"}`.
  */
 import { readInt64, writeInt64 } from '../../base/int64.ts'
-import { formatTime, parseTime } from '../avro/logical-time.ts'
+import { formatTime, parseLogicalTime } from '../avro/logical-time.ts'
 import { getJsonProperty, type JsonNode, parseJsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import { isJson, readText } from '../text-decoder.ts'
@@ -91,7 +91,7 @@ export function encodeWindowedKey(
     const node = getJsonProperty(root, name)
     if (node?.kind === 'number') window.set(FIXED_SIZE_CODECS.int64.encode(node.text), index * TIME_BYTES)
     else {
-      const timeMs = node?.kind === 'string' ? parseTime(node.value, TIMESTAMP) : null
+      const timeMs = node?.kind === 'string' ? parseLogicalTime(node.value, TIMESTAMP) : null
       if (timeMs === null) throw expected
       writeInt64(window, index * TIME_BYTES, timeMs)
     }

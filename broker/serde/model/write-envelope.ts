@@ -3,7 +3,7 @@
  * little when it reads: 3000000000 in an `int32` becomes -1294967296, and 1.5 becomes 1. So everything is checked here.
  */
 import { fieldsOf } from '../../base/objects.ts'
-import { parseTime } from '../avro/logical-time.ts'
+import { parseLogicalTime } from '../avro/logical-time.ts'
 import { getJsonProperty, type JsonNode, parseJsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import { isJson } from '../text-decoder.ts'
@@ -174,7 +174,7 @@ function writeNumber(text: string, schema: unknown): string {
 function writeLogical(node: JsonNode, schema: unknown, { hasNumericDecimals }: Writer): string | null {
   const type = node.kind === 'string' || node.kind === 'number' ? toConnectType(schema) : null
   if (type?.kind === 'time' && node.kind === 'string') {
-    const time = parseTime(node.value, type.time)
+    const time = parseLogicalTime(node.value, type.time)
     if (time === null) throw new DataError(`${node.text} is no valid ${type.time.kind}.`)
     return writeNumber(String(time), schema)
   }

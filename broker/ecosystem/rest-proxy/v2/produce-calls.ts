@@ -13,7 +13,7 @@ import {
 } from '../api-call.ts'
 import { DELIVERY_TIMEOUT_MS } from '../callers.ts'
 import { decodeBase64 } from '../decode-base64.ts'
-import { encodeText } from '../encode-text.ts'
+import { encodeStringField } from '../encode-string-field.ts'
 import type { JsonBody } from '../json-body.ts'
 import { ProxyError, recordErrorBody } from '../proxy-error.ts'
 import { findTopicToWrite } from '../read-cluster.ts'
@@ -90,7 +90,7 @@ async function produce(
     if (data === null || data === undefined) return null
     const place = () => `records.${index}.${part}`
     if (format === 'binary') return decodeBase64(data, place)
-    if (format === 'text') return encodeText(data, place())
+    if (format === 'text') return encodeStringField(data, place())
     const text = body.textAt('records', index, part)
     const schema = schemas[part]
     return schema === null ? Buffer.from(text) : caller.schemas.encode(schema, text, place())

@@ -17,7 +17,7 @@ import {
 } from '../api-call.ts'
 import { DELIVERY_TIMEOUT_MS } from '../callers.ts'
 import { decodeBase64 } from '../decode-base64.ts'
-import { encodeText } from '../encode-text.ts'
+import { encodeStringField } from '../encode-string-field.ts'
 import { JsonBody } from '../json-body.ts'
 import { ProxyError, recordErrorBody } from '../proxy-error.ts'
 import { findTopicToWrite } from '../read-cluster.ts'
@@ -170,7 +170,7 @@ async function encode(
   const place = `${part}.data`
   if (type === 'BINARY') return { bytes: decodeBase64(data, () => place), facts: { type } }
   if (type === 'JSON') return { bytes: Buffer.from(body.textAt(part, 'data')), facts: { type } }
-  if (type === 'STRING') return { bytes: encodeText(data, place), facts: { type } }
+  if (type === 'STRING') return { bytes: encodeStringField(data, place), facts: { type } }
   const { schema, subject } = await findSchema(context, { ...item, type }, part)
   return {
     bytes: context.caller.schemas.encode(

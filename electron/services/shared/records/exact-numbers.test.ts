@@ -4,14 +4,14 @@ import { SeededRandom } from '#broker/base/random'
 import { listSeeds } from '#broker/testing/case-counts'
 import { createExactNumbersCode } from './exact-numbers.ts'
 import { EXACT, rewriteCondition } from './rewrite-condition.ts'
-import { parseCondition } from './syntax-tree.ts'
+import { parseJavaScript } from './syntax-tree.ts'
 
 const plainContext = vm.createContext()
 const exactContext = vm.createContext()
 vm.runInContext(`const ${EXACT} = ${createExactNumbersCode()}`, exactContext)
 const runPlain = (code: string) => vm.runInContext(`{ ${code} }`, plainContext)
 const runExact = (code: string) =>
-  vm.runInContext(`{ ${rewriteCondition(code, parseCondition(code))} }`, exactContext)
+  vm.runInContext(`{ ${rewriteCondition(code, parseJavaScript(code))} }`, exactContext)
 
 const random = new SeededRandom(listSeeds(1)[0] ?? 1)
 const pick = (words: string) => words.split(' ')[Math.floor(random.next() * words.split(' ').length)]

@@ -12,7 +12,7 @@ import { FieldReader } from './field-reader.ts'
 import type { RecordTest } from './record-filter.ts'
 import { EXACT, makeOptional, rewriteCondition } from './rewrite-condition.ts'
 import { checkRunsAtOnce, compileInSandbox, getErrorMessage, isValidScript, toExpression } from './sandbox.ts'
-import { parseCondition } from './syntax-tree.ts'
+import { parseJavaScript } from './syntax-tree.ts'
 
 /**
  * Compiles an expression such as `value.total > 100`, or statements with a `return`. In the condition, `value` is the
@@ -92,13 +92,13 @@ function compileCondition(source: string): {
   const hasReturn = /\breturn\b/.test(source) && !isValidScript(source)
   const body = hasReturn ? source : `return ${toExpression(source)}`
   compileInSandbox(`() => { ${body}\n }`, 'condition') // V8 describes a syntax error better than the parser
-  const tree = parseCondition(body)
+  const tree = parseJavaScript(body)
   checkCondition(body, tree)
   // Like a database, a condition reads a field of null as no value. Only a record that needs this takes the second try.
   const optionalBody = makeOptional(body, tree)
   const hasRetry = optionalBody !== null && isValidScript(`'use strict'; () => { ${optionalBody}\n }`)
   const toTest = (code: string) =>
-    `(key, value, headers, partition, offset, timestamp) => { ${rewriteCondition(code, parseCondition(code))}\n }`
+    `(key, value, headers, partition, offset, timestamp) => { ${rewriteCondition(code, parseJavaScript(code))}\n }`
   const wrapper = `(() => {
   const ${EXACT} = ${createExactNumbersCode()}
   const { parse } = JSON

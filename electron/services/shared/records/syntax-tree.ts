@@ -4,7 +4,7 @@ import { AppError } from '#contract/errors'
 import { getErrorMessage } from './sandbox.ts'
 
 /** @throws AppError with code `invalid-input`. */
-export function parseCondition(code: string): AnyNode {
+export function parseJavaScript(code: string): AnyNode {
   try {
     return parse(code, { ecmaVersion: 'latest', allowReturnOutsideFunction: true })
   } catch (cause) {

@@ -1,7 +1,7 @@
 /** Converts the values of a database to Connect's data, for the JDBC source. */
 
 import { toInt64 } from '../../../../base/int64.ts'
-import { formatTime, parseTime } from '../../../../serde/avro/logical-time.ts'
+import { formatTime, parseLogicalTime } from '../../../../serde/avro/logical-time.ts'
 import { DataError } from '../../../../serde/model/data-error.ts'
 import { parseInteger } from '../../../../serde/model/read-json.ts'
 import { LOGICAL_NAMES, type Schema, type Value } from '../../../../serde/model/schema.ts'
@@ -89,7 +89,7 @@ function toDayReader(kind: 'date' | 'time'): FieldReader {
     read: (value) => {
       // Connect's times have milliseconds.
       if (kind === 'time')
-        return parseTime(String(value).replace(/(\.\d{3})\d+/, '$1'), { kind, fractionDigits: 3 })
+        return parseLogicalTime(String(value).replace(/(\.\d{3})\d+/, '$1'), { kind, fractionDigits: 3 })
       const nanos = parseNanos(String(value))
       return nanos === null || nanos % DAY_NANOS !== 0n ? null : Number(nanos / DAY_NANOS)
     },

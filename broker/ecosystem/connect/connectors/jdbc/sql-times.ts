@@ -1,6 +1,6 @@
 /** Converts between nanoseconds and the times of SQL, for all years that PostgreSQL has. */
 import { toInstantMs } from '../../../../base/zone-offset.ts'
-import { parseTime } from '../../../../serde/avro/logical-time.ts'
+import { parseLogicalTime } from '../../../../serde/avro/logical-time.ts'
 import { DAY_MS, type TimeZone } from '../../../../serde/values/time-zone.ts'
 import { parseDateTime, splitDate } from '../postgres/postgres-text.ts'
 
@@ -16,7 +16,7 @@ const toZonedMs = (nanos: bigint) => Math.max(-MAX_ZONED_MS, Math.min(MAX_ZONED_
 
 /** Reads a date or timestamp of SQL or ISO 8601. Returns null for anything else, such as a zero date or infinity. */
 export function parseNanos(text: string): bigint | null {
-  const nanos = parseTime(text.length === 10 ? `${text} 00:00` : text, {
+  const nanos = parseLogicalTime(text.length === 10 ? `${text} 00:00` : text, {
     kind: 'timestamp',
     fractionDigits: 9,
   })

@@ -1,7 +1,7 @@
 /** Maps the column types of MySQL and MariaDB to Debezium's. Values come from a query or from the binary log. */
 
 import { assert } from '../../../../base/assert.ts'
-import { parseTime } from '../../../../serde/avro/logical-time.ts'
+import { parseLogicalTime } from '../../../../serde/avro/logical-time.ts'
 import { DataError } from '../../../../serde/model/data-error.ts'
 import { parseInteger } from '../../../../serde/model/read-json.ts'
 import {
@@ -110,7 +110,7 @@ function toTimeType(name: string, fractionDigits: number): MysqlType | null {
     case 'date':
       return {
         schema: semanticSchema('int32', 'time.Date'),
-        read: (value) => parseTime(String(value), { kind: 'date', fractionDigits: 0 }),
+        read: (value) => parseLogicalTime(String(value), { kind: 'date', fractionDigits: 0 }),
       }
     case 'time':
       return {
@@ -121,7 +121,7 @@ function toTimeType(name: string, fractionDigits: number): MysqlType | null {
       const type = { kind: 'local', fractionDigits: fractionDigits > 3 ? 6 : 3 } as const
       return {
         schema: semanticSchema('int64', fractionDigits > 3 ? 'time.MicroTimestamp' : 'time.Timestamp'),
-        read: (value) => parseTime(String(value), type),
+        read: (value) => parseLogicalTime(String(value), type),
       }
     }
     case 'timestamp':
@@ -145,7 +145,8 @@ function toConnectTimeType(name: string): MysqlType | null {
   const kind = name === 'datetime' ? 'timestamp' : name
   return {
     schema: { type: kind === 'timestamp' ? 'int64' : 'int32', name: LOGICAL_NAMES[kind], version: 1 },
-    read: (value) => parseTime(String(value).replace(/(\.\d{3})\d+/, '$1'), { kind, fractionDigits: 3 }),
+    read: (value) =>
+      parseLogicalTime(String(value).replace(/(\.\d{3})\d+/, '$1'), { kind, fractionDigits: 3 }),
   }
 }
 
