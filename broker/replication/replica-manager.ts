@@ -79,7 +79,6 @@ export class ReplicaManager {
   #isApplyingBacklog = false
   #upToDate = deferred<void>()
   #cancelBacklogTask: CancelTimer = () => {}
-  readonly #onFatal: (error: unknown) => void
   #listeners: LeadershipListener[] = []
   #image: ClusterImage
   /** Number of records that clients have appended since the broker started. Used for metrics. */
@@ -97,7 +96,6 @@ export class ReplicaManager {
     this.#backlog = new ImageBacklog(image)
     this.#topicSettings = options.topicSettings
     this.#purgatory = new Purgatory(runtime.clock)
-    this.#onFatal = onFatal
     this.#flusher = new CountFlusher({
       clock: runtime.clock,
       logger,
