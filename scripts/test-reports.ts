@@ -36,6 +36,7 @@ const UNAVOIDABLE_REASONS = [
   'Linux on x64',
   'needs root',
   'only root',
+  'there is no Electron runtime',
 ]
 
 /** A test file that does not load, or whose hook fails, counts as one failure. So does a missing report. */
