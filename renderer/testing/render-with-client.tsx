@@ -1,4 +1,5 @@
 import { QueryClientProvider } from '@tanstack/react-query'
+import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
 import type { RenderResult } from 'vitest-browser-react'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
@@ -14,9 +15,9 @@ import { type ClientOverrides, createStubClient } from './stub-client.ts'
 
 /**
  * Renders a component inside the app's providers, which use a stub client with the given methods. The local cluster is
- * the current connection.
+ * the current connection. The router has no pages, so the component stays when a link is followed.
  */
-export function renderWithClient(
+export async function renderWithClient(
   children: ReactNode,
   overrides: ClientOverrides = {},
 ): Promise<RenderResult> {
@@ -27,12 +28,15 @@ export function renderWithClient(
     failedAttempts: 0,
     authError: null,
   })
+  const routeTree = createRootRoute({ component: () => <GuardProvider>{children}</GuardProvider> })
+  const router = createRouter({ routeTree, history: createMemoryHistory() })
+  await router.load()
   return renderWidget(
     <QueryClientProvider client={createQueryClient()}>
       <BackendConnectionProvider connection={{ store, retry: () => {} }}>
         <SettingsProvider>
           <ConnectionsProvider currentId={LOCAL_CONNECTION_ID}>
-            <GuardProvider>{children}</GuardProvider>
+            <RouterProvider router={router} />
           </ConnectionsProvider>
         </SettingsProvider>
       </BackendConnectionProvider>

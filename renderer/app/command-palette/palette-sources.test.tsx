@@ -1,4 +1,3 @@
-import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } from '@tanstack/react-router'
 import { expect, it } from 'vitest'
 import { renderWithClient } from '../../testing/render-with-client.tsx'
 import { findCommandRows, findGuideRows, findTargetRows } from './palette-model.ts'
@@ -6,7 +5,7 @@ import { type PaletteSources, usePaletteSources } from './use-palette-sources.ts
 
 it('finds each page, action, workload and guide of the features by its name and its keywords', async () => {
   let sources: PaletteSources = { pages: [], resources: [], guides: [], commands: [] }
-  const component = () => {
+  const Component = () => {
     sources = usePaletteSources()
     return null
   }
@@ -15,8 +14,7 @@ it('finds each page, action, workload and guide of the features by its name and 
     id: page,
     name: `my-${page}`,
   }))
-  const router = createRouter({ routeTree: createRootRoute({ component }), history: createMemoryHistory() })
-  await renderWithClient(<RouterProvider router={router} />, {
+  await renderWithClient(<Component />, {
     health: { services: async () => ({ items: [], caveats: [], workloads, isLoading: false }) },
   })
   await expect

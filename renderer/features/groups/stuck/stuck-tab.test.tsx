@@ -1,4 +1,3 @@
-import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } from '@tanstack/react-router'
 import { expect, it, vi } from 'vitest'
 import { exactFigure } from '#contract/figure'
 import { renderWithClient } from '../../../testing/render-with-client.tsx'
@@ -19,10 +18,8 @@ function renderTab({
 }) {
   const partitions = [{ ...PLACE, committedOffset: 6, startOffset: 0, endOffset: 9, lagRecords: 3 }]
   const detail = partly({ groupId: 'billing', kind: 'classic', members, gaps: [], partitions })
-  const routeTree = createRootRoute({ component: () => <StuckTab detail={detail} onMoved={onMoved} /> })
-  const router = createRouter({ routeTree, history: createMemoryHistory() })
   const record = { ...PLACE, offset: 6, timestampMs: 0, key: PAYLOAD, value: PAYLOAD }
-  return renderWithClient(<RouterProvider router={router} />, {
+  return renderWithClient(<StuckTab detail={detail} onMoved={onMoved} />, {
     history: {
       verdicts: async () =>
         partly({
