@@ -14,12 +14,12 @@ const modules = path.join(root, 'node_modules')
 const installStamp = path.join(modules, '.loupe-install')
 const buildStamp = path.join(root, 'dist', '.loupe-build')
 
-/** The script of each command, the flags for Node, and whether the command needs the bundles. */
+/** The script of each command, the flags for Node, and whether the command needs the bundles: all, or only those of the back end. */
 const COMMANDS = {
   start: { script: 'scripts/start.ts', needsBuild: true },
-  loupe: { script: 'dist/main/loupe.js', needsBuild: true, isInUserFolder: true },
-  cluster: { script: 'dist/main/cluster.js', nodeFlags: LONG_RUNNING_NODE_FLAGS, needsBuild: true },
-  sql: { script: 'dist/main/loupe.js', args: ['sql'], needsBuild: true, isInUserFolder: true },
+  loupe: { script: 'dist/main/loupe.js', needsBuild: 'back end', isInUserFolder: true },
+  cluster: { script: 'dist/main/cluster.js', nodeFlags: LONG_RUNNING_NODE_FLAGS, needsBuild: 'back end' },
+  sql: { script: 'dist/main/loupe.js', args: ['sql'], needsBuild: 'back end', isInUserFolder: true },
   build: { needsBuild: true },
   dev: { script: 'scripts/dev.ts', needsBuild: true },
   test: { script: 'scripts/test.ts', needsBuild: true },
@@ -36,14 +36,11 @@ const COMMANDS = {
   package: { script: 'scripts/package.ts', needsBuild: true },
 }
 
-const SOURCE_FOLDERS = ['contract', 'broker', 'electron', 'renderer', 'resources', 'docs']
-const SOURCE_FILES = [
-  'package.json',
-  'vite.command.config.ts',
-  'vite.main.config.ts',
-  'vite.renderer.config.ts',
-  'scripts/entries.ts',
-]
+const BACK_END_SOURCES = {
+  folders: ['contract', 'broker', 'electron', 'resources'],
+  files: ['package.json', 'vite.command.config.ts', 'vite.main.config.ts', 'scripts/entries.ts'],
+}
+const UI_SOURCES = { folders: ['renderer', 'docs'], files: ['vite.renderer.config.ts'] }
 const MIN_SYSTEM_NODE_MAJOR = 20
 const MIN_RUNTIME_NODE_MAJOR = 24
 const MIN_LINUX_NPM = '9.6.5'
@@ -167,17 +164,26 @@ function environmentWith(node) {
 }
 
 function build() {
-  const files = SOURCE_FILES.map((file) => path.join(root, file)).concat(
-    SOURCE_FOLDERS.flatMap(listSourceFiles),
-  )
+  const listFiles = ({ folders, files }) =>
+    files.map((file) => path.join(root, file)).concat(folders.flatMap(listSourceFiles))
+  // `loupe app` opens the window.
+  const needsUi = commandOptions.needsBuild === true || (command === 'loupe' && args.includes('app'))
   // The app contains the page that benchmarks write, but they do not measure it.
   const resultsPage = path.join(root, 'docs/reference/performance.md')
-  const measuredHash = hashFileMetadata(files.filter((file) => file !== resultsPage))
-  const expected = `${measuredHash} ${hashFileMetadata([resultsPage])}`
-  if (readIfExists(buildStamp)?.startsWith(command === 'bench' ? measuredHash : expected)) return
+  const parts = [listFiles(BACK_END_SOURCES)]
+  if (needsUi)
+    parts.push(
+      listFiles(UI_SOURCES).filter((file) => file !== resultsPage),
+      [resultsPage],
+    )
+  const hashes = parts.map(hashFileMetadata)
+  const expected = hashes.join(' ')
+  if (readIfExists(buildStamp)?.startsWith(command === 'bench' ? hashes.slice(0, 2).join(' ') : expected))
+    return
   const startedAt = Date.now()
   printNotice('Building…')
-  const result = spawnSync(node, ['scripts/build.ts'], { cwd: root, stdio: ['ignore', 2, 2] })
+  const buildArgs = ['scripts/build.ts', ...(needsUi ? [] : ['--back-end'])]
+  const result = spawnSync(node, buildArgs, { cwd: root, stdio: ['ignore', 2, 2] })
   if (result.status !== 0) fail('The build failed. The reason is above.')
   fs.mkdirSync(path.dirname(buildStamp), { recursive: true })
   fs.writeFileSync(buildStamp, expected)
