@@ -2,10 +2,34 @@
  * `npm run check`: checks formatting, lint, types, generated files and dead code, and runs the unit tests. The unit
  * tests also enforce the rules in `import-rules.ts` and `tidy.ts`. It needs no build.
  */
-import { listFileJobs, listStaticJobs } from './test-jobs.ts'
-import { sortLongestFirst } from './test-queue.ts'
+import fs from 'node:fs'
+import path from 'node:path'
+import { Command } from 'commander'
+import { listChanges } from './list-changes.ts'
+import { root } from './steps.ts'
+import { listFileChecks, listFileJobs, listStaticJobs } from './test-jobs.ts'
+import { type Job, sortLongestFirst } from './test-queue.ts'
 import { runTests } from './test-run.ts'
 import { GATE_TIERS, listTestFiles } from './test-tiers.ts'
 
-const unitJobs = listFileJobs('unit', listTestFiles('unit'), { label: 'check', env: {} })
-await runTests(sortLongestFirst([...GATE_TIERS.flatMap(listStaticJobs), ...unitJobs]))
+const program = new Command('npm run check --')
+  .option(
+    '--since <commit>',
+    'only the files that have changed since this commit or branch, and their unit tests',
+  )
+  .parse()
+const { since } = program.opts<{ since?: string }>()
+
+if (since === undefined) {
+  await runTests(sortLongestFirst([...GATE_TIERS.flatMap(listStaticJobs), ...listUnitJobs(() => true)]))
+} else {
+  const changes = listChanges(since, (message) => program.error(message))
+  const files = changes.filter((file) => fs.existsSync(path.join(root, file)))
+  const isTestOfChange = (test: string) => files.includes(test) || files.includes(test.replace('.test.', '.'))
+  if (files.length === 0) process.stdout.write(`No file has changed since ${since}.\n`)
+  else await runTests([...listFileChecks(files), ...listUnitJobs(isTestOfChange)])
+}
+
+function listUnitJobs(isWanted: (file: string) => boolean): Job[] {
+  return listFileJobs('unit', listTestFiles('unit').filter(isWanted), { label: 'check', env: {} })
+}

@@ -6,10 +6,12 @@ import { computeCapSeconds, findKeptSeconds, type Job, packFiles } from './test-
 import { EMPTY_REPORT, readPlaywrightReport, readVitestReport, type TestReport } from './test-reports.ts'
 import type { GateTier } from './test-tiers.ts'
 
-/** The linter needs the types of all files, so it also reports type errors and no separate `tsc` run is needed. */
+/** The linter needs the types of all files, so it also reports type errors. */
+const LINT = ['oxlint', '--type-aware', '--type-check', '--deny-warnings'] as const
+
 const STATIC_CHECKS: Readonly<Record<string, Command>> = {
   format: ['biome', 'check', '.'],
-  'lint and types': ['oxlint', '--type-aware', '--type-check', '--deny-warnings', '.'],
+  'lint and types': [...LINT, '.'],
   'types of the preload script': ['tsc', '-p', 'electron/tsconfig.preload.json'],
   'built-ins of Node 20': ['tsc', '-p', 'electron/tsconfig.node20.json'],
   'generated files': ['node', 'scripts/generate.ts', '--check'],
@@ -51,6 +53,27 @@ export function listStaticJobs(tier: GateTier): Job[] {
       expectedSeconds: findKeptSeconds(name) ?? 1,
       run: () => runStep(name, command, {}),
     }))
+}
+
+/** Checks the format, lint and types of these files alone. */
+export function listFileChecks(files: readonly string[]): Job[] {
+  const sources = files.filter((file) => /[.](tsx?|mjs)$/.test(file))
+  const checks: [string, Command][] = [
+    [
+      'format of the changes',
+      ['biome', 'check', '--no-errors-on-unmatched', '--files-ignore-unknown=true', ...files],
+    ],
+  ]
+  if (sources.length > 0)
+    checks.unshift([
+      'lint and types of the changes',
+      [...LINT, '--no-error-on-unmatched-pattern', ...sources],
+    ])
+  return checks.map(([name, command]) => ({
+    name,
+    expectedSeconds: 10,
+    run: () => runStep(name, command, {}),
+  }))
 }
 
 export interface FileJobOptions {

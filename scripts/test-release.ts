@@ -1,7 +1,7 @@
 /** `npm run test:release`: runs the suites of `release-suites.ts`, or names those that a change needs. */
-import { spawnSync } from 'node:child_process'
 import { Argument, Command } from 'commander'
 import { readImportGraph } from './import-graph.ts'
+import { listChanges } from './list-changes.ts'
 import { findNeededSuites, RELEASE_SUITES, type ReleaseSuite } from './release-suites.ts'
 import { root } from './steps.ts'
 import { type Job, sortLongestFirst } from './test-queue.ts'
@@ -19,7 +19,12 @@ const program = new Command('npm run test:release --')
 const { since, list } = program.opts<{ since?: string; list?: true }>()
 
 const changesBySuite =
-  since === undefined ? null : findNeededSuites(listChanges(since), readImportGraph(root))
+  since === undefined
+    ? null
+    : findNeededSuites(
+        listChanges(since, (message) => program.error(message)),
+        readImportGraph(root),
+      )
 const isEverySuite = since === undefined && program.args.length === 0
 const suites = Object.entries(RELEASE_SUITES).filter(
   ([name]) => isEverySuite || program.args.includes(name) || changesBySuite?.has(name),
@@ -43,18 +48,4 @@ function listJobs(suites: readonly ReleaseSuite[]): Job[] {
     ]
   })
   return [...fileJobs, ...listToolJobs('electron', collect('electronFiles'), { label: 'release' })]
-}
-
-/** Includes uncommitted and untracked files, and both names of a moved file. */
-function listChanges(commit: string): string[] {
-  return [
-    ...runGit('diff', '--name-only', '-z', '--no-renames', '--merge-base', '--end-of-options', commit, '--'),
-    ...runGit('ls-files', '-z', '--others', '--exclude-standard'),
-  ]
-}
-
-function runGit(...args: readonly string[]): string[] {
-  const { status, stdout, stderr, error } = spawnSync('git', args, { cwd: root, encoding: 'utf8' })
-  if (status !== 0) program.error(`git cannot list the changes: ${error?.message ?? stderr.trim()}`)
-  return stdout.split('\0').filter((file) => file !== '')
 }
