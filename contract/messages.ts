@@ -1,12 +1,11 @@
 /** Reading records: scans, live tail and single records for the message browser. */
 
 import { z } from 'zod'
-import { AvroSchema } from './avro-schema.ts'
 import { Caveats } from './caveat.ts'
 import { query, stream } from './define.ts'
-import { DecoderPlugin, DirectSchema } from './direct-schema.ts'
+import { DirectSchema } from './direct-schema.ts'
 import { Histogram, MAX_HISTOGRAM_BUCKETS } from './histogram.ts'
-import { ProtoSchema } from './proto-schema.ts'
+import { DecodedFormat, FormatName, PayloadFormats } from './payload-formats.ts'
 import { FieldPath, RecordFilter } from './record-filter.ts'
 import { SchemaType } from './schemas.ts'
 import {
@@ -49,76 +48,6 @@ export const MAX_SCAN_RECORDS = 100_000
  */
 export const PayloadKind = z.enum(['null', 'empty', 'json', 'text', 'binary'])
 export type PayloadKind = z.infer<typeof PayloadKind>
-
-/** The name of a format. `docs/reference/payloads.md` describes the formats. */
-export const FormatName = z.enum([
-  /** Detects schema ids, JSON, text, and the formats that the topic name or the bytes identify. */
-  'auto',
-  /** Takes every payload that starts like a schema id for one, whatever the subject of the schema. */
-  'registry',
-  'text',
-  'hex',
-  // Numbers are encoded as in the Java client's serializers. A `uuid` has 16 bytes.
-  'int16',
-  'int32',
-  'int64',
-  'float32',
-  'float64',
-  'uuid',
-  /** An Avro object container, which has its schema in its header. */
-  'avro-container',
-  'messagepack',
-  'cbor',
-  /** Protobuf without a schema: the fields have numbers instead of names. */
-  'protobuf-raw',
-  /** Text inside gzip. */
-  'gzip',
-  // The keys of Kafka Streams.
-  'time-window',
-  'session-window',
-  'window-store',
-  // The records of Kafka's coordinators and of MirrorMaker 2.
-  'consumer-offsets',
-  'transaction-state',
-  'mirror-heartbeat',
-  'mirror-checkpoint',
-  'mirror-offset-sync',
-  // Character sets.
-  'utf-16',
-  'utf-16le',
-  'utf-16be',
-  'iso-8859-1',
-  'iso-8859-2',
-  'iso-8859-15',
-  'windows-1250',
-  'windows-1251',
-  'windows-1252',
-  'shift_jis',
-  'euc-kr',
-  'gbk',
-  'big5',
-])
-export type FormatName = z.infer<typeof FormatName>
-
-/** How the bytes of a key or value are decoded and encoded: a named format, `.proto` files, an Avro schema, or a decoder. */
-export const PayloadFormat = z.union([FormatName, ProtoSchema, AvroSchema, DecoderPlugin])
-export type PayloadFormat = z.infer<typeof PayloadFormat>
-
-/** The formats in which keys and values are decoded. */
-export const PayloadFormats = z.object({ key: PayloadFormat, value: PayloadFormat })
-export type PayloadFormats = z.infer<typeof PayloadFormats>
-
-/** The default formats: automatic detection for both keys and values. */
-export const AUTOMATIC_FORMATS: PayloadFormats = { key: 'auto', value: 'auto' }
-
-/** Returns the key under which the `workspace` service stores the `PayloadFormats` of a topic. */
-export function getFormatsStorageKey(connectionId: string, topic: string): string {
-  return `formats.${connectionId}.${topic}`
-}
-
-/** The format that produced the text of a payload. `connect` is the JSON envelope of Kafka Connect. */
-export const DecodedFormat = FormatName.or(z.literal('connect'))
-export type DecodedFormat = z.infer<typeof DecodedFormat>
 
 /** The id of a schema in the registry, or its GUID. */
 export const SchemaKey = z.union([z.number().int(), z.string()])

@@ -4,7 +4,7 @@ import { z } from 'zod'
 import { Caveats } from './caveat.ts'
 import { mutation, query, stream } from './define.ts'
 import { DirectSchema } from './direct-schema.ts'
-import { FormatName, PayloadFormats } from './messages.ts'
+import { FormatName, PayloadFormats } from './payload-formats.ts'
 import { MAX_DESCRIPTOR_SET_BYTES, SchemaFiles } from './proto-schema.ts'
 import {
   Bytes,

@@ -3,8 +3,9 @@
 import { z } from 'zod'
 import { Caveats } from './caveat.ts'
 import { mutation, query } from './define.ts'
-import { PayloadFormats, RecordPreview, ScanRange } from './messages.ts'
+import { RecordPreview, ScanRange } from './messages.ts'
 import { OffsetsResult } from './offsets.ts'
+import { PayloadFormats } from './payload-formats.ts'
 import { PayloadInput } from './producing.ts'
 import {
   Confirmation,

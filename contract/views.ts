@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { mutation, query } from './define.ts'
 import { Condition } from './logic/filter/condition.ts'
 import { Range, WHOLE_LOG } from './logic/records/range.ts'
-import { PayloadFormats } from './messages.ts'
+import { PayloadFormats } from './payload-formats.ts'
 import { FieldPath } from './record-filter.ts'
 import { ConnectionId, GroupId, TopicName } from './values.ts'
 

@@ -4,7 +4,7 @@
  * A plan leaves the service, so it contains no key and no value of a record.
  */
 import { z } from 'zod'
-import { FormatName } from './messages.ts'
+import { FormatName } from './payload-formats.ts'
 import { MAX_VALUE_BYTES, PartitionIndex } from './values.ts'
 
 /**

@@ -5,7 +5,7 @@
 
 import fs from 'node:fs'
 import path from 'node:path'
-import { AUTOMATIC_FORMATS } from '#contract/messages'
+import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
 import { silentLogger } from '../../broker/base/logger.ts'
 import { type KafkaClient, systemRuntime } from '../../broker/index.ts'
 import type { ResetStrategy } from '../../contract/offsets.ts'

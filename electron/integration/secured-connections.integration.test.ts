@@ -28,7 +28,8 @@ import {
   type ConnectionSecurity,
   NO_CONNECTION_SECURITY,
 } from '#contract/connections'
-import { AUTOMATIC_FORMATS, type ScanInput } from '#contract/messages'
+import type { ScanInput } from '#contract/messages'
+import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
 import { ConnectionId } from '#contract/values'
 import { buildRegistryEndpoint } from '../services/connections/client-access.ts'
 import { findProtocolMismatch } from '../services/connections/detect-protocol.ts'

@@ -1,6 +1,7 @@
 /** Builds the scan request from the filter and range settings of the message browser (`MessagesView`). */
 
-import { type PayloadFormats, type ScanInput, SEARCH_BUDGET } from '../../messages.ts'
+import { type ScanInput, SEARCH_BUDGET } from '../../messages.ts'
+import type { PayloadFormats } from '../../payload-formats.ts'
 import type { RecordFilter } from '../../record-filter.ts'
 import type { ConnectionId } from '../../values.ts'
 import { isFiltered, MAX_CONDITIONS, type MessagesView } from '../../views.ts'

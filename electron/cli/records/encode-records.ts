@@ -1,6 +1,6 @@
 /** Chooses how the text of commands and assistants becomes the bytes of a topic. */
 import type { AppClient } from '#contract'
-import type { PayloadFormat } from '#contract/messages'
+import type { PayloadFormat } from '#contract/payload-formats'
 import type { PartEncoding, PayloadInput } from '#contract/producing'
 import { PartitionerChoice } from '#contract/write-plan'
 import { choiceFlag } from '../flags.ts'

@@ -16,13 +16,8 @@ import { describeError } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import { type Caveat, incomplete, mergeCaveats } from '#contract/caveat'
 import type { TracedRecord, TracedTopic, TraceEvent } from '#contract/flow'
-import {
-  type PayloadFormats,
-  type ReadEvent,
-  type ScanInput,
-  SEARCH_BUDGET,
-  type SearchBudget,
-} from '#contract/messages'
+import { type ReadEvent, type ScanInput, SEARCH_BUDGET, type SearchBudget } from '#contract/messages'
+import type { PayloadFormats } from '#contract/payload-formats'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { Outage, outlastOutage } from '../shared/cluster/outage.ts'
 import type { Traffic } from '../shared/cluster/traffic.ts'

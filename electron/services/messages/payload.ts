@@ -3,13 +3,13 @@
 import { decodeTextPrefix, isJson, readText } from '#broker/serde/text-decoder'
 import {
   type Payload,
-  type PayloadFormat,
   type PayloadPreview,
   PREVIEW_CHARACTERS,
   VALUE_CHUNK_BYTES,
   type ValueChunk,
   WIDE_PREVIEW_CHARACTERS,
 } from '#contract/messages'
+import type { PayloadFormat } from '#contract/payload-formats'
 import { formatHex, isUtf8 } from '../shared/payloads/payload-format.ts'
 import type { DecodedPayload } from '../shared/payloads/schema-payload.ts'
 

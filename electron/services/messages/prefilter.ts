@@ -6,6 +6,7 @@
  * schema that this thread lacks. So rows, counts, warnings and errors all come from the same code as without a prefilter.
  */
 import type { MessagePort } from 'node:worker_threads'
+import { LONG_BYTES } from '#broker/base/int64'
 import type { SchemaText } from '#broker/serde/schema-codec'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import type { RecordView } from '#broker/wire/record'
@@ -19,7 +20,6 @@ import { RecordMatcher } from '../shared/records/record-matcher.ts'
 
 /** The scan fails if 64 records in a row take two seconds. It must see such records itself, so this is below 2,000 / 64. */
 const MAX_RECORD_MS = 25
-const LONG_BYTES = 8
 
 /** What a thread needs to know of its scan. */
 export interface PrefilterJob extends Pick<ScanInput, 'filters' | 'predicate'> {

@@ -8,7 +8,6 @@ import { query, stream } from '#contract/define'
 import type {
   DeclaredField,
   LinesEvent,
-  PayloadFormats,
   ReadEvent,
   RecordDetail,
   ScanEvent,
@@ -16,6 +15,7 @@ import type {
   SchemaKey,
   ValueChunk,
 } from '#contract/messages'
+import type { PayloadFormats } from '#contract/payload-formats'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import type { HeaderRowEvent, RowContent } from '../shared/records/header-rows.ts'
 import type { TopicEvent } from '../shared/records/topic-events.ts'

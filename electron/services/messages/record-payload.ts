@@ -8,10 +8,10 @@ import { incomplete } from '#contract/caveat'
 import {
   MAX_UNTRUNCATED_VALUE_BYTES,
   type Payload,
-  type PayloadFormats,
   type PayloadSchema,
   VALUE_CHUNK_BYTES,
 } from '#contract/messages'
+import type { PayloadFormats } from '#contract/payload-formats'
 import { decodeAs, encodeAs, openSchemaFiles } from '../shared/payloads/payload-format.ts'
 import { RecordDecoder } from '../shared/payloads/record-decoder.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'

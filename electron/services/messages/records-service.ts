@@ -7,13 +7,8 @@ import type { Random } from '#broker/base/random'
 import { Masker } from '#broker/serde/masker'
 import type { ImplementsArea } from '#contract/define'
 import { AppError } from '#contract/errors'
-import {
-  AUTOMATIC_FORMATS,
-  MAX_LOADED_HEADERS,
-  type PayloadFormats,
-  type RecordDetail,
-  type ScanInput,
-} from '#contract/messages'
+import { MAX_LOADED_HEADERS, type RecordDetail, type ScanInput } from '#contract/messages'
+import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/payload-formats'
 import { type ClusterAddress, toAppError, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { logIn } from '../shared/cluster/log-in.ts'
 import type { TopicFormats } from '../shared/payloads/record-decoder.ts'

@@ -8,7 +8,7 @@ import { type Caveat } from '#contract/caveat'
 import { query, stream } from '#contract/define'
 import type { SqlSpan } from '#contract/logic/sql/sql-text'
 import type { CsvForm } from '#contract/logic/text/csv-text'
-import type { PayloadFormats } from '#contract/messages'
+import type { PayloadFormats } from '#contract/payload-formats'
 import type {
   SqlColumn,
   SqlExportFormat,

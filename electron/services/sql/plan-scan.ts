@@ -7,7 +7,7 @@ import { type KafkaClient, type OffsetRange, planRanges, type RangeStart } from 
 import { MASK } from '#broker/base/mask'
 import { approximate, type Caveat, incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import type { PayloadFormats } from '#contract/messages'
+import type { PayloadFormats } from '#contract/payload-formats'
 import { type KeySample, locateKey } from '../shared/cluster/key-partition.ts'
 import { outlastOutage } from '../shared/cluster/outage.ts'
 import type { StoreAddress } from '../shared/fetching/store-channel.ts'

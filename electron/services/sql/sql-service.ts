@@ -13,7 +13,7 @@ import { approximate, type Caveat, mergeCaveats, withSubject } from '#contract/c
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { numberOf } from '#contract/figure'
-import type { PayloadFormats } from '#contract/messages'
+import type { PayloadFormats } from '#contract/payload-formats'
 import type { MaskingRules } from '#contract/settings'
 import {
   MAX_RESULT_ROWS,

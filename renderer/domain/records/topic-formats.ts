@@ -1,4 +1,4 @@
-import { AUTOMATIC_FORMATS, getFormatsStorageKey, PayloadFormats } from '#contract/messages'
+import { AUTOMATIC_FORMATS, getFormatsStorageKey, PayloadFormats } from '#contract/payload-formats'
 import { readStored } from '../../lib/local-store.ts'
 
 /** Returns the formats that the user has selected for a topic in the message browser. */

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import type { PayloadFormats } from '#contract/messages'
+import type { PayloadFormats } from '#contract/payload-formats'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'

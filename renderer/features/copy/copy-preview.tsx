@@ -1,7 +1,8 @@
 /** The sampled records of a copy: each before and after the rules, or all in a table. */
 import { type ReactNode, useCallback, useMemo, useState } from 'react'
 import type { CopyPlan, CopySpec, SampleRecord } from '#contract/copy'
-import { AUTOMATIC_FORMATS, type RecordPreview } from '#contract/messages'
+import type { RecordPreview } from '#contract/messages'
+import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
 import { MAX_DATE_MS } from '#contract/values'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { RecordTable } from '../../domain/records/table/record-table.tsx'

@@ -4,7 +4,8 @@
  */
 import { createContext, useContext } from 'react'
 import type { Condition } from '#contract/logic/filter/condition'
-import { AUTOMATIC_FORMATS, type PayloadFormats, type RecordPreview } from '#contract/messages'
+import type { RecordPreview } from '#contract/messages'
+import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/payload-formats'
 import { type Highlighter, NO_HIGHLIGHT } from '../../domain/records/highlight.ts'
 
 export interface FilterActions {

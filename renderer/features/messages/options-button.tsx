@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { formatPartitions, parsePartitions } from '#contract/logic/records/partition-text'
-import { AUTOMATIC_FORMATS, type PayloadFormat } from '#contract/messages'
+import { AUTOMATIC_FORMATS, type PayloadFormat } from '#contract/payload-formats'
 import { DEFAULT_VIEW, type MessagesView } from '#contract/views'
 import { PartitionPicker } from '../../domain/topics/partition-picker.tsx'
 import { Button } from '../../ui/button.tsx'

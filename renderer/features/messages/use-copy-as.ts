@@ -2,12 +2,8 @@ import { useQueryClient } from '@tanstack/react-query'
 import { useCallback } from 'react'
 import { getClientConfigFolder } from '#contract/connections'
 import { recordAsCsv, recordAsJson } from '#contract/logic/records/record-text'
-import {
-  MAX_LOADED_HEADERS,
-  type PayloadFormats,
-  type RecordDetail,
-  type RecordPreview,
-} from '#contract/messages'
+import { MAX_LOADED_HEADERS, type RecordDetail, type RecordPreview } from '#contract/messages'
+import type { PayloadFormats } from '#contract/payload-formats'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useClusterIds } from '../../domain/connection/cluster-ids.ts'
 import { useConnection } from '../../domain/connection/connection-context.tsx'

@@ -1,5 +1,6 @@
 /** Collects the subjects that the topics and the records of a copy use, with all versions and references. */
 import { z } from 'zod'
+import { LONG_BYTES } from '#broker/base/int64'
 import { fieldsOf } from '#broker/base/objects'
 import { findServiceError, nullIfNotFound } from '#broker/http/service-error'
 import { CopyManifest, MAX_COPY_SCHEMAS } from '#broker/node/loupe-file/copy-manifest'
@@ -26,7 +27,6 @@ const MAX_IDS = 5_000
 /** A Long, and other binary data, can start like ever new schema ids. */
 const MAX_DOUBTFUL_IDS = 20
 const MAX_PLAUSIBLE_ID = 2 ** 24
-const LONG_BYTES = 8
 /** A schema such as "string" can have thousands of subjects. */
 const MAX_SUBJECTS_PER_ID = 10
 const MAX_LISTED_IDS = 10

@@ -8,7 +8,7 @@ import type {
   MaskingChoices,
   MaskingPreview,
 } from '#contract/exact-copy'
-import type { PayloadFormats } from '#contract/messages'
+import type { PayloadFormats } from '#contract/payload-formats'
 import type { MaskingRules } from '#contract/settings'
 import type { ClusterAddress } from '../../shared/cluster/cluster-access.ts'
 

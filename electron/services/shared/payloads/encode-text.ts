@@ -5,7 +5,7 @@ import { PayloadError } from '#broker/serde/payload-error'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
 import { InvalidSchemaError } from '#broker/serde/schema-source'
-import type { FormatName } from '#contract/messages'
+import type { FormatName } from '#contract/payload-formats'
 import { encodeAs } from './payload-format.ts'
 
 /** Time limit for the validation of one payload. */

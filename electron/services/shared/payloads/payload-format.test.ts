@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { PayloadError } from '#broker/serde/payload-error'
 import { pickSeed } from '#broker/testing/case-counts'
-import type { FormatName } from '#contract/messages'
+import type { FormatName } from '#contract/payload-formats'
 import { decodeAs, decodeDetectedKey, decodeDetectedValue, encodeAs } from './payload-format.ts'
 
 type Format = Exclude<Parameters<typeof decodeAs>[1], object>

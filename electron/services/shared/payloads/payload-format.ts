@@ -22,15 +22,20 @@ import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { InvalidSchemaError } from '#broker/serde/schema-source'
 import { isJson, readText } from '#broker/serde/text-decoder'
 import type { AvroSchema } from '#contract/avro-schema'
-import type { FormatName, PayloadFormat } from '#contract/messages'
+import { type CodecFormat, FORMATS, type FormatName, type PayloadFormat } from '#contract/payload-formats'
 import type { ProtoSchema } from '#contract/proto-schema'
 import { openAvroSchema, readContainer } from './avro-payload.ts'
 import { type DecoderContext, isDecoder, openDecoder } from './decoder-plugin.ts'
 import { type DecodedPayload, decodeWithCodec } from './schema-payload.ts'
 
-const JSON_CODECS = { messagepack: messagePackCodec, cbor: cborCodec, 'protobuf-raw': rawProtobufCodec }
-const TEXT_CODECS = { ...CHARACTER_SET_CODECS, gzip: gzipCodec }
-const CODECS = { ...FIXED_SIZE_CODECS, ...TEXT_CODECS, ...JSON_CODECS }
+const CODECS: Readonly<Record<CodecFormat, FormatCodec>> = {
+  ...FIXED_SIZE_CODECS,
+  ...CHARACTER_SET_CODECS,
+  gzip: gzipCodec,
+  messagepack: messagePackCodec,
+  cbor: cborCodec,
+  'protobuf-raw': rawProtobufCodec,
+}
 
 /** The formats that show the bytes as they are, unless they detect something else. */
 type RawFormat = 'auto' | 'registry' | 'text' | 'hex'
@@ -61,10 +66,10 @@ export function decodeAs(
     }
   }
   if (isWindowFormat(format)) return { format, ...tryDecode(() => decodeWindowedKey(bytes, format, null)) }
-  const codec: FormatCodec = CODECS[format]
-  const result = tryDecode(() => codec.decode(bytes))
-  if ('reason' in result || format in JSON_CODECS) return { format, ...result }
-  return { ...result, format, kind: format in TEXT_CODECS && isJson(result.text) ? 'json' : 'text' }
+  const { kind } = FORMATS[format]
+  const result = tryDecode(() => CODECS[format].decode(bytes))
+  if ('reason' in result || kind === 'json') return { format, ...result }
+  return { ...result, format, kind: kind === 'text' && isJson(result.text) ? 'json' : 'text' }
 }
 
 /** Runs a function that returns JSON text. If the payload or its schema is invalid, the result contains the reason. */

@@ -7,7 +7,7 @@ import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { HEADER_ID_REFUSAL } from '#contract/direct-schema'
 import { AppError } from '#contract/errors'
-import type { FormatName, PayloadFormat, PayloadFormats } from '#contract/messages'
+import { FORMATS, type PayloadFormat, type PayloadFormats } from '#contract/payload-formats'
 import { MAX_RECORD_TYPES, type PartEncoding, type PlannedTopic } from '#contract/producing'
 import type { ConnectionId } from '#contract/values'
 import { withPartitioner } from '#contract/write-plan'
@@ -21,26 +21,6 @@ import { describeHabit } from './topic-fitter.ts'
 import { readTopicSample, type TopicSample } from './topic-sample.ts'
 
 const SCHEMA_TYPE_NAMES = { AVRO: 'Avro', PROTOBUF: 'Protobuf', JSON: 'JSON' } as const
-
-/** The other formats are written in capitals, such as CBOR and ISO-8859-1. */
-const FORMAT_NAMES: Partial<Record<FormatName, string>> = {
-  auto: 'UTF-8 text',
-  registry: 'UTF-8 text',
-  text: 'UTF-8 text',
-  hex: 'hex digits',
-  int16: 'Short',
-  int32: 'Integer',
-  int64: 'Long',
-  float32: 'Float',
-  float64: 'Double',
-  'avro-container': 'an Avro container',
-  messagepack: 'MessagePack',
-  gzip: 'text in gzip',
-  'protobuf-raw': 'Protobuf without a schema',
-  'time-window': 'a time window',
-  'session-window': 'a session window',
-  'window-store': 'a window store key',
-}
 
 export interface ProduceTarget extends PlannedTopic {
   readonly topic: string
@@ -164,7 +144,7 @@ async function findEncoding(
   const withoutSchema = {
     format,
     schema: null,
-    description: FORMAT_NAMES[format] ?? format.toUpperCase(),
+    description: FORMATS[format].phrase ?? format.toUpperCase(),
     isGuess,
   }
   const avroSchema = payloads.find((each) => each.avroSchema)?.avroSchema

@@ -4,6 +4,7 @@
  */
 
 import { BoundedCache } from '#broker/base/bounded-cache'
+import { LONG_BYTES } from '#broker/base/int64'
 import { isAvroContainer } from '#broker/serde/avro/avro-container'
 import {
   decodeInternalRecord,
@@ -23,7 +24,7 @@ import type { SchemaCodec, SchemaText } from '#broker/serde/schema-codec'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { readMessageName } from '#broker/serde/vendor-frame'
 import type { RecordView } from '#broker/wire/record'
-import type { PayloadFormat, PayloadFormats } from '#contract/messages'
+import type { PayloadFormat, PayloadFormats } from '#contract/payload-formats'
 import { type DecoderContext, isDecoder } from './decoder-plugin.ts'
 import {
   decodeAs,
@@ -58,7 +59,6 @@ interface ProvenSchema {
 const MAX_PROVEN_SCHEMAS = 1_000
 /** A magic byte and an id. */
 const FRAME_BYTES = 5
-const LONG_BYTES = 8
 
 /** The key or the value of the current record. */
 interface PartState {

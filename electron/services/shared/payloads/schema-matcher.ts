@@ -5,6 +5,7 @@
  */
 
 import { BoundedCache } from '#broker/base/bounded-cache'
+import { LONG_BYTES } from '#broker/base/int64'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { isJson } from '#broker/serde/text-decoder'
 import { isVendorKey } from '#broker/serde/vendor-frame'
@@ -34,7 +35,6 @@ export interface PayloadWithDecoder {
  */
 type Relation = 'own' | 'possible' | 'foreign'
 
-const LONG_BYTES = 8
 const CONTENT_ID_FRAME_BYTES = 5
 const GLOBAL_ID_FRAME_BYTES = 9
 const OPENING_BRACE = 0x7b

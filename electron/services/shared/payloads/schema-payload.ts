@@ -9,7 +9,7 @@ import { readHeaderKey, readVendorKey } from '#broker/serde/vendor-frame'
 import { KafkaError } from '#broker/wire/kafka-error'
 import { RecordCursor, type RecordView } from '#broker/wire/record'
 import type { AvroSchema } from '#contract/avro-schema'
-import type { DecodedFormat } from '#contract/messages'
+import type { DecodedFormat } from '#contract/payload-formats'
 import type { SchemaDecoder } from './schema-decoders.ts'
 
 export type PayloadPart = 'key' | 'value'

@@ -1,6 +1,6 @@
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { RecordView } from '#broker/wire/record'
-import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/messages'
+import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/payload-formats'
 import { formatHex, isUtf8 } from '../payloads/payload-format.ts'
 import { RecordDecoder, type TopicFormats } from '../payloads/record-decoder.ts'
 import type { PayloadWithDecoder, Schemas } from '../payloads/schema-matcher.ts'

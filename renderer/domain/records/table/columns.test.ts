@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { AUTOMATIC_FORMATS, type RecordPreview } from '#contract/messages'
+import type { RecordPreview } from '#contract/messages'
+import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
 import { NO_HIGHLIGHT } from '../highlight.ts'
 import { hasRecordsFromOtherDays, recordColumns } from './columns.tsx'
 

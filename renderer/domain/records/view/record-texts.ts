@@ -1,5 +1,6 @@
 /** The texts that the view of a record draws, and the matches in them. */
 
+import { LONG_BYTES } from '#broker/base/int64'
 import { readHeaderNumber } from '#contract/logic/records/header-number'
 import { readInteger } from '#contract/logic/records/hex-text'
 import { findJsonValue } from '#contract/logic/records/json-outline'
@@ -22,7 +23,6 @@ export type PayloadView = 'tree' | 'text' | 'original' | 'hex'
 export const MAX_FOUND_MATCHES = 1_000
 /** A longer binary key or header is shown as a hex dump. */
 const MAX_INLINE_BYTES = 16
-const LONG_BYTES = 8
 
 /** A key, a value, a header's name or a header's value, in the form in which it is drawn. */
 export interface RecordText {

@@ -1,6 +1,7 @@
 /** What a record says about itself beside its key, value and headers. */
 import type { ReactNode } from 'react'
-import type { DecodedFormat, Payload, PayloadFormat, RecordDetail } from '#contract/messages'
+import type { Payload, RecordDetail } from '#contract/messages'
+import { type DecodedFormat, FORMATS, type PayloadFormat } from '#contract/payload-formats'
 import { Bytes, Timestamp } from '../../../domain/values/values.tsx'
 import { LinkButton } from '../../../ui/button.tsx'
 import { Fold } from '../../../ui/fold.tsx'
@@ -87,13 +88,7 @@ function decodingName({ schema, format, text }: Payload): string | null {
 function formatExplanation(format: DecodedFormat): string {
   if (format === 'connect')
     return 'The JSON contains a schema of Kafka Connect. Its decimals and times are converted. Select the format “Text” to see the original.'
-  if (format === 'avro-container')
-    return 'The bytes start with the mark of an Avro container, and contain their schema.'
-  if (format === 'gzip') return 'The bytes start with the mark of gzip.'
-  if (format === 'utf-16') return 'The bytes start with the byte order mark of UTF-16.'
-  return format === 'messagepack' || format === 'cbor'
-    ? `The bytes are one complete ${formatLabel(format)} value.`
-    : 'The name of the topic identifies the format.'
+  return FORMATS[format].detectedBy ?? 'The name of the topic identifies the format.'
 }
 
 /**

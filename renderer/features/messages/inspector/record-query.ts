@@ -1,6 +1,7 @@
 import { queryOptions } from '@tanstack/react-query'
 import type { AppClient } from '#contract'
-import type { Payload, PayloadFormats, RecordDetail, ValueChunk } from '#contract/messages'
+import type { Payload, RecordDetail, ValueChunk } from '#contract/messages'
+import type { PayloadFormats } from '#contract/payload-formats'
 import type { ConnectionId } from '#contract/values'
 import { connectionKey } from '../../../bridge/contract-requests.ts'
 import { HAS_RECORDS_META } from '../../../domain/records/use-masking.ts'

@@ -5,7 +5,7 @@
 import { useCallback } from 'react'
 import { z } from 'zod'
 import { DirectSchema } from '#contract/direct-schema'
-import { FormatName } from '#contract/messages'
+import { FormatName } from '#contract/payload-formats'
 import { Compression, RunKeys } from '#contract/producing'
 import type { ConnectionId } from '#contract/values'
 import { Partitioner } from '#contract/write-plan'

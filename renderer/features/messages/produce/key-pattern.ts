@@ -3,7 +3,7 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { KEY_PLACEHOLDERS } from '#contract/logic/producing/run-keys'
-import type { FormatName } from '#contract/messages'
+import type { FormatName } from '#contract/payload-formats'
 import type { PayloadInput } from '#contract/producing'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'

@@ -4,7 +4,7 @@
  */
 import { useCallback, useState } from 'react'
 import { z } from 'zod'
-import { PayloadFormats } from '#contract/messages'
+import { PayloadFormats } from '#contract/payload-formats'
 import { DEFAULT_RECORD_LAYOUT, RecordLayout, RecordSort, type SavedView } from '#contract/views'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { useOpenViewName, useViews } from '../../../domain/views/use-views.ts'
