@@ -8,10 +8,7 @@ import path from 'node:path'
 import {
   type ClientAccess,
   type ClusterStall,
-  type ContainerOptions,
-  defaultContainerPort,
   describeLeftOutBrokers,
-  findPortRange,
   isCutOffFromQuorum,
   type KafkaRelease,
   type LocalCluster,
@@ -36,6 +33,7 @@ import { HostedDemo, type HostedDemoOptions } from './hosted-demo.ts'
 import { HostedServices, type HostedServicesOptions } from './hosted-services.ts'
 import { type KeptPorts, listFilePorts, listPortUses } from './kept-ports.ts'
 import { NodeActions } from './node-actions.ts'
+import { planContainers } from './plan-containers.ts'
 import { findPortClash, type WantedPorts } from './port-clash.ts'
 import { TrafficLog } from './traffic.ts'
 import { withClusterErrors } from './with-cluster-errors.ts'
@@ -370,7 +368,8 @@ export class ClusterHost {
    * AppError with code `cluster-error`, or `invalid-input` if the address cannot be bound; the cluster then runs on.
    */
   async setContainerAccess(bindHost: string | null): Promise<void> {
-    if (bindHost !== null) await this.#planContainers(bindHost, 1)
+    if (bindHost !== null)
+      await planContainers(bindHost, { port: this.#options.settings.read().port, brokerCount: 1 })
     await this.#enqueue(async () => {
       this.#options.settings.update({ containerBindHost: bindHost })
       await this.#reopen()
@@ -393,20 +392,6 @@ export class ClusterHost {
     this.#cluster = await this.#openCluster(brokerCount)
     await this.#startAll(this.#cluster)
     this.demo.start()
-  }
-
-  /** Selects free ports for containers. @throws AppError with code `invalid-input` if `bindHost` cannot be bound. */
-  async #planContainers(bindHost: string, brokerCount: number): Promise<ContainerOptions> {
-    const firstPort = defaultContainerPort(this.#options.settings.read().port)
-    try {
-      return { bindHost, port: await findPortRange(bindHost, { firstPort, count: brokerCount }) }
-    } catch (error) {
-      throw new AppError(
-        'invalid-input',
-        `Containers cannot connect, because ${bindHost} is not an address of this machine. Start Docker first, or choose another address.`,
-        { cause: error },
-      )
-    }
   }
 
   /** Stops the cluster, deletes all its data and starts it again. @throws AppError with code `cluster-error`. */
@@ -456,7 +441,7 @@ export class ClusterHost {
     // The address of a bridge is missing while Docker is not running. The cluster is still useful without it.
     const containers =
       containerBindHost !== null &&
-      (await this.#planContainers(containerBindHost, brokerCount).catch((error: Error) => {
+      (await planContainers(containerBindHost, { port, brokerCount }).catch((error: Error) => {
         this.#containerProblem = error.message
         return false
       }))
