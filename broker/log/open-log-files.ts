@@ -1,7 +1,7 @@
 import { FileHandles } from './file-handles.ts'
 import { LeaderEpochs } from './leader-epochs.ts'
 import type { OpenLogOptions } from './log-types.ts'
-import { ProducerStates } from './producer-state.ts'
+import type { ProducerStates } from './producer-state.ts'
 import { loadSegments } from './recovery.ts'
 import { recoverRemoteCheckpoint } from './remote/remote-checkpoint.ts'
 import { LEADER_EPOCH_FILE } from './segment-names.ts'

@@ -10,7 +10,7 @@ import { createAppendResult, createDuplicateResult } from './append-result.ts'
 import { assignBatchOffsets, checkFetchedBatches, prepareForAppend } from './batch-preparation.ts'
 import { replaceWithoutSync } from './checkpoint.ts'
 import { createCompaction } from './create-compaction.ts'
-import { LeaderEpochs } from './leader-epochs.ts'
+import type { LeaderEpochs } from './leader-epochs.ts'
 import type { LogCompaction } from './log-compaction.ts'
 import { LogFlusher } from './log-flusher.ts'
 import type {
@@ -36,9 +36,9 @@ import { type RemoteCheckpoint } from './remote/remote-checkpoint.ts'
 import { splitIntoSegmentChunks } from './segment-chunks.ts'
 import { segmentFileName } from './segment-names.ts'
 import { EMPTY_READ_RESULT } from './segment-reads.ts'
-import { type RetentionState, SegmentStore } from './segment-store.ts'
+import type { RetentionState, SegmentStore } from './segment-store.ts'
 import { toStorageError, wrapDiskErrors } from './storage-error.ts'
-import { type AbortedTransaction, TransactionIndex } from './transaction-index.ts'
+import type { AbortedTransaction, TransactionIndex } from './transaction-index.ts'
 
 /**
  * The log of one partition: its segments, the producer state and the leader epochs. This class owns the

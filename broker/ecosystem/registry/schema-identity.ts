@@ -5,7 +5,7 @@ import { RegistryError } from './registry-error.ts'
 import type { RegistryState } from './registry-state.ts'
 import { type SchemaInput, type StoredSchema } from './registry-types.ts'
 import { metadataAndRulesKey } from './schema-metadata.ts'
-import { SchemaParser } from './schema-parser.ts'
+import type { SchemaParser } from './schema-parser.ts'
 
 type SchemaKeys = Pick<ParsedSchema, 'canonicalKey' | 'normalizedKey'>
 
