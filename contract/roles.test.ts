@@ -10,7 +10,7 @@ const aclsOf = (...topics: string[]) => [...expandRole(reader(...topics)).values
 const keysOf = (...topics: string[]) => [...expandRole(reader(...topics)).keys()]
 
 it('expands names, prefixes and the wildcard', () => {
-  expect(aclsOf('a', 'b.*', '*', 'a').map(aclText)).toEqual(
+  expect(aclsOf('a', 'b.*', '*', 'a').map((acl) => aclText(acl))).toEqual(
     ['topic a', 'topics b.*', 'all topics'].map((text) => `Read on ${text}, from any host`),
   )
 })

@@ -100,7 +100,7 @@ export function readableGroups(
   const allowAcls = applicableAcls.filter(
     (acl) => acl.permission === 'ALLOW' && !denyAcls.some((deny) => fullyOverrides(deny, acl)),
   )
-  return [...new Set(allowAcls.map(resourceText))]
+  return [...new Set(allowAcls.map((acl) => resourceText(acl)))]
 }
 
 export interface DecisionStep {

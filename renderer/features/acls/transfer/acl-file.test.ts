@@ -54,7 +54,7 @@ it('reads a multi-line command with the --consumer option', () => {
   const { acls } = parseAcls(
     'bin/kafka-acls.sh --bootstrap-server b:9092 --add \\\n --allow-principal User:a --consumer --topic=t --group g',
   )
-  expect(acls.map(aclText)).toEqual([
+  expect(acls.map((acl) => aclText(acl))).toEqual([
     'Read on topic t, from any host',
     'Describe on topic t, from any host',
     'Read on group g, from any host',
