@@ -25,7 +25,7 @@ import { readStartAndEndOffsets } from '../shared/offsets/read-offsets.ts'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
 import { type ConnectCall, prepareDraft } from './connect-call.ts'
 import { listPlugins } from './read-plugins.ts'
-import { type ConverterChoice, suggestConverter } from './suggest-converters.ts'
+import { type ConverterChoice, fitsNumberConverter, suggestConverter } from './suggest-converters.ts'
 
 const SAMPLE_RECORDS = 20
 const MAX_SAMPLE_PARTITIONS = 200
@@ -71,7 +71,7 @@ export async function previewConnector(
   )
   const extra = including === null || isIncluded ? [] : (await readFrom(call, [including])).slice(0, 1)
   const samples = [...extra, ...newest].slice(0, SAMPLE_RECORDS)
-  const choices = await suggestConverters(call, samples)
+  const choices = await suggestConverters(call, config, samples)
   const suggestion = toSuggestion(config, choices)
   if (isSink && samples.length === 0)
     return { records: [], caveats: [], suggestion, note: 'The topics have no records to preview.' }
@@ -271,17 +271,19 @@ function createTopicMatcher(config: ConnectorConfig): (topic: string) => boolean
 
 type ConverterChoices = readonly (ConverterChoice & { readonly part: string; readonly setting: string })[]
 
-async function suggestConverters({ address }: ConnectCall, samples: readonly Sample[]) {
+async function suggestConverters(
+  { address }: ConnectCall,
+  config: ConnectorConfig,
+  samples: readonly Sample[],
+) {
   const registry = address.schemaRegistry && openRegistry(address.schemaRegistry)
   // An id that the registry does not know is part of other binary data.
   const findSchemaType = async (id: number) => (await registry?.schema(id).catch(() => null))?.type ?? null
   const choices = (['key', 'value'] as const).map(async (part) => {
     const setting = `${part}.converter`
-    const choice = await suggestConverter(
-      setting,
-      samples.map((sample) => sample[part]),
-      findSchemaType,
-    )
+    const payloads = samples.map((sample) => sample[part])
+    if (fitsNumberConverter(config[setting] ?? '', payloads)) return []
+    const choice = await suggestConverter(setting, payloads, findSchemaType)
     return choice === null ? [] : [{ ...choice, part, setting }]
   })
   return (await Promise.all(choices)).flat()
