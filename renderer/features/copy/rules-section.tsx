@@ -1,4 +1,5 @@
 /** The filter and the rules of a copy. Both suggest the fields of the preview. */
+
 import { X } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { pathText } from '#contract/logic/filter/condition'
@@ -6,6 +7,7 @@ import { sampleFields } from '#contract/logic/records/field-samples'
 import { formatPercent, plural } from '#contract/logic/text/format-number'
 import type { RuleDraft } from '../../domain/copy/copy-draft.ts'
 import { FilterField } from '../../domain/record-filter/filter-field.tsx'
+import { cx } from '../../lib/cx.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { Section } from '../../ui/section.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
@@ -99,6 +101,9 @@ export function FilterAndRules({ draft, plan, onChange }: SectionProps) {
   )
 }
 
+/** A longer path does not fit beside the action, and gets a line of its own. */
+const MAX_SHORT_PART_LENGTH = 19
+
 interface RuleRowProps {
   readonly rule: RuleDraft
   readonly number: number
@@ -115,10 +120,14 @@ function RuleRow({ rule, number, parts, isAdded, onChange }: RuleRowProps) {
     if (isAdded) row.current?.querySelector('input')?.focus()
   }, [isAdded])
   const { action } = rule
+  const hasPart = action !== 'script' && action !== 'maskingRules'
   const setText = (text: string) => onChange({ ...rule, text })
   return (
-    <div ref={row} className="copy-rule">
-      {action === 'script' || action === 'maskingRules' ? (
+    <div
+      ref={row}
+      className={cx('copy-rule', hasPart && rule.part.length > MAX_SHORT_PART_LENGTH && 'copy-rule--long')}
+    >
+      {!hasPart ? (
         <span className="secondary">The whole record</span>
       ) : (
         <SuggestField
