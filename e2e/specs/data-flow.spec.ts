@@ -77,7 +77,11 @@ test('traces a key through topics to their readers, and opens a record', async (
   await expect(page.getByText(/^Found in 2 of \d+ topics/)).toBeVisible()
   await expect(steps.getByRole('row', { name: /refunds.*In the field orderId/ })).toBeVisible()
   await expect(steps.getByRole('row', { name: /payments.*\+\d.*As the key/ })).toBeVisible()
-  await steps.getByText('Not read yet: it is next in refunds').click()
+  await steps
+    .getByRole('row', { name: /refund-mailer/ })
+    .getByText('Reads step 1 next')
+    .click()
+  await expect(details(page)).toContainText('Not read yet: it is next in refunds')
   await expect(node(page, 'group:refund-mailer')).toHaveAttribute('data-trace', 'pending')
   await saveScreenshotVariants(page, 'data-flow-trace')
   await expectAccessible(page)

@@ -89,9 +89,9 @@ const createColumns = (connectionId: ConnectionId, textWidth: number): readonly 
     isAlwaysVisible: true,
     isFlexible: true,
     maxWidth: 2_000,
-    cell: ({ text, state }) => (
+    cell: ({ text, shortText, state }) => (
       <span className={state === 'passed' ? 'truncate' : 'flow-notice truncate'} title={text}>
-        {text}
+        {shortText ?? text}
       </span>
     ),
   },
@@ -115,10 +115,10 @@ interface TracePanelProps {
 export function TracePanel({ control, trace, steps, onSelect }: TracePanelProps) {
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
-  // The sentences about readers and gaps are longer. The details of their nodes show them whole.
+  // The sentences about gaps are longer. The details of their nodes show them whole.
   const placeLength = Math.max(
     0,
-    ...steps.map(({ state, kind, text }) => (kind === 'topic' && state !== 'gap' ? text.length : 0)),
+    ...steps.map(({ state, text, shortText }) => (state === 'gap' ? 0 : (shortText ?? text).length)),
   )
   const textWidth = Math.min(MAX_PLACE_WIDTH, Math.max(140, Math.ceil(placeLength * CHARACTER_WIDTH) + 20))
   const columns = useMemo(() => createColumns(connectionId, textWidth), [connectionId, textWidth])

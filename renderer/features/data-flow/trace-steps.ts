@@ -19,6 +19,8 @@ export interface TraceStep {
   /** The time since the previous hop: the latest match in an upstream topic, or else in any other topic. */
   readonly delay: { readonly ms: number; readonly topic: string } | null
   readonly text: string
+  /** Replaces the text of a reader in the table, which has no room for the name of the topic. */
+  readonly shortText?: string
 }
 
 export interface NodeMark {
@@ -44,7 +46,8 @@ export function listTraceSteps(
     topics.filter(({ records }) => records.length > 0).map(({ topic }) => toNodeId('topic', topic)),
   )
   for (const edge of graph.edges) if (foundIds.has(edge.to)) edges.set(edgeKey(edge), 'passed')
-  const steps = [...listRecordSteps(topics, graph), ...listReaderSteps(topics, graph, edges)].map(
+  const recordSteps = listRecordSteps(topics, graph)
+  const steps = [...recordSteps, ...listReaderSteps(topics, graph, { edges, recordSteps })].map(
     (step, index) => ({ ...step, number: index + 1 }),
   )
   const nodes = new Map<string, NodeMark>()
@@ -101,7 +104,7 @@ function listRecordSteps(topics: readonly TracedTopic[], graph: FlowGraph): Omit
     const place = record.path === null ? record.place : `In the field ${record.path}`
     const previous = earlier.findLast((other) => upstream.has(other.nodeId)) ?? earlier.at(-1)
     return {
-      key: `${nodeId} ${record.partition} ${record.offset}`,
+      key: recordKey(record.topic, record),
       nodeId,
       kind: 'topic',
       name: record.topic,
@@ -113,12 +116,18 @@ function listRecordSteps(topics: readonly TracedTopic[], graph: FlowGraph): Omit
   })
 }
 
+function recordKey(topic: string, { partition, offset }: TracedRecord): string {
+  return `${toNodeId('topic', topic)} ${partition} ${offset}`
+}
+
 /** One step for each reader of each topic, those that have passed first. Marks their edges. */
 function listReaderSteps(
   topics: readonly TracedTopic[],
   graph: FlowGraph,
-  edges: Map<string, TraceState>,
+  { edges, recordSteps }: { edges: Map<string, TraceState>; recordSteps: readonly Pick<TraceStep, 'key'>[] },
 ): Omit<TraceStep, 'number'>[] {
+  const numbers = new Map(recordSteps.map(({ key }, index) => [key, index + 1]))
+  const numberOf = (topic: string, record: TracedRecord) => numbers.get(recordKey(topic, record)) ?? 0
   const nodeByGroupId = new Map(
     graph.nodes.flatMap((node) => (node.group ? [[node.group.groupId, node] as const] : [])),
   )
@@ -148,6 +157,10 @@ function listReaderSteps(
           : `Not read yet: ${next.aheadCount === 0 ? 'it is next' : `${plural(next.aheadCount, 'record is', 'records are')} ahead of it`} in ${where}`
       const text =
         next === undefined ? passedText : passedCount === 0 ? waitText : `${waitText}. ${passedText}`
+      const shortText =
+        next === undefined
+          ? describePassed(records.map((record) => numberOf(topic, record)))
+          : describeWait(numberOf(topic, next.record), next.aheadCount)
       return {
         key: `${id} ${topic}`,
         nodeId: id,
@@ -157,8 +170,21 @@ function listReaderSteps(
         record: next?.record ?? null,
         delay: null,
         text,
+        shortText,
       }
     }),
   )
   return steps.sort((a, b) => a.state.localeCompare(b.state) || a.key.localeCompare(b.key))
+}
+
+function describePassed(stepNumbers: readonly number[]): string {
+  const lastText = `Committed past step ${Math.max(...stepNumbers)}`
+  return stepNumbers.length === 1 ? lastText : `${lastText} and ${stepNumbers.length - 1} more`
+}
+
+function describeWait(stepNumber: number, aheadCount: number | 'unknown' | null): string {
+  if (typeof aheadCount !== 'number') return `No commit before step ${stepNumber}`
+  return aheadCount === 0
+    ? `Reads step ${stepNumber} next`
+    : `${plural(aheadCount, 'record')} before step ${stepNumber}`
 }
