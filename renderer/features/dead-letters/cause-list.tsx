@@ -20,7 +20,7 @@ export function CauseList({ causes, value, onChange }: CauseListProps) {
       </button>
       {causes
         .slice(0, MAX_LISTED_CAUSES)
-        .map(({ id, cause, message, originalTopic, letters, unsentCount }) => (
+        .map(({ id, cause, message, originalTopic, letters, unsentCount, otherMessageCount }) => (
           <button
             key={id}
             type="button"
@@ -35,6 +35,7 @@ export function CauseList({ causes, value, onChange }: CauseListProps) {
                 {message}
               </small>
             )}
+            {otherMessageCount > 0 && <small>{formatInteger(otherMessageCount)} with another message</small>}
             <small>
               from {originalTopic === null ? 'an unknown topic' : <Name text={originalTopic} wraps />}
               {unsentCount < letters.length && `, ${formatInteger(letters.length - unsentCount)} sent back`}

@@ -25,6 +25,8 @@ export interface Cause extends Pick<DeadLetter, 'cause' | 'originalTopic' | 'mes
   readonly id: string
   readonly letters: readonly DeadLetter[]
   readonly unsentCount: number
+  /** The letters whose message differs from `message` in more than its numbers. */
+  readonly otherMessageCount: number
 }
 
 export type DeadLettersState = ReturnType<typeof useDeadLetters>
@@ -69,21 +71,31 @@ export function useDeadLetters(topic: string) {
   }
 }
 
-function groupByCause(letters: readonly DeadLetter[]): Cause[] {
-  // Without a class, the message is the cause. Its numbers are usually ids and offsets.
+/** The numbers and UUIDs in a message are usually ids and offsets. */
+const withoutIds = (message: string | null) =>
+  message?.replaceAll(/[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|\d+/gi, '#')
+
+export function groupByCause(letters: readonly DeadLetter[]): Cause[] {
+  // Without a class, the message is the cause.
   const groups = groupBy(letters, ({ cause, message, originalTopic }) =>
-    JSON.stringify([cause ?? message?.replaceAll(/\d+/g, '#'), originalTopic]),
+    JSON.stringify([cause ?? withoutIds(message), originalTopic]),
   )
   return [...groups]
     .map(([id, group]) => ({
       id,
       cause: group[0]?.cause ?? null,
-      message: group[0]?.message ?? null,
+      ...findUsualMessage(group),
       originalTopic: group[0]?.originalTopic ?? null,
       letters: group,
       unsentCount: group.filter(({ sent }) => sent === null).length,
     }))
     .sort((left, right) => right.letters.length - left.letters.length)
+}
+
+function findUsualMessage(letters: readonly DeadLetter[]): Pick<Cause, 'message' | 'otherMessageCount'> {
+  const groups = [...groupBy(letters, ({ message }) => withoutIds(message)).values()]
+  const [usual = []] = groups.sort((left, right) => right.length - left.length)
+  return { message: usual[0]?.message ?? null, otherMessageCount: letters.length - usual.length }
 }
 
 /** Returns the error as the page shows it: the root cause, or without a stack trace what the other headers say. */
