@@ -88,6 +88,19 @@ describe('a draft', () => {
     expect(prepare(draftFromRecord(createRecord({ value }))).record.value).toEqual(input)
   })
 
+  it('counts the schema in the size of a changed envelope', () => {
+    const text =
+      '{"schema":{"type":"struct","fields":[{"type":"string","field":"city"}]},"payload":{"city":"Bonn"}}'
+    const draft = draftFromRecord(
+      createRecord({ value: { ...textPayload(text), kind: 'json', format: 'connect' } }),
+    )
+    const { value } = prepare({
+      ...draft,
+      value: { ...draft.value, text: draft.value.text.replace('Bonn', 'Berlin') },
+    })
+    expect(value).toMatchObject({ input: { text: '{"city":"Berlin"}' }, sizeBytes: text.length + 2 })
+  })
+
   it('recreates a record with identical bytes', () => {
     const value = '{"id":9007199254740993}'
     const record = createRecord({

@@ -151,11 +151,17 @@ function preparePayload(
           ...envelope,
           ...(sourceBase64 !== null && { sourceBase64 }),
         },
-        sizeBytes: sourceBase64 === null ? utf8Size(text) : atob(sourceBase64).length,
+        sizeBytes:
+          sourceBase64 === null ? utf8Size(text) + sizeAroundPayload(draft) : atob(sourceBase64).length,
         problem,
       }
     }
   }
+}
+
+/** The bytes that Connect's envelope adds. An edited decimal or time can differ by a few, because its text is converted. */
+function sizeAroundPayload({ envelope, source }: PayloadDraft): number {
+  return envelope === undefined || source === undefined ? 0 : utf8Size(envelope) - utf8Size(source.text)
 }
 
 const NO_BYTES = { input: { type: 'empty' }, sizeBytes: 0, problem: null } as const

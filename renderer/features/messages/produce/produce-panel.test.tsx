@@ -237,7 +237,7 @@ describe('the Produce panel', () => {
     await expect.element(screen.getByRole('alert').last()).toMatchTextContent(/too large/)
     const keyInput = screen.getByRole('combobox', { name: 'Key', exact: true })
     await keyInput.fill('other')
-    await screen.getByRole('button', { name: /^Sent/ }).click()
+    await screen.getByRole('button', { name: 'Sent', exact: true }).click()
     await screen.getByRole('button', { name: 'Edit', exact: true }).click()
     await expect.element(keyInput).toHaveValue('k')
   })

@@ -76,6 +76,7 @@ function SingleRecordPanel(props: ProducePanelProps & { readonly modeSwitch: Rea
     showRecordsBeside()
     props.onShow(record)
   }
+  const storedCount = sentList.entries.filter(({ stored }) => stored !== null).length
   const invalidParts = new Set(prepared.problems.map(({ part }) => part))
   return (
     <section
@@ -92,7 +93,7 @@ function SingleRecordPanel(props: ProducePanelProps & { readonly modeSwitch: Rea
         <span className="fill muted truncate">{draft.origin && `from ${draft.origin}`}</span>
         {props.modeSwitch}
         <Button aria-pressed={showsSent} onClick={() => setShowsSent(!showsSent)}>
-          Sent {sentList.entries.length > 0 && sentList.entries.length}
+          Sent {storedCount > 0 && storedCount}
         </Button>
         <SendOptions form={form} partitionCount={partitionCount} />
         <PanelButtons onClose={onClose} />
