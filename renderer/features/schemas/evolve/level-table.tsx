@@ -1,9 +1,12 @@
+import { useMemo } from 'react'
 import type { CompatibilityLevelCheck } from '#contract/schemas'
 import { cx } from '../../../lib/cx.ts'
+import { parseJson } from '../../../lib/json-lossless.ts'
 import { Badge, StateDot } from '../../../ui/badge.tsx'
 import { PlainTable } from '../../../ui/plain-table.tsx'
 import { LEVEL_LABELS, LEVELS_IN_DISPLAY_ORDER } from '../schema-text.ts'
 import { findProblemRange } from './draft-problems.ts'
+import { nameField } from './name-field.ts'
 import type { DraftState } from './use-draft-state.ts'
 import type { VerdictProps } from './verdict.tsx'
 import { incompatibleVersionsText, violationSummary } from './verdict-text.ts'
@@ -83,8 +86,17 @@ function ViolationReason(
   props: { readonly levelCheck: CompatibilityLevelCheck; readonly draftState: DraftState } & VerdictProps,
 ) {
   const { levelCheck, draftState, moveCursorTo } = props
-  const reason = violationSummary(levelCheck)
-  const title = [...new Set(levelCheck.problems.map(({ message }) => message))].join('\n')
+  const checkedDraft = draftState.check?.draft
+  const problems = useMemo(() => {
+    if (checkedDraft?.type !== 'AVRO') return levelCheck.problems
+    const { text } = checkedDraft
+    const json = parseJson(text)
+    return levelCheck.problems.map((problem) =>
+      json.isOk ? { ...problem, message: nameField(problem, { text, root: json.root }) } : problem,
+    )
+  }, [checkedDraft, levelCheck])
+  const reason = violationSummary({ ...levelCheck, problems })
+  const title = [...new Set(problems.map(({ message }) => message))].join('\n')
   const problemRange = levelCheck.problems
     .map((problem) => findProblemRange(draftState, problem))
     .find((range) => range !== null)
