@@ -31,6 +31,7 @@ const createColumns = (connectionId: ConnectionId, textWidth: number): readonly 
     id: 'number',
     header: 'Step',
     width: 50,
+    isAlwaysVisible: true,
     cell: ({ number, state }) =>
       number !== null && (
         <span className="flow-step" data-trace={state}>
