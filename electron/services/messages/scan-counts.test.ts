@@ -1,9 +1,10 @@
 /** Tests that a search that is stopped and continued counts every record once. */
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { ManualClock } from '#broker/base/clock'
 import { SeededRandom } from '#broker/base/random'
 import { listSeeds } from '#broker/testing/case-counts'
+import { encodeBatch } from '#broker/wire/record-batch-records'
 import type { ScanEvent, ScanInput } from '#contract/messages'
 import { createSearchFilter } from '#contract/record-filter'
 import { createFakeClient, DEFAULT_SCAN_INPUT } from '../../testing/scan-fixture.ts'
@@ -63,4 +64,23 @@ it.each(listSeeds(24))('reads and counts each record once (seed %i)', async (see
   )
   expect(ids.toSorted()).toEqual(allIds.filter((id) => id.includes(text)).toSorted())
   expect(scannedCount).toBe(allIds.length)
+})
+
+it('counts the bytes of a batch once, also if it takes many time slices', async () => {
+  const timestamps = Array.from({ length: 1_000 }, (_, index) => index)
+  const records = timestamps.map((timestampMs) => ({ key: null, value: Buffer.from('hay'), timestampMs }))
+  const batch = encodeBatch({ records, baseOffset: 0 })
+  const clock = new ManualClock()
+  let nowMs = 0
+  vi.spyOn(clock, 'monotonicMs').mockImplementation(() => (nowMs += 3))
+  let scannedBytes = 0
+  for await (const event of scan({
+    client: createFakeClient([{ timestamps, corrupt: () => batch }]),
+    input: { ...DEFAULT_SCAN_INPUT, order: 'oldest', filters: [createSearchFilter('needle')] },
+    clock,
+    random: new SeededRandom(1),
+    signal: new AbortController().signal,
+  }))
+    if (event.type === 'progress') scannedBytes = event.scannedBytes
+  expect(scannedBytes).toBe(batch.length)
 })

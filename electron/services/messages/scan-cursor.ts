@@ -86,6 +86,8 @@ export class PartitionCursor {
   scannedRecords = 0
   matchedRecords = 0
   undecodedRecords = 0
+  /** The base offset of the batch whose bytes were counted last. Reading one batch can take several time slices. */
+  countedBatchOffset = -1
   /** Maximum number of offsets in the next windows of a newest-first scan. */
   maxWindowSize = MAX_WINDOW_SIZE
   #isStopped = false

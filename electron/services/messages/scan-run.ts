@@ -403,7 +403,8 @@ export class ScanRun {
         return 'again'
       }
       if (batch !== lastBatch) {
-        this.scannedBytes += batch.sizeBytes
+        if (batch.baseOffset !== cursor.countedBatchOffset) this.scannedBytes += batch.sizeBytes
+        cursor.countedBatchOffset = batch.baseOffset
         this.#sizer?.noteBatch(batch)
       }
       lastBatch = batch
