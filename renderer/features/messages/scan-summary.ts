@@ -16,7 +16,7 @@ export function formatScanSummary(
     formatSelectedPartitions(input.partitions, partitionCount),
     input.isolation === 'readCommitted' ? 'committed records only' : 'also uncommitted records',
   ].join(', ')
-  const { scannedRecords, scannedBytes, elapsedMs, matchedRecords, rows } = model
+  const { scannedRecords, scannedBytes, fetchedBytes, elapsedMs, matchedRecords, rows } = model
   const hasDroppedRows = isLive && matchedRecords > rows.length && rows.length > 0
   const rowCountSuffix = hasDroppedRows
     ? ` · lists ${formatInteger(rows.length)} of ${formatInteger(matchedRecords)} records`
@@ -26,7 +26,8 @@ export function formatScanSummary(
     isLive || elapsedMs < MIN_DURATION_FOR_RATE_MS || scannedRecords < MIN_RECORDS_FOR_RATE
       ? ''
       : ` at ${formatRate((scannedRecords * 1_000) / elapsedMs)}`
-  return `${optionsText} · ${formatBytes(scannedBytes)} read${rate}${rowCountSuffix}`
+  const fetched = fetchedBytes === undefined ? '' : ` · ${formatBytes(fetchedBytes)} from the cluster`
+  return `${optionsText} · ${formatBytes(scannedBytes)} read${rate}${fetched}${rowCountSuffix}`
 }
 
 /** The read rate is hidden for a scan below either minimum, because such a scan spends most of its time connecting. */

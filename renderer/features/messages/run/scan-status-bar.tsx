@@ -7,7 +7,7 @@ import { useQuery } from '@tanstack/react-query'
 import { Pause, Play, Square } from 'lucide-react'
 import { type ReactNode, useMemo } from 'react'
 import type { Histogram } from '#contract/histogram'
-import { formatBytes, formatRate } from '#contract/logic/text/format-bytes'
+import { formatRate } from '#contract/logic/text/format-bytes'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { ScanInput } from '#contract/messages'
@@ -63,7 +63,6 @@ export function ScanStatusBar(props: ScanStatusBarProps) {
       {props.sortNote ?? (isLive ? <LiveHistogram {...props} /> : <RangeHistogram {...props} />)}
       <span className="secondary nowrap">
         {isLive ? <LiveProgress scan={scan} /> : <ReadProgress {...props} />}
-        {isFiltered && <FetchedBytes model={model} />}
       </span>
       <span className="scan-buttons">
         {state === 'running' && (
@@ -87,17 +86,6 @@ export function ScanStatusBar(props: ScanStatusBarProps) {
       </span>
       {props.children}
     </div>
-  )
-}
-
-/** For a remote cluster, for example `· 48.0 KiB from the cluster`. */
-function FetchedBytes({ model: { fetchedBytes, scannedBytes } }: { readonly model: ScanModel }) {
-  if (fetchedBytes === undefined || scannedBytes === 0) return null
-  const keptNote = `The search has read ${formatBytes(scannedBytes)}. Loupe had kept the rest in memory, and has checked it with the cluster. Refresh reads everything again.`
-  return (
-    <span title={fetchedBytes < scannedBytes ? keptNote : undefined}>
-      {` · ${formatBytes(fetchedBytes)} from the cluster`}
-    </span>
   )
 }
 
