@@ -1,5 +1,5 @@
 import { Route, X } from 'lucide-react'
-import { useEffect, useEffectEvent, useRef } from 'react'
+import { useEffect, useEffectEvent, useRef, useState } from 'react'
 import { TRACE_REQUEST_STATE_NAME } from '../../domain/records/request-trace.ts'
 import { nowMs } from '../../lib/now.ts'
 import { usePageState } from '../../navigation/page-state.ts'
@@ -35,6 +35,8 @@ export function TraceField({
   const [text, setText] = usePageState('traceText', '')
   const [period, setPeriod] = usePageState<Period>('tracePeriod', 'all')
   const [requestedText, setRequestedText] = usePageState<string | null>(TRACE_REQUEST_STATE_NAME, null)
+  /** True after an Enter that came before the topics. */
+  const [isWaiting, setIsWaiting] = useState(false)
   const input = useRef<HTMLInputElement>(null)
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
@@ -50,8 +52,9 @@ export function TraceField({
     return () => window.removeEventListener('keydown', onKeyDown)
   }, [])
   const start = (minutes: Period, value = text.trim(), topics = listTopics(false)) => {
+    setIsWaiting(!isReady)
     const fromMs = minutes === 'all' ? null : nowMs() - Number(minutes) * 60_000
-    if (value !== '') control.start({ value, topics, fromMs, allowsLarge: false })
+    if (value !== '' && isReady) control.start({ value, topics, fromMs, allowsLarge: false })
   }
   const continueTrace = useEffectEvent(() => {
     if (requestedText !== null && isReady) {
@@ -59,7 +62,7 @@ export function TraceField({
       setText(requestedText)
       setPeriod('all')
       start('all', requestedText, listTopics(true))
-    }
+    } else if (isWaiting && isReady) start(period)
   })
   useEffect(() => continueTrace(), [requestedText, isReady])
   const clear = () => {
