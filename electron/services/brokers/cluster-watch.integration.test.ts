@@ -6,7 +6,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type RunningCluster, systemRuntime } from '#broker'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
-import type { ClusterEvent, ClusterEventDetail, ClusterMap } from '#contract/cluster-map'
+import type { ClusterEvent, ClusterEventDetail, ClusterMap, MapPartition } from '#contract/cluster-map'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { ClusterView } from '../shared/cluster/cluster-view.ts'
 import type { WatchedNode } from '../shared/cluster/watched-nodes.ts'
@@ -162,5 +162,24 @@ describe('ClusterWatch', () => {
       nodeId: 3,
       change: 'killed',
     })
+  })
+
+  it('reports no recovery of a partition that a killed leader does not get back', async () => {
+    const name = 'strict'
+    const configs = new Map([['min.insync.replicas', '2']])
+    await client.admin.createTopics([{ name, partitionCount: 1, replicationFactor: 2, configs }])
+    const waitForPartition = async (isReached: (partition: MapPartition) => boolean) => {
+      for await (const { topics } of watches.watchClusterMap(
+        LOCAL_CONNECTION_ID,
+        new AbortController().signal,
+      ))
+        if (topics.some((topic) => topic.name === name && topic.partitions.every(isReached))) return
+    }
+    await cluster.supervisor.act(2, 'kill')
+    await waitForPartition(({ inSync }) => inSync.join() === '1')
+    await cluster.supervisor.act(1, 'kill')
+    await cluster.supervisor.act(1, 'start')
+    await waitForPartition(({ leaderId }) => leaderId === -1)
+    expect(recordedEvents.filter(({ what }) => what.kind === 'available' && what.topic === name)).toEqual([])
   })
 })

@@ -87,7 +87,8 @@ export class ClusterWatch {
   #nodeStates = new Map<number, WatchedNode>()
   /**
    * Killed, frozen and crashed nodes. These nodes had no controlled shutdown, so the metadata can still list them as
-   * partition leaders. A node is removed from this set when it is running again.
+   * partition leaders. A node is removed from this set at the first poll after it runs again: the metadata from before
+   * its failure does not say which partitions it gets back.
    */
   readonly #unavailableNodeIds = new Set<number>()
   #pollingAbort: AbortController | null = null
@@ -289,6 +290,8 @@ export class ClusterWatch {
   #update(snapshot: ClusterSnapshot): void {
     const changes = this.#snapshot === null ? [] : compareSnapshots(this.#snapshot, snapshot)
     this.#snapshot = snapshot
+    for (const { id, state } of this.#nodeStates.values())
+      if (state === 'running') this.#unavailableNodeIds.delete(id)
     this.#publish(changes)
     if (this.#pollingAbort !== null)
       void this.#coordinatorTracker?.awaitNewCoordinators(changes, this.#pollingAbort.signal)
@@ -347,7 +350,6 @@ export class ClusterWatch {
       const previousNode = this.#nodeStates.get(node.id)
       isChanged ||= previousNode?.state !== node.state || previousNode.isCutOff !== node.isCutOff
       if (isNodeUnavailable(node)) this.#unavailableNodeIds.add(node.id)
-      else if (node.state === 'running') this.#unavailableNodeIds.delete(node.id)
       const change = previousNode === undefined ? null : detectNodeChange(previousNode, node)
       if (change !== null) this.#emit({ kind: 'node', nodeId: node.id, change }, atMs)
     }
