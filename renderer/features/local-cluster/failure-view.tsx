@@ -6,7 +6,7 @@ import { plural } from '#contract/logic/text/format-number'
 import { nodeName } from '../../domain/local-cluster/node-name.ts'
 import { nowMs } from '../../lib/now.ts'
 import { EmptyState } from '../../ui/empty-state.tsx'
-import { type Failure, failureSentence } from './failure.ts'
+import { type Failure, failureSentence, findAwaitedBrokerIds } from './failure.ts'
 import { axisDurationAfterFailureMs, FailureChart } from './failure-chart.tsx'
 import { BrokerText, FailureTimeline } from './failure-timeline.tsx'
 import { describeFaultTolerance, type FaultToleranceSummary } from './fault-tolerance.ts'
@@ -94,6 +94,13 @@ function leadersText(failure: Failure, clusterMap: ClusterMap | undefined): Text
     const movedCount = events.filter(({ what }) => what.kind === 'leader').length
     return [movedCount === 0 ? '' : `${plural(movedCount, 'partition')} moved to another leader.`]
   }
+  const awaitedIds = leaderlessCount > 0 && clusterMap ? findAwaitedBrokerIds(clusterMap) : []
+  if (awaitedIds.length > 0)
+    return [
+      'The controller waits for ',
+      ...listBrokers(awaitedIds),
+      ', because the running replicas may lack records.',
+    ]
   if (leaderlessCount > 0 && leaderlessCount < lanes.length)
     return [`The other partitions had no leader for up to ${formatDuration(longestLeaderlessMs)}.`]
   if (leaderlessCount > 0)
@@ -103,19 +110,19 @@ function leadersText(failure: Failure, clusterMap: ClusterMap | undefined): Text
   const newLeaderIds = [...new Set(lanes.flatMap(({ spans }) => spans.at(-1)?.leaderId ?? []))].toSorted(
     (left, right) => left - right,
   )
-  const leaderListParts = newLeaderIds.flatMap((id, index) => [
-    index === 0 ? '' : index === newLeaderIds.length - 1 ? ' and ' : ', ',
-    id,
-  ])
   const otherPartitionsText =
     unaffectedCount > 0
       ? ` ${plural(unaffectedCount, 'other partition')} kept ${unaffectedCount === 1 ? 'its' : 'their'} leader.`
       : ''
   return [
     newLeaderIds.length === 1 ? 'New leader: ' : 'New leaders: ',
-    ...leaderListParts,
+    ...listBrokers(newLeaderIds),
     `.${otherPartitionsText}`,
   ]
+}
+
+function listBrokers(ids: readonly number[]): TextWithBrokers {
+  return ids.flatMap((id, index) => [index === 0 ? '' : index === ids.length - 1 ? ' and ' : ', ', id])
 }
 
 function useNow(isTicking: boolean): number {

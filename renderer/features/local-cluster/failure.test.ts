@@ -1,7 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterEvent, ClusterEventDetail, ClusterMap } from '#contract/cluster-map'
 import { buildChartRows, SEVERAL_LEADERS } from './chart-rows.ts'
-import { failureSentence, latestFailure, leaderCounts, leaderCountsBeforeFailure } from './failure.ts'
+import {
+  failureSentence,
+  findAwaitedBrokerIds,
+  latestFailure,
+  leaderCounts,
+  leaderCountsBeforeFailure,
+} from './failure.ts'
 import { describeFaultTolerance } from './fault-tolerance.ts'
 import { buildTimeline } from './timeline.ts'
 
@@ -161,6 +167,39 @@ describe('latestFailure', () => {
     ]).map((event) => ({ ...event, sequence: event.sequence + KILL_EVENTS.length }))
     expect(latestFailure(stopEvents, undefined)).toBeNull()
     expect(latestFailure([...KILL_EVENTS, ...stopEvents], undefined)?.events).toEqual(KILL_EVENTS)
+  })
+})
+
+describe('after a kill of all brokers', () => {
+  const changes = [
+    [0, nodeKilled(1)],
+    [3_000, nodeKilled(2)],
+    [6_000, nodeKilled(3)],
+    [9_000, nodeStarted(3)],
+  ] as const
+
+  it('reports the partitions that wait for the others when the last one is back', () => {
+    const map = createClusterMap([{ leaderId: -1, inSync: [] }], [1, 2])
+    const failure = latestFailure(createEvents(changes), map)
+    expect(failure && failureSentence(failure)).toBe('1 partition has no leader')
+    expect(findAwaitedBrokerIds(map)).toEqual([1, 2])
+  })
+
+  it('does not blame the running replicas of a partition that has none, or whose election is still to come', () => {
+    const partitions = [
+      { leaderId: -1, inSync: [], replicas: [1] },
+      { leaderId: 2, inSync: [2, 3] },
+    ]
+    expect(findAwaitedBrokerIds(createClusterMap(partitions, [1, 2]))).toEqual([])
+  })
+
+  it('includes the election when the others start minutes later', () => {
+    const events = createEvents([
+      ...changes,
+      [305_000, nodeStarted(2)],
+      [306_000, leaderElected('orders', 0, 2, 300_000)],
+    ])
+    expect(latestFailure(events, undefined)?.longestLeaderlessMs).toBe(300_000)
   })
 })
 

@@ -6,7 +6,7 @@ import type { ClusterEvent, ClusterMap } from '#contract/cluster-map'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { plural } from '#contract/logic/text/format-number'
 
-/** After the failed node has recovered, events still count as part of the failure for this long. */
+/** After the last failed node has recovered, events still count as part of the failure for this long. */
 const AFTER_RECOVERY_MS = 60_000
 
 /** If several nodes stop within this time, the stops count as a cluster shutdown, not as a failure. */
@@ -60,19 +60,31 @@ export function latestFailure(events: readonly ClusterEvent[], map: ClusterMap |
   const cause = failureCauseAt(events, index)
   if (cause === null) return null
   const laterEvents = events.slice(index)
-  const recoveryTimeMs = laterEvents.find(({ what }) => isRecovery(what, cause.nodeId))?.timeMs
-  const failureEndTimeMs =
-    recoveryTimeMs === undefined ? Number.POSITIVE_INFINITY : recoveryTimeMs + AFTER_RECOVERY_MS
   const clusterStopTimeMs =
     laterEvents.find((event) => isClusterStop(events, event) || isAppRestart(events, event))?.timeMs ??
     Number.POSITIVE_INFINITY
+  const hasRecovered = laterEvents.some(({ what }) => isRecovery(what, cause.nodeId))
+  // The partitions can still wait for a broker that has failed earlier.
+  const isBrokerDown = !Number.isFinite(clusterStopTimeMs) && map?.brokers.some(({ isDown }) => isDown)
+  const leaderlessPartitionMap =
+    !hasRecovered || isBrokerDown ? leaderlessPartitions(map) : new Map<string, number>()
+  const failedIds = [
+    cause.nodeId,
+    ...events.flatMap(({ what }) =>
+      what.kind === 'node' && !isRecovery(what, what.nodeId) ? what.nodeId : [],
+    ),
+  ]
+  const lastRecovery = laterEvents.findLast(
+    ({ what, timeMs }) => timeMs < clusterStopTimeMs && failedIds.some((nodeId) => isRecovery(what, nodeId)),
+  )
+  const failureEndTimeMs =
+    hasRecovered && lastRecovery !== undefined && leaderlessPartitionMap.size === 0
+      ? lastRecovery.timeMs + AFTER_RECOVERY_MS
+      : Number.POSITIVE_INFINITY
   const failureEvents = laterEvents.filter(
     ({ timeMs }) => timeMs <= failureEndTimeMs && timeMs < clusterStopTimeMs,
   )
-  const leaderlessPartitionMap =
-    recoveryTimeMs === undefined ? leaderlessPartitions(map) : new Map<string, number>()
   const lanes = buildLanes(failureEvents, cause, leaderlessPartitionMap)
-  const hasRecovered = recoveryTimeMs !== undefined
   return {
     cause,
     events: failureEvents,
@@ -136,6 +148,16 @@ export function leaderCounts(map: ClusterMap): ReadonlyMap<number, number> {
 
 export function findDownBrokerIds(map: ClusterMap): ReadonlySet<number> {
   return new Set(map.brokers.filter(({ isDown }) => isDown).map(({ id }) => id))
+}
+
+/** Returns the brokers that are down, and have a partition for which the controller elects none of the running replicas. */
+export function findAwaitedBrokerIds(map: ClusterMap): readonly number[] {
+  const downBrokerIds = findDownBrokerIds(map)
+  const replicaIds = map.topics
+    .flatMap(({ partitions }) => partitions)
+    .filter(({ leaderId, replicas }) => leaderId < 0 && replicas.some((id) => !downBrokerIds.has(id)))
+    .flatMap(({ replicas }) => replicas)
+  return [...downBrokerIds].filter((id) => replicaIds.includes(id))
 }
 
 function failureCauseAt(events: readonly ClusterEvent[], index: number): FailureCause | null {
