@@ -1,7 +1,7 @@
 import react from '@vitejs/plugin-react'
 import { playwright } from '@vitest/browser-playwright'
 import { defineConfig } from 'vitest/config'
-import { CHROMIUM_FLAGS, findChromium } from './scripts/test-tools.ts'
+import { CHROMIUM_FLAGS, findChromium } from './scripts/test-runner/test-tools.ts'
 
 const { path: executablePath } = findChromium()
 

@@ -1,7 +1,7 @@
 import os from 'node:os'
 import { defineConfig } from 'vitest/config'
 import { TEST_TIMEOUT_MS, WAIT_TIMEOUT_MS } from './broker/testing/time-limits.ts'
-import { listProjects } from './scripts/test-projects.ts'
+import { listProjects } from './scripts/test-runner/test-projects.ts'
 
 export default defineConfig({
   test: {

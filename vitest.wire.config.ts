@@ -1,6 +1,6 @@
 import { defineConfig } from 'vitest/config'
 import { scaleTimeout, TEST_TIMEOUT_MS, WAIT_TIMEOUT_MS } from './broker/testing/time-limits.ts'
-import { listProjects } from './scripts/test-projects.ts'
+import { listProjects } from './scripts/test-runner/test-projects.ts'
 
 /**
  * Configures the tests that run Kafka clients against the built-in cluster. Several test files run at the same time, so

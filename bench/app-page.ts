@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { chromium, type Page } from 'playwright'
 import { readBrokerAddress } from '../e2e/screens/local-cluster.ts'
 import { waitForLocalCluster } from '../e2e/screens/shell.ts'
-import { CHROMIUM_FLAGS, findChromium } from '../scripts/test-tools.ts'
+import { CHROMIUM_FLAGS, findChromium } from '../scripts/test-runner/test-tools.ts'
 import type { Metric } from './metric.ts'
 
 const repositoryRoot = path.resolve(import.meta.dirname, '..')

@@ -6,7 +6,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { chromium, type Page } from 'playwright'
 import { waitForLocalCluster } from '../e2e/screens/shell.ts'
-import { CHROMIUM_FLAGS, findChromium } from '../scripts/test-tools.ts'
+import { CHROMIUM_FLAGS, findChromium } from '../scripts/test-runner/test-tools.ts'
 import { fillMetrics } from './fill-metrics.ts'
 import type { Metric } from './metric.ts'
 

@@ -7,7 +7,7 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { chromium } from 'playwright'
-import { findChromium } from '../scripts/test-tools.ts'
+import { findChromium } from '../scripts/test-runner/test-tools.ts'
 import { type Metric, median } from './metric.ts'
 
 const RUN_COUNT = 5

@@ -6,7 +6,7 @@ import { promisify } from 'node:util'
 import { _electron, type Browser, chromium, type Page } from 'playwright'
 import { assert } from '#broker/base/assert'
 import { APP_FOLDER, LINUX_NAME } from '../scripts/packaging/app-layout.ts'
-import { CHROMIUM_FLAGS } from '../scripts/test-tools.ts'
+import { CHROMIUM_FLAGS } from '../scripts/test-runner/test-tools.ts'
 import { openDisplay } from './display.ts'
 import { type MainProcess, openMainProcess } from './main-process.ts'
 

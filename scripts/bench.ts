@@ -10,14 +10,14 @@ import path from 'node:path'
 import type { Metric } from '../bench/metric.ts'
 import { withProgress } from '../bench/progress.ts'
 import packageJson from '../package.json' with { type: 'json' }
-import { writeFiles } from './generate-files.ts'
+import { writeFiles } from './generators/generate-files.ts'
 import {
   type BenchResult,
   formatTable,
   generatePerformance,
   RESULT_FOLDER,
   readResult,
-} from './generate-performance.ts'
+} from './generators/generate-performance.ts'
 import { root } from './steps.ts'
 
 const SUFFIX = '.bench.ts'

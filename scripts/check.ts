@@ -5,12 +5,12 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { Command } from 'commander'
-import { listChanges } from './list-changes.ts'
 import { root } from './steps.ts'
-import { listFileChecks, listFileJobs, listStaticJobs } from './test-jobs.ts'
-import { type Job, sortLongestFirst } from './test-queue.ts'
-import { runTests } from './test-run.ts'
-import { GATE_TIERS, listTestFiles } from './test-tiers.ts'
+import { listChanges } from './test-runner/list-changes.ts'
+import { listFileChecks, listFileJobs, listStaticJobs } from './test-runner/test-jobs.ts'
+import { type Job, sortLongestFirst } from './test-runner/test-queue.ts'
+import { runTests } from './test-runner/test-run.ts'
+import { GATE_TIERS, listTestFiles } from './test-runner/test-tiers.ts'
 
 const program = new Command('npm run check --')
   .option(

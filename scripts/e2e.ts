@@ -3,7 +3,7 @@
  * Playwright.
  */
 import { runStep } from './steps.ts'
-import { findChromium, findElectronRuntime } from './test-tools.ts'
+import { findChromium, findElectronRuntime } from './test-runner/test-tools.ts'
 
 const args = process.argv.slice(2)
 const chromium = findChromium()

@@ -1,11 +1,11 @@
 import { join } from 'node:path'
-import { generateConfigs } from './generate-configs.ts'
-import { generateConnectSettings } from './generate-connect-settings.ts'
-import { findStaleFiles, writeFiles } from './generate-files.ts'
-import { generatePerformance } from './generate-performance.ts'
-import { generateProtocol } from './generate-protocol.ts'
-import { generateProtocolReference } from './generate-protocol-reference.ts'
-import { generateStreamingFunctions } from './generate-streaming-functions.ts'
+import { generateConfigs } from './generators/generate-configs.ts'
+import { generateConnectSettings } from './generators/generate-connect-settings.ts'
+import { findStaleFiles, writeFiles } from './generators/generate-files.ts'
+import { generatePerformance } from './generators/generate-performance.ts'
+import { generateProtocol } from './generators/generate-protocol.ts'
+import { generateProtocolReference } from './generators/generate-protocol-reference.ts'
+import { generateStreamingFunctions } from './generators/generate-streaming-functions.ts'
 
 /**
  * Runs every generator. `node scripts/generate.ts` writes the files. With `--check`, it only lists the files that are

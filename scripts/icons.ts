@@ -3,7 +3,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { chromium } from 'playwright'
 import { root } from './steps.ts'
-import { CHROMIUM_FLAGS, findChromium } from './test-tools.ts'
+import { CHROMIUM_FLAGS, findChromium } from './test-runner/test-tools.ts'
 
 const LINUX_SIZES = [64, 256, 512]
 const WINDOWS_SIZES = [16, 32, 48, 256]

@@ -5,7 +5,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { openLauncher } from '../e2e/launch-app.ts'
 import { PICTURES, WARM_UP_MS } from '../e2e/screens/pictures.ts'
-import { findChromium } from './test-tools.ts'
+import { findChromium } from './test-runner/test-tools.ts'
 
 const FOLDER = path.resolve(import.meta.dirname, '../docs/screenshots')
 const SETTLE_MS = 4_000

@@ -1,13 +1,13 @@
 /** `npm run test:release`: runs the suites of `release-suites.ts`, or names those that a change needs. */
 import { Argument, Command } from 'commander'
-import { readImportGraph } from './import-graph.ts'
-import { listChanges } from './list-changes.ts'
-import { findNeededSuites, RELEASE_SUITES, type ReleaseSuite } from './release-suites.ts'
+import { readImportGraph } from './checks/import-graph.ts'
 import { root } from './steps.ts'
-import { type Job, sortLongestFirst } from './test-queue.ts'
-import { runTests } from './test-run.ts'
-import { listTestFiles, TEST_KINDS } from './test-tiers.ts'
-import { listToolJobs } from './tool-jobs.ts'
+import { listChanges } from './test-runner/list-changes.ts'
+import { findNeededSuites, RELEASE_SUITES, type ReleaseSuite } from './test-runner/release-suites.ts'
+import { type Job, sortLongestFirst } from './test-runner/test-queue.ts'
+import { runTests } from './test-runner/test-run.ts'
+import { listTestFiles, TEST_KINDS } from './test-runner/test-tiers.ts'
+import { listToolJobs } from './test-runner/tool-jobs.ts'
 
 const program = new Command('npm run test:release --')
   .description('Runs the tests that the gate leaves out. Without arguments, it runs all suites.')

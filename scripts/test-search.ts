@@ -4,13 +4,13 @@
  */
 import { randomInt } from 'node:crypto'
 import { Command, InvalidArgumentError } from 'commander'
-import { readImportGraph } from './import-graph.ts'
+import { readImportGraph } from './checks/import-graph.ts'
 import { root } from './steps.ts'
-import { createSkippedJob, listFileJobs } from './test-jobs.ts'
-import { type Job, sortLongestFirst } from './test-queue.ts'
-import { runTests } from './test-run.ts'
-import { listTestFiles } from './test-tiers.ts'
-import { findKcat } from './test-tools.ts'
+import { createSkippedJob, listFileJobs } from './test-runner/test-jobs.ts'
+import { type Job, sortLongestFirst } from './test-runner/test-queue.ts'
+import { runTests } from './test-runner/test-run.ts'
+import { listTestFiles } from './test-runner/test-tiers.ts'
+import { findKcat } from './test-runner/test-tools.ts'
 
 const SEED_MODULE = 'broker/testing/case-counts.ts'
 

@@ -2,11 +2,18 @@
  * Runs the tiers of the gate that the arguments name. Tests that cannot run print SKIPPED and the reason. The last line
  * is `N passed, N failed`, followed by `, N skipped` if any tests were skipped.
  */
-import { listStaticJobs } from './test-jobs.ts'
-import { type Job, sortLongestFirst } from './test-queue.ts'
-import { runTests } from './test-run.ts'
-import { ELECTRON_FILES, GATE_TIERS, type GateTier, listTestFiles, TEST_KINDS, tierOf } from './test-tiers.ts'
-import { listToolJobs } from './tool-jobs.ts'
+import { listStaticJobs } from './test-runner/test-jobs.ts'
+import { type Job, sortLongestFirst } from './test-runner/test-queue.ts'
+import { runTests } from './test-runner/test-run.ts'
+import {
+  ELECTRON_FILES,
+  GATE_TIERS,
+  type GateTier,
+  listTestFiles,
+  TEST_KINDS,
+  tierOf,
+} from './test-runner/test-tiers.ts'
+import { listToolJobs } from './test-runner/tool-jobs.ts'
 
 const args = process.argv.slice(2)
 const tiers = GATE_TIERS.filter((tier) => args.includes(tier))

@@ -5,7 +5,7 @@ import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { REQUIRES_LINUX, skipUnless } from '#broker/testing/requirements'
 import packageJson from '../../package.json' with { type: 'json' }
-import { findElectronRuntime } from '../../scripts/test-tools.ts'
+import { findElectronRuntime } from '../../scripts/test-runner/test-tools.ts'
 import { openDisplay } from '../display.ts'
 import { UserProject } from './user-project.ts'
 

@@ -1,4 +1,4 @@
-// Generated from broker/wire/schema/56-alter-partition.ts by scripts/generate-protocol.ts; do not edit.
+// Generated from broker/wire/schema/56-alter-partition.ts by scripts/generators/generate-protocol.ts; do not edit.
 import type { ApiCodec } from '../codec.ts'
 import { unsupportedField, checkVersion } from '../codec-support.ts'
 import type { Reader, Uuid } from '../reader.ts'

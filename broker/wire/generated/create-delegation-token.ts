@@ -1,4 +1,4 @@
-// Generated from broker/wire/schema/38-create-delegation-token.ts by scripts/generate-protocol.ts; do not edit.
+// Generated from broker/wire/schema/38-create-delegation-token.ts by scripts/generators/generate-protocol.ts; do not edit.
 import type { Int64 } from '../../base/int64.ts'
 import type { ApiCodec } from '../codec.ts'
 import { unsupportedField, checkVersion } from '../codec-support.ts'

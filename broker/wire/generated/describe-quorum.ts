@@ -1,4 +1,4 @@
-// Generated from broker/wire/schema/55-describe-quorum.ts by scripts/generate-protocol.ts; do not edit.
+// Generated from broker/wire/schema/55-describe-quorum.ts by scripts/generators/generate-protocol.ts; do not edit.
 import type { ApiCodec } from '../codec.ts'
 import { checkVersion } from '../codec-support.ts'
 import { type Reader, type Uuid, ZERO_UUID } from '../reader.ts'

@@ -1,4 +1,4 @@
-// Generated from broker/wire/schema/44-incremental-alter-configs.ts by scripts/generate-protocol.ts; do not edit.
+// Generated from broker/wire/schema/44-incremental-alter-configs.ts by scripts/generators/generate-protocol.ts; do not edit.
 import type { ApiCodec } from '../codec.ts'
 import { checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'

@@ -1,4 +1,4 @@
-// Generated from broker/wire/schema by scripts/generate-protocol.ts; do not edit.
+// Generated from broker/wire/schema by scripts/generators/generate-protocol.ts; do not edit.
 import type { AnyApiCodec } from '../codec.ts'
 import { produce } from './produce.ts'
 import { fetch } from './fetch.ts'

@@ -11,7 +11,7 @@ import type { ErrorName } from './errors.ts'
  *     throttleTimeMs: int32('1+', 'Delay of the client, ms.', { ignorable: true }),
  *     clusterId: string('8+', 'The cluster id.', { tag: 0, nullable: '8+', default: null }),
  *
- * `scripts/generate-protocol.ts` generates interfaces and codecs in `../generated`, and
+ * `scripts/generators/generate-protocol.ts` generates interfaces and codecs in `../generated`, and
  * `docs/reference/protocol.md`. Schemas are not used at run time. If a version lacks a field, the decoder returns
  * its `default` option or the zero value of its type. Encoding any other value in that version throws
  * UNSUPPORTED_VERSION, unless the field is `ignorable`. The `tag` option declares a tagged field, which is omitted when

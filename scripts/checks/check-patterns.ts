@@ -1,9 +1,9 @@
-/** `node scripts/check-patterns.ts`: fails if a regular expression in the source can freeze a thread. */
+/** `node scripts/checks/check-patterns.ts`: fails if a regular expression in the source can freeze a thread. */
 import fs from 'node:fs'
 import path from 'node:path'
+import { root } from '../steps.ts'
 import { listSourceFiles } from './import-graph.ts'
 import { findSlowPatterns } from './patterns/find-slow-patterns.ts'
-import { root } from './steps.ts'
 
 const PLAIN_SCRIPTS = ['electron/launcher/run-program.mjs', 'scripts/bootstrap.mjs']
 

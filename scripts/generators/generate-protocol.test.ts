@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, describe, expect, it } from 'vitest'
-import { AssertionError } from '../broker/base/assert.ts'
+import { AssertionError } from '../../broker/base/assert.ts'
 import {
   array,
   type Fields,
@@ -10,13 +10,13 @@ import {
   parseVersionRange,
   string,
   struct,
-} from '../broker/wire/schema/schema-dsl.ts'
+} from '../../broker/wire/schema/schema-dsl.ts'
 import { findStaleFiles, writeFiles } from './generate-files.ts'
 import { generateProtocol } from './generate-protocol.ts'
 import { renderCodecs } from './generate-protocol-codec.ts'
 import { buildMessageModel } from './generate-protocol-model.ts'
 
-const root = join(import.meta.dirname, '..')
+const root = join(import.meta.dirname, '../..')
 const temporaryFolders: string[] = []
 
 function createModel(fields: Fields, flexible = '2+'): ReturnType<typeof buildMessageModel> {

@@ -1,5 +1,5 @@
-import { errors } from '../broker/wire/schema/errors.ts'
-import type { ApiSchema } from '../broker/wire/schema/schema-dsl.ts'
+import { errors } from '../../broker/wire/schema/errors.ts'
+import type { ApiSchema } from '../../broker/wire/schema/schema-dsl.ts'
 
 /** Generates the protocol reference. */
 
@@ -10,7 +10,7 @@ export function renderErrorsPage(): string {
       `| ${error.code} | ${name} | ${error.retriable ? 'yes' : 'no'} | ${error.description} |`,
   )
   return [
-    '<!-- Generated from broker/wire/schema/errors.ts by scripts/generate-protocol.ts; do not edit. -->',
+    '<!-- Generated from broker/wire/schema/errors.ts by scripts/generators/generate-protocol.ts; do not edit. -->',
     '# Errors',
     '',
     'Every error code of the protocol. A client can retry the same request after a retriable error.',

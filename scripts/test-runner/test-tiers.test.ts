@@ -1,9 +1,9 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { listSourceFiles, readImportGraph } from './import-graph.ts'
+import { listSourceFiles, readImportGraph } from '../checks/import-graph.ts'
+import { root } from '../steps.ts'
 import { findNeededSuites, listSuiteFiles, RELEASE_SUITES } from './release-suites.ts'
-import { root } from './steps.ts'
 import { ELECTRON_FILES, FAST_FILES, listTestFiles, TEST_KINDS } from './test-tiers.ts'
 import KEPT_SECONDS from './test-times.json' with { type: 'json' }
 

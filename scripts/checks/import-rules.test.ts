@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { findCycle, parseImports, readImportGraph } from './import-graph.ts'
 import { findViolations, importRules } from './import-rules.ts'
 
-const root = path.resolve(import.meta.dirname, '..')
+const root = path.resolve(import.meta.dirname, '../..')
 
 /** A sample violation for each rule, as a file path and the source text of that file. */
 const VIOLATIONS: Readonly<Record<string, readonly [string, string]>> = {

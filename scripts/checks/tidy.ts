@@ -146,13 +146,13 @@ function checkFile({ name, text }: SourceFile): string[] {
       ({ pattern, suggestion }) =>
         `${name}: ${pattern.exec(code)?.[0] ?? ''} is not allowed here; ${suggestion}`,
     ),
-    ...(UNFINISHED_WORK_MARKERS.test(text) && !name.startsWith('scripts/tidy')
+    ...(UNFINISHED_WORK_MARKERS.test(text) && !name.startsWith('scripts/checks/tidy')
       ? [`${name}: contains TODO, FIXME or XXX; finish the work, or remove the comment`]
       : []),
-    ...(FOCUSED_OR_SKIPPED_TEST.test(code) && !name.startsWith('scripts/tidy')
+    ...(FOCUSED_OR_SKIPPED_TEST.test(code) && !name.startsWith('scripts/checks/tidy')
       ? [`${name}: a test is focused or skipped`]
       : []),
-    ...(SKIP_WITHOUT_REASON.test(code) && !name.startsWith('scripts/tidy')
+    ...(SKIP_WITHOUT_REASON.test(code) && !name.startsWith('scripts/checks/tidy')
       ? [`${name}: a test can be skipped without a reason in the report; use skipUnless`]
       : []),
   ]

@@ -2,7 +2,7 @@ import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { findStyleViolations, type RepositoryTree, readRepositoryTree } from './tidy.ts'
 
-const root = path.resolve(import.meta.dirname, '..')
+const root = path.resolve(import.meta.dirname, '../..')
 
 function createFakeTree(files: Readonly<Record<string, string>>): RepositoryTree {
   const names = Object.keys(files)

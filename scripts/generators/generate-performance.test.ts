@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { compareRounds, findMedianRange, runInTurns } from '../bench/in-turns.ts'
+import { compareRounds, findMedianRange, runInTurns } from '../../bench/in-turns.ts'
 import { formatTable } from './generate-performance.ts'
 
 // The ranks of the sign test at 95 %, as tables of the binomial distribution give them.

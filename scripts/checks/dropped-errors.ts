@@ -30,7 +30,7 @@ export function checkDroppedErrors(name: string, text: string): string[] {
   const listedCount = UNEXPLAINED_COUNTS[name] ?? 0
   if (lineNumbers.length === listedCount) return []
   return lineNumbers.length < listedCount
-    ? [`${name}: lower its count in scripts/dropped-errors.ts to ${lineNumbers.length}`]
+    ? [`${name}: lower its count in scripts/checks/dropped-errors.ts to ${lineNumbers.length}`]
     : lineNumbers.map(
         (line) => `${name}:${line}: report the caught error, or say in a comment why it can be dropped`,
       )

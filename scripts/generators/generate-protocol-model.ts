@@ -1,4 +1,4 @@
-import { assert } from '../broker/base/assert.ts'
+import { assert } from '../../broker/base/assert.ts'
 import {
   type ArrayField,
   type Field,
@@ -6,7 +6,7 @@ import {
   parseVersionRange,
   type ScalarKind,
   type VersionRange,
-} from '../broker/wire/schema/schema-dsl.ts'
+} from '../../broker/wire/schema/schema-dsl.ts'
 
 /**
  * The resolved schema of a message. Every struct has a name, and every default value is stored as TypeScript source

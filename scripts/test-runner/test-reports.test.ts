@@ -12,7 +12,7 @@ import {
   readVitestReport,
 } from './test-reports.ts'
 
-const root = path.resolve(import.meta.dirname, '..')
+const root = path.resolve(import.meta.dirname, '../..')
 
 const VITEST_FILE = `
 import { skipUnless } from ${JSON.stringify(path.join(root, 'broker/testing/requirements.ts'))}

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { root } from './steps.ts'
+import { root } from '../steps.ts'
 
 /** Includes uncommitted and untracked files, and both names of a moved file. Calls `fail` if git does. */
 export function listChanges(commit: string, fail: (message: string) => never): string[] {

@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
 
-const root = path.resolve(import.meta.dirname, '..')
+const root = path.resolve(import.meta.dirname, '../..')
 
 // With such a rule on any page, Chromium styles all rows of a table again whenever one is added or removed.
 it('has no selector for two neighbours that any rows could be', () => {

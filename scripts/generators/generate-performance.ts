@@ -5,7 +5,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { assert } from '#broker/base/assert'
-import type { Metric } from '../bench/metric.ts'
+import type { Metric } from '../../bench/metric.ts'
 import type { GeneratorOutput } from './generate-files.ts'
 
 const PAGE = 'docs/reference/performance.md'

@@ -1,8 +1,8 @@
-import { brokerConfigs } from '../broker/config/broker-configs.ts'
-import { clientMetricsConfigs } from '../broker/config/client-metrics-configs.ts'
-import type { ConfigCatalogue, ConfigDefinition } from '../broker/config/definition.ts'
-import { groupConfigs } from '../broker/config/group-configs.ts'
-import { topicConfigs } from '../broker/config/topic-configs.ts'
+import { brokerConfigs } from '../../broker/config/broker-configs.ts'
+import { clientMetricsConfigs } from '../../broker/config/client-metrics-configs.ts'
+import type { ConfigCatalogue, ConfigDefinition } from '../../broker/config/definition.ts'
+import { groupConfigs } from '../../broker/config/group-configs.ts'
+import { topicConfigs } from '../../broker/config/topic-configs.ts'
 import type { GeneratorOutput } from './generate-files.ts'
 
 /** Generates docs/reference/configs.md from the definitions in broker/config. */
@@ -15,7 +15,7 @@ export function generateConfigs(): GeneratorOutput {
 /** Returns the text of `docs/reference/configs.md`. */
 export function generateConfigReference(): string {
   return [
-    '<!-- Generated from broker/config by scripts/generate-configs.ts; do not edit. -->',
+    '<!-- Generated from broker/config by scripts/generators/generate-configs.ts; do not edit. -->',
     '# Configs',
     '',
     'Every config of Apache Kafka 4.4, and those that only Loupe has. DescribeConfigs returns internal configs, and broker configs',

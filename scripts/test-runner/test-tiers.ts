@@ -39,7 +39,7 @@ export const FAST_FILES: Readonly<Record<string, readonly string[]>> = {
 /** The gate runs these files in Electron too: what Chromium cannot show, and one journey. */
 export const ELECTRON_FILES = ['e2e/specs/main-tasks.spec.ts', 'e2e/specs/window.spec.ts']
 
-const root = path.resolve(import.meta.dirname, '..')
+const root = path.resolve(import.meta.dirname, '../..')
 
 /** Returns the files of a kind in the order of their paths, relative to the repository. */
 export function listTestFiles(kind: TestKind): string[] {

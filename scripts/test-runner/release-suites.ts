@@ -2,7 +2,7 @@
  * The release tier: tests that guard rarely changed code at a high price. The gate leaves them out, so each suite names
  * the code that it guards. `npm run test:release -- --since main` runs the suites whose code a change touches.
  */
-import type { Import } from './import-graph.ts'
+import type { Import } from '../checks/import-graph.ts'
 
 export interface ReleaseSuite {
   /** These files run only in this tier. */

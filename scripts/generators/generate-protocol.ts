@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { assert } from '../broker/base/assert.ts'
-import type { ApiSchema, MessageSchema } from '../broker/wire/schema/schema-dsl.ts'
+import { assert } from '../../broker/base/assert.ts'
+import type { ApiSchema, MessageSchema } from '../../broker/wire/schema/schema-dsl.ts'
 import type { GeneratedFile, GeneratorOutput } from './generate-files.ts'
 import { renderCodecs } from './generate-protocol-codec.ts'
 import { renderErrorsPage } from './generate-protocol-docs.ts'
@@ -183,7 +183,7 @@ function renderFile(schemaPath: string, parts: readonly string[]): string {
   }
   const constants = isUsedInBody('EMPTY_BYTES') ? ['', 'const EMPTY_BYTES = Buffer.alloc(0)'] : []
   return [
-    `// Generated from ${schemaPath} by scripts/generate-protocol.ts; do not edit.`,
+    `// Generated from ${schemaPath} by scripts/generators/generate-protocol.ts; do not edit.`,
     ...importLine(['type Int64'], '../../base/int64'),
     ...importLine(['type ApiCodec', 'type RecordCodec'], '../codec'),
     ...importLine(['unsupportedNull', 'unsupportedField', 'checkVersion'], '../codec-support'),
@@ -200,7 +200,7 @@ function renderTable(apis: readonly LoadedSchema<ApiSchema>[]): string {
   const keys = apis.map((api) => api.schema.key)
   assert(new Set(keys).size === keys.length, 'API keys must be unique')
   return [
-    `// Generated from ${SCHEMA_FOLDER} by scripts/generate-protocol.ts; do not edit.`,
+    `// Generated from ${SCHEMA_FOLDER} by scripts/generators/generate-protocol.ts; do not edit.`,
     "import type { AnyApiCodec } from '../codec.ts'",
     ...apis.map(
       ({ fileBaseName, schema }) => `import { ${toCamelCase(schema.name)} } from './${fileBaseName}.ts'`,

@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import type { TestProjectInlineConfiguration } from 'vitest/config'
-import { root } from './steps.ts'
+import { root } from '../steps.ts'
 import { listTestFiles } from './test-tiers.ts'
 
 /** The round trips and the repairs go through the code of the Produce panel. */

@@ -1,8 +1,8 @@
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import type { Difference } from '../broker/handlers/differences.ts'
-import type { HandlerTable } from '../broker/handlers/handler.ts'
-import type { ApiSchema } from '../broker/wire/schema/schema-dsl.ts'
+import type { Difference } from '../../broker/handlers/differences.ts'
+import type { HandlerTable } from '../../broker/handlers/handler.ts'
+import type { ApiSchema } from '../../broker/wire/schema/schema-dsl.ts'
 import type { GeneratorOutput } from './generate-files.ts'
 import { loadApiSchemas } from './generate-protocol.ts'
 import { renderApi } from './generate-protocol-docs.ts'
@@ -45,7 +45,7 @@ export function renderProtocolPage(protocol: ProtocolInfo): string {
   )
   const apiNamesByKey = new Map(schemas.map(({ key, name }) => [key, name]))
   return [
-    '<!-- Generated from broker/wire/schema and broker/handlers by scripts/generate-protocol-reference.ts; do not edit. -->',
+    '<!-- Generated from broker/wire/schema and broker/handlers by scripts/generators/generate-protocol-reference.ts; do not edit. -->',
     '# Protocol',
     '',
     'The APIs that brokers and controllers of the local cluster support. ApiVersions responses list the same APIs.',

@@ -1,7 +1,7 @@
 /** The jobs of a test run: the static checks, and the programs that run test files. */
 import path from 'node:path'
+import { root } from '../steps.ts'
 import { type Command, type Environment, type JobRun, runJob, toResultPath } from './run-job.ts'
-import { root } from './steps.ts'
 import { computeCapSeconds, findKeptSeconds, type Job, packFiles } from './test-queue.ts'
 import { EMPTY_REPORT, readPlaywrightReport, readVitestReport, type TestReport } from './test-reports.ts'
 import type { GateTier } from './test-tiers.ts'
@@ -15,7 +15,7 @@ const STATIC_CHECKS: Readonly<Record<string, Command>> = {
   'types of the preload script': ['tsc', '-p', 'electron/tsconfig.preload.json'],
   'built-ins of Node 20': ['tsc', '-p', 'electron/tsconfig.node20.json'],
   'generated files': ['node', 'scripts/generate.ts', '--check'],
-  'regular expressions': ['node', 'scripts/check-patterns.ts'],
+  'regular expressions': ['node', 'scripts/checks/check-patterns.ts'],
   'dead code': ['knip', '--cache'],
 }
 

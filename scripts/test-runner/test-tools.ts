@@ -84,7 +84,7 @@ export function findElectronRuntime():
   | { readonly path: null; readonly reason: string } {
   const folder =
     process.env['ELECTRON_OVERRIDE_DIST_PATH'] ??
-    path.resolve(import.meta.dirname, '../node_modules/electron/dist')
+    path.resolve(import.meta.dirname, '../../node_modules/electron/dist')
   if (!['electron', 'electron.exe', 'Electron.app'].some((name) => fs.existsSync(path.join(folder, name)))) {
     return {
       path: null,

@@ -3,7 +3,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import type { JSONReport, JSONReportSuite } from '@playwright/test/reporter'
 import type { JsonTestResults } from 'vitest/node'
-import { root } from './steps.ts'
+import { root } from '../steps.ts'
 
 /** Each entry of a list contains the file and the name of one test, and an error or a reason. */
 export interface TestReport {

@@ -1,7 +1,7 @@
 /** Runs the program of one job, with its output in a file and with a cap on its time. */
 import fs from 'node:fs'
 import path from 'node:path'
-import { root, runCommand } from './steps.ts'
+import { root, runCommand } from '../steps.ts'
 
 export type Environment = Readonly<Record<string, string>>
 export type Command = readonly [string, ...string[]]
