@@ -42,7 +42,7 @@ it('runs in the release tier what a file leaves out of the gate', () => {
     .filter(({ to }) => to === 'broker/testing/full-run.ts' || to === 'e2e/release-test.ts')
     .map(({ from }) => from)
   expect(suites.flatMap(({ fullFiles = [] }) => fullFiles).toSorted()).toEqual(
-    shortenedFiles.filter((file) => files.includes(file)).toSorted(),
+    [...new Set(shortenedFiles)].filter((file) => files.includes(file)).toSorted(),
   )
 })
 
