@@ -10,6 +10,7 @@ import { IS_FULL_RUN } from '#broker/testing/full-run'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
+import type { ConnectionInput } from '#contract/connections'
 import type { ScanInput } from '#contract/messages'
 import { createSearchFilter } from '#contract/record-filter'
 import type { ConnectionId } from '#contract/values'
@@ -98,16 +99,20 @@ for (const { name, start, options } of SERVERS) {
         ['ALLOW', 'DESCRIBE_CONFIGS', 'TOPIC', 'kept.'],
       ])
       proxy = await startCountingProxy(server.secured)
-      const client = {
-        connections: { save: (input: never) => fixture.services.connections.save(input, CALL_CONTEXT) },
-      }
-      connectionId = await saveConnection(client as never, name, proxy, 'reader')
+      connectionId = await saveLogin('reader')
     })
     afterAll(async () => {
       proxy.close()
       await owner.close()
       await server.stop()
     })
+
+    /** With an id, it edits that connection. */
+    function saveLogin(user: string, id?: ConnectionId) {
+      const save = (input: ConnectionInput) =>
+        fixture.services.connections.save({ ...input, ...(id && { id }) }, CALL_CONTEXT)
+      return saveConnection({ connections: { save } } as never, name, proxy, user)
+    }
 
     /** Writes records whose values are all different. Timestamps can go back, as those of a replay do. */
     function openLog(topic: string, random: SeededRandom) {
@@ -394,7 +399,7 @@ for (const { name, start, options } of SERVERS) {
       },
     )
 
-    it('fetches each byte once, until a refresh, an edit or the setting ends that', async () => {
+    it('fetches each byte once, until a refresh, a disconnect, another login or the setting ends that', async () => {
       const topic = 'kept.bytes'
       const { create, append } = openLog(topic, new SeededRandom(1))
       await create()
@@ -422,6 +427,13 @@ for (const { name, start, options } of SERVERS) {
       await fixture.services.connections.disconnect({ connectionId }, CALL_CONTEXT)
       await fixture.services.connections.retry({ connectionId }, CALL_CONTEXT)
       await expectFetched()
+      await grant(owner, 'other', [
+        ['ALLOW', 'READ', 'TOPIC', '*'],
+        ['ALLOW', 'DESCRIBE_CONFIGS', 'TOPIC', '*'],
+      ])
+      await saveLogin('other', connectionId)
+      await expectFetched()
+      await saveLogin('reader', connectionId)
       await fixture.services.settings.update({ keptRecordsMib: 0 }, CALL_CONTEXT)
       expect(await measure()).toBeGreaterThanOrEqual(1)
       await fixture.services.settings.update({ keptRecordsMib: 256 }, CALL_CONTEXT)
