@@ -47,7 +47,7 @@ const FORBIDDEN_USES: readonly ForbiddenUse[] = [
   },
   {
     pattern: /\bMath\.random\(/,
-    allowedPaths: /^scripts\/tidy/,
+    allowedPaths: /^scripts\/checks\/tidy/,
     suggestion: 'accept a Random as a parameter, so that tests can seed it',
   },
   {
@@ -57,7 +57,7 @@ const FORBIDDEN_USES: readonly ForbiddenUse[] = [
   },
   {
     pattern: /\bPromise\.withResolvers\b/,
-    allowedPaths: /^scripts\/tidy|^renderer\//,
+    allowedPaths: /^scripts\/checks\/tidy|^renderer\//,
     suggestion: 'use deferred() from broker/base, because Node 20 does not have Promise.withResolvers()',
   },
   {
@@ -85,17 +85,17 @@ const FORBIDDEN_USES: readonly ForbiddenUse[] = [
   },
   {
     pattern: /\bconsole\.(log|warn|error|info|debug)\(/,
-    allowedPaths: /^scripts\/tidy/,
+    allowedPaths: /^scripts\/checks\/tidy/,
     suggestion: 'log through a Logger, or write to process.stdout in a command',
   },
   {
     pattern: /(?<![\w.#])Object\(/,
-    allowedPaths: /^scripts\/tidy|[.](test|spec)[.]tsx?$/,
+    allowedPaths: /^scripts\/checks\/tidy|[.](test|spec)[.]tsx?$/,
     suggestion: 'use fieldsOf() from broker/base or a zod schema, because Object(x) has the type any',
   },
   {
     pattern: /\bthrow new Error\(/,
-    allowedPaths: /^scripts\/tidy/,
+    allowedPaths: /^scripts\/checks\/tidy/,
     suggestion: 'throw a KafkaError, an AppError, or assert()',
   },
   {
