@@ -13,7 +13,7 @@ export const FIRST_BUDGET_WINDOW_OFFSETS = 100
 
 /** The open windows of all partitions take about this part of the budget. */
 const WINDOWS_FRACTION = 1 / 16
-/** The last fetch of a window can bring a megabyte beyond its end, which would outweigh a smaller window. */
+/** Each window costs a round trip and can fetch a part of a batch in vain, which would outweigh a smaller window. */
 const MIN_WINDOW_BYTES = 2 * MIB
 
 export class ScanBudget {
