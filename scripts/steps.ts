@@ -1,12 +1,15 @@
 /** Runs the programs behind the commands of this repository. */
 import { spawn } from 'node:child_process'
 import path from 'node:path'
+import { measureSlowdown } from '#broker/testing/time-limits'
 import { killProcessTree } from './process-tree.ts'
 
 export const root = path.resolve(import.meta.dirname, '..')
 
 /** The limit of a command that has none of its own. It leaves room for all end-to-end tests on a slow, busy machine. */
 const STEP_TIMEOUT_MS = 60 * 60_000
+
+const TIMEOUT_TICK_MS = 5_000
 
 /** Exit code after SIGINT, as in shells. */
 const INTERRUPTED_EXIT_CODE = 130
@@ -25,7 +28,10 @@ export interface StepResult {
 interface CommandOptions {
   /** A file descriptor, to which the program writes instead of to the terminal. */
   readonly output?: number
-  /** After this time, the program and all that it has started are killed, and the command has failed. */
+  /**
+   * After this time, the program and all that it has started are killed, and the command has failed. The time passes
+   * more slowly while the machine is busy, and not at all while it sleeps.
+   */
   readonly timeoutMs?: number
   /** Receives a line for each process that was killed. */
   readonly onTimeout?: (processLines: readonly string[]) => void
@@ -76,14 +82,18 @@ export function runCommand(
     if (HAS_PROCESS_GROUPS && child.pid !== undefined) process.kill(-child.pid, 'SIGINT')
     else child.kill('SIGINT')
   }
-  const timeoutTimer = setTimeout(() => {
-    if (child.pid !== undefined) onTimeout(killProcessTree(child.pid))
-  }, timeoutMs)
+  let remainingMs = timeoutMs
+  const timeoutTimer = setInterval(() => {
+    remainingMs -= TIMEOUT_TICK_MS / measureSlowdown()
+    if (remainingMs > 0 || child.pid === undefined) return
+    clearInterval(timeoutTimer)
+    onTimeout(killProcessTree(child.pid))
+  }, TIMEOUT_TICK_MS)
   process.on('SIGINT', interrupt)
   process.on('SIGTERM', interrupt)
   return new Promise((resolve) => {
     const finish = (isOk: boolean) => {
-      clearTimeout(timeoutTimer)
+      clearInterval(timeoutTimer)
       process.off('SIGINT', interrupt)
       process.off('SIGTERM', interrupt)
       resolve(isOk)

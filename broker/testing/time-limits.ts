@@ -14,10 +14,11 @@ const MIN_SLOWDOWN_FACTOR = process.env['LOUPE_TEST_SLOT'] === undefined ? 1 : 4
  * The load average per CPU, as an estimate of how much slower tests run than on an idle machine.
  * Some systems report no load.
  */
-const slowdownFactor = Math.min(
-  MAX_SLOWDOWN_FACTOR,
-  Math.max(MIN_SLOWDOWN_FACTOR, (os.loadavg()[0] ?? 0) / os.availableParallelism()),
-)
+export function measureSlowdown(): number {
+  return Math.min(MAX_SLOWDOWN_FACTOR, Math.max(1, (os.loadavg()[0] ?? 0) / os.availableParallelism()))
+}
+
+const slowdownFactor = Math.max(MIN_SLOWDOWN_FACTOR, measureSlowdown())
 
 /** Scales a time limit by the system load at startup. */
 export function scaleTimeout(limitWhenIdleMs: number): number {

@@ -1,4 +1,5 @@
 import fs from 'node:fs'
+import os from 'node:os'
 import path from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { REQUIRES_LINUX } from '#broker/testing/requirements'
@@ -14,17 +15,21 @@ const HANGING_PROGRAM = `
 const readIfExists = (file: string) => (fs.existsSync(file) ? fs.readFileSync(file, 'utf8') : '')
 
 it(
-  'kills a job at its cap with all that it has started, and says what it was doing',
+  'kills a job and its processes at its cap, which a busy machine delays, and says what it was doing',
   REQUIRES_LINUX,
   async () => {
     const folder = createTemporaryFolder()
-    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
     const run = runJob(['node', '-e', HANGING_PROGRAM], { name: 'hang', env: {}, capSeconds: 3_600, folder })
     const print = vi.spyOn(process.stdout, 'write').mockReturnValue(true)
     onTestFinished(() => print.mockRestore())
     onTestFinished(() => void vi.useRealTimers())
     const readProgress = () => readIfExists(path.join(folder, 'hang.progress'))
     await expect.poll(readProgress).toContain('server')
+    const load = vi.spyOn(os, 'loadavg').mockReturnValue([2 * os.availableParallelism()])
+    onTestFinished(() => load.mockRestore())
+    vi.advanceTimersByTime(3_600_000)
+    expect(vi.getTimerCount()).toBe(1)
     vi.advanceTimersByTime(3_600_000)
 
     expect(await run).toMatchObject({
