@@ -23,7 +23,17 @@ import { openBackend } from '../cli/connection/backend.ts'
 import { ScratchClusters } from '../cli/mcp/scratch-clusters.ts'
 import { TOOLS } from '../cli/mcp/server.ts'
 import { inParallel } from '../services/shared/runtime/in-parallel.ts'
-import { AUDIT, PLUGIN, RENAME, SCHEMA, SELECT, SINK, YAML } from '../testing/canary-inputs.ts'
+import {
+  AUDIT,
+  createSampleValues,
+  PLUGIN,
+  RENAME,
+  SCHEMA,
+  SELECT,
+  SINK,
+  toSecretConfig,
+  YAML,
+} from '../testing/canary-inputs.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import { JAVA_STATUS, listFailingConnectors, TALKATIVE_PLUGIN } from '../testing/failing-connectors.ts'
 import { ALL_COMMANDS, METHODS } from '../testing/list-outputs.ts'
@@ -51,57 +61,11 @@ const webServer = http.createServer(async (request, response) =>
 const script = (text: string) => ({ text, start: 0, end: text.length, startAt: 'earliest' })
 const readField = (result: string, name: string) => new RegExp(`"${name}":"([^"]+)`).exec(result)?.[1] ?? ''
 
-const values: Record<string, unknown> = {
-  connectionId: 'local',
-  sourceId: 'local',
-  targetId: 'local',
-  connection: 'local',
-  topic: 'cards',
-  name: 'cards',
-  names: ['cards'],
-  topics: ['cards'],
-  groupId: 'readers',
-  group: 'readers',
-  groupIds: ['readers'],
-  subject: 'notes',
-  subjects: ['notes'],
-  draft: SCHEMA,
-  connector: 'plain',
-  config: SINK,
-  brokerId: 1,
-  client: 'test',
-  match: {},
-  rule: { match: {}, effect: 'disconnect' },
-  fault: { action: 'rebalance', group: 'readers' },
-  limit: 10,
-  recordCount: 1,
-  principal: 'User:reader',
-  resourceName: 'cards',
-  text: 'SELECT *, upper(iban) AS loud FROM cards',
-  query: 'SELECT upper(iban) AS loud FROM cards',
-  fromMs: Date.now(),
-  toMs: Date.now() + 3_600_000,
-  queryId: 'CTAS_TOTALS_1',
-}
+const values = createSampleValues()
 let app: App
 let client: KafkaClient
 let frozenId: string
 let failingNames: string[]
-
-function toSecretConfig(kind: string) {
-  return {
-    'connector.class': 'Vault',
-    topics: 'cards',
-    'key.converter': 'StringConverter',
-    'value.converter': 'StringConverter',
-    sesame: `canary_${kind}_type`,
-    'db.password': `canary_${kind}_name`,
-    'a.url': `jdbc:oracle:thin:shop/canary_${kind}_oracle@db.invalid:1521/shop`,
-    'b.url': `https://shop:canary_${kind}_user@db.invalid/?sig=canary_${kind}_parameter`,
-    'connection.string': `AccountName=shop;AccountKey=canary_${kind}_azure`,
-    headers: `X-Auth-Token: canary_${kind}_header`,
-  }
-}
 
 /** Returns the result as JSON. A stream stays open, and is read until it ends or its items match `until`. */
 async function call(name: string, input: object = {}, until?: RegExp): Promise<string> {

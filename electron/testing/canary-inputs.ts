@@ -17,3 +17,55 @@ export const SCHEMA = { type: 'AVRO', text: '"string"', references: [] }
 export const AUDIT = { from: ['cards'], to: ['cards.dlq'], match: 'iban' }
 export const YAML =
   'apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaTopic\nmetadata: {name: fresh}\nspec: {partitions: 1}\n'
+
+/** Returns the value for each field of an input, by its name. */
+export function createSampleValues(): Record<string, unknown> {
+  return {
+    connectionId: 'local',
+    sourceId: 'local',
+    targetId: 'local',
+    connection: 'local',
+    topic: 'cards',
+    name: 'cards',
+    names: ['cards'],
+    topics: ['cards'],
+    groupId: 'readers',
+    group: 'readers',
+    groupIds: ['readers'],
+    subject: 'notes',
+    subjects: ['notes'],
+    draft: SCHEMA,
+    connector: 'plain',
+    config: SINK,
+    brokerId: 1,
+    client: 'test',
+    match: {},
+    rule: { match: {}, effect: 'disconnect' },
+    fault: { action: 'rebalance', group: 'readers' },
+    limit: 10,
+    recordCount: 1,
+    principal: 'User:reader',
+    resourceName: 'cards',
+    text: 'SELECT *, upper(iban) AS loud FROM cards',
+    query: 'SELECT upper(iban) AS loud FROM cards',
+    fromMs: Date.now(),
+    toMs: Date.now() + 3_600_000,
+    queryId: 'CTAS_TOTALS_1',
+  }
+}
+
+/** Returns the config of a connector with a canary in each place for a secret. */
+export function toSecretConfig(kind: string) {
+  return {
+    'connector.class': 'Vault',
+    topics: 'cards',
+    'key.converter': 'StringConverter',
+    'value.converter': 'StringConverter',
+    sesame: `canary_${kind}_type`,
+    'db.password': `canary_${kind}_name`,
+    'a.url': `jdbc:oracle:thin:shop/canary_${kind}_oracle@db.invalid:1521/shop`,
+    'b.url': `https://shop:canary_${kind}_user@db.invalid/?sig=canary_${kind}_parameter`,
+    'connection.string': `AccountName=shop;AccountKey=canary_${kind}_azure`,
+    headers: `X-Auth-Token: canary_${kind}_header`,
+  }
+}

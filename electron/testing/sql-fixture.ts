@@ -55,6 +55,25 @@ export async function openSqlFixture(cluster: RunningCluster, sqlOptions: SqlOpt
     runtime: systemRuntime,
   })
   const producer = client.producer()
+  const createTopic = (name: string, partitionCount = 1) =>
+    addTopic(services.changes, {
+      connectionId,
+      name,
+      partitionCount,
+      replicationFactor: 1,
+      configs: { 'retention.ms': '-1' },
+    })
+  const produce = (topic: string, records: readonly (string | Partial<ProducerRecord>)[]) =>
+    Promise.all(
+      records.map((record) =>
+        producer.send({
+          topic,
+          key: null,
+          value: null,
+          ...(typeof record === 'string' ? { value: Buffer.from(record) } : record),
+        }),
+      ),
+    )
   return {
     services,
     openCommandEndpoint: () => app.openCommandEndpoint(),
@@ -62,25 +81,13 @@ export async function openSqlFixture(cluster: RunningCluster, sqlOptions: SqlOpt
     connectionId,
     saveConnection,
     client,
-    createTopic: (name: string, partitionCount = 1) =>
-      addTopic(services.changes, {
-        connectionId,
-        name,
-        partitionCount,
-        replicationFactor: 1,
-        configs: { 'retention.ms': '-1' },
-      }),
-    produce: (topic: string, records: readonly (string | Partial<ProducerRecord>)[]) =>
-      Promise.all(
-        records.map((record) =>
-          producer.send({
-            topic,
-            key: null,
-            value: null,
-            ...(typeof record === 'string' ? { value: Buffer.from(record) } : record),
-          }),
-        ),
-      ),
+    createTopic,
+    produce,
+    /** Creates the topic with these records. */
+    fillTopic: async (topic: string, records: Parameters<typeof produce>[1], partitionCount = 1) => {
+      await createTopic(topic, partitionCount)
+      await produce(topic, records)
+    },
     run: async (text: string, options: RunOptions = {}) => {
       const { scope = 'all', parameters = {}, filesFolder, signal = CALL_CONTEXT.signal } = options
       for await (const event of services.sql.run(
