@@ -47,7 +47,6 @@ test('shows the members of a share group, and deletes the group after the member
     await expect.poll(() => results.acknowledgedValues.size).toBeGreaterThan(0)
     for (const colorScheme of ['light', 'dark'] as const) {
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
-      await page.waitForTimeout(700) // wait for the next update of the displayed offsets and lag
       await saveScreenshot(page, `share-group-${colorScheme}`)
       await expectAccessible(page)
     }

@@ -218,9 +218,12 @@ describe.each(Object.entries(CLUSTERS))('on %s', (_name, startCluster) => {
       'late',
       [0, 1].map((partition) => ({ topic: 'late', partition, offset: 1 })),
     )
-    await sleep(2_000) // a check can use a sample of this age
-    const { items } = await client.health.check({ connectionId })
-    expect(items.map(({ title }) => title)).toContainEqual(expect.stringMatching(/^late is .* behind/))
+    const listTitles = async () =>
+      (await client.health.check({ connectionId })).items.map(({ title }) => title)
+    // Well within the minute after which Loupe's own samples would show the delay.
+    await expect
+      .poll(listTitles, { timeout: 30_000 })
+      .toContainEqual(expect.stringMatching(/^late is .* behind/))
   })
 
   it('marks every lag that leaves out a partition without a commit', async () => {

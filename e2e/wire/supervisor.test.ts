@@ -381,12 +381,12 @@ describe('the supervisor', () => {
     const sendRequest = () => client.send(metadata, { topics: [] }, { version: 9, timeoutMs: 10_000 })
     await sendRequest()
     cluster.freeze(1, null)
-    await new Promise((resolve) => setTimeout(resolve, 100)) // wait until the freeze message has reached the broker's thread
+    await expect.poll(() => brokerIdsInMetadata(cluster, 2), { timeout: READY_TIMEOUT_MS }).toEqual([2])
     let hasResponse = false
     const whenResponseArrives = sendRequest().then(() => {
       hasResponse = true
     })
-    await expect.poll(() => brokerIdsInMetadata(cluster, 2), { timeout: READY_TIMEOUT_MS }).toEqual([2])
+    expect(await brokerIdsInMetadata(cluster, 2)).toEqual([2])
     expect(hasResponse).toBe(false)
     expect(cluster.state).toBe('degraded')
     await cluster.act(1, 'unfreeze')

@@ -120,7 +120,10 @@ it('tells slow, blocked, crashing and stopped consumers apart', {
     await consumer.disconnect()
     await sleep(2_000)
   })
-  await sleep(3_000)
+  const waiting = { timeout: scaleTimeout(60_000), interval: 500 }
+  await expect
+    .poll(async () => (await owner.admin.listGroupOffsets(['stopped']))[0]?.partitions, waiting)
+    .toHaveLength(PARTITIONS.length)
   await stopped.disconnect()
 
   const connectionId = await saveConnection(client, 'Far', { bootstrap, addresses: {} })
@@ -175,7 +178,9 @@ it('tells slow, blocked, crashing and stopped consumers apart', {
   )
 
   await blocked.disconnect()
-  await sleep(12_000)
+  await expect
+    .poll(() => client.history.verdicts({ connectionId, groupId: 'blocked' }), waiting)
+    .toMatchObject({ groups: [{ memberCount: 0 }] })
   expect(await listSuspects('blocked')).toEqual([BAD])
 })
 

@@ -1,5 +1,3 @@
-/** What a remote cluster is asked, counted by a proxy. `npm run bench -- remote` measures the pages. */
-import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { KafkaClient, type RunningCluster, systemRuntime } from '#broker'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
@@ -99,9 +97,13 @@ it('lets an unused or hidden connection rest, unless it keeps its history', asyn
   hidden.proxy.take()
   expect(unused.proxy.take().map(({ api }) => api)).not.toContain('ListOffsets')
   kept.proxy.take()
-  await sleep(12_000)
+  const takeKeptApis = () => kept.proxy.take().map(({ api }) => api)
+  // The idle connections would have been sampled in one of these rounds.
+  for (let round = 0; round < 2; round += 1)
+    await expect
+      .poll(takeKeptApis, { timeout: scaleTimeout(60_000), interval: 3_000 })
+      .toContain('ListOffsets')
   expect([...unused.proxy.take(), ...hidden.proxy.take()]).toEqual([])
-  expect(kept.proxy.take().map(({ api }) => api)).toContain('ListOffsets')
   expect(await client.topics.list({ connectionId: unused.connectionId })).toHaveLength(2)
 })
 
