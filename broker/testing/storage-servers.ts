@@ -7,11 +7,12 @@ import path from 'node:path'
 import { AwsClient } from 'aws4fetch'
 import { expect, onTestFinished } from 'vitest'
 import { openPortRelay } from '../http/port-relay.ts'
+import { scaleTimeout } from './time-limits.ts'
 
 /** A conda environment with `minio-server` and `opensearch`. */
 export const SERVERS = process.env['LOUPE_STORAGE_SERVERS']
 /** The options for polling a server that starts. */
-export const SERVER_START = { timeout: 180_000, interval: 500 }
+export const SERVER_START = { timeout: scaleTimeout(180_000), interval: 500 }
 
 /** Returns a port that nothing listens on. */
 export async function freePort(): Promise<number> {

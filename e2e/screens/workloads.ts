@@ -1,9 +1,10 @@
 /** Starts connectors, queries and mirrors behind the UI's back, for tests of the pages that show them. */
 import { expect, type Page } from '@playwright/test'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { callHost } from './host.ts'
 import { goTo, goToRoute } from './shell.ts'
 
-const START = { timeout: 60_000 }
+const START = { timeout: scaleTimeout(60_000) }
 
 /** Calls a method such as `ksql.execute` for the first local cluster, and expects no error. */
 export async function callLocal(page: Page, name: string, input: object): Promise<void> {

@@ -2,6 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { releaseTest } from '../release-test.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
@@ -224,8 +225,8 @@ releaseTest('adds a Java plugin, and opens its form', async ({ loupe: { page } }
       process.env['LOUPE_MONGOD'] === undefined,
       'LOUPE_MONGOD is not set, so Java and Maven may be missing',
     )
-  test.setTimeout(400_000)
-  const slowly = { timeout: 180_000 }
+  test.setTimeout(scaleTimeout(400_000))
+  const slowly = { timeout: scaleTimeout(180_000) }
   await page
     .getByLabel('Plugin file')
     .setInputFiles({ name: 'broken.zip', mimeType: 'application/zip', buffer: Buffer.from('PK') })

@@ -4,6 +4,7 @@ import { randomBytes } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { releaseTest } from '../release-test.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
@@ -32,7 +33,7 @@ async function expectProblem(page: Page, text: string) {
     expect(await page.getByRole('region', { name: 'Needs attention' }).allInnerTexts()).toEqual([
       expect.stringContaining(text),
     ])
-  }).toPass({ timeout: 70_000 })
+  }).toPass({ timeout: scaleTimeout(70_000) })
 }
 
 test('finds a new cluster healthy, and starts no service for that', async ({ loupe: { page } }) => {

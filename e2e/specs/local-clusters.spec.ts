@@ -3,6 +3,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
 import { findFreePorts } from '#broker/ports/free-ports'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
@@ -10,7 +11,7 @@ import { nodeRow, readBrokerAddress } from '../screens/local-cluster.ts'
 import { saveScreenshot, saveScreenshotVariants } from '../screens/screenshot.ts'
 import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 
-const START = { timeout: 60_000 }
+const START = { timeout: scaleTimeout(60_000) }
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
 
 async function chooseAction(page: Page, name: string): Promise<void> {

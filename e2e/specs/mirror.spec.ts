@@ -1,5 +1,6 @@
 /** Creates a mirror between two local clusters, verifies it, runs a drill and deletes it. */
 import type { Page } from '@playwright/test'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
@@ -8,7 +9,7 @@ import { saveScreenshot, saveScreenshotVariants } from '../screens/screenshot.ts
 import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 import { callLocal } from '../screens/workloads.ts'
 
-const START = { timeout: 60_000 }
+const START = { timeout: scaleTimeout(60_000) }
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
 const confirm = (page: Page, name: string) =>
   page.getByRole('dialog').getByRole('button', { name, exact: true }).click()

@@ -1,4 +1,6 @@
 /** Follows a bad record from a stuck group to a dead letter topic and back, and opens the statistics of a topic. */
+
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { readPartitions } from '../../electron/testing/copy-fixture.ts'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
@@ -26,7 +28,7 @@ test('skips a broken record, undoes the skip, and sends the repaired copy back',
   const dialog = page.getByRole('dialog')
   await goToRoute(page, '#/c/local/overview')
   // One record behind is no problem of its own.
-  await page.getByRole('button', { name: /^1 group has no members/ }).click({ timeout: 30_000 })
+  await page.getByRole('button', { name: /^1 group has no members/ }).click({ timeout: scaleTimeout(30_000) })
   await expect(page.getByRole('table', { name: 'Consumer groups by lag' })).toContainText(/Stopped|Unknown/)
   await expect(page.getByRole('row', { name: /invoices/ }).getByRole('img')).toHaveAccessibleName(
     /^About 3 records written in 24 hours/,

@@ -1,5 +1,6 @@
 /** Reproduces a stuck group in a file, opens the file as a local cluster, and starts that cluster again. */
 import path from 'node:path'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
@@ -91,10 +92,10 @@ test('reproduces a stuck group and a dead letter', async ({ loupe: { page, dataD
   await saveScreenshot(page, 'reproduce-open')
   await click('Start the cluster')
   await expect(page.getByRole('heading', { name: 'billing from Local cluster' })).toBeVisible({
-    timeout: 60_000,
+    timeout: scaleTimeout(60_000),
   })
   await saveScreenshot(page, 'reproduce-cluster')
   await click('Start again…')
   await click('Start again')
-  await expect(dialog).toBeHidden({ timeout: 60_000 })
+  await expect(dialog).toBeHidden({ timeout: scaleTimeout(60_000) })
 })

@@ -37,7 +37,7 @@ describe('a cluster whose nodes are killed at random', () => {
   })
 
   it('returns only the committed records while producers abort, time out and crash', {
-    timeout: 180_000,
+    timeout: scaleTimeout(180_000),
   }, async () => {
     const { seed } = chaosPlan
     const outcome = await runTransactionWorkload({

@@ -6,10 +6,11 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { type RunningCluster } from '#broker'
 import { skipUnless } from '#broker/testing/requirements'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { createCommandFixture } from '../../electron/testing/command-fixture.ts'
 import { commandScript } from '../../electron/testing/command-script.ts'
 
-const WAIT = { timeout: 30_000 }
+const WAIT = { timeout: scaleTimeout(30_000) }
 const HAS_SIGNALS = skipUnless(process.platform !== 'win32', 'Windows has no SIGINT for a child process')
 
 const loupe = createCommandFixture()

@@ -11,6 +11,7 @@ import {
 } from '#broker/ecosystem/connect/testing/postgres-server'
 import { skipUnless } from '#broker/testing/requirements'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { commandScript } from '../../electron/testing/command-script.ts'
 
 const CHANGE_COUNT = Number(process.env['LOUPE_CONNECT_CHANGES'] ?? 60_000)
@@ -20,7 +21,7 @@ const VICTIMS =
     ? ['connect', 'broker', 'database', 'connect', 'broker', 'database', 'connect', 'none']
     : ['connect', 'broker', 'database']
 const ROWS_PER_ROUND = CHANGE_COUNT / VICTIMS.length / 2.5
-const WAIT = { timeout: 120_000 + CHANGE_COUNT / 2, interval: 100 }
+const WAIT = { timeout: scaleTimeout(120_000 + CHANGE_COUNT / 2), interval: 100 }
 
 it('loses and repeats no change', {
   ...skipUnless(POSTGRES_BIN !== null, 'PostgreSQL is not installed'),

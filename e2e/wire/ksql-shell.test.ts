@@ -6,6 +6,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { type RunningCluster } from '#broker'
 import { skipUnless } from '#broker/testing/requirements'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { createCommandFixture } from '../../electron/testing/command-fixture.ts'
 import { commandScript } from '../../electron/testing/command-script.ts'
 
@@ -43,7 +44,9 @@ async function openShell() {
   const type = async (keys: string, expected: RegExp) => {
     output = ''
     child.stdin.write(keys)
-    await expect.poll(() => stripVTControlCharacters(output), { timeout: 30_000 }).toMatch(expected)
+    await expect
+      .poll(() => stripVTControlCharacters(output), { timeout: scaleTimeout(30_000) })
+      .toMatch(expected)
   }
   const leave = async (keys: string) => {
     child.stdin.write(keys)

@@ -9,6 +9,7 @@ import { assert } from '#broker/base/assert'
 import { SeededRandom } from '#broker/base/random'
 import { listSeeds } from '#broker/testing/case-counts'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import type { AppClient } from '#contract'
 import { parseExpression } from '#contract/logic/filter/parse-expression'
 import { buildScanRequest } from '#contract/logic/records/scan-request'
@@ -19,7 +20,7 @@ import { calculateLag, MAX_LIVE_ROWS } from '../../renderer/features/messages/sc
 import { ScanSession } from '../../renderer/features/messages/scan/scan-session.ts'
 
 const PARTITION_COUNT = 2
-const WAIT = { timeout: 20_000, interval: 40 }
+const WAIT = { timeout: scaleTimeout(20_000), interval: 40 }
 
 interface Written {
   readonly partition: number
@@ -111,7 +112,7 @@ const toId = ({ partition, offset }: Pick<Written, 'partition' | 'offset'>) => `
 
 it.concurrent.for(listSeeds(6))(
   'lists what a full read would, after random steps (seed %i)',
-  { timeout: 120_000 },
+  { timeout: scaleTimeout(120_000) },
   async (seed, { expect }) => {
     const random = new SeededRandom(seed)
     const { session, client, written, ends, write, show, isUpToDate } = await openBrowser(
@@ -202,7 +203,7 @@ it.concurrent.for(listSeeds(6))(
 )
 
 it('says how many records it lacks if a removed condition had hidden more than the list holds', {
-  timeout: 120_000,
+  timeout: scaleTimeout(120_000),
 }, async () => {
   const { session, write, show, isUpToDate } = await openBrowser('many', new SeededRandom(1))
   try {

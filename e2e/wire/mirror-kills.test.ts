@@ -3,6 +3,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { KafkaClient, type RunningCluster, systemRuntime } from '#broker'
 import { createTopic, readGroupOffset, readRecords } from '#broker/ecosystem/connect/testing/mirror-fixture'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { startMirror } from './mirror-process.ts'
 
 const RECORD_COUNT = Number(process.env['LOUPE_MIRROR_RECORDS'] ?? 60_000)
@@ -12,7 +13,7 @@ const VICTIMS = ['mirror', 'source', 'target'].flatMap((victim, _, all) =>
 /** A fifth of each transaction goes to the compacted topic. Every seventh is preceded by an aborted one. */
 const TRANSACTION_RECORDS = 250
 const PARTITIONS = [0, 1, 2]
-const WAIT = { timeout: 120_000 + RECORD_COUNT / 2, interval: 200 }
+const WAIT = { timeout: scaleTimeout(120_000 + RECORD_COUNT / 2), interval: 200 }
 const DURABLE = { 'min.insync.replicas': '2', 'log.cleaner.backoff.ms': '200' }
 
 it('leaves the target equal to the source, and a group misses nothing', {

@@ -28,7 +28,7 @@ beforeAll(async () => {
     '--no-rest-proxy',
   ])
   await vi.waitFor(() => expect(cluster.output.stdout).toContain('bootstrap'), 60_000)
-}, 70_000)
+})
 afterAll(async () => {
   cluster.child.kill()
   await cluster.result
@@ -59,7 +59,7 @@ it('applies the example of the guide, after which neither it nor an export shows
   expect(stdout.match(/^kind: /gm)?.length).toBeGreaterThanOrEqual(4)
   const scopes = '--prune topic:* --prune user:* --prune schema:* --prune connector:*'
   expect(await listActions(`plan - --exit-code ${scopes}`, stdout)).toEqual([])
-}, 90_000)
+})
 
 it('never exports the password of a connector, and keeps it when another setting changes', async () => {
   const text = EXAMPLE.replace('alias: west', 'alias: west\n    source.cluster.ssl.key.password: hunter22')
@@ -71,7 +71,7 @@ it('never exports the password of a connector, and keeps it when another setting
     'Change connector heartbeats',
   ])
   expect(await listActions('plan -', text.replace('east', 'north'))).toEqual([])
-}, 60_000)
+})
 
 it('registers referenced schemas first, also when both subjects change', async () => {
   const schemas = (extraFields: readonly object[]) =>
@@ -89,7 +89,7 @@ it('registers referenced schemas first, also when both subjects change', async (
       'Register schema price',
     ])
   expect(await listActions('plan -', second)).toEqual([])
-}, 60_000)
+})
 
 it('names the line of what the cluster refuses, and the command for other replicas', async () => {
   const text = EXAMPLE.replace('partitions: 3', 'partitions: 2\n  replicas: 2').replace(
@@ -123,7 +123,7 @@ it('deletes only what is in a scope', async () => {
     'Delete user billing',
     'Delete topic orders.old',
   ])
-}, 60_000)
+})
 
 it('takes back all that a partly failed apply has changed', async () => {
   const before = (await run('export-config')).stdout
@@ -135,7 +135,7 @@ it('takes back all that a partly failed apply has changed', async () => {
   expect((await run('export-config')).stdout).toBe(before)
   // An undo would hit an earlier change.
   expect((await run('apply - --yes', broken)).stderr).toContain('Apply again to continue.')
-}, 90_000)
+})
 
 it('undoes a change that happens to restore an earlier value', async () => {
   const withConfig = resource('KafkaTopic', 'other', { config: { 'retention.ms': 7_000_000 } })
@@ -143,7 +143,7 @@ it('undoes a change that happens to restore an earlier value', async () => {
   await listActions('apply - --yes', resource('KafkaTopic', 'other', {}))
   expect(await listActions('undo --yes', '')).toEqual(['Change config other'])
   expect(await listActions('undo --yes', '')).toEqual(['Reset config other'])
-}, 60_000)
+})
 
 it('saves a connection with the login of a secured Connect cluster', async () => {
   const { clientProperties, connect } = JSON.parse(cluster.output.stdout)
@@ -159,7 +159,7 @@ it('saves a connection with the login of a secured Connect cluster', async () =>
     connect,
   ])
   expect(await run('export-config --only connector:* -c ci')).toMatchObject({ status: 0 })
-}, 60_000)
+})
 
 it('names the groups that have not read what a shorter retention deletes', async () => {
   await run('topics create clicks --partitions 1 --yes')
@@ -180,4 +180,4 @@ it('warns that an exported connector has a setting which Java ignores', async ()
   const config = { 'kafka.topic': 'made-up', quickstart: 'users', 'value.converter.schemas.enable': false }
   await run('apply - --yes', resource('KafkaConnector', 'made-up', { class: 'DatagenConnector', config }))
   expect((await run('export-config --only connector:made-up')).stderr).toContain('made-up: On Java')
-}, 60_000)
+})

@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
+import { scaleTimeout, WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { aclText } from '#contract/acls'
 import { BalanceRequest } from '#contract/balancer'
 import type { ClusterChange } from '#contract/changes'
@@ -116,7 +116,7 @@ beforeAll(async () => {
     guard: 'open',
   })
   shop = ConnectionId.parse((await app.services.connections.save(input, context)).id)
-}, 120_000)
+})
 afterAll(async () => {
   await app.dispose()
   await cluster.stop()
@@ -230,7 +230,7 @@ it('manages a role with commands, and undoes its deletion', async () => {
   expect(await change({ type: 'role', role: 'writer', definition: null, basedOn: 'older' })).toMatchObject([
     { error: expect.stringContaining('has changed meanwhile') },
   ])
-}, 60_000)
+})
 
 it('refuses the line that has changed since the plan, and the other configs of its topic', async () => {
   const planned = await plan(
@@ -282,7 +282,7 @@ it('makes a local copy with all schema versions and the newest records, masked a
       context,
     ),
   ).rejects.toThrow('not a local cluster')
-}, 120_000)
+})
 
 it('promotes with the version numbers and the replicas of the target, and deletes nothing', async () => {
   await apply(
@@ -306,7 +306,7 @@ it('promotes with the version numbers and the replicas of the target, and delete
     { name: 'p-new', property: 'replication factor', source: '1', target: '2' },
     { name: 'p-old', source: null },
   ])
-}, 60_000)
+})
 
 it('runs a KafkaMirrorMaker2 with a password, which neither an export nor a comparison shows', async () => {
   const password = 'hunter"22'
@@ -343,7 +343,7 @@ it('runs a KafkaMirrorMaker2 with a password, which neither an export nor a comp
   expect(await applyPlan({ ...planned, steps }, LOCAL)).toMatchObject([{ error: null }])
   await expect
     .poll(async () => (await loupe.run('consume shop.customers --from earliest'.split(' '))).stdout, {
-      timeout: 60_000,
+      timeout: scaleTimeout(60_000),
     })
     .toContain('example.org')
   expect((await plan(text, LOCAL)).steps).toEqual([])
@@ -356,7 +356,7 @@ it('runs a KafkaMirrorMaker2 with a password, which neither an export nor a comp
     { name: 'shop->home.MirrorSourceConnector', change: { createAs: 'STOPPED' } },
   ])
   expect(JSON.stringify(differences)).not.toMatch(/hunter|\{loupe:/)
-}, 120_000)
+})
 
 it('lists a password that only the target has, also if the source knows the user', async () => {
   const user = 'reports'
@@ -423,7 +423,7 @@ it('creates, replaces, exports and drops streaming SQL in the order of its depen
   expect(await apply(text.replace('1000', '2000'), LOCAL)).toEqual(['Replace SQL object LARGE_PAYMENTS'])
   await expectStableExport(LOCAL, 'amount > 2000')
   expect(await apply(topic, LOCAL, [{ kind: 'sql', pattern: '*' }])).toHaveLength(3)
-}, 120_000)
+})
 
 it('neither plans nor starts the drain of a broker while topics can be hidden', async () => {
   const { balancer, connections } = app.services

@@ -14,6 +14,7 @@ import { withSchemaFrame } from '#broker/serde/schema-frame'
 import { listSeeds } from '#broker/testing/case-counts'
 import { IS_FULL_RUN } from '#broker/testing/full-run'
 import { skipUnless } from '#broker/testing/requirements'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/connections'
 import { ExactCopySpec } from '#contract/exact-copy'
 import { ConnectionId } from '#contract/values'
@@ -126,7 +127,7 @@ beforeAll(async () => {
     guard: 'readOnly',
   })
   sourceId = ConnectionId.parse((await app.services.connections.save(input, context)).id)
-}, 120_000)
+})
 
 afterAll(async () => {
   for (const client of clients) await client.close()
@@ -139,7 +140,7 @@ afterAll(async () => {
 for (const seed of listSeeds(IS_FULL_RUN ? 3 : 1))
   it(`gives a stock consumer what the source gives, with seed ${seed}`, {
     ...REQUIRES_KCAT,
-    timeout: 120_000,
+    timeout: scaleTimeout(120_000),
   }, async () => {
     const random = new SeededRandom(seed)
     const prefix = `seed${seed}`
@@ -293,7 +294,7 @@ it('masks so that schemas fit and keys join, names the poison record, and starts
     { partitions: [{ offset: 1 }] },
   ])
   await removeCluster(cluster)
-}, 120_000)
+})
 
 it('reads little more than it keeps, also with a preview', async () => {
   await source.createTopic('long')
@@ -315,7 +316,7 @@ it('reads little more than it keeps, also with a preview', async () => {
   expect(summary.recordCount).toBe(1_100)
   expect(plan.sizeBytes / (1_100 * 510)).toBeCloseTo(1, 1)
   expect(sumBytes(proxy.take().filter(({ api }) => api === 'Fetch'))).toBeLessThan(1.3 * plan.sizeBytes)
-}, 60_000)
+})
 
 it('starts three brokers from a file, keeps old records, and resets to the file', async () => {
   await copy(
@@ -352,7 +353,7 @@ it('starts three brokers from a file, keeps old records, and resets to the file'
   } finally {
     await cluster.stop()
   }
-}, 120_000)
+})
 
 it('offers the state of a Streams application, and says that it is newer than the position', async () => {
   await source.createTopic('words')
@@ -381,7 +382,7 @@ it('offers the state of a Streams application, and says that it is newer than th
   expect((await planAt(2, true)).caveats).toMatchObject([
     { message: expect.stringContaining('is newer than its position') },
   ])
-}, 60_000)
+})
 
 it('finds a period in records that are older than their transaction markers', async () => {
   const topic = 'replayed'
@@ -405,7 +406,7 @@ it('finds a period in records that are older than their transaction markers', as
   expect(plan.topics[0]?.partitions).toMatchObject([{ startOffset: 9, endOffset: 18 }])
   expect(summary.recordCount).toBe(7)
   expect(summary.notes).toContainEqual(expect.stringContaining('out of order'))
-}, 60_000)
+})
 
 it('needs only the rights of a consumer, and says what they do not show', async () => {
   const secured = await startCluster({
@@ -475,7 +476,7 @@ it('needs only the rights of a consumer, and says what they do not show', async 
     await admin.close()
     await secured.stop()
   }
-}, 120_000)
+})
 
 it('writes, describes and opens a file with the command', async () => {
   const written = await run(
@@ -495,4 +496,4 @@ it('writes, describes and opens a file with the command', async () => {
   expect(fs.readdirSync(loupe.dataDirectory).filter((name) => name.includes('incomplete'))).toEqual([])
   const opened = await run('local-copy stuck.loupe --format json')
   expect(JSON.parse(opened.stdout)).toMatchObject({ connection: 'long from Production' })
-}, 120_000)
+})

@@ -7,7 +7,7 @@ let checks: Awaited<ReturnType<typeof startPlanChecks>>
 
 beforeAll(async () => {
   checks = await startPlanChecks()
-}, 120_000)
+})
 afterAll(() => checks.stop())
 
 it.each(listSeeds(IS_FULL_RUN ? 12 : 2))(

@@ -3,6 +3,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { KafkaClient } from '#broker'
 import { saltPassword } from '#broker/security/sasl/scram'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { alterUserScramCredentials } from '#broker/wire/generated/alter-user-scram-credentials'
 import { describeUserScramCredentials } from '#broker/wire/generated/describe-user-scram-credentials'
 import type { AppClient } from '#contract'
@@ -263,7 +264,7 @@ it('bounds the delay of a group for a login that may only describe', async () =>
   await expect
     .poll(
       async () => (await client.history.groups(input)).find(({ groupId }) => groupId === 'team.late')?.delay,
-      { timeout: 30_000 },
+      { timeout: scaleTimeout(30_000) },
     )
     .toMatchObject({ kind: 'atLeast', roughValue: expect.closeTo(4 * 3_600, -3) })
 })

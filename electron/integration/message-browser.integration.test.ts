@@ -5,6 +5,7 @@ import { type KafkaClient, type RunningCluster, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import {
   PREVIEW_CHARACTERS,
   type RecordPreview,
@@ -116,7 +117,7 @@ function startLiveTail(topic: string, overrides: Partial<ScanInput> = {}) {
   }
 }
 
-const POLL_OPTIONS = { timeout: 15_000 }
+const POLL_OPTIONS = { timeout: scaleTimeout(15_000) }
 
 describe('transactional records', () => {
   beforeAll(async () => {

@@ -14,6 +14,7 @@ import { type HttpServer, openHttpServer } from '#broker/http/http-server'
 import { parseAddress } from '#broker/net/parse-address'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import type { MetricQuery } from '#contract/metrics'
 import { ConnectionId } from '#contract/values'
 import { createFileCipher } from '../platform/headless/file-cipher.ts'
@@ -147,7 +148,7 @@ describe('the collector', () => {
       return events.map(({ text }) => text)
     }
     await expect
-      .poll(sampleAndReadEvents, { timeout: 20_000 })
+      .poll(sampleAndReadEvents, { timeout: scaleTimeout(20_000) })
       .toEqual(['retention.ms changed for topic orders'])
     expect(await lastValues({ metric: 'broker_size', by: 'none' }, 1)).toEqual([[expect.any(Number)]])
   })
@@ -287,7 +288,7 @@ describe('the collector', () => {
     webhookBodies.length = 0
     nextReply = { status: 503, body: '' }
     check(3)
-    await expect.poll(() => webhookBodies, { timeout: 20_000 }).toHaveLength(1)
+    await expect.poll(() => webhookBodies, { timeout: scaleTimeout(20_000) }).toHaveLength(1)
     nextReply = { body: '' }
     check(1)
     const advanceAndRead = () => {
@@ -295,7 +296,7 @@ describe('the collector', () => {
       return webhookBodies
     }
     await expect
-      .poll(advanceAndRead, { timeout: 20_000 })
+      .poll(advanceAndRead, { timeout: scaleTimeout(20_000) })
       .toMatchObject(['resolved', 'resolved', 'firing'].map((status) => ({ status })))
   })
 })

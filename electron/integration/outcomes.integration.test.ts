@@ -11,7 +11,7 @@ let checks: Awaited<ReturnType<typeof startOutcomeChecks>>
 beforeAll(async () => {
   listeners = await startLoupeListeners()
   checks = await startOutcomeChecks(listeners)
-}, 120_000)
+})
 afterAll(async () => {
   await checks.stop()
   await listeners.stop()

@@ -70,7 +70,7 @@ beforeAll(async () => {
     clientId: 'colleague',
     runtime: systemRuntime,
   })
-}, 60_000)
+})
 afterAll(async () => {
   await Promise.all([backend.close(), kafka.close()])
   await cluster.stop()

@@ -8,6 +8,7 @@ import { type Int64, int64ToJson } from '#broker/base/int64'
 import { silentLogger } from '#broker/base/logger'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import type { RecordPreview, ScanInput } from '#contract/messages'
 import type { ConnectionId } from '#contract/values'
 import { Int64 as Int64Value } from '#contract/values'
@@ -163,7 +164,9 @@ describe('record timestamps that are not in milliseconds', () => {
   })
 
   it('are preserved by compaction and by a restart', async () => {
-    await expect.poll(async () => (await scan({ type: 'earliest' }))[0]?.offset, { timeout: 20_000 }).toBe(1)
+    await expect
+      .poll(async () => (await scan({ type: 'earliest' }))[0]?.offset, { timeout: scaleTimeout(20_000) })
+      .toBe(1)
     await cluster.supervisor.act(1, 'restart')
     await expectOffsetsForTimestamps()
     await expectExactTimestamps()

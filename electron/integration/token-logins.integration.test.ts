@@ -16,6 +16,7 @@ import { runProgram } from '#broker/http/user-program'
 import { startExchange } from '#broker/net/sasl-login'
 import { REQUIRES_LINUX } from '#broker/testing/requirements'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { ConnectionInput, type ConnectionSecurity, NO_CONNECTION_SECURITY } from '#contract/connections'
 import { readSettings } from '#contract/logic/client-config/read-settings'
 import { ConnectionId } from '#contract/values'
@@ -146,7 +147,7 @@ describe('a token command', REQUIRES_LINUX, () => {
     onTestFinished(() => void resumeLogins())
     const steps = test(paste(OAUTH, { tokenSource: 'command', tokenCommand: 'token' }))
     await expect
-      .poll(() => prompts.list(), { timeout: 15_000 })
+      .poll(() => prompts.list(), { timeout: scaleTimeout(15_000) })
       .toMatchObject([{ program: 'token', text: 'Open https://login.example.org/device' }])
     for (const { id } of prompts.list()) prompts.cancel(id)
     expect(await steps).toContain('token failed: The token command token was cancelled')
@@ -163,7 +164,7 @@ describe('a token command', REQUIRES_LINUX, () => {
     onTestFinished(async () => void (await connections.service.remove({ connectionId }, CALL)))
     const program = { command: ['token'], environment: { PATH: command.dataDirectory } }
     const runs = Promise.allSettled([1, 2].map(() => runProgram(program, { maxBytes: 1 })))
-    await expect.poll(() => prompts.list(), { timeout: 15_000 }).toHaveLength(2)
+    await expect.poll(() => prompts.list(), { timeout: scaleTimeout(15_000) }).toHaveLength(2)
     prompts.cancel(prompts.list()[0]?.id ?? '')
     const message = 'token was cancelled. Retry the connection to log in'
     expect(await runs).toMatchObject([{ reason: { message } }, { reason: { message } }])

@@ -54,7 +54,7 @@ beforeAll(async () => {
   }
   source = await save('source', sourceUrl)
   vendor = await save('vendor', vendorServer.url)
-}, 120_000)
+})
 afterAll(async () => {
   vendorServer.close()
   await app.dispose()
@@ -297,4 +297,4 @@ it('a local copy names a deleted version that becomes the latest, an open transa
   expect((await loupe.run(line.split(' '))).stderr).toMatch(
     /open transaction in aged-0.*older than the retention.*latest version of aged-value differs/s,
   )
-}, 60_000)
+})

@@ -4,6 +4,7 @@ import { silentLogger } from '../../base/logger.ts'
 import { type HttpServer, openHttpServer } from '../../http/http-server.ts'
 import { KafkaClient, type RunningCluster, systemRuntime } from '../../index.ts'
 import { startTestCluster } from '../../testing/start-test-cluster.ts'
+import { scaleTimeout } from '../../testing/time-limits.ts'
 
 let cluster: RunningCluster
 let client: KafkaClient
@@ -79,7 +80,9 @@ it('counts records, bytes, requests and errors exactly, and removes the metrics 
   expect(prometheusText).toContain('kafka_server_brokertopicmetrics_messagesin_total{topic="orders"} 50\n')
   expect(prometheusText).toContain('kafka_controller_kafkacontroller_activecontrollercount 1\n')
   await client.admin.deleteTopics(['orders'])
-  await expect.poll(() => readTopicMeterCount('MessagesIn'), { timeout: 20_000 }).toBeUndefined()
+  await expect
+    .poll(() => readTopicMeterCount('MessagesIn'), { timeout: scaleTimeout(20_000) })
+    .toBeUndefined()
 })
 
 it('reports the memory that is used to decompress a batch', async () => {
@@ -90,12 +93,12 @@ it('reports the memory that is used to decompress a batch', async () => {
     await producer.send({ topic: 'zipped', partition: 0, key: Buffer.from('k'), value: Buffer.alloc(5_000) })
     return readMBean('kafka.network:type=RequestMetrics,request=Produce,name=TemporaryMemoryBytes/Max')
   }
-  await expect.poll(produceAndReadTemporaryMemory, { timeout: 20_000 }).toBe(5_010)
+  await expect.poll(produceAndReadTemporaryMemory, { timeout: scaleTimeout(20_000) }).toBe(5_010)
 })
 
 it('pushes metrics to an OTLP collector', async () => {
   await expect
-    .poll(() => lastPushedBody, { timeout: 20_000 })
+    .poll(() => lastPushedBody, { timeout: scaleTimeout(20_000) })
     .toContain(
       '"name":"kafka_server_kafkaserver_brokerstate","gauge":{"dataPoints":[{"attributes":[],"asDouble":3',
     )

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { z } from 'zod'
 import { type RunningCluster } from '#broker'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { ConnectionId } from '#contract/values'
 import { createCommandFixture } from '../../testing/command-fixture.ts'
 import { commandScript } from '../../testing/command-script.ts'
@@ -108,7 +109,7 @@ it('starts, uses, breaks and stops a throw-away cluster without the app', async 
   expect(await call('remove_faults', { connection })).toMatchObject({ faults: [] })
   await call('break_broker', { connection, brokerId: 2, action: 'stop' })
   await expect
-    .poll(() => call('describe_topic', topic), { timeout: 30_000 })
+    .poll(() => call('describe_topic', topic), { timeout: scaleTimeout(30_000) })
     .toMatchObject({ partitions: [{ inSync: [1] }] })
   await call('stop_cluster', { connection })
   expect((await call('list_connections')).connections).toEqual([])

@@ -4,6 +4,7 @@ import { gunzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { skipUnless } from '../../../testing/requirements.ts'
 import { freePort, SERVER_START, SERVERS, startMinio, startServer } from '../../../testing/storage-servers.ts'
+import { scaleTimeout } from '../../../testing/time-limits.ts'
 import { type ConnectFixture, callConnect, openConnectFixture, SOON } from '../testing/connect-fixture.ts'
 
 const PLAIN_JSON = {
@@ -73,7 +74,7 @@ describe(
     })
 
     it('keeps the newest document of each key in OpenSearch, also if records arrive again', {
-      timeout: 300_000,
+      timeout: scaleTimeout(300_000),
     }, async () => {
       const [port, transportPort] = [await freePort(), await freePort()]
       const url = `http://127.0.0.1:${port}`
