@@ -1,5 +1,3 @@
-import fs from 'node:fs'
-import path from 'node:path'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { listSeeds } from '#broker/testing/case-counts'
@@ -7,7 +5,6 @@ import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { createRowReader } from '../../../testing/row-reader.ts'
 
 const read = createRowReader(createTemporaryFolder())
-const sample = (name: string) => fs.readFileSync(path.join(import.meta.dirname, 'samples', name))
 
 describe('the output of another tool', () => {
   const TIME = '2024-03-04T11:00:00+01:00'
