@@ -23,6 +23,14 @@ const COMMANDS = {
   build: { needsBuild: true },
   dev: { script: 'scripts/dev.ts', needsBuild: true },
   test: { script: 'scripts/test.ts', needsBuild: true },
+  check: { script: 'scripts/check.ts' },
+  unit: { script: 'node_modules/vitest/vitest.mjs', args: ['run'] },
+  components: {
+    script: 'node_modules/vitest/vitest.mjs',
+    args: ['run', '-c', 'vitest.components.config.ts'],
+  },
+  generate: { script: 'scripts/generate.ts' },
+  format: { script: 'node_modules/@biomejs/biome/bin/biome', args: ['check', '--write', '.'] },
   release: { script: 'scripts/test-release.ts', needsBuild: true },
   search: { script: 'scripts/test-search.ts', needsBuild: true },
   e2e: { script: 'scripts/e2e.ts', needsBuild: true },
@@ -112,7 +120,7 @@ function copyOnWindows(original) {
   return copy
 }
 
-/** npm 10 deletes this link when it skips the Node packages of other systems. Scripts such as `npm run unit` need it. */
+/** npm 10 deletes this link when it skips the Node packages of other systems. `npx vitest` needs it. */
 function linkNode() {
   const link = path.join(modules, '.bin', 'node')
   const target = findNode()
