@@ -8,9 +8,6 @@ import { assert } from './assert.ts'
  */
 export type Int64 = number | bigint
 
-/** The size of a Java `long`, as its serializer writes it. */
-export const LONG_BYTES = 8
-
 const TWO_TO_32 = 0x1_0000_0000
 
 /** Converts `value` to an `Int64`. Keeps only the lowest 64 bits, as Java does. */

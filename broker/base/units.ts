@@ -5,6 +5,9 @@ export const MIB = 1024 * KIB
 /** Bytes in a gibibyte. */
 export const GIB = 1024 * MIB
 
+/** The size of a Java `long`, as its serializer writes it. */
+export const LONG_BYTES = 8
+
 /** Milliseconds in a second. */
 export const SECOND_MS = 1_000
 /** Milliseconds in a minute. */

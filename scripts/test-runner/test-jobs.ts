@@ -12,15 +12,15 @@ const LINT = ['oxlint', '--type-aware', '--type-check', '--deny-warnings'] as co
 const STATIC_CHECKS: Readonly<Record<string, Command>> = {
   format: ['biome', 'check', '.'],
   'lint and types': [...LINT, '.'],
-  'types of the preload script': ['tsc', '-p', 'electron/tsconfig.preload.json'],
+  'types by tsc': ['tsc', '-b'],
   'built-ins of Node 20': ['tsc', '-p', 'electron/tsconfig.node20.json'],
   'generated files': ['node', 'scripts/generate.ts', '--check'],
   'regular expressions': ['node', 'scripts/checks/check-patterns.ts'],
   'dead code': ['knip', '--cache'],
 }
 
-/** This check compiles the whole back end a second time, and rarely finds anything. */
-const SLOW_CHECKS = ['built-ins of Node 20']
+/** These checks compile what the linter has compiled, and rarely find anything. */
+const SLOW_CHECKS = ['types by tsc', 'built-ins of Node 20']
 
 /**
  * `usualSeconds` is expected of a file without a kept time. A batch of `batchSeconds` is long beside the start of its

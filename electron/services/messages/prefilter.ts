@@ -6,7 +6,7 @@
  * schema that this thread lacks. So rows, counts, warnings and errors all come from the same code as without a prefilter.
  */
 import type { MessagePort } from 'node:worker_threads'
-import { LONG_BYTES } from '#broker/base/int64'
+import { LONG_BYTES } from '#broker/base/units'
 import type { SchemaText } from '#broker/serde/schema-codec'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import type { RecordView } from '#broker/wire/record'

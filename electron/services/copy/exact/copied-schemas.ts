@@ -1,7 +1,7 @@
 /** Collects the subjects that the topics and the records of a copy use, with all versions and references. */
 import { z } from 'zod'
-import { LONG_BYTES } from '#broker/base/int64'
 import { fieldsOf } from '#broker/base/objects'
+import { LONG_BYTES } from '#broker/base/units'
 import { findServiceError, nullIfNotFound } from '#broker/http/service-error'
 import { CopyManifest, MAX_COPY_SCHEMAS } from '#broker/node/loupe-file/copy-manifest'
 import { withoutFields } from '#broker/registry-client/open-fields'

@@ -4,7 +4,7 @@
  */
 
 import { BoundedCache } from '#broker/base/bounded-cache'
-import { LONG_BYTES } from '#broker/base/int64'
+import { LONG_BYTES } from '#broker/base/units'
 import { isAvroContainer } from '#broker/serde/avro/avro-container'
 import {
   decodeInternalRecord,

@@ -5,7 +5,7 @@
  */
 
 import { BoundedCache } from '#broker/base/bounded-cache'
-import { LONG_BYTES } from '#broker/base/int64'
+import { LONG_BYTES } from '#broker/base/units'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { isJson } from '#broker/serde/text-decoder'
 import { isVendorKey } from '#broker/serde/vendor-frame'

@@ -1,6 +1,6 @@
 /** The texts that the view of a record draws, and the matches in them. */
 
-import { LONG_BYTES } from '#broker/base/int64'
+import { LONG_BYTES } from '#broker/base/units'
 import { readHeaderNumber } from '#contract/logic/records/header-number'
 import { readInteger } from '#contract/logic/records/hex-text'
 import { findJsonValue } from '#contract/logic/records/json-outline'
