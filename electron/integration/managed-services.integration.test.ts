@@ -9,6 +9,7 @@ import { imitate, listVersions, MANAGED_PROFILES } from '../testing/managed-prof
 import { type Answer, findUntruths } from '../testing/rights/find-untruths.ts'
 import { type Asker, askAll, listCommandQuestions, listMethodQuestions } from '../testing/rights/questions.ts'
 import { fillCluster, grant, saveConnection } from '../testing/rights/shared-cluster.ts'
+import { holdDisk, holdTime, RECORD_AGE_MS } from '../testing/rights/standstill.ts'
 
 const USER = 'operator'
 const EXPECTED_DIFFERENCES = [
@@ -44,17 +45,21 @@ beforeAll(async () => {
   bootstrap = cluster.listeners['OPEN'] ?? ''
   securedBootstrap = cluster.bootstrap
   const owner = resources.adopt(
-    await fillCluster({ open: bootstrap, secured: '', stop: () => cluster.stop() }),
+    await fillCluster({ open: bootstrap, secured: '', stop: () => cluster.stop() }, RECORD_AGE_MS),
     (each) => each.close(),
   )
   await grant(owner, USER, [['ALLOW', 'READ', 'TOPIC', 'team.']])
+  resources.defer(holdTime())
   const { dataDirectory, startApp } = resources.adopt(createCommandFixture(), (each) => each.remove())
   resources.adopt(await startApp(), (each) => each.dispose())
   const backend = resources.adopt(
     await openBackend(dataDirectory, 'read'),
     async (each) => void (await each.close()),
   )
-  const save = (name: string) => saveConnection(backend.client, name, { bootstrap, addresses: {} })
+  const proxy = resources.adopt(await startCountingProxy(bootstrap, { intercept: holdDisk }), (each) =>
+    each.close(),
+  )
+  const save = (name: string) => saveConnection(backend.client, name, proxy)
   asker = { backend, dataDirectory, connectionId: await save('Everything'), sourceId: await save('Source') }
   truths = await askAll(questions, asker, 'Everything')
 })
@@ -66,7 +71,7 @@ it.each(Object.entries(MANAGED_PROFILES))(
   async (name, profile) => {
     const proxy = resources.adopt(
       await startCountingProxy(profile.hasLogin ? securedBootstrap : bootstrap, {
-        intercept: ({ request, response }) => imitate(profile, request, response),
+        intercept: (exchange) => imitate(profile, exchange.request, holdDisk(exchange)),
       }),
       (each) => each.close(),
     )

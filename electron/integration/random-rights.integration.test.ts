@@ -3,7 +3,7 @@
  * `LOUPE_FIRST_SEED` select the logins. Seed 0 is a developer who may use the topics and groups of one team.
  */
 
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import type { KafkaClient } from '#broker'
 import { SeededRandom } from '#broker/base/random'
 import { listSeeds } from '#broker/testing/case-counts'
@@ -16,6 +16,7 @@ import { type CountingProxy, startCountingProxy } from '../testing/counting-prox
 import { REQUIRES_APACHE_KAFKA, startApacheListeners } from '../testing/rights/apache-listeners.ts'
 import { findUntruths, listGaps } from '../testing/rights/find-untruths.ts'
 import {
+  type Asker,
   askAll,
   listCommandQuestions,
   listMethodQuestions,
@@ -31,6 +32,7 @@ import {
   startLoupeListeners,
   TEAM_RULES,
 } from '../testing/rights/shared-cluster.ts'
+import { holdDisk, holdTime, RECORD_AGE_MS } from '../testing/rights/standstill.ts'
 import type { App } from '../wiring/create-app.ts'
 
 const methods = listMethodQuestions()
@@ -49,21 +51,26 @@ function checkLogins(start: () => Promise<Listeners>): void {
   let backend: Backend
   let owner: KafkaClient
   let proxy: CountingProxy
-  let superUser: Parameters<typeof askAll>[1]
+  let openProxy: CountingProxy
+  let place: Omit<Asker, 'connectionId'>
 
-  const allowAssistants = async (connectionId: string) => {
+  const connect = async (name: string, user?: string): Promise<Asker> => {
+    const connectionId = await saveConnection(backend.client, name, user ? proxy : openProxy, user)
     const { assistantAccess } = await backend.client.settings.get({})
     await app.services.settings.update(
       { assistantAccess: { ...assistantAccess, [connectionId]: 'read' } },
       { signal: new AbortController().signal },
     )
+    onTestFinished(async () => void (await backend.client.connections.disconnect({ connectionId })))
+    return { ...place, connectionId }
   }
 
   beforeAll(async () => {
     const listeners = resources.adopt(await start(), async (each) => void (await each.stop()))
-    owner = resources.adopt(await fillCluster(listeners), (each) => each.close())
-    proxy = resources.adopt(await startCountingProxy(listeners.secured, { findsRefusals: true }), (each) =>
-      each.close(),
+    owner = resources.adopt(await fillCluster(listeners, RECORD_AGE_MS), (each) => each.close())
+    proxy = resources.adopt(
+      await startCountingProxy(listeners.secured, { findsRefusals: true, intercept: holdDisk }),
+      (each) => each.close(),
     )
     const loupe = resources.adopt(createCommandFixture(), (each) => each.remove())
     app = resources.adopt(await loupe.startApp(), (each) => each.dispose())
@@ -71,13 +78,11 @@ function checkLogins(start: () => Promise<Listeners>): void {
       await openBackend(loupe.dataDirectory, 'read'),
       async (each) => void (await each.close()),
     )
-    const address = { bootstrap: listeners.open, addresses: {} }
-    const [connectionId, sourceId] = [
-      await saveConnection(backend.client, 'Everything', address),
-      await saveConnection(backend.client, 'Source', address),
-    ]
-    await allowAssistants(connectionId)
-    superUser = { backend, dataDirectory: loupe.dataDirectory, connectionId, sourceId }
+    openProxy = resources.adopt(await startCountingProxy(listeners.open, { intercept: holdDisk }), (each) =>
+      each.close(),
+    )
+    const sourceId = await saveConnection(backend.client, 'Source', openProxy)
+    place = { backend, dataDirectory: loupe.dataDirectory, sourceId }
   }, scaleTimeout(300_000))
 
   afterAll(() => resources.disposeAsync())
@@ -88,12 +93,15 @@ function checkLogins(start: () => Promise<Listeners>): void {
       const user = `user${seed}`
       const rules = seed === 0 ? TEAM_RULES : drawRules(new SeededRandom(seed))
       await grant(owner, user, rules)
-      const truths = await askAll(questions, superUser, 'Everything')
+      const releaseTime = holdTime()
+      onTestFinished(releaseTime)
+      // Both connections are new, so neither has watched the groups for longer.
+      const superName = `Everything ${seed}.`
+      const truths = await askAll(questions, await connect(superName), superName)
       expect(listGaps([...truths.values()])).toEqual([])
 
       const name = `Login ${seed}.`
-      const asker = { ...superUser, connectionId: await saveConnection(backend.client, name, proxy, user) }
-      await allowAssistants(asker.connectionId)
+      const asker = await connect(name, user)
       const answers = await askAll(questions, asker, name)
       const untruths = [...answers].flatMap(([question, answer]) =>
         findUntruths(answer, truths.get(question) ?? { error: '' }).map(
@@ -101,6 +109,7 @@ function checkLogins(start: () => Promise<Listeners>): void {
         ),
       )
       expect.soft(untruths, rules.join('\n')).toEqual([])
+      releaseTime()
 
       // A command makes the app forget, so the first pass learns the refusals again.
       await askAll(polls, asker, name)
@@ -113,7 +122,6 @@ function checkLogins(start: () => Promise<Listeners>): void {
         )
       }
       expect(repeated, rules.join('\n')).toEqual([])
-      await backend.client.connections.disconnect({ connectionId: asker.connectionId })
     },
   )
 }

@@ -1,9 +1,3 @@
-/**
- * Imitations of managed services, for a proxy in front of Loupe's broker. Each offers fewer APIs and versions than
- * Kafka, and some answer in their own way. The version lists follow public reports and are approximate; none was
- * recorded from the service.
- */
-import { withLengthPrefix } from '#broker/wire/frame'
 import { apiVersions } from '#broker/wire/generated/api-versions'
 import { describeAcls } from '#broker/wire/generated/describe-acls'
 import { describeConfigs } from '#broker/wire/generated/describe-configs'
@@ -15,21 +9,12 @@ import { listGroups } from '#broker/wire/generated/list-groups'
 import { metadata } from '#broker/wire/generated/metadata'
 import { saslAuthenticate } from '#broker/wire/generated/sasl-authenticate'
 import { apiByKey } from '#broker/wire/generated/table'
-import { decodeResponseHeader } from '#broker/wire/header'
 import { errorCode } from '#broker/wire/kafka-error'
-import { Reader } from '#broker/wire/reader'
 import type { ErrorName } from '#broker/wire/schema/errors'
-import { Writer } from '#broker/wire/writer'
+import { change, type Oddity, rewriteResponse } from './rewrite-response.ts'
 
-const LENGTH_BYTES = 4
 const TOPIC_RESOURCE_TYPE = 2
 const BROKER_RESOURCE_TYPE = 4
-
-/** Rewrites the responses of one API. `rewrite` returns false if it leaves a response as it is. */
-interface Oddity {
-  readonly key: number
-  readonly rewrite: (reader: Reader, writer: Writer, version: number) => boolean
-}
 
 export interface ManagedProfile {
   /** The APIs that Loupe reads with, each as `Name`, `Name:highest` or `Name:lowest-highest`. Others are not offered. */
@@ -37,25 +22,6 @@ export interface ManagedProfile {
   readonly oddities?: readonly Oddity[]
   /** The connection logs in with SCRAM. */
   readonly hasLogin?: boolean
-}
-
-function change<Response, Input>(
-  api: {
-    readonly key: number
-    readonly response: {
-      decode(reader: Reader, version: number): Response
-      encode(writer: Writer, body: Input, version: number): void
-    }
-  },
-  edit: (response: Response) => NoInfer<Input>,
-): Oddity {
-  return {
-    key: api.key,
-    rewrite: (reader, writer, version) => {
-      api.response.encode(writer, edit(api.response.decode(reader, version)), version)
-      return true
-    },
-  }
 }
 
 const refusal = { errorCode: errorCode('CLUSTER_AUTHORIZATION_FAILED') }
@@ -224,18 +190,7 @@ export function listVersions({ apis }: ManagedProfile): ReadonlyMap<string, read
 
 /** Returns the frame with which the service would answer. */
 export function imitate(profile: ManagedProfile, request: Buffer, response: Buffer): Buffer {
-  const api = apiByKey.get(request.readInt16BE(4))
-  const version = request.readInt16BE(6)
-  return [offerVersions(profile), ...(profile.oddities ?? [])].reduce((frame, oddity) => {
-    if (oddity.key !== api?.key) return frame
-    const reader = new Reader(frame, LENGTH_BYTES)
-    decodeResponseHeader(reader, api, version)
-    const header = frame.subarray(LENGTH_BYTES, reader.offset)
-    const writer = new Writer()
-    return oddity.rewrite(reader, writer, version)
-      ? Buffer.concat(withLengthPrefix([header, ...writer.finish()]))
-      : frame
-  }, response)
+  return rewriteResponse([offerVersions(profile), ...(profile.oddities ?? [])], request, response)
 }
 
 function offerVersions(profile: ManagedProfile): Oddity {

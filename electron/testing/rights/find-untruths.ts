@@ -1,6 +1,6 @@
 /**
  * Compares the answer that a limited login gets with that of the super user. The answer may lack something only if it
- * says so, and must never contradict.
+ * says so, and must never contradict. Both answers come from a cluster that stands still (`standstill.ts`).
  */
 import { Figure, numberOf } from '#contract/figure'
 
@@ -25,15 +25,8 @@ const REMARKS = new Set([
   'rest',
 ])
 const FLAGS = new Set(['isPartial', 'isLagPartial', 'unreadCount'])
-/** Fields that depend on the moment or on the connection. */
-const VOLATILE =
-  /^(sampledAtMs|readAtMs|checkedAtMs|elapsedMs|durationMs|runId|command|connectionId|recordsPerSec|\w*[uU]sableBytes|port|fromMs|toMs|trend|delay(Seconds|Accuracy)?|verdict|isLoading)$/
-/**
- * A group becomes late while the questions are asked, so only a later answer has this notice. The findings about its
- * verdict and its rates depend on how long the connection has watched it.
- */
-const LATE_GROUP =
-  /"(title|problem)":"[^"]* behind"|^"(Stuck|Stopped|Slow|Unknown|Keeps up)(\.| in )|^"In (up to )?\d+ s, the group committed/
+/** Fields that describe the call, its connection or the axis of a chart, and not the cluster. */
+const VOLATILE = /^(elapsedMs|durationMs|runId|command|connectionId|port|fromMs|toMs)$/
 /** What Loupe concludes from the entries that it sees: the worst of them, or that a group reads only plumbing. */
 const DERIVED = /\.lags\[[^\]]*\]\.groupId$|\.worstTopic$|\.nodes\[.*\]\.isInternal$/
 const IDENTITY = [
@@ -90,16 +83,12 @@ function compare(mine: unknown, truth: unknown, place: Place): string[] {
       : compareLists(mine, truth, place)
   if (isObject(mine) && isObject(truth)) {
     if (isRefused(mine, truth)) return []
+    if ('delayAccuracy' in mine) return compare(withDelayFigure(mine), withDelayFigure(truth), place)
     const admitted = new Set([...place.admitted, ...listAdmissions(mine, truth)])
     return Object.keys(mine)
       .filter((key) => !REMARKS.has(key) && !FLAGS.has(key) && !VOLATILE.test(key))
       .flatMap((key) => compare(mine[key], truth[key], { path: `${place.path}.${key}`, admitted }))
   }
-  // The disk is that of the machine, which other tests fill between the two answers.
-  const [myPercent, truePercent] = [mine, truth].map((text) =>
-    Number(/^(\d+) % at most$/.exec(String(text))?.[1]),
-  )
-  if (Math.abs((myPercent ?? Number.NaN) - (truePercent ?? Number.NaN)) <= 1) return []
   const isLowerBound = typeof mine === 'number' && typeof truth === 'number' && mine < truth
   const isProse = typeof mine === 'string' && /\s|^$|^unknown$/i.test(mine)
   if (place.admitted.size > 0 && (isLowerBound || isProse)) return []
@@ -119,6 +108,11 @@ function isTrueFigure(mine: Figure, truth: Figure): boolean {
   return mine.kind === 'atLeast' ? myNumber <= trueNumber : myNumber >= trueNumber
 }
 
+/** The command and MCP give a delay as two fields. */
+function withDelayFigure({ delayAccuracy: kind, delaySeconds: value, ...fields }: Fields): Fields {
+  return { ...fields, delay: { kind, value, roughValue: value, reason: '', readAtMs: 0 } }
+}
+
 /** A row of a SQL result, or a list with one entry for each question, in which null is unknown. */
 function isPositional(list: readonly unknown[], { path }: Place): boolean {
   return /\.rows\[[^\]]*\]$/.test(path) || list.includes(null)
@@ -134,9 +128,8 @@ function compareLists(
   truth: readonly unknown[],
   { path, admitted }: Place,
 ): string[] {
-  const isTimeless = (entry: unknown) => !LATE_GROUP.test(show(entry))
-  const unmatched = mine.filter(isTimeless)
-  const untruths = truth.filter(isTimeless).flatMap((entry) => {
+  const unmatched = [...mine]
+  const untruths = truth.flatMap((entry) => {
     const identity = identify(entry)
     const index = unmatched.findIndex((each) => identify(each) === identity)
     if (index >= 0)

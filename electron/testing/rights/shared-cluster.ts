@@ -47,7 +47,7 @@ export async function startLoupeListeners(brokers = 1): Promise<Listeners> {
 }
 
 /** Returns the client of the super user. Its transaction stays open. */
-export async function fillCluster({ open }: Listeners): Promise<KafkaClient> {
+export async function fillCluster({ open }: Listeners, recordAgeMs = 0): Promise<KafkaClient> {
   const client = new KafkaClient({ bootstrapServers: [open], clientId: 'owner', runtime: systemRuntime })
   const configs = new Map([['retention.ms', '86400000']])
   await client.admin.createTopics(
@@ -59,6 +59,7 @@ export async function fillCluster({ open }: Listeners): Promise<KafkaClient> {
       await producer.send({
         topic,
         partition: count % 2,
+        timestampMs: Date.now() - recordAgeMs,
         key: Buffer.from(`k${count}`),
         value: Buffer.from('{"n":1}'),
       })
