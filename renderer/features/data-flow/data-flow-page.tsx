@@ -53,6 +53,11 @@ export function DataFlowPage() {
   const [stepKey, setStepKey] = useState<string | null>(null)
   const openStep = view.steps.find(({ key, kind }) => key === stepKey && kind === 'topic')
   const openRecord = openStep?.nodeId === selectedId ? openStep.record : null
+  // The details of an earlier node would take the room of the trace's columns.
+  const start: typeof control.start = (request) => {
+    select(null)
+    control.start(request)
+  }
   const selectStep = ({ key, nodeId, kind, record }: TraceStep) => {
     select(nodeId)
     setStepKey(key)
@@ -139,7 +144,13 @@ export function DataFlowPage() {
           onChange={(next) => setParams({ view: next })}
         />
       }
-      toolbar={<FlowToolbar view={view} map={map} onFocusResults={findFirstMatch} />}
+      toolbar={
+        <FlowToolbar
+          view={{ ...view, control: { ...control, start } }}
+          map={map}
+          onFocusResults={findFirstMatch}
+        />
+      }
     >
       <Notices view={view} />
       <SplitPane
