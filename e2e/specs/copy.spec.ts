@@ -83,6 +83,14 @@ test('previews a masked copy, keeps its draft, pauses it and changes its speed',
   await expect(section(page, 'From')).toContainText('1 selected record')
 })
 
+test('keeps a long target in the header', async ({ loupe: { page } }) => {
+  const target = 'staging.eu-west-1.billing.payments-replayed.'.repeat(4)
+  await goToRoute(page, '#/c/local/topics/payments')
+  await page.getByLabel('Copy records', { exact: true }).click()
+  await enter(page, section(page, 'To').getByRole('combobox', { name: 'Topic' }), target)
+  await expect(page.locator('.page-header').getByText(target)).toBeInViewport()
+})
+
 test('copies selected records', async ({ loupe: { page } }) => {
   await goToRoute(page, '#/c/local/topics/payments.replay')
   const cells = page.locator('.table-body [data-column="record"]')

@@ -64,17 +64,19 @@ export function CopyLayout({
       title="Copy records"
       summary={
         <>
-          {sourceType === 'topic' ? (
-            <End connectionId={draft.connectionId} name={draft.topic} />
-          ) : (
-            <End name={fileName} />
-          )}
-          <ArrowRight size={13} aria-label="to" />
-          {draft.targetType === 'topic' ? (
-            <End connectionId={topicTarget.connectionId} name={topicTarget.topic} />
-          ) : (
-            <End name={`.${draft.fileTarget.format}`} />
-          )}
+          <span className="copy-ends truncate">
+            {sourceType === 'topic' ? (
+              <End connectionId={draft.connectionId} name={draft.topic} />
+            ) : (
+              <End name={fileName} />
+            )}
+            <ArrowRight size={13} aria-label="to" />
+            {draft.targetType === 'topic' ? (
+              <End connectionId={topicTarget.connectionId} name={topicTarget.topic} />
+            ) : (
+              <End name={`.${draft.fileTarget.format}`} />
+            )}
+          </span>
           {state !== null && <StateDot {...STATES[state]} />}
         </>
       }
