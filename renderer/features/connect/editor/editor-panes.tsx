@@ -52,8 +52,7 @@ export function EditorPanes({ view, onFilter, onSubmit, ...props }: EditorPanesP
   const json = (
     <div className="page-body connector-preview">
       <div className="row connector-pane-title">
-        <h2>JSON</h2>
-        <span className="fill muted">Edit either side</span>
+        <h2 className="fill">JSON</h2>
         <CopyButton text={text} what="JSON" />
       </div>
       <div className="page-body">

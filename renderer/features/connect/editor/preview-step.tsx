@@ -96,7 +96,7 @@ export function describeStep(
   const formatOf = (name: string) => choiceLabelOf(name, config[name] ?? 'the default format')
   return [
     `${previous.label.startsWith('offset') ? 'Read' : 'Written'} as ${formatOf('value.converter')}`,
-    `Key as ${formatOf('key.converter')}`,
+    config['key.converter'] === undefined ? '' : `Key as ${formatOf('key.converter')}`,
   ]
 }
 
