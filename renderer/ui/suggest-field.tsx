@@ -40,6 +40,8 @@ export function SuggestField(props: SuggestFieldProps) {
       spellCheck={false}
       maxDropdownHeight={320}
       classNames={{ input: 'field-data' }}
+      // Long names differ at their end, and a browser does not break them at dots.
+      styles={{ option: { overflowWrap: 'anywhere' } }}
       {...(width === undefined ? {} : { w: width })}
       {...(autoFocus === true ? { 'data-autofocus': true } : {})}
       comboboxProps={{ shadow: 'none', transitionProps: { duration: 80 }, withinPortal: !isInPopover }}
