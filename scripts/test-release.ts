@@ -1,9 +1,17 @@
 /** `npm run test:release`: runs the suites of `release-suites.ts`, or names those that a change needs. */
+import fs from 'node:fs'
+import path from 'node:path'
 import { Argument, Command } from 'commander'
 import { readImportGraph } from './checks/import-graph.ts'
 import { root } from './steps.ts'
-import { listChanges } from './test-runner/list-changes.ts'
-import { findNeededSuites, RELEASE_SUITES, type ReleaseSuite } from './test-runner/release-suites.ts'
+import { listChanges, readSourceDiff } from './test-runner/list-changes.ts'
+import {
+  findNeededSuites,
+  listSuiteFiles,
+  RELEASE_SUITES,
+  type ReleaseSuite,
+} from './test-runner/release-suites.ts'
+import { listRemovedPhrases } from './test-runner/removed-phrases.ts'
 import { type Job, sortLongestFirst } from './test-runner/test-queue.ts'
 import { runTests } from './test-runner/test-run.ts'
 import { listTestFiles, TEST_KINDS } from './test-runner/test-tiers.ts'
@@ -18,13 +26,7 @@ const program = new Command('npm run test:release --')
   .parse()
 const { since, list } = program.opts<{ since?: string; list?: true }>()
 
-const changesBySuite =
-  since === undefined
-    ? null
-    : findNeededSuites(
-        listChanges(since, (message) => program.error(message)),
-        readImportGraph(root),
-      )
+const changesBySuite = since === undefined ? null : findReasons(since)
 const isEverySuite = since === undefined && program.args.length === 0
 const suites = Object.entries(RELEASE_SUITES).filter(
   ([name]) => isEverySuite || program.args.includes(name) || changesBySuite?.has(name),
@@ -36,6 +38,19 @@ for (const [name] of suites) {
 }
 if (suites.length === 0) process.stdout.write(`No release suite guards what has changed since ${since}.\n`)
 else if (!list) await runTests(sortLongestFirst(listJobs(suites.map(([, suite]) => suite))))
+
+/** Returns the needed suites, each with a changed file that it guards, or with removed words that its tests contain. */
+function findReasons(commit: string): Map<string, string> {
+  const fail = (message: string) => program.error(message)
+  const reasons = findNeededSuites(listChanges(commit, fail), readImportGraph(root))
+  const phrases = listRemovedPhrases(readSourceDiff(commit, fail))
+  for (const [name, suite] of Object.entries(RELEASE_SUITES)) {
+    const tests = listSuiteFiles(suite).map((file) => fs.readFileSync(path.join(root, file), 'utf8'))
+    const phrase = phrases.find((each) => tests.some((text) => text.includes(each)))
+    if (phrase !== undefined && !reasons.has(name)) reasons.set(name, `the words "${phrase}"`)
+  }
+  return reasons
+}
 
 function listJobs(suites: readonly ReleaseSuite[]): Job[] {
   const collect = (part: keyof ReleaseSuite) => suites.flatMap((suite) => suite[part] ?? [])
