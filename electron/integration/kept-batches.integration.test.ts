@@ -399,6 +399,21 @@ for (const { name, start, options } of SERVERS) {
       },
     )
 
+    it('counts the batches that it has fetched to learn whether the topic has a field', async () => {
+      const topic = 'kept.probe'
+      const { create, append } = openLog(topic, new SeededRandom(1))
+      await create()
+      await append(1, [2_000])
+      const target = { type: 'field' as const, path: ['pad'] }
+      const filters = [
+        { ...createSearchFilter('x'), target, operator: 'equals' as const, typedText: 'pad=x' },
+      ]
+      const budget = { sizeBytes: 1e9, durationMs: 1e9 }
+      const { fetchedBytes, scannedBytes } = await search(topic, '', { filters, budget })
+      expect(scannedBytes).toBeGreaterThan(0)
+      expect(fetchedBytes).toBeGreaterThanOrEqual(scannedBytes)
+    })
+
     it('fetches each byte once, until a refresh, a disconnect, another login or the setting ends that', async () => {
       const topic = 'kept.bytes'
       const { create, append } = openLog(topic, new SeededRandom(1))

@@ -4,7 +4,7 @@ import type { Random } from '#broker/base/random'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { settleTypedTexts } from '#contract/logic/filter/typed-text'
-import type { ScanInput } from '#contract/messages'
+import type { ScanEvent, ScanInput } from '#contract/messages'
 import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
 import { sendBytes } from '../../host/contract-bytes.ts'
 import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
@@ -27,20 +27,32 @@ export function createMessagesService(
   const toCall = async <Input extends ScanInput>(input: Input, context: CallContext) => {
     const cluster = access.address(input.connectionId)
     if (input.isRefresh && cluster.store) keptBatches?.store.forgetTopic(cluster.store.scopeId, input.topic)
-    const filters = await settleTypedTexts(input, (probe) =>
-      records.scan({ ...cluster, input: probe }, context),
-    )
-    return { ...cluster, input: { ...input, filters } }
+    // The read takes the batches of a probe from the store, so they count as fetched by the read.
+    let probedBytes = 0
+    const filters = await settleTypedTexts(input, async function* (probe) {
+      const scan = records.scan({ ...cluster, input: probe }, context)
+      if (cluster.store === undefined) return yield* scan
+      const events: ScanEvent[] = []
+      for await (const event of scan) events.push(event)
+      probedBytes += events.findLast((event) => event.type === 'progress')?.fetchedBytes ?? 0
+      yield* events
+    })
+    return { call: { ...cluster, input: { ...input, filters } }, probedBytes }
   }
   return {
     async *scan(input, context) {
-      yield* records.scan(await toCall(input, context), context)
+      const { call, probedBytes } = await toCall(input, context)
+      for await (const event of records.scan(call, context))
+        yield event.type === 'progress' ? addFetchedBytes(event, probedBytes) : event
     },
     async *read(input, context) {
-      yield* records.read(await toCall(input, context), context)
+      const { call, probedBytes } = await toCall(input, context)
+      for await (const event of records.read(call, context))
+        yield event.type === 'progress' ? addFetchedBytes(event, probedBytes) : event
     },
     async *readLines(input, context) {
-      for await (const event of records.readLines(await toCall(input, context), context))
+      const { call } = await toCall(input, context)
+      for await (const event of records.readLines(call, context))
         yield event.type === 'lines' ? { ...event, bytes: sendBytes(event.bytes) } : event
     },
     get: async ({ connectionId, formats = AUTOMATIC_FORMATS, ...address }, context) =>
@@ -60,4 +72,9 @@ export function createMessagesService(
         return locateKey(input, topic.partitions.length)
       }),
   }
+}
+
+function addFetchedBytes(progress: Extract<ScanEvent, { type: 'progress' }>, sizeBytes: number) {
+  const { fetchedBytes } = progress
+  return fetchedBytes === undefined ? progress : { ...progress, fetchedBytes: fetchedBytes + sizeBytes }
 }
