@@ -345,3 +345,15 @@ test('shows the complete toolbar in a small window', async ({ loupe }) => {
     .evaluate((toolbar) => toolbar.scrollWidth > toolbar.clientWidth)
   expect(isClipped).toBe(false)
 })
+
+test('shows the value of a condition on a nested field', async ({ loupe: { page } }) => {
+  await goToRoute(page, ORDERS_ROUTE)
+  await page.getByRole('combobox', { name: 'Filter records' }).fill('data.customer.address.city = Copenhagen')
+  await page.keyboard.press('Enter')
+  const chip = page.locator('.messages-toolbar .chip', { hasText: 'Copenhagen' })
+  await expect(chip).toBeVisible()
+  const isClipped = await chip
+    .locator('.truncate')
+    .evaluateAll((parts) => parts.some((part) => part.scrollWidth > part.clientWidth))
+  expect(isClipped).toBe(false)
+})
