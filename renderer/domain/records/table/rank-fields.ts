@@ -22,7 +22,7 @@ export interface Sample {
 }
 
 /** A `code` is a short id that people quote, such as an invoice number. */
-type Role = 'status' | 'amount' | 'words' | 'flag' | 'number' | 'code' | 'time' | 'id' | 'nested'
+type Role = 'status' | 'amount' | 'words' | 'flag' | 'number' | 'code' | 'time' | 'id' | 'link' | 'nested'
 
 /** After the leading columns. Fields of one rank keep the order of the record. */
 const RANKS: Readonly<Record<Role, number>> = {
@@ -35,12 +35,13 @@ const RANKS: Readonly<Record<Role, number>> = {
   time: 1,
   nested: 2,
   id: 3,
+  link: 3,
 }
 const LESSER_RANKS = { rare: 4, constant: 5, around: 6 }
 
 /** A field that a smaller share of the records has would be a nearly empty column. */
 const MIN_SHARE = 0.25
-/** A field with more different values is no status. */
+/** A field with more different values is no status, unless its name says so and its values repeat. */
 export const MAX_STATUS_COUNT = 12
 /** A longer status, such as the full name of an event, follows the amount and the name. */
 const MAX_SHORT_STATUS_LENGTH = 20
@@ -51,10 +52,12 @@ const LEADING_STATUS_COUNT = 2
 const TIME =
   /^(?:\d{4}-\d\d-\d\d(?:$|[T ]\d)|\[\s*(?:19|20)\d\d\s*,\s*\d\d?\s*,|1\d{9}(?:\d{3}){0,3}(?:\.\d{3,9})?$)/
 const RANDOM_PART = /[\da-f]{8}-[\da-f]{4}-|^(?=.{0,15}\d)[\da-f]{16}|^[\w+/]{11,43}={1,2}$/i
+const LINK = /^https?:\/\//
 const ID_NAME =
   /(?:^|[_.-])(?:id|key|ref|no|uuid|version)$|[a-z](?:Id|ID|Key|Ref|No|Number|Version)$|^ID$|_ID$/
 const STATUS_NAME = /^op$|status|state$|level$|severity|result|outcome/i
 const TYPE_NAME = /type$|event|action|kind$/i
+const EVENT_NAME = /^(?:action|event|(?:event_?)?type)$/i
 const AMOUNT_NAME = /amount|total|price|balance|cents$|^sum$/i
 const WORDS_NAME = /name$|title$|message$|^msg$|subject$/i
 
@@ -75,7 +78,9 @@ export function rankFields(
     const named = patterns.flatMap((pattern) => ofRole.filter(({ name }) => pattern.test(name)))
     return [...new Set([...named, ...ofRole])]
   }
-  const statuses = listBest(['status'], STATUS_NAME, TYPE_NAME).slice(0, LEADING_STATUS_COUNT)
+  const statuses = listBest(['status'], STATUS_NAME, TYPE_NAME)
+    .filter(({ name }, index, all) => all.findIndex((other) => other.name === name) === index)
+    .slice(0, LEADING_STATUS_COUNT)
   const [firstStatus, ...otherStatuses] = statuses.filter(({ cells }) =>
     cells.every(({ text }) => text.length <= MAX_SHORT_STATUS_LENGTH),
   )
@@ -103,6 +108,7 @@ function findRole({ name, cells }: SampledField): Role {
   if (isMostly(({ type }) => type === 'array' || type === 'object')) return 'nested'
   if (isMostly(({ type }) => type === 'boolean')) return 'flag'
   if (isMostly(({ text }) => text.includes(MASK))) return 'number'
+  if (fits(LINK)) return 'link'
   if (fits(JSON_NUMBER_PATTERN)) {
     if (ID_NAME.test(name)) return isRepeated ? 'number' : 'code'
     if (isNamedStatus && STATUS_NAME.test(name)) return 'status'
@@ -111,6 +117,7 @@ function findRole({ name, cells }: SampledField): Role {
   if (isMostly(({ text }) => !text.includes(' ') && RANDOM_PART.test(text))) return 'id'
   if (WORDS_NAME.test(name) && !isNamedStatus) return 'words'
   if (isRepeated || isNamedStatus) return 'status'
+  if (EVENT_NAME.test(name) && 2 * valueCount <= cells.length) return 'status'
   if (fits(/[ @]/) || !fits(/\d/)) return 'words'
   return isMostly(({ text }) => text.length > MAX_CODE_LENGTH) ? 'id' : 'code'
 }

@@ -283,3 +283,29 @@ it('keeps the columns of a saved view', () => {
   const values = [0, 1, 2].map((n) => ({ version: 1, ref: `key-${n}`, hidden: n, data: { n } }))
   expect(listColumns(values, view).sort()).toEqual(names.toSorted())
 })
+
+it('puts links after the fields that a person reads, whatever their name is', () => {
+  const values = Array.from({ length: 40 }, (_, index) => ({
+    statuses_url: `https://api.example.com/repos/shop-${index % 2}/statuses`,
+    state: index % 3 === 0 ? 'open' : 'closed',
+    comments: index,
+  }))
+  expect(listColumns(values)).toEqual(['state', 'comments', 'statuses_url'])
+})
+
+it('leads with the action of an event, also if there are many actions', () => {
+  const values = Array.from({ length: 40 }, (_, index) => ({
+    title: `Spelling error ${index}`,
+    action: `action_${'abcdefghijklmnop'[index % 16]}`,
+  }))
+  expect(listColumns(values)).toEqual(['action', 'title'])
+})
+
+it('leads with only one status of each name', () => {
+  const values = Array.from({ length: 40 }, (_, index) => ({
+    state: index % 2 === 0 ? 'open' : 'closed',
+    milestone: { state: index % 3 === 0 ? 'open' : 'closed' },
+    action: index % 5 === 0 ? 'edited' : 'labeled',
+  }))
+  expect(listColumns(values)).toEqual(['state', 'action', 'milestone.state'])
+})
