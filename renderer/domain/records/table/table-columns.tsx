@@ -61,7 +61,7 @@ function describeParent(parent: readonly string[]): string {
 export function tableColumns(options: TableColumnOptions): readonly Column<RecordPreview>[] {
   const { fields, timeZone, zone, positionLength, showsAborted, keyLength } = options
   const isCompact = options.isNarrow && fields.length > 0
-  const keyDetail = options.keyCopy === undefined ? 'as text' : `also ${options.keyCopy.at(-1)}`
+  const keyDetail = options.keyCopy === undefined ? '' : `also ${options.keyCopy.at(-1)}`
   const keyWidth = Math.max(
     MIN_FIELD_WIDTH,
     widthOfText(keyLength) - CELL_PADDING / 4,
