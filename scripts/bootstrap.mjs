@@ -190,11 +190,14 @@ function build() {
     return
   const startedAt = Date.now()
   printNotice('Building…')
+  // A build empties dist/ first, so only the one that has started last may mark it as complete.
+  const unfinished = `unfinished ${process.pid}`
+  fs.mkdirSync(path.dirname(buildStamp), { recursive: true })
+  fs.writeFileSync(buildStamp, unfinished)
   const buildArgs = ['scripts/build.ts', ...(needsUi ? [] : ['--back-end'])]
   const result = spawnSync(node, buildArgs, { cwd: root, stdio: ['ignore', 2, 2] })
   if (result.status !== 0) fail('The build failed. The reason is above.')
-  fs.mkdirSync(path.dirname(buildStamp), { recursive: true })
-  fs.writeFileSync(buildStamp, expected)
+  if (readIfExists(buildStamp) === unfinished) fs.writeFileSync(buildStamp, expected)
   printNotice(`Built in ${formatElapsedTime(startedAt)}.`)
 }
 
