@@ -7,10 +7,10 @@ import path from 'node:path'
 import { Command } from 'commander'
 import { root } from './steps.ts'
 import { listChanges } from './test-runner/list-changes.ts'
-import { listFileChecks, listFileJobs, listStaticJobs } from './test-runner/test-jobs.ts'
+import { createSkippedJob, listFileChecks, listFileJobs, listStaticJobs } from './test-runner/test-jobs.ts'
 import { type Job, sortLongestFirst } from './test-runner/test-queue.ts'
 import { runTests } from './test-runner/test-run.ts'
-import { GATE_TIERS, listTestFiles } from './test-runner/test-tiers.ts'
+import { GATE_TIERS, listTestFiles, TEST_KINDS } from './test-runner/test-tiers.ts'
 
 const program = new Command('npm run check --')
   .option(
@@ -26,8 +26,14 @@ if (since === undefined) {
   const changes = listChanges(since, (message) => program.error(message))
   const files = changes.filter((file) => fs.existsSync(path.join(root, file)))
   const isTestOfChange = (test: string) => files.includes(test) || files.includes(test.replace('.test.', '.'))
+  const otherTests = TEST_KINDS.filter((kind) => kind !== 'unit')
+    .flatMap(listTestFiles)
+    .filter(isTestOfChange)
+  const skips = otherTests.map((file) =>
+    createSkippedJob(file, 'it needs a browser or a cluster; CONTRIBUTING.md has its command'),
+  )
   if (files.length === 0) process.stdout.write(`No file has changed since ${since}.\n`)
-  else await runTests([...listFileChecks(files), ...listUnitJobs(isTestOfChange)])
+  else await runTests([...listFileChecks(files), ...listUnitJobs(isTestOfChange), ...skips])
 }
 
 function listUnitJobs(isWanted: (file: string) => boolean): Job[] {
