@@ -82,7 +82,7 @@ export interface ConfigDefinition {
    * must be named even if it is set.
    */
   readonly listing: 'always' | 'internal' | 'by-name' | 'hidden'
-  /** True for a topic config that Apache Kafka refuses. */
+  /** True for a config that Apache Kafka lacks. Kafka refuses such a config for a topic. */
   readonly isLoupeOnly: boolean
   /** True for a list from which Kafka removes repeated items. */
   readonly hasDistinctItems: boolean
