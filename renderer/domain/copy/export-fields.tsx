@@ -72,7 +72,7 @@ export function ExportFields({
         isData
         value={target.path}
         placeholder="Downloads"
-        help="A folder on this computer. If the field is empty, the file is saved in your downloads folder."
+        help="A folder on this computer."
         rightSection={
           useIsDesktop() && (
             <IconButton
