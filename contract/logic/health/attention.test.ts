@@ -174,6 +174,22 @@ describe('findAttentionItems', () => {
     })
   })
 
+  it.each([
+    ['atLeast', 95, /at least 1\sh/i],
+    ['atMost', 85, /at most 2\sh/i],
+  ] as const)('keeps the bound %s true when it rounds %d minutes', (kind, minutes, text) => {
+    const delay = withDoubt(exactFigure(minutes * 60, 0), kind, '')
+    expect(attentionItemsWith({ groups: [group({ delay })] })[0]?.reason).toMatch(text)
+  })
+
+  it('does not date the delay of a partition without a commit by the lag of the others', () => {
+    const [item] = attentionItemsWith({
+      groups: [group({ delay: withDoubt(exactFigure(18_000, 0), 'atMost', '') })],
+      lagHistories: new Map([['billing', { since: { timeMs: 5, isBeforeHistory: false }, absence: null }]]),
+    })
+    expect(item?.since).toBeNull()
+  })
+
   it('takes no unknown delay for fine', () => {
     const groups = [
       group({ delay: delayOf(10, 'atLeast'), verdict: { ...group().verdict, needsAttention: null } }),

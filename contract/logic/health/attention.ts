@@ -253,7 +253,7 @@ function groupItems({
       const isUnassigned = verdict.cause === 'unassigned'
       // Only a partition without a commit gives an upper bound.
       const isBehind = isStuck || delay.kind !== 'atMost'
-      const delayText = formatFigure(delay, formatRoughDuration)
+      const delayText = formatFigure(delay, (seconds) => formatRoughDuration(seconds, delay.kind))
       const causes = [
         `${delayText} delay${stuckAt ? ` in ${stuckAt.topic}` : ''}`,
         absenceReason(lagHistory?.absence ?? null),
@@ -272,7 +272,8 @@ function groupItems({
           : isUnassigned
             ? `${uncommittedText} ${capitalize(verdict.reason)}`
             : `${uncommittedText} The delay is ${delayText}, or none if the consumer started at the end of the log`,
-        since: lagHistory?.since ?? null,
+        // The history of the lag leaves out a partition without a commit.
+        since: delay.kind === 'atMost' ? null : (lagHistory?.since ?? null),
         destination: { page: 'group', groupId, ...(isStuck && { tab: 'stuck' as const }) },
       }
     })

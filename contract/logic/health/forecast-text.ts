@@ -1,4 +1,5 @@
 /** Words for the lag forecast of the back end. They are empty if the trend is unclear. */
+import type { Figure } from '#contract/figure'
 import type { LagForecast } from '#contract/history'
 import { formatRate } from '../text/format-bytes.ts'
 import { formatDuration } from '../text/format-duration.ts'
@@ -42,9 +43,11 @@ export function totalForecastText(forecasts: readonly LagForecast[]): string {
 }
 
 /** Rounds an estimated duration to whole seconds, minutes or hours, and formats it: `6 min` instead of `6 min 12 s`. */
-export function formatRoughDuration(seconds: number): string {
+export function formatRoughDuration(seconds: number, kind: Figure['kind'] = 'estimate'): string {
+  // A bound must still hold after the rounding.
+  const round = kind === 'atLeast' ? Math.floor : kind === 'atMost' ? Math.ceil : Math.round
   const unitSeconds = seconds < 60 ? 1 : seconds < 3_600 ? 60 : 3_600
-  return formatDuration(Math.max(1, Math.round(seconds / unitSeconds)) * unitSeconds * 1_000)
+  return formatDuration(Math.max(1, round(seconds / unitSeconds)) * unitSeconds * 1_000)
 }
 
 /** Turns a phrase into the start of a sentence. */

@@ -192,7 +192,7 @@ function toDelayCell(delay: Figure | undefined): string | null {
   const seconds = numberOf(delay)
   if (seconds === null) return null
   const sign = delay?.kind === 'atLeast' || delay?.kind === 'atMost' ? ACCURACY_MARKS[delay.kind].sign : ''
-  return `${sign}${seconds === 0 ? '0 s' : formatRoughDuration(seconds)}`
+  return `${sign}${seconds === 0 ? '0 s' : formatRoughDuration(seconds, delay?.kind)}`
 }
 
 async function readStrategy(file: string, groupId: string, terminal: Terminal): Promise<ResetStrategy> {

@@ -28,7 +28,7 @@ export function describeAlerts(
   const { unit } = getMetricDefinition(metric)
   const amountOf = ({ value, isUpperBound }: AlertChange) =>
     unit === 's'
-      ? `${isUpperBound ? 'up to ' : ''}${formatRoughDuration(value)}`
+      ? `${isUpperBound ? 'up to ' : ''}${formatRoughDuration(value, isUpperBound ? 'atMost' : 'estimate')}`
       : `${isUpperBound ? 'up to ' : ''}${Number(Math.abs(value) < 1 ? value.toPrecision(2) : value.toFixed(2))}${unit === 'count' ? '' : ` ${unit}`}${isUpperBound ? ', with those without a commit' : ''}`
   return {
     title: `${severity === 'critical' ? 'Critical' : 'Warning'}: ${name}`,

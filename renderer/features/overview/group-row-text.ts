@@ -17,7 +17,7 @@ export function describeGroupRow(
   const delayText =
     delay.kind === 'unknown' || isZero(delay)
       ? ''
-      : `, ${formatFigure(delay, (seconds) => formatRoughDuration(seconds).replaceAll(' ', '\u00a0'))} delay`
+      : `, ${formatFigure(delay, (seconds) => formatRoughDuration(seconds, delay.kind).replaceAll(' ', '\u00a0'))} delay`
   const hasStopped = memberCount === 0 && stoppedAtMs !== undefined
   // Only a partition without a commit gives an upper bound.
   const position = stuckAt
