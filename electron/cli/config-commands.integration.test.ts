@@ -170,6 +170,15 @@ it('names the groups that have not read what a shorter retention deletes', async
   expect(stderr).toMatch(/Deletes up to 2 of 2 records now.* not yet read by behind\./)
 })
 
+it('names a group without a commit in a partition that a shorter retention empties', async () => {
+  await run('topics create views --partitions 2 --yes')
+  await run('produce views --partition 1 --yes', 'a\n')
+  await run('groups reset stuck --topic views:0 --to latest --yes')
+  await run('groups reset finished --topic views --to latest --yes')
+  const { stderr } = await run('topics alter views --config retention.ms=1 --dry-run')
+  expect(stderr).toContain('stay longer. Some are in a partition without a commit of stuck.')
+})
+
 it('says that a port which closes the connection can require a login', async () => {
   const secured = await startTestCluster({ brokers: 1, security: 'sasl_plaintext' })
   onTestFinished(() => secured.stop())

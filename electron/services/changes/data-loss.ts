@@ -1,7 +1,7 @@
 /** Decides from the values in effect whether a change of configs lets Kafka delete records, and estimates how many. */
 import { partitionKey } from '#broker/base/partition-key'
 import type { ChangeContext } from '../shared/changes/change-handler.ts'
-import type { GroupOffset } from '../shared/offsets/group-offsets.ts'
+import type { GroupOffset, GroupWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { EARLIEST, LATEST, STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
 import { formatNames } from '../shared/runtime/sentence.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
@@ -99,12 +99,13 @@ export async function describeDataLoss(losses: readonly DataLoss[], context: Cha
 }
 
 interface PartitionLoss {
+  readonly topic: string
   readonly startOffset: number
   readonly totalCount: number
   readonly lostCount: number
 }
 
-/** Names the groups whose committed offset is before the first record that stays. */
+/** Names the groups whose committed offset is before the first record that stays, or that have none there. */
 async function describeUnread(losses: ReadonlyMap<string, PartitionLoss>, context: ChangeContext) {
   const { readers, groupCount, isComplete } = await readGroups(context)
   const isBehind = ({ offset, ...partition }: GroupOffset) => {
@@ -112,10 +113,27 @@ async function describeUnread(losses: ReadonlyMap<string, PartitionLoss>, contex
     return lostCount > 0 && offset !== null && Number(offset) < startOffset + lostCount
   }
   const groupIds = readers.filter(({ offsets }) => offsets.some(isBehind)).map(({ group }) => group.groupId)
-  if (groupIds.length > 0) return ` Some of them are not yet read by ${formatNames(groupIds)}.`
+  const losingPartitions = [...losses].filter(([, { lostCount }]) => lostCount > 0)
+  const lacksCommit = ({ group, offsets, error }: GroupWithOffsets) => {
+    if (error !== null || offsets.some(isBehind)) return false
+    const topics = new Set(
+      [...offsets, ...group.members.flatMap(({ assignment }) => assignment)].map(({ topic }) => topic),
+    )
+    const committedKeys = new Set(
+      offsets.filter((each) => each.offset !== null || each.error !== null).map(partitionKey),
+    )
+    return losingPartitions.some(([key, { topic }]) => topics.has(topic) && !committedKeys.has(key))
+  }
+  const uncommittedIds = readers.filter(lacksCommit).map(({ group }) => group.groupId)
+  const uncommittedText =
+    uncommittedIds.length > 0
+      ? ` Some are in a partition without a commit of ${formatNames(uncommittedIds)}.`
+      : ''
+  if (groupIds.length > 0)
+    return ` Some of them are not yet read by ${formatNames(groupIds)}.${uncommittedText}`
   return isComplete && readers.length === groupCount
-    ? ''
-    : ' Loupe cannot check that all groups have read them.'
+    ? uncommittedText
+    : `${uncommittedText} Loupe cannot check that all groups have read them.`
 }
 
 /** It counts offsets, and takes all records of a partition to be of one size. */
@@ -164,7 +182,8 @@ async function countRecords(losses: readonly DataLoss[], { client, clock, signal
     const sizes = new Map(
       logDirs.flatMap(({ replicas }) => replicas.map((each) => [partitionKey(each), each.sizeBytes])),
     )
-    for (const [index, key] of partitions.map(partitionKey).entries()) {
+    for (const [index, partition] of partitions.entries()) {
+      const key = partitionKey(partition)
       const start = starts[index] ?? 0
       const totalCount = (ends[index] ?? 0) - start
       const keptOffset = firstKept[index] ?? -1
@@ -175,6 +194,7 @@ async function countRecords(losses: readonly DataLoss[], { client, clock, signal
             ? totalCount
             : keptOffset - start
       counts.set(key, {
+        topic: partition.topic,
         startOffset: start,
         totalCount,
         lostCount: Math.max(lostCount, counts.get(key)?.lostCount ?? 0),
