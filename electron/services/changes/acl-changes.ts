@@ -104,7 +104,7 @@ function describeAclChange(
   const toLine = (form: AclTextForm) => ({
     property: `${toKafkaCliName(acl.operation)} on ${resourceText(acl, form)}${acl.host === ACL_WILDCARD ? '' : ` from ${acl.host}`}`,
     before: exists ? permission : null,
-    after: isCreation ? permission : 'none', // not null: the UI hides `property` if `after` is null
+    after: isCreation ? permission : 'none', // not null, because scripts read this text
   })
   return {
     action: isCreation ? 'Create ACL' : 'Delete ACL',

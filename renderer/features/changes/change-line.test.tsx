@@ -26,3 +26,11 @@ it.each([null, 'bad'] as const)('shows all of a long note with the tone %s', asy
   expect(element.clientWidth).toBeGreaterThan(0)
   expect(element.scrollWidth).toBeLessThanOrEqual(element.clientWidth)
 })
+
+it('says what the number of a deleted topic counts', async () => {
+  const preview = { ...PREVIEW, action: 'Delete topic', property: 'records', before: '12', after: null }
+  const { container } = await renderWidget(
+    <ChangeLine preview={preview} leadingContent={<span />} note="" tone={null} />,
+  )
+  expect(container.textContent).toContain('records: 12 → none')
+})

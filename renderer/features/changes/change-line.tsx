@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { ChangePreview } from '#contract/changes'
-import { ValueChange, ValueChanges } from '../../domain/changes/value-change.tsx'
+import { ValueChanges } from '../../domain/changes/value-change.tsx'
 import { cx } from '../../lib/cx.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Name } from '../../ui/name/name.tsx'
@@ -33,13 +33,8 @@ export function ChangeLine(props: ChangeLineProps) {
         </span>
       ) : (
         <span>
-          {isDeletion ? (
-            <>
-              <span className="change-line-deletion">{preview.action}</span> <ValueChange {...preview} />
-            </>
-          ) : (
-            <ValueChanges preview={preview} />
-          )}
+          {isDeletion && <span className="change-line-deletion">{preview.action} </span>}
+          <ValueChanges preview={preview} />
         </span>
       )}
       <span className="truncate change-line-note">
