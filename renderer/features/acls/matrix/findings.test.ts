@@ -44,3 +44,9 @@ it('does not call an ACL for all topics unused while the cluster has no topic', 
   const acls = [{ ...READ_ACL, resourceName: '*' }]
   expect(findAclProblems({ acls, allowsWithoutAcl: false }, { ...existingNames, topics: [] })).toEqual([])
 })
+
+it('marks an unused literal star, which is no prefix of the topics that exist', () => {
+  const acls = [{ ...READ_ACL, resourceName: 'orders*' }]
+  const [finding] = findAclProblems({ acls, allowsWithoutAcl: false }, existingNames)
+  expect(finding?.text).toContain('"orders*" (literal, no prefix)')
+})

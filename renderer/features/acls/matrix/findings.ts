@@ -1,6 +1,13 @@
 /** Finds ACLs that are too broad, that contradict each other, or that are unused. */
 import { coversHost } from '#broker/base/host-ranges'
-import { ACL_WILDCARD, type Acl, type ListedAcls, resourceText, toKafkaCliName } from '#contract/acls'
+import {
+  ACL_WILDCARD,
+  type Acl,
+  hasLiteralStar,
+  type ListedAcls,
+  resourceText,
+  toKafkaCliName,
+} from '#contract/acls'
 
 export interface Finding {
   readonly kind: 'Too wide' | 'Contradicting' | 'Unused'
@@ -64,7 +71,7 @@ export function findAclProblems(
     {
       kind: 'Unused',
       text: 'Topics that do not exist, or that you are not authorized to describe',
-      describeAcl: ({ resourceName }) => resourceName,
+      describeAcl: (acl) => (hasLiteralStar(acl) ? resourceText(acl) : acl.resourceName),
       acls:
         topics === undefined
           ? []
