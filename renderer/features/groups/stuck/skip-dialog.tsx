@@ -74,6 +74,7 @@ export function SkipDialog({ target, group, onSkipped, onClose }: SkipDialogProp
     <ConfirmDialog
       title="Skip this record"
       confirmLabel="Skip"
+      width={760}
       {...(guard === 'typed' ? { nameToType: groupId } : {})}
       isBusy={skip.isPending || (lacksTopic && typedTopic === null && proposalError === null)}
       problem={

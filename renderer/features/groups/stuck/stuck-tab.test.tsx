@@ -54,3 +54,11 @@ it('has the group read again after a skip, so that the skipped record is not off
   await screen.getByRole('button', { name: 'Skip', exact: true }).click()
   await expect.poll(() => onMoved).toHaveBeenCalledOnce()
 })
+
+it('shows the whole name of a long dead letter topic before a skip', async () => {
+  const screen = await renderTab({ explanation: { decodingProblem: 'No JSON.' } })
+  await screen.getByRole('button', { name: 'Skip this record…' }).click()
+  const field = screen.getByRole('textbox', { name: 'Dead letter topic' })
+  await field.fill(`${'o'.repeat(80)}.dead-letters`)
+  expect(field.element().scrollWidth).toBeLessThanOrEqual(field.element().clientWidth)
+})
