@@ -385,3 +385,21 @@ it('treats the brokers of a lost rack as one failure', () => {
   expect(failure?.events).toEqual(events)
   expect(failure && [...leaderCountsBeforeFailure(failure, leaderCounts(map)).values()]).toEqual([1, 0, 1])
 })
+
+it('does not count a partition for a killed broker if it had no leader before', () => {
+  const events = createEvents([
+    [0, nodeKilled(3)],
+    [1_800, leaderElected('orders', 0, -1, null)],
+    [9_000, nodeKilled(1)],
+  ])
+  const map = createClusterMap(
+    [
+      { leaderId: -1, inSync: [], replicas: [3] },
+      { leaderId: 1, inSync: [1, 2] },
+    ],
+    [1, 3],
+  )
+  const failure = latestFailure(events, map)
+  expect(failure?.leaderlessCount).toBe(2)
+  expect(failure && leaderCountsBeforeFailure(failure, leaderCounts(map)).get(1)).toBe(1)
+})

@@ -84,7 +84,11 @@ export function latestFailure(events: readonly ClusterEvent[], map: ClusterMap |
   const failureEvents = laterEvents.filter(
     ({ timeMs }) => timeMs <= failureEndTimeMs && timeMs < clusterStopTimeMs,
   )
-  const lanes = buildLanes(failureEvents, cause, leaderlessPartitionMap)
+  const lanes = buildLanes(failureEvents, {
+    cause,
+    leaderlessPartitionMap,
+    earlierEvents: events.slice(0, index),
+  })
   return {
     cause,
     events: failureEvents,
@@ -130,7 +134,7 @@ export function leaderCountsBeforeFailure(
   // the failed broker.
   for (const { topic, partition, spans } of failure.lanes)
     if (spans.at(-1)?.leaderId === null && !partitionsWithLeaderChange.has(`${topic}/${partition}`))
-      addToCount(spans[0]?.leaderId ?? failure.cause.nodeId, 1)
+      addToCount(spans[0]?.leaderId ?? -1, 1)
   return countsBefore
 }
 
@@ -241,13 +245,23 @@ function leaderlessPartitions(map: ClusterMap | undefined): Map<string, number> 
 
 function buildLanes(
   events: readonly ClusterEvent[],
-  cause: FailureCause,
-  leaderlessPartitionMap: ReadonlyMap<string, number>,
+  {
+    cause,
+    leaderlessPartitionMap,
+    earlierEvents,
+  }: {
+    readonly cause: FailureCause
+    readonly leaderlessPartitionMap: ReadonlyMap<string, number>
+    readonly earlierEvents: readonly ClusterEvent[]
+  },
 ): readonly Lane[] {
-  const lanes = new Map<string, { leaderId: number; hasGap: boolean; readonly spans: LaneSpan[] }>()
+  const earlierLeaderIds = new Map<string, number>()
+  for (const { what } of earlierEvents)
+    if (what.kind === 'leader') earlierLeaderIds.set(`${what.topic}/${what.partition}`, what.to)
+  const lanes = new Map<string, { leaderId: number | null; hasGap: boolean; readonly spans: LaneSpan[] }>()
   const getOrCreateLane = (key: string, leaderId: number) => {
     const lane = lanes.get(key) ?? {
-      leaderId: leaderId < 0 ? cause.nodeId : leaderId,
+      leaderId: leaderId >= 0 ? leaderId : earlierLeaderIds.get(key) === -1 ? null : cause.nodeId,
       hasGap: false,
       spans: [],
     }

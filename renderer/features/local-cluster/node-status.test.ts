@@ -54,6 +54,7 @@ describe('a degraded cluster', () => {
     const fencedBroker = fakeLocalNode(2, { isFenced: true })
     const nodes = [controller, killedBroker, fencedBroker, fakeLocalNode(3)]
     expect(clusterStateText({ state: 'degraded', nodes })).toBe('Working with 1 of 3 brokers')
+    expect(clusterStateText({ state: 'degraded', nodes: nodes.slice(0, 3) })).toBe('No broker serves clients')
     expect(clusterStateText({ state: 'running', nodes: [controller, fakeLocalNode(1)] })).toBe(
       'Running with 1 broker',
     )

@@ -55,6 +55,7 @@ export function clusterStateText({ state, nodes }: ClusterStatusFields): string 
   if (state !== 'degraded') return CLUSTER_BADGES[state].label
   if (downControllersIfQuorumLost(nodes).length > 0) return 'The quorum has no leader'
   const servingCount = brokers.filter(isServing).length
+  if (servingCount === 0) return 'No broker serves clients'
   return servingCount < brokers.length
     ? `Working with ${servingCount} of ${plural(brokers.length, 'broker')}`
     : `Working with ${controllers.filter(isServing).length} of ${plural(controllers.length, 'controller')}`
