@@ -10,6 +10,27 @@ import { toVerdictSamples } from './verdict-samples.ts'
 
 const STEP_MS = 10_000
 const GROUPS = ['bill', 'billing', 'billing-eu', 'rebill', 'mail']
+const LAG_RULE = AlertRule.parse({
+  id: 'lag',
+  name: 'Lag',
+  metric: 'group_lag',
+  item: '',
+  comparison: 'above',
+  threshold: 10,
+  forMs: 0,
+  severity: 'warning',
+  isEnabled: true,
+  silencedUntilMs: 0,
+})
+
+it('dates a firing alert from its start, also after a restart', () => {
+  const samples = [{ metric: 'group_lag', node: '', item: 'billing', value: 20 }]
+  const first = new AlertChecker([])
+  first.check([LAG_RULE], samples, STEP_MS)
+  const second = new AlertChecker(first.history)
+  second.check([LAG_RULE], samples, 9 * STEP_MS)
+  expect(second.breachOf(LAG_RULE)?.sinceMs).toBe(STEP_MS)
+})
 
 it.each(listSeeds(20))('tells a receiver of each series that stays beyond the threshold, seed %d', (seed) => {
   const random = new SeededRandom(seed)
@@ -21,18 +42,7 @@ it.each(listSeeds(20))('tells a receiver of each series that stays beyond the th
       ['*i*l', 'bill', 'rebill', 'mail'],
       ['bill', 'bill'],
     ][random.below(4)] ?? []
-  const rule = AlertRule.parse({
-    id: 'lag',
-    name: 'Lag',
-    metric: 'group_lag',
-    item,
-    comparison: 'above',
-    threshold: 10,
-    forMs: stepCount * STEP_MS,
-    severity: 'warning',
-    isEnabled: true,
-    silencedUntilMs: 0,
-  })
+  const rule = { ...LAG_RULE, item, forMs: stepCount * STEP_MS }
   const checker = new AlertChecker([])
   const heard = new Set<string>()
   const highCounts = new Map<string, number>()

@@ -100,12 +100,14 @@ export class AlertChecker {
       }))
       .sort((a, b) => (comparison === 'above' ? b.value - a.value : a.value - b.value))
     const verdicts = new Map(series.map(({ subject, isBreach }) => [subject, isBreach]))
+    const firingSinceMs = new Map(this.#listFiring(id).map((alert) => [alert.subject, alert.startedAtMs]))
     const breaches = new Map<string, RuleBreach>()
     for (const { isBreach, ...breach } of series)
       if (isBreach && !breaches.has(breach.subject))
         breaches.set(breach.subject, {
           ...breach,
-          sinceMs: previous?.breaches.get(breach.subject)?.sinceMs ?? nowMs,
+          sinceMs:
+            previous?.breaches.get(breach.subject)?.sinceMs ?? firingSinceMs.get(breach.subject) ?? nowMs,
         })
     const sampledAtMs = new Map<string, number>()
     const ended = this.#listFiring(id).flatMap((alert) => {
