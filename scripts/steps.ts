@@ -1,7 +1,6 @@
 /** Runs the programs behind the commands of this repository. */
 import { spawn } from 'node:child_process'
 import path from 'node:path'
-import { measureSlowdown } from '#broker/testing/time-limits'
 import { killProcessTree } from './process-tree.ts'
 
 export const root = path.resolve(import.meta.dirname, '..')
@@ -28,11 +27,10 @@ export interface StepResult {
 interface CommandOptions {
   /** A file descriptor, to which the program writes instead of to the terminal. */
   readonly output?: number
-  /**
-   * After this time, the program and all that it has started are killed, and the command has failed. The time passes
-   * more slowly while the machine is busy, and not at all while it sleeps.
-   */
+  /** After this time, without the machine's sleep, the program and all that it has started are killed, and the command has failed. */
   readonly timeoutMs?: number
+  /** Returns how many times more slowly that time passes at the moment. */
+  readonly measureSlowdown?: () => number
   /** Receives a line for each process that was killed. */
   readonly onTimeout?: (processLines: readonly string[]) => void
 }
@@ -58,6 +56,7 @@ export function runCommand(
   {
     output,
     timeoutMs = STEP_TIMEOUT_MS,
+    measureSlowdown = () => 1,
     onTimeout = () => process.stdout.write(`-- killed after ${timeoutMs / 60_000} minutes\n`),
   }: CommandOptions = {},
 ): Promise<boolean> {

@@ -323,7 +323,9 @@ export const importRules: readonly ImportRule[] = [
   forbid('no-test-code-in-production', 'Production code does not import test code.', {
     from: /./,
     to: TEST_FILE,
-    allowedSources: new RegExp(`${TEST_FILE.source}|^e2e/|^bench/|^(vitest|playwright)[.].*config[.]ts$`),
+    allowedSources: new RegExp(
+      `${TEST_FILE.source}|^e2e/|^bench/|^scripts/test-runner/|^(vitest|playwright)[.].*config[.]ts$`,
+    ),
   }),
 ]
 

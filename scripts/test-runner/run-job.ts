@@ -1,6 +1,7 @@
 /** Runs the program of one job, with its output in a file and with a cap on its time. */
 import fs from 'node:fs'
 import path from 'node:path'
+import { measureSlowdown } from '#broker/testing/time-limits'
 import { root, runCommand } from '../steps.ts'
 
 export type Environment = Readonly<Record<string, string>>
@@ -39,7 +40,7 @@ export async function runJob(
     )
   }
   const startedAtMs = performance.now()
-  const options = { output, timeoutMs: capSeconds * 1_000, onTimeout }
+  const options = { output, timeoutMs: capSeconds * 1_000, measureSlowdown, onTimeout }
   const isOk = await runCommand(command, { ...env, LOUPE_PROGRESS_FILE: progressFile }, options)
   fs.closeSync(output)
   const seconds = (performance.now() - startedAtMs) / 1_000
