@@ -3,6 +3,8 @@
  * every character that the user has not changed stays as it was. Only white space comes from the original: the names
  * and values are always those of the edited text. The UI bundles this file.
  */
+
+import { groupBy } from '../../base/group-by.ts'
 import { PayloadError } from '../payload-error.ts'
 import { type JsonNode, parseJsonNode } from './json-node.ts'
 
@@ -201,7 +203,7 @@ function pairMembers(olds: readonly Member[], news: readonly Member[], isObject:
   for (let tail = 1; tail <= shorter - head && oldIds.at(-tail) === newIds.at(-tail); tail++)
     pair(news.length - tail, olds.length - tail)
   const pairEqual = (oldKeys: readonly string[], newKeys: readonly string[]) => {
-    const free = Map.groupBy(
+    const free = groupBy(
       [...oldKeys.keys()].filter((index) => !taken.has(index)).reverse(),
       (index) => oldKeys[index],
     )
