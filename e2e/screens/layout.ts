@@ -63,11 +63,12 @@ export function findOverlaps(page: Page): Promise<string[]> {
       )
       .map(visibleBox)
       .filter(({ left, right, top, bottom }) => right - left > 4 && bottom - top > 4)
-    // A field contains its own buttons, such as the arrows of a number.
+    // A field contains its own buttons, such as the arrows of a number. A column's menu lies on its header.
     const belongTogether = (one: Element, other: Element) =>
       one.contains(other) ||
       other.contains(one) ||
-      one.closest('.mantine-Input-wrapper')?.contains(other) === true
+      one.closest('.mantine-Input-wrapper')?.contains(other) === true ||
+      other.closest('.sheet-menu')?.parentElement === one.parentElement
     return boxes.flatMap((box, index) => {
       const { element, left, right, top, bottom } = box
       const neighbour = boxes
