@@ -21,7 +21,8 @@ it(
     }
     const variables: NodeJS.ProcessEnv = { HOME: home, SHELL: '/bin/bash' }
     await addLoginShellPath(variables)
-    expect(variables).toMatchObject({ NODE_EXTRA_CA_CERTS: '/ca.pem', https_proxy: 'proxy:3128' })
+    expect(variables).toMatchObject({ NODE_EXTRA_CA_CERTS: '/ca.pem', LOUPE_SHELL_https_proxy: 'proxy:3128' })
+    expect(variables).not.toHaveProperty('https_proxy')
     expect(await read()).toBe('/my tools:/usr/bin:/bin')
     expect(await read({ TERM: 'xterm' })).toBe('/usr/bin:/bin')
     expect(await read({ SHELL: '/no/such/shell' })).toBe('/usr/bin:/bin')

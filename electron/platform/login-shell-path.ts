@@ -5,6 +5,9 @@ import path from 'node:path'
 const SHELL_TIMEOUT_MS = 3_000
 const NETWORK_VARIABLE = /^(NODE_EXTRA_CA_CERTS|(?:HTTPS?|ALL|NO)_PROXY|(?:https?|all|no)_proxy)=(.+)$/gm
 
+/** The shell's proxy is only for webhooks. Under its usual names, it would also change the route of `kubectl` and `az`. */
+export const SHELL_PROXY_PREFIX = 'LOUPE_SHELL_'
+
 /**
  * Puts the PATH of the user's login shell in front of that of `environment`. An app that starts from the Dock or a menu
  * lacks it, and would not find `kubectl`, `az` or their plug-ins. A start from a terminal has it already. The same
@@ -23,7 +26,7 @@ export async function addLoginShellPath(environment: NodeJS.ProcessEnv): Promise
   })
   const shellPath = [...output.matchAll(/^PATH=(.*)$/gm)].at(-1)?.[1] ?? ''
   for (const [, name = '', value] of [...output.matchAll(NETWORK_VARIABLE)].toReversed())
-    environment[name] ??= value
+    environment[name === 'NODE_EXTRA_CA_CERTS' ? name : `${SHELL_PROXY_PREFIX}${name}`] ??= value
   const folders = [...shellPath.split(path.delimiter), ...ownPath.split(path.delimiter)]
   environment['PATH'] = [...new Set(folders)].filter(Boolean).join(path.delimiter)
 }

@@ -36,3 +36,10 @@ it('reads the kind, the port and the login of a proxy, and keeps the password ou
     /^HTTPS_PROXY must be (?!.*secret)/,
   )
 })
+
+it('takes the variables of the login shell that the app lacks', () => {
+  const shell = { LOUPE_SHELL_https_proxy: 'shell:3128', LOUPE_SHELL_NO_PROXY: 'corp.test' }
+  expect(findProxy('https://hooks.test', shell)?.host).toBe('shell')
+  expect(findProxy('https://hooks.test', { ...shell, https_proxy: 'own:1' })?.host).toBe('own')
+  expect(findProxy('https://chat.corp.test', shell)).toBeUndefined()
+})

@@ -3,6 +3,7 @@ import net from 'node:net'
 import { unescape } from 'node:querystring'
 import type { ProxyServer } from '#broker/base/network'
 import { AppError } from '#contract/errors'
+import { SHELL_PROXY_PREFIX } from '../../../platform/login-shell-path.ts'
 
 const PROXY_KINDS: Readonly<Record<string, Pick<ProxyServer, 'type' | 'port'>>> = {
   'http:': { type: 'http', port: 80 },
@@ -14,7 +15,8 @@ const NEVER_PROXIED = 'localhost,127.0.0.0/8,::1'
 
 /** Returns undefined for a direct connection. @throws AppError with code `invalid-input`, without the variable's password. */
 export function findProxy(address: string, environment: NodeJS.ProcessEnv): ProxyServer | undefined {
-  const read = (name: string) => (environment[name.toLowerCase()] || environment[name] || '').trim()
+  const lookUp = (name: string) => environment[name] ?? environment[`${SHELL_PROXY_PREFIX}${name}`]
+  const read = (name: string) => (lookUp(name.toLowerCase()) || lookUp(name) || '').trim()
   const target = new URL(address)
   const variable = [target.protocol === 'https:' ? 'HTTPS_PROXY' : 'HTTP_PROXY', 'ALL_PROXY'].find(read)
   const exceptions = `${NEVER_PROXIED},${read('NO_PROXY')}`.toLowerCase().split(/[\s,]+/)
