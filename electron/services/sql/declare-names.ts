@@ -51,7 +51,10 @@ export async function declareShortNames(
       )
   }
   const tokens = new NodeTokens(statement)
-  const edits = [...uses.flatMap((use) => joinPath(use, tokens, aliases)), ...hideAddedColumns(found, tokens)]
+  const edits = [
+    ...uses.flatMap((use) => joinPath(use, tokens, aliases)),
+    ...(await hideAddedColumns(found, tokens, connection)),
+  ]
   // The parser copies some expressions, such as the operand of CASE.
   const uniqueEdits = new Map(edits.map((edit) => [`${edit.start} ${edit.text}`, edit]))
   const caveats = mergeCaveats(await warnOfTextOrder(connection, { tree, uses, views }))

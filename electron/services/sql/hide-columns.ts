@@ -1,20 +1,22 @@
 /** Keeps the columns of short names out of `*` and of whole rows, so that naming a field never changes what these show. */
+import type { DuckDBConnection } from '@duckdb/node-api'
 import { RE2JS } from 're2js'
-import { quoteIdentifier, type SqlSpan } from '#contract/logic/sql/sql-text'
+import { quoteIdentifier, quoteStringLiteral, type SqlSpan } from '#contract/logic/sql/sql-text'
 import type { FoundNames } from './name-scopes.ts'
 import type { NodeTokens } from './node-tokens.ts'
 import { listExcluded, type Star } from './relations.ts'
 import { errorAt } from './sql-errors.ts'
-import type { SyntaxNode } from './syntax-tree.ts'
+import { findColumnLambda, type SyntaxNode } from './syntax-tree.ts'
 
 /**
  * Call this function after the short names are declared.
  * @throws AppError with code `invalid-input` if an expression would take such a column, and has no way to leave it out.
  */
-export function hideAddedColumns(
-  { items, stars, rows, blindSpots }: FoundNames,
+export async function hideAddedColumns(
+  { uses, items, stars, rows, blindSpots }: FoundNames,
   tokens: NodeTokens,
-): SqlSpan[] {
+  connection: DuckDBConnection,
+): Promise<SqlSpan[]> {
   const refuse = (node: SyntaxNode, name: string | undefined) => {
     if (name === undefined) return
     throw errorAt(
@@ -27,14 +29,20 @@ export function hideAddedColumns(
       node,
       relations.flatMap((relation) => relation.listAdded()).find((name) => !named.includes(name)),
     )
-  const starEdits = stars.flatMap((star) => {
-    const hidden = listHidden(star)
+  // A column has the letter case of the statement, which a lambda can see.
+  const spellings = new Set(uses.flatMap(({ meanings }) => meanings.map(({ name }) => name)))
+  for (const star of stars) {
     const { expr } = star.node
-    if (expr) refuse(star.node, hidden.find(({ name }) => mayTake(expr, name))?.name)
-    const list = hidden
+    const hidden = listHidden(star).map(({ name }) => name)
+    for (const name of spellings)
+      if (expr && hidden.includes(name.toLowerCase()) && (await mayTake(expr, name, { tokens, connection })))
+        refuse(star.node, name)
+  }
+  const starEdits = stars.flatMap((star) => {
+    const list = listHidden(star)
       .map(({ alias, name }) => `${quoteIdentifier(alias)}.${quoteIdentifier(name)}`)
       .join(', ')
-    return expr || list === '' ? [] : exclude(star, list, tokens)
+    return star.node.expr || list === '' ? [] : exclude(star, list, tokens)
   })
   const rowEdits = rows.flatMap(({ node, relation }) => {
     const [added] = relation.listAdded()
@@ -66,7 +74,20 @@ function listHidden(star: Star): { readonly alias: string; readonly name: string
 }
 
 /** `selector` is the argument of COLUMNS: a pattern, a list of names, or a lambda. */
-function mayTake({ literal, function_name: functionName }: SyntaxNode, name: string): boolean {
+async function mayTake(
+  selector: SyntaxNode,
+  name: string,
+  { tokens, connection }: { readonly tokens: NodeTokens; readonly connection: DuckDBConnection },
+): Promise<boolean> {
+  const { literal, function_name: functionName } = selector
+  const lambda = findColumnLambda(selector)
+  if (lambda !== undefined) {
+    const text = `SELECT unnest(list_filter([${quoteStringLiteral(name)}], ${tokens.textOf(lambda)}))`
+    return connection.runAndReadAll(text).then(
+      ({ currentRowCount }) => currentRowCount > 0,
+      () => true, // without an answer, the column could get into the result
+    )
+  }
   if (literal?.text === undefined) return functionName !== 'list_value'
   try {
     return RE2JS.compile(literal.text, RE2JS.CASE_INSENSITIVE).matcher(name).find()

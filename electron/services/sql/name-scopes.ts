@@ -16,7 +16,7 @@ import {
   selectOutput,
   UNKNOWN_OUTPUT,
 } from './relations.ts'
-import { allNodes, childrenOf, columnPathOf, type SyntaxNode } from './syntax-tree.ts'
+import { allNodes, childrenOf, columnPathOf, findColumnLambda, type SyntaxNode } from './syntax-tree.ts'
 
 /** A place in the statement that can mean a short name. */
 export interface NameUse {
@@ -172,8 +172,9 @@ class ScopeWalk {
     if (scope !== null && path.length > 0 && !parameters.includes(path[0]?.toLowerCase() ?? ''))
       this.#resolve(node, path, scope)
     if (node.class === 'POSITIONAL_REFERENCE' && scope !== null)
-      this.found.blindSpots.push({ node, relations: scope.relations.slice(0, -1), named: [] })
+      this.found.blindSpots.push({ node, relations: listShifting(scope.relations, node), named: [] })
     if (node.class === 'STAR' && scope !== null) this.#addStar(node, scope)
+    if (findColumnLambda(node) !== undefined) return // it sees only the names of columns
     if (node.class === 'SUBQUERY') {
       this.visitQuery(node.subquery?.node ?? {}, context)
       this.#visitExpression(node.child ?? {}, context)
@@ -218,6 +219,15 @@ class ScopeWalk {
     const rival = findRival(match, levels.slice(0, index + 1), levels.slice(index + 1))
     this.found.uses.push({ ...match, node, rival })
   }
+}
+
+/** Returns the tables whose added columns can stand before the column of `#2`. A view has them last, and a subquery anywhere. */
+function listShifting(relations: readonly Relation[], { index = Infinity }: SyntaxNode): Relation[] {
+  let columnCount = 0
+  return relations.slice(0, -1).filter(({ columns, items }) => {
+    if (items === undefined) columnCount += columns.length
+    return columnCount < index
+  })
 }
 
 /** What a name can mean in one scope. `item` has it as its alias. */

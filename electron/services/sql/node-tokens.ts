@@ -18,6 +18,12 @@ export class NodeTokens {
     return this.list.findIndex(({ end }) => end > offset)
   }
 
+  textOf(node: SyntaxNode): string {
+    const { text } = this.#statement
+    const { query_location: start = 0, query_location_length: length = 0 } = node
+    return text.slice(this.#offsetOf(node), byteToCharOffset(text, start + length))
+  }
+
   /** Returns the position of a node in the text that the user wrote. */
   originalOffsetOf(node: SyntaxNode): number {
     return this.#statement.originalOffset(this.#offsetOf(node))

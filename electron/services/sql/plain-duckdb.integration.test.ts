@@ -106,6 +106,8 @@ describe('a short name adds no column', () => {
     'SELECT c.* EXCLUDE _key, 1 FROM customers_changes c WHERE $',
     'SELECT * EXCLUDE (c._key) REPLACE (1 AS op) FROM customers_changes c WHERE $',
     "SELECT COLUMNS('^_'), COLUMNS(*), * LIKE '%o%', #1 FROM customers_changes c WHERE $",
+    "SELECT 'é', COLUMNS(c -> c LIKE '%o%' OR (c IN ('é', '_key'))), 1 FROM customers_changes WHERE $",
+    "SELECT concat(*COLUMNS(lambda c: c[1] = 'o')) AS all_of FROM (FROM customers_changes) WHERE $",
     'SELECT c, to_json(c) AS j FROM customers_changes c WHERE $',
     'SELECT * FROM (FROM customers_changes) WHERE $',
     'WITH c AS (SELECT * FROM customers_changes) SELECT * FROM c, range(1) WHERE $',
@@ -117,8 +119,18 @@ describe('a short name adds no column', () => {
 
   it.each([
     "SELECT COLUMNS('d$') FROM customers_changes WHERE id = 2",
-    'SELECT #12 FROM customers_changes, range(1) WHERE id = 2',
-  ])('to %s, which is refused', (text) => expect(small.run(text)).rejects.toThrow('would take id for one'))
+    "SELECT COLUMNS(c -> c <> 'op') FROM customers_changes WHERE id = 2",
+    "SELECT COLUMNS(c -> c = 'op' OR c = 'ID') FROM customers_changes WHERE ID = 2",
+  ])('to %s, which is refused', (text) => expect(small.run(text)).rejects.toThrow(/would take id for one/i))
+
+  it('to the positions of a join, which are refused only behind its table', async () => {
+    const { columns } = await small.run('FROM customers_changes')
+    const select = (position: number, name: string) =>
+      headOf(`SELECT #${position} FROM customers_changes, range(1) WHERE ${name} = 2`)
+    for (const position of [1, columns.length])
+      expect(await select(position, 'id')).toEqual(await select(position, 'after.id'))
+    await expect(select(columns.length + 1, 'id')).rejects.toThrow('would take id for one')
+  })
 })
 
 describe('a statement that is written for the stored columns keeps its meaning', () => {

@@ -43,6 +43,8 @@ export interface SyntaxNode {
   readonly qualified_exclude_list?: readonly { readonly table: string; readonly column: string }[]
   readonly replace_list?: readonly { readonly key: string }[]
   readonly rename_list?: readonly unknown[]
+  /** The number in `#2`. */
+  readonly index?: number
   /** The parts of an item of ORDER BY. */
   readonly expression?: SyntaxNode
   readonly null_order?: string
@@ -295,4 +297,10 @@ function isConstant(expression: SyntaxNode): boolean {
       node.class !== 'SUBQUERY' && node.class !== 'COLLATE' && !/random|uuid/.test(node.function_name ?? '')
     )
   })
+}
+
+/** The parser turns the argument of `COLUMNS(c -> …)` into `list_filter(*, c -> …)`, a call that is not in the text. */
+export function findColumnLambda(selector: SyntaxNode): SyntaxNode | undefined {
+  const [list, lambda] = argumentsOf(selector)
+  return list?.class === 'STAR' && !list.query_location && lambda?.class === 'LAMBDA' ? lambda : undefined
 }
