@@ -9,6 +9,7 @@ import { advice, type Caveat, mergeCaveats } from '#contract/caveat'
 import { quoteIdentifier, type SqlSpan } from '#contract/logic/sql/sql-text'
 import { type EditedText, editText } from './edited-text.ts'
 import { hideAddedColumns } from './hide-columns.ts'
+import { isValid } from './is-valid.ts'
 import type { LoadedTable } from './load-topic.ts'
 import { findNames, type NameUse } from './name-scopes.ts'
 import { NodeTokens } from './node-tokens.ts'
@@ -37,7 +38,7 @@ export async function declareShortNames(
   const { uses } = found
   if (
     uses.length === 0 ||
-    (uses.every(({ rival }) => rival !== null) && (await isValid(connection, statement)))
+    (uses.every(({ rival }) => rival !== null) && (await isValid(connection, statement.text)))
   )
     return { statement, caveats: mergeCaveats(uses.flatMap(describeRival)) }
   const aliases: ItemAliases = new Map()
@@ -67,6 +68,7 @@ function tableOutput({ shape, columnNames: columns }: LoadedTable, added: Map<st
     columns,
     isOpen: columns.length === 0,
     listAdded: () => [...added.keys()],
+    countLeading: () => columns.length,
     findShortName: (path) => {
       const source = shape === undefined ? null : findShortSource(shape, path)
       const name = path.join('.')
@@ -96,14 +98,6 @@ function joinPath(
   const alias = aliases.get(node)
   const text = `${quoteIdentifier(name)}${alias === undefined ? '' : ` AS ${quoteIdentifier(alias)}`}`
   return first && last ? [{ start: first.start, end: last.end, text }] : []
-}
-
-/** DESCRIBE looks up the names, and reads no row. */
-function isValid(connection: DuckDBConnection, { text }: EditedText): Promise<boolean> {
-  return connection.run(`DESCRIBE FROM (${text}\n)`).then(
-    () => true,
-    () => false, // the statement itself reports an error that short names do not remove
-  )
 }
 
 function describeRival({ rival, meanings: [meaning] }: NameUse): Caveat[] {

@@ -1,19 +1,19 @@
 /** Keeps the columns of short names out of `*` and of whole rows, so that naming a field never changes what these show. */
 import type { DuckDBConnection } from '@duckdb/node-api'
-import { RE2JS } from 're2js'
-import { quoteIdentifier, quoteStringLiteral, type SqlSpan } from '#contract/logic/sql/sql-text'
+import { quoteIdentifier, type SqlSpan } from '#contract/logic/sql/sql-text'
+import { isValid } from './is-valid.ts'
 import type { FoundNames } from './name-scopes.ts'
 import type { NodeTokens } from './node-tokens.ts'
-import { listExcluded, type Star } from './relations.ts'
+import { countLeading, listExcluded, type Star } from './relations.ts'
 import { errorAt } from './sql-errors.ts'
-import { findColumnLambda, type SyntaxNode } from './syntax-tree.ts'
+import type { SyntaxNode } from './syntax-tree.ts'
 
 /**
  * Call this function after the short names are declared.
  * @throws AppError with code `invalid-input` if an expression would take such a column, and has no way to leave it out.
  */
 export async function hideAddedColumns(
-  { uses, items, stars, rows, blindSpots }: FoundNames,
+  { uses, items, stars, rows, positions, blindSpots }: FoundNames,
   tokens: NodeTokens,
   connection: DuckDBConnection,
 ): Promise<SqlSpan[]> {
@@ -29,6 +29,12 @@ export async function hideAddedColumns(
       node,
       relations.flatMap((relation) => relation.listAdded()).find((name) => !named.includes(name)),
     )
+  for (const { node, relations } of positions) {
+    // The added columns of a view come last, so those of the last table move no other column.
+    const moving = relations.at(-1)?.items === undefined ? relations.slice(0, -1) : relations
+    if ((node.index ?? 0) > countLeading(relations))
+      refuse(node, moving.flatMap((relation) => relation.listAdded())[0])
+  }
   // A column has the letter case of the statement, which a lambda can see.
   const spellings = new Set(uses.flatMap(({ meanings }) => meanings.map(({ name }) => name)))
   for (const star of stars) {
@@ -79,21 +85,11 @@ async function mayTake(
   name: string,
   { tokens, connection }: { readonly tokens: NodeTokens; readonly connection: DuckDBConnection },
 ): Promise<boolean> {
-  const { literal, function_name: functionName } = selector
-  const lambda = findColumnLambda(selector)
-  if (lambda !== undefined) {
-    const text = `SELECT unnest(list_filter([${quoteStringLiteral(name)}], ${tokens.textOf(lambda)}))`
-    return connection.runAndReadAll(text).then(
-      ({ currentRowCount }) => currentRowCount > 0,
-      () => true, // without an answer, the column could get into the result
-    )
-  }
-  if (literal?.text === undefined) return functionName !== 'list_value'
-  try {
-    return RE2JS.compile(literal.text, RE2JS.CASE_INSENSITIVE).matcher(name).find()
-  } catch {
-    return false // DuckDB reports the invalid pattern
-  }
+  const text = `${tokens.textOfSelector(selector)}\n`
+  // A list has each of its names on purpose.
+  if (await isValid(connection, `SELECT flatten([${text}])`)) return false
+  // DuckDB refuses a COLUMNS that takes no column.
+  return isValid(connection, `SELECT COLUMNS(${text}) FROM (SELECT 1 AS ${quoteIdentifier(name)})`)
 }
 
 function exclude({ node, place }: Star, names: string, tokens: NodeTokens): SqlSpan[] {

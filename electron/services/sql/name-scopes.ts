@@ -33,7 +33,7 @@ export interface NameUse {
   readonly rival: 'column' | 'alias' | 'unknown' | null
 }
 
-/** What the walk has found. Stars, rows and blind spots would show the added columns. */
+/** What the walk has found. Stars, rows, positions and blind spots would show the added columns. */
 export interface FoundNames {
   readonly uses: NameUse[]
   /** The items of all SELECTs. */
@@ -41,6 +41,8 @@ export interface FoundNames {
   readonly stars: Star[]
   /** The names that mean a whole row, as in `to_json(c)`. */
   readonly rows: { readonly node: SyntaxNode; readonly relation: Relation }[]
+  /** References such as `#2`, with the tables whose columns they count. */
+  readonly positions: { readonly node: SyntaxNode; readonly relations: readonly Relation[] }[]
   /** What takes all columns of its tables, except the `named` ones, and cannot leave out any. */
   readonly blindSpots: {
     readonly node: SyntaxNode
@@ -73,7 +75,14 @@ export function findNames(root: SyntaxNode, tables: ReadonlyMap<string, Output>)
 }
 
 class ScopeWalk {
-  readonly found: FoundNames = { uses: [], items: new Set(), stars: [], rows: [], blindSpots: [] }
+  readonly found: FoundNames = {
+    uses: [],
+    items: new Set(),
+    stars: [],
+    rows: [],
+    positions: [],
+    blindSpots: [],
+  }
 
   /** `parent` is the subquery of a FROM clause that holds the query. */
   visitQuery(query: SyntaxNode, outerContext: Context, parent?: SyntaxNode): Output {
@@ -172,7 +181,7 @@ class ScopeWalk {
     if (scope !== null && path.length > 0 && !parameters.includes(path[0]?.toLowerCase() ?? ''))
       this.#resolve(node, path, scope)
     if (node.class === 'POSITIONAL_REFERENCE' && scope !== null)
-      this.found.blindSpots.push({ node, relations: listShifting(scope.relations, node), named: [] })
+      this.found.positions.push({ node, relations: scope.relations })
     if (node.class === 'STAR' && scope !== null) this.#addStar(node, scope)
     if (findColumnLambda(node) !== undefined) return // it sees only the names of columns
     if (node.class === 'SUBQUERY') {
@@ -219,15 +228,6 @@ class ScopeWalk {
     const rival = findRival(match, levels.slice(0, index + 1), levels.slice(index + 1))
     this.found.uses.push({ ...match, node, rival })
   }
-}
-
-/** Returns the tables whose added columns can stand before the column of `#2`. A view has them last, and a subquery anywhere. */
-function listShifting(relations: readonly Relation[], { index = Infinity }: SyntaxNode): Relation[] {
-  let columnCount = 0
-  return relations.slice(0, -1).filter(({ columns, items }) => {
-    if (items === undefined) columnCount += columns.length
-    return columnCount < index
-  })
 }
 
 /** What a name can mean in one scope. `item` has it as its alias. */

@@ -108,6 +108,9 @@ describe('a short name adds no column', () => {
     "SELECT COLUMNS('^_'), COLUMNS(*), * LIKE '%o%', #1 FROM customers_changes c WHERE $",
     "SELECT 'é', COLUMNS(c -> c LIKE '%o%' OR (c IN ('é', '_key'))), 1 FROM customers_changes WHERE $",
     "SELECT concat(*COLUMNS(lambda c: c[1] = 'o')) AS all_of FROM (FROM customers_changes) WHERE $",
+    "SELECT COLUMNS('^' || lower('O')), COLUMNS('ID|op'), COLUMNS(string_split('op,_key', ',')) FROM customers_changes WHERE $",
+    "SELECT COLUMNS([c FOR c IN (*) IF c LIKE 'o%']) FROM customers_changes WHERE $",
+    'SELECT *, 2 * 3, concat(*COLUMNS(*)) AS all_of FROM customers_changes WHERE $',
     'SELECT c, to_json(c) AS j FROM customers_changes c WHERE $',
     'SELECT * FROM (FROM customers_changes) WHERE $',
     'WITH c AS (SELECT * FROM customers_changes) SELECT * FROM c, range(1) WHERE $',
@@ -119,17 +122,31 @@ describe('a short name adds no column', () => {
 
   it.each([
     "SELECT COLUMNS('d$') FROM customers_changes WHERE id = 2",
+    "SELECT COLUMNS('i' || 'd') FROM customers_changes WHERE id = 2",
+    "SELECT concat(*COLUMNS(('I' || 'D').lower())) FROM customers_changes WHERE id = 2",
+    "SELECT COLUMNS(CASE WHEN true THEN 'é|' || ('id')::VARCHAR END) FROM customers_changes WHERE id = 2",
+    "SELECT COLUMNS([c FOR c IN (*) IF c LIKE '%d']) FROM customers_changes WHERE id = 2",
     "SELECT COLUMNS(c -> c <> 'op') FROM customers_changes WHERE id = 2",
     "SELECT COLUMNS(c -> c = 'op' OR c = 'ID') FROM customers_changes WHERE ID = 2",
   ])('to %s, which is refused', (text) => expect(small.run(text)).rejects.toThrow(/would take id for one/i))
 
-  it('to the positions of a join, which are refused only behind its table', async () => {
+  // Each row has the number of columns before those of the topic.
+  it.each([
+    ['customers_changes, range(1)', 0],
+    ['range(1), customers_changes, (SELECT 7)', 1],
+    ['(SELECT 5, 6 AS six), customers_changes, range(1)', 2],
+    ['(FROM (SELECT 5 AS a, 6 AS b) JOIN (SELECT 5 AS a) USING (a)), customers_changes, range(1)', 2],
+    ['(SELECT 5, * FROM customers_changes), range(1)', 1],
+    ['(SELECT *, 7 FROM customers_changes)', 0],
+    ['(SELECT 5, * EXCLUDE (_key), 7 FROM (SELECT 6, * FROM customers_changes))', 1],
+  ])('to the positions in %s, which are refused only behind the topic', async (from, leadingCount) => {
     const { columns } = await small.run('FROM customers_changes')
     const select = (position: number, name: string) =>
-      headOf(`SELECT #${position} FROM customers_changes, range(1) WHERE ${name} = 2`)
-    for (const position of [1, columns.length])
+      headOf(`SELECT #${position} FROM ${from} WHERE ${name} = 2`)
+    const last = leadingCount + columns.length
+    for (const position of [1, last])
       expect(await select(position, 'id')).toEqual(await select(position, 'after.id'))
-    await expect(select(columns.length + 1, 'id')).rejects.toThrow('would take id for one')
+    await expect(select(last + 1, 'id')).rejects.toThrow('would take id for one')
   })
 })
 

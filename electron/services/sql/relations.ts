@@ -24,6 +24,8 @@ export interface Output {
   readonly findShortName: (path: readonly string[]) => ShortName | null
   /** Returns the lower-case names of the declared short names, which `*` must leave out. */
   readonly listAdded: () => readonly string[]
+  /** Returns a lower bound of the columns before the first declared short name, or of all columns if there is none. */
+  readonly countLeading: () => number
   /** The FROM clause and the items of a query. A table has none. */
   readonly sources?: readonly Relation[] | undefined
   readonly items?: readonly SyntaxNode[] | undefined
@@ -51,6 +53,17 @@ export const UNKNOWN_OUTPUT: Output = {
   isOpen: true,
   findShortName: () => null,
   listAdded: () => [],
+  countLeading: () => 1,
+}
+
+/** Like `Output.countLeading`, for outputs that stand side by side. */
+export function countLeading(outputs: readonly Output[]): number {
+  let count = 0
+  for (const output of outputs) {
+    count += output.countLeading()
+    if (output.listAdded().length > 0) break
+  }
+  return count
 }
 
 export function hasColumn({ columns }: Pick<Output, 'columns'>, name: string): boolean {
@@ -103,6 +116,7 @@ export function selectOutput({ items, relations, stars, uses }: Select): Output 
     },
     listAdded: () =>
       parts.flatMap((part) => part.listAdded()).filter((name) => !hasColumn({ columns }, name)),
+    countLeading: () => countLeading(parts),
   }
 }
 
@@ -127,6 +141,7 @@ export function combineOutputs(branches: readonly Output[], isByName: boolean): 
     },
     listAdded: () =>
       naming.flatMap((branch) => branch.listAdded()).filter((name) => !hasColumn({ columns }, name)),
+    countLeading: () => countLeading(branches.slice(0, 1)),
   }
 }
 
@@ -135,6 +150,8 @@ function starOutput(star: Star, relation: Relation): Output {
   const excluded = listExcluded(star, relation)
   const replaced = (node.replace_list ?? []).map(({ key }) => key.toLowerCase())
   const joined = node.relation_name ? [] : [...relation.joinedNames]
+  // A star shows a column of USING only in the first table that has it.
+  const omittedCount = excluded.length + (relation === star.relations[0] ? 0 : joined.length)
   const shownShortNames = [...joined, ...replaced].filter((name) => relation.findShortName([name]))
   return {
     columns: [...relation.columns, ...shownShortNames].filter(
@@ -157,6 +174,7 @@ function starOutput(star: Star, relation: Relation): Output {
       )
     },
     listAdded: () => relation.listAdded().filter((name) => passedNames.has(`${relation.alias}.${name}`)),
+    countLeading: () => Math.max(0, relation.countLeading() - omittedCount),
   }
 }
 
