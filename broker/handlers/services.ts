@@ -1,4 +1,4 @@
-/** The services that handlers of a broker use. `node/broker-node.ts` creates them. */
+/** The services that handlers of a broker use. `node/broker-components.ts` creates them. */
 
 import type { KafkaRelease } from '../base/kafka-releases.ts'
 import type { Logger } from '../base/logger.ts'

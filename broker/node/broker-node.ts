@@ -1,7 +1,7 @@
 /**
  * A node with the broker role. It opens its logs and its listeners, registers with the controller and replays
- * the metadata log. The broker starts serving clients when the controller unfences it. This file creates and wires all
- * components of a broker.
+ * the metadata log. The broker starts serving clients when the controller unfences it. `broker-components.ts` creates
+ * its parts.
  */
 
 import { runInSlices } from '../base/background-work.ts'
@@ -10,56 +10,15 @@ import { DisposableStack } from '../base/disposable.ts'
 import type { Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
 import { SECOND_MS } from '../base/units.ts'
-import { BrokerLogLevels } from '../config/broker-log-levels.ts'
-import type { BrokerSettings } from '../config/broker-settings.ts'
-import { securitySettingsFrom } from '../config/security-settings.ts'
-import { GroupCoordinator } from '../group/coordinator.ts'
-import { AssignmentTimes } from '../handlers/assignment-times.ts'
-import { FetchSessionCache } from '../handlers/fetch/sessions.ts'
-import { isInternalTopic } from '../handlers/internal-topics.ts'
-import { RejectedFirstBatches } from '../handlers/produce/rejected-first-batches.ts'
-import { ProducerIdManager } from '../handlers/producer-id-manager.ts'
-import type { BrokerServices } from '../handlers/services.ts'
-import { brokerHandlerTable } from '../handlers/table.ts'
-import { TopicLookups } from '../handlers/topic-lookups.ts'
-import { type FailedDirectory, LogDirectories } from '../log/log-directories.ts'
-import { RemoteLogManager } from '../log/remote/remote-log-manager.ts'
-import { RemoteStore } from '../log/remote/remote-store.ts'
-import { ClusterConfigs } from '../metadata/cluster-configs.ts'
-import type { ClusterImage, ImageChanges } from '../metadata/cluster-image.ts'
+import type { FailedDirectory } from '../log/log-directories.ts'
+import type { ImageChanges } from '../metadata/cluster-image.ts'
 import { CONFIG_RESOURCE } from '../metadata/configs.ts'
-import { featureLevel } from '../metadata/features.ts'
-import { NO_LEADER } from '../metadata/topics.ts'
-import { BrokerChannels } from '../net/broker-channels.ts'
-import { ClientQuotas } from '../quota/client-quotas.ts'
-import { partitionForKey } from '../replication/partition-for-key.ts'
-import { ReplicaManager } from '../replication/replica-manager.ts'
-import type { AccessControl } from '../security/access-control.ts'
-import { ClientTelemetry } from '../telemetry/client-telemetry.ts'
-import { TRANSACTIONS_TOPIC, TransactionCoordinator } from '../transaction/coordinator.ts'
-import { TransactionMarkerSender } from '../transaction/markers.ts'
-import { TransactionVerifier } from '../transaction/verifier.ts'
-import { alterPartition } from '../wire/generated/alter-partition.ts'
-import { assignReplicasToDirs } from '../wire/generated/assign-replicas-to-dirs.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
-import { AuditLog } from './audit-log.ts'
-import { AutoTopicCreator } from './auto-topic-creator.ts'
+import { BrokerComponents } from './broker-components.ts'
 import { BrokerLifecycle } from './broker-lifecycle.ts'
-import { BrokerListeners } from './broker-listeners.ts'
-import { ConfiguredStore } from './configured-store.ts'
-import { TcpControllerChannel } from './controller-channel.ts'
-import { createAccessControl } from './listener-security.ts'
-import { tryClaimLogDirectory } from './log-directory.ts'
-import { MetadataFollower, NO_REPLICA_ID } from './metadata-follower.ts'
-import { BROKER_STATE, registerBrokerMBeans } from './metrics/broker-mbeans.ts'
-import { registerRemoteLogMBeans } from './metrics/remote-log-mbeans.ts'
+import { BROKER_STATE } from './metrics/broker-mbeans.ts'
 import { newUuid } from './new-uuid.ts'
-import { withCredentials } from './node-credentials.ts'
 import type { NodeOptions, RunningNode } from './node-options.ts'
-import { QuorumLeaderTracker } from './quorum-leader-tracker.ts'
-import { SchemaCache } from './schema-cache.ts'
-import { createShareGroupComponents, type ShareGroupComponents } from './share-groups.ts'
-import { isVoter, staticConfigsOf } from './static-configs.ts'
 
 /** Time limit for reading the metadata log at startup. */
 const CATCH_UP_TIMEOUT_MS = 30 * SECOND_MS
@@ -91,151 +50,70 @@ class BrokerNode implements RunningNode {
   readonly #logger: Logger
   readonly #resources = new DisposableStack()
   readonly #readyForClients = deferred<void>()
-  readonly #metadataFollower: MetadataFollower
-  /**
-   * The static configs of the broker. `start` adds the listener configs once the ports are known, before the broker
-   * serves clients.
-   */
-  readonly #staticConfigs: Map<string, string>
-  readonly #configs: ClusterConfigs
-  readonly #controllerChannel: TcpControllerChannel
-  readonly #logs: LogDirectories
-  readonly #objectStore: ConfiguredStore
-  readonly #remoteLogs: RemoteLogManager
-  readonly #assignments = new AssignmentTimes()
-  readonly #lookups = new TopicLookups()
-  readonly #replicas: ReplicaManager
-  readonly #groupCoordinator: GroupCoordinator
-  readonly #transactionCoordinator: TransactionCoordinator
-  readonly #transactionVerifier: TransactionVerifier
-  readonly #shareGroups: ShareGroupComponents
-  readonly #autoTopicCreator: AutoTopicCreator
-  readonly #producerIdManager: ProducerIdManager
-  readonly #schemaCache: SchemaCache
-  readonly #accessControl: AccessControl | null
-  readonly #quotas: ClientQuotas
-  readonly #listeners: BrokerListeners
+  readonly #components: BrokerComponents
   #lifecycle: BrokerLifecycle | null = null
   #hasAppliedMetadata = false
   #state: number = BROKER_STATE.starting
 
-  constructor(baseRuntime: Runtime, options: NodeOptions, logger: Logger) {
+  constructor(runtime: Runtime, options: NodeOptions, logger: Logger) {
     if (options.controllers.length === 0)
       throw new KafkaError('INVALID_CONFIG', 'A broker requires a controller')
-    const runtime = withCredentials(baseRuntime, 'interBroker', options)
-    const controllerRuntime = withCredentials(baseRuntime, 'controller', options)
     this.#runtime = runtime
     this.#options = options
     this.#logger = logger
-    // Long polls for metadata use their own connection, so that they do not delay heartbeats.
-    const quorumLeader = new QuorumLeaderTracker(options.controllers)
-    const clientId = `broker-${options.nodeId}`
-    const metadataChannel = new TcpControllerChannel(controllerRuntime, quorumLeader, clientId)
-    this.#controllerChannel = new TcpControllerChannel(controllerRuntime, quorumLeader, clientId)
-    this.#resources.defer(() => this.#controllerChannel.close())
-    this.#resources.defer(() => metadataChannel.close())
-    this.#metadataFollower = new MetadataFollower({
-      clock: runtime.clock,
-      channel: metadataChannel,
-      logger: logger.child('metadata'),
-      replicaId: isVoter(options) ? NO_REPLICA_ID : options.nodeId,
-      leader: quorumLeader,
-      onChange: (changes) => this.#applyMetadataChanges(changes),
-    })
-    const { image } = this.#metadataFollower
-    const directories = options.logDirectories.map((path) =>
-      tryClaimLogDirectory(runtime, { ...options, path }),
-    )
-    this.#staticConfigs = staticConfigsOf(options)
-    this.#configs = new ClusterConfigs({ image, brokerId: options.nodeId, static: this.#staticConfigs })
-    this.#logs = LogDirectories.open({
-      directories,
-      runtime,
-      logger: logger.child('log'),
-      settings: this.#configs.broker.log,
-    })
-    this.#resources.defer(() => this.#logs.close(this.#lifecycle?.brokerEpoch))
-    this.#logs.cordon(this.#brokerSettings.cordonedLogDirs)
-    this.#logs.start()
-    this.#objectStore = new ConfiguredStore(baseRuntime, options, this.#configs)
-    this.#remoteLogs = this.#createRemoteLogManager()
-    this.#replicas = this.#createReplicaManager()
-    this.#logs.onFailed((failedDirectory) => this.#onDirectoryFailed(failedDirectory))
-    this.#autoTopicCreator = new AutoTopicCreator(
-      this.#controllerChannel,
-      () => this.#brokerSettings,
-      logger.child('topics'),
-    )
-    this.#shareGroups = this.#createShareGroupComponents()
-    this.#groupCoordinator = this.#createGroupCoordinator()
-    this.#producerIdManager = new ProducerIdManager(this.#controllerChannel, () => ({
-      brokerId: options.nodeId,
-      brokerEpoch: this.#lifecycle?.brokerEpoch ?? -1,
-    }))
-    this.#transactionVerifier = this.#createTransactionVerifier()
-    this.#transactionCoordinator = this.#createTransactionCoordinator()
-    this.#quotas = new ClientQuotas(
-      runtime.clock,
-      () => this.#brokerSettings.quotaWindow,
-      options.security?.internal.username,
-    )
-    const bootstrapServers = () => bootstrapServersOf(image)
-    this.#schemaCache = new SchemaCache({ runtime, logger: logger.child('schemas'), bootstrapServers })
-    this.#resources.defer(() => this.#schemaCache.stop())
-    this.#accessControl = this.#createAccessControl()
-    this.#listeners = this.#createListeners()
-    options.onCreated?.({
-      logs: this.#logs,
-      replicas: this.#replicas,
-      image,
-      assignments: this.#assignments,
-      lookups: this.#lookups,
-      share: this.#shareGroups.service,
-      responsePools: this.#listeners.responsePools,
+    this.#components = new BrokerComponents(runtime, options, {
+      logger,
+      resources: this.#resources,
+      ready: this.#readyForClients.promise,
+      brokerEpoch: () => this.#lifecycle?.brokerEpoch,
+      state: () => this.#state,
+      onMetadataChange: (changes) => this.#applyMetadataChanges(changes),
+      onDirectoryFailed: (directory) => this.#onDirectoryFailed(directory),
     })
   }
 
   get port(): number {
-    return this.#listeners.port
+    return this.#components.listeners.port
   }
 
   get listenerPorts(): RunningNode['listenerPorts'] {
-    return this.#listeners.ports
+    return this.#components.listeners.ports
   }
 
   async start(): Promise<void> {
-    this.#resources.defer(() => this.#listeners.close())
-    await this.#listeners.open()
-    for (const [name, value] of this.#listeners.configs) this.#staticConfigs.set(name, value)
+    const { listeners, logs, metadataFollower, replicas } = this.#components
+    this.#resources.defer(() => listeners.close())
+    await listeners.open()
+    for (const [name, value] of listeners.configs) this.#components.staticConfigs.set(name, value)
     const lifecycle = new BrokerLifecycle({
       clock: this.#runtime.clock,
-      channel: this.#controllerChannel,
+      channel: this.#components.controllerChannel,
       logger: this.#logger.child('lifecycle'),
       identity: {
         brokerId: this.#options.nodeId,
         clusterId: this.#options.clusterId,
         incarnationId: newUuid(this.#runtime.random),
-        endpoints: this.#listeners.endpoints,
+        endpoints: listeners.endpoints,
         rack: this.#options.rack,
-        previousBrokerEpoch: this.#logs.previousBrokerEpoch,
-        onlineDirectories: () => this.#logs.onlineIds,
-        failedDirectories: () => this.#logs.failedIds,
-        cordonedDirectories: () => this.#logs.cordonedIds,
+        previousBrokerEpoch: logs.previousBrokerEpoch,
+        onlineDirectories: () => logs.onlineIds,
+        failedDirectories: () => logs.failedIds,
+        cordonedDirectories: () => logs.cordonedIds,
       },
-      heartbeatIntervalMs: this.#brokerSettings.brokerHeartbeatIntervalMs,
-      metadataOffset: () => this.#metadataFollower.image.lastOffset,
+      heartbeatIntervalMs: this.#components.settings.brokerHeartbeatIntervalMs,
+      metadataOffset: () => metadataFollower.image.lastOffset,
     })
     this.#lifecycle = lifecycle
     await lifecycle.register()
-    this.#runInBackground(this.#metadataFollower.run(lifecycle.brokerEpoch))
-    this.#resources.defer(() => this.#metadataFollower.stop())
+    this.#runInBackground(metadataFollower.run(lifecycle.brokerEpoch))
+    this.#resources.defer(() => metadataFollower.stop())
     await this.#waitForMetadata(() => this.#hasAppliedMetadata)
-    await this.#replicas.whenUpToDate()
-    this.#replicas.removeStrayReplicas()
-    this.#remoteLogs.removeDeletedTopics()
+    await replicas.whenUpToDate()
+    replicas.removeStrayReplicas()
+    this.#components.remoteLogs.removeDeletedTopics()
     await lifecycle.waitUntilUnfenced()
     await this.#waitForMetadata(
-      () => this.#metadataFollower.image.brokers.get(this.#options.nodeId)?.isFenced === false,
+      () => metadataFollower.image.brokers.get(this.#options.nodeId)?.isFenced === false,
     )
     this.#runInBackground(lifecycle.run())
     this.#state = BROKER_STATE.running
@@ -245,7 +123,7 @@ class BrokerNode implements RunningNode {
   async stop({ isControllerUp } = { isControllerUp: true }): Promise<void> {
     this.#state = BROKER_STATE.pendingControlledShutdown
     if (!isControllerUp) this.#lifecycle?.stopWithoutControlledShutdown('the controller is down')
-    else if (!this.#brokerSettings.isControlledShutdownEnabled)
+    else if (!this.#components.settings.isControlledShutdownEnabled)
       this.#lifecycle?.stopWithoutControlledShutdown('controlled.shutdown.enable is false')
     else await this.#lifecycle?.shutDown()
     await this.#resources.dispose()
@@ -257,14 +135,15 @@ class BrokerNode implements RunningNode {
   }
 
   recordsIn(): number {
-    return this.#replicas.recordsIn
+    return this.#components.replicas.recordsIn
   }
 
   metricsSnapshot() {
+    const { listeners, replicas } = this.#components
     let partitionCount = 0
     let leaderCount = 0
     let diskBytes = 0
-    for (const partition of this.#replicas.partitions()) {
+    for (const partition of replicas.partitions()) {
       partitionCount += 1
       if (partition.isLeader) leaderCount += 1
       diskBytes += partition.log.sizeBytes
@@ -273,10 +152,10 @@ class BrokerNode implements RunningNode {
       diskBytes,
       partitionCount,
       leaderCount,
-      connectionCount: this.#listeners.connectionCount,
-      bytesIn: this.#listeners.bytesIn,
-      bytesOut: this.#listeners.bytesOut,
-      recordsIn: this.#replicas.recordsIn,
+      connectionCount: listeners.connectionCount,
+      bytesIn: listeners.bytesIn,
+      bytesOut: listeners.bytesOut,
+      recordsIn: replicas.recordsIn,
       leadership: null,
     }
   }
@@ -286,8 +165,8 @@ class BrokerNode implements RunningNode {
    * failed.
    */
   #onDirectoryFailed(failedDirectory: FailedDirectory): void {
-    this.#replicas.markDirectoryOffline(failedDirectory)
-    if (this.#logs.online.length > 0) {
+    this.#components.replicas.markDirectoryOffline(failedDirectory)
+    if (this.#components.logs.online.length > 0) {
       this.#lifecycle?.triggerHeartbeat()
       return
     }
@@ -297,240 +176,36 @@ class BrokerNode implements RunningNode {
     this.#options.onStorageLost(new KafkaError('KAFKA_STORAGE_ERROR', `${message} (${failedDirectory.path})`))
   }
 
-  get #brokerSettings(): BrokerSettings {
-    return this.#configs.broker
-  }
-
   #applyMetadataChanges(changes: ImageChanges): void {
+    const { accessControl, configs, metadataFollower, quotas, remoteLogs, replicas } = this.#components
     this.#hasAppliedMetadata = true
-    if (changes.haveQuotasChanged) this.#quotas.update(this.#metadataFollower.image.security.quotas)
-    if (changes.haveAclsChanged)
-      this.#accessControl?.replaceAcls(this.#metadataFollower.image.security.acls.values())
+    if (changes.haveQuotasChanged) quotas.update(metadataFollower.image.security.quotas)
+    if (changes.haveAclsChanged) accessControl?.replaceAcls(metadataFollower.image.security.acls.values())
     for (const { type, name } of changes.configResources) {
-      this.#configs.invalidate(type, name)
-      if (type === CONFIG_RESOURCE.TOPIC) this.#replicas.applySettings(name)
+      configs.invalidate(type, name)
+      if (type === CONFIG_RESOURCE.TOPIC) replicas.applySettings(name)
     }
     if (changes.configResources.some(({ type }) => type === CONFIG_RESOURCE.BROKER))
       this.#applyBrokerConfigs()
     for (const topic of changes.removedTopics.values()) {
-      this.#configs.invalidate(CONFIG_RESOURCE.TOPIC, topic.name)
-      this.#replicas.metrics.topics.removeTopic(topic.name)
+      configs.invalidate(CONFIG_RESOURCE.TOPIC, topic.name)
+      replicas.metrics.topics.removeTopic(topic.name)
     }
-    this.#replicas.apply(changes)
-    if (changes.removedTopics.size > 0) this.#remoteLogs.removeDeletedTopics()
+    replicas.apply(changes)
+    if (changes.removedTopics.size > 0) remoteLogs.removeDeletedTopics()
   }
 
   /** Reapplies the settings of all local topics, because topic configs inherit from broker configs. */
   #applyBrokerConfigs(): void {
-    if (this.#logs.cordon(this.#brokerSettings.cordonedLogDirs)) this.#lifecycle?.triggerHeartbeat()
-    if (this.#objectStore.dropIfChanged()) this.#remoteLogs.reset()
-    const topics = new Set([...this.#replicas.partitions()].map((partition) => partition.topic)).values()
+    const { logs, objectStore, remoteLogs, replicas, settings } = this.#components
+    if (logs.cordon(settings.cordonedLogDirs)) this.#lifecycle?.triggerHeartbeat()
+    if (objectStore.dropIfChanged()) remoteLogs.reset()
+    const topics = new Set([...replicas.partitions()].map((partition) => partition.topic)).values()
     runInSlices(this.#runtime.clock, () => {
       const { value: topic } = topics.next()
-      if (topic !== undefined) this.#replicas.applySettings(topic)
+      if (topic !== undefined) replicas.applySettings(topic)
       return topic !== undefined
     })
-  }
-
-  #createRemoteLogManager(): RemoteLogManager {
-    const { clusterId, dataDirectory, onFatal } = this.#options
-    const remoteLogs = new RemoteLogManager({
-      runtime: this.#runtime,
-      store: new RemoteStore(this.#runtime.clock, `${clusterId}/`, () => this.#objectStore.open()),
-      image: this.#metadataFollower.image,
-      usageFile: this.#runtime.disk.join(dataDirectory, '.remote-storage-used'),
-      intervalMs: this.#brokerSettings.remoteLogTaskIntervalMs,
-      logger: this.#logger.child('remote'),
-      onReadable: ({ topic, partition, isClosed }) => {
-        const replica = isClosed ? undefined : this.#replicas.find(topic, partition)
-        if (replica !== undefined) this.#replicas.wake(replica)
-      },
-      onFatal,
-    })
-    this.#resources.defer(() => remoteLogs.stop())
-    return remoteLogs
-  }
-
-  #createReplicaManager(): ReplicaManager {
-    const replicas = new ReplicaManager({
-      brokerId: this.#options.nodeId,
-      logs: this.#logs,
-      remoteLogs: this.#remoteLogs,
-      logger: this.#logger.child('replicas'),
-      runtime: this.#runtime,
-      image: this.#metadataFollower.image,
-      topicSettings: (topic) => {
-        const settings = this.#configs.topic(topic)
-        if (!isInternalTopic(topic)) return settings
-        // Coordinators load their partitions from the local disk.
-        return { ...settings, logConfig: { ...settings.logConfig, isRemoteStorageEnabled: false } }
-      },
-      settings: () => this.#configs.broker,
-      brokerEpoch: () => this.#lifecycle?.brokerEpoch ?? -1,
-      alterPartition: (request) => this.#controllerChannel.send(alterPartition, request),
-      assignReplicas: (request) => this.#controllerChannel.send(assignReplicasToDirs, request),
-      onFatal: this.#options.onFatal,
-    })
-    this.#resources.defer(() => replicas.stop())
-    return replicas
-  }
-
-  /**
-   * Creates channels to the other brokers. The channels close when this broker stops. `purpose` is part of the client
-   * id.
-   */
-  #createChannels(purpose: string): BrokerChannels {
-    const channels = new BrokerChannels({
-      runtime: this.#runtime,
-      clientId: `broker-${this.#options.nodeId}-${purpose}`,
-      addressOf: (brokerId) => this.#metadataFollower.image.brokers.get(brokerId)?.endpoints[0] ?? null,
-    })
-    this.#resources.defer(() => channels.close())
-    return channels
-  }
-
-  #createShareGroupComponents(): ShareGroupComponents {
-    const shareGroups = createShareGroupComponents({
-      release: this.#options.release,
-      brokerId: this.#options.nodeId,
-      runtime: this.#runtime,
-      logger: this.#logger.child('share'),
-      image: this.#metadataFollower.image,
-      configs: this.#configs,
-      replicas: this.#replicas,
-      channels: this.#createChannels('share'),
-      requestTopicCreation: (topics) => this.#autoTopicCreator.requestCreation(topics),
-      onFatal: this.#options.onFatal,
-    })
-    this.#resources.defer(() => shareGroups.stop())
-    for (const listener of shareGroups.listeners) this.#replicas.addListener(listener)
-    return shareGroups
-  }
-
-  #createGroupCoordinator(): GroupCoordinator {
-    const coordinator = new GroupCoordinator({
-      runtime: this.#runtime,
-      replicas: this.#replicas,
-      image: this.#metadataFollower.image,
-      settings: () => this.#configs.broker.groups,
-      groupSettings: (groupId) => this.#configs.group(groupId),
-      shareStates: this.#shareGroups.service.store,
-      logger: this.#logger.child('groups'),
-      onMemberTimeout: (member) => this.#options.observer?.reporter.observe({ type: 'timeout', ...member }),
-    })
-    this.#resources.defer(() => coordinator.stop())
-    this.#replicas.addListener(coordinator)
-    return coordinator
-  }
-
-  #createTransactionVerifier(): TransactionVerifier {
-    return new TransactionVerifier({
-      clock: this.#runtime.clock,
-      channels: this.#createChannels('verify'),
-      findCoordinator: (transactionalId) =>
-        findTransactionCoordinator(this.#metadataFollower.image, transactionalId),
-      settings: () => this.#configs.broker.transactions,
-      onFatal: this.#options.onFatal,
-    })
-  }
-
-  #createTransactionCoordinator(): TransactionCoordinator {
-    const { image } = this.#metadataFollower
-    const { onFatal } = this.#options
-    const logger = this.#logger.child('transactions')
-    const channels = this.#createChannels('markers')
-    const coordinator = new TransactionCoordinator({
-      runtime: this.#runtime,
-      replicas: this.#replicas,
-      markers: new TransactionMarkerSender({ clock: this.#runtime.clock, logger, image, channels, onFatal }),
-      logger,
-      partitionOf: (transactionalId) => partitionForKey(image, TRANSACTIONS_TOPIC, transactionalId),
-      settings: () => this.#configs.broker.transactions,
-      onTimeout: (transactionalId) =>
-        this.#options.observer?.reporter.observe({ type: 'transactionTimeout', transactionalId }),
-      nextProducerId: () => this.#producerIdManager.next(),
-      transactionVersion: () => featureLevel(image, 'transaction.version'),
-      onFatal,
-    })
-    this.#resources.defer(() => coordinator.stop())
-    this.#replicas.addListener(coordinator)
-    return coordinator
-  }
-
-  #createAccessControl(): AccessControl | null {
-    const auditLog = new AuditLog({
-      runtime: this.#runtime,
-      logger: this.#logger.child('audit'),
-      bootstrapServers: () => bootstrapServersOf(this.#metadataFollower.image),
-    })
-    this.#resources.defer(() => auditLog.stop())
-    const settings = securitySettingsFrom(this.#configs.sources)
-    return createAccessControl(
-      { settings, logger: this.#logger.child('access') },
-      this.#options.security,
-      auditLog.add,
-    )
-  }
-
-  #createListeners(): BrokerListeners {
-    const { host, port, security, unsecuredListeners = [], mbeans, release, onFatal } = this.#options
-    const services = this.#createServices()
-    if (mbeans !== undefined) registerRemoteLogMBeans(mbeans.registry, this.#remoteLogs)
-    if (mbeans !== undefined)
-      registerBrokerMBeans(mbeans, services, { follower: this.#metadataFollower, state: () => this.#state })
-    return new BrokerListeners({
-      runtime: this.#runtime,
-      logger: this.#logger,
-      host,
-      port,
-      security,
-      unsecuredListeners,
-      access: this.#accessControl,
-      settings: securitySettingsFrom(this.#configs.sources),
-      configs: () => this.#brokerSettings,
-      services,
-      mbeans,
-      observer: this.#options.observer,
-      release,
-      ready: this.#readyForClients.promise,
-      onFatal,
-    })
-  }
-
-  #createServices(): BrokerServices {
-    return {
-      brokerId: this.#options.nodeId,
-      clusterId: this.#options.clusterId,
-      release: this.#options.release,
-      runtime: this.#runtime,
-      logger: this.#logger.child('requests'),
-      assignments: this.#assignments,
-      lookups: this.#lookups,
-      logLevels: new BrokerLogLevels(this.#logger.levels),
-      image: this.#metadataFollower.image,
-      configs: this.#configs,
-      replicas: this.#replicas,
-      logs: this.#logs,
-      groups: this.#groupCoordinator,
-      controller: this.#controllerChannel,
-      fetchSessions: new FetchSessionCache(this.#runtime, this.#brokerSettings.fetchSessionCacheSlots),
-      transactions: this.#transactionCoordinator,
-      verifier: this.#transactionVerifier,
-      rejectedFirstBatches: new RejectedFirstBatches(this.#runtime.clock),
-      producerIds: this.#producerIdManager,
-      quotas: this.#quotas,
-      tokenSecretKey: securitySettingsFrom(this.#configs.sources).delegationTokens.secretKey,
-      requestTopicCreation: (topics) => this.#autoTopicCreator.requestCreation(topics),
-      schemas: this.#schemaCache,
-      share: this.#shareGroups.service,
-      telemetry: new ClientTelemetry({
-        clock: this.#runtime.clock,
-        newId: () => newUuid(this.#runtime.random),
-        subscriptions: () => telemetrySubscriptionsOf(this.#metadataFollower.image),
-        maxBytes: () => this.#brokerSettings.telemetryMaxBytes,
-      }),
-      handlers: () => brokerHandlerTable,
-    }
   }
 
   /**
@@ -551,27 +226,4 @@ class BrokerNode implements RunningNode {
       await new Promise<void>((resolve) => clock.after(CATCH_UP_POLL_INTERVAL_MS, resolve))
     }
   }
-}
-
-/**
- * Returns the id of the broker that coordinates a transactional id, or null. The coordinator is the leader of the
- * `__transaction_state` partition that the id maps to.
- */
-function findTransactionCoordinator(image: ClusterImage, transactionalId: string): number | null {
-  const partition = partitionForKey(image, TRANSACTIONS_TOPIC, transactionalId)
-  const leaderId = image.topics.get(TRANSACTIONS_TOPIC)?.partitions[partition]?.leaderId
-  return leaderId === undefined || leaderId === NO_LEADER ? null : leaderId
-}
-
-/** Returns `host:port` of the inter-broker listener of every registered broker. */
-function bootstrapServersOf({ brokers }: ClusterImage): string[] {
-  return [...brokers.values()].flatMap(({ endpoints: [endpoint] }) =>
-    endpoint === undefined ? [] : [`${endpoint.host}:${endpoint.port}`],
-  )
-}
-
-/** Returns the configs of all client metrics subscriptions. */
-function telemetrySubscriptionsOf({ configs }: ClusterImage) {
-  const { CLIENT_METRICS } = CONFIG_RESOURCE
-  return configs.resourceNames(CLIENT_METRICS).map((name) => configs.get(CLIENT_METRICS, name))
 }
