@@ -5,7 +5,7 @@
  * short name and is valid as it stands, it is written for the stored columns, and keeps that meaning.
  */
 import type { DuckDBConnection } from '@duckdb/node-api'
-import { advice, type Caveat, mergeCaveats } from '#contract/caveat'
+import { advice, approximate, type Caveat, mergeCaveats } from '#contract/caveat'
 import { quoteIdentifier, type SqlSpan } from '#contract/logic/sql/sql-text'
 import { type EditedText, editText } from './edited-text.ts'
 import { hideAddedColumns } from './hide-columns.ts'
@@ -13,7 +13,7 @@ import { isValid } from './is-valid.ts'
 import type { LoadedTable } from './load-topic.ts'
 import { findNames, type NameUse } from './name-scopes.ts'
 import { NodeTokens } from './node-tokens.ts'
-import { hasColumn, type ItemAliases, type Output } from './relations.ts'
+import { hasColumn, type ItemAliases, listUnreachedNames, type Output } from './relations.ts'
 import { columnPathOf, type SyntaxNode } from './syntax-tree.ts'
 import { warnOfTextOrder } from './text-order.ts'
 import { findShortSource } from './wrapped-columns.ts'
@@ -36,11 +36,12 @@ export async function declareShortNames(
     new Map(views.map(({ view, table, added }) => [view, tableOutput(table, added)])),
   )
   const { uses } = found
+  const starCaveats = found.stars.flatMap(listUnreachedNames).map(describeUnreachedName)
   if (
     uses.length === 0 ||
     (uses.every(({ rival }) => rival !== null) && (await isValid(connection, statement.text)))
   )
-    return { statement, caveats: mergeCaveats(uses.flatMap(describeRival)) }
+    return { statement, caveats: mergeCaveats([...starCaveats, ...uses.flatMap(describeRival)]) }
   const aliases: ItemAliases = new Map()
   for (const { meanings } of uses) for (const meaning of meanings) meaning.declare(aliases)
   for (const { view, table, added } of views) {
@@ -58,7 +59,10 @@ export async function declareShortNames(
   ]
   // The parser copies some expressions, such as the operand of CASE.
   const uniqueEdits = new Map(edits.map((edit) => [`${edit.start} ${edit.text}`, edit]))
-  const caveats = mergeCaveats(await warnOfTextOrder(connection, { tree, uses, views }))
+  const caveats = mergeCaveats([
+    ...starCaveats,
+    ...(await warnOfTextOrder(connection, { tree, uses, views })),
+  ])
   return { statement: editText(statement, [...uniqueEdits.values()]), caveats }
 }
 
@@ -98,6 +102,11 @@ function joinPath(
   const alias = aliases.get(node)
   const text = `${quoteIdentifier(name)}${alias === undefined ? '' : ` AS ${quoteIdentifier(alias)}`}`
   return first && last ? [{ start: first.start, end: last.end, text }] : []
+}
+
+function describeUnreachedName(name: string): Caveat {
+  const message = `* still has the value of ${name}, because EXCLUDE, REPLACE and RENAME do not reach into its columns. Select the fields that you need.`
+  return approximate('ignored', message)
 }
 
 function describeRival({ rival, meanings: [meaning] }: NameUse): Caveat[] {

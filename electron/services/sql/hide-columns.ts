@@ -30,8 +30,9 @@ export async function hideAddedColumns(
       relations.flatMap((relation) => relation.listAdded()).find((name) => !named.includes(name)),
     )
   for (const { node, relations } of positions) {
-    // The added columns of a view come last, so those of the last table move no other column.
-    const moving = relations.at(-1)?.items === undefined ? relations.slice(0, -1) : relations
+    // The added columns of a view come last. So those of the last table move no other, however many columns a file has.
+    const isUncounted = relations.some(({ isOpen }) => isOpen) && relations.at(-1)?.items === undefined
+    const moving = isUncounted ? relations.slice(0, -1) : relations
     if ((node.index ?? 0) > countLeading(relations))
       refuse(node, moving.flatMap((relation) => relation.listAdded())[0])
   }

@@ -132,6 +132,7 @@ describe('a short name adds no column', () => {
 
   // Each row has the number of columns before those of the topic.
   it.each([
+    ['customers_changes', 0],
     ['customers_changes, range(1)', 0],
     ['range(1), customers_changes, (SELECT 7)', 1],
     ['(SELECT 5, 6 AS six), customers_changes, range(1)', 2],
@@ -147,6 +148,33 @@ describe('a short name adds no column', () => {
     for (const position of [1, last])
       expect(await select(position, 'id')).toEqual(await select(position, 'after.id'))
     await expect(select(last + 1, 'id')).rejects.toThrow('would take id for one')
+  })
+})
+
+describe('a star says that it keeps the value of a short name', () => {
+  it.each([
+    'SELECT * EXCLUDE (_key, country) FROM customers_changes',
+    'SELECT * EXCLUDE (c.country) FROM customers_changes c WHERE country IS NOT NULL',
+    'SELECT * REPLACE (md5(country) AS country) FROM customers_envelope',
+    'SELECT * RENAME (country AS land) FROM customers_changes',
+    'SELECT after FROM (SELECT * EXCLUDE (country) FROM (FROM customers_changes))',
+  ])('in %s', async (text) => {
+    expect((await small.run(text)).notes).toEqual([
+      expect.stringContaining('* still has the value of country'),
+    ])
+  })
+
+  it.each([
+    'SELECT * EXCLUDE (country) FROM customers_flat',
+    'SELECT after.* EXCLUDE (country) FROM customers_changes',
+    'SELECT * EXCLUDE (country) FROM (SELECT id, country FROM customers_changes)',
+  ])('but not in %s, which removes it', async (text) => {
+    const { notes, rows } = await small.run(text)
+    const [first] = (await small.run(text.replace('EXCLUDE (country)', ''))).rows
+    expect({ notes, columnCount: rows[0]?.length }).toEqual({
+      notes: [],
+      columnCount: (first?.length ?? 0) - 1,
+    })
   })
 })
 

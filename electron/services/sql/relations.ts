@@ -86,6 +86,23 @@ export function listExcluded({ node }: Star, { alias }: Relation): string[] {
   )
 }
 
+/** Returns the short names in a star's EXCLUDE, REPLACE and RENAME. The star still shows the stored columns that contain them. */
+export function listUnreachedNames({ node, relations }: Star): string[] {
+  const names = [
+    ...(node.exclude_list ?? []),
+    ...(node.qualified_exclude_list ?? []).map(({ column }) => column),
+    ...(node.replace_list ?? []).map(({ key }) => key),
+    ...(node.rename_list ?? []).map(({ key }) => key.column),
+  ]
+  return names.filter(
+    (name) =>
+      relations.some((relation) => relation.findShortName([name])) &&
+      !relations.some(
+        (relation) => hasColumn(relation, name) || relation.joinedNames.has(name.toLowerCase()),
+      ),
+  )
+}
+
 interface Select {
   readonly items: readonly SyntaxNode[]
   readonly relations: readonly Relation[]

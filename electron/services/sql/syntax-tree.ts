@@ -42,7 +42,7 @@ export interface SyntaxNode {
   readonly exclude_list?: readonly string[]
   readonly qualified_exclude_list?: readonly { readonly table: string; readonly column: string }[]
   readonly replace_list?: readonly { readonly key: string }[]
-  readonly rename_list?: readonly unknown[]
+  readonly rename_list?: readonly { readonly key: { readonly column: string } }[]
   /** The number in `#2`. */
   readonly index?: number
   /** The parts of an item of ORDER BY. */
