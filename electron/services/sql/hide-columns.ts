@@ -21,7 +21,7 @@ export async function hideAddedColumns(
     if (name === undefined) return
     throw errorAt(
       tokens.originalOffsetOf(node),
-      `This expression takes all columns, and would take ${name} for one. Select the columns that it needs in a subquery.`,
+      `This expression would take the field ${name} as a column. Select the columns that it needs in a subquery.`,
     )
   }
   for (const { node, relations, named } of blindSpots)

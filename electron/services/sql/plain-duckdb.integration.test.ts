@@ -128,7 +128,7 @@ describe('a short name adds no column', () => {
     "SELECT COLUMNS([c FOR c IN (*) IF c LIKE '%d']) FROM customers_changes WHERE id = 2",
     "SELECT COLUMNS(c -> c <> 'op') FROM customers_changes WHERE id = 2",
     "SELECT COLUMNS(c -> c = 'op' OR c = 'ID') FROM customers_changes WHERE ID = 2",
-  ])('to %s, which is refused', (text) => expect(small.run(text)).rejects.toThrow(/would take id for one/i))
+  ])('to %s, which is refused', (text) => expect(small.run(text)).rejects.toThrow(/would take the field id/i))
 
   // Each row has the number of columns before those of the topic.
   it.each([
@@ -147,7 +147,7 @@ describe('a short name adds no column', () => {
     const last = leadingCount + columns.length
     for (const position of [1, last])
       expect(await select(position, 'id')).toEqual(await select(position, 'after.id'))
-    await expect(select(last + 1, 'id')).rejects.toThrow('would take id for one')
+    await expect(select(last + 1, 'id')).rejects.toThrow('would take the field id')
   })
 })
 
