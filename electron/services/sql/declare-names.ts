@@ -105,7 +105,7 @@ function joinPath(
 }
 
 function describeUnreachedName(name: string): Caveat {
-  const message = `* still has the value of ${name}, because EXCLUDE, REPLACE and RENAME do not reach into its columns. Select the fields that you need.`
+  const message = `The value of ${name} stays in the columns of *, because EXCLUDE, REPLACE and RENAME do not reach inside them. Select the fields that you need.`
   return approximate('ignored', message)
 }
 

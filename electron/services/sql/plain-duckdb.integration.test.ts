@@ -159,9 +159,7 @@ describe('a star says that it keeps the value of a short name', () => {
     'SELECT * RENAME (country AS land) FROM customers_changes',
     'SELECT after FROM (SELECT * EXCLUDE (country) FROM (FROM customers_changes))',
   ])('in %s', async (text) => {
-    expect((await small.run(text)).notes).toEqual([
-      expect.stringContaining('* still has the value of country'),
-    ])
+    expect((await small.run(text)).notes).toEqual([expect.stringContaining('The value of country stays')])
   })
 
   it.each([
