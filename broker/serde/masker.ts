@@ -6,9 +6,9 @@
 import { RE2JS } from 're2js'
 import { BoundedCache } from '../base/bounded-cache.ts'
 import { isSecretSetting, replaceSecretParts } from '../base/config-secrets.ts'
-import { PAIR_NAME, PAIR_VALUE, UNION_BRANCH } from '../base/json-shapes.ts'
 import { describeError } from '../base/logger.ts'
 import { MASK } from '../base/mask.ts'
+import { PAIR_NAME, PAIR_VALUE, UNION_BRANCH } from '../base/paths/json-shapes.ts'
 import { quoteJavaTrace, replaceQuotes } from '../base/quoted-text.ts'
 import { DataError } from './model/data-error.ts'
 

@@ -3,7 +3,7 @@
  * text of numbers and strings, the order of keys, and the position of each value. The UI bundles this file, so it
  * imports nothing but its error.
  */
-import type { PlacedProperty } from '../../base/is-envelope.ts'
+import type { PlacedProperty } from '../../base/paths/is-envelope.ts'
 import { PayloadError } from '../payload-error.ts'
 
 interface Range {

@@ -5,8 +5,8 @@
 
 import { isUtf8 } from 'node:buffer'
 import { int64FromJson } from '../../base/int64.ts'
-import { isEnvelope } from '../../base/is-envelope.ts'
 import { fieldsOf } from '../../base/objects.ts'
+import { isEnvelope } from '../../base/paths/is-envelope.ts'
 import { formatTime, type TimeType } from '../avro/logical-time.ts'
 import { FieldSelection } from '../field-selection.ts'
 import { CODES } from '../json-text/json-bytes.ts'

@@ -8,6 +8,7 @@
  */
 
 import { z } from 'zod'
+import { ANY_CHILD } from '#broker/base/paths/value-view'
 import {
   createSearchFilter,
   FilterOperator,
@@ -15,7 +16,6 @@ import {
   MAX_FILTER_ALTERNATIVES,
   type RecordFilter,
 } from '../../record-filter.ts'
-import { ANY_CHILD } from '../records/value-view.ts'
 import { parseTime, type TimeContext } from '../time/parse-time.ts'
 import { JSON_NUMBER_PATTERN } from './compare-values.ts'
 import { ORDERING_OPERATORS } from './field-path.ts'

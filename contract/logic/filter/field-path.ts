@@ -1,7 +1,7 @@
 /** Compares the values at the path of a filter condition. The back end and the UI use the same rules. */
 
+import { MAX_UNNAMED_STEPS, type PathOptions, ValueView } from '#broker/base/paths/value-view'
 import type { FilterOperator } from '../../record-filter.ts'
-import { MAX_UNNAMED_STEPS, type PathOptions, ValueView } from '../records/value-view.ts'
 import { isTimeArray } from '../time/time-forms.ts'
 import { JSON_NUMBER_PATTERN } from './compare-values.ts'
 import { compileTextPredicate, type TextComparison } from './text-predicate.ts'

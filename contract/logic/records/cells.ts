@@ -1,8 +1,9 @@
 /** Reads the cells of the records table from a record. The UI and `loupe consume --view` share this. */
+
+import type { JsonChild, JsonType } from '#broker/base/paths/json-outline'
+import { ValueView } from '#broker/base/paths/value-view'
 import type { PayloadPreview, RecordPreview } from '../../messages.ts'
 import { pathText } from '../filter/condition.ts'
-import type { JsonChild, JsonType } from './json-outline.ts'
-import { ValueView } from './value-view.ts'
 
 /** A key or value, whole or only its beginning. */
 export type CellPayload = Pick<PayloadPreview, 'kind' | 'text'> & Partial<PayloadPreview>

@@ -3,11 +3,16 @@
  * these fields and values.
  */
 
+import {
+  findJsonRoot,
+  type JsonSpan,
+  listJsonChildren,
+  readJsonScalar,
+} from '#broker/base/paths/json-outline'
+import { ANY_CHILD, isIndex } from '#broker/base/paths/value-view'
+import { findUnionValue, findWrappedPath, openEnvelope, readEmbeddedJson } from '#broker/base/paths/wrappers'
 import type { RecordPreview } from '../../messages.ts'
 import { findNearestName } from '../text/nearest-name.ts'
-import { findJsonRoot, type JsonSpan, listJsonChildren, readJsonScalar } from './json-outline.ts'
-import { ANY_CHILD, isIndex } from './value-view.ts'
-import { findUnionValue, findWrappedPath, openEnvelope, readEmbeddedJson } from './wrappers.ts'
 
 /** A field of the sampled records. */
 export interface FieldSample {

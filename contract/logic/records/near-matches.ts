@@ -1,13 +1,13 @@
 /** After a search without a match, looks for the records that the user probably meant. */
 
+import { ANY_CHILD } from '#broker/base/paths/value-view'
+import { OPERATIONS, openEnvelope } from '#broker/base/paths/wrappers'
 import type { CallOptions } from '../../define.ts'
 import type { RecordPreview, ScanEvent, ScanInput } from '../../messages.ts'
 import { createSearchFilter, type RecordFilter } from '../../record-filter.ts'
 import { type Condition, toRecordFilter } from '../filter/condition.ts'
 import { parseExpression } from '../filter/parse-expression.ts'
 import { SEARCH_READ_LIMIT } from './scan-request.ts'
-import { ANY_CHILD } from './value-view.ts'
-import { OPERATIONS, openEnvelope } from './wrappers.ts'
 
 /** `messages.scan` of a client. */
 export type Scan = (input: ScanInput, options: CallOptions) => AsyncIterable<ScanEvent>

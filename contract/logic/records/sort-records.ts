@@ -1,11 +1,11 @@
 /** Sorts records by a column. Numbers and times keep all their digits. */
 
+import { findJsonRoot, listJsonChildren } from '#broker/base/paths/json-outline'
 import type { RecordSort } from '../../views.ts'
 import { compareValues, JSON_NUMBER_PATTERN } from '../filter/compare-values.ts'
 import { parseRecordDuration } from '../time/parse-duration.ts'
 import { parseRecordTime } from '../time/record-time.ts'
 import { type Cell, type CellRecord, compileCellReader } from './cells.ts'
-import { findJsonRoot, listJsonChildren } from './json-outline.ts'
 
 const ISO_TIME = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.(\d+))?(Z|[+-]\d\d:\d\d)$/
 

@@ -4,13 +4,13 @@
  */
 
 import { MASK } from '#broker/base/mask'
+import { ValueView } from '#broker/base/paths/value-view'
+import { findEnvelope } from '#broker/base/paths/wrappers'
 import type { JsonNode } from '#broker/serde/json-text/json-node'
 import { Masker } from '#broker/serde/masker'
 import type { CopyRule } from '#contract/copy'
 import type { MaskedFields } from '#contract/exact-copy'
 import type { TextPayload, TextRecord } from '#contract/logic/records/record-text'
-import { ValueView } from '#contract/logic/records/value-view'
-import { findEnvelope } from '#contract/logic/records/wrappers'
 import { MAX_EMBEDDING_DEPTH, parseEmbedded } from './embedded-json.ts'
 import { type Fate, FieldLists, joinPath, rootPathOf } from './field-lists.ts'
 import { toTextRecord } from './files/export-line.ts'

@@ -1,6 +1,7 @@
 /** Runs a copy on a sample without writing anything, and estimates the whole from it. */
 
 import { type OffsetRange, systemRuntime } from '#broker'
+import { openEnvelope } from '#broker/base/paths/wrappers'
 import { Masker } from '#broker/serde/masker'
 import { approximate, incomplete, mergeCaveats } from '#contract/caveat'
 import type { CopyPlan, CopySpeed, FileLayout, SampleRecord } from '#contract/copy'
@@ -11,7 +12,6 @@ import { describeLayout } from '#contract/logic/copies/file-layout'
 import { readInteger } from '#contract/logic/records/hex-text'
 import { describeUnreadTail } from '#contract/logic/records/range'
 import type { TextPayload, TextRecord } from '#contract/logic/records/record-text'
-import { openEnvelope } from '#contract/logic/records/wrappers'
 import { PREVIEW_CHARACTERS, WIDE_PREVIEW_CHARACTERS } from '#contract/messages'
 import { formatHex } from '../shared/payloads/payload-format.ts'
 import type { PayloadPart } from '../shared/payloads/schema-payload.ts'

@@ -1,10 +1,10 @@
 /** A secret has one path, in whatever shape a producer writes it. `ValueView`, both maskers and the rules must agree on that. */
 import { expect, it } from 'vitest'
+import { ValueView } from '#broker/base/paths/value-view'
 import { SeededRandom } from '#broker/base/random'
 import { Masker } from '#broker/serde/masker'
 import { caseCount, pickSeed } from '#broker/testing/case-counts'
 import type { CopyRule } from '#contract/copy'
-import { ValueView } from '#contract/logic/records/value-view'
 import { Pseudonyms } from './exact/pseudonyms.ts'
 import { TextMasker } from './exact/text-masker.ts'
 import { PayloadReader } from './payload-reader.ts'

@@ -2,12 +2,13 @@
  * Decides which records contain a traced value, and says where they contain it. A trace is the text search of each topic, without
  * the matches that are chance: `order-104` is not in `order-1042`, and the order 5 is not every quantity of 5.
  */
+
+import { ValueView } from '#broker/base/paths/value-view'
+import { openEnvelope } from '#broker/base/paths/wrappers'
 import type { TracedRecord } from '#contract/flow'
 import { pathText } from '#contract/logic/filter/condition'
 import { buildEscapedTextPattern } from '#contract/logic/filter/escaped-text'
 import { listByteTexts, readInteger } from '#contract/logic/records/hex-text'
-import { ValueView } from '#contract/logic/records/value-view'
-import { openEnvelope } from '#contract/logic/records/wrappers'
 import type { WholeRecord } from '#contract/messages'
 import { createSearchFilter, type RecordFilter } from '#contract/record-filter'
 

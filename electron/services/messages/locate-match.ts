@@ -3,13 +3,13 @@
  * matches, so a place that is not found here only leaves the row without one.
  */
 import type { RecordView } from '#broker'
+import { findJsonPathAtPosition, findJsonRoot, readJsonScalar } from '#broker/base/paths/json-outline'
+import { ValueView } from '#broker/base/paths/value-view'
+import { openEnvelope } from '#broker/base/paths/wrappers'
 import type { Masker } from '#broker/serde/masker'
 import { pathText } from '#contract/logic/filter/condition'
 import { compileTextPredicate } from '#contract/logic/filter/text-predicate'
-import { findJsonPathAtPosition, findJsonRoot, readJsonScalar } from '#contract/logic/records/json-outline'
 import { findMatches, type Match, toSearchSource } from '#contract/logic/records/text-matches'
-import { ValueView } from '#contract/logic/records/value-view'
-import { openEnvelope } from '#contract/logic/records/wrappers'
 import type { RecordMatch, RecordPreview } from '#contract/messages'
 import { createSearchFilter, type RecordFilter } from '#contract/record-filter'
 import { toPayloadPreview } from './payload.ts'

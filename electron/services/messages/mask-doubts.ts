@@ -3,10 +3,10 @@
  * what they hide, or a search could guess the hidden values.
  */
 import { MASK } from '#broker/base/mask'
+import { ValueView } from '#broker/base/paths/value-view'
+import { WRAPPER_NAMES } from '#broker/base/paths/wrappers'
 import { HIDDEN_QUOTE } from '#broker/serde/masker'
 import { listTypedTextFilters } from '#contract/logic/filter/typed-text'
-import { ValueView } from '#contract/logic/records/value-view'
-import { WRAPPER_NAMES } from '#contract/logic/records/wrappers'
 import type { ScanInput } from '#contract/messages'
 import type { RecordFilter } from '#contract/record-filter'
 import { FieldReader } from '../shared/records/field-reader.ts'

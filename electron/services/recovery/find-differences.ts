@@ -1,5 +1,5 @@
 /** Describes what sets a record apart from the records around it. */
-import { findJsonRoot, type JsonSpan, listJsonChildren } from '#contract/logic/records/json-outline'
+import { findJsonRoot, type JsonSpan, listJsonChildren } from '#broker/base/paths/json-outline'
 import type { PayloadPreview } from '#contract/messages'
 import type { HeaderRow } from '../shared/records/header-rows.ts'
 

@@ -2,11 +2,11 @@
 
 import { describeError } from '#broker/base/logger'
 import { MASK } from '#broker/base/mask'
+import { openEnvelope } from '#broker/base/paths/wrappers'
 import type { AppServices } from '#contract'
 import { approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { isStackTraceHeader, readRootCause } from '#contract/logic/records/stack-trace'
-import { openEnvelope } from '#contract/logic/records/wrappers'
 import { type PayloadPreview, PREVIEW_CHARACTERS, type RecordPreview } from '#contract/messages'
 import { DEAD_LETTER_PAGE_RECORDS, type DeadLetter } from '#contract/recovery'
 import { withAppErrors } from '../shared/cluster/cluster-access.ts'

@@ -3,8 +3,9 @@
  * event, a union and JSON in a string, and it takes names with dots and Protobuf's declared names. Such a path is a short name.
  * A list stays a list. `declare-names.ts` decides where a statement means a short name.
  */
+
+import { BRANCH_NAME } from '#broker/base/paths/wrappers'
 import { emptyShape, Kind, type Shape } from '#broker/serde/json-text/shape'
-import { BRANCH_NAME } from '#contract/logic/records/wrappers'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import { readJsonPathSql } from './json-path-sql.ts'
 import { commonTypeOf, sqlTypeOf } from './shape.ts'

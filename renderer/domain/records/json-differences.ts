@@ -4,7 +4,7 @@ import {
   type JsonSpan,
   listJsonChildren,
   readJsonScalar,
-} from '#contract/logic/records/json-outline'
+} from '#broker/base/paths/json-outline'
 
 export interface FieldChange {
   readonly path: readonly string[]

@@ -1,15 +1,15 @@
 /** Renders a JSON document as an expandable tree. Scalars are shown exactly as in the source. */
 import { ChevronDown, ChevronRight } from 'lucide-react'
 import { type ReactNode, useMemo, useState } from 'react'
-import { formatAsHex } from '#contract/logic/records/hex-text'
 import {
   findJsonRoot,
   type JsonSpan,
   listJsonChildren,
   readJsonScalar,
-} from '#contract/logic/records/json-outline'
+} from '#broker/base/paths/json-outline'
+import { listChildren } from '#broker/base/paths/wrappers'
+import { formatAsHex } from '#contract/logic/records/hex-text'
 import type { Match } from '#contract/logic/records/text-matches'
-import { listChildren } from '#contract/logic/records/wrappers'
 import { formatInteger } from '#contract/logic/text/format-number'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { MarkedText, type Marks, NO_MARKS } from './view/marked-text.tsx'

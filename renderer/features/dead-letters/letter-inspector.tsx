@@ -1,6 +1,6 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import { openEnvelope } from '#contract/logic/records/wrappers'
+import { openEnvelope } from '#broker/base/paths/wrappers'
 import type { Payload } from '#contract/messages'
 import type { DeadLetter } from '#contract/recovery'
 import { useClient } from '../../bridge/client-context.tsx'

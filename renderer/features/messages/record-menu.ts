@@ -3,10 +3,10 @@
  * copy the record.
  */
 
+import { findJsonPathAtPosition, readJsonScalar } from '#broker/base/paths/json-outline'
+import { openEnvelope } from '#broker/base/paths/wrappers'
 import { type Condition, conditionText, fieldCondition, pathText } from '#contract/logic/filter/condition'
 import { pathOfColumn, readFieldCell } from '#contract/logic/records/cells'
-import { findJsonPathAtPosition, readJsonScalar } from '#contract/logic/records/json-outline'
-import { openEnvelope } from '#contract/logic/records/wrappers'
 import { MAX_LOADED_HEADERS, type RecordDetail, type RecordPreview } from '#contract/messages'
 import type { FieldPath } from '../../domain/records/table/field-catalog.ts'
 import { payloadCharIndexAt } from '../../domain/records/table/preview-text.tsx'

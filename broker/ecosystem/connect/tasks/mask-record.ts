@@ -1,6 +1,7 @@
 /** Masks a record before the transforms of a preview, which could otherwise rename, move or test a hidden field. */
-import { PAIR_NAME, PAIR_VALUE } from '../../../base/json-shapes.ts'
+
 import { MASK } from '../../../base/mask.ts'
+import { PAIR_NAME, PAIR_VALUE } from '../../../base/paths/json-shapes.ts'
 import type { Masker } from '../../../serde/masker.ts'
 import {
   type Data,

@@ -1,5 +1,5 @@
 /** Writes the CREATE statement for a topic, from its newest records or its schemas. */
-import { isEnvelope } from '../../../base/is-envelope.ts'
+import { isEnvelope } from '../../../base/paths/is-envelope.ts'
 import { listJsonProperties, parseJsonNode } from '../../../serde/json-text/json-node.ts'
 import { inferShape, Kind, NUMBER_KINDS, numberTypeOf, type Shape } from '../../../serde/json-text/shape.ts'
 import { readSchemaFrame } from '../../../serde/schema-frame.ts'

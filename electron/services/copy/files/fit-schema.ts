@@ -1,16 +1,12 @@
 /** Encodes the text of a file with a schema. Where the file does not tell the type of a value, the schema decides. */
+
+import { findJsonRoot, findJsonValue, type JsonSpan, readJsonScalar } from '#broker/base/paths/json-outline'
+import { listChildren } from '#broker/base/paths/wrappers'
 import { quoteValue } from '#broker/base/quoted-text'
 import type { AvroType } from '#broker/serde/avro/avro-type'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { isJson } from '#broker/serde/text-decoder'
 import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
-import {
-  findJsonRoot,
-  findJsonValue,
-  type JsonSpan,
-  readJsonScalar,
-} from '#contract/logic/records/json-outline'
-import { listChildren } from '#contract/logic/records/wrappers'
 import { tryEncodeText } from '../../shared/payloads/encode-text.ts'
 import { isBase64, listReadings } from './column-types.ts'
 import { type Cell, toCellJson } from './file-rows.ts'

@@ -1,12 +1,13 @@
 /** Splits plain lines, JSON lines and JSON documents into rows. Numbers and nested values keep their exact text. */
-import { JsonSplitter } from '#broker/serde/json-text/json-splitter'
-import { isJson } from '#broker/serde/text-decoder'
+
 import {
   findJsonRoot,
   type JsonSpan,
   listJsonChildren,
   readJsonScalar,
-} from '#contract/logic/records/json-outline'
+} from '#broker/base/paths/json-outline'
+import { JsonSplitter } from '#broker/serde/json-text/json-splitter'
+import { isJson } from '#broker/serde/text-decoder'
 import { type Cell, type FileRow, INVALID_TEXT_PROBLEM, removeJsonLayout } from './file-rows.ts'
 import { checkRowLength, type TextReader } from './text-reader.ts'
 

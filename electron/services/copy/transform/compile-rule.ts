@@ -1,13 +1,13 @@
 /** Compiles the rules of a copy to functions that change a record. */
 
 import { MASK } from '#broker/base/mask'
+import { ValueView } from '#broker/base/paths/value-view'
+import { findEnvelope } from '#broker/base/paths/wrappers'
 import { type JsonNode, parseJsonNode } from '#broker/serde/json-text/json-node'
 import { Masker } from '#broker/serde/masker'
 import { PayloadError } from '#broker/serde/payload-error'
 import { isJson, readText } from '#broker/serde/text-decoder'
 import type { CopyRule } from '#contract/copy'
-import { ValueView } from '#contract/logic/records/value-view'
-import { findEnvelope } from '#contract/logic/records/wrappers'
 import type { MaskingRules } from '#contract/settings'
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
 import { BadRecordError, PARTS } from '../source-record.ts'

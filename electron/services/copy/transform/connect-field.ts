@@ -1,7 +1,8 @@
 /** Finds the schema of a value in an envelope of Connect's JsonConverter, and says which values the schema allows. */
+
+import type { ValueView } from '#broker/base/paths/value-view'
 import { DECIMAL_NAME, readDecimalParameters } from '#broker/serde/model/connect-types'
 import { isJson } from '#broker/serde/text-decoder'
-import type { ValueView } from '#contract/logic/records/value-view'
 
 const DAY_MS = 86_400_000
 

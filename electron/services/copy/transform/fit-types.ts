@@ -3,10 +3,10 @@
  * those of earlier copies. Any other gives way to the first substitute that fits.
  */
 import { isObject } from '#broker/base/objects'
+import { ValueView } from '#broker/base/paths/value-view'
 import { VARIABLE_DECIMAL_NAME } from '#broker/serde/model/connect-types'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { definitionRef, type TextSchema } from '#broker/serde/text-schema'
-import { ValueView } from '#contract/logic/records/value-view'
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
 import { readSchemaValues } from '../exact/mask-json.ts'
 import { Pseudonyms } from '../exact/pseudonyms.ts'

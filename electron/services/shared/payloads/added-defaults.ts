@@ -3,12 +3,12 @@
  * (Avro's "Schema Resolution"). Filters and SQL see what is stored, so they say how many records this concerns.
  */
 import { countOf } from '#broker/base/count-of'
+import { ANY_CHILD, isIndex } from '#broker/base/paths/value-view'
+import { BRANCH_NAME } from '#broker/base/paths/wrappers'
 import type { AvroType } from '#broker/serde/avro/avro-type'
 import { type JsonValue, stringifyExactly } from '#broker/serde/json-text/exact-json'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { approximate, type Caveat } from '#contract/caveat'
-import { ANY_CHILD, isIndex } from '#contract/logic/records/value-view'
-import { BRANCH_NAME } from '#contract/logic/records/wrappers'
 import { PATIENCE_MS } from './schema-decoders.ts'
 import type { SchemaLoader } from './waiting-schemas.ts'
 

@@ -2,9 +2,10 @@
  * Places encoded records. Compaction removes a value only for a key with the same bytes in the same partition, so a tombstone gets
  * both from the newest value of its key. A value gets the bytes if only the version of the key's schema would make them differ.
  */
+
+import { findEnvelope } from '#broker/base/paths/wrappers'
 import { readSchemaFrame } from '#broker/serde/schema-frame'
 import { advice, approximate } from '#contract/caveat'
-import { findEnvelope } from '#contract/logic/records/wrappers'
 import { formatNames } from '../runtime/sentence.ts'
 import { KEPT_KEY } from './key-placer.ts'
 import type { KeyHistory, StoredKey, StoredKeys } from './stored-keys.ts'

@@ -3,11 +3,11 @@
  * with the schema in Connect's envelope, and with the white space and the order of fields in JSON.
  */
 import { fieldsOf } from '#broker/base/objects'
+import { openEnvelope } from '#broker/base/paths/wrappers'
 import { type JsonNode, parseJsonNode } from '#broker/serde/json-text/json-node'
 import { PayloadError } from '#broker/serde/payload-error'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { readSchemaFrame, type SchemaIdOrGuid } from '#broker/serde/schema-frame'
-import { openEnvelope } from '#contract/logic/records/wrappers'
 import type { SchemaDecoders } from './schema-decoders.ts'
 
 /** Binary keys can start like any number of ids. */

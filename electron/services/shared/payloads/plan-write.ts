@@ -2,11 +2,12 @@
  * Learns from one sample how the producers of a topic write: their partitioner, Java's binary integers, Connect's envelope and
  * Spring's type headers. Following them changes what a user has typed, so each needs evidence. Without it, nothing is added.
  */
+
+import { findJsonRoot } from '#broker/base/paths/json-outline'
+import { findEnvelope } from '#broker/base/paths/wrappers'
 import { hasNumericDecimals } from '#broker/serde/model/write-envelope'
 import { isJson, readText } from '#broker/serde/text-decoder'
 import { readInteger } from '#contract/logic/records/hex-text'
-import { findJsonRoot } from '#contract/logic/records/json-outline'
-import { findEnvelope } from '#contract/logic/records/wrappers'
 import type { PartPlan, WritePlan } from '#contract/write-plan'
 import { planPlacement } from './key-placer.ts'
 import type { PayloadPart } from './schema-payload.ts'

@@ -3,10 +3,11 @@
  * refuses: text that does not fit it is sent as it is, which is how people test a dead-letter queue. A format, a schema or a
  * partition that the user has chosen stays.
  */
+
+import { findEnvelope } from '#broker/base/paths/wrappers'
 import type { RecordHeader } from '#broker/wire/record'
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import { findEnvelope } from '#contract/logic/records/wrappers'
 import type { PayloadInput } from '#contract/producing'
 import type { PartPlan, WritePlan } from '#contract/write-plan'
 import type { EncodingProblem } from './encode-text.ts'

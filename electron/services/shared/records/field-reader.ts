@@ -1,11 +1,11 @@
 /** Gives a condition the text of a key or value, with only the fields that it needs wherever the format allows that. */
 import type { RecordView } from '#broker'
+import type { PathOptions } from '#broker/base/paths/value-view'
 import type { FieldSelection } from '#broker/serde/field-selection'
 import { JsonSelector } from '#broker/serde/json-text/select-json'
 import type { ConnectEnvelopeCodec } from '#broker/serde/model/connect-envelope'
 import { PayloadError } from '#broker/serde/payload-error'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
-import type { PathOptions } from '#contract/logic/records/value-view'
 import type { RecordDecoder } from '../payloads/record-decoder.ts'
 import type { PayloadPart } from '../payloads/schema-payload.ts'
 import { DecodedRecord } from './decoded-record.ts'

@@ -3,6 +3,8 @@
  * decodes only what it needs (`field-reader.ts`).
  */
 import type { RecordView } from '#broker'
+import { findJsonRoot, readJsonScalar } from '#broker/base/paths/json-outline'
+import { openEnvelope } from '#broker/base/paths/wrappers'
 import { readText } from '#broker/serde/text-decoder'
 import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
 import { compileFieldPredicate, type FieldPredicate } from '#contract/logic/filter/field-path'
@@ -10,8 +12,6 @@ import { compileTextPredicate } from '#contract/logic/filter/text-predicate'
 import { listTypedTextFilters } from '#contract/logic/filter/typed-text'
 import { readHeaderNumber } from '#contract/logic/records/header-number'
 import { listByteTexts, parseHexBytes, readInteger } from '#contract/logic/records/hex-text'
-import { findJsonRoot, readJsonScalar } from '#contract/logic/records/json-outline'
-import { openEnvelope } from '#contract/logic/records/wrappers'
 import { type FilterOperator, type FilterTarget, type RecordFilter } from '#contract/record-filter'
 import { formatHex } from '../payloads/payload-format.ts'
 import type { Storage } from '../payloads/record-decoder.ts'

@@ -1,7 +1,7 @@
 /** The text of a cell, on the screen and in a spreadsheet. */
 
+import { findJsonRoot, listJsonChildren, readJsonScalar } from '#broker/base/paths/json-outline'
 import type { Cell } from '#contract/logic/records/cells'
-import { findJsonRoot, listJsonChildren, readJsonScalar } from '#contract/logic/records/json-outline'
 import { parseInstant } from '#contract/logic/records/sort-records'
 import { plural } from '#contract/logic/text/format-number'
 import { formatDateTime, type TimeZone } from '../../../lib/format-time.ts'

@@ -1,6 +1,6 @@
+import { openEnvelope } from '#broker/base/paths/wrappers'
 import { pathText } from '#contract/logic/filter/condition'
 import { fieldColumnId, readFieldCell } from '#contract/logic/records/cells'
-import { openEnvelope } from '#contract/logic/records/wrappers'
 import type { RecordPreview } from '#contract/messages'
 import type { PayloadFormats } from '#contract/payload-formats'
 import { dayBounds, type TimeZone } from '../../../lib/format-time.ts'

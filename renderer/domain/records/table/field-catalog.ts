@@ -4,13 +4,13 @@
  */
 
 import { MASK } from '#broker/base/mask'
+import { findJsonRoot, type JsonSpan, listJsonChildren } from '#broker/base/paths/json-outline'
+import { ValueView } from '#broker/base/paths/value-view'
+import { openEnvelope } from '#broker/base/paths/wrappers'
 import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
 import { type Cell, fieldColumnId, listOpenedFields, readFieldCell } from '#contract/logic/records/cells'
 import { readInteger } from '#contract/logic/records/hex-text'
-import { findJsonRoot, type JsonSpan, listJsonChildren } from '#contract/logic/records/json-outline'
 import { parseInstant } from '#contract/logic/records/sort-records'
-import { ValueView } from '#contract/logic/records/value-view'
-import { openEnvelope } from '#contract/logic/records/wrappers'
 import type { RecordPreview, SchemaKey } from '#contract/messages'
 import { MAX_FIELD_COLUMNS } from '#contract/views'
 import { summarizeCell } from './cell-text.ts'

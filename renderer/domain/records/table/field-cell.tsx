@@ -1,7 +1,7 @@
+import { OPERATIONS } from '#broker/base/paths/wrappers'
 import type { Cell } from '#contract/logic/records/cells'
 import { listFields } from '#contract/logic/records/cells'
 import { formatAsHex } from '#contract/logic/records/hex-text'
-import { OPERATIONS } from '#contract/logic/records/wrappers'
 import type { RecordPreview } from '#contract/messages'
 import { cx } from '../../../lib/cx.ts'
 import type { TimeZone } from '../../../lib/format-time.ts'

@@ -1,4 +1,6 @@
 /** Finds the fields of a value that get a column: those of `listOpenedFields`, and the leaves inside them. */
+
+import { ValueView } from '#broker/base/paths/value-view'
 import {
   type Cell,
   type CellPayload,
@@ -6,7 +8,6 @@ import {
   type OpenedField,
   readFieldCell,
 } from '#contract/logic/records/cells'
-import { ValueView } from '#contract/logic/records/value-view'
 import { MAX_FIELD_COLUMNS } from '#contract/views'
 
 /** An object at this depth is one column. */

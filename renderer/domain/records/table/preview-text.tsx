@@ -1,7 +1,7 @@
 import { memo, type ReactNode } from 'react'
+import { findEnvelope } from '#broker/base/paths/wrappers'
 import { readInteger } from '#contract/logic/records/hex-text'
 import type { Match } from '#contract/logic/records/text-matches'
-import { findEnvelope } from '#contract/logic/records/wrappers'
 import type { PayloadPreview } from '#contract/messages'
 import type { PayloadFormats } from '#contract/payload-formats'
 import { Name } from '../../../ui/name/name.tsx'

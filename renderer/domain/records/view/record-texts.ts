@@ -1,11 +1,11 @@
 /** The texts that the view of a record draws, and the matches in them. */
 
+import { findJsonValue } from '#broker/base/paths/json-outline'
+import { openEnvelope } from '#broker/base/paths/wrappers'
 import { LONG_BYTES } from '#broker/base/units'
 import { readHeaderNumber } from '#contract/logic/records/header-number'
 import { readInteger } from '#contract/logic/records/hex-text'
-import { findJsonValue } from '#contract/logic/records/json-outline'
 import { findMatches, type Match, toSearchSource } from '#contract/logic/records/text-matches'
-import { openEnvelope } from '#contract/logic/records/wrappers'
 import {
   MAX_UNTRUNCATED_VALUE_BYTES,
   type Payload,

@@ -1,8 +1,8 @@
 /** Finds the differences between two records with the same key. */
 
+import { findJsonRoot } from '#broker/base/paths/json-outline'
+import { findWrappedPath, listChildren, openEnvelope } from '#broker/base/paths/wrappers'
 import { readFieldCell } from '#contract/logic/records/cells'
-import { findJsonRoot } from '#contract/logic/records/json-outline'
-import { findWrappedPath, listChildren, openEnvelope } from '#contract/logic/records/wrappers'
 import type { PayloadPreview } from '#contract/messages'
 import { type FieldChange, findJsonDifferences } from '../../../domain/records/json-differences.ts'
 

@@ -1,6 +1,6 @@
 /** Reads a Debezium change event as the columns of a row. Values stay JSON text, so that no number is rounded. */
-import { ValueView } from '#contract/logic/records/value-view'
-import { openEnvelope, readOperation } from '#contract/logic/records/wrappers'
+import { ValueView } from '#broker/base/paths/value-view'
+import { openEnvelope, readOperation } from '#broker/base/paths/wrappers'
 
 /** A larger value is not analysed, and further columns are not listed. */
 const MAX_TEXT_CHARACTERS = 1_000_000

@@ -1,9 +1,9 @@
 /** The draft: the record that the user is editing in the Produce panel. */
 
+import { findEnvelope, openEnvelope } from '#broker/base/paths/wrappers'
 import type { DirectSchema } from '#contract/direct-schema'
 import { hasTemplateExpression } from '#contract/logic/producing/template'
 import { readInteger } from '#contract/logic/records/hex-text'
-import { findEnvelope, openEnvelope } from '#contract/logic/records/wrappers'
 import type { Payload, RecordDetail } from '#contract/messages'
 import type { FormatName } from '#contract/payload-formats'
 import type { Compression, EncodingSchema, RunKeys } from '#contract/producing'

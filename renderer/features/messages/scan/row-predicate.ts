@@ -2,9 +2,10 @@
  * Evaluates a filter against rows that are already loaded. A row contains only a preview of its record, so the result
  * can be unknown.
  */
+
+import { findEnvelope } from '#broker/base/paths/wrappers'
 import { compileFieldPredicate } from '#contract/logic/filter/field-path'
 import { compileTextPredicate } from '#contract/logic/filter/text-predicate'
-import { findEnvelope } from '#contract/logic/records/wrappers'
 import type { PayloadPreview, RecordPreview } from '#contract/messages'
 import type { FilterTarget, RecordFilter } from '#contract/record-filter'
 

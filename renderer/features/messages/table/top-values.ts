@@ -1,13 +1,13 @@
 /** Counts the values of a column in the loaded records. Each count comes with the conditions that find those records. */
 
 import { MASK } from '#broker/base/mask'
+import { findJsonRoot, listJsonChildren, readJsonScalar } from '#broker/base/paths/json-outline'
+import { openEnvelope } from '#broker/base/paths/wrappers'
 import { compareValues, JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
 import type { Comparison, Condition } from '#contract/logic/filter/condition'
 import { foldCase } from '#contract/logic/filter/letter-case'
 import { type Cell, listOpenedFields, pathOfColumn, readFieldCell } from '#contract/logic/records/cells'
-import { findJsonRoot, listJsonChildren, readJsonScalar } from '#contract/logic/records/json-outline'
 import { parseInstant } from '#contract/logic/records/sort-records'
-import { openEnvelope } from '#contract/logic/records/wrappers'
 import { parseRecordDuration, SECONDS_PATTERN } from '#contract/logic/time/parse-duration'
 import { parseRecordTime } from '#contract/logic/time/record-time'
 import type { RecordPreview } from '#contract/messages'

@@ -1,12 +1,12 @@
 /** Writes the SQL that applies the filter, the range and a sort or a count to the whole topic. */
 
+import { ANY_CHILD, isIndex } from '#broker/base/paths/value-view'
+import { findEnvelope } from '#broker/base/paths/wrappers'
 import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
 import { targetText } from '#contract/logic/filter/condition'
 import { NUMBER_START } from '#contract/logic/filter/text-predicate'
 import { fieldColumnId, pathOfColumn } from '#contract/logic/records/cells'
 import { listByteTexts, parseHexBytes } from '#contract/logic/records/hex-text'
-import { ANY_CHILD, isIndex } from '#contract/logic/records/value-view'
-import { findEnvelope } from '#contract/logic/records/wrappers'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import { parseDurationValue } from '#contract/logic/time/parse-duration'
 import type { PayloadPreview, ScanInput } from '#contract/messages'

@@ -5,8 +5,9 @@
  * The view is lazy: it reads one level of the text when a path enters it, and keeps what it has read. It never changes the
  * text, so numbers keep all their digits.
  */
-import { PAIR_NAME, PAIR_VALUE } from '#broker/base/json-shapes'
+
 import { findJsonRoot, type JsonChild, type JsonSpan, type JsonType, readJsonScalar } from './json-outline.ts'
+import { PAIR_NAME, PAIR_VALUE } from './json-shapes.ts'
 import { findUnionValue, findWrappedPath, listChildren, OPERATIONS, readEmbeddedJson } from './wrappers.ts'
 
 /** The path segment that selects all items of an array, or all properties of an object. */

@@ -2,9 +2,9 @@
  * Recognises what serializers and connectors put around the data that people think of. Paths pass through these wrappers,
  * and the table opens them. The text of a record stays as it is.
  */
-import { isEnvelope } from '#broker/base/is-envelope'
-import { UNION_BRANCH, UNNAMED_TYPES } from '#broker/base/json-shapes'
+import { isEnvelope } from './is-envelope.ts'
 import { findJsonRoot, type JsonChild, type JsonSpan, listJsonChildren } from './json-outline.ts'
+import { UNION_BRANCH, UNNAMED_TYPES } from './json-shapes.ts'
 
 /** The `op` of Debezium's change events. */
 export const OPERATIONS: ReadonlyMap<string, string> = new Map([
