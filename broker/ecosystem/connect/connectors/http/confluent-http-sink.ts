@@ -7,6 +7,7 @@ import { type SinkContext, type SinkPlugin, type SinkTask } from '../../plugin.t
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
 import { openHttpService } from '../../system/http-service.ts'
 import { ensureTopic } from '../../tasks/task-context.ts'
+import { warnOnce } from '../warn-once.ts'
 import { openTokenSource, type RequestPart, readRequestFormat } from './confluent-http-requests.ts'
 import { RECORD_STATUSES } from './http-settings.ts'
 
@@ -148,6 +149,7 @@ async function openTask(settings: Settings, context: SinkContext): Promise<SinkT
   const report = await openReporter(settings, context)
   const isTolerated = settings.text('behavior.on.error') !== 'fail'
   const refusals = isTolerated ? CLIENT_ERRORS : RECORD_STATUSES.filter((status) => !isRetried(status))
+  const warn = warnOnce(context)
   let token: string | undefined
   const send = async (parts: readonly RequestPart[]): Promise<void> => {
     const [first] = parts
@@ -194,6 +196,10 @@ async function openTask(settings: Settings, context: SinkContext): Promise<SinkT
         let part: RequestPart | null = null
         try {
           part = toPart(record)
+          if (part === null && settings.config['behavior.on.null.values']?.toLowerCase() !== 'ignore')
+            warn(
+              `A tombstone in ${record.topic} was not sent. Set behavior.on.null.values to delete, or to ignore to accept this.`,
+            )
         } catch (error) {
           context.reject(record, error, { isTolerated })
         }

@@ -11,6 +11,7 @@ import type { PluginContext, SinkContext, SinkPlugin, SinkRecord } from '../../p
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
 import { openHttpService, toEndpoint } from '../../system/http-service.ts'
 import { readPairs } from '../../transforms/transform-parts.ts'
+import { warnOnce } from '../warn-once.ts'
 
 const MAX_REQUEST_CHARACTERS = 5 * MIB
 const MAX_ID_BYTES = 512
@@ -92,6 +93,7 @@ export const SEARCH_SINKS: readonly SinkPlugin[] = [
       context,
       isTolerated: settings.text('behavior.on.malformed.documents') !== 'fail',
     }
+    const warn = warnOnce(context)
     return {
       put: async (records) => {
         let actions: Action[] = []
@@ -99,6 +101,10 @@ export const SEARCH_SINKS: readonly SinkPlugin[] = [
         for (const record of records) {
           try {
             const lines = toLines(record, settings)
+            if (lines === '' && settings.text('behavior.on.null.values') === 'delete')
+              warn(
+                `A tombstone in ${record.topic} was not applied, because the ids of its documents do not come from the key. Use the key, or set behavior.on.null.values=ignore to accept this.`,
+              )
             if (lines !== '') actions.push({ record, lines })
             size += lines.length
           } catch (error) {

@@ -158,7 +158,9 @@ function readOptions(settings: Settings, isDebezium: boolean, warn?: (text: stri
   const isListed = (list: readonly string[], name: string, topic: string) =>
     list.some((entry) => entry === name || entry === `${topic}:${name}`)
   const evolves = settings.text('schema.evolution') === 'basic'
+  const hasTablesOfEvents = format.includes('${source.')
   return {
+    hasTablesOfEvents,
     mode,
     keyMode,
     keyFields: settings.list(`${keyPrefix}.fields`),
@@ -169,7 +171,7 @@ function readOptions(settings: Settings, isDebezium: boolean, warn?: (text: stri
       const name = format.replaceAll('${topic}', () =>
         replaced === null ? topic : topic.replace(replaced, '_'),
       )
-      if (!format.includes('${source.')) return name
+      if (!hasTablesOfEvents) return name
       return value.value === null
         ? null
         : name.replace(SOURCE_PART, (_, part: string) => readSourcePart(record, part))

@@ -23,8 +23,10 @@ export interface SinkOptions {
   readonly keyMode: string
   readonly keyFields: readonly string[]
   readonly includesField: (name: string, topic: string) => boolean
-  /** Null for a tombstone if the name comes from the event. Its delete event has done the work. */
+  /** Null for a tombstone if the name comes from the event. */
   readonly tableOf: (record: SinkRecord) => string | null
+  /** True if the name of a table comes from the event. */
+  readonly hasTablesOfEvents: boolean
   readonly zone: TimeZone
   /** Receives each delete or truncate that the settings leave out. */
   readonly onIgnored: (action: 'delete' | 'truncate', topic: string) => void

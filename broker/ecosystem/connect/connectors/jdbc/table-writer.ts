@@ -2,6 +2,7 @@
 
 import { BoundedCache } from '../../../../base/bounded-cache.ts'
 import { ConnectError, DataError } from '../../../../serde/model/data-error.ts'
+import { writeReadableJson } from '../../../../serde/model/write-json.ts'
 import { JAVA_DIFFERENCES } from '../../checks/java-differences.ts'
 import { describeCause, RetriableError } from '../../errors.ts'
 import type { SinkContext, SinkRecord } from '../../plugin.ts'
@@ -18,6 +19,8 @@ const MAX_STATEMENT_ROWS = 500
 /** MySQL's default limit for one statement is 16 MiB. */
 const MAX_STATEMENT_BYTES = 4_000_000
 const MAX_CACHED_TABLES = 1_000
+/** Debezium writes a tombstone right after its delete event. A forgotten key only causes a warning. */
+const MAX_DELETED_KEYS = 10_000
 
 interface Table {
   readonly name: TableName
@@ -48,6 +51,8 @@ export class TableWriter {
   readonly #tables = new BoundedCache<string, Table>(MAX_CACHED_TABLES)
   /** The key columns of the last upsert into each table. */
   readonly #checkedKeys = new WeakMap<Table, string>()
+  /** The keys whose last record was a delete event. */
+  readonly #deletedKeys = new BoundedCache<string, true>(MAX_DELETED_KEYS)
 
   constructor(database: Database, options: SinkOptions, context: SinkContext) {
     this.#database = database
@@ -62,6 +67,7 @@ export class TableWriter {
       try {
         const change = toRowChange(record, this.#options)
         const name = change && this.#options.tableOf(record)
+        if (change !== null && this.#options.hasTablesOfEvents) this.#checkTombstone(change)
         if (change === null || name === null) continue
         const cachedTable = this.#tables.get(name)
         const cachedRow = cachedTable && this.#toRow(change, cachedTable)
@@ -89,6 +95,19 @@ export class TableWriter {
     }
     const writtenRows = rows.filter((row) => !rejectedRows.has(row) && row.unavailableColumns.length === 0)
     for (const text of await findMergedKeys(this.#database, writtenRows)) this.#context.warn(text)
+  }
+
+  /** A tombstone does not name its table. It needs none if the delete event before it has done its work. */
+  #checkTombstone({ record: { topic, key, value }, action }: RowChange): void {
+    const isEvent = value.value !== null
+    if (action !== 'delete' && this.#deletedKeys.size === 0) return
+    const id = `${topic} ${writeReadableJson(key.schema, key.value)}`
+    const wasDeleted = this.#deletedKeys.delete(id)
+    if (action === 'delete' && isEvent) this.#deletedKeys.set(id, true)
+    if (!isEvent && !wasDeleted)
+      this.#context.warn(
+        `A tombstone in ${topic} was not applied, because it has no source to name its table, and this task has read no delete event before it. Its row can still exist. To apply tombstones, name the table with \${topic}.`,
+      )
   }
 
   /** False if the table must be read again: the sink can widen it, or a user may have done so. */
@@ -301,7 +320,11 @@ export class TableWriter {
       )
       if (isSkipped) return
     }
-    await run(first)
+    const changedCount = await run(first)
+    if (verb === 'update' && changedCount === 0)
+      this.#context.warn(
+        `A record for ${table.name.join('.')} was not applied, because the table has no row with its key. With insert.mode=upsert, the sink adds such rows.`,
+      )
   }
 }
 
