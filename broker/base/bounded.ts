@@ -3,7 +3,7 @@
 /** The two cases name their content differently, so a caller cannot use it without asking whether it is complete. */
 export type Bounded<Value> =
   | { readonly isComplete: true; readonly value: Value }
-  /** `gap` says in one or more sentences what was not read, and why. */
+  /** `gap` says what was not read, and why. */
   | { readonly isComplete: false; readonly partial: Value; readonly gap: string }
 
 /** Returns a result that is complete if `gap` is null. */

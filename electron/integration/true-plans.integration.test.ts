@@ -267,6 +267,34 @@ it('the plan of a deletion names the limit of Loupe for groups', async () => {
   expect((await preview({ type: 'deleteTopic', topic: 'quiet' }))?.use).toMatch(
     /^It may be in use, because Loupe checks only the first 1.000 of the 1.00\d groups.$/,
   )
+  await client
+    .producer()
+    .send({
+      topic: 'busy',
+      key: null,
+      value: Buffer.from('x'),
+      partition: 0,
+      timestampMs: Date.now() - 60_000,
+    })
+  const shorter = await preview({ type: 'topicConfig', topic: 'busy', config: 'retention.ms', value: '1000' })
+  expect(shorter?.consequence).toMatch(/not yet read by many.* cannot check that all groups have read them/)
+})
+
+it('the plan of a schema lists its changed fields', async () => {
+  const register = (...fields: object[]): ClusterChange => ({
+    type: 'registerSchema',
+    subject: 'lines-value',
+    schema: { type: 'AVRO', text: JSON.stringify({ type: 'record', name: 'Line', fields }), references: [] },
+  })
+  await apply(register({ name: 'id', type: 'int' }))
+  const seen = await preview(
+    register({ name: 'id', type: 'long' }, { name: 'zip', type: 'string', default: '' }),
+  )
+  expect(seen?.lines).toEqual([
+    { property: 'schema', before: 'version 1', after: 'version 2' },
+    { property: 'type of id', before: 'int', after: 'long' },
+    { property: 'added field zip', before: null, after: 'string' },
+  ])
 })
 
 /** Applies a plan as it was previewed, and returns its undo. */

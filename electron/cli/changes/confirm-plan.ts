@@ -97,7 +97,10 @@ export function toResultCells(
 ): Row {
   if (lines === undefined || !isForPeople(call)) return {}
   const [line] = lines
-  return line !== undefined && lines.length === 1 ? line : { after: countOf(lines.length, 'setting') }
+  // The first line of a schema has its version, and the others have its fields.
+  return line !== undefined && (lines.length === 1 || line.property === 'schema')
+    ? line
+    : { after: countOf(lines.length, 'setting') }
 }
 
 /** Previews, confirms and applies changes. If the preview finds a problem, none is applied. Returns the exit code. */

@@ -110,6 +110,12 @@ async function describeResource(changes: readonly ConfigChange[], context: Chang
       const objectName = getChangedObjectName(change) ?? 'all brokers'
       const isStartOnly = isLoupeBroker === true && START_ONLY_CONFIG.test(config)
       const effect = isStartOnly ? `${config} is stored.` : 'Applies immediately.'
+      const risks = [
+        isStartOnly && `${config}: ${START_ONLY_NOTE}`,
+        endsCompaction && `Compaction ends for ${objectName}.`,
+        effects?.isAssumed?.(config) &&
+          `Loupe cannot read the broker's value for ${config}, and assumes Kafka's default. The real value can have another effect.`,
+      ]
       return [
         change,
         {
@@ -119,11 +125,7 @@ async function describeResource(changes: readonly ConfigChange[], context: Chang
           before,
           after,
           consequence: losses.length > 0 ? await describeDataLoss(losses, context) : effect,
-          risk: isStartOnly
-            ? `${config}: ${START_ONLY_NOTE}`
-            : endsCompaction
-              ? `Compaction ends for ${objectName}.`
-              : null,
+          risk: risks.filter(Boolean).join(' ') || null,
           isPermanent: losses.length > 0,
           destroysData: losses.length > 0,
           affects: effects?.affects?.(config),

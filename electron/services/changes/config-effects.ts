@@ -19,6 +19,8 @@ export interface ConfigEffects {
   readonly before: (config: string) => string | null
   readonly after: (config: string) => string | null
   readonly losses: (config: string) => DataLoss[]
+  /** True if `after` is Kafka's default, because the broker does not tell its own. */
+  readonly isAssumed?: (config: string) => boolean
   readonly affects?: (config: string) => string
 }
 
@@ -52,6 +54,7 @@ export async function readTopicEffects(
     override,
     before,
     after,
+    isAssumed: (config) => values.get(config) === null && inherited(config) === null && !broker?.size,
     losses: (config) => losses.filter(({ causes }) => causes.includes(config)),
   }
 }
@@ -99,6 +102,11 @@ export async function readBrokerEffects(
       }),
     ),
   )
+  const unreadNames = topics.filter(({ isRead }) => !isRead).map(({ name }) => name)
+  const unreadText =
+    unreadNames.length === 0
+      ? ''
+      : ` (Loupe cannot read the configs of ${formatNames(unreadNames)}, and counts them among these)`
   const join = (side: 'before' | 'after') => (config: string) =>
     [...new Set(brokers.flatMap((broker) => broker[side](config) ?? []))].join(' or ') || null
   return {
@@ -113,7 +121,7 @@ export async function readBrokerEffects(
       const topicConfig = inheritedConfigs.find((each) => toBrokerConfig(each) === config)
       const place = brokerId === null ? 'every broker without its own value' : `broker ${brokerId}`
       if (topicConfig === undefined) return place
-      return `${place}, and the topics without their own ${topicConfig}: ${formatNames(topics.filter(({ overrides }) => !overrides.has(topicConfig)).map(({ name }) => name))}${hidden ? ', and those that your user may not see' : ''}`
+      return `${place}, and the topics without their own ${topicConfig}: ${formatNames(topics.filter(({ overrides }) => !overrides.has(topicConfig)).map(({ name }) => name))}${hidden ? ', and those that your user may not see' : ''}${unreadText}`
     },
   }
 }
@@ -160,6 +168,7 @@ async function readTopicOverrides(
   )
   return results.map((result) => ({
     name: result.name,
+    isRead: result.error === null,
     overrides: new Map(Object.entries(toTopicOverrides(result.configs))),
   }))
 }

@@ -1,4 +1,5 @@
 /** Decides from the values in effect whether a change of configs lets Kafka delete records, and estimates how many. */
+import { unpack } from '#broker/base/bounded'
 import { partitionKey } from '#broker/base/partition-key'
 import type { ChangeContext } from '../shared/changes/change-handler.ts'
 import type { GroupOffset, GroupWithOffsets } from '../shared/offsets/group-offsets.ts'
@@ -93,7 +94,7 @@ export async function describeDataLoss(losses: readonly DataLoss[], context: Cha
     countRecords(visibleLosses, context),
     context.signal,
   )
-  if (typeof counts === 'string') return `Deletes ${victims}. ${counts}`
+  if (typeof counts === 'string') return `Deletes ${victims}. ${counts}${hiddenText}`
   if (counts.lostCount === 0) return `Deletes no record now, but later ${victims}.${hiddenText}`
   return `Deletes up to ${counts.lostCount.toLocaleString('en')} of ${counts.totalCount.toLocaleString('en')} records now: ${victims}. Kafka works on whole segments, so some can stay longer.${await describeUnread(counts.byPartition, context)}${hiddenText}`
 }
@@ -107,7 +108,10 @@ interface PartitionLoss {
 
 /** Names the groups whose committed offset is before the first record that stays, or that have none there. */
 async function describeUnread(losses: ReadonlyMap<string, PartitionLoss>, context: ChangeContext) {
-  const { readers, groupCount, isComplete } = await readGroups(context)
+  let gapText = ''
+  const readers = unpack(await readGroups(context), (gap) => {
+    gapText = ` Loupe cannot check that all groups have read them, because ${gap}.`
+  })
   const isBehind = ({ offset, ...partition }: GroupOffset) => {
     const { startOffset = 0, lostCount = 0 } = losses.get(partitionKey(partition)) ?? {}
     return lostCount > 0 && offset !== null && Number(offset) < startOffset + lostCount
@@ -129,11 +133,8 @@ async function describeUnread(losses: ReadonlyMap<string, PartitionLoss>, contex
     uncommittedIds.length > 0
       ? ` Some are in a partition without a commit of ${formatNames(uncommittedIds)}.`
       : ''
-  if (groupIds.length > 0)
-    return ` Some of them are not yet read by ${formatNames(groupIds)}.${uncommittedText}`
-  return isComplete && readers.length === groupCount
-    ? uncommittedText
-    : `${uncommittedText} Loupe cannot check that all groups have read them.`
+  const unreadText = groupIds.length > 0 ? ` Some of them are not yet read by ${formatNames(groupIds)}.` : ''
+  return `${unreadText}${uncommittedText}${gapText}`
 }
 
 /** It counts offsets, and takes all records of a partition to be of one size. */

@@ -116,6 +116,10 @@ async function describeVersions(
     identity,
     state: toVersionState(subject, { before: activeVersions, after: remainingVersions }),
     before: versions.join(', '),
+    ...(!isPermanent &&
+      versions.length > MAX_RESTORED_VERSIONS && {
+        risk: `Loupe cannot undo this, because it restores at most ${MAX_RESTORED_VERSIONS} versions of a subject.`,
+      }),
     undo: canRestore
       ? {
           type: 'restoreSchema',

@@ -1,5 +1,6 @@
 /** Finds changes that Kafka accepts, but that do harm or do not do what the user means. It blocks none of them. */
 import { KafkaError } from '#broker'
+import { type Bounded, bounded } from '#broker/base/bounded'
 import { advice, approximate, type Caveat, mergeCaveats } from '#contract/caveat'
 import type { ClusterChange } from '#contract/changes'
 import { checkTopicName } from '#contract/logic/changes/topic-name'
@@ -43,17 +44,25 @@ export function findRisks(context: ChangeContext, steps: readonly Step[]): Promi
     each.type === 'topicConfig' && each.config === MIN_IN_SYNC ? each.topic : [],
   )
   let metadata: ReturnType<typeof client.metadata> | undefined
-  let ownNames: Promise<readonly string[]> | undefined
+  let ownNames: Promise<Bounded<readonly string[]>> | undefined
   const descriptions = new Map(steps.map(({ change, description }) => [change, description]))
 
   const find = async (change: ClusterChange): Promise<Caveat[]> => {
     const losers = listLosers(change, descriptions.get(change)?.undo)
     if (losers.length > 0) {
-      const own = ['*', ...(await (ownNames ??= readOwnNames(context)))].map((name) => `User:${name}`)
-      const loser = losers.find((each) => own.includes(each))
-      return loser === undefined
+      const own = await (ownNames ??= readOwnNames(context))
+      const principals = ['*', ...(own.isComplete ? own.value : own.partial)].map((name) => `User:${name}`)
+      const loser = losers.find((each) => principals.includes(each))
+      if (loser !== undefined)
+        return [toRisk(`This takes access from ${loser}, which can lock this connection out.`)]
+      return own.isComplete
         ? []
-        : [toRisk(`This takes access from ${loser}, which can lock this connection out.`)]
+        : [
+            advice(
+              `Loupe cannot check whether this takes access from this connection, because ${own.gap}.`,
+              'unknown',
+            ),
+          ]
     }
     if (change.type === 'createAcl') return listAclMistakes(change.acl).map(toRisk)
     if (change.type === 'quota' && change.value !== null && /^user:/i.test(change.entity.user ?? ''))
@@ -122,7 +131,7 @@ async function readOwnNames({
   client,
   address: { access },
   signal,
-}: ChangeContext): Promise<readonly string[]> {
+}: ChangeContext): Promise<Bounded<readonly string[]>> {
   const hasRules = access !== null && (access.sasl === null || access.sasl.mechanism === 'OAUTHBEARER')
   const [broker] = hasRules ? (await client.metadata({ topics: [], signal })).brokers : []
   const [result] = broker
@@ -131,8 +140,12 @@ async function readOwnNames({
         { signal },
       )
     : []
-  return (await findOwnPrincipal(access, new Map(result?.configs.map(({ name, value }) => [name, value]))))
-    .names
+  const { names, doubt } = await findOwnPrincipal(
+    access,
+    new Map(result?.configs.map(({ name, value }) => [name, value])),
+  )
+  const usesRules = hasRules && (access.sasl ?? access.tls) !== null
+  return bounded(names, usesRules || names.length === 0 ? doubt : null)
 }
 
 function checkMinInSync(topic: string, minCount: number, replicaCount: number): Caveat[] {

@@ -17,6 +17,7 @@ import {
 import { type GroupState, readPositions } from '../shared/offsets/group-positions.ts'
 import { readOffsetsBack } from '../shared/offsets/write-offsets.ts'
 import { isRefusal } from '../shared/rights/refusals.ts'
+import { describeMoves } from './describe-moves.ts'
 import { listEarlierChanges } from './earlier-changes.ts'
 
 type Change = Extract<ClusterChange, { type: 'groupOffsets' }>
@@ -28,14 +29,14 @@ export const groupOffsets: ChangeHandler<Change> = {
     const descriptions = []
     for (const change of changes) {
       const { groupId, caveat } = change
-      const { before, after, isStreamsGroup, ...obstacles } = await readChange(change, context)
+      const { before, after, positions, isStreamsGroup, ...obstacles } = await readChange(change, context)
       descriptions.push({
         action: 'Set offsets',
         objectName: groupId,
         property: 'offsets',
         before: formatOffsets(before),
         after: formatOffsets(after),
-        consequence: 'The consumers continue at the new offsets, so they skip records or read them again.',
+        consequence: describeMoves(positions, after),
         caveat,
         isPermanent: false,
         command: formatKafkaCommand(context.address, [
@@ -98,6 +99,7 @@ async function readChange(change: Change, { client, changes, signal }: ChangeCon
   const values = {
     before: toSavedOffsets(groupState, offsets),
     after: toWantedOffsets(change),
+    positions: groupState.positions,
     isStreamsGroup: groupState.isStreamsGroup,
   }
   // Kafka omits the offsets of a topic that the login may not describe, so they would pass for none.

@@ -1,4 +1,5 @@
 /** Adds a version to a subject of the schema registry. */
+import { countOf } from '#broker/base/count-of'
 import { nullIfStatus } from '#broker/http/service-error'
 import { askVerdict } from '#broker/registry-client/ask-verdict'
 import { listLostFields, withoutFields } from '#broker/registry-client/open-fields'
@@ -7,6 +8,7 @@ import { addVersion, findVersion, lookUp } from '#broker/registry-client/subject
 import { toSchemaBody } from '#broker/registry-client/whole-schema'
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
+import type { FieldChange } from '#contract/schemas'
 import type { ChangeContext, ChangeDescription, ChangeHandler } from '../shared/changes/change-handler.ts'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { listEarlierChanges } from './earlier-changes.ts'
@@ -24,6 +26,17 @@ import {
 } from './registry-change.ts'
 
 type RegisterSchema = Extract<ClusterChange, { type: 'registerSchema' }>
+
+const MAX_FIELD_LINES = 20
+const FIELD_LABELS: Readonly<Record<FieldChange['change'], string>> = {
+  added: 'added field',
+  removed: 'removed field',
+  renamed: 'renamed field',
+  number: 'number of',
+  type: 'type of',
+  default: 'default of',
+  doc: 'doc of',
+}
 
 export const registerSchema: ChangeHandler<RegisterSchema> = {
   targetOf: ({ subject, referencedAs }) =>
@@ -125,24 +138,44 @@ async function describeVersions(
       context,
     ))
   const canWarn = isPreview && problem === null && latestVersion !== undefined
-  return {
+  const versions = {
     before: previousVersion === undefined ? null : `version ${previousVersion}`,
-    identity: toVersionIdentity(subject, await registry.versions(subject, activeVersions.slice(-1))),
     after: `version ${nextVersion}`,
+  }
+  const { risk, changes = [] } = canWarn ? await compareWithLatest(change, context) : {}
+  return {
+    ...versions,
+    ...(changes.length > 0 && { lines: [{ property: 'schema', ...versions }, ...toFieldLines(changes)] }),
+    identity: toVersionIdentity(subject, await registry.versions(subject, activeVersions.slice(-1))),
     undo: { type: 'deleteSchema', subject, version: nextVersion, isPermanent: false },
     ...(alias !== null && {
       consequence: `${subject} is an alias, so ${alias} gets the new version.${describeAttachments(change)}`,
     }),
     problem,
-    ...(canWarn && { risk: await findMisreadData(change, context) }),
+    ...(canWarn && { risk }),
   }
 }
 
-/** Says which data a consumer can misread, although the registry accepts the schema. */
-async function findMisreadData(
+/** The fields of an added or removed record are left out. */
+function toFieldLines(changes: readonly FieldChange[]): NonNullable<ChangeDescription['lines']> {
+  const lines = changes
+    .filter(({ partOf }) => partOf === undefined)
+    .map(({ path, change, before, after }) => ({
+      property: `${FIELD_LABELS[change]} ${path}`.trim(),
+      before,
+      after,
+    }))
+  const restCount = lines.splice(MAX_FIELD_LINES).length
+  return restCount === 0
+    ? lines
+    : [...lines, { property: 'other fields', before: null, after: countOf(restCount, 'change') }]
+}
+
+/** Returns the changed fields, and which data a consumer can misread although the registry accepts the schema. */
+async function compareWithLatest(
   { subject, schema }: RegisterSchema,
   { connectionId, changes, runner, signal }: ChangeContext,
-): Promise<string | undefined> {
+): Promise<{ readonly risk?: string | undefined; readonly changes?: readonly FieldChange[] }> {
   const check = await runner('checkSchema')({ connectionId, subject, draft: schema }, { signal }).catch(
     (error: unknown) => {
       if (!(error instanceof AppError) || signal.aborted) throw error
@@ -155,14 +188,14 @@ async function findMisreadData(
       changes.some((other) => other.type === 'registerSchema' && other.subject === reference.subject),
     )
     return awaitsReference
-      ? undefined
-      : `${subject}: Loupe could not check whether consumers can misread data. ${check.message}`
+      ? {}
+      : { risk: `${subject}: Loupe could not check whether consumers can misread data. ${check.message}` }
   }
   // If the level is unknown, both directions can matter.
   const { warnings = [], warningCount = 0 } =
     check.levels.find(({ level }) => level === (check.level ?? 'FULL')) ?? {}
   const others = warningCount > 1 ? ` "loupe schemas check" lists all ${warningCount} warnings.` : ''
-  return warnings[0] && `${subject}: ${warnings[0].message}${others}`
+  return { risk: warnings[0] && `${subject}: ${warnings[0].message}${others}`, changes: check.changes }
 }
 
 /** Only a plan asks. A subject that the plan changes, or that the login may not read, is left to the registry. */

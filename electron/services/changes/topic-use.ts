@@ -1,18 +1,23 @@
 /** Finds the signs that topics are in use: groups that read them, and recent records. */
 import type { TopicMetadata } from '#broker'
+import { type Bounded, bounded, unpack } from '#broker/base/bounded'
 import { formatInteger } from '#contract/logic/text/format-number'
 import type { ChangeContext } from '../shared/changes/change-handler.ts'
 import { abortAfter } from '../shared/cluster/link.ts'
-import { readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
+import { type GroupWithOffsets, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
 import { findTopicOwner, formatOwner } from '../shared/owners/owners.ts'
 import { formatNames } from '../shared/runtime/sentence.ts'
 
 const MAX_GROUPS = 1_000
 const DAY_MS = 86_400_000
+const UNREAD_GROUPS = 'not all groups can be read'
 
-/** Reads the first `MAX_GROUPS` groups with their offsets. A failure gives no group, and `isComplete` is false. */
-export async function readGroups({ client, signal }: Pick<ChangeContext, 'client' | 'signal'>) {
+/** Reads the first `MAX_GROUPS` groups with their offsets. A failure gives no group. The gap is a clause, not a sentence. */
+export async function readGroups({
+  client,
+  signal,
+}: Pick<ChangeContext, 'client' | 'signal'>): Promise<Bounded<readonly GroupWithOffsets[]>> {
   const options = { signal, timeoutMs: STATS_TIMEOUT_MS }
   try {
     const [{ groups, failedBrokers }, hidden] = await Promise.all([
@@ -21,11 +26,16 @@ export async function readGroups({ client, signal }: Pick<ChangeContext, 'client
     ])
     const groupIds = groups.slice(0, MAX_GROUPS).map(({ groupId }) => groupId)
     const readers = await readGroupsWithOffsets(client, groupIds, options)
-    const isComplete =
+    const isRead =
       hidden.length === 0 && failedBrokers.length === 0 && readers.every(({ error }) => error === null)
-    return { readers, groupCount: groups.length, isComplete }
+    const gaps = isRead ? [] : [UNREAD_GROUPS]
+    if (groups.length > MAX_GROUPS)
+      gaps.push(
+        `Loupe checks only the first ${formatInteger(MAX_GROUPS)} of the ${formatInteger(groups.length)} groups`,
+      )
+    return bounded(readers, gaps.join(', and ') || null)
   } catch {
-    return { readers: [], groupCount: 0, isComplete: false }
+    return bounded([], UNREAD_GROUPS)
   }
 }
 
@@ -36,7 +46,7 @@ export async function describeTopicUse(
 ): Promise<Map<string, string>> {
   const options = { signal, timeoutMs: STATS_TIMEOUT_MS }
   const timestampMs = Math.floor(clock.nowMs() - DAY_MS)
-  const [{ readers, groupCount, isComplete }, recentOffsets] = await Promise.all([
+  const [groups, recentOffsets] = await Promise.all([
     readGroups({ client, signal }),
     client.admin.listOffsets(
       topics.flatMap(({ name, partitions }) =>
@@ -49,21 +59,14 @@ export async function describeTopicUse(
     recentOffsets.filter(({ error, offset }) => error === null && offset >= 0).map(({ topic }) => topic),
   )
   const unreadTopics = new Set(recentOffsets.filter(({ error }) => error !== null).map(({ topic }) => topic))
+  const groupGaps: string[] = []
+  const readers = unpack(groups, (gap) => groupGaps.push(gap))
   const subscriptions = readers.map(({ group, offsets }) => ({
     groupId: group.groupId,
     names: new Set(
       [...offsets, ...group.members.flatMap(({ assignment }) => assignment)].map(({ topic }) => topic),
     ),
   }))
-  const doubts = [
-    ...(isComplete ? [] : ['not all groups can be read']),
-    ...(groupCount > MAX_GROUPS
-      ? [
-          `Loupe checks only the first ${formatInteger(MAX_GROUPS)} of the ${formatInteger(groupCount)} groups`,
-        ]
-      : []),
-  ].join(', and ')
-  const doubtSentence = doubts && ` ${doubts.charAt(0).toUpperCase()}${doubts.slice(1)}.`
   return new Map(
     topics.flatMap(({ name }): [string, string][] => {
       const groupIds = subscriptions.filter(({ names }) => names.has(name)).map(({ groupId }) => groupId)
@@ -71,11 +74,11 @@ export async function describeTopicUse(
         ...(groupIds.length > 0 ? [`read by ${formatNames(groupIds)}`] : []),
         ...(writtenTopics.has(name) ? ['written in the last 24 hours'] : []),
       ]
-      if (signs.length > 0) return [[name, `In use: ${signs.join('; ')}.${doubtSentence}`]]
-      if (doubts !== '') return [[name, `It may be in use, because ${doubts}.`]]
-      return unreadTopics.has(name)
-        ? [[name, 'It may be in use, because not all partitions can be read.']]
-        : []
+      const partitionGaps = unreadTopics.has(name) ? ['not all partitions can be read'] : []
+      const doubts = [...groupGaps, ...partitionGaps].join(', and ')
+      if (signs.length === 0) return doubts === '' ? [] : [[name, `It may be in use, because ${doubts}.`]]
+      const doubtSentence = doubts && ` ${doubts.charAt(0).toUpperCase()}${doubts.slice(1)}.`
+      return [[name, `In use: ${signs.join('; ')}.${doubtSentence}`]]
     }),
   )
 }
