@@ -1,4 +1,5 @@
 /** Finds schema ids that mean something else on the target. A mirror copies them as they are. */
+import { type Bounded, bounded, unpack } from '#broker/base/bounded'
 import { describeError } from '#broker/base/logger'
 import { partitionKey } from '#broker/base/partition-key'
 import { compareSchemaId } from '#broker/registry-client/compare-schema-id'
@@ -29,7 +30,9 @@ export async function checkSchemaIds(
     const registries = { source: openRegistry(from), target: to ? openRegistry(to) : null }
     const usesByProblem = new Map<string, string[]>()
     const missingSchemaIds: number[] = []
-    for (const [id, topic] of [...(await sampleIds(view, topics))].sort(([a], [b]) => a - b)) {
+    const gaps: MirrorStatus['findings'] = []
+    const ids = unpack(await sampleIds(view, topics), (text) => gaps.push({ level: 'warning', text }))
+    for (const [id, topic] of [...ids].sort(([a], [b]) => a - b)) {
       const difference = await compareSchemaId(id, registries)
       if (difference === null) continue
       if (to && difference === 'missing') missingSchemaIds.push(id)
@@ -39,19 +42,23 @@ export async function checkSchemaIds(
         : `${target.name} has no registry for the schema id`
       usesByProblem.set(subject, [...(usesByProblem.get(subject) ?? []), `${id}, which ${topic} uses`])
     }
-    return [...usesByProblem].map(([subject, uses]) => ({
+    const findings: MirrorStatus['findings'] = [...usesByProblem].map(([subject, uses]) => ({
       level: 'warning',
       text: `${subject} ${uses.slice(0, MAX_NAMED_IDS).join('; ')}${uses.length > MAX_NAMED_IDS ? `; and ${uses.length - MAX_NAMED_IDS} more` : ''}.`,
       fix: 'Ids are copied as they are. Readers need a registry with the ids of the source.',
       ...(subject.endsWith(LACKS_ID) && { missingSchemaIds }),
     }))
+    return [...findings, ...gaps]
   } catch (error) {
     return [{ level: 'warning', text: `The schema ids cannot be compared: ${describeError(error)}` }]
   }
 }
 
 /** Returns one topic for each id. */
-async function sampleIds(view: MirrorView, topics: SideTopics): Promise<ReadonlyMap<number, string>> {
+async function sampleIds(
+  view: MirrorView,
+  topics: SideTopics,
+): Promise<Bounded<ReadonlyMap<number, string>>> {
   const partitions = topics.partitions
     .toSorted((a, b) => a.partition - b.partition)
     .slice(0, MAX_SAMPLED_PARTITIONS)
@@ -61,14 +68,23 @@ async function sampleIds(view: MirrorView, topics: SideTopics): Promise<Readonly
     return { ...partition, from: Math.max(start, end - SAMPLE_RECORDS), to: end }
   })
   const ids = new Map<number, string>()
+  let hasMoreIds = false
   for await (const readers of fetchRanges(view, 'source', ranges))
     for (const reader of readers)
       reader.read((record) => {
         for (const bytes of [record.key(), record.value()]) {
           const id = bytes?.[0] === 0 && bytes.length > PREFIX_BYTES ? bytes.readInt32BE(1) : 0
           if (id > 0 && ids.size < MAX_IDS) ids.set(id, reader.topic)
+          hasMoreIds ||= id > 0 && !ids.has(id)
         }
         return true
       })
-  return ids
+  const countTopics = (list: typeof partitions) => new Set(list.map(({ topic }) => topic)).size
+  const [sampledCount, topicCount] = [countTopics(partitions), countTopics([...topics.partitions])]
+  const gaps = [
+    sampledCount < topicCount &&
+      `The schema ids of only ${sampledCount} of the ${topicCount} topics were compared.`,
+    hasMoreIds && `Only the first ${MAX_IDS} schema ids were compared.`,
+  ]
+  return bounded(ids, gaps.filter(Boolean).join(' ') || null)
 }
