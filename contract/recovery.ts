@@ -51,6 +51,27 @@ const TopicFields = { connectionId: ConnectionId, topic: z.string() }
 const PositionFields = { partition: PartitionIndex, offset: Offset.min(0) }
 const SendBackRecord = z.object({ ...PositionFields, targetTopic: TopicName })
 
+/** A dead letter whose key has a newer record in its target. */
+const FollowedLetter = z.object({
+  ...PositionFields,
+  newer: z.object({ topic: z.string(), ...PositionFields, isTombstone: z.boolean() }),
+  /** True if a sink can need the letter all the same, as for a large value that the newer record lacks. A caveat says why. */
+  mayBeNeeded: z.boolean(),
+})
+export type FollowedLetter = z.infer<typeof FollowedLetter>
+
+/** What sending letters back would do. A letter is in at most one list. */
+const SendBackPlan = z.object({
+  /** Change events and records of compacted topics, which would overwrite the newer state. */
+  outdated: z.array(FollowedLetter),
+  /** All others that have a newer record, which can be normal. */
+  followed: z.array(FollowedLetter),
+  /** The letters with a key for which Loupe could not rule out a newer record. */
+  unchecked: z.array(z.object(PositionFields)),
+  caveats: Caveats,
+})
+export type SendBackPlan = z.infer<typeof SendBackPlan>
+
 /** The `recovery` service. It copies the bytes in the back end, so masking never changes what is written. */
 export const recovery = {
   deadLetters: query({
@@ -82,14 +103,14 @@ export const recovery = {
     }),
   }),
   planSendBack: query({
-    doc: 'Finds the dead letters that would overwrite a newer record of their key. It checks change events, and all letters for a compacted topic.',
+    doc: 'Finds the dead letters whose key has a newer record. It checks every letter with a key, or says that it could not.',
     input: z.object({
       ...TopicFields,
       topicId: z.string().nullable(),
       headerNames: DeadLetterHeaders.nullable(),
       records: z.array(SendBackRecord).min(1).max(MAX_PLANNED_LETTERS),
     }),
-    output: z.object({ outdated: z.array(z.object(PositionFields)), caveats: Caveats }),
+    output: SendBackPlan,
   }),
   sendBack: mutation({
     doc: 'Produces dead letters to their target topics without the dead letter headers, and remembers them. A record returns to its original partition if a header names it.',

@@ -193,7 +193,7 @@ it.for(listSeeds(2))('has the expected table, seed %i', TEST, async (seed) => {
   expect(new Map(rows.map(({ id, email }) => [id, email]))).toEqual(table)
 })
 
-it('says so if it cannot check a letter, and nothing of an ordinary one', async () => {
+it('says so if it cannot check a letter, and does not warn of an ordinary one', async () => {
   const { connectionId, services } = app
   await Promise.all(['events', 'events.dlq'].map((name) => app.createTopic(name)))
   const header = (key: string, text: string) => ({ key: `__connect.errors.${key}`, value: Buffer.from(text) })
@@ -213,7 +213,11 @@ it('says so if it cannot check a letter, and nothing of an ordinary one', async 
       { ...source, topicId, records: [{ partition: 0, offset, targetTopic: 'events' }] },
       CALL_CONTEXT,
     )
-  expect(await plan(0)).toEqual({ outdated: [], caveats: [] })
+  expect(await plan(0)).toMatchObject({
+    outdated: [],
+    followed: [{ offset: 0, newer: { topic: 'events', partition: 0, offset: 1 } }],
+    caveats: [{ effect: 'advice' }],
+  })
   expect(await plan(1)).toMatchObject({ outdated: [], caveats: [{ code: 'unknown' }] })
 })
 

@@ -50,7 +50,12 @@ export const deadLetters: CommandGroup = {
         ...SELECTION_FLAGS,
         to: textFlag('TOPIC', 'send to this topic instead'),
         again: switchFlag('include letters that were sent back before'),
-        'skip-outdated': switchFlag('leave out letters whose key has a newer record'),
+        'skip-outdated': switchFlag(
+          'leave out change events and compacted records whose key has a newer record',
+        ),
+        'only-newest': switchFlag(
+          'leave out every letter whose key has a newer record, also ordinary events',
+        ),
         'keep-timestamps': switchFlag('keep the timestamps of the letters'),
       },
       run: async (call) => {
@@ -71,9 +76,14 @@ export const deadLetters: CommandGroup = {
         const source = { connectionId, topic, topicId: letters[0]?.topicId ?? null, headerNames: null }
         const plan =
           waiting.length === 0
-            ? { outdated: [], caveats: [] }
+            ? { outdated: [], followed: [], caveats: [] }
             : await client.recovery.planSendBack({ ...source, records: waiting }, call.options)
-        const leftOut = new Set(flags['skip-outdated'] ? plan.outdated.map(placeOf) : [])
+        const skipsOutdated = flags['skip-outdated'] || flags['only-newest']
+        const leftOut = new Set(
+          [...(skipsOutdated ? plan.outdated : []), ...(flags['only-newest'] ? plan.followed : [])].map(
+            placeOf,
+          ),
+        )
         const records = waiting.filter((record) => !leftOut.has(placeOf(record)))
         const rows = [...new Set(records.map(({ targetTopic }) => targetTopic))].map((target) => ({
           action: 'Send back',
@@ -86,17 +96,18 @@ export const deadLetters: CommandGroup = {
           )
         if (leftOut.size > 0)
           terminal.note(`Left out, because their key has a newer record: ${leftOut.size}.`)
-        const risks = plan.caveats.filter(({ code }) => code !== 'risk' || leftOut.size === 0)
-        const hint =
-          plan.outdated.length > leftOut.size
-            ? [advice('--skip-outdated leaves out the letters whose key has a newer record.')]
-            : []
+        const hints = [
+          plan.outdated.length > 0 && !skipsOutdated && '--skip-outdated leaves out the outdated letters.',
+          plan.followed.length > 0 &&
+            !flags['only-newest'] &&
+            '--only-newest leaves out every letter whose key has a newer record.',
+        ].flatMap((hint) => (hint === false ? [] : advice(hint)))
         const confirmation =
           rows.length === 0
             ? ''
             : await confirmPlan(call, {
                 rows,
-                caveats: [...caveats, ...risks, ...hint],
+                caveats: [...caveats, ...plan.caveats, ...hints],
                 notes: gaps,
                 objectName: topic,
               })

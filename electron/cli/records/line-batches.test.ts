@@ -12,7 +12,7 @@ const fitter = new TopicFitter(
 )
 const follower = new KeyFollower(fitter, {
   add: () => {},
-  find: async () => () => ({ places: [], isCertain: true }),
+  find: async () => () => ({ isComplete: true, value: [] }),
 })
 const LINES = ['', 'a→', 'é→😀→', '\ufeffb→b', '→c\rd', `long→${'x'.repeat(50)}`]
 const FAULTS = [

@@ -1,7 +1,11 @@
 import type { DeadLetter } from '#contract/recovery'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { linkToRecord } from '../../domain/records/view/stored-record.tsx'
+import { PageLink } from '../../navigation/navigation.tsx'
 import { Badge } from '../../ui/badge.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { shortenCause } from './use-dead-letters.ts'
+import type { NewerRecord, useListPlan } from './use-send-back-plan.ts'
 
 const errorOf = ({ cause, message }: DeadLetter) => message || shortenCause(cause)
 
@@ -30,12 +34,30 @@ export function chooseArrangement(letters: readonly DeadLetter[]): (columns: Col
   return new Set(letters.map(errorOf)).size > 1 ? putErrorFirst : putErrorLast
 }
 
-export function describeSent({ sent }: DeadLetter) {
+export function describeLetter(letter: DeadLetter, plan: ReturnType<typeof useListPlan>) {
+  const { sent } = letter
+  const newer = plan.newerOf(letter)
+  if (newer !== undefined) return <NewerLink newer={newer} />
+  if (plan.isUnchecked(letter))
+    return <Badge title="Loupe could not check whether its key has a newer record.">not checked</Badge>
+  if (sent === null) return null
   return (
-    sent && (
-      <Badge tone="good" title={`To ${sent.topic}, ${new Date(sent.atMs).toLocaleString()}`}>
-        sent back
-      </Badge>
-    )
+    <Badge tone="good" title={`To ${sent.topic}, ${new Date(sent.atMs).toLocaleString()}`}>
+      sent back
+    </Badge>
   )
+}
+
+function NewerLink({ newer }: { readonly newer: NewerRecord }) {
+  return (
+    <PageLink to={linkToRecord({ ...newer, connectionId: useConnectionId() })}>
+      <Badge tone={newer.isOutdated ? 'notice' : 'neutral'} title={`Open ${describeNewer(newer)}`}>
+        {newer.isOutdated ? 'outdated' : 'has a newer record'}
+      </Badge>
+    </PageLink>
+  )
+}
+
+function describeNewer({ topic, partition, offset, isTombstone }: NewerRecord): string {
+  return `the newer ${isTombstone ? 'tombstone' : 'record'}: ${topic}, partition ${partition}, offset ${offset}`
 }

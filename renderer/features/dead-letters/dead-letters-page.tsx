@@ -15,11 +15,12 @@ import { InspectorBeside } from '../../ui/inspector-panel.tsx'
 import { Page, Stat } from '../../ui/page.tsx'
 import { useInspector } from '../../ui/slots.tsx'
 import { CauseList } from './cause-list.tsx'
-import { chooseArrangement, describeSent } from './columns.tsx'
+import { chooseArrangement, describeLetter } from './columns.tsx'
 import { HeaderNamesDialog } from './header-names-dialog.tsx'
 import { LetterInspector } from './letter-inspector.tsx'
 import { SendBackDialog, type SendBackRequest } from './send-back-dialog.tsx'
 import { type DeadLettersState, useDeadLetters } from './use-dead-letters.ts'
+import { useListPlan } from './use-send-back-plan.ts'
 import './dead-letters.css'
 import { Notice } from '../../ui/notice.tsx'
 
@@ -35,6 +36,7 @@ function DeadLetters({ topic }: { readonly topic: string }) {
   const connectionId = useConnectionId()
   const state = useDeadLetters(topic)
   const { query, letters, causes, formats, headerNames } = state
+  const plan = useListPlan({ topic, letters, headerNames, readAtMs: query.dataUpdatedAt })
   const { readOnlyReason } = useGuardedAction()
   const inspector = useInspector()
   const [sentCount, setSentCount] = useState(0)
@@ -51,6 +53,8 @@ function DeadLetters({ topic }: { readonly topic: string }) {
   const lettersToSend = rows.filter((row) =>
     selected.size > 0 ? selected.has(positionKey(row)) : row.sent === null,
   )
+  // The dialog leaves out the outdated ones, unless the user includes them there.
+  const sendCount = lettersToSend.filter((row) => plan.newerOf(row)?.isOutdated !== true).length
   return (
     <Page
       title={topic}
@@ -66,6 +70,7 @@ function DeadLetters({ topic }: { readonly topic: string }) {
                 {formatInteger(letters.filter(({ sent }) => sent !== null).length)}
               </Stat>
             )}
+            {plan.outdatedCount > 0 && <Stat label="outdated">{formatInteger(plan.outdatedCount)}</Stat>}
             <PageLink to={routes.topic(connectionId, topic)}>Open the topic</PageLink>
           </>
         )
@@ -85,7 +90,7 @@ function DeadLetters({ topic }: { readonly topic: string }) {
             }
             onClick={() => setRequest({ letters: lettersToSend })}
           >
-            Send back{lettersToSend.length > 0 && !isRecounting && ` ${formatInteger(lettersToSend.length)}`}
+            Send back{sendCount > 0 && !isRecounting && ` ${formatInteger(sendCount)}`}
             {selected.size > 0 && ' selected'}…
           </Button>
         </>
@@ -96,6 +101,9 @@ function DeadLetters({ topic }: { readonly topic: string }) {
           <span className="fill">Sent back {plural(sentCount, 'record')}.</span>
         </Notice>
       )}
+      <CaveatNotes
+        caveats={plan.caveats.filter(({ code, effect }) => code === 'unknown' && effect !== 'advice')}
+      />
       <Notices state={state} onNameHeaders={() => setNamingHeaders(true)} />
       {query.isError && query.data === undefined ? (
         <LoadFailure what="The dead letters" error={query.error} onRetry={() => void query.refetch()} />
@@ -123,7 +131,7 @@ function DeadLetters({ topic }: { readonly topic: string }) {
               formats={formats}
               hidesConstants={false}
               arrange={chooseArrangement(rows)}
-              remarkOf={describeSent}
+              remarkOf={(letter) => describeLetter(letter, plan)}
               isLoading={query.isPending}
               selection={{ selected, onChange: setSelected }}
               onActiveChange={(row) => {
@@ -139,6 +147,7 @@ function DeadLetters({ topic }: { readonly topic: string }) {
       {active !== null && (
         <LetterInspector
           location={{ ...active, connectionId, topic, formats }}
+          newer={plan.newerOf(active)}
           onSend={(edit) => setRequest({ letters: [active], edit })}
         />
       )}

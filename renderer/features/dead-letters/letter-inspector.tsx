@@ -9,22 +9,26 @@ import { useMasking } from '../../domain/records/use-masking.ts'
 import { formatLocation, type RecordLocation, useRecord } from '../../domain/records/use-record.ts'
 import { FailureSummary } from '../../domain/records/view/failure-summary.tsx'
 import { RecordTitle, RecordView } from '../../domain/records/view/record-view.tsx'
+import { linkToRecord } from '../../domain/records/view/stored-record.tsx'
 import { openReproduce } from '../../domain/reproduce/reproduce-host.tsx'
 import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { decodeUtf8 } from '../../lib/bytes.ts'
 import { formatJson, parseJson } from '../../lib/json-lossless.ts'
+import { PageLink } from '../../navigation/navigation.tsx'
 import { Button } from '../../ui/button.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { Inspector } from '../../ui/slots.tsx'
 import type { EditedValue } from './send-back-dialog.tsx'
+import type { NewerRecord } from './use-send-back-plan.ts'
 
 interface LetterInspectorProps {
   readonly location: RecordLocation & DeadLetter
+  readonly newer: NewerRecord | undefined
   readonly onSend: (edit?: EditedValue) => void
 }
 
 /** Shows why a dead letter failed, and the whole record. */
-export function LetterInspector({ location, onSend }: LetterInspectorProps) {
+export function LetterInspector({ location, newer, onSend }: LetterInspectorProps) {
   const { data: record, error, refetch } = useRecord(location)
   const { cause, message } = location
   const [query, onQuery] = useState('')
@@ -74,6 +78,17 @@ export function LetterInspector({ location, onSend }: LetterInspectorProps) {
           summary={
             <>
               {reproduce.isError && <p role="alert">{errorMessage(reproduce.error)}</p>}
+              {newer !== undefined && (
+                <p>
+                  {newer.isOutdated ? 'This letter is outdated.' : 'Its key has a newer record.'}{' '}
+                  <PageLink
+                    className="object-link"
+                    to={linkToRecord({ ...newer, connectionId: location.connectionId })}
+                  >
+                    Open the newer {newer.isTombstone ? 'tombstone' : 'record'}
+                  </PageLink>
+                </p>
+              )}
               <FailureSummary
                 record={record}
                 fallback={

@@ -47,11 +47,15 @@ export function SendBackDialog(props: SendBackDialogProps) {
   const hasTargets = props.letters.every((letter) => TopicName.safeParse(targetOf(letter)).success)
   const plan = useSendBackPlan({ ...props, otherTopic: otherTopic.trim(), isEnabled: hasTargets })
   const [includesOutdated, setIncludesOutdated] = useState(false)
-  const letters = props.letters.filter((letter) => includesOutdated || !plan.isOutdated(letter))
+  const [omitsFollowed, setOmitsFollowed] = useState(false)
+  const letters = props.letters.filter((letter) => {
+    const newer = plan.newerOf(letter)
+    return newer === undefined || (newer.isOutdated ? includesOutdated : !omitsFollowed)
+  })
   const submit = () => {
     if (hasTargets && plan.isPending) return
     if (letters.length === 0)
-      return setFormProblem('Nothing is left to send. Include the outdated records, or cancel.')
+      return setFormProblem('Nothing is left to send. Include the records that are left out, or cancel.')
     setFormProblem(hasTargets ? null : 'Not every record has a valid target. Enter the name of a topic.')
     const editedValue = edit === undefined || text === edit.text ? undefined : { ...edit, text }
     if (hasTargets) void start({ letters, targetOf, keepsTimestamps, editedValue })
@@ -87,7 +91,7 @@ export function SendBackDialog(props: SendBackDialogProps) {
   const againCount = letters.filter(({ sent }) => sent !== null).length
   return (
     <ConfirmDialog
-      title={`Send back ${plural(letters.length, 'record')}`}
+      title={letters.length === 0 ? 'Nothing to send back' : `Send back ${plural(letters.length, 'record')}`}
       confirmLabel="Send back"
       {...(guard === 'typed' ? { nameToType: topic } : {})}
       isBusy={hasTargets && plan.isPending}
@@ -102,6 +106,9 @@ export function SendBackDialog(props: SendBackDialogProps) {
             {target === '' ? 'an unknown topic' : <b className="mono">{target}</b>}
           </li>
         ))}
+        {letters.length < props.letters.length && (
+          <li>{plural(props.letters.length - letters.length, 'record is', 'records are')} left out</li>
+        )}
       </ul>
       {hasTargets && plan.isPending && (
         <p className="muted" role="status">
@@ -115,6 +122,16 @@ export function SendBackDialog(props: SendBackDialogProps) {
           isChecked={includesOutdated}
           onChange={(next) => {
             setIncludesOutdated(next)
+            setFormProblem(null)
+          }}
+        />
+      )}
+      {plan.followedCount > 0 && (
+        <Checkbox
+          label={`Leave out the ${plural(plan.followedCount, 'record')} whose key has a newer record`}
+          isChecked={omitsFollowed}
+          onChange={(next) => {
+            setOmitsFollowed(next)
             setFormProblem(null)
           }}
         />

@@ -2,7 +2,8 @@ import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { useId, useMemo } from 'react'
 import { approximate } from '#contract/caveat'
-import type { DeadLetter, DeadLetterHeaders } from '#contract/recovery'
+import type { DeadLetter, DeadLetterHeaders, FollowedLetter } from '#contract/recovery'
+import { TopicName } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
@@ -16,15 +17,51 @@ interface PlanRequest {
   /** Empty for the original topic of each letter. */
   readonly otherTopic: string
   readonly isEnabled: boolean
+  /** When the letters were read. Another time asks again. */
+  readonly readAtMs?: number
 }
 
-/** Asks which letters are outdated, once for each dialog and target, so that the answer does not change under the user. */
-export function useSendBackPlan({ topic, letters, headerNames, otherTopic, isEnabled }: PlanRequest) {
+/** The newer record of a letter's key. */
+export type NewerRecord = FollowedLetter['newer'] & { readonly isOutdated: boolean }
+
+/** Asks for the newer records of all waiting letters of the list, again whenever the list was read. */
+export function useListPlan({
+  topic,
+  letters,
+  headerNames,
+  readAtMs,
+}: Pick<PlanRequest, 'topic' | 'letters' | 'headerNames'> & { readonly readAtMs: number }) {
+  const waiting = useMemo(
+    () =>
+      letters.filter(
+        ({ sent, originalTopic }) => sent === null && TopicName.safeParse(originalTopic).success,
+      ),
+    [letters],
+  )
+  return useSendBackPlan({
+    topic,
+    letters: waiting,
+    headerNames,
+    otherTopic: '',
+    isEnabled: waiting.length > 0,
+    readAtMs,
+  })
+}
+
+/** Asks once for each dialog and target, so that the answer does not change under the user. */
+export function useSendBackPlan({
+  topic,
+  letters,
+  headerNames,
+  otherTopic,
+  isEnabled,
+  readAtMs,
+}: PlanRequest) {
   const client = useClient()
   const connectionId = useConnectionId()
   const [target] = useDebouncedValue(otherTopic, TYPING_PAUSE_MS)
   const { data, error, isPending } = useQuery({
-    queryKey: ['planSendBack', useId(), otherTopic],
+    queryKey: ['planSendBack', useId(), otherTopic, readAtMs],
     queryFn: ({ signal }) => {
       const records = letters.map(({ partition, offset, originalTopic }) => ({
         partition,
@@ -39,11 +76,22 @@ export function useSendBackPlan({ topic, letters, headerNames, otherTopic, isEna
     gcTime: 0,
     retry: false,
   })
-  const outdated = useMemo(() => new Set(data?.outdated.map(placeOf)), [data])
+  const newerOf = useMemo(() => {
+    const toEntries = (list: readonly FollowedLetter[], isOutdated: boolean) =>
+      list.map((letter): [string, NewerRecord] => [placeOf(letter), { ...letter.newer, isOutdated }])
+    const records = new Map([
+      ...toEntries(data?.outdated ?? [], true),
+      ...toEntries(data?.followed ?? [], false),
+    ])
+    return (letter: DeadLetter) => records.get(placeOf(letter))
+  }, [data])
+  const unchecked = useMemo(() => new Set(data?.unchecked.map(placeOf)), [data])
   return {
     isPending,
-    outdatedCount: outdated.size,
-    isOutdated: (letter: DeadLetter) => outdated.has(placeOf(letter)),
+    isUnchecked: (letter: DeadLetter) => unchecked.has(placeOf(letter)),
+    outdatedCount: data?.outdated.length ?? 0,
+    followedCount: data?.followed.length ?? 0,
+    newerOf,
     caveats:
       error === null
         ? (data?.caveats ?? [])

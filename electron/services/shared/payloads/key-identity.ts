@@ -2,6 +2,7 @@
  * Says which keys mean the same to a consumer, although Kafka compacts by their bytes. These change with the id of a schema,
  * with the schema in Connect's envelope, and with the white space and the order of fields in JSON.
  */
+import { type Bounded, bounded } from '#broker/base/bounded'
 import { fieldsOf } from '#broker/base/objects'
 import { openEnvelope } from '#broker/base/paths/wrappers'
 import { type JsonNode, parseJsonNode } from '#broker/serde/json-text/json-node'
@@ -10,8 +11,8 @@ import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { readSchemaFrame, type SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import type { SchemaDecoders } from './schema-decoders.ts'
 
-/** Binary keys can start like any number of ids. */
-const MAX_SCHEMAS = 32
+/** Binary keys can start like any number of ids, which the registry does not know. */
+const MAX_UNKNOWN_IDS = 32
 const OPENING_BRACE = 0x7b
 
 interface KeySchema {
@@ -20,14 +21,23 @@ interface KeySchema {
   readonly name: string
 }
 
-export class KeyIdentities {
-  /** Why a schema could not be loaded, although it may exist. Its keys then count by their bytes. */
-  problem: string | null = null
-  readonly #decoders: SchemaDecoders | null
-  readonly #schemas = new Map<SchemaIdOrGuid, KeySchema | null>()
+type Decoders = Pick<SchemaDecoders, 'find' | 'load'>
 
-  constructor(decoders: SchemaDecoders | null) {
+interface Decoded {
+  readonly text: string
+  readonly typeName: string
+}
+
+export class KeyIdentities {
+  readonly #decoders: Decoders | null
+  readonly #maxSchemas: number
+  readonly #schemas = new Map<SchemaIdOrGuid, KeySchema>()
+  /** Why each of these ids has no schema. Null if the registry does not know it, so that it is no id. */
+  readonly #failures = new Map<SchemaIdOrGuid, string | null>()
+
+  constructor(decoders: Decoders | null, maxSchemas: number) {
     this.#decoders = decoders
+    this.#maxSchemas = maxSchemas
   }
 
   /** Loads the schema of a key or value. */
@@ -35,20 +45,39 @@ export class KeyIdentities {
     const id = readSchemaFrame(bytes)?.key
     if (id === undefined || !this.needsLoad(bytes) || this.#decoders === null) return
     const decoder = this.#decoders.find(id) ?? (await this.#decoders.load(id))
-    if ('reason' in decoder && decoder.cause === 'outage') this.problem ??= decoder.reason
-    this.#schemas.set(
-      id,
-      'codec' in decoder ? { codec: decoder.codec, name: readName(decoder.schema.text) } : null,
-    )
+    if ('codec' in decoder)
+      this.#schemas.set(id, { codec: decoder.codec, name: readName(decoder.schema.text) })
+    else this.#failures.set(id, decoder.cause === 'missing' ? null : decoder.reason)
   }
 
   needsLoad(bytes: Buffer): boolean {
     const id = readSchemaFrame(bytes)?.key
-    return id !== undefined && !this.#schemas.has(id) && this.#schemas.size < MAX_SCHEMAS
+    if (id === undefined || this.#decoders === null || this.#schemas.has(id) || this.#failures.has(id))
+      return false
+    return this.#schemas.size < this.#maxSchemas && this.#failures.size < MAX_UNKNOWN_IDS
   }
 
-  /** Returns the JSON of a loaded key or value, and the name of its type. Null for bytes and for text that is no object. */
-  decode(bytes: Buffer): { readonly text: string; readonly typeName: string } | null {
+  /**
+   * Returns the JSON of a key or value after `load`, and the name of its type. Null for bytes and for text that is no object.
+   * It is incomplete if a schema may exist that was not loaded.
+   */
+  decode(bytes: Buffer): Bounded<Decoded | null> {
+    return bounded(this.#decode(bytes), this.findGap(bytes))
+  }
+
+  /** After `load`, says why the schema of these bytes is missing, although the registry may have it. */
+  findGap(bytes: Buffer): string | null {
+    const id = readSchemaFrame(bytes)?.key
+    if (id === undefined || this.#decoders === null || this.#schemas.has(id)) return null
+    const failure = this.#failures.get(id)
+    if (failure !== undefined) return failure
+    // If the registry knows none of so many ids, the bytes are numbers or hashes.
+    if (this.#schemas.size === 0)
+      return [...this.#failures.values()].find((reason) => reason !== null) ?? null
+    return 'The records name more schemas than Loupe loads for one check.'
+  }
+
+  #decode(bytes: Buffer): Decoded | null {
     if (bytes[0] === OPENING_BRACE) return { text: bytes.toString(), typeName: '' }
     const frame = readSchemaFrame(bytes)
     const schema = frame && this.#schemas.get(frame.key)
@@ -63,16 +92,19 @@ export class KeyIdentities {
   /** Returns the id of the key's schema, if it is loaded. `identify` gives the same results for all keys with one id. */
   schemaIdOf(bytes: Buffer): SchemaIdOrGuid | null {
     const id = readSchemaFrame(bytes)?.key
-    return id !== undefined && this.#schemas.get(id) ? id : null
+    return id !== undefined && this.#schemas.has(id) ? id : null
   }
 
-  /** Returns a text that is equal for equal keys. A field that only the schema `readerId` has gets its default. */
-  identify(bytes: Buffer, readerId: SchemaIdOrGuid | null): string {
-    const decoded = this.decode(bytes)
+  /**
+   * Returns a text that is equal for equal keys, or null if only its bytes identify a key. A field that only the schema
+   * `readerId` has gets its default.
+   */
+  identify(bytes: Buffer, readerId: SchemaIdOrGuid | null): string | null {
+    const decoded = this.#decode(bytes)
     const ownId = this.schemaIdOf(bytes)
     const reader =
       ownId === null || readerId === null || ownId === readerId ? null : this.#schemas.get(readerId)
-    const identity =
+    return (
       decoded &&
       tryPayload(() => {
         const { text, typeName } = decoded
@@ -80,9 +112,9 @@ export class KeyIdentities {
         // A reader can also drop a field or round a number. Then the keys are not known to be the same.
         const own = parseJsonNode(openEnvelope(text))
         const full = completed ? parseJsonNode(completed) : own
-        return `json ${typeName} ${toCanonical(contains(full, own) ? full : own)}`
+        return `${typeName} ${toCanonical(contains(full, own) ? full : own)}`
       })
-    return identity ?? `bytes ${bytes.toString('latin1')}`
+    )
   }
 }
 

@@ -1,42 +1,58 @@
 /**
  * Finds the last record of a key in each form and partition in which a topic has it. It reads from the newest records backwards,
- * in growing steps, and stops as soon as no unread record can be newer than those that it has found.
+ * in growing steps, until it has reached its goal or a limit. Each answer says which of the two it was.
  */
 import { hash } from 'node:crypto'
 import { type KafkaClient, systemRuntime } from '#broker'
+import { type Bounded, bounded } from '#broker/base/bounded'
+import { countOf } from '#broker/base/count-of'
 import { KIB, MIB } from '#broker/base/units'
-import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { KeyIdentities } from './key-identity.ts'
-import type { SchemaDecoders } from './schema-decoders.ts'
+import { KeyIndex, type StoredKey } from './key-index.ts'
 import { readNewest } from './topic-sample.ts'
 
-const FIRST_STEP_RECORDS = 10_000
 /** Each step reads this many times as much as the one before. */
 const STEP_FACTOR = 2
-const MAX_RECORDS = 500_000
-const MAX_KEY_BYTES = 64 * MIB
-/** For all steps together. */
-const SEARCH_TIMEOUT_MS = 10_000
 const FETCH_BYTES = 1_024 * KIB
-/** So many keys are decoded before other work gets its turn. */
-const SLICE_KEYS = 1_000
 
-/** The last record with these bytes as its key in one partition. */
-export interface StoredKey {
-  /** The bytes as Latin-1. */
-  readonly key: string
-  readonly partition: number
+export const SEARCH_LIMITS = {
+  firstStepRecords: 10_000,
+  maxRecords: 500_000,
+  maxKeyBytes: 64 * MIB,
+  maxSchemas: 2_000,
+  /** For all steps together. */
+  timeoutMs: 10_000,
+  /** After this time, a search that has the newest value of each key goes on only if it can reach the start of the topic. */
+  patienceMs: 2_000,
+}
+export type SearchLimits = typeof SEARCH_LIMITS
+
+/**
+ * `recent` reads only the first step. `newest` is complete if no unread record of the key can be newer than those that were found.
+ * `all` is complete if the whole topic was read.
+ */
+export type SearchGoal = 'recent' | 'newest' | 'all'
+
+/** The places of a key, the newest first. */
+export type KeyHistory = Bounded<readonly StoredKey[]>
+
+/** Where the reading of a partition has stopped. */
+interface Front {
+  /** The first offset that was read. */
   readonly offset: number
-  readonly timestampMs: number
-  /** Null for a tombstone. */
-  readonly valueDigest: string | null
+  /** The number of offsets before it. */
+  readonly unreadCount: number
+  /** The time of its record. */
+  timeMs: number
 }
 
-export interface KeyHistory {
-  /** The newest comes first. */
-  readonly places: readonly StoredKey[]
-  /** False if a record that was not read can be newer than all of `places`. */
-  readonly isCertain: boolean
+interface KeySource {
+  readonly client: KafkaClient
+  readonly topic: string
+  readonly schemas: ConstructorParameters<typeof KeyIdentities>[0]
+  readonly limits?: Partial<SearchLimits> | undefined
+  /** Sets `isPartial` of the records. */
+  readonly isPartial?: ((value: Buffer) => boolean) | undefined
 }
 
 export function digestValue(value: Buffer | null): string | null {
@@ -44,71 +60,50 @@ export function digestValue(value: Buffer | null): string | null {
 }
 
 export class StoredKeys {
-  readonly identities: KeyIdentities
-  readCount = 0
+  readonly #source: KeySource
+  readonly #limits: SearchLimits
+  readonly #index: KeyIndex
+  /** By partition. Null until the first step has succeeded. */
+  #fronts: ReadonlyMap<number, Front> | null = null
   /** True if a step was refused, or did not end in time. */
-  hasFailed = false
-  readonly #client: KafkaClient
-  readonly #topic: string
-  /** By key. */
-  readonly #places = new Map<string, StoredKey[]>()
-  /** The keys in the order of their discovery. */
-  readonly #keys: string[] = []
-  /** For each schema of a wanted key: the stored keys by their identity. */
-  readonly #indexes = new Map<
-    SchemaIdOrGuid | null,
-    { keyCount: number; readonly keys: Map<string, string[]> }
-  >()
-  /** For each partition: the first offset that was read, and the time of its record, or null if no older ones are left. */
-  readonly #fronts = new Map<number, { readonly offset: number; unreadUntilMs: number | null }>()
+  #hasFailed = false
+  #hasForgottenWrites = false
   #stepCount = 0
-  /** True once the first step has succeeded. */
-  #hasNewest = false
-  #keyBytes = 0
-  #leftMs = SEARCH_TIMEOUT_MS
+  #readCount = 0
   #writeCount = 0
+  #elapsedMs = 0
 
-  constructor(source: {
-    readonly client: KafkaClient
-    readonly topic: string
-    readonly schemas: SchemaDecoders | null
-  }) {
-    this.#client = source.client
-    this.#topic = source.topic
-    this.identities = new KeyIdentities(source.schemas)
+  constructor(source: KeySource) {
+    this.#source = source
+    this.#limits = { ...SEARCH_LIMITS, ...source.limits }
+    this.#index = new KeyIndex(new KeyIdentities(source.schemas, this.#limits.maxSchemas))
   }
 
   /**
-   * Reads what these keys need, and returns a function that looks up any of them. A key is found once it has a record that
-   * `isWanted` accepts. `isBrief` reads only the first step.
+   * Reads what these keys need, and returns a function that looks up any of them.
    * @throws AppError with code `not-found`; KafkaError if the topic cannot be described.
    */
   async find(
     keys: readonly Buffer[],
-    {
-      signal,
-      isWanted = () => true,
-      isBrief = false,
-    }: {
-      readonly signal: AbortSignal
-      readonly isBrief?: boolean
-      readonly isWanted?: (place: StoredKey) => boolean
-    },
+    { signal, goal }: { readonly signal: AbortSignal; readonly goal: SearchGoal },
   ): Promise<(key: Buffer) => KeyHistory> {
-    for (const key of keys) if (this.identities.needsLoad(key)) await this.identities.load(key)
-    const lookUp = (key: Buffer): KeyHistory => {
-      const places = this.#listPlaces(key)
-      const timeMs = places.find(isWanted)?.timestampMs ?? Number.NEGATIVE_INFINITY
-      const isCovered = [...this.#fronts.values()].every(
-        ({ unreadUntilMs }) => unreadUntilMs === null || unreadUntilMs <= timeMs,
-      )
-      const isRead = this.#hasNewest && this.identities.problem === null
-      return { places, isCertain: isRead && isCovered }
+    // A tombstone is for a value, so its search goes on behind earlier tombstones.
+    const isWanted = ({ valueDigest }: StoredKey) => goal !== 'all' || valueDigest !== null
+    const isOpen = (key: Buffer) => {
+      const places = this.#index.list(key)
+      return !this.#isNewest((places.isComplete ? places.value : places.partial).find(isWanted))
     }
     for (let open = keys; ; await this.#readStep(signal)) {
-      for (const id of new Set(keys.map((key) => this.identities.schemaIdOf(key)))) await this.#index(id)
-      open = open.filter((key) => !lookUp(key).isCertain)
-      if (open.length === 0 || !this.#canReadMore || (isBrief && this.#stepCount > 0)) return lookUp
+      await this.#index.update(keys)
+      open = open.filter(isOpen)
+      const wantsMore = goal !== 'recent' && (open.length > 0 || (goal === 'all' && this.#isRestWorthReading))
+      if (this.#stepCount > 0 && !(wantsMore && this.#canReadMore)) break
+    }
+    return (key) => {
+      const places = this.#index.list(key)
+      if (!places.isComplete) return places
+      const isReached = this.#isNewest(goal === 'all' ? undefined : places.value[0])
+      return bounded(places.value, isReached && !this.#hasForgottenWrites ? null : this.#describeGap())
     }
   }
 
@@ -122,80 +117,81 @@ export class StoredKeys {
     readonly partition: number
     readonly isTombstone: boolean
   }): void {
+    const { maxKeyBytes, maxRecords } = this.#limits
+    this.#hasForgottenWrites ||=
+      this.#index.keyBytes >= 2 * maxKeyBytes || this.#index.keyCount >= 2 * maxRecords
+    if (this.#hasForgottenWrites) return
     // Such a record is newer than all that can be read.
     const position = Number.MAX_SAFE_INTEGER / 2 + this.#writeCount++
-    const valueDigest = isTombstone ? null : ''
-    if (this.#keyBytes < 2 * MAX_KEY_BYTES && this.#keys.length < 2 * MAX_RECORDS)
-      this.#remember({
-        key: key.toString('latin1'),
-        partition,
-        offset: position,
-        timestampMs: position,
-        valueDigest,
-      })
+    this.#index.add({
+      key: key.toString('latin1'),
+      partition,
+      offset: position,
+      timestampMs: position,
+      valueDigest: isTombstone ? null : '',
+    })
+  }
+
+  /** True if no unread record can be newer than this one. Without one, that needs the whole topic. */
+  #isNewest(place: StoredKey | undefined): boolean {
+    if (this.#fronts === null) return false
+    // A failed step can have read a record, but not those after it.
+    const isBefore = (partition: number, front: Front) =>
+      place !== undefined &&
+      (partition === place.partition ? front.offset <= place.offset : front.timeMs <= place.timestampMs)
+    return [...this.#fronts].every(
+      ([partition, front]) => front.unreadCount === 0 || isBefore(partition, front),
+    )
+  }
+
+  get #unreadCount(): number {
+    return [...(this.#fronts?.values() ?? [])].reduce((sum, { unreadCount }) => sum + unreadCount, 0)
+  }
+
+  get #isRestWorthReading(): boolean {
+    const { patienceMs, maxRecords } = this.#limits
+    return this.#elapsedMs < patienceMs || this.#readCount + this.#unreadCount <= maxRecords
   }
 
   get #canReadMore(): boolean {
-    if (this.#stepCount === 0) return true
-    const hasRest = [...this.#fronts.values()].some(({ unreadUntilMs }) => unreadUntilMs !== null)
+    const { timeoutMs, maxRecords, maxKeyBytes } = this.#limits
     return (
-      hasRest &&
-      !this.hasFailed &&
-      this.#leftMs > 0 &&
-      this.readCount < MAX_RECORDS &&
-      this.#keyBytes < MAX_KEY_BYTES
+      this.#unreadCount > 0 &&
+      !this.#hasFailed &&
+      this.#elapsedMs < timeoutMs &&
+      this.#readCount < maxRecords &&
+      this.#index.keyBytes < maxKeyBytes
     )
   }
 
-  #listPlaces(key: Buffer): StoredKey[] {
-    const id = this.identities.schemaIdOf(key)
-    const forms = this.#indexes.get(id)?.keys.get(this.identities.identify(key, id)) ?? []
-    const places = [...new Set([key.toString('latin1'), ...forms])].flatMap(
-      (form) => this.#places.get(form) ?? [],
-    )
-    // A record that was sent back can have an old time, so within a partition the offset decides.
-    const newestFirst = places.toSorted((a, b) => b.timestampMs - a.timestampMs)
-    const byOffset = places.toSorted((a, b) => b.offset - a.offset)
-    return newestFirst.flatMap(({ partition }) =>
-      byOffset.splice(
-        byOffset.findIndex((each) => each.partition === partition),
-        1,
-      ),
-    )
-  }
-
-  async #index(id: SchemaIdOrGuid | null): Promise<void> {
-    const index = this.#indexes.get(id) ?? { keyCount: 0, keys: new Map<string, string[]>() }
-    this.#indexes.set(id, index)
-    for (const key of this.#keys.slice(index.keyCount)) {
-      const bytes = Buffer.from(key, 'latin1')
-      if (id !== null && this.identities.needsLoad(bytes)) await this.identities.load(bytes)
-      const identity = this.identities.identify(bytes, id)
-      if (identity.startsWith('json')) index.keys.set(identity, [...(index.keys.get(identity) ?? []), key])
-      if (++index.keyCount % SLICE_KEYS === 0) await new Promise(setImmediate)
-    }
+  #describeGap(): string {
+    if (this.#hasForgottenWrites) return 'This write has more keys than Loupe keeps in memory.'
+    return this.#fronts === null
+      ? 'The topic could not be read, or not in time.'
+      : `Loupe has read only the newest ${countOf(this.#readCount, 'record')}.`
   }
 
   async #readStep(signal: AbortSignal): Promise<void> {
+    const { client, topic, isPartial } = this.#source
+    const { firstStepRecords, maxRecords, timeoutMs } = this.#limits
     const startMs = systemRuntime.clock.monotonicMs()
     const stepRecords = Math.min(
-      FIRST_STEP_RECORDS * STEP_FACTOR ** this.#stepCount,
-      MAX_RECORDS - this.readCount,
+      firstStepRecords * STEP_FACTOR ** this.#stepCount++,
+      maxRecords - this.#readCount,
     )
-    const isFirst = this.#stepCount++ === 0
-    const earlierFronts = [...this.#fronts]
+    const earlierFronts = this.#fronts
+    const fronts = new Map<number, Front>()
     const startedPartitions = new Set<number>()
-    const { hasFailed } = await readNewest(this.#client, this.#topic, {
+    const { hasFailed } = await readNewest(client, topic, {
       signal,
-      timeoutMs: Math.ceil(this.#leftMs),
+      timeoutMs: Math.ceil(timeoutMs - this.#elapsedMs),
       fetchBytes: FETCH_BYTES,
-      isFresh: isFirst,
+      isFresh: earlierFronts === null,
       skipsAborted: true,
       limit: (allRanges) => {
         const ranges = allRanges.flatMap((range) => {
-          const front = this.#fronts.get(range.partition)
-          if (front !== undefined && front.offset <= range.from) front.unreadUntilMs = null
-          const to = isFirst ? range.to : (front?.offset ?? range.from)
+          const to =
+            earlierFronts === null ? range.to : (earlierFronts.get(range.partition)?.offset ?? range.from)
           return to > range.from ? { ...range, to } : []
         })
         const fits = ranges.reduce((sum, { from, to }) => sum + to - from, 0) <= stepRecords
@@ -203,50 +199,34 @@ export class StoredKeys {
           const from = fits
             ? range.from
             : Math.max(range.from, range.to - Math.ceil(stepRecords / ranges.length))
-          const knownMs = this.#fronts.get(range.partition)?.unreadUntilMs ?? Number.POSITIVE_INFINITY
-          this.#fronts.set(range.partition, {
-            offset: from,
-            unreadUntilMs: from > range.from ? knownMs : null,
-          })
+          const timeMs = earlierFronts?.get(range.partition)?.timeMs ?? Number.POSITIVE_INFINITY
+          fronts.set(range.partition, { offset: from, unreadCount: from - range.from, timeMs })
           return { ...range, from }
         })
       },
       onRecord: (record, partition) => {
         const timestampMs = Number(record.timestampMs)
-        const front = this.#fronts.get(partition)
+        const front = fronts.get(partition)
         // The first record of a step tells how new the unread ones can be.
-        if (front && front.unreadUntilMs !== null && !startedPartitions.has(partition))
-          front.unreadUntilMs = timestampMs
+        if (front && !startedPartitions.has(partition)) front.timeMs = timestampMs
         startedPartitions.add(partition)
-        this.readCount += 1
+        this.#readCount += 1
         const key = record.key()?.toString('latin1')
-        if (key !== undefined)
-          this.#remember({
-            key,
-            partition,
-            offset: record.offset,
-            timestampMs,
-            valueDigest: digestValue(record.value()),
-          })
+        if (key === undefined) return
+        const value = record.value()
+        this.#index.add({
+          key,
+          partition,
+          offset: record.offset,
+          timestampMs,
+          valueDigest: digestValue(value),
+          isPartial: value !== null && isPartial?.(value) === true,
+        })
       },
     })
-    this.hasFailed = hasFailed
-    this.#hasNewest ||= !hasFailed
-    // What the earlier steps have proven still holds.
-    if (hasFailed) for (const [partition, front] of earlierFronts) this.#fronts.set(partition, front)
-    this.#leftMs -= systemRuntime.clock.monotonicMs() - startMs
-  }
-
-  #remember(place: StoredKey): void {
-    const places = this.#places.get(place.key)
-    if (places === undefined) {
-      this.#places.set(place.key, [place])
-      this.#keys.push(place.key)
-      this.#keyBytes += place.key.length
-      return
-    }
-    const index = places.findIndex(({ partition }) => partition === place.partition)
-    if (index < 0) places.push(place)
-    else if (place.offset > (places[index]?.offset ?? -1)) places[index] = place
+    this.#hasFailed = hasFailed
+    // After a failure, only what the earlier steps have proven holds.
+    if (!hasFailed) this.#fronts = fronts
+    this.#elapsedMs += systemRuntime.clock.monotonicMs() - startMs
   }
 }

@@ -111,10 +111,15 @@ export class TopicFitter {
     this.report(approximate('risk', message), `misfit ${part}`)
   }
 
-  /** Returns null if the record has neither a partition nor a key. */
-  place({ key, value, partition }: Omit<RecordParts<Buffer | null>, 'headers'>): number | null {
+  /** Returns null if the record has neither a partition nor a key. `isSearched` says that the topic was searched for the key. */
+  place(
+    { key, value, partition }: Omit<RecordParts<Buffer | null>, 'headers'>,
+    { isSearched = false } = {},
+  ): number | null {
     if (partition !== null || key === null) return partition
-    const { isBlind, placement } = this.plan
+    const { isBlind, placement, evolvedKeyId } = this.plan
+    const mayHavePlaces = placement.partitionCount > 1 || evolvedKeyId !== undefined
+    if (value === null && !isSearched && mayHavePlaces) this.report(UNSEARCHED)
     if (isBlind && placement.partitionCount > 1 && placement.reason !== 'chosen') this.report(BLIND)
     return this.placer.place(key, value === null)
   }
@@ -207,6 +212,11 @@ export function listGuesses(plan: WritePlan, isAutomatic: Readonly<Record<Payloa
 const BLIND = approximate(
   'assumed',
   "The topic's records could not be read, so Loupe cannot follow their format and their partitioner.",
+)
+
+const UNSEARCHED = approximate(
+  'unknown',
+  'Loupe has not searched the topic for the key of a tombstone, so a value in another form or partition can stay.',
 )
 
 function isAutomatic(input: PayloadInput): input is TextInput {
