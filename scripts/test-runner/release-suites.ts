@@ -153,8 +153,10 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
       ...inFolder(CONNECTORS, 'altered-tables', 'changing-copies', 'database-copies', 'database-problems'),
       ...wire('connect-kills'),
     ],
-    fullFiles: wire('connect-on-java'),
+    fullFiles: wire('connect-on-java', 'repaired-pipelines'),
     guards: [
+      'electron/services/recovery/check-letters.ts',
+      'electron/services/shared/payloads/stored-keys.ts',
       ...['checks', 'converters', 'transforms'].map((name) => `${CONNECT}/${name}/`),
       'e2e/interop/connect/pipelines/',
       ...connectors('debezium', 'jdbc', 'mysql', 'postgres'),
