@@ -3,9 +3,10 @@ import type { SeededRandom } from '#broker/base/random'
 
 type Config = Record<string, string>
 
+const JSON_CONVERTER = 'org.apache.kafka.connect.json.JsonConverter'
 const CONVERTERS = [
   'io.confluent.connect.avro.AvroConverter',
-  'org.apache.kafka.connect.json.JsonConverter',
+  JSON_CONVERTER,
   'io.confluent.connect.protobuf.ProtobufConverter',
   'io.confluent.connect.json.JsonSchemaConverter',
 ]
@@ -102,16 +103,11 @@ export function generatePipeline(seed: number, random: SeededRandom) {
     }
   })
   const isRecognisable = !isFlat || marksDeletions || hasHeaders || isCompacted
-  return {
-    converter: pick(CONVERTERS),
-    source,
-    sink,
-    tables,
-    marksDeletions,
-    isCompacted,
-    isRecognisable,
-    isBare,
-  }
+  const value = pick(CONVERTERS)
+  // Protobuf has no form for a plain key.
+  const key = hasPlainKeys && value.includes('protobuf') ? JSON_CONVERTER : value
+  const converters = { key, value }
+  return { converters, source, sink, tables, isCompacted, isRecognisable, isBare }
 }
 
 export function defineSource({ name, columns, hasFullIdentity }: Table): string {

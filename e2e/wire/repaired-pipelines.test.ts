@@ -64,7 +64,7 @@ async function callConnect(method: string, path: string, body?: object) {
 /** Runs the changes in two rounds. Between them, topics get more partitions. */
 async function runPipeline(seed: number, random: SeededRandom) {
   const pipeline = generatePipeline(seed, random)
-  const { tables, converter } = pipeline
+  const { tables } = pipeline
   const [source, target, dlq, marker] = [`source${seed}`, `target${seed}`, `dlq${seed}`, `p${seed}_marker`]
   for (const name of [source, target]) await postgres.query(`create database ${name}`)
   await postgres.query(
@@ -78,7 +78,7 @@ async function runPipeline(seed: number, random: SeededRandom) {
     ...[dlq, marker].map((name) => app.createTopic(name)),
   ])
   const converters = Object.fromEntries(
-    ['key', 'value'].flatMap((part) => [
+    Object.entries(pipeline.converters).flatMap(([part, converter]) => [
       [`${part}.converter`, converter],
       ...(converter.startsWith('io.')
         ? [[`${part}.converter.schema.registry.url`, cluster.schemaRegistry]]

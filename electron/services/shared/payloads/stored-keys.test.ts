@@ -100,7 +100,7 @@ it('says that a writer without a search can leave a value', () => {
 })
 
 const SCHEMA = { schema: { text: '{}' }, codec: { decode: String, encode: Buffer.from } }
-const framed = (id: number) => withSchemaFrame(id, Buffer.from('{"id":1}'))
+const framed = (id: number) => withSchemaFrame(id, Buffer.from(id === 3 ? '{"id": 1}' : '{"id":1}'))
 
 it.for([
   ['all schemas', { schemas: { find: () => SCHEMA } }, true],
