@@ -15,6 +15,8 @@ export const WrittenTopic = z.object({
   counts: z.array(z.number().int()),
   /** The number of bars at the start that can lack records, because Kafka has deleted older ones. */
   partialBarCount: z.number().int(),
+  /** True if timestamps are out of order, so that records are counted in other hours than their own. */
+  isDisordered: z.boolean().optional(),
   /** Why the counts are not known, or null. */
   problem: z.string().nullable(),
 })

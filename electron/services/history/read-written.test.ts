@@ -38,7 +38,8 @@ function createCluster(topics: Record<string, FakeLog[]>) {
         )
         return queries.map(({ topic, partition, timestampMs }) => {
           const { timesMs = [], startOffset = 0, isOffline } = topics[topic]?.[partition] ?? {}
-          const found = timesMs.findIndex((timeMs, offset) => offset >= startOffset && timeMs >= timestampMs)
+          const wantedMs = timestampMs === -3 ? Math.max(...timesMs) : timestampMs
+          const found = timesMs.findIndex((timeMs, offset) => offset >= startOffset && timeMs >= wantedMs)
           return {
             topic,
             partition,
@@ -62,6 +63,20 @@ function createCluster(topics: Record<string, FakeLog[]>) {
 const steadyLog = (): FakeLog => ({
   timesMs: Array.from({ length: 100 }, (_, index) => START_MS - (99 - index) * 20 * MINUTE_MS),
   startOffset: 0,
+})
+
+it('marks a peak that comes from timestamps out of order, and no real one', async () => {
+  const random = new SeededRandom(1)
+  const steadyMs = Array.from({ length: 8_000 }, (_, index) => START_MS - (8_000 - index) * 10_000)
+  const disturb = (timeMs: number) => Math.min(START_MS, timeMs + (random.below(12) - 6) * HOUR_MS)
+  const read = createCluster({
+    disordered: [
+      { timesMs: steadyMs.map((timeMs) => (random.below(10) ? timeMs : disturb(timeMs))), startOffset: 0 },
+    ],
+    burst: [{ timesMs: [...steadyMs, ...steadyMs.map((_, index) => START_MS + index)], startOffset: 0 }],
+  })
+  for (const nowMs of [START_MS + MINUTE_MS, START_MS + 2 * MINUTE_MS])
+    expect((await read(nowMs)).topics.map(({ isDisordered }) => isDisordered)).toEqual([true, undefined])
 })
 
 it.each(Array.from({ length: 40 }, (_, seed) => seed))(

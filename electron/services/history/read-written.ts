@@ -1,7 +1,8 @@
 /**
  * Counts what was written to topics in each of the last 24 hours, as the histogram of a topic's records does. The bars
  * begin at full hours, and the offset at a past hour does not change. So the first reading costs each leader up to 27
- * requests, however many topics it has, and a later one costs two, and one more for each new hour.
+ * requests, however many topics it has, and a later one costs two, and one more for each new hour. A peak costs
+ * one more with each new hour (`find-disorder.ts`).
  */
 import type { KafkaClient, TopicPartition } from '#broker'
 import { BoundedCache } from '#broker/base/bounded-cache'
@@ -17,6 +18,7 @@ import {
   samplePartitions,
 } from '../shared/offsets/offsets-at-times.ts'
 import { readStartAndEndOffsets } from '../shared/offsets/read-offsets.ts'
+import { findDisorderedLogs } from './find-disorder.ts'
 
 const BAR_COUNT = 25
 /** What the polls of a remote cluster may spend on topics that are new on the page, of the 120 that a page aims at. */
@@ -48,6 +50,8 @@ interface Log extends TopicPartition {
 
 interface Memory {
   readonly edges: BoundedCache<string, ReadonlyMap<number, Edge>>
+  /** By log: true if its timestamps are out of order. */
+  readonly disorder: BoundedCache<string, boolean>
   /** Before this time, a poll gets one round of requests, which is enough for a new hour. */
   spentUntilMs: number
 }
@@ -62,6 +66,7 @@ export async function readWritten(
 ): Promise<Written> {
   const memory = memories.get(client) ?? {
     edges: new BoundedCache(MAX_REMEMBERED_PARTITIONS),
+    disorder: new BoundedCache(MAX_REMEMBERED_PARTITIONS),
     spentUntilMs: 0,
   }
   memories.set(client, memory)
@@ -98,6 +103,11 @@ export async function readWritten(
     memory.edges.set(log.key, log.edges)
     if (log.edges.size < BAR_COUNT && !problems.has(log.topic)) problems.set(log.topic, WAITING)
   }
+  const changedLogs = sampled
+    .filter(({ topic }, index) => !problems.has(topic) && (results[index]?.size ?? 0) > 0)
+    .map((log) => ({ ...log, counts: countBars([log], timesMs, 1).counts }))
+  const disorderedLogs = new Set(await findDisorderedLogs(client, changedLogs, signal))
+  for (const log of changedLogs) memory.disorder.set(log.key, disorderedLogs.has(log))
   const sampledByTopic = groupBy(sampled, ({ topic }) => topic)
   return {
     fromMs,
@@ -106,7 +116,14 @@ export async function readWritten(
       const problem = problems.get(topic) ?? null
       if (problem !== null) return { topic, counts: [], partialBarCount: 0, problem }
       const filledCount = logsByTopic.get(topic)?.filter(({ endOffset }) => endOffset > 0).length ?? 0
-      return { topic, ...countBars(sampledByTopic.get(topic) ?? [], timesMs, filledCount), problem }
+      const own = sampledByTopic.get(topic) ?? []
+      const isDisordered = own.some(({ key }) => memory.disorder.get(key))
+      return {
+        topic,
+        ...countBars(own, timesMs, filledCount),
+        ...(isDisordered && { isDisordered }),
+        problem,
+      }
     }),
   }
 }

@@ -35,6 +35,7 @@ export function WrittenBars({ view: { data, error }, topics, delay }: WrittenBar
   const text = [describeCounts(sum, topics.length), describeUnread(delay, timeZone)].filter(Boolean).join(' ')
   return (
     <span className="written-bars" role="img" aria-label={text} title={text}>
+      {sum.isDisordered && <span className="written-doubt">≈</span>}
       <svg viewBox={`0 0 ${width} ${BASELINE_Y + 1}`} preserveAspectRatio="none" aria-hidden="true">
         <path className="written-read" d={recordBarsPath(counts, (bar) => !isUnread(bar))} />
         <path className="written-unread" d={recordBarsPath(counts, isUnread)} />
@@ -49,7 +50,7 @@ export function WrittenBars({ view: { data, error }, topics, delay }: WrittenBar
 }
 
 function describeCounts(
-  { counts, partialBarCount, topicCount, problem }: WrittenSum,
+  { counts, partialBarCount, isDisordered, topicCount, problem }: WrittenSum,
   allCount: number,
 ): string {
   const total = counts.reduce((sum, count) => sum + count, 0)
@@ -59,6 +60,7 @@ function describeCounts(
       ? `No record of the last 24 hours was found${scope.replace(' to ', ' in ')}.`
       : `About ${plural(total, 'record')} written${scope} in 24 hours, up to ${formatInteger(Math.max(...counts))} an hour.`,
     partialBarCount > 0 && 'Where the baseline is dotted, Kafka may have deleted records.',
+    isDisordered && 'Timestamps seem to be out of order, so records can be counted in the wrong hour.',
     problem,
   ]
     .filter(Boolean)

@@ -10,6 +10,8 @@ export interface WrittenSum {
   readonly counts: readonly number[]
   /** The number of bars at the start that can lack deleted records. */
   readonly partialBarCount: number
+  /** True if the timestamps of a topic are out of order. */
+  readonly isDisordered?: boolean
   /** The number of topics that the counts include. */
   readonly topicCount: number
   /** Why a topic is left out, or null. */
@@ -26,6 +28,7 @@ export function sumWritten({ topics }: Written, names: readonly string[]): Writt
       known.reduce((sum, { counts }) => sum + (counts[bar] ?? 0), 0),
     ),
     partialBarCount: Math.max(0, ...known.map(({ partialBarCount }) => partialBarCount)),
+    ...(known.some(({ isDisordered }) => isDisordered) && { isDisordered: true }),
     topicCount: known.length,
     problem: own.find(({ problem }) => problem !== null)?.problem ?? null,
   }
