@@ -10,6 +10,7 @@ import type { CancelTimer } from '../../base/clock.ts'
 import { partitionKey } from '../../base/partition-key.ts'
 import { MIB } from '../../base/units.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
+import { tryReadBatchHeader } from '../../wire/record-batch.ts'
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '../admin/offsets-admin.ts'
 import type { FetchedPartition, Isolation, TopicMetadata, TopicPartition } from '../client-types.ts'
 import { isKafkaError, MISSING_TOPIC_ERRORS, STALE_METADATA_ERRORS, UnreachableError } from '../failures.ts'
@@ -78,6 +79,8 @@ export class RecordReader {
   readonly #topics = new Map<string, TopicMetadata>()
   readonly #leadersWithFetchInFlight = new Set<number>()
   readonly #maxBytesByPartition = new WeakMap<PartitionReader, number>()
+  /** The size of the batch in which the last response has ended. It is used once. */
+  readonly #cutBatchBytes = new WeakMap<PartitionReader, number>()
   readonly #closeController = new AbortController()
   #isRefreshingMetadata = false
   #needsMetadataRefresh = false
@@ -225,6 +228,7 @@ export class RecordReader {
           fetchOffset: offset,
           endOffset: partition.endOffset,
           maxBytes:
+            this.#cutBatchBytes.get(partition) ??
             this.#maxBytesByPartition.get(partition) ??
             Math.min(partitionMaxBytes, sizeFetch?.(partition, offset) ?? partitionMaxBytes),
           leaderEpoch: this.#topics.get(partition.topic)?.partitions[partition.partition]?.leaderEpoch ?? -1,
@@ -341,6 +345,7 @@ export class RecordReader {
     const { partition, offset } = fetch
     partition.readableEndOffset = this.#readableEndOffset(response)
     partition.highWatermark = response.highWatermark
+    if (response.records.length > 0) this.#cutBatchBytes.delete(partition)
     try {
       const isolation = this.#fetchIsolationFor(partition)
       const { markAbortedRecords = false } = this.#options
@@ -363,7 +368,13 @@ export class RecordReader {
             .then(() => this.#closeController.signal.aborted || this.#options.onChange())
         return
       }
-      if (this.#options.sizeFetch !== undefined) return // it asks for more the next time
+      if (this.#options.sizeFetch !== undefined) {
+        // It asks for more the next time. After a large part, it asks for all, or that part would come again and again.
+        const cutBatch =
+          response.records.length < MIN_PARTITION_BYTES ? null : tryReadBatchHeader(response.records)
+        if (cutBatch !== null) this.#cutBatchBytes.set(partition, cutBatch.sizeBytes)
+        return
+      }
       const maxBytes = 2 * (this.#maxBytesByPartition.get(partition) ?? MAX_PARTITION_BYTES)
       if (maxBytes > MAX_TRUNCATED_PARTITION_BYTES) throw new KafkaError('RECORD_LIST_TOO_LARGE')
       this.#maxBytesByPartition.set(partition, maxBytes)
