@@ -221,6 +221,17 @@ export type SearchBudget = z.infer<typeof SearchBudget>
  */
 export const SEARCH_BUDGET: SearchBudget = { sizeBytes: 1_024 * 1_024 * 1_024, durationMs: 60_000 }
 
+/** What a search knows about the likely places of its matches. They have a `readLimit` of their own. */
+export const LikelyFirst = z.object({
+  /** That of the producers. The default detects it, and `any` guesses no partition. */
+  partitioner: z.enum(['auto', 'murmur2', 'crc32', 'any']).optional(),
+  /** The times of hits in other topics. */
+  timesMs: z.array(z.number()).max(100).optional(),
+  /** If true, the search reads only around these times, and ends as if its budget was spent. */
+  isBrief: z.boolean().optional(),
+})
+export type LikelyFirst = z.infer<typeof LikelyFirst>
+
 /** Selects the records that a scan reads. */
 export const ScanInput = z.object({
   connectionId: ConnectionId,
@@ -231,13 +242,13 @@ export const ScanInput = z.object({
   order: z.enum(['oldest', 'newest']),
   /** An empty list selects all partitions. */
   partitions: z.array(PartitionIndex).max(10_000),
-  /** The partition that probably has the matches. It is read before the others, and has a `readLimit` of its own. */
-  firstPartition: PartitionIndex.optional(),
+  /** If set, a search of a large topic reads likely places first. Its rows then come in any order; see `toScanOrder`. */
+  likelyFirst: LikelyFirst.optional(),
   /**
    * Restricts the scan to these offset ranges. To continue an earlier scan, pass its remaining ranges (`rest` in
-   * `ScanEvent`) and leave the other fields unchanged.
+   * `ScanEvent`) and leave the other fields unchanged. A partition can have several.
    */
-  ranges: z.array(ScanRange).max(10_000).optional(),
+  ranges: z.array(ScanRange).max(100_000).optional(),
   /** The topic that `ranges` belong to, as the earlier scan has reported it. */
   topicId: z.string().nullish(),
   /** Maximum number of matching records to return, in total for all partitions. Not used for a live tail. */
@@ -257,7 +268,10 @@ export const ScanInput = z.object({
    */
   predicate: z.string().max(20_000),
   isolation: z.enum(['readCommitted', 'readUncommitted']),
-  /** If true, the scan neither waits for open transactions nor reports them. It is for samples and single records. */
+  /**
+   * If true, the scan neither waits for open transactions nor reports them. It is for samples and single records. With
+   * `readLimit`, it reads only some partitions of a remote topic if they are many and their batches are large.
+   */
   ignoresTransactions: z.boolean().optional(),
   /** How keys and values are decoded for display and for filtering. The default is `AUTOMATIC_FORMATS`. */
   formats: PayloadFormats.optional(),
@@ -334,6 +348,8 @@ export const ScanEvent = z.discriminatedUnion('type', [
      * read again.
      */
     restScannedRecords: z.number().int(),
+    /** Set if records were read before their turn: their number, and that of the rows which do not yet count towards `limit`. */
+    ahead: z.object({ scannedRecords: z.number().int(), rowCount: z.number().int() }).optional(),
     undecoded: UndecodedRecords.nullable(),
     /** The first record with a value that a condition could not read as a time. */
     unreadableTime: RecordPlace.optional(),
@@ -344,7 +360,7 @@ export const ScanEvent = z.discriminatedUnion('type', [
     /** What the scan has left out so far. The last event has all of them. */
     caveats: Caveats,
     scannedBytes: SizeBytes,
-    /** In a search of a remote cluster: the bytes of batches that it has sent. The others were kept from earlier reads. */
+    /** In a read of a remote cluster: the bytes of batches that it has sent. The others were kept from earlier reads. */
     fetchedBytes: SizeBytes.optional(),
     elapsedMs: z.number(),
     /** The ranges whose records were not returned yet. To continue a stopped scan, pass them as `ScanInput.ranges`. */
@@ -410,9 +426,6 @@ export const RangeInput = ScanInput.pick({
   isolation: true,
 })
 export type RangeInput = z.infer<typeof RangeInput>
-
-/** Maximum number of sample keys that are used to detect which partitioner the topic's producers use. */
-export const MAX_KEY_SAMPLES = 100
 
 /** The hash function that selects the partition of a key: `murmur2` in Java clients, `crc32` in librdkafka. */
 export const KeyPartitioner = z.enum(['murmur2', 'crc32'])
@@ -484,20 +497,6 @@ export const messages = {
       names: z.array(z.string()).max(100).optional(),
     }),
     output: z.array(DeclaredField),
-  }),
-  partitionOfKey: query({
-    doc: 'Returns the partition that producers select for the given key, or null if it is unknown.',
-    input: z.object({
-      connectionId: ConnectionId,
-      topic: z.string(),
-      /** The key as text. Its UTF-8 bytes select the partition. */
-      key: z.string().max(10_000),
-      /** If null, the partitioner is detected from `samples`. */
-      partitioner: KeyPartitioner.nullable(),
-      /** Sample keys from the topic, and the partitions in which they were found. */
-      samples: z.array(z.object({ key: z.string(), partition: PartitionIndex })).max(MAX_KEY_SAMPLES),
-    }),
-    output: z.object({ partition: PartitionIndex.nullable(), partitioner: KeyPartitioner.nullable() }),
   }),
   get: query({
     doc: 'One record. A large value is truncated. Fails with `not-found` when the record was deleted, or when the topic was deleted and created again.',

@@ -86,7 +86,6 @@ async function openBrowser(topic: string, random: SeededRandom) {
       rowLimit: 40,
       timeZone: 'utc',
       nowMs: 0,
-      keyPartition: null,
       formats: AUTOMATIC_FORMATS,
     })
     assert(request.isReady, 'the view is valid')

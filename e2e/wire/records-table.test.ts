@@ -75,7 +75,6 @@ async function scan(topic: string, conditions: readonly Condition[] = []) {
       rowLimit: 1_000,
       timeZone: 'utc',
       nowMs: 0,
-      keyPartition: null,
       formats: AUTOMATIC_FORMATS,
     },
   )

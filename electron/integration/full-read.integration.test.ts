@@ -140,7 +140,6 @@ function drawQuestion(random: Random) {
     filter,
     isInRange,
     order: pick(['newest', 'oldest'] as const),
-    firstPartition: pick([null, 0]),
   }
 }
 
@@ -152,7 +151,7 @@ interface Answer {
 }
 
 function toScan(topic: string, question: Question, readsToLogEnd = false): ScanInput {
-  const { from, to, shown, order, timeZone, firstPartition } = question
+  const { from, to, shown, order, timeZone } = question
   const conditions = shown === undefined ? [] : parseExpression(shown)
   assert(conditions !== null && typeof conditions !== 'string', `${shown} is a condition`)
   const request = buildScanRequest(
@@ -164,7 +163,6 @@ function toScan(topic: string, question: Question, readsToLogEnd = false): ScanI
       rowLimit: 20,
       timeZone,
       nowMs: Date.now(),
-      keyPartition: firstPartition,
       formats: AUTOMATIC_FORMATS,
       readsToLogEnd,
     },

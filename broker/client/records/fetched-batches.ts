@@ -97,6 +97,11 @@ export class FetchedBatches {
     this.sizeBytes = lastBatch === undefined ? 0 : lastBatch.position + lastBatch.sizeBytes
   }
 
+  /** The number of whole batches. */
+  get batchCount(): number {
+    return this.#batches.length
+  }
+
   /** Offset of the next record to read. */
   get nextOffset(): number {
     return this.#nextOffset

@@ -47,6 +47,7 @@ export function settleTypedTexts(
       filters: [{ target, operator: 'exists', value: '', isNegated: false, isCaseSensitive }],
       predicate: '',
       isolation: 'readUncommitted',
+      ignoresTransactions: true,
     })
     for await (const event of events)
       if (event.type === 'records' && event.records.length > 0) return condition

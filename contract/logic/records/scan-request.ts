@@ -24,8 +24,6 @@ export interface RequestContext {
   readonly rowLimit: number
   readonly timeZone: string
   readonly nowMs: number
-  /** The partition that probably holds the key of a `key = …` condition; null if it is unknown. */
-  readonly keyPartition: number | null
   readonly formats: PayloadFormats
   readonly readsToLogEnd?: boolean
 }
@@ -65,7 +63,7 @@ export function buildScanRequest(view: MessagesView, context: RequestContext): S
       to: withLogEnd(to, context.readsToLogEnd),
       order: view.order,
       partitions: [...partitions],
-      ...(context.keyPartition !== null && { firstPartition: context.keyPartition }),
+      ...(hasConditions && !view.isLive && { likelyFirst: { partitioner: view.keyPartitioner } }),
       limit: hasConditions ? MAX_MATCHES : context.rowLimit,
       readLimit: null,
       ...(hasConditions && view.scope === 'newest' && !view.isLive && { budget: SEARCH_BUDGET }),
@@ -76,14 +74,6 @@ export function buildScanRequest(view: MessagesView, context: RequestContext): S
       readsWideValues: true,
     },
   }
-}
-
-/** Returns the record key that a `key = …` condition requires, or null if there is no such condition. */
-export function requiredKey({ conditions }: MessagesView): string | null {
-  return (
-    conditions.find((condition) => isEqualityCondition(condition) && condition.target.type === 'key')
-      ?.value ?? null
-  )
 }
 
 /**

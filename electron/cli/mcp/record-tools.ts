@@ -59,7 +59,13 @@ export const RECORD_TOOLS: readonly Tool[] = [
       partitions: z.array(z.int().min(0)).default([]),
       order: z.enum(['newest', 'oldest']).default('newest'),
       limit: z.int().min(1).max(MAX_RECORDS).default(10),
-      readLimit: z.int().min(1).default(DEFAULT_READ_LIMIT).describe('Maximum number of records to examine'),
+      readLimit: z
+        .int()
+        .min(1)
+        .default(DEFAULT_READ_LIMIT)
+        .describe(
+          'Maximum number of records to examine in order. Unless you lower it, a search for an id examines up to as many more where the id is likely',
+        ),
     },
     run: async ({ topic, filters, from, to, readToEnd, partitions, order, limit, readLimit }, target) => {
       const range = {
@@ -81,6 +87,8 @@ export const RECORD_TOOLS: readonly Tool[] = [
           topic,
           ...range,
           filters: parseFilters(filters, false),
+          // A lower limit asks for a small read.
+          ...(readLimit >= DEFAULT_READ_LIMIT && { likelyFirst: {} }),
         },
       )
       const warnings = [

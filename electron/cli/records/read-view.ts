@@ -67,7 +67,6 @@ export async function applyView(
       rowLimit: 1,
       timeZone: await readTimeZone(call),
       nowMs: Date.now(),
-      keyPartition: null,
       formats,
     },
   )

@@ -4,6 +4,7 @@ import { randomUUID } from 'node:crypto'
 import { z } from 'zod'
 import { lacksNothing } from '#contract/caveat'
 import { AppError } from '#contract/errors'
+import { toScanOrder } from '#contract/logic/records/scan-order'
 import { describeUnknownFields } from '#contract/logic/records/unknown-fields'
 import type { ScanInput, WholeRecord } from '#contract/messages'
 import type { PayloadInput } from '#contract/producing'
@@ -119,7 +120,9 @@ export async function readRecords(
   }
   const findUnknownFields = () =>
     describeUnknownFields(client.messages.scan, { ...options, input: scan, hasMatch: records.length > 0 })
-  return { ...describe(progress), isAtEnd, records, findUnknownFields }
+  const shownRecords = input.likelyFirst ? toScanOrder(records, input.order).slice(0, input.limit) : records
+  isAtEnd &&= shownRecords.length === records.length
+  return { ...describe(progress), isAtEnd, records: shownRecords, findUnknownFields }
 }
 
 export function toTextRecord(

@@ -17,6 +17,7 @@ import { formatHex } from '../shared/payloads/payload-format.ts'
 import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
 import { TopicFitter } from '../shared/payloads/topic-fitter.ts'
 import { describeHeldRanges, waitForTransactions } from '../shared/records/held-records.ts'
+import { narrowSample } from '../shared/records/narrow-sample.ts'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
 import { addMargin, MARGIN_BYTES } from '../shared/records/time-range.ts'
 import { createLineConverter, toTextRecord } from './files/export-line.ts'
@@ -309,7 +310,9 @@ async function planSampleRanges(
   // The margin after a time range has few records of the range, so it would make a poor sample.
   const sample = await planSourceRanges(client, source, {
     signal,
-    ranges: [...coreRanges],
+    ranges: [
+      ...(await narrowSample(client, coreRanges, { topic: source.topic, runtime: systemRuntime, signal })),
+    ],
     readLimit: SAMPLE_RECORDS,
   })
   const sampledShare = (countOffsets(sample.ranges) || 1) / (countOffsets(coreRanges) || 1)

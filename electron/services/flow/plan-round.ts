@@ -21,14 +21,17 @@ export interface Lane<Topic> {
   readonly share: SearchBudget
 }
 
+export function isLargeTopic({ ranges }: { readonly ranges: readonly ScanRange[] }): boolean {
+  return countOffsets(ranges) > GROUP_LIMITS.offsetCount
+}
+
 export function planRound<Topic extends { readonly ranges: readonly ScanRange[] }>(
   topics: readonly Topic[],
   rest: SearchBudget,
 ): Lane<Topic>[] {
-  const isLarge = ({ ranges }: Topic) => countOffsets(ranges) > GROUP_LIMITS.offsetCount
   const lanes = [
-    topics.filter(isLarge).map((topic) => [topic]),
-    groupSmallTopics(topics.filter((topic) => !isLarge(topic))),
+    topics.filter(isLargeTopic).map((topic) => [topic]),
+    groupSmallTopics(topics.filter((topic) => !isLargeTopic(topic))),
   ].filter((groups) => groups.length > 0)
   const { minBytes, maxBytes, minMs, maxMs } = SHARE_LIMITS
   return lanes.map((groups) => ({

@@ -5,6 +5,8 @@
  * The trace has the budget of one search, and spends it in rounds. In each round, every topic that has unread records gets a
  * share of what is left (`plan-round.ts`), and continues from its newest unread record. So one huge topic cannot keep the others
  * from being read, and the share that a small topic does not need goes to the large ones.
+ *
+ * The records of a value are close in time. So the first hit interrupts the large topics, and they all read that time first.
  */
 
 import { systemRuntime } from '#broker'
@@ -16,6 +18,7 @@ import { describeError } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import { type Caveat, incomplete, mergeCaveats } from '#contract/caveat'
 import type { TracedRecord, TracedTopic, TraceEvent } from '#contract/flow'
+import { toScanOrder } from '#contract/logic/records/scan-order'
 import { type ReadEvent, type ScanInput, SEARCH_BUDGET, type SearchBudget } from '#contract/messages'
 import type { PayloadFormats } from '#contract/payload-formats'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
@@ -27,11 +30,13 @@ import type { TopicEvent } from '../shared/records/topic-events.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
 import { watchValue } from '../shared/runtime/watch.ts'
-import { planRound } from './plan-round.ts'
+import { isLargeTopic, planRound } from './plan-round.ts'
 import { type PlannedTopic, planTrace } from './plan-trace.ts'
 import { TracedValue } from './traced-value.ts'
 
-const TRACE_LIMITS = { matchesPerTopic: 100, matches: 1_000, readersPerTopic: 100 }
+const TRACE_LIMITS = { matchesPerTopic: 100, matches: 1_000, readersPerTopic: 100, hitTimes: 2 }
+/** Hits that are further apart have a time of their own. */
+const SAME_TIME_MS = 60_000
 
 type TraceInput = Parameters<AppServices['flow']['trace']>[0]
 
@@ -51,6 +56,18 @@ interface TopicSearch extends Omit<PlannedTopic, 'ranges'> {
   readonly records: TracedRecord[]
   readonly caveats: Caveat[]
   wasSearched: boolean
+  /** The records that were found before their turn. Newer ones can still be unread. */
+  earlyCount: number
+  hasReadAhead: boolean
+  /** True if the search has ended at its limit of matches. */
+  hasMore?: boolean
+}
+
+interface ShareOptions {
+  readonly budget: SearchBudget
+  readonly interrupt?: AbortSignal | undefined
+  /** True to read only the times of the hits. */
+  readonly isBrief?: boolean
 }
 
 /** The part of a search in one round. */
@@ -109,6 +126,9 @@ class TraceRun {
   #readCount = 0
   #readBytes = 0
   #matchCount = 0
+  readonly #hitTimesMs: number[] = []
+  #largeSearches: readonly TopicSearch[] = []
+  readonly #firstHit = new AbortController()
 
   constructor(input: TraceInput, context: TraceContext, emit: (event: TraceEvent | null) => void) {
     this.#input = input
@@ -137,14 +157,21 @@ class TraceRun {
       .toSorted((a, b) => a.recordCount - b.recordCount)
       .map((topic): TopicSearch => {
         const caveats = topic.problem === null ? [] : [incomplete('unreadable', topic.problem)]
-        return { ...topic, records: [], caveats, wasSearched: false }
+        return { ...topic, records: [], caveats, wasSearched: false, earlyCount: 0, hasReadAhead: false }
       })
+    this.#largeSearches = searches.filter(isLargeTopic)
     while (searches.length > 0 && canRead()) {
-      const lanes = planRound(searches, findRest()).map(({ groups, parallelCount, share }) =>
-        inParallel(groups, parallelCount, async (group) => {
-          if (canRead()) await this.#readShares(group, share)
-        }),
-      )
+      const lanes = planRound(searches, findRest()).map(async ({ groups, parallelCount, share }) => {
+        const { signal: firstHit } = this.#firstHit
+        const interrupt = groups[0]?.some(isLargeTopic) && !firstHit.aborted ? firstHit : undefined
+        await inParallel(groups, parallelCount, async (group) => {
+          if (canRead() && !interrupt?.aborted) await this.#readShares(group, { budget: share, interrupt })
+        })
+        const others = groups.filter(([search]) => search?.ranges.length)
+        await inParallel(interrupt?.aborted ? others : [], parallelCount, async (group) => {
+          if (canRead()) await this.#readShares(group, { budget: share, isBrief: true })
+        })
+      })
       await Promise.all(lanes)
       searches = searches.filter(({ ranges }) => ranges.length > 0)
     }
@@ -154,7 +181,10 @@ class TraceRun {
       const reason = isAtLimit ? `stops after ${TRACE_LIMITS.matches} matches` : 'has spent its budget'
       const unread = `${countOf(countOffsets(search.ranges), 'record')} of ${search.recordCount.toLocaleString('en')}`
       search.caveats.push(
-        incomplete('limited', `The trace ${reason}, and has not read the oldest ${unread}.`),
+        incomplete(
+          'limited',
+          `The trace ${reason}, and has not read ${search.hasReadAhead ? '' : 'the oldest '}${unread}.`,
+        ),
       )
       this.#endings.push(this.#endTopic(search))
     }
@@ -162,12 +192,17 @@ class TraceRun {
   }
 
   /** Continues the searches. A search keeps ranges only if it has ended because of a budget or of the trace's limit. */
-  async #readShares(searches: readonly TopicSearch[], budget: SearchBudget): Promise<void> {
-    const { read, readFormats, signal } = this.#context
+  async #readShares(
+    searches: readonly TopicSearch[],
+    { budget, interrupt, isBrief }: ShareOptions,
+  ): Promise<void> {
+    const { read, readFormats } = this.#context
+    const signal = interrupt ? AbortSignal.any([this.#context.signal, interrupt]) : this.#context.signal
+    const timesMs = [...this.#hitTimesMs]
     const shares = new Map(searches.map((search): [string, Share] => [search.topic, { search }]))
     try {
       const inputs = searches.map(
-        async ({ topic, topicId, ranges, records }): Promise<ScanInput> => ({
+        async ({ topic, topicId, ranges, records, earlyCount }): Promise<ScanInput> => ({
           connectionId: this.#input.connectionId,
           topic,
           from: { type: 'earliest' },
@@ -179,7 +214,8 @@ class TraceRun {
           filters: this.#value.filters,
           ranges,
           topicId,
-          limit: TRACE_LIMITS.matchesPerTopic - records.length,
+          limit: Math.max(1, TRACE_LIMITS.matchesPerTopic - records.length + earlyCount),
+          likelyFirst: { ...(timesMs.length > 0 && { timesMs }), ...(isBrief && { isBrief }) },
           readLimit: null,
           budget,
           formats: await readFormats(topic),
@@ -194,8 +230,13 @@ class TraceRun {
       }
       assert(signal.aborted, 'each read ends with an event')
     } catch (error) {
-      for (const share of shares.values())
+      for (const share of interrupt?.aborted ? [] : shares.values())
         this.#apply(share, { type: 'error', topic: share.search.topic, message: describeError(error) })
+    }
+    for (const share of interrupt?.aborted ? shares.values() : []) {
+      const rest = share.progress?.rest ?? share.search.ranges
+      this.#readCount -= share.progress?.restScannedRecords ?? 0
+      this.#apply(share, { type: 'done', topic: share.search.topic, reason: 'budget', rest })
     }
   }
 
@@ -206,11 +247,17 @@ class TraceRun {
     if (event.type === 'records') {
       // The topics of a group are read together, so most can still be unread when the trace reaches its limit.
       if (this.#matchCount >= TRACE_LIMITS.matches && share.hasMatches !== true) return false
-      const matches = event.records.map((record) => this.#value.describe(record))
+      // After an interruption, the records since the last progress come again.
+      const known = new Set(records.map(({ partition, offset }) => `${partition}@${offset}`))
+      const matches = event.records
+        .filter(({ partition, offset }) => !known.has(`${partition}@${offset}`))
+        .map((record) => this.#value.describe(record))
+      const shownMatches = matches.slice(0, Math.max(0, TRACE_LIMITS.matchesPerTopic - records.length))
       share.hasMatches = true
       records.push(...matches)
-      this.#matchCount += matches.length
-      this.#emit({ type: 'matches', topic, records: matches })
+      this.#matchCount += shownMatches.length
+      this.#emit({ type: 'matches', topic, records: shownMatches })
+      this.#noteHits(search, matches)
       return true
     }
     if (event.type === 'progress') {
@@ -221,10 +268,12 @@ class TraceRun {
       return true
     }
     search.ranges = []
+    search.earlyCount += progress?.ahead?.rowCount ?? 0
+    search.hasReadAhead ||= progress?.ahead !== undefined
     if (event.type === 'error') caveats.push(incomplete('unreadable', event.message))
-    else if (event.reason !== 'end' && records.length >= TRACE_LIMITS.matchesPerTopic)
-      caveats.push(incomplete('limited', `Only the newest ${records.length} matches are shown.`))
-    else if (event.reason !== 'end') search.ranges = [...event.rest]
+    else if (event.reason !== 'end' && records.length - search.earlyCount < TRACE_LIMITS.matchesPerTopic)
+      search.ranges = [...event.rest]
+    else search.hasMore = event.reason !== 'end'
     // The next round tries a partition that has failed again, and reports it if it fails again.
     const isFinal = ({ code }: Caveat) => search.ranges.length === 0 || code !== 'unreadable'
     caveats.push(...(progress?.caveats.filter(isFinal) ?? []))
@@ -233,8 +282,21 @@ class TraceRun {
     return false
   }
 
+  #noteHits(search: TopicSearch, matches: readonly TracedRecord[]): void {
+    const timesMs = this.#hitTimesMs
+    for (const timeMs of matches.map(({ timestampMs }) => Number(timestampMs))) {
+      const isNew = timesMs.every((each) => Math.abs(each - timeMs) > SAME_TIME_MS)
+      if (isNew && timeMs >= 0 && timesMs.length < TRACE_LIMITS.hitTimes) timesMs.push(timeMs)
+    }
+    if (timesMs.length > 0 && this.#largeSearches.some((each) => each !== search && each.ranges.length > 0))
+      this.#firstHit.abort()
+  }
+
   async #endTopic(search: TopicSearch): Promise<void> {
-    const { topic, records, caveats, wasSearched } = search
+    const { topic, caveats, wasSearched } = search
+    const records = toScanOrder(search.records, 'newest').slice(0, TRACE_LIMITS.matchesPerTopic)
+    if (search.hasMore || records.length < search.records.length)
+      caveats.unshift(incomplete('limited', `Only the newest ${records.length} matches are shown.`))
     const readers = await this.#readReaders(search, records, caveats)
     this.#endedTopics.push(topic)
     const hasNews = records.length > 0 || caveats.length > 0

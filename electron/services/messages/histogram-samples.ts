@@ -5,21 +5,23 @@
  */
 import type { OffsetRange } from '#broker'
 import type { Runtime } from '#broker/base/runtime'
-import { MIB } from '#broker/base/units'
+import { KIB, MIB } from '#broker/base/units'
 import { MAX_DATE_MS } from '#contract/values'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
-import { readBatchAt } from '../shared/records/time-range.ts'
+import { visitRecordsAt } from '../shared/records/time-range.ts'
 
 /** Limits of the batches that are read for one histogram. */
 const MAX_SAMPLES = 120
 const MAX_SAMPLE_BYTES = 8 * MIB
 const MAX_PARTITIONS = 4
 const MAX_PARALLEL_READS = 8
+/** Small batches are read together, so that a sample has a median. */
+const MIN_SAMPLE_BYTES = 8 * KIB
 /** Between two samples that are this many times further apart than is usual, the producers probably paused. */
 const PAUSE_FACTOR = 8
 
 export interface SampleContext {
-  readonly client: Parameters<typeof readBatchAt>[0]
+  readonly client: Parameters<typeof visitRecordsAt>[0]
   readonly topic: string
   readonly runtime: Pick<Runtime, 'clock' | 'random'>
   readonly signal: AbortSignal
@@ -32,16 +34,14 @@ export interface Stretch {
   readonly count: number
 }
 
-/** Returns the size of a batch in `range` whose records are all older than `timeMs`, or null if the probes find none. */
+/** Returns the size of a sample in `range` whose records are mostly older than `timeMs`, or null if the probes find none. */
 export async function probeForOlderBatch(
   context: SampleContext,
   range: OffsetRange,
   timeMs: number,
 ): Promise<number | null> {
   const batches = await readBatches(context, range, [1 / 4, 3 / 4])
-  return (
-    batches.find(({ maxTimestampMs }) => maxTimestampMs >= 0 && maxTimestampMs < timeMs)?.sizeBytes ?? null
-  )
+  return batches.find(({ last }) => last.timeMs >= 0 && last.timeMs < timeMs)?.sizeBytes ?? null
 }
 
 /** Returns how the offsets of the largest ranges are spread over time. `batchBytes` is the size of a typical batch. */
@@ -62,11 +62,9 @@ export async function sampleStretches(
       range,
       Array.from({ length: count }, (_, index) => index / (count - 1)),
     )
-    const points = [...new Map(batches.map((batch) => [batch.baseOffset, batch])).values()]
-      .flatMap((batch) => [
-        { offset: Math.max(range.from, batch.baseOffset), timeMs: Number(batch.baseTimestampMs) },
-        { offset: Math.min(range.to, batch.lastOffset + 1), timeMs: Number(batch.maxTimestampMs) },
-      ])
+    const points = batches
+      .filter(({ first }, index) => first.offset >= (batches[index - 1]?.last.offset ?? 0))
+      .flatMap(({ first, last }) => [first, last])
       .filter(({ timeMs }) => timeMs >= 0 && timeMs <= MAX_DATE_MS)
     const steps = points
       .slice(1)
@@ -92,18 +90,48 @@ export async function sampleStretches(
   return stretches
 }
 
+interface Point {
+  readonly offset: number
+  readonly timeMs: number
+}
+
 /** Reads the batches at these fractions of a range. The last offset can be a marker, so the one before it is read. */
 async function readBatches(
   { client, topic, ...options }: SampleContext,
   range: OffsetRange,
   fractions: readonly number[],
 ) {
-  const read = (fraction: number) => {
+  const read = async (fraction: number) => {
     const from = range.from + Math.floor(fraction * Math.max(0, range.to - range.from - 2))
-    return readBatchAt(client, { ...range, topic, from }, options)
+    const points: Point[] = []
+    let sizeBytes = MIN_SAMPLE_BYTES
+    await visitRecordsAt(
+      client,
+      { ...range, topic, from },
+      {
+        ...options,
+        maxBytes: MIN_SAMPLE_BYTES,
+        visit: ({ offset, timestampMs }, batch) => {
+          sizeBytes = Math.max(sizeBytes, batch.sizeBytes)
+          points.push({ offset, timeMs: Number(timestampMs) })
+          return true
+        },
+      },
+    )
+    return points.length === 0 ? null : { ...toEnds(points), sizeBytes }
   }
   const batches = []
   for (let start = 0; start < fractions.length; start += MAX_PARALLEL_READS)
     batches.push(...(await Promise.all(fractions.slice(start, start + MAX_PARALLEL_READS).map(read))))
   return batches.filter((batch) => batch !== null)
+}
+
+/** Returns where the records begin and end. If they are out of order, the quartiles leave out those that are far off. */
+function toEnds(points: readonly Point[]): { readonly first: Point; readonly last: Point } {
+  const timesMs = points.map(({ timeMs }) => timeMs).sort((left, right) => left - right)
+  const cutCount = points.every(({ timeMs }, index) => timeMs === timesMs[index]) ? 0 : points.length >> 2
+  return {
+    first: { offset: points[0]?.offset ?? 0, timeMs: timesMs[cutCount] ?? 0 },
+    last: { offset: (points.at(-1)?.offset ?? 0) + 1, timeMs: timesMs.at(-1 - cutCount) ?? 0 },
+  }
 }

@@ -110,6 +110,7 @@ describe('the histogram of a topic', () => {
       fromMs: 1_500,
       toMs: 1_600,
       counts: Array.from({ length: 10 }, () => 1),
+      edges: [{ partition: 0, offsets: Array.from({ length: 11 }, (_, index) => 50 + index) }],
       recordCount: 10,
       missingPartitions: [],
     })
@@ -126,6 +127,25 @@ describe('the histogram of a topic', () => {
     expect(histogram.recordCount).toBe(10_000)
     expect(histogram.counts.reduce((sum, count) => sum + count, 0)).toBe(10_000)
   })
+
+  it.each([1, 2, 3])(
+    'stays flat and is marked if a tenth of the timestamps are out of order, seed %i',
+    async (seed) => {
+      const random = new SeededRandom(seed)
+      const spanMs = 86_400_000
+      const disturb = (timeMs: number) => {
+        if (random.below(10) > 0) return timeMs
+        return seed === 1
+          ? random.below(spanMs)
+          : Math.min(spanMs, Math.max(0, timeMs + ((random.below(spanMs) - spanMs / 2) >> 1)))
+      }
+      const { counts, isSampled } = await estimate(
+        [0, 1].map(() => timestampsEvery(spanMs / 5_000, 5_000).map(disturb)),
+      )
+      expect(isSampled).toBe(true)
+      for (const count of counts) expect(Math.abs(count - 1_000)).toBeLessThan(200)
+    },
+  )
 
   it('returns no buckets for a topic without records', async () => {
     await expect(estimate([[], []])).resolves.toMatchObject({ counts: [], recordCount: 0 })

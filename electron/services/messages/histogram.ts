@@ -28,7 +28,7 @@ const MIN_FILLED_FRACTION = 0.25
 const MAX_ROUNDS = 4
 
 /** A bucket with at least this share of the records, and this many offsets of one partition, is probed for older ones. */
-const MIN_SPIKE_SHARE = 0.05
+const MIN_SPIKE_SHARE = 0.025
 const MIN_SPIKE_OFFSETS = 20
 /** The clocks and the retries of producers make records this late in any topic. */
 const MAX_USUAL_LATENESS_MS = 10_000
@@ -72,9 +72,20 @@ export async function estimateHistogram(
   return {
     ...(sampled?.span ?? span),
     counts: counts.map((count) => (count > 0 ? Math.max(1, Math.round(count * factor)) : 0)),
+    ...(sampled === null ? { edges: toEdges(lookup.ranges, buckets) } : { isSampled: true }),
     recordCount,
     missingPartitions,
   }
+}
+
+function toEdges(
+  ranges: readonly OffsetRange[],
+  buckets: readonly (readonly OffsetRange[])[],
+): Histogram['edges'] {
+  return ranges.map(({ partition, to }, index) => ({
+    partition,
+    offsets: [...buckets.map((bucket) => bucket[index]?.from ?? to), to],
+  }))
 }
 
 /** Returns null if the fullest bucket has its own records, as far as two of its batches tell. */

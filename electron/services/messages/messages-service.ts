@@ -8,9 +8,7 @@ import type { ScanEvent, ScanInput } from '#contract/messages'
 import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
 import { sendBytes } from '../../host/contract-bytes.ts'
 import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
-import { locateKey } from '../shared/cluster/key-partition.ts'
 import type { KeptBatches } from '../shared/fetching/kept-batches.ts'
-import { fetchTopicMetadata } from '../shared/records/scan-ranges.ts'
 import { estimateHistogram } from './histogram.ts'
 import type { RecordsService } from './records-service.ts'
 
@@ -66,11 +64,6 @@ export function createMessagesService(
       withAppErrors(`Reading the offsets of ${input.topic}`, () =>
         estimateHistogram(access.client(input.connectionId), input, { signal, clock, random }),
       ),
-    partitionOfKey: (input, { signal }) =>
-      withAppErrors(`Finding the partition of a key in ${input.topic}`, async () => {
-        const topic = await fetchTopicMetadata(access.client(input.connectionId), input.topic, { signal })
-        return locateKey(input, topic.partitions.length)
-      }),
   }
 }
 

@@ -5,8 +5,8 @@
  */
 import type { Clock } from '#broker/base/clock'
 import { MIB } from '#broker/base/units'
-import type { SearchBudget } from '#contract/messages'
-import type { PartitionCursor } from './scan-cursor.ts'
+import { SEARCH_BUDGET, type SearchBudget } from '#contract/messages'
+import type { ScanRun } from './scan-run.ts'
 
 /** The size of the records is unknown at first, and can be a megabyte. */
 export const FIRST_BUDGET_WINDOW_OFFSETS = 100
@@ -15,14 +15,17 @@ export const FIRST_BUDGET_WINDOW_OFFSETS = 100
 const WINDOWS_FRACTION = 1 / 16
 /** Each window costs a round trip and can fetch a part of a batch in vain, which would outweigh a smaller window. */
 const MIN_WINDOW_BYTES = 2 * MIB
+/** The same for all windows together, if there are many partitions. They take this long after the budget is spent. */
+const MIN_TOTAL_BYTES = 48 * MIB
 
 export class ScanBudget {
   isSpent = false
-  readonly #limits: SearchBudget
+  readonly #limits: SearchBudget | undefined
   readonly #clock: Pick<Clock, 'monotonicMs'>
   #startMs: number
 
-  constructor(limits: SearchBudget, clock: Pick<Clock, 'monotonicMs'>) {
+  /** Without limits, it only keeps the windows small, so that a hit does not wait for the end of a large one. */
+  constructor(limits: SearchBudget | undefined, clock: Pick<Clock, 'monotonicMs'>) {
     this.#limits = limits
     this.#clock = clock
     this.#startMs = clock.monotonicMs()
@@ -34,14 +37,19 @@ export class ScanBudget {
   }
 
   /** Sizes the next windows, or stops the cursors if the budget is spent. */
-  enforce(cursors: readonly PartitionCursor[], scannedBytes: number): void {
+  enforce({
+    cursors,
+    scannedBytes,
+    aheadCounts,
+  }: Pick<ScanRun, 'cursors' | 'scannedBytes' | 'aheadCounts'>): void {
     if (scannedBytes === 0) return
-    const { sizeBytes, durationMs } = this.#limits
+    const { sizeBytes, durationMs } = this.#limits ?? SEARCH_BUDGET
     const elapsedMs = Math.max(1, this.#clock.monotonicMs() - this.#startMs)
-    this.isSpent ||= scannedBytes >= sizeBytes || elapsedMs >= durationMs
+    this.isSpent ||= this.#limits !== undefined && (scannedBytes >= sizeBytes || elapsedMs >= durationMs)
     const reachableBytes = Math.min(sizeBytes, (scannedBytes / elapsedMs) * durationMs)
-    const windowBytes = Math.max(MIN_WINDOW_BYTES, (reachableBytes * WINDOWS_FRACTION) / cursors.length)
-    const recordCount = cursors.reduce((sum, { scannedRecords }) => sum + scannedRecords, 0)
+    const minBytes = Math.min(MIN_WINDOW_BYTES, MIN_TOTAL_BYTES / cursors.length)
+    const windowBytes = Math.max(minBytes, (reachableBytes * WINDOWS_FRACTION) / cursors.length)
+    const recordCount = cursors.reduce((sum, { scannedRecords }) => sum + scannedRecords, aheadCounts.scanned)
     for (const cursor of cursors) {
       if (this.isSpent) cursor.stop()
       else if (recordCount > 0) cursor.maxWindowSize = Math.ceil((windowBytes * recordCount) / scannedBytes)

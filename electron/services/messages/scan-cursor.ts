@@ -2,13 +2,14 @@
  * The state of one partition in a scan: its read position, and the buffered rows that have not been merged yet. An
  * oldest-first scan reads the offset range of the partition from start to end. A newest-first scan starts at the end of
  * the range. Kafka can only fetch forward, so a newest-first scan moves backward in windows of offsets, reads each
- * window forward, and returns its rows in reverse.
+ * window forward, and returns its rows in reverse. Both pass over the offsets that were read before their turn.
  */
 
 import type { PartitionReader, UnreadableBatch } from '#broker'
 import { assert } from '#broker/base/assert'
 import { type Int64, int64FromJson } from '#broker/base/int64'
 import type { RecordPreview, ScanRange, SkippedBatches } from '#contract/messages'
+import { OffsetSet } from '../shared/records/offset-set.ts'
 import type { PlannedRange } from '../shared/records/scan-ranges.ts'
 import { type CountedRow, RowBuffer } from './row-buffer.ts'
 import { SkippedBatchList } from './skipped-batches.ts'
@@ -35,8 +36,8 @@ export interface CursorOptions {
   readonly fetchesAhead?: boolean
   /** True to fetch only when the merge has taken all rows. */
   readonly fetchesWhenEmpty?: boolean
-  /** The partition that must be read to its end before this one starts. */
-  readonly predecessor?: PartitionCursor | undefined
+  /** True to read nothing. */
+  readonly isStopped?: boolean
 }
 
 /** If a window has too few matches, the next window is larger by this factor, up to `MAX_WINDOW_SIZE` offsets. */
@@ -70,6 +71,12 @@ const countBefore = (row: CountedRow) => subtract(row, { scanned: 1, undecoded: 
 export class PartitionCursor {
   readonly partition: number
   readonly reader: PartitionReader
+  /** The offsets that an earlier scan has read, or this one before their turn. */
+  readonly readAhead: OffsetSet
+  /** No row of the partition has a higher timestamp. Undefined if that is unknown. */
+  readonly maxTimestampMs: Int64 | undefined
+  /** True until the merge needs the partition. */
+  isHeld: boolean
   /** Rows that are ready for the merge. */
   rows = new RowBuffer()
   /** The current error of the partition. If `hasFailed` is true, the error is permanent. */
@@ -90,13 +97,12 @@ export class PartitionCursor {
   countedBatchOffset = -1
   /** Maximum number of offsets in the next windows of a newest-first scan. */
   maxWindowSize = MAX_WINDOW_SIZE
-  #isStopped = false
+  #isStopped: boolean
   #windowStartCounts = NO_RECORDS
   readonly #direction: Direction
   readonly #bufferLimit: BufferLimit
   readonly #fetchesAhead: boolean
   readonly #fetchesWhenEmpty: boolean
-  readonly #predecessor: PartitionCursor | undefined
   #fromOffset: number
   readonly #toOffset: number
   #backlogEndOffset: number
@@ -125,7 +131,10 @@ export class PartitionCursor {
     this.#takesWholeBatches = options.takesWholeBatches ?? false
     this.#fetchesAhead = options.fetchesAhead ?? false
     this.#fetchesWhenEmpty = options.fetchesWhenEmpty ?? false
-    this.#predecessor = options.predecessor
+    this.#isStopped = options.isStopped ?? false
+    this.readAhead = new OffsetSet(range.gaps)
+    this.maxTimestampMs = range.maxTimestampMs
+    this.isHeld = range.maxTimestampMs !== undefined
     this.#unreadEndOffset = range.to
     this.prepareNextFetch()
   }
@@ -142,11 +151,6 @@ export class PartitionCursor {
   get isReading(): boolean {
     if (this.hasFailed || (this.#isStopped && this.#windowStartOffset === null)) return false
     return this.#direction === 'forward' ? !this.reader.isAtEnd : this.#unreadEndOffset > this.#fromOffset
-  }
-
-  /** True while the partition waits for its predecessor. */
-  get isHeld(): boolean {
-    return this.#predecessor?.isReading === true
   }
 
   /** True while a live tail is still reading the records that were written before it started. */
@@ -174,8 +178,8 @@ export class PartitionCursor {
   }
 
   /**
-   * The offset range whose rows have not been returned yet. A later scan can resume with this range. Null if the range
-   * is empty.
+   * The offset range whose rows have not been returned yet, apart from `readAhead`. A later scan can resume with this range.
+   * Null if the range is empty.
    */
   get remainingRange(): ScanRange | null {
     const { partition } = this
@@ -202,21 +206,34 @@ export class PartitionCursor {
     return Math.max(this.reader.offset, this.reader.readableEndOffset ?? this.#backlogEndOffset)
   }
 
+  /** Returns the parts of a range that have not been read. */
+  listUntouched(range: ScanRange): ScanRange[] {
+    if (this.hasFailed) return []
+    const { reader } = this
+    if (this.#direction === 'forward')
+      return this.readAhead.listMissing({ ...range, from: Math.max(range.from, reader.offset) })
+    const parts = this.readAhead.listMissing({ ...range, to: Math.min(range.to, this.#unreadEndOffset) })
+    if (this.#windowStartOffset === null) return parts
+    const inWindow = new OffsetSet([{ from: reader.startOffset, to: reader.offset }])
+    return parts.flatMap((part) => inWindow.listMissing(part))
+  }
+
   /** Pauses the reader while the buffer is full. Opens the next window of a newest-first scan. */
   prepareNextFetch(): void {
+    const minOffset = this.#passReadAhead()
     const needsMoreRows = this.needsMoreRows
     const hasEnough = this.#fetchesWhenEmpty && (this.rows.length > 0 || this.reader.hasBufferedBatches)
     this.reader.isPaused = this.#fetchesAhead ? !this.isReading : !needsMoreRows || hasEnough
     if (this.#direction === 'forward' || this.#windowStartOffset !== null || !needsMoreRows) return
     this.#windowSize = Math.min(this.#windowSize, this.maxWindowSize)
-    this.#windowStartOffset = Math.max(this.#fromOffset, this.#unreadEndOffset - this.#windowSize)
+    this.#windowStartOffset = Math.max(minOffset, this.#unreadEndOffset - this.#windowSize)
     this.#windowStartCounts = this.#counts
     this.#windowFirstTimestampMs = null
     this.#hasDroppedRows = false
     this.reader.seek({
       offset: this.#windowStartOffset,
       endOffset: this.#unreadEndOffset,
-      minOffset: this.#takesWholeBatches ? this.#fromOffset : undefined,
+      minOffset: this.#takesWholeBatches ? minOffset : undefined,
     })
   }
 
@@ -300,6 +317,23 @@ export class PartitionCursor {
     this.rows = new RowBuffer()
     this.lastReadTimestampMs = null
     this.reader.seekInRecreatedTopic({ offset: 0 })
+  }
+
+  /** Moves to the next offset that needs reading. Returns where the unread offsets there begin. */
+  #passReadAhead(): number {
+    if (this.readAhead.isEmpty || this.#windowStartOffset !== null || this.hasFailed) return this.#fromOffset
+    const parts = this.listUntouched({
+      partition: this.partition,
+      from: this.#fromOffset,
+      to: this.#toOffset,
+    })
+    if (this.#direction === 'forward') {
+      const offset = parts[0]?.from ?? this.#toOffset
+      if (offset > this.reader.offset) this.reader.seek({ offset, endOffset: this.#toOffset })
+      return offset
+    }
+    this.#unreadEndOffset = parts.at(-1)?.to ?? this.#fromOffset
+    return parts.at(-1)?.from ?? this.#fromOffset
   }
 
   get #counts(): RecordCounts {

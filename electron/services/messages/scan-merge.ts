@@ -41,6 +41,7 @@ function nextCursor(
   let best: { readonly cursor: PartitionCursor; readonly timestampMs: Int64 } | null = null
   /** The first timestamp, in scan order, that a partition with an empty buffer could still return. */
   let timestampBoundMs: Int64 | null = null
+  const boundedCursors: PartitionCursor[] = []
   for (const cursor of cursors) {
     const head = isForward ? cursor.rows.first : cursor.rows.last
     if (head !== undefined) {
@@ -53,12 +54,19 @@ function nextCursor(
       )
         best = { cursor, timestampMs }
     } else if (shouldWaitFor(cursor)) {
+      if (cursor.maxTimestampMs !== undefined && !(isFiltered && cursor.lastReadTimestampMs !== null)) {
+        boundedCursors.push(cursor)
+        continue
+      }
       if (!isFiltered || cursor.lastReadTimestampMs === null) return null
       if (timestampBoundMs === null || precedes(cursor.lastReadTimestampMs, timestampBoundMs))
         timestampBoundMs = cursor.lastReadTimestampMs
     }
   }
-  return best === null || (timestampBoundMs !== null && precedes(timestampBoundMs, best.timestampMs))
-    ? null
-    : best.cursor
+  if (best === null || (timestampBoundMs !== null && precedes(timestampBoundMs, best.timestampMs)))
+    return null
+  const { cursor, timestampMs } = best
+  const canPrecede = ({ maxTimestampMs = Number.POSITIVE_INFINITY, partition }: PartitionCursor) =>
+    maxTimestampMs > timestampMs || (maxTimestampMs >= timestampMs && partition > cursor.partition)
+  return boundedCursors.some(canPrecede) ? null : cursor
 }

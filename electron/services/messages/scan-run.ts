@@ -8,7 +8,6 @@
 import {
   type BatchHeader,
   KafkaError,
-  type PartitionReader,
   type ReadFailure,
   RecordReader,
   type RecordView,
@@ -16,15 +15,19 @@ import {
   type TopicMetadata,
   TopicReplacedError,
 } from '#broker'
+import { assert } from '#broker/base/assert'
 import type { Clock } from '#broker/base/clock'
 import type { Int64 } from '#broker/base/int64'
 import type { Random } from '#broker/base/random'
 import { MINUTE_MS } from '#broker/base/units'
+import type { FetchedBatches } from '#broker/client/records/fetched-batches'
+import { PartitionReader } from '#broker/client/records/partition-reader'
 import { type Masker } from '#broker/serde/masker'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
-import type { RecordPreview, ScanInput } from '#contract/messages'
+import type { RecordPreview, ScanInput, ScanRange } from '#contract/messages'
 import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
 import { MAX_CLUSTER_OUTAGE_MS, type OffsetSource, shouldWaitFor } from '../shared/cluster/outage.ts'
+import type { AheadSource } from '../shared/fetching/long-read-source.ts'
 import { isDecoder } from '../shared/payloads/decoder-plugin.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import { type SchemaLoader, waitForSchemas } from '../shared/payloads/waiting-schemas.ts'
@@ -37,9 +40,11 @@ import { compileTimeRange, type MarginSource } from '../shared/records/time-rang
 import { isRefusal } from '../shared/rights/refusals.ts'
 import { DefaultsWatch } from './defaults-watch.ts'
 import { EndOffsetPoller } from './end-offset-poller.ts'
+import type { SampleTools } from './likely/id-samples.ts'
 import { createMatchLocator, type MatchLocator } from './locate-match.ts'
 import { compileMaskDoubts } from './mask-doubts.ts'
 import { maskRow } from './mask-records.ts'
+import { releaseNewest } from './newest-partitions.ts'
 import { PageSizer } from './page-sizer.ts'
 import { PrefilterPool, type SpareThreads } from './prefilter-pool.ts'
 import { toRecordRow } from './record-rows.ts'
@@ -48,9 +53,9 @@ import {
   cursorOptionsFor,
   isLongScan,
   isNewestFirst,
+  isPage,
   MAX_BUFFERED_ROWS,
   MAX_BULK_PARTITIONS,
-  MAX_PAGE_ROWS,
 } from './scan-shape.ts'
 
 /** Maximum decoding time before the scan yields to the event loop. */
@@ -72,7 +77,8 @@ const LIVE_METADATA_REFRESH_MS = 5_000
 const OUTAGE_NOTE = `A broker does not answer. Waiting for it for up to ${MAX_CLUSTER_OUTAGE_MS / MINUTE_MS} minutes.`
 
 /** The methods of the Kafka client that a scan needs. */
-export type ScanSource = OffsetSource & MarginSource & { readonly admin: TransactionAdmin }
+export type ScanSource = OffsetSource &
+  MarginSource & { readonly admin: TransactionAdmin; readonly ahead?: AheadSource }
 
 export interface ScanRunOptions {
   readonly client: ScanSource
@@ -110,6 +116,11 @@ export class ScanRun {
   /** The topic that the remaining offsets belong to. */
   topicId: string | null
   readonly defaultsWatch: DefaultsWatch | null
+  /** The records that were read before their turn, and their rows that the scan has not taken yet. */
+  readonly aheadCounts = { scanned: 0, matched: 0, undecoded: 0 }
+  readonly aheadRows: RecordPreview[] = []
+  /** False if a condition or a decoder must see the records in their order. */
+  readonly canReadAhead: boolean
 
   readonly #input: ScanInput
   readonly #isBackward: boolean
@@ -145,8 +156,11 @@ export class ScanRun {
   /** The latest partition count. It decreases only if the topic is re-created during a live tail. */
   #partitionCount = Number.POSITIVE_INFINITY
   #roundRobinIndex = 0
+  #largestBatchBytes = 0
   /** Why the scan is waiting for the registry, or null. */
   #registryWait: string | null = null
+  /** Of the latest load. */
+  #whenSchemaLoaded: Promise<void> | undefined
   readonly #cursorsInOutage = new Set<PartitionCursor>()
 
   constructor(options: ScanRunOptions, plan: ScanPlan) {
@@ -182,12 +196,9 @@ export class ScanRun {
     this.#toRow = options.toRow ?? toRecordRow
     this.#locateMatch = input.readsWideValues ? createMatchLocator(input.filters, this.#masker) : null
     const { spareThreads } = options
-    // A decoder plug-in can keep state too, and an assistant is told whether masking has changed a record that was missed.
-    const needsAllRecords =
-      this.#matcher.keepsState ||
-      isDecoder(formats.key) ||
-      isDecoder(formats.value) ||
-      this.#filterMasker !== null
+    this.canReadAhead = !(this.#matcher.keepsState || isDecoder(formats.key) || isDecoder(formats.value))
+    // An assistant is told whether masking has changed a record that was missed.
+    const needsAllRecords = !this.canReadAhead || this.#filterMasker !== null
     this.#prefilters =
       spareThreads === undefined || isLive || needsAllRecords
         ? null
@@ -209,10 +220,9 @@ export class ScanRun {
       !(isLive || this.#isBackward || this.#matcher.isFiltering) &&
       input.limit >= MAX_BUFFERED_ROWS &&
       plan.ranges.length <= MAX_BULK_PARTITIONS
-    const isPage =
-      options.isRemote === true && !isLive && !this.#matcher.isFiltering && input.limit <= MAX_PAGE_ROWS
+    const isRemotePage = options.isRemote === true && isPage(input)
     const filledCount = plan.ranges.filter(({ from, to }) => from < to).length
-    const sizer = isPage
+    const sizer = isRemotePage
       ? new PageSizer({
           rowsPerPartition: Math.ceil(input.limit / Math.max(1, filledCount)),
           isBackward: this.#isBackward,
@@ -222,7 +232,7 @@ export class ScanRun {
     this.#sizer = sizer
     this.#cursorOptions = {
       ...cursorOptionsFor(input, Math.max(1, plan.ranges.length), isBulk),
-      fetchesWhenEmpty: isPage,
+      fetchesWhenEmpty: isRemotePage,
       takesWholeBatches: this.#matcher.isFiltering,
     }
     this.#reader = new RecordReader(options.client, {
@@ -250,14 +260,14 @@ export class ScanRun {
     this.#endOffsetPoller = isLive
       ? new EndOffsetPoller({ client: options.client, clock, isolation: input.isolation, signal })
       : null
-    const firstRange = isLive
-      ? undefined
-      : plan.ranges.find(({ partition }) => partition === input.firstPartition)
-    const firstCursor = firstRange && this.#openCursor(firstRange)
-    for (const range of plan.ranges) if (range !== firstRange) this.#openCursor(range, firstCursor)
+    for (const range of plan.ranges) this.#openCursor(range)
   }
 
-  /** The cursors, in partition order after that of `firstPartition`. */
+  get sampleTools(): SampleTools {
+    return { record: this.#decodedRecord, schemas: this.#schemas, masker: this.#filterMasker }
+  }
+
+  /** The cursors, in partition order. */
   get cursors(): readonly PartitionCursor[] {
     return [...this.#cursors.values()]
   }
@@ -305,6 +315,7 @@ export class ScanRun {
     const deadlineMs = this.#clock.monotonicMs() + DECODE_TIME_SLICE_MS
     const { cursors } = this
     this.#prefilters?.sendRequests()
+    if (cursors.some(({ isHeld }) => isHeld)) releaseNewest(cursors, this.#largestBatchBytes)
     this.#roundRobinIndex += 1
     let hasUndecodedRecords = false
     for (let index = 0; index < cursors.length; index += 1) {
@@ -326,13 +337,44 @@ export class ScanRun {
     return hasUndecodedRecords
   }
 
+  /**
+   * Searches fetched batches before their turn, up to a record whose schema must be loaded, and then waits for that.
+   * @throws KafkaError for a damaged batch, which the cursor of the partition reports later.
+   */
+  async searchAhead(owner: PartitionCursor, range: ScanRange, batches: FetchedBatches): Promise<void> {
+    const { partition, from, to } = range
+    const reader = new PartitionReader(
+      { topic: this.#input.topic, partition },
+      { offset: from, endOffset: to },
+    )
+    reader.topicId = this.topicId
+    reader.addFetchedBatches(batches)
+    const bufferLimit = { rows: Number.POSITIVE_INFINITY, bytes: Number.POSITIVE_INFINITY } // one fetch limits it
+    const cursor = new PartitionCursor(range, reader, { direction: 'forward', bufferLimit, windowSize: 0 })
+    try {
+      while (cursor.needsMoreRows && reader.hasBufferedBatches) {
+        const deadlineMs = this.#clock.monotonicMs() + DECODE_TIME_SLICE_MS
+        this.#matcher.runWithTimeLimit(() => this.#readRecords(cursor, deadlineMs))
+      }
+    } finally {
+      owner.readAhead.add({ from, to: reader.offset })
+      this.aheadCounts.scanned += cursor.scannedRecords
+      this.aheadCounts.matched += cursor.matchedRecords
+      this.aheadCounts.undecoded += cursor.undecodedRecords
+      for (let head = cursor.rows.takeFirst(); head; head = cursor.rows.takeFirst())
+        this.aheadRows.push(head.row)
+    }
+    if (cursor.isWaitingForSchema) await this.#whenSchemaLoaded
+    else assert(reader.isAtEnd, 'the batches cover the range')
+  }
+
   async close(): Promise<void> {
     this.#closeController.abort()
     this.#reader.close()
     await this.#prefilters?.stop()
   }
 
-  #openCursor(range: ScanPlan['ranges'][number], predecessor?: PartitionCursor): PartitionCursor {
+  #openCursor(range: ScanPlan['ranges'][number]): void {
     const { partition, from, to } = range
     const isLive = this.#input.from.type === 'live'
     const reader = this.#reader.open(
@@ -340,9 +382,8 @@ export class ScanRun {
       isLive ? { offset: from } : { offset: from, endOffset: to },
     )
     reader.topicId = this.topicId
-    const cursor = new PartitionCursor(range, reader, { ...this.#cursorOptions, predecessor })
+    const cursor = new PartitionCursor(range, reader, this.#cursorOptions)
     this.#cursors.set(reader, cursor)
-    return cursor
   }
 
   #decode(cursor: PartitionCursor, deadlineMs: number): void {
@@ -390,7 +431,9 @@ export class ScanRun {
       return this.#clock.monotonicMs() < deadlineMs
     }
     const isOutside = (timestampMs: Int64) => this.#isInTimeRange?.(timestampMs) === false
+    const hasReadAhead = !cursor.readAhead.isEmpty
     const visit: RecordVisitor = (record, batch, isAborted) => {
+      if (hasReadAhead && cursor.readAhead.has(record.offset)) return true
       const isInRange = !isOutside(record.timestampMs)
       if (batch !== lastBatch) candidates = this.#prefilters?.findCandidates(batch)
       const canMatch =
@@ -405,6 +448,7 @@ export class ScanRun {
       if (batch !== lastBatch) {
         if (batch.baseOffset !== cursor.countedBatchOffset) this.scannedBytes += batch.sizeBytes
         cursor.countedBatchOffset = batch.baseOffset
+        this.#largestBatchBytes = Math.max(this.#largestBatchBytes, batch.sizeBytes)
         this.#sizer?.noteBatch(batch)
       }
       lastBatch = batch
@@ -458,7 +502,7 @@ export class ScanRun {
    */
   #loadSchema(key: SchemaIdOrGuid, cursor: PartitionCursor): void {
     cursor.isWaitingForSchema = true
-    void this.#schemas?.load(key).then(() => {
+    this.#whenSchemaLoaded = this.#schemas?.load(key).then(() => {
       cursor.isWaitingForSchema = false
       this.#onChange()
     })

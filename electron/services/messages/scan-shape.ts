@@ -28,11 +28,16 @@ const BULK_BUFFER_ROWS = 256
 export const MAX_BULK_PARTITIONS = 32
 
 /** An unfiltered read of up to this many rows is a page. */
-export const MAX_PAGE_ROWS = 5_000
+const MAX_PAGE_ROWS = 5_000
 
 /** Returns true for a search, or a read of more than a page. A page rather shows at once which partitions it lacks. */
 export function isLongScan({ from, filters, predicate, limit }: ScanInput): boolean {
   return from.type !== 'live' && (filters.length > 0 || predicate !== '' || limit > MAX_PAGE_ROWS)
+}
+
+/** Returns true for a few records without a filter. */
+export function isPage(input: ScanInput): boolean {
+  return input.from.type !== 'live' && !isLongScan(input)
 }
 
 /** Returns true if the scan reads backward. A live tail always reads forward and ignores `order`. */
@@ -54,6 +59,10 @@ export function cursorOptionsFor(input: ScanInput, partitionCount: number, isBul
       bytes: Math.floor(MAX_BUFFERED_BYTES / partitionCount),
     },
     fetchesAhead: isBulk,
-    windowSize: input.budget ? FIRST_BUDGET_WINDOW_OFFSETS : rowsPerPartition + FIRST_WINDOW_EXTRA_OFFSETS,
+    isStopped: input.likelyFirst?.isBrief === true,
+    windowSize:
+      input.budget || input.likelyFirst
+        ? FIRST_BUDGET_WINDOW_OFFSETS
+        : rowsPerPartition + FIRST_WINDOW_EXTRA_OFFSETS,
   }
 }

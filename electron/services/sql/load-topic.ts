@@ -23,7 +23,7 @@ import { ParquetWriter } from './parquet-writer.ts'
 import type { ScanRequirements } from './parse-statement.ts'
 import { planScan, type ScanPlan, type TopicReadContext } from './plan-scan.ts'
 import { findReadPaths, findSnapshot, forgetSelected, selectFields, toPartialKey } from './read-paths.ts'
-import { newestOffsetRanges, readRanges } from './read-ranges.ts'
+import { chooseSampled, newestOffsetRanges, readRanges } from './read-ranges.ts'
 import { RecordLineWriter } from './record-line-writer.ts'
 import { addSubjectFields } from './schema-fields.ts'
 import { containsField } from './shape.ts'
@@ -272,8 +272,9 @@ export function rangesAfterSnapshot(
  */
 export async function sampleContent(
   reader: TopicReader,
-  logRanges: readonly OffsetRange[],
+  allRanges: readonly OffsetRange[],
 ): Promise<TopicContent> {
+  const logRanges = await chooseSampled(reader, allRanges)
   const content = emptyContent()
   const lineWriter = new RecordLineWriter({
     ...reader,
@@ -290,7 +291,7 @@ export async function sampleContent(
     })
   await readNewest(logRanges)
   const lacksField = () =>
-    countOffsets(logRanges) > SAMPLE_RECORD_COUNT &&
+    countOffsets(allRanges) > SAMPLE_RECORD_COUNT &&
     reader.source.requirements.fields?.some(
       (name) => !name.startsWith('_') && !containsField(content.shape, name),
     )

@@ -18,6 +18,7 @@ import { toAppError } from '../shared/cluster/cluster-access.ts'
 import { shouldWaitFor } from '../shared/cluster/outage.ts'
 import { LongReadSource } from '../shared/fetching/long-read-source.ts'
 import type { StoreAddress } from '../shared/fetching/store-channel.ts'
+import { narrowSample } from '../shared/records/narrow-sample.ts'
 import { describeReplaced } from '../shared/records/omissions.ts'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
 
@@ -97,6 +98,14 @@ export async function readRanges({
     await (pendingVisit ?? setImmediate())
   }
   return deletedCount
+}
+
+/** Returns the partitions for a sample: all, unless they are many and their batches are large. */
+export function chooseSampled(
+  { client, topic, signal }: Pick<ReadRangesOptions, 'client' | 'topic' | 'signal'>,
+  ranges: readonly OffsetRange[],
+): Promise<readonly OffsetRange[]> {
+  return narrowSample(client, ranges, { topic, runtime: systemRuntime, signal })
 }
 
 /**

@@ -19,6 +19,8 @@ import { PopoverButton } from '../../ui/popover-button.tsx'
 import { Switch } from '../../ui/text-field.tsx'
 
 const MINUTE_MS = 60_000
+/** From this size on, the status bar counts the records of the last minute, so that any page that waits for them shows progress. */
+const MIN_SHOWN_RECORD_BYTES = 4 * 1_024 * 1_024
 
 const PURPOSES: readonly (readonly [TrafficPurpose, string])[] = [
   ['metadata', 'Topics and brokers'],
@@ -32,12 +34,14 @@ export function TrafficButton({ profile }: { readonly profile: ConnectionProfile
   const openStream = useContractStream('connections.traffic', { connectionId: profile.id })
   const traffic = useLatest(openStream, useDocumentVisibility() === 'visible').latest
   if (traffic === undefined) return null
+  const recordBytes = traffic.lastMinute.records.sizeBytes
   return (
     <PopoverButton
       label={
         <>
           <ArrowDownUp size={12} aria-hidden="true" />{' '}
           {plural(sumLastMinute(traffic).requestCount, 'request')}/min
+          {recordBytes >= MIN_SHOWN_RECORD_BYTES && ` · ${formatBytes(recordBytes)} of records`}
         </>
       }
       panelLabel="Traffic"

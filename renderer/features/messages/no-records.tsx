@@ -47,7 +47,8 @@ export function NoRecords(props: NoRecordsProps) {
   if (state === 'running') {
     return (
       <EmptyState title={props.isFiltered ? 'Searching' : 'Reading'}>
-        No match in the {input?.order} {plural(model.scannedRecords, 'record')} so far.
+        No match in the {input?.order}
+        {model.hasReadAhead && ' and likeliest'} {plural(model.scannedRecords, 'record')} so far.
       </EmptyState>
     )
   }
@@ -123,7 +124,7 @@ function NoMatch({
     const spent = `${formatBytes(model.scannedBytes)} in ${formatDuration(Math.round(model.elapsedMs / 1_000) * 1_000)}`
     return (
       <EmptyState
-        title={`No match in the ${input?.order ?? 'newest'} ${plural(model.scannedRecords - model.restScannedRecords, 'record')}`}
+        title={`No match in the ${input?.order ?? 'newest'}${model.hasReadAhead ? ' and likeliest' : ''} ${plural(model.scannedRecords - model.restScannedRecords, 'record')}`}
         action={<SearchMoreButton scan={scan} />}
       >
         {model.end === 'budget'

@@ -94,7 +94,7 @@ export function OptionsButton(props: OptionsButtonProps) {
             />
             <SelectField
               label="Partition of a key"
-              help="A filter such as “key = c-1” reads the partition of that key first, and then the others."
+              help="In a large topic, a search for a key reads the partition of that key first, and then the others."
               value={view.keyPartitioner}
               options={PARTITIONERS}
               onChange={(keyPartitioner) => onChange({ keyPartitioner })}

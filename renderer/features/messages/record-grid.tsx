@@ -86,11 +86,12 @@ export function RecordGrid(props: RecordGridProps) {
     justSent,
   })
   const sheetProps = useSheetProps(props, justSent)
-  const matchLength = useMemo(
-    () => (props.isFiltered ? measureMatches(visibleRows, namedPaths) : 0),
-    [props.isFiltered, visibleRows, namedPaths],
-  )
   const ownColumns = table.isTable ? table.columns : columns
+  const showsKey = ownColumns.some(({ id }) => id === 'key')
+  const matchLength = useMemo(
+    () => (props.isFiltered ? measureMatches(visibleRows, namedPaths, showsKey) : 0),
+    [props.isFiltered, visibleRows, namedPaths, showsKey],
+  )
   const shownColumns = useMemo(() => withMatchColumn(ownColumns, matchLength), [ownColumns, matchLength])
   const { selectionEntries, selectionProps } = useRecordSelection(topic, rows)
   const { deletionEntry, deletionDialog } = useRecordDeletion(topic)

@@ -3,9 +3,8 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import { type Histogram } from '#contract/histogram'
-import { buildScanRequest, requiredKey } from '#contract/logic/records/scan-request'
-import { MAX_KEY_SAMPLES, type ScanInput } from '#contract/messages'
-import type { PayloadFormat } from '#contract/payload-formats'
+import { buildScanRequest } from '#contract/logic/records/scan-request'
+import type { ScanInput } from '#contract/messages'
 import { DEFAULT_VIEW, type MessagesView, type SavedView } from '#contract/views'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
@@ -66,7 +65,6 @@ export function useMessages({ topic, partitionCount, endOffsets }: MessagesTabPr
     [setView, arrangeAs, refreshCount, setRefreshCount, path],
   )
   const isApplyingLink = useDeepLink(topic, { setView, openView })
-  const keyPartitionLookup = useKeyPartition(topic, view, formats.key)
   const [fullyReadRange, setFullyReadRange] = useState<MessagesView['range'] | null>(null)
   const readsToLogEnd = fullyReadRange === view.range
   const request = useMemo(() => {
@@ -80,28 +78,17 @@ export function useMessages({ topic, partitionCount, endOffsets }: MessagesTabPr
       rowLimit: settings.scanLimit,
       timeZone: settings.timeZone,
       nowMs: nowMs(),
-      keyPartition: keyPartitionLookup.partition,
       formats,
       readsToLogEnd,
     })
     const otherKeyParts = [refreshCount, settings.scanLimit, settings.timeZone, formats, readsToLogEnd]
     return {
       ...scanRequest,
-      key: JSON.stringify([viewWithoutScope, keyPartitionLookup.partition, ...otherKeyParts]),
+      key: JSON.stringify([viewWithoutScope, ...otherKeyParts]),
       rangeKey: JSON.stringify([range, ...otherKeyParts]),
     }
-  }, [
-    view,
-    refreshCount,
-    connectionId,
-    topic,
-    partitionCount,
-    settings,
-    keyPartitionLookup.partition,
-    formats,
-    readsToLogEnd,
-  ])
-  const isWaiting = !request.isReady || keyPartitionLookup.isPending || isApplyingLink
+  }, [view, refreshCount, connectionId, topic, partitionCount, settings, formats, readsToLogEnd])
+  const isWaiting = !request.isReady || isApplyingLink
   const scan = useScan(useMemo(() => (isWaiting || !request.isReady ? null : request), [isWaiting, request]))
   const histogram = useHistogram(request.isReady ? request.input : null, { refreshCount, scan })
   const restart = useCallback(() => setRefreshCount(refreshCount + 1), [refreshCount, setRefreshCount])
@@ -207,72 +194,6 @@ function useDeepLink(
     if (isReady) apply()
   }, [isReady, link])
   return isLink
-}
-
-/**
- * Finds the partition that probably holds the key of a `key = …` condition. The partition is null if there is no such condition,
- * or if the partitioner is unknown.
- */
-function useKeyPartition(
-  topic: string,
-  view: MessagesView,
-  keyFormat: PayloadFormat,
-): { readonly partition: number | null; readonly isPending: boolean } {
-  const client = useClient()
-  const connectionId = useConnectionId()
-  const key = requiredKey(view)
-  const { keyPartitioner } = view
-  // The partitioner hashes the serialized key. The filter text equals the serialized key only if keys are decoded as
-  // text.
-  const isKeyDecodedAsText = keyFormat === 'auto' || keyFormat === 'text'
-  const needsLookup = key !== null && keyPartitioner !== 'any' && isKeyDecodedAsText
-  const partitionQuery = useQuery({
-    queryKey: [...connectionKey(connectionId), 'partition-of-key', topic, key, keyPartitioner],
-    queryFn: async ({ signal }) => {
-      const samples =
-        keyPartitioner === 'auto' ? await sampleKeys(client, { connectionId, topic, signal }) : []
-      const partitioner = keyPartitioner === 'murmur2' || keyPartitioner === 'crc32' ? keyPartitioner : null
-      return client.messages.partitionOfKey(
-        { connectionId, topic, key: key ?? '', partitioner, samples: [...samples] },
-        { signal },
-      )
-    },
-    enabled: needsLookup,
-    retry: false,
-    staleTime: Number.POSITIVE_INFINITY,
-  })
-  return {
-    partition: needsLookup ? (partitionQuery.data?.partition ?? null) : null,
-    isPending: needsLookup && partitionQuery.isPending,
-  }
-}
-
-/** Reads the keys and partitions of the newest records, to detect which partitioner the producers use. */
-async function sampleKeys(
-  client: ReturnType<typeof useClient>,
-  { signal, ...address }: Pick<ScanInput, 'connectionId' | 'topic'> & { readonly signal: AbortSignal },
-): Promise<readonly { readonly key: string; readonly partition: number }[]> {
-  const input: ScanInput = {
-    ...address,
-    from: { type: 'earliest' },
-    to: { type: 'latest' },
-    order: 'newest',
-    partitions: [],
-    limit: MAX_KEY_SAMPLES,
-    readLimit: null,
-    filters: [],
-    predicate: '',
-    isolation: 'readCommitted',
-  }
-  const samples: { readonly key: string; readonly partition: number }[] = []
-  for await (const event of client.messages.scan(input, { signal })) {
-    if (event.type !== 'records') continue
-    for (const { key, partition } of event.records) {
-      if ((key.kind === 'text' || key.kind === 'json') && !key.isTruncated)
-        samples.push({ key: key.text, partition })
-    }
-  }
-  return samples
 }
 
 /** Number of bars in the histogram. */

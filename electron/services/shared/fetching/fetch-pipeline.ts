@@ -26,6 +26,8 @@ export interface PartitionFetch {
   readonly expectedBytes: number
   /** True to be the first partition of a request. Only that one gets a batch that is larger than its `maxBytes`. */
   readonly isFirst?: boolean
+  /** True to go before the fetches that have not been sent yet. */
+  readonly isUrgent?: boolean
   readonly maxWaitMs: number
   readonly timeoutMs: number
   readonly signal: AbortSignal
@@ -77,7 +79,8 @@ export class FetchPipeline {
       waiter.onAbort?.()
     }
     signal.addEventListener('abort', onAbort, { once: true })
-    queue.waiters.push(waiter)
+    const index = fetch.isUrgent ? queue.waiters.findIndex((other) => !other.fetch.isUrgent) : -1
+    queue.waiters.splice(index < 0 ? queue.waiters.length : index, 0, waiter)
     this.#sendSoon()
     return waiter.result.promise.finally(() => signal.removeEventListener('abort', onAbort))
   }

@@ -5,7 +5,7 @@
 import type { BatchHeader, FetchedPartition } from '#broker'
 import { BoundedCache } from '#broker/base/bounded-cache'
 import { partitionKey } from '#broker/base/partition-key'
-import { KIB } from '#broker/base/units'
+import { KIB, MIB } from '#broker/base/units'
 import { tryReadBatchHeader } from '#broker/wire/record-batch'
 import type { FetchTarget } from './fetch-pipeline.ts'
 
@@ -17,6 +17,12 @@ const MIN_FIRST_FETCH_BYTES = 64 * KIB
 const MARGIN = 1.04
 /** A smaller fetch saves little beside its headers, and can cost a round trip. */
 const MIN_FETCH_BYTES = 2 * KIB
+/** As `maxBytes` of the first partition of a request, it brings exactly one batch. */
+export const ONE_BATCH = 1
+/** Batches of this size are fetched one by one, so that no fetch ends inside one, if the open fetches still fill the link. */
+const SINGLE_LIMITS = { batchBytes: 48 * KIB, openBytes: MIB }
+/** The weight of the latest response in the average of its topic. */
+const LATEST_WEIGHT = 0.25
 
 /** The batches of the latest response. */
 interface Sample {
@@ -31,11 +37,24 @@ interface Sample {
 export class FetchSizes {
   /** By partition, and by topic for the partitions that have none. */
   readonly #samples = new BoundedCache<string, Sample>(MAX_REMEMBERED)
+  readonly #batchBytesByTopic = new BoundedCache<string, number>(MAX_REMEMBERED)
+
+  knows({ topic }: FetchTarget): boolean {
+    return this.#batchBytesByTopic.has(topic)
+  }
 
   /** `batches` are the whole batches of the response. */
   note(response: FetchedPartition, batches: readonly BatchHeader[]): void {
     const [first, last] = [batches[0], batches.at(-1)]
-    if (first === undefined || last === undefined) return
+    const noteSize = (batchBytes: number) => {
+      const averageBytes = this.#batchBytesByTopic.get(response.topic) ?? batchBytes
+      this.#batchBytesByTopic.set(response.topic, averageBytes + (batchBytes - averageBytes) * LATEST_WEIGHT)
+    }
+    if (first === undefined || last === undefined) {
+      const cutBatch = tryReadBatchHeader(response.records)
+      if (cutBatch !== null) noteSize(cutBatch.sizeBytes)
+      return
+    }
     const sizeBytes = last.position + last.sizeBytes
     const sample = {
       batchBytes: sizeBytes / batches.length,
@@ -44,15 +63,27 @@ export class FetchSizes {
       highWatermark: response.highWatermark,
       cutBatch: tryReadBatchHeader(response.records.subarray(sizeBytes)),
     }
+    noteSize(sample.batchBytes)
     this.#samples.set(partitionKey(response), sample).set(response.topic, sample)
   }
 
-  /** `maxBytes` exceeds that of the target only for a single batch. */
-  estimate(target: FetchTarget): { readonly maxBytes: number; readonly expectedBytes: number } {
+  /** `maxBytes` exceeds that of the target only for a single batch. `openCount` fetches of the read are under way. */
+  estimate(
+    target: FetchTarget,
+    openCount: number,
+  ): { readonly maxBytes: number; readonly expectedBytes: number } {
     const { fetchOffset, endOffset = Number.POSITIVE_INFINITY } = target
     const offsetCount = endOffset - fetchOffset
     const own = this.#samples.get(partitionKey(target))
     const sample = own ?? this.#samples.get(target.topic)
+    const usualBytes = this.#batchBytesByTopic.get(target.topic) ?? 0
+    const needsOne =
+      usualBytes >= target.maxBytes / 2 || offsetCount <= (sample?.batchOffsetCount ?? offsetCount)
+    if (
+      usualBytes >= SINGLE_LIMITS.batchBytes &&
+      (needsOne || usualBytes * openCount >= SINGLE_LIMITS.openBytes)
+    )
+      return { maxBytes: ONE_BATCH, expectedBytes: Math.ceil(usualBytes) }
     if (sample === undefined) {
       const expectedBytes = Math.min(target.maxBytes, offsetCount * ASSUMED_RECORD_BYTES)
       return { maxBytes: Math.max(MIN_FIRST_FETCH_BYTES, expectedBytes), expectedBytes }

@@ -12,20 +12,30 @@ import { isBatchComplete, splitBatches } from '#broker/wire/record-batch'
 import { type BatchRun, toBatchRun, toBuffer } from './batch-run.ts'
 import type { KeptPlace } from './batch-store.ts'
 import { FetchPipeline, type FetchTarget, type PartitionFetch } from './fetch-pipeline.ts'
-import { FetchSizes } from './fetch-sizes.ts'
+import { FetchSizes, ONE_BATCH } from './fetch-sizes.ts'
 import { GatheredLookups, type LookupClient } from './gathered-lookups.ts'
 import { confirmNewestBatch } from './kept-partition.ts'
+import { LinkShare, SHARED_LINK_BYTES } from './link-share.ts'
 import { connectToStore, type StoreAddress, type StoreCall } from './store-channel.ts'
 
 /** A read that is paused or takes long asks again after this time whether the kept batches are true. */
 const CHECK_MAX_AGE_MS = 30_000
 /** For less, the check costs as much as the batches. */
 const MIN_KEPT_BYTES = 32 * KIB
+/** So many fetches of a topic are sent before the size of its batches is known. Each can end inside its first batch. */
+const MAX_BLIND_FETCHES = 12
 
 type Client = LookupClient & Pick<RecordSource, 'fetchBatches'>
 type Fetch = Omit<PartitionFetch, 'expectedBytes'>
 
+/** Fetches for the likely places of a search, which go before all others. */
+export interface AheadSource extends Pick<RecordSource, 'fetchBatches'> {
+  /** Call it several times a second while such fetches are due, and with false after them. */
+  reserveLink(isWanted: boolean): void
+}
+
 interface SharedParts {
+  readonly link: LinkShare
   readonly pipeline: FetchPipeline
   readonly lookups: GatheredLookups
   readonly sizes: FetchSizes
@@ -57,6 +67,9 @@ export class LongReadSource implements RecordSource {
   #policy: { readonly isNeverCompacted: Promise<boolean>; readonly askedAtMs: number } | null = null
   /** They wait until the read has fetched `MIN_KEPT_BYTES`. */
   #newRuns: { readonly check: Check; readonly run: BatchRun }[] = []
+  readonly #blindFetches: Promise<unknown>[] = []
+  /** The fetches that have been asked for and not answered. */
+  #openCount = 0
 
   /** One source reads one topic. */
   constructor(client: Client, options: { readonly clock: Clock; readonly store: StoreAddress | undefined }) {
@@ -65,6 +78,7 @@ export class LongReadSource implements RecordSource {
       pipeline: new FetchPipeline(client, clock),
       lookups: new GatheredLookups(client, clock),
       sizes: new FetchSizes(),
+      link: new LinkShare(clock),
     }
     partsByClient.set(client, this.#parts)
     this.metadata = this.#parts.lookups.metadata
@@ -73,13 +87,21 @@ export class LongReadSource implements RecordSource {
     this.#store = store ? { call: connectToStore(store.channelName, clock), scopeId: store.scopeId } : null
   }
 
-  readonly fetchBatches: RecordSource['fetchBatches'] = async (query) => {
+  readonly fetchBatches: RecordSource['fetchBatches'] = (query) => this.#fetchPartition(query, false)
+
+  readonly ahead: AheadSource = {
+    fetchBatches: (query) => this.#fetchPartition(query, true),
+    reserveLink: (isWanted) => this.#parts.link.reserve(this, isWanted),
+  }
+
+  async #fetchPartition(query: Parameters<RecordSource['fetchBatches']>[0], isUrgent: boolean) {
     const { broker, isolation, maxWaitMs, signal, timeoutMs = DEFAULT_CALL_TIMEOUT_MS, partitions } = query
     const [target] = partitions
     assert(partitions.length === 1 && target !== undefined, 'a reader fetches each partition alone')
     assert(signal !== undefined, 'a reader can be closed')
     setMaxListeners(0, signal) // one for each partition
-    const fetch = { broker, target, isolation, maxWaitMs, signal, timeoutMs }
+    const fetch = { broker, target, isolation, maxWaitMs, signal, timeoutMs, isUrgent }
+    this.#openCount += 1
     try {
       const response = await this.#takeOrFetch(fetch)
       if (response?.error) this.#checks.delete(target.partition)
@@ -87,6 +109,8 @@ export class LongReadSource implements RecordSource {
     } catch (error) {
       this.#checks.delete(target.partition) // the broker can come back with another log
       throw error
+    } finally {
+      this.#openCount -= 1
     }
   }
 
@@ -115,7 +139,6 @@ export class LongReadSource implements RecordSource {
     const response = await this.#fetchRange({ ...fetch, target })
     if (response?.error !== null) return response
     const batches = listWholeBatches(response)
-    this.#parts.sizes.note(response, batches)
     // Only a committed fetch lists the aborted transactions.
     if (check !== null && fetch.isolation === 'readCommitted' && fetchOffset >= check.keepsFrom)
       this.#keep(check, { response, batches, fetch })
@@ -123,11 +146,26 @@ export class LongReadSource implements RecordSource {
   }
 
   async #fetchRange(fetch: Fetch): Promise<FetchedPartition | null> {
-    const send = (isFirst: boolean) => {
-      const { maxBytes, expectedBytes } = this.#parts.sizes.estimate(fetch.target)
-      return this.#fetch({ ...fetch, target: { ...fetch.target, maxBytes }, expectedBytes, isFirst })
+    const { sizes, link } = this.#parts
+    const { target, isUrgent = false } = fetch
+    const start = (isRetry: boolean) => {
+      const limitBytes = Math.min(target.maxBytes, link.isReserved ? SHARED_LINK_BYTES : target.maxBytes)
+      const { maxBytes, expectedBytes } = sizes.estimate({ ...target, maxBytes: limitBytes }, this.#openCount)
+      const isFirst = isRetry || maxBytes === ONE_BATCH || (isUrgent && !sizes.knows(target))
+      const result = this.#fetch({ ...fetch, target: { ...target, maxBytes }, expectedBytes, isFirst })
+      return { expectedBytes, result }
     }
-    const response = await send(false)
+    const send = async (isRetry: boolean) => {
+      const response = await link.send(() => start(isRetry), isUrgent)
+      if (response?.error === null) sizes.note(response, listWholeBatches(response))
+      return response
+    }
+    const isBlind = !sizes.knows(target)
+    if (isBlind && this.#blindFetches.length >= MAX_BLIND_FETCHES) await Promise.race(this.#blindFetches)
+    const whenAnswered = send(false)
+    if (isBlind && this.#blindFetches.length < MAX_BLIND_FETCHES)
+      this.#blindFetches.push(Promise.allSettled([whenAnswered]).then(() => {}))
+    const response = await whenAnswered
     if (response?.error !== null || isBatchComplete(response.records, 0)) return response
     const endOffset = fetch.isolation === 'readCommitted' ? response.lastStableOffset : response.highWatermark
     return fetch.target.fetchOffset < endOffset || endOffset < 0 ? send(true) : response
@@ -205,7 +243,7 @@ function toLog({ records: _records, abortedTransactions: _aborted, ...log }: Fet
 }
 
 /** Returns none for a damaged header or an old format. The reader reports the one, and reads the other. */
-function listWholeBatches({ records }: FetchedPartition): readonly BatchHeader[] {
+export function listWholeBatches({ records }: FetchedPartition): readonly BatchHeader[] {
   return orNull(() => splitBatches(records, 'tolerant')) ?? []
 }
 

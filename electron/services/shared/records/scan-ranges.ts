@@ -8,10 +8,12 @@ import {
   type TopicMetadata,
 } from '#broker'
 import { assert } from '#broker/base/assert'
-import { clampInt64, int64FromJson } from '#broker/base/int64'
+import { groupBy } from '#broker/base/group-by'
+import { clampInt64, type Int64, int64FromJson } from '#broker/base/int64'
 import { AppError } from '#contract/errors'
 import type { ScanInput, ScanRange } from '#contract/messages'
 import type { OffsetSource } from '../cluster/outage.ts'
+import { OffsetSet, type Span, spanAll } from './offset-set.ts'
 
 /** Timeout of the offset lookups. */
 const PLAN_TIMEOUT_MS = 8_000
@@ -25,6 +27,10 @@ export interface UnreadablePartition {
 export interface PlannedRange extends OffsetRange {
   /** The latest offset of the partition when the live tail started. */
   readonly backlogEndOffset?: number
+  /** The parts of the range that an earlier scan has read. */
+  readonly gaps?: readonly Span[]
+  /** Set if the partition need not be read until the merge has come to this time. See `newest-partitions.ts`. */
+  readonly maxTimestampMs?: Int64
 }
 
 export interface ScanPlan {
@@ -89,13 +95,19 @@ export async function planScan(
     options,
   )
   const committedOffsets = await fetchGroupOffsets(client, input, options)
+  const requestedParts = groupBy(input.ranges ?? [], ({ partition }) => partition)
   const requestedRangeByPartition = new Map(
-    input.ranges?.map((range) => [range.partition, isReplaced ? { ...range, from: 0 } : range]),
+    [...requestedParts].map(([partition, parts]) => [
+      partition,
+      { partition, ...spanAll(parts), ...(isReplaced && { from: 0 }) },
+    ]),
   )
-  const deletedRanges = plan.ranges.flatMap(({ partition, from: logStart }) => {
-    const { from = logStart, to = logStart } = requestedRangeByPartition.get(partition) ?? {}
-    return from < logStart ? { from, to: Math.min(to, logStart) } : []
-  })
+  const deletedRanges = plan.ranges.flatMap(({ partition, from: logStart }) =>
+    (requestedParts.get(partition) ?? []).map(({ from, to }) => ({
+      from: isReplaced ? 0 : from,
+      to: Math.min(to, logStart),
+    })),
+  )
   const omissions = {
     topicId,
     isReplaced,
@@ -103,7 +115,7 @@ export async function planScan(
     unreadable: plan.unreadable.map(({ partition, reason }) => ({ partition, error: reason })),
   }
   const deferredRanges = plan.unreadable.flatMap(
-    ({ partition }) => requestedRangeByPartition.get(partition) ?? [],
+    ({ partition }) => (isReplaced ? requestedRangeByPartition : requestedParts).get(partition) ?? [],
   )
   if (input.from.type === 'live') {
     return {
@@ -124,12 +136,7 @@ export async function planScan(
       requestedRangeByPartition.get(range.partition) ?? { from: committedOffsets.get(range.partition) },
     ),
   )
-  const isFirst = ({ partition }: OffsetRange) => partition === input.firstPartition
-  const parts = [clampedRanges.filter(isFirst), clampedRanges.filter((range) => !isFirst(range))].map(
-    (part) => limitRanges(part, input),
-  )
-  const rest = parts.flatMap((part) => part.rest)
-  const ranges = parts.flatMap((part) => part.ranges).sort((a, b) => a.partition - b.partition)
+  const { ranges, rest } = limitRanges(clampedRanges, input)
   assert(countOffsets([...ranges, ...rest]) === countOffsets(clampedRanges), 'an offset is read now or later')
   const tails = clampedRanges.map(({ partition, to }) => ({
     partition,
@@ -137,7 +144,10 @@ export async function planScan(
     to: plan.logEndOffsets.get(partition) ?? to,
   }))
   return {
-    ranges,
+    ranges: ranges.map((range) => {
+      const parts = requestedParts.get(range.partition) ?? []
+      return parts.length > 1 ? { ...range, gaps: new OffsetSet(parts).listMissing(spanAll(parts)) } : range
+    }),
     ...omissions,
     deferredRanges: [...deferredRanges, ...rest],
     isLimited: rest.length > 0,

@@ -3,7 +3,14 @@
  * them. Kafka finds the first record at or after a time. Thus no record of a range comes before its start offset, but
  * any record after its end offset can still belong to it, and any record in between can lie outside it.
  */
-import { type BatchHeader, type KafkaClient, KafkaError, type OffsetRange, pollRanges } from '#broker'
+import {
+  type BatchHeader,
+  type KafkaClient,
+  KafkaError,
+  type OffsetRange,
+  pollRanges,
+  type RecordVisitor,
+} from '#broker'
 import { assert } from '#broker/base/assert'
 import { type Int64, int64FromJson } from '#broker/base/int64'
 import type { Runtime } from '#broker/base/runtime'
@@ -122,8 +129,31 @@ function readFirstBatch(
 export async function readBatchAt(
   client: Parameters<typeof pollRanges>[0],
   range: OffsetRange & { readonly topic: string },
-  { runtime, signal }: Pick<MarginOptions, 'runtime' | 'signal'>,
+  options: Pick<MarginOptions, 'runtime' | 'signal'>,
 ): Promise<BatchHeader | null> {
+  const batches: BatchHeader[] = []
+  await visitRecordsAt(client, range, {
+    ...options,
+    maxBytes: 1,
+    visit: (_record, batch) => {
+      batches.push(batch)
+      return false
+    },
+  })
+  return batches[0] ?? null
+}
+
+/** Visits the records of the first fetch in a range that has any. A fetch has at least one batch. It ignores failures. */
+export async function visitRecordsAt(
+  client: Parameters<typeof pollRanges>[0],
+  range: OffsetRange & { readonly topic: string },
+  {
+    runtime,
+    signal,
+    maxBytes,
+    visit,
+  }: Pick<MarginOptions, 'runtime' | 'signal'> & { readonly maxBytes: number; readonly visit: RecordVisitor },
+): Promise<void> {
   const polls = pollRanges(client, [range], {
     runtime,
     signal,
@@ -131,20 +161,19 @@ export async function readBatchAt(
     outOfRange: 'continue',
     maxWaitMs: 0,
     maxFailureMs: MEASURE_TIMEOUT_MS,
-    sizeFetch: () => 1, // a broker then returns one batch
+    sizeFetch: () => maxBytes,
     onFailure: () => 'skip', // the read that follows reports the failure
   })
-  const batches: BatchHeader[] = []
+  let hasRecords = false
   try {
     for await (const [reader] of polls) {
-      reader?.read((_record, batch) => {
-        batches.push(batch)
-        return false
+      reader?.read((record, batch, isAborted) => {
+        hasRecords = true
+        return visit(record, batch, isAborted)
       })
-      if (batches.length > 0) break
+      if (hasRecords) break
     }
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error // a damaged batch is reported by the read that follows
   }
-  return batches[0] ?? null
 }

@@ -3,12 +3,22 @@ import {
   barIndexAt,
   countMatchesPerBar,
   estimateScannedBars,
+  findScannedBars,
   getSelectedTimeRange,
 } from './histogram-model.ts'
 
 const bars = { fromMs: 1_000, toMs: 2_000, counts: [10, 0, 10, 30, 10] }
 
 describe('the time histogram', () => {
+  it('marks the bars that a search has read before their turn, but not those of one partition alone', () => {
+    const edges = [0, 1, 2].map((partition) => ({ partition, offsets: [0, 10, 20, 30, 40] }))
+    const rest = [0, 1].flatMap((partition) => [
+      { partition, from: 0, to: 11 },
+      { partition, from: 19, to: 32 },
+    ])
+    expect(findScannedBars({ counts: [30, 30, 30, 30], edges }, rest)).toEqual([false, true, false, true])
+  })
+
   it('marks bars as scanned, starting at the newest or oldest bar depending on the scan order', () => {
     expect(estimateScannedBars(bars, { readCount: 40, order: 'newest' })).toEqual([
       false,

@@ -2,7 +2,8 @@
  * Calculations for the time histogram of the message browser: which bars the scan has read, the filter matches per bar,
  * and the SVG paths.
  */
-import type { RecordPreview } from '#contract/messages'
+import type { Histogram } from '#contract/histogram'
+import type { RecordPreview, ScanRange } from '#contract/messages'
 import { BASELINE_Y, barPath } from '../../../ui/charts/bars-path.ts'
 
 export interface TimeBars {
@@ -29,6 +30,24 @@ export function estimateScannedBars(
     remainingCount -= count
   }
   return scannedFlags
+}
+
+/** Returns for each bar whether most of its offsets are outside `rest`. It is for a search that reads likely places first. */
+export function findScannedBars(
+  { counts, edges = [] }: Pick<Histogram, 'counts' | 'edges'>,
+  rest: readonly ScanRange[],
+): readonly boolean[] {
+  const restByPartition = Map.groupBy(rest, ({ partition }) => partition)
+  return counts.map((_, bar) => {
+    let [offsetCount, unreadCount] = [0, 0]
+    for (const { partition, offsets } of edges) {
+      const [start = 0, end = 0] = offsets.slice(bar, bar + 2)
+      offsetCount += end - start
+      for (const { from, to } of restByPartition.get(partition) ?? [])
+        unreadCount += Math.max(0, Math.min(to, end) - Math.max(from, start))
+    }
+    return 2 * unreadCount < offsetCount
+  })
 }
 
 /** Returns the number of matches in each bar. */

@@ -26,7 +26,7 @@ import {
 } from '../scan/scan-model.ts'
 import { countRange, formatResultCount } from '../scan/scan-text.ts'
 import type { Scan } from '../scan/use-scan.ts'
-import { countMatchesPerBar, estimateScannedBars, type TimeBars } from './histogram-model.ts'
+import { countMatchesPerBar, estimateScannedBars, findScannedBars, type TimeBars } from './histogram-model.ts'
 import { TimeHistogram } from './time-histogram.tsx'
 import './scan-status-bar.css'
 
@@ -114,22 +114,35 @@ function RangeHistogram({ scan, histogram, isFiltered, onSelectTimeRange }: Scan
   const { model, input } = scan
   const order = input?.order ?? 'newest'
   const readCount = model.scannedRecords
-  const scannedFlags = useMemo(
-    () => (histogram === null ? [] : estimateScannedBars(histogram, { readCount, order })),
-    [histogram, readCount, order],
-  )
+  const { rest, hasReadAhead } = model
+  const scannedFlags = useMemo(() => {
+    if (histogram === null) return []
+    return hasReadAhead && histogram.edges
+      ? findScannedBars(histogram, rest)
+      : estimateScannedBars(histogram, { readCount, order })
+  }, [histogram, readCount, order, rest, hasReadAhead])
   const matchCounts = useMemo(
     () => (histogram === null || !isFiltered ? [] : countMatchesPerBar(histogram, model.rows)),
     [histogram, isFiltered, model.rows],
   )
   if (histogram === null || histogram.counts.length === 0) return <span className="fill" />
   return (
-    <TimeHistogram
-      bars={histogram}
-      scannedFlags={scannedFlags}
-      matchCounts={matchCounts}
-      onSelectTimeRange={onSelectTimeRange}
-    />
+    <>
+      <TimeHistogram
+        bars={histogram}
+        scannedFlags={scannedFlags}
+        matchCounts={matchCounts}
+        onSelectTimeRange={onSelectTimeRange}
+      />
+      {histogram.isSampled && (
+        <span
+          className="secondary nowrap"
+          title="Timestamps are out of order, so Kafka cannot count the records by time. The bars are estimated from a few batches."
+        >
+          Bars estimated
+        </span>
+      )}
+    </>
   )
 }
 

@@ -73,7 +73,6 @@ export function continueWithAddedFilters(
       rest: ranges,
       rows,
       matchedRecords: rows.length,
-      confirmedRowCount: rows.length,
       previousTotals: { ...resumedModel.previousTotals, rowCount: rows.length, matchedRecords: rows.length },
     },
     ranges,

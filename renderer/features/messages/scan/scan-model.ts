@@ -3,6 +3,7 @@
  * A scan consists of several runs if the user resumes it.
  */
 import type { Caveat } from '#contract/caveat'
+import { toScanOrder } from '#contract/logic/records/scan-order'
 import type {
   PartitionProgress,
   RecordPlace,
@@ -37,7 +38,7 @@ export interface SkippedPartition extends SkippedBatches {
 }
 
 export interface ScanModel {
-  /** The rows in display order. The back end merges the partitions, apart from `firstPartition`. */
+  /** The rows in display order. */
   readonly rows: readonly RecordPreview[]
   readonly partitions: readonly PartitionProgress[]
   readonly scannedRecords: number
@@ -47,12 +48,10 @@ export interface ScanModel {
   readonly fetchedBytes?: number | undefined
   readonly elapsedMs: number
   readonly end: 'end' | 'limit' | 'budget' | null
-  /**
-   * The remaining offset ranges, which the next run must read. The field `confirmedRowCount` is the number of rows that
-   * had arrived when the back end reported these ranges.
-   */
+  /** The remaining offset ranges, which the next run must read. They include the rows since the last progress event. */
   readonly rest: readonly ScanRange[]
-  readonly confirmedRowCount: number
+  /** True if records were read before their turn, so that those read are not only the newest or oldest. */
+  readonly hasReadAhead?: boolean
   /** Number of scanned records that lie within `rest`, and will therefore be read again. */
   readonly restScannedRecords: number
   readonly undecoded: UndecodedRecords | null
@@ -96,25 +95,20 @@ export const EMPTY_SCAN: ScanModel = {
   elapsedMs: 0,
   end: null,
   rest: [],
-  confirmedRowCount: 0,
   restScannedRecords: 0,
   undecoded: null,
   endOffsets: new Map(),
   previousTotals: ZERO_TOTALS,
 }
 
+type ScanKind = Pick<ScanInput, 'from'> & Partial<Pick<ScanInput, 'order' | 'likelyFirst'>>
+
 /** Applies scan events to the model and returns the updated model. */
-export function applyEvents(
-  model: ScanModel,
-  events: readonly ScanEvent[],
-  input: Pick<ScanInput, 'from' | 'firstPartition'> & Partial<Pick<ScanInput, 'order' | 'budget'>>,
-): ScanModel {
+export function applyEvents(model: ScanModel, events: readonly ScanEvent[], input: ScanKind): ScanModel {
   const newRows = events.flatMap((event) => (event.type === 'records' ? event.records : []))
   let nextModel = newRows.length === 0 ? model : addRows(model, newRows, input)
-  let rowCount = model.rows.length
   for (const event of events) {
-    if (event.type === 'records') rowCount += event.records.length
-    else if (event.type === 'progress') {
+    if (event.type === 'progress') {
       const { previousTotals } = nextModel
       const defaults = event.caveats.filter(({ code }) => code === 'default')
       const reportedPartitions = new Set(event.partitions.map(({ partition }) => partition))
@@ -145,19 +139,14 @@ export function applyEvents(
         deleted: event.caveats.find(({ code }) => code === 'deleted') ?? nextModel.deleted,
         defaults: defaults.length > 0 ? defaults : nextModel.defaults,
         topicId: event.topicId,
-        confirmedRowCount: rowCount,
+        hasReadAhead: nextModel.hasReadAhead === true || event.ahead !== undefined,
         restScannedRecords: event.restScannedRecords,
         undecoded:
           event.undecoded === null
             ? previousTotals.undecoded
             : { ...event.undecoded, count: event.undecoded.count + (previousTotals.undecoded?.count ?? 0) },
       }
-    } else {
-      // A run that ends at its budget lists its matches although other partitions have not come as far.
-      const isMerged = input.firstPartition === undefined && input.budget === undefined
-      const rows = isMerged ? nextModel.rows : mergeByTime(nextModel.rows, input.order)
-      nextModel = { ...nextModel, rows, end: event.reason, rest: event.rest, confirmedRowCount: rowCount }
-    }
+    } else if (event.type === 'done') nextModel = { ...nextModel, end: event.reason, rest: event.rest }
   }
   return nextModel
 }
@@ -167,7 +156,10 @@ export function applyEvents(
  * `restScannedRecords` from the scanned count. The next run reads those records again.
  */
 export function modelForResuming(model: ScanModel): ScanModel {
-  const rows = model.rows.slice(0, model.confirmedRowCount)
+  const rest = Map.groupBy(model.rest, ({ partition }) => partition)
+  const rows = model.rows.filter(
+    ({ partition, offset }) => !rest.get(partition)?.some(({ from, to }) => from <= offset && offset < to),
+  )
   const { scannedBytes, fetchedBytes, elapsedMs } = model
   const counts = {
     scannedRecords: model.scannedRecords - model.restScannedRecords,
@@ -183,7 +175,6 @@ export function modelForResuming(model: ScanModel): ScanModel {
     rows,
     partitions,
     end: null,
-    confirmedRowCount: rows.length,
     restScannedRecords: 0,
     previousTotals,
   }
@@ -244,21 +235,6 @@ export function hasReadNothing({ partitions, scannedRecords }: ScanModel): boole
   return scannedRecords === 0 && partitions.length > 0 && partitions.every(({ error }) => error !== null)
 }
 
-/** Puts the rows of a partition that was read ahead among the others. The rows of one partition keep their order. */
-function mergeByTime(rows: readonly RecordPreview[], order: ScanInput['order'] | undefined): RecordPreview[] {
-  const sign = order === 'oldest' ? 1 : -1
-  const reachedByPartition = new Map<number, number>()
-  const entries = rows.map((row) => {
-    const reached = Math.max(
-      sign * Number(row.timestampMs),
-      reachedByPartition.get(row.partition) ?? -Infinity,
-    )
-    reachedByPartition.set(row.partition, reached)
-    return { row, reached }
-  })
-  return entries.sort((left, right) => left.reached - right.reached).map(({ row }) => row)
-}
-
 function raiseEndOffsets(endOffsets: ScanModel['endOffsets'], partitions: readonly PartitionProgress[]) {
   const raisedOffsets = new Map(endOffsets)
   for (const { partition, toOffset } of partitions)
@@ -274,8 +250,10 @@ function withoutRest(undecoded: UndecodedRecords | null): UndecodedRecords | nul
 function addRows(
   model: ScanModel,
   newRows: readonly RecordPreview[],
-  { from }: Pick<ScanInput, 'from'>,
+  { from, order = 'newest', likelyFirst }: ScanKind,
 ): ScanModel {
+  // A run that ends at its budget also lists its matches although other partitions have not come as far.
+  if (likelyFirst) return { ...model, rows: toScanOrder([...model.rows, ...newRows], order) }
   if (from.type !== 'live') return { ...model, rows: [...model.rows, ...newRows] }
   const rows = [...[...newRows].reverse(), ...model.rows]
   let characterCount = 0

@@ -28,13 +28,18 @@ function toText(match: RecordMatch): string {
   return `${nameOf(match)} ${match.before}${match.text}${match.after}`.trim()
 }
 
-/** Returns the characters that the column needs, or 0 if no row has a place that the columns of `namedPaths` do not show. */
-export function measureMatches(rows: readonly RecordPreview[], namedPaths: readonly FieldPath[]): number {
-  const lengths = rows.slice(0, SAMPLED_ROW_COUNT).map(({ match, value }) => {
+/** Returns the characters that the column needs, or 0 if no row has a place that the columns of the key and of `namedPaths` do not show. */
+export function measureMatches(
+  rows: readonly RecordPreview[],
+  namedPaths: readonly FieldPath[],
+  showsKey: boolean,
+): number {
+  const lengths = rows.slice(0, SAMPLED_ROW_COUNT).map(({ match, key, value }) => {
     if (match === undefined) return 0
     const text = match.before + match.text + match.after
     const isShown =
-      match.path !== undefined && namedPaths.some((path) => readFieldCell(value, path).text === text)
+      (showsKey && key.text === text) ||
+      (match.path !== undefined && namedPaths.some((path) => readFieldCell(value, path).text === text))
     return isShown ? 0 : toText(match).length
   })
   return Math.min(MAX_LENGTH, Math.ceil(Math.max(0, ...lengths) / LENGTH_STEP) * LENGTH_STEP)
