@@ -8,6 +8,8 @@ export const FAR_HOST = '127.0.0.2'
 /** A sender may be this far ahead of the link. It bridges the jitter of timers. */
 const QUEUE_MS = 15
 
+export const VPN = { roundTripMs: 80, bitsPerSecond: 50_000_000 }
+
 export type FarLink = Awaited<ReturnType<typeof startFarLink>>
 
 export async function startFarLink(

@@ -11,15 +11,14 @@ import { KafkaClient, systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
 import { KIB, MIB } from '#broker/base/units'
 import type { AppClient } from '#contract'
-import { SEARCH_BUDGET } from '#contract/messages'
-import { createSearchFilter } from '#contract/record-filter'
 import type { ConnectionId } from '#contract/values'
 import { drawFacts, orderIdAt } from '../electron/testing/company/facts.ts'
 import { toShipment } from '../electron/testing/company/large-topics.ts'
 import { findFreeAddresses, startApacheBroker } from '../electron/testing/rights/apache-listeners.ts'
 import { saveConnection } from '../electron/testing/rights/shared-cluster.ts'
-import { FAR_HOST, type FarLink, startFarLink } from './far-link.ts'
+import { FAR_HOST, type FarLink, startFarLink, VPN } from './far-link.ts'
 import { compareRounds, quote, type Round, timeCommand } from './in-turns.ts'
+import { toSearch } from './large-orders.ts'
 import type { Metric } from './metric.ts'
 import { reportProgress } from './progress.ts'
 
@@ -55,6 +54,9 @@ export async function measureFarSearches(client: AppClient, folder: string): Pro
   const resources = new AsyncDisposableStack()
   try {
     const cluster = await startFarCluster(resources)
+    reportProgress('filling the cluster')
+    for (const shape of SHAPES) await fillShipments(cluster.owner, shape)
+    await addTopics(cluster.owner, 'other', OTHER_TOPICS)
     const metrics = await compareAllSearches(client, cluster, folder)
     await addTinyTopics(cluster.owner)
     return [...metrics, ...(await measureCommands(cluster, folder))]
@@ -86,11 +88,8 @@ export async function startFarCluster(resources: AsyncDisposableStack): Promise<
   await Promise.all(starts)
   const owner = new KafkaClient({ bootstrapServers: near, clientId: 'bench', runtime: systemRuntime })
   resources.defer(() => owner.close())
-  const link = await startFarLink(farPorts, { roundTripMs: 80, bitsPerSecond: 50_000_000 })
+  const link = await startFarLink(farPorts, VPN)
   resources.defer(() => link.close())
-  reportProgress('filling the cluster')
-  for (const shape of SHAPES) await fillShipments(owner, shape)
-  await addTopics(owner, 'other', OTHER_TOPICS)
   return { owner, link }
 }
 
@@ -148,7 +147,10 @@ export async function addTinyTopics(owner: KafkaClient): Promise<void> {
   }
 }
 
-async function measure(link: FarLink, task: () => Promise<unknown>): Promise<Cost> {
+export async function measure(
+  link: Pick<FarLink, 'countBytes'>,
+  task: () => Promise<unknown>,
+): Promise<Cost> {
   const [startedAtMs, bytesBefore] = [performance.now(), link.countBytes()]
   await task()
   return { elapsedMs: performance.now() - startedAtMs, sizeMb: (link.countBytes() - bytesBefore) / 1_000_000 }
@@ -207,21 +209,7 @@ async function search(
   connectionId: ConnectionId,
   wanted: { topic: string; index: number },
 ) {
-  const events = client.messages.scan({
-    connectionId,
-    topic: wanted.topic,
-    from: { type: 'earliest' },
-    to: { type: 'latest' },
-    order: 'newest',
-    partitions: [],
-    limit: 500,
-    readLimit: null,
-    budget: SEARCH_BUDGET,
-    filters: [createSearchFilter(orderIdAt(wanted.index))],
-    predicate: '',
-    isolation: 'readCommitted',
-    readsWideValues: true,
-  })
+  const events = client.messages.scan({ ...toSearch(wanted.topic, orderIdAt(wanted.index)), connectionId })
   let [scannedCount, matchCount] = [0, 0]
   for await (const event of events)
     if (event.type === 'progress') [scannedCount, matchCount] = [event.scannedRecords, event.matchedRecords]

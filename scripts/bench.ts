@@ -1,5 +1,6 @@
 /**
- * `npm run bench -- [NAME…]`: runs the named benchmarks, those whose name contains NAME, or all. It prints the results, and
+ * `npm run bench -- [NAME…]`: runs the named benchmarks with their parts (`NAME-PART`), those whose name contains NAME, or all.
+ * It prints the results, and
  * writes them to `bench/results/`. The results of a benchmark that has a table in `docs/reference/performance.md` replace that table.
  */
 
@@ -28,7 +29,9 @@ const allNames = fs
   .map((file) => path.basename(file, SUFFIX))
 const filters = process.argv.length > 2 ? process.argv.slice(2) : ['']
 const names = filters.flatMap((filter) =>
-  allNames.includes(filter) ? [filter] : allNames.filter((name) => `${name}${SUFFIX}`.includes(filter)),
+  allNames.includes(filter)
+    ? allNames.filter((name) => `${name}-`.startsWith(`${filter}-`))
+    : allNames.filter((name) => `${name}${SUFFIX}`.includes(filter)),
 )
 
 for (const name of names) {
