@@ -35,9 +35,11 @@ export function orderAt(index: number, { recordCount }: Pick<LargeTopic, 'record
   const timestampMs = Math.floor(
     START_MS + evenMs + (DAY_MS / (4 * Math.PI)) * Math.sin((2 * Math.PI * evenMs) / DAY_MS),
   )
-  const time = [...timestampMs.toString(32).padStart(10, '0')].map(
-    (digit) => BASE_32[Number.parseInt(digit, 32)],
-  )
+  const time = timestampMs
+    .toString(32)
+    .padStart(10, '0')
+    .split('')
+    .map((digit) => BASE_32[Number.parseInt(digit, 32)])
   return {
     timestampMs,
     key: `${hex.slice(0, 8)}-${hex.slice(8, 12)}-4${hex.slice(13, 16)}-a${hex.slice(17, 20)}-${hex.slice(20, 32)}`,

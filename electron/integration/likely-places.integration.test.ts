@@ -153,10 +153,9 @@ it('reads the time of a hit in the other topics of a trace, and still reads ever
   })
   for await (const event of run) events.push(event)
   const ends = events.filter((event) => event.type === 'topic')
-  expect(ends.map(({ topic, records, caveats }) => [topic, records.length, caveats]).sort()).toEqual([
-    ['orders', 1, []],
-    ['payments', 1, []],
-  ])
+  expect(
+    ends.map(({ topic, records, caveats }) => `${topic} ${records.length} ${caveats.length}`).sort(),
+  ).toEqual(['orders 1 0', 'payments 1 0'])
   expect(events.findLast((event) => event.type === 'progress')?.readCount).toBe(70_000)
 })
 

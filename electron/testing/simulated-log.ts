@@ -6,7 +6,7 @@ import { encodeBatch } from '#broker/wire/record-batch-records'
 export interface SimulatedPartition {
   readonly recordCount: number
   readonly batchRecords: number
-  recordAt(offset: number): RecordInput & { readonly timestampMs: number }
+  readonly recordAt: (offset: number) => RecordInput & { readonly timestampMs: number }
   /** Returns the first offset at or after a time, or -1. The default reads all records. */
   findOffset?(timestampMs: number): number
 }

@@ -17,6 +17,7 @@ const MAX_PARTITIONS = 4
 const MAX_PARALLEL_READS = 8
 /** Small batches are read together, so that a sample has a median. */
 const MIN_SAMPLE_BYTES = 8 * KIB
+const SAMPLE_RECORDS = 32
 /** Between two samples that are this many times further apart than is usual, the producers probably paused. */
 const PAUSE_FACTOR = 8
 
@@ -62,9 +63,13 @@ export async function sampleStretches(
       range,
       Array.from({ length: count }, (_, index) => index / (count - 1)),
     )
+    let endOffset = 0
     const points = batches
-      .filter(({ first }, index) => first.offset >= (batches[index - 1]?.last.offset ?? 0))
-      .flatMap(({ first, last }) => [first, last])
+      .flatMap(({ first, last }) => {
+        const newPoints = [first, last].filter(({ offset }) => offset >= endOffset)
+        endOffset = Math.max(endOffset, last.offset)
+        return newPoints
+      })
       .filter(({ timeMs }) => timeMs >= 0 && timeMs <= MAX_DATE_MS)
     const steps = points
       .slice(1)
@@ -95,14 +100,14 @@ interface Point {
   readonly timeMs: number
 }
 
-/** Reads the batches at these fractions of a range. The last offset can be a marker, so the one before it is read. */
+/** Reads the batches at these fractions of a range. */
 async function readBatches(
   { client, topic, ...options }: SampleContext,
   range: OffsetRange,
   fractions: readonly number[],
 ) {
   const read = async (fraction: number) => {
-    const from = range.from + Math.floor(fraction * Math.max(0, range.to - range.from - 2))
+    const from = range.from + Math.floor(fraction * Math.max(0, range.to - range.from - SAMPLE_RECORDS))
     const points: Point[] = []
     let sizeBytes = MIN_SAMPLE_BYTES
     await visitRecordsAt(
@@ -113,8 +118,7 @@ async function readBatches(
         maxBytes: MIN_SAMPLE_BYTES,
         visit: ({ offset, timestampMs }, batch) => {
           sizeBytes = Math.max(sizeBytes, batch.sizeBytes)
-          points.push({ offset, timeMs: Number(timestampMs) })
-          return true
+          return points.push({ offset, timeMs: Number(timestampMs) }) < SAMPLE_RECORDS
         },
       },
     )

@@ -78,10 +78,14 @@ export function placeBetween(
   const tails = [id, low, high].map((text) => toDigits(text, countShared([id, high])))
   const length = Math.max(...tails.map((tail) => tail.length))
   const [own = 0, start = 0, end = 0] = tails.map((tail) =>
-    [...tail.padStart(length).slice(0, PLACED_CHARACTERS)].reduce(
-      (sum, character) => sum * alphabet.length + alphabet.filter((each) => each < character).length,
-      0,
-    ),
+    tail
+      .padStart(length)
+      .slice(0, PLACED_CHARACTERS)
+      .split('')
+      .reduce(
+        (sum, character) => sum * alphabet.length + alphabet.filter((each) => each < character).length,
+        0,
+      ),
   )
   return end > start ? (own - start) / (end - start) : 0.5
 }

@@ -1,7 +1,7 @@
 /** Compares searches that read likely places first, and pages of the newest records, with the generated records themselves. */
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { crc32 } from 'node:zlib'
-import { describe, expect, it } from 'vitest'
+import { assert, describe, expect, it } from 'vitest'
 import { partitionForKey, systemRuntime } from '#broker'
 import { SeededRandom } from '#broker/base/random'
 import { listSeeds } from '#broker/testing/case-counts'
@@ -50,6 +50,11 @@ const PLAIN: Shape = {
   padding: PADDING,
 }
 
+function need<Value>(value: Value | undefined): Value {
+  assert(value !== undefined)
+  return value
+}
+
 const scramble = (index: number) => 1_000_000 + (crc32(`${index}`) % 9_000_000)
 
 function createTopic(shape: Shape, seed: number) {
@@ -78,12 +83,12 @@ function createTopic(shape: Shape, seed: number) {
         1e12 + shape.tickMs * index + (chance(shape.skewedShare) ? random.below(40_000) - 20_000 : 0),
     }
   })
-  for (const record of records) record.offset = logs[record.partition]!.push(record) - 1
+  for (const record of records) record.offset = need(logs[record.partition]).push(record) - 1
   const partitions = logs.map((log) => ({
     recordCount: log.length,
     batchRecords: shape.batchRecords,
     recordAt: (offset: number) => {
-      const { key, value, headers, timestampMs } = log[offset]!
+      const { key, value, headers, timestampMs } = need(log[offset])
       return { key, value: Buffer.from(value), headers, timestampMs }
     },
   }))
@@ -104,6 +109,9 @@ type Topic = ReturnType<typeof createTopic>
 type Place = Pick<RecordPreview, 'partition' | 'offset'>
 const toPlaces = (rows: readonly Place[]) => rows.map(({ partition, offset }) => `${partition}@${offset}`)
 
+const findMatches = ({ records }: Topic, text: string) =>
+  records.filter(({ key, value, ids }) => `${key.toString()} ${value} ${ids.sortable}`.includes(text))
+
 async function* read({ client }: Topic, overrides: Partial<ScanInput>, likelySizes = SIZES) {
   const input = { ...DEFAULT_SCAN_INPUT, order: 'newest' as const, limit: 10_000, ...overrides }
   const address = { linkId: 'far' } as ClusterAddress
@@ -115,8 +123,8 @@ async function* read({ client }: Topic, overrides: Partial<ScanInput>, likelySiz
 async function readAll(topic: Topic, overrides: Partial<ScanInput>) {
   const events: ScanEvent[] = []
   for await (const event of read(topic, overrides)) events.push(event)
-  const progress = events.findLast((event) => event.type === 'progress')!
-  const done = events.find((event) => event.type === 'done')!
+  const progress = need(events.findLast((event) => event.type === 'progress'))
+  const done = need(events.find((event) => event.type === 'done'))
   return { rows: events.flatMap((event) => (event.type === 'records' ? event.records : [])), progress, done }
 }
 
@@ -125,12 +133,12 @@ function mergeNewest(logs: Topic['logs']): Place[] {
   const rests = logs.map((log) => [...log])
   return logs.flat().map(() => {
     const timeOf = (rest: (typeof rests)[number]) => rest.at(-1)?.timestampMs ?? -1
-    return rests.reduce((best, rest) => (timeOf(rest) >= timeOf(best) ? rest : best)).pop()!
+    return need(rests.reduce((best, rest) => (timeOf(rest) >= timeOf(best) ? rest : best)).pop())
   })
 }
 
 function drawShape(random: SeededRandom): Shape {
-  const pick = <Item>(items: Item[]) => items[random.below(items.length)]!
+  const pick = <Item>(items: Item[]) => need(items[random.below(items.length)])
   const partitionCount = pick([1, 5, 20, 40])
   return {
     ...PLAIN,
@@ -152,12 +160,10 @@ describe.each(listSeeds(4))('a generated topic, seed %i', (seed) => {
 
   it('gives each match once, and counts each record once, however often the search is continued', async () => {
     const topic = createTopic(shape, seed)
-    const { ids } = topic.records[random.below(shape.recordCount)]!
+    const { ids } = need(topic.records[random.below(shape.recordCount)])
     let aheadCount = 0
     for (const text of [`c-${ids.customer}`, ids.number, ids.sortable, ids.random, '9975', 'ev_cre67zzz00']) {
-      const matches = topic.records.filter(({ key, value, headers }) =>
-        `${key} ${value} ${headers[0]?.value}`.includes(text),
-      )
+      const matches = findMatches(topic, text)
       const input: Partial<ScanInput> = {
         filters: [createSearchFilter(text)],
         order: random.below(3) === 0 ? 'oldest' : 'newest',
@@ -191,9 +197,7 @@ describe.each(listSeeds(4))('a generated topic, seed %i', (seed) => {
     for (const text of ['995020', '99502', '9962']) {
       const limit = 1 + random.below(8)
       const { rows } = await readAll(topic, { filters: [createSearchFilter(text)], limit, likelyFirst: {} })
-      const matches = topic.records.filter(({ key, value, headers }) =>
-        `${key} ${value} ${headers[0]?.value}`.includes(text),
-      )
+      const matches = findMatches(topic, text)
       expect(toPlaces(toScanOrder(rows, 'newest').slice(0, limit))).toEqual(
         toPlaces(matches.reverse().slice(0, limit)),
       )
@@ -234,7 +238,7 @@ describe('the bytes until an old record is found', () => {
 
   it.each(cases)('are a small part of the topic for %s', async (_, shape, toText) => {
     const topic = createTopic({ ...PLAIN, ...shape }, 1)
-    const wanted = topic.records.slice(1_500).find(({ ids }) => Number(ids.number) >= 996_500)!
+    const wanted = need(topic.records[1_500])
     let share = 1
     for await (const event of read(
       topic,
@@ -244,7 +248,7 @@ describe('the bytes until an old record is found', () => {
       },
       LIKELY_SIZES,
     )) {
-      if (event.type !== 'records' || !toPlaces(event.records).includes(toPlaces([wanted])[0]!)) continue
+      if (event.type !== 'records' || !toPlaces(event.records).includes(toPlaces([wanted]).join())) continue
       share = topic.counts.fetchedBytes / (PLAIN.recordCount * PADDING.length)
       break
     }

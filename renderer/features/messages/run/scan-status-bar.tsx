@@ -233,6 +233,10 @@ function ReadProgress({ scan, isFiltered, histogram, newerRecordCount }: ScanSta
       : `${readCountText} read · up to ${formatInteger(newerRecordCount)} newer not read`
   }
   if (rangeRecordCount === null) return `${readCountText} read`
+  // A page ends at its limit, so the time for the whole range says nothing.
+  const pageRowCount = model.previousTotals.rowCount + (scan.input?.limit ?? 0)
+  if (!isFiltered && model.end === null && pageRowCount < rangeRecordCount)
+    return `${formatInteger(model.rows.length)} of ${formatInteger(pageRowCount)} read`
   const progress = `${readCountText} of ${formatInteger(rangeRecordCount)} read`
   // Without a record there is no speed, for example while the link is down.
   if (model.scannedRecords === 0) return progress
