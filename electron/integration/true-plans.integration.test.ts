@@ -267,15 +267,13 @@ it('the plan of a deletion names the limit of Loupe for groups', async () => {
   expect((await preview({ type: 'deleteTopic', topic: 'quiet' }))?.use).toMatch(
     /^It may be in use, because Loupe checks only the first 1.000 of the 1.00\d groups.$/,
   )
-  await client
-    .producer()
-    .send({
-      topic: 'busy',
-      key: null,
-      value: Buffer.from('x'),
-      partition: 0,
-      timestampMs: Date.now() - 60_000,
-    })
+  await client.producer().send({
+    topic: 'busy',
+    key: null,
+    value: Buffer.from('x'),
+    partition: 0,
+    timestampMs: Date.now() - 60_000,
+  })
   const shorter = await preview({ type: 'topicConfig', topic: 'busy', config: 'retention.ms', value: '1000' })
   expect(shorter?.consequence).toMatch(/not yet read by many.* cannot check that all groups have read them/)
 })
