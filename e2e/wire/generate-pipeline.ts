@@ -40,7 +40,7 @@ const LARGE_COLUMNS = Object.entries({
 })
 const ROW_COUNT = 6
 
-export interface Table {
+interface Table {
   readonly name: string
   readonly columns: readonly { readonly name: string; readonly type: string; readonly value: string }[]
   readonly hasFullIdentity: boolean
@@ -112,7 +112,7 @@ export function generatePipeline(seed: number, random: SeededRandom) {
 
 export function defineSource({ name, columns, hasFullIdentity }: Table): string {
   return [
-    `create table ${name} (${['id int primary key', 'note text', ...columns.map((each) => `${each.name} ${each.type}`)]})`,
+    `create table ${name} (${['id int primary key', 'note text', ...columns.map((each) => `${each.name} ${each.type}`)].join()})`,
     ...columns.filter(isLarge).map((each) => `alter table ${name} alter ${each.name} set storage external`),
     ...(hasFullIdentity ? [`alter table ${name} replica identity full`] : []),
   ].join(';')
@@ -143,8 +143,11 @@ export function generateChanges(table: Table, random: SeededRandom): string[] {
     const note = `${random.below(3) === 0 ? 'bad' : 'good'}-${number}-note`
     notes.set(id, note)
     const changed = columns.filter((column) => !exists || !isLarge(column) || random.below(3) === 0)
-    const names = ['note', ...changed.map((column) => column.name)]
-    const values = [`'${note}'`, ...changed.map(({ value }) => value.replaceAll('#', String(number % 9_999)))]
+    const names = ['note', ...changed.map((column) => column.name)].join()
+    const values = [
+      `'${note}'`,
+      ...changed.map(({ value }) => value.replaceAll('#', String(number % 9_999))),
+    ].join()
     return exists
       ? `update ${name} set (${names}) = row(${values}) where id = ${id}`
       : `insert into ${name} (id, ${names}) values (${id}, ${values})`

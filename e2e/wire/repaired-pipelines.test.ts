@@ -218,7 +218,7 @@ it.for(listSeeds(IS_FULL_RUN ? 14 : 3))(
       const excusedIds = letters
         .filter((letter) => letter.targetTopic === name && isIn(listDoubts)(letter))
         .map(({ id }) => id)
-      const select = `select id, note ${columns.map((column) => `, left(${column.name}::text, 80)`).join('')} from ${name} where id not in (${[0, ...excusedIds]})`
+      const select = `select id, note ${columns.map((column) => `, left(${column.name}::text, 80)`).join('')} from ${name} where id not in (${[0, ...excusedIds].join()})`
       expect(
         await postgres.query(`${select} and __deleted is distinct from 'true' order by id`, target),
         name,

@@ -99,7 +99,10 @@ it('says that a writer without a search can leave a value', () => {
   expect(fitter.caveats).toMatchObject([{ code: 'unknown' }])
 })
 
-const SCHEMA = { schema: { text: '{}' }, codec: { decode: String, encode: Buffer.from } }
+const SCHEMA = {
+  schema: { text: '{}' },
+  codec: { decode: String, encode: (text: string) => Buffer.from(text) },
+}
 const framed = (id: number) => withSchemaFrame(id, Buffer.from(id === 3 ? '{"id": 1}' : '{"id":1}'))
 
 it.for([
