@@ -51,16 +51,15 @@ const TopicFields = { connectionId: ConnectionId, topic: z.string() }
 const PositionFields = { partition: PartitionIndex, offset: Offset.min(0) }
 const SendBackRecord = z.object({ ...PositionFields, targetTopic: TopicName })
 
-/** A dead letter whose key has a newer record in its target. */
 const FollowedLetter = z.object({
   ...PositionFields,
   newer: z.object({ topic: z.string(), ...PositionFields, isTombstone: z.boolean() }),
   /** True if a sink can need the letter all the same, as for a large value that the newer record lacks. A caveat says why. */
   mayBeNeeded: z.boolean(),
 })
+/** A dead letter whose key has a newer record in its target. */
 export type FollowedLetter = z.infer<typeof FollowedLetter>
 
-/** What sending letters back would do. A letter is in at most one list. */
 const SendBackPlan = z.object({
   /** Change events and records of compacted topics, which would overwrite the newer state. */
   outdated: z.array(FollowedLetter),
@@ -70,6 +69,7 @@ const SendBackPlan = z.object({
   unchecked: z.array(z.object(PositionFields)),
   caveats: Caveats,
 })
+/** What sending letters back would do. A letter is in at most one list. */
 export type SendBackPlan = z.infer<typeof SendBackPlan>
 
 /** The `recovery` service. It copies the bytes in the back end, so masking never changes what is written. */
