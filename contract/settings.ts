@@ -14,7 +14,7 @@ const RuleList = z.array(z.string().min(1).max(500)).max(MAX_MASKING_RULES)
 
 /** Rules that select the sensitive parts of records. These parts are hidden while masking is on. */
 export const MaskingRules = z.object({
-  /** Names of headers, and names or paths of JSON fields at any depth. `*` matches any sequence of characters. Case is ignored. */
+  /** Names of headers, and names or paths of JSON fields at any depth. `*` matches any sequence of characters, and `!` at the start exempts a field. Case is ignored. */
   fields: RuleList,
   /** Regular expressions in RE2 syntax. Every match is hidden. */
   patterns: RuleList,

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { quoteValue, setQuotedField } from '../base/quoted-text.ts'
 import { Masker } from './masker.ts'
+import { openSchemaCodec } from './open-schema-codec.ts'
 
 const masker = new Masker({
   fields: ['*password', 'address'],
@@ -91,4 +92,67 @@ it('shows the exception class of a dead letter of Connect, unless a rule other t
   expect(hides(header, ['*name'])).toBe(false)
   expect(hides('user.name', ['*name'])).toBe(true)
   expect(hides(header, ['*name', '__connect.*'])).toBe(true)
+})
+
+it.each([
+  ['<a><pin>1</pin><n>2</n></a>', '<a><pin>••••</pin><n>2</n></a>'],
+  ["User(pin='1', n=2)", "User(pin='••••', n=2)"],
+  ['/login?pin=1&n=2', '/login?pin=••••&n=2'],
+  ['Struct{n=2,pin=1,m=3}', 'Struct{n=2,pin=••••'],
+])('hides the rest of %s only if the end of the value is not certain', (text, expectedText) => {
+  expect(new Masker({ fields: ['pin'], patterns: [] }).mask(text)).toBe(expectedText)
+})
+
+it('finds no label in a sentence of Loupe, except in its quotes', () => {
+  const message = `Unknown address: ${setQuotedField(quoteValue('password=1'), 'note')}`
+  expect(masker.maskMessage(message)).toBe('Unknown address: "password=••••" in note')
+})
+
+it('exempts a field, but not the fields inside it or a field inside a hidden one', () => {
+  const exempting = new Masker({
+    fields: ['*name', '*token*', '!event_name', '!usage.*_tokens'],
+    patterns: [],
+  })
+  const text = (secret: string) =>
+    `{"eventName":{"name":${secret}},"usage":{"prompt_tokens":7},"refresh_tokens":${secret},"name.event_name":${secret}}`
+  expect(exempting.mask(text('1'))).toBe(text('"••••"'))
+})
+
+it('goes by every name that a schema has for a field, and passes its unions', () => {
+  const hide = (rule: string, schema: Parameters<typeof openSchemaCodec>[0], text: string) =>
+    new Masker({ fields: [rule], patterns: [] }).mask(text, {
+      declaredNames: openSchemaCodec(schema).declaredNames?.(),
+    })
+  const proto = 'syntax = "proto3"; message A { string ssn = 1 [json_name = "tax"]; string line_1 = 2; }'
+  const protobuf = { type: 'PROTOBUF', text: proto, references: [] } as const
+  expect(hide('ssn', protobuf, '{"tax":"1","line1":"2"}')).toBe('{"tax":"••••","line1":"2"}')
+  expect(hide('line_1', protobuf, '{"tax":"1","line1":"2"}')).toBe('{"tax":"1","line1":"••••"}')
+  const record = (name: string, field: object) => ({ type: 'record', name, fields: [field] })
+  const branches = ['visa', 'giro'].map((name) =>
+    record(name, { name: 'nr', aliases: ['number'], type: 'int' }),
+  )
+  const avro = {
+    type: 'AVRO',
+    text: JSON.stringify(record('A', { name: 'card', type: branches })),
+    references: [],
+  } as const
+  expect(hide('card.number', avro, '{"card":{"visa":{"nr":1}}}')).toBe('{"card":{"visa":{"nr":"••••"}}}')
+})
+
+it('hides a label behind a text that is nested or broken beyond the limits', () => {
+  for (const piece of [
+    '{"a":x',
+    '{"a":',
+    '["a",',
+    '<a "',
+    "<a b='",
+    '<a>',
+    'a=',
+    'key=a,',
+    '{"key":"a",',
+    ' ',
+    'a-',
+    '\\"',
+  ])
+    expect(masker.mask(`${piece.repeat(2_000)} password=hunter`)).not.toContain('hunter')
 })

@@ -1,33 +1,38 @@
 /**
- * Masks sensitive parts of a text. Valid JSON stays valid. Values that match no rule do not change. Truncated JSON,
- * such as the preview of a record value, is also supported. Patterns use RE2, so every rule runs in linear time.
+ * Masks sensitive parts of a text. Valid JSON stays valid, and values that match no rule do not change. JSON can be cut, as in the
+ * preview of a record. In any other text, a rule's name as a label hides what follows it (`text-labels.ts`).
+ * Patterns use RE2, so every rule runs in linear time.
  */
 
 import { RE2JS } from 're2js'
-import { BoundedCache } from '../base/bounded-cache.ts'
 import { isSecretSetting, replaceSecretParts } from '../base/config-secrets.ts'
 import { describeError } from '../base/logger.ts'
-import { MASK } from '../base/mask.ts'
-import { PAIR_NAME, PAIR_VALUE, UNION_BRANCH } from '../base/paths/json-shapes.ts'
+import { HIDDEN_QUOTE, MASK } from '../base/mask.ts'
+import { type Entered, FieldRules, ROOT_PLACE, type RulePlace } from '../base/paths/field-rules.ts'
+import { findJsonRoot } from '../base/paths/json-outline.ts'
+import { VALUE_NAME } from '../base/paths/labels.ts'
+import { findLabelledValues, replaceRanges, type TextRange } from '../base/paths/text-labels.ts'
+import { type DeclaredNames, ValueView } from '../base/paths/value-view.ts'
 import { quoteJavaTrace, replaceQuotes } from '../base/quoted-text.ts'
 import { DataError } from './model/data-error.ts'
 
-/** Names or paths of fields, in which `*` stands for any text, and RE2 patterns of values. */
+/** Names or paths of fields, in which `*` stands for any text and `!` at the start exempts a field, and RE2 patterns of values. */
 export interface MaskerRules {
   readonly fields: readonly string[]
   readonly patterns: readonly string[]
 }
 
-/** Return what replaces the match of a pattern, and the JSON value of a hidden field. */
+/** What is known of a text that is masked. A decoded payload has this form. */
+export interface MaskContext {
+  readonly declaredNames?: DeclaredNames | undefined
+  /** For a text inside a record. */
+  readonly place?: RulePlace | undefined
+}
+
+/** Return what replaces a part of a text, and the JSON value of a hidden field. */
 type Replacements = Readonly<Record<'text' | 'json', (source: string) => string>>
 
 const FIXED_MASKS: Replacements = { text: () => MASK, json: () => `"${MASK}"` }
-
-/** Replaces a quote in a message. */
-export const HIDDEN_QUOTE = '[hidden by masking]'
-
-/** Maximum number of field names for which the result of `hidesField` is cached. */
-const MAX_CACHED_NAMES = 10_000
 
 /** The default rule `*name` is for people. These headers of a dead letter name Java classes and a connector. */
 const CONNECT_NAME_HEADERS = /^__connect\.errors\.(exception\.class|class|connector)\.name$/
@@ -36,7 +41,7 @@ const CONNECT_NAME_HEADERS = /^__connect\.errors\.(exception\.class|class|connec
 const ERROR_MESSAGE_HEADER = /exception[.-]message$|^__streams\.errors\.message$|^dead-letter-(cause|reason)$/
 
 /** A record of Connect's config topic. It has the passwords that every other view of a connector hides. */
-const CONNECTOR_CONFIG = /^\{\s*"properties"\s*:\s*\{/
+export const CONNECTOR_CONFIG = /^\{\s*"properties"\s*:\s*\{/
 
 /** A converter needs these parts of a Connect schema. A `default` and a `doc` are masked like other fields. */
 export const CONNECT_SCHEMA_KEYS: ReadonlySet<string> = new Set([
@@ -48,322 +53,256 @@ export const CONNECT_SCHEMA_KEYS: ReadonlySet<string> = new Set([
   'parameters',
 ])
 
-/** The start of an envelope of Connect's JsonConverter, whose `schema` can also be the last property. */
-const ENVELOPE_START = /^\s*\{\s*"(?:schema|payload)"\s*:/
-const CONNECT_SCHEMA =
-  /\s*\{\s*"type"\s*:\s*"(?:struct|array|map|string|bytes|boolean|double|float\d*|int\d+)"/y
+const CONNECT_SCHEMA = /\{\s*"type"\s*:\s*"(?:struct|array|map|string|bytes|boolean|double|float\d*|int\d+)"/y
 
-/** The text of a pair's name, which Avro's JSON can wrap as a union. */
-const PAIR_NAME_TEXT = /\s*(?:\{\s*"string"\s*:\s*)?(?=")/y
+/** Each level reads its text once more. A value below this depth, also in strings, is hidden. */
+const MAX_DEPTH = 100
+/** Each try can read to the end of the text. After so many failures, the rest counts as other text. */
+const MAX_BROKEN_OBJECTS = 16
 
-const LATER_PAIR_NAME = /,\s*"(?:key|name)"\s*:/iy
+const MAX_CACHED_NAMES = 10_000
 
-/** An object can have both a `key` and a `name`, in several spellings. */
-const MAX_PAIR_NAMES = 8
-
-/** Each `value` is read once more to find its name. One inside more of them than this is hidden. */
-const MAX_VALUE_DEPTH = 64
-
-/** A rule is compared with this many of the innermost names of a path. */
-const MAX_PATH_NAMES = 32
-
-/** The steps that lead to a value, without indexes. The `value` of a pair also goes by the pair's name. */
-export type MaskPath = readonly (string | { readonly pairName: string })[]
-
-/** An object or array that `#maskJson` has entered. */
-interface Container {
-  readonly path: MaskPath
-  readonly isItem: boolean
-  readonly isObject: boolean
+/** Where a walk through JSON is. */
+interface Walk {
+  readonly declaredNames: DeclaredNames | undefined
+  readonly place: RulePlace
+  readonly depth: number
   /** True in the schema of an envelope. */
-  readonly isSchema: boolean
-  /** The number of properties named `value` around it. */
-  readonly valueDepth: number
-  /** The same for the current property or item. */
-  child: Pick<Container, 'path' | 'isSchema' | 'valueDepth'>
-  /** The texts of its `key` and `name`. */
-  readonly pairNames: string[]
-  /** Set once the rest of the object has been searched for such names. */
-  isCut?: boolean
+  readonly isSchema?: boolean
+  readonly isConfig?: boolean
+  /** True for a sentence of Loupe, in which only the quotes and JSON are data. */
+  readonly isMessage?: boolean
 }
+
+/** A range, with its replacement if that is already known. */
+type Edit = TextRange & { readonly text?: string }
 
 /** Applies masking rules. */
 export class Masker {
-  readonly #fields: readonly string[]
-  readonly #fieldNamePatterns: readonly RE2JS[]
-  readonly #pathPatterns: readonly RE2JS[]
-  readonly #lastNamePatterns: readonly RE2JS[]
+  readonly #rules: FieldRules
+  readonly #rulesWithoutNames: FieldRules
+  readonly #hasFields: boolean
   readonly #valuePatterns: readonly RE2JS[]
   readonly #replacements: Replacements
-  readonly #isHiddenByName = new Map<string, boolean>()
-  readonly #isHiddenByPath = new BoundedCache<string, boolean>(MAX_CACHED_NAMES)
+  /** Patterns are the slowest step, and names repeat. */
+  readonly #visibleNames = new Set<string>()
 
   /** @throws DataError for an invalid pattern. */
   constructor({ fields, patterns }: MaskerRules, replacements = FIXED_MASKS) {
     this.#replacements = replacements
-    this.#fields = fields
-    this.#fieldNamePatterns = fields.map((field) => compilePattern(`(?is)${toPattern(field)}`))
-    const paths = fields
-      .filter((field) => /[.[]/.test(field))
-      .map(splitRule)
-      .filter((names) => names.length > 0)
-    this.#pathPatterns = paths.map(compilePath)
-    this.#lastNamePatterns = paths.map((names) =>
-      compilePattern(`(?is)${toPattern(names.findLast((name) => name !== '*') ?? '*')}`),
-    )
+    this.#rules = new FieldRules(fields)
+    this.#rulesWithoutNames = new FieldRules(fields.filter((field) => field !== '*name'))
+    this.#hasFields = this.#rules.hidingRules.length > 0
     this.#valuePatterns = patterns.map(compilePattern)
-  }
-
-  /** Returns true if a rule matches this whole name. */
-  matchesName(name: string): boolean {
-    return this.#fieldNamePatterns.some((field) => field.matches(name))
   }
 
   /** Returns true if the whole value of a field with this name is hidden. "a.b" is hidden if `b` inside `a` would be. */
   hidesField(name: string): boolean {
-    const isHidden =
-      this.#isHiddenByName.get(name) ??
-      (this.matchesName(name) ||
-        (name.includes('.') && name.split('.').some((part) => this.matchesName(part))) ||
-        this.#pathPatterns.some((path) => path.matches(name)))
-    if (this.#isHiddenByName.size < MAX_CACHED_NAMES) this.#isHiddenByName.set(name, isHidden)
-    return isHidden
+    return this.#rules.enter(ROOT_PLACE, [name]).isHidden
   }
 
   /** Like `hidesField`, for a field whose parents are unknown. It is hidden if the path of a rule can end with it. */
   mayHideField(name: string): boolean {
-    return this.hidesField(name) || this.#lastNamePatterns.some((last) => last.matches(name))
+    return this.#rules.mayHide(name)
   }
 
-  /**
-   * Like `hidesField`, for a name in JSON. Protobuf shows `card_number` as `cardNumber`, and a rule can have either name.
-   * `parents` lead to the object. As in `ValueView`, a rule need not name a union's branch.
-   */
-  hidesProperty(name: string, parents: MaskPath = []): boolean {
-    if (listSpellings(name).some((spelling) => this.hidesField(spelling))) return true
-    if (this.#pathPatterns.length === 0 || parents.length === 0) return false
-    const stored = parents.map((step) => (typeof step === 'string' ? step : 'value'))
-    const named = parents.map((step) => (typeof step === 'string' ? step : step.pairName))
-    const opened = [stored, named].map((names) => names.filter((each) => !UNION_BRANCH.test(each)))
-    return [stored, named, ...opened].some((names) =>
-      listSpellings([...names, name].join('.')).some((path) =>
-        this.#isHiddenByPath.getOrCreate(path, () => this.#pathPatterns.some((rule) => rule.matches(path))),
-      ),
-    )
+  /** Says whether a field with all these names is hidden, and returns the place of the fields inside it. See `FieldRules`. */
+  enter(place: RulePlace, names: readonly string[], canPass = false): Entered {
+    return this.#rules.enter(place, names, canPass)
+  }
+
+  /** Like `enter`, for a property or an item of JSON. */
+  enterValue(value: ValueView, { place = ROOT_PLACE, declaredNames }: MaskContext): Entered {
+    if (!this.#hasFields) return { isHidden: false, place }
+    const names = value.listNames(declaredNames)
+    const canPass = value.parent?.type === 'array' || (place.length > 0 && value.mayBeBranch(declaredNames))
+    return names.length === 0 ? { isHidden: false, place } : this.#rules.enter(place, names, canPass)
   }
 
   /** Returns true if the whole value of a header with this name is hidden. */
   hidesHeader(name: string): boolean {
-    if (!this.hidesField(name)) return this.#fields.length > 0 && ERROR_MESSAGE_HEADER.test(name)
-    return (
-      !CONNECT_NAME_HEADERS.test(name) ||
-      this.#fieldNamePatterns.some(
-        (pattern, index) => this.#fields[index] !== '*name' && pattern.matches(name),
-      )
-    )
+    if (!this.hidesField(name)) return this.#hasFields && ERROR_MESSAGE_HEADER.test(name)
+    return !CONNECT_NAME_HEADERS.test(name) || this.#rulesWithoutNames.enter(ROOT_PLACE, [name]).isHidden
   }
 
-  /** Masks JSON or other text. Field rules also apply to JSON that is embedded in a string or in a log line. */
-  mask(source: string, parents: MaskPath = []): string {
-    // In JSON, each string is a message of its own.
-    return this.#maskText(/^\s*(\[\s*)?[{"]/.test(source) ? source : this.maskQuotes(source), parents)
+  /** Masks JSON or other text of a record. */
+  mask(source: string, context: MaskContext | null = null): string {
+    return this.#mask(source, {
+      declaredNames: context?.declaredNames,
+      place: context?.place ?? ROOT_PLACE,
+      depth: 0,
+    })
+  }
+
+  /** Masks a sentence of Loupe or of a server. "Unknown topic name: …" has no label, because a record's values are in quotes. */
+  maskMessage(message: string): string {
+    return this.#mask(message, { declaredNames: undefined, place: ROOT_PLACE, depth: 0, isMessage: true })
   }
 
   /** Hides what a message quotes, and the messages of a Java stack trace, unless it is known to be a visible field. */
   maskQuotes(text: string): string {
-    return replaceQuotes(this.#fields.length > 0 ? quoteJavaTrace(text) : text, (value, field) => {
+    return replaceQuotes(this.#hasFields ? quoteJavaTrace(text) : text, (value, field) => {
       // Flatten joins the names of nested fields.
       const isHidden =
         field === null
-          ? this.#fields.length > 0 || value.endsWith('…')
+          ? this.#hasFields || value.endsWith('…')
           : [field, ...field.split(/[._]/)].some((name) => this.mayHideField(name))
-      const shown = isHidden ? HIDDEN_QUOTE : `"${this.#maskText(value)}"`
+      const shown = isHidden ? HIDDEN_QUOTE : `"${this.mask(value)}"`
       return field === null ? shown : `${shown} in ${field}`
     })
   }
 
   /** Binary data is hidden completely, because rules cannot find a field in it. */
-  maskBytes(bytes: Buffer): Buffer {
+  maskBytes(bytes: Buffer, context: MaskContext | null = null): Buffer {
     const text = bytes.toString()
-    return Buffer.from(/\uFFFD|[^\P{Cc}\t\n\r]/u.test(text) ? MASK : this.mask(text))
+    return Buffer.from(/\uFFFD|[^\P{Cc}\t\n\r]/u.test(text) ? MASK : this.mask(text, context))
   }
 
-  #maskText(text: string, parents: MaskPath = []): string {
-    const jsonStart = text.search(/^\s*(\[\s*[-\d"[{]|")|\{\s*"/)
-    if (jsonStart < 0) return this.#maskMatches(text)
-    return this.#maskMatches(text.slice(0, jsonStart)) + this.#maskJson(text.slice(jsonStart), parents)
+  #mask(source: string, walk: Walk): string {
+    if (PLAIN_WORDS.test(source)) return this.#apply(source, this.#findMatches(source))
+    const start = /^\s*[[{"]/.test(source) ? source.search(/\S/) : -1
+    const json = start < 0 ? null : this.#readJson(source, start, walk)
+    // In JSON, each string is a message of its own.
+    if (json !== null && !/\S/.test(source.slice(json.end))) return this.#apply(source, [json])
+    const text = this.maskQuotes(source)
+    const objects = this.#findObjects(text, walk)
+    // A label before an object hides it, and one inside it has been applied.
+    const rest = replaceRanges(text, objects, ({ length }) => '\0'.repeat(length))
+    const hasLabels = this.#hasFields && walk.isMessage !== true
+    return this.#apply(text, [
+      ...(hasLabels ? findLabelledValues(rest, (name) => this.#rules.mayHide(name)) : []),
+      ...this.#findMatches(rest),
+      ...objects,
+    ])
   }
 
-  #maskMatches(text: string): string {
-    return this.#valuePatterns.reduce(
-      (maskedText, pattern) =>
-        pattern.test(maskedText)
-          ? pattern.matcher(maskedText).replaceAll((match: string) => this.#replacements.text(match))
-          : maskedText,
-      text,
-    )
+  #apply(text: string, edits: readonly Edit[]): string {
+    if (edits.length === 0) return text
+    return replaceRanges(text, edits, (source, edit) => edit?.text ?? this.#replacements.text(source))
   }
 
-  /** Reads tokens, because the text can be cut, invalid, or followed by other text. */
-  #maskJson(text: string, parents: MaskPath): string {
-    let maskedText = ''
-    let lastString = ''
-    const isConfig = CONNECTOR_CONFIG.test(text)
-    const mayBeEnvelope = ENVELOPE_START.test(text)
-    const outer: Container[] = []
-    let container = openContainer({ path: parents, isSchema: false, valueDepth: 0 }, false, false)
-    for (let start = 0, end = 0; start < text.length; start = end) {
-      end = findTokenEnd(text, start)
-      const token = text.slice(start, end)
-      const isTop = mayBeEnvelope && outer.length === 1
-      if (
-        token === ':' &&
-        (this.#enterProperty(container, { name: lastString, text, start: end, isTop }) ||
-          (isConfig && isSecretSetting(lastString)))
-      ) {
-        end = findValueEnd(text, end)
-        maskedText += `:${this.#replacements.json(text.slice(start + 1, end))}`
-      } else if (token.startsWith('"')) {
-        lastString = decodeJsonString(token)
-        const maskedContent = this.mask(
-          isConfig ? replaceSecretParts(lastString, false, () => MASK) : lastString,
-          container.child.path,
-        )
-        maskedText += maskedContent === lastString ? token : JSON.stringify(maskedContent)
-      } else {
-        if (token === '{' || token === '[') {
-          outer.push(container)
-          container = openContainer(container.child, token === '{', outer.length > 1 && !container.isObject)
-        } else if (token === '}' || token === ']') container = outer.pop() ?? container
-        const maskedContent = PUNCTUATION.includes(token) ? token : this.#maskMatches(token)
-        maskedText += maskedContent === token ? token : JSON.stringify(maskedContent.trim())
-      }
+  #findMatches(text: string): TextRange[] {
+    const ranges: TextRange[] = []
+    for (const pattern of this.#valuePatterns) {
+      const matcher = pattern.test(text) ? pattern.matcher(text) : null
+      while (matcher?.find())
+        if (matcher.start() < matcher.end()) ranges.push({ start: matcher.start(), end: matcher.end() })
     }
-    return maskedText
+    return ranges
   }
 
-  /** Makes a property the current one of its object. Returns true if its value, which begins at `start`, is hidden. */
-  #enterProperty(
-    container: Container,
-    { name, text, start, isTop }: { name: string; text: string; start: number; isTop: boolean },
-  ): boolean {
-    const { path, isSchema, pairNames } = container
-    const startsSchema = isTop && name === 'schema' && findEnd(CONNECT_SCHEMA, text, start) > 0
-    const isValue = PAIR_VALUE.test(name)
-    if (PAIR_NAME.test(name) && container.isCut === undefined) pairNames.push(...readPairName(text, start))
-    if (isValue && this.#fields.length > 0) {
-      if (container.valueDepth >= MAX_VALUE_DEPTH) return true
-      container.isCut ??= readLaterPairNames(text, start, pairNames)
-      // A cut can have taken the name from a pair in a list.
-      if (container.isCut && container.isItem && pairNames.length === 0) return true
-      if (pairNames.slice(-MAX_PAIR_NAMES).some((each) => this.hidesProperty(each, path))) return true
+  /** Returns the JSON objects in a text, such as a line of a log. */
+  #findObjects(text: string, walk: Walk): Edit[] {
+    const objects: Edit[] = []
+    let brokenCount = 0
+    for (const { index } of text.includes('{') ? text.matchAll(/\{\s*"/g) : []) {
+      if (index < (objects.at(-1)?.end ?? 0)) continue
+      const object = this.#readJson(text, index, walk)
+      if (object !== null) objects.push(object)
+      else brokenCount += 1
+      if (brokenCount === MAX_BROKEN_OBJECTS) break
     }
-    const [pairName] = isValue ? pairNames : []
-    const step = pairName === undefined ? name : { pairName }
-    container.child = {
-      path: this.#pathPatterns.length === 0 ? path : [...path.slice(1 - MAX_PATH_NAMES), step],
-      isSchema: isSchema || startsSchema,
-      valueDepth: container.valueDepth + Number(isValue),
+    return objects
+  }
+
+  /** Returns the masked value that begins at `start`, or null if it is neither JSON nor the start of JSON. */
+  #readJson(text: string, start: number, walk: Walk): Edit | null {
+    const rest = text.slice(start)
+    const source = rest.slice(0, findJsonRoot(rest).end)
+    const edits: Edit[] = []
+    const isConfig = walk.isConfig === true || CONNECTOR_CONFIG.test(source)
+    if (!this.#visit(ValueView.open(source), { ...walk, isConfig, depth: walk.depth + 1 }, edits)) return null
+    return { start, end: start + source.length, text: this.#apply(source, edits) }
+  }
+
+  /** Adds the edits of a value that no rule hides as a whole. Returns false if it is no JSON. */
+  #visit(value: ValueView, walk: Walk, edits: Edit[]): boolean {
+    const { type, start, end, document } = value
+    if (walk.depth > MAX_DEPTH) return this.#hide(value, edits)
+    if (type !== 'object' && type !== 'array') {
+      const { source } = value
+      const text = type === 'string' ? decodeJsonString(source) : source
+      const content = walk.isConfig ? replaceSecretParts(text, false, () => MASK) : text
+      const masked =
+        type === 'string' ? this.#mask(content, walk) : this.#apply(text, this.#findMatches(text))
+      if (masked !== text) edits.push({ start, end, text: JSON.stringify(masked) })
+      return type === 'string' || BARE_VALUE.test(source)
     }
-    return !startsSchema && !(isSchema && CONNECT_SCHEMA_KEYS.has(name)) && this.hidesProperty(name, path)
+    const inner = { ...walk, depth: walk.depth + 1 }
+    const tailStart = value.children.at(-1)?.end ?? start + 1
+    const tail = document.slice(tailStart, end)
+    const isCut = !/^[\s,]*[\]}]$/.test(tail)
+    if (isCut && !(end === document.length && CUT_MEMBER.test(tail))) return false
+    for (const match of isCut ? this.#findMatches(tail) : [])
+      edits.push({ start: tailStart + match.start, end: tailStart + match.end })
+    return value.children.every((child, index) => {
+      if (type === 'object') this.#maskName(child, value.children[index - 1]?.end ?? start, { walk, edits })
+      const startsSchema = value.parent === null && child.name === 'schema' && isConnectSchema(child)
+      if (startsSchema || (walk.isSchema && (type === 'array' || CONNECT_SCHEMA_KEYS.has(child.name))))
+        return this.#visit(child, { ...inner, isSchema: true }, edits)
+      const { isHidden, place } = walk.isSchema
+        ? this.enter(walk.place, [child.name])
+        : this.enterValue(child, walk)
+      const isSecret = walk.isConfig === true && type === 'object' && isSecretSetting(child.name)
+      if (isHidden || isSecret || (isCut && this.#hasFields && !walk.isSchema && canLackLabel(child)))
+        return this.#hide(child, edits)
+      return this.#visit(child, place === inner.place ? inner : { ...inner, place }, edits)
+    })
+  }
+
+  #hide({ type, start, end, document, source }: ValueView, edits: Edit[]): boolean {
+    const colon = /:\s{0,100}$/.exec(document.slice(Math.max(0, start - 101), start))?.[0] ?? ':'
+    const from = start - colon.length + 1
+    edits.push({ start: from, end, text: this.#replacements.json(document.slice(from, end)) })
+    return type === 'string' || type === 'object' || type === 'array' || BARE_VALUE.test(source)
+  }
+
+  /** A name can be data, as in a map. It stands between `from` and its value. */
+  #maskName(
+    { name, start, document }: ValueView,
+    from: number,
+    { walk, edits }: { walk: Walk; edits: Edit[] },
+  ): void {
+    if (this.#visibleNames.has(name)) return
+    const masked = this.#mask(name, walk)
+    if (masked === name && this.#visibleNames.size < MAX_CACHED_NAMES && PLAIN_WORDS.test(name))
+      this.#visibleNames.add(name)
+    if (masked === name) return
+    const range = { start: document.indexOf('"', from), end: document.lastIndexOf('"', start - 1) + 1 }
+    edits.push({ ...range, text: JSON.stringify(masked) })
   }
 }
 
-function openContainer(place: Container['child'], isObject: boolean, isItem: boolean): Container {
-  const { path, isSchema, valueDepth } = place
-  return { path, isSchema, valueDepth, isObject, isItem, child: place, pairNames: [] }
+/** Most names and values, and times, have no JSON, no quote and no label. */
+const PLAIN_WORDS = /^(?:(?:[\w .@]|-(?!-)){0,200}|\d[\d:.TZ +-]{0,40})$/
+/** A number or a literal, also a cut one and Python's `NaN`. */
+const BARE_VALUE = /^[\w.+-]+$/
+/** What a cut leaves of a property or an item. */
+const CUT_MEMBER = /^[\s,]*(?:"[^"]*(?:"\s*(?::\s*)?)?|[\w{[-])?$/
+
+/** Only the `schema` of an envelope, which can be cut before its `payload`. */
+function isConnectSchema({ document, start, parent }: ValueView): boolean {
+  CONNECT_SCHEMA.lastIndex = start
+  return /^(?:schema|payload)$/.test(parent?.children[0]?.name ?? '') && CONNECT_SCHEMA.test(document)
 }
 
-function listSpellings(name: string): string[] {
-  return /[A-Z]/.test(name) ? [name, name.replace(/(?<=[^.])[A-Z]/g, '_$&')] : [name]
-}
-
-function toPattern(name: string): string {
-  return name
-    .split('*')
-    .map((part) => RE2JS.quote(part))
-    .join('.*')
-}
-
-/** Accepts the paths of filters and of JSONPath. An index is dropped, so the rule hides the field in all items. */
-function splitRule(rule: string): string[] {
-  const names = rule
-    .replace(/\[(?:\*|\d*)\]/g, '')
-    .split('.')
-    .filter((name, index) => !/^\d*$/.test(name) && (index > 0 || name !== '$'))
-  // A filter puts `key` or `value` before a path, but a record does not have these names.
-  return /^(?:key|value)$/i.test(names[0] ?? '') && /[^*]/.test(names[1] ?? '') ? names.slice(1) : names
-}
-
-/** A path can start at any depth. A `*` between two names can also stand for the items of an array, which have no name. */
-function compilePath(names: readonly string[]): RE2JS {
-  const steps = names.map((name, index) => {
-    if (index === names.length - 1) return toPattern(name)
-    return name === '*' && index > 0 ? String.raw`(?:.*\.)?` : String.raw`${toPattern(name)}\.`
-  })
-  return compilePattern(String.raw`(?is)(?:.*\.)?${steps.join('')}(?:\..*)?`)
-}
-
-/** Returns the end of the match of a sticky pattern at `start`, or -1. */
-function findEnd(pattern: RegExp, text: string, start: number): number {
-  pattern.lastIndex = start
-  return pattern.test(text) ? pattern.lastIndex : -1
-}
-
-/** Returns nothing if the value at `start` is no whole string. */
-function readPairName(text: string, start: number): string[] {
-  const quote = findEnd(PAIR_NAME_TEXT, text, start)
-  const end = quote < 0 ? Number.POSITIVE_INFINITY : findTokenEnd(text, quote)
-  return end > text.length ? [] : [decodeJsonString(text.slice(quote, end))]
-}
-
-/** Adds the names that follow the value at `start` in its object. Returns true if the text ends before the object. */
-function readLaterPairNames(text: string, start: number, names: string[]): boolean {
-  let end = findValueEnd(text, start)
-  for (; text[end] === ','; end = findValueEnd(text, end + 1)) {
-    const valueStart = findEnd(LATER_PAIR_NAME, text, end)
-    if (valueStart > 0) names.push(...readPairName(text, valueStart))
-  }
-  return end >= text.length
-}
-
-const PUNCTUATION = '{}[]:,'
-
-/**
- * Returns the end position of the token at `start`. A token is a punctuation character, a quoted string, or a run of
- * any other characters.
- */
-function findTokenEnd(text: string, start: number): number {
-  let end = start + 1
-  if (PUNCTUATION.includes(text.charAt(start))) return end
-  if (text[start] === '"') {
-    while (end < text.length && text[end] !== '"') end += text[end] === '\\' ? 2 : 1
-    return end + 1
-  }
-  while (end < text.length && text[end] !== '"' && !PUNCTUATION.includes(text.charAt(end))) end += 1
-  return end
-}
-
-function findValueEnd(text: string, start: number): number {
-  let depth = 0
-  for (let index = start; index < text.length; index = findTokenEnd(text, index)) {
-    const character = text.charAt(index)
-    if (depth === 0 && ',}]'.includes(character)) return index
-    if ('{['.includes(character)) depth += 1
-    if ('}]'.includes(character)) depth -= 1
-  }
-  return text.length
+/** For a property of an object that is cut. The cut can have taken the label of a pair in a list. */
+function canLackLabel({ parent, name, labels, end, document }: ValueView): boolean {
+  if (parent?.type !== 'object' || parent.parent?.type !== 'array') return false
+  const last = parent.children.at(-1)
+  const isLabelCut = last !== undefined && last.end === document.length && last.end !== end
+  return VALUE_NAME.test(name) && (labels.length === 0 || isLabelCut)
 }
 
 const ESCAPES: Readonly<Record<string, string>> = { b: '\b', f: '\f', n: '\n', r: '\r', t: '\t' }
 
 /** Decodes a JSON string. Unlike `JSON.parse`, accepts an unterminated string. */
 function decodeJsonString(token: string): string {
-  return token
-    .slice(1, token.endsWith('"') ? -1 : undefined)
-    .replace(/\\(u[\da-fA-F]{4}|.)/g, (_, code: string) =>
-      code.length > 1 ? String.fromCharCode(Number.parseInt(code.slice(1), 16)) : (ESCAPES[code] ?? code),
-    )
+  const content = token.slice(1, token.endsWith('"') ? -1 : undefined)
+  if (!content.includes('\\')) return content
+  return content.replace(/\\(u[\da-fA-F]{4}|.)/g, (_, code: string) =>
+    code.length > 1 ? String.fromCharCode(Number.parseInt(code.slice(1), 16)) : (ESCAPES[code] ?? code),
+  )
 }
 
 function compilePattern(pattern: string): RE2JS {

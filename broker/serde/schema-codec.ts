@@ -2,6 +2,7 @@
  * The interface of schema codecs. A codec converts the payloads of one schema to JSON text, and JSON text to payloads.
  */
 
+import type { DeclaredNames } from '../base/paths/value-view.ts'
 import type { FieldSelection } from './field-selection.ts'
 import type { ReferencedSchema, SchemaType } from './schema-source.ts'
 import type { TextSchema } from './text-schema.ts'
@@ -62,6 +63,8 @@ export interface SchemaCodec {
   possibleNames(): readonly string[] | null
   /** For each name of a field in the decoded text, its names in the `.proto` files. Other formats do not have this method. */
   fieldNames?(): ReadonlyMap<string, readonly string[]>
+  /** All names of the fields and of the types in unions, for the rules that hide a field. Only Avro and Protobuf have this method. */
+  declaredNames?(): DeclaredNames
   /** The full names of the Protobuf messages in the schema. Empty for other formats. */
   readonly messageNames: readonly string[]
   /** Returns the full name of the Protobuf message type of a payload. Other formats do not have this method. */

@@ -24,6 +24,12 @@ export interface TextSchema {
   readonly oneOf?: readonly TextSchema[]
   readonly allOf?: readonly TextSchema[]
   readonly definitions?: Readonly<Record<string, TextSchema>>
+  /** Connect's converter for JSON Schema writes the name of a logical type here. */
+  readonly title?: string
+  /** The logical type, the exact type and the parameters in Connect's model, if the schema names them. */
+  readonly 'connect.name'?: string
+  readonly 'connect.type'?: string
+  readonly 'connect.parameters'?: unknown
   /** Set to `false` to omit the field from generated sample values. This is not a standard JSON Schema keyword. */
   readonly isInSample?: false
 }
@@ -114,7 +120,7 @@ function sampleAllOf({ allOf = [], ...schema }: TextSchema, scope: SampleScope):
 }
 
 /** Follows a JSON pointer such as `#/definitions/Address`. */
-function resolveReference(reference: string, root: TextSchema): TextSchema | undefined {
+export function resolveReference(reference: string, root: TextSchema): TextSchema | undefined {
   if (!reference.startsWith('#')) return undefined
   const referencedSchema = followPointer(root, reference)
   return typeof referencedSchema === 'object' && referencedSchema !== null

@@ -40,6 +40,7 @@ export function openCodecOfKey(key: SchemaIdOrGuid, schema: SchemaText, message?
     describeText: () => codec.describeText(),
     possibleNames: () => null,
     fieldNames: () => codec.fieldNames?.() ?? new Map(),
+    declaredNames: () => codec.declaredNames?.() ?? {},
     messageNames: codec.messageNames,
     ...(schema.type === 'PROTOBUF' && {
       messageNameOf: (bytes: Buffer) => codec.messageNameOf?.(unwrap(bytes)) ?? '',

@@ -1,8 +1,10 @@
 /** A path means the same wherever a user can write one. The topics are those that real producers wrote. */
+
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { RunningCluster } from '#broker/package-types'
+import { RecordView } from '#broker/wire/record'
 import '../wiring/attach-services.ts' // Vitest needs longer to load it than a test may take
 import { Masker } from '#broker/serde/masker'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
@@ -187,7 +189,7 @@ describe.each(PATHS)('in %s, the path %s', (topic, field, ...[lacksSql]) => {
     expect(placesOf(await trace(value, [topic]))).toEqual(expect.arrayContaining(places))
     const masker = new Masker({ fields: [names.at(-1) ?? '', field], patterns: [] })
     for (const row of await search(topic, condition))
-      expect(readFieldCell(maskRow(row, masker).value, names).text).not.toBe(value)
+      expect(readFieldCell(maskRow(row, masker, new RecordView()).value, names).text).not.toBe(value)
     const target = `${topic}.${field}.masked`
     const { exitCode, stderr } = await loupe(
       `copy ${topic} ${target} --mask ${field} --no-transactions --yes`,
@@ -225,7 +227,7 @@ it("counts proto2's default in a column, JavaScript, a filter and SQL, although 
 
 it('hides a masked field also in the text that has the defaults', async () => {
   const [row = expect.fail('no row')] = await search('vehicles')
-  const masked = maskRow(row, new Masker({ fields: ['route_id'], patterns: [] }))
+  const masked = maskRow(row, new Masker({ fields: ['route_id'], patterns: [] }), new RecordView())
   expect(JSON.stringify(masked.value)).toMatch(/^(?!.*r-1).*IN_TRANSIT_TO/)
 })
 

@@ -59,7 +59,9 @@ export function listJsonChildren(text: string, parent: JsonSpan, limit: number):
       if (text.charCodeAt(position) !== QUOTE) break
       position = findStringEnd(text, position)
       const keyEnd = position
-      position = skipWhitespace(text, skipWhitespace(text, position) + 1) // skip the colon
+      position = skipWhitespace(text, position)
+      if (text.charCodeAt(position) !== COLON) break
+      position = skipWhitespace(text, position + 1)
       const end = findValueEnd(text, position)
       if (end === position) break
       if (count < limit) {

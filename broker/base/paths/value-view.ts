@@ -7,8 +7,15 @@
  */
 
 import { findJsonRoot, type JsonChild, type JsonSpan, type JsonType, readJsonScalar } from './json-outline.ts'
-import { PAIR_NAME, PAIR_VALUE } from './json-shapes.ts'
-import { findUnionValue, findWrappedPath, listChildren, OPERATIONS, readEmbeddedJson } from './wrappers.ts'
+import { findLabels, MAX_LABEL_CHARACTERS, type Member } from './labels.ts'
+import {
+  EVENT_FIELD,
+  findUnionValue,
+  findWrappedPath,
+  listChildren,
+  OPERATIONS,
+  readEmbeddedJson,
+} from './wrappers.ts'
 
 /** The path segment that selects all items of an array, or all properties of an object. */
 export const ANY_CHILD = '*'
@@ -21,24 +28,30 @@ export function isIndex(segment: string): boolean {
   return /^\d+$/.test(segment)
 }
 
-/** How the names of a path are compared with those of a value. */
-export interface PathOptions {
-  /** If false, a name that an object lacks matches the properties that differ only in letter case. */
-  readonly isCaseSensitive: boolean
+/** What a schema says about the names in the text of its payloads. */
+export interface DeclaredNames {
   /** Further names of the properties, by their names in the text. Protobuf shows `route_id` as `routeId`. */
   readonly otherNames?: ReadonlyMap<string, readonly string[]> | undefined
+  /** The names of the types in unions, which need not look like such names. */
+  readonly branchNames?: ReadonlySet<string> | undefined
+}
+
+/** How the names of a path are compared with those of a value. */
+export interface PathOptions extends DeclaredNames {
+  /** If false, a name that an object lacks matches the properties that differ only in letter case. */
+  readonly isCaseSensitive: boolean
   /**
    * A reader wants the current value of a field, but a rule that hides it must leave no copy. If true, a path also leads to
    * the old row of a change event, to each repetition of a name, and to each of its spellings. It never leads into
-   * the schema of an envelope, and the name of a field at the top of a change event means only that field.
+   * the schema of an envelope, and the name of one of Debezium's own fields means only that field.
    */
   readonly findsCopies?: boolean
-  /** If true, `a.b` also leads to the name "a.b.c", and to the value of a pair such as `{"key": "a.b", "value": 1}`. */
+  /** If true, `a.b` also leads to the name "a.b.c", and to a value with that label, as in `{"key": "a.b", "value": 1}`. */
   readonly findsSecrets?: boolean
 }
 
 /** A JSON value, and its place in a key or value. */
-export class ValueView implements JsonChild {
+export class ValueView implements JsonChild, Member {
   readonly type: JsonType
   readonly start: number
   readonly end: number
@@ -50,6 +63,7 @@ export class ValueView implements JsonChild {
   readonly parent: ValueView | null
   #children: readonly ValueView[] | undefined
   #embedded: ValueView | null | undefined
+  #labelsByChild: ReadonlyMap<ValueView, readonly string[]> | undefined
 
   private constructor(document: string, span: JsonSpan & { name?: string }, parent: ValueView | null) {
     this.type = span.type
@@ -148,6 +162,7 @@ export class ValueView implements JsonChild {
     }
     if (this.type === 'array' && name !== ANY_CHILD && !isIndex(name)) {
       if (canPass) for (const item of this.children) item.#collect(search, index, depth + 1)
+      if (options.findsSecrets) this.#collectSecrets(search, index)
       return
     }
     const earlierCount = found.length
@@ -160,10 +175,20 @@ export class ValueView implements JsonChild {
           child.#collect(search, end, 0)
     if (options.findsSecrets) this.#collectSecrets(search, index)
     const isFound = found.length > earlierCount
-    if (isFound && options.findsCopies && this.#isChangeEvent) return
+    if (!canPass) return
+    if (options.findsCopies && this.#hasRows(options)) {
+      if (isFound && (name === ANY_CHILD || (EVENT_FIELD.test(name) && this.#isChangeEvent))) return
+      for (const row of this.#listRows(options)) row.#collect(search, index, depth + 1)
+      return
+    }
     // A path that names the wrapper means the stored form, if it exists there.
-    if (!canPass || (isFound && !isLastName)) return
-    const unionValue = isFound ? undefined : this.unionValue
+    if (isFound && !isLastName) return
+    const [only] = this.children
+    const unionValue = isFound
+      ? undefined
+      : options.findsCopies && only?.mayBeBranch(options)
+        ? only
+        : this.unionValue
     if (unionValue !== undefined) unionValue.#collect(search, index, depth + 1)
     else for (const data of this.#listWrapped(options)) data.#collect(search, index, depth + 1)
   }
@@ -178,19 +203,41 @@ export class ValueView implements JsonChild {
         return
       for (const each of value.find(rest.slice(names.length), options)) search.found.push(each)
     }
-    for (const child of this.children)
+    for (const child of this.children) {
       if (child.name.includes('.') && child !== this.unionValue) follow(child.name, child)
-    for (const { name, value } of this.pairs) follow(name, value)
+      for (const label of child.labels) follow(label, child)
+    }
   }
 
-  /** The names and values of an object such as `{"key": "db.password", "value": "x"}`. Empty for any other value. */
-  get pairs(): { readonly name: string; readonly value: ValueView }[] {
-    const values = this.type === 'object' ? this.children.filter(({ name }) => PAIR_VALUE.test(name)) : []
-    if (values.length === 0) return []
-    return this.children
-      .flatMap((child) => (PAIR_NAME.test(child.name) ? (child.unionValue ?? child) : []))
-      .filter(({ type }) => type === 'string')
-      .flatMap(({ text }) => values.map((value) => ({ name: text, value })))
+  /** The texts beside this value that can name it (`labels.ts`). */
+  get labels(): readonly string[] {
+    const { parent } = this
+    if (parent === null || parent.type === 'string') return NO_NAMES
+    const holder = parent.parent?.unionValue === parent ? parent.parent : parent
+    const container = parent.type === 'array' ? 'list' : holder.parent?.type === 'array' ? 'item' : 'object'
+    parent.#labelsByChild ??= findLabels(parent.children, container)
+    return parent.#labelsByChild.get(this) ?? NO_NAMES
+  }
+
+  /** The content of a short string, which Avro's JSON can wrap as a union. Null for any other value. */
+  get labelText(): string | null {
+    const isWrapped =
+      this.type === 'object' && WRAPPED_STRING.test(this.document.slice(this.start, this.start + 20))
+    const value = isWrapped ? this.unionValue : this
+    return value?.type === 'string' && value.end - value.start <= MAX_LABEL_CHARACTERS ? value.text : null
+  }
+
+  /** Returns all names by which a rule can hide this value. */
+  listNames(declared: DeclaredNames | undefined): readonly string[] {
+    if (this.parent?.type !== 'object') return this.labels
+    return [this.name, ...(declared?.otherNames?.get(this.name) ?? NO_NAMES), ...this.labels]
+  }
+
+  /** True if this can be the branch of a union. Without a schema, any name with a namespace can be that of a type. */
+  mayBeBranch(declared: DeclaredNames | undefined): boolean {
+    if (this.parent?.type !== 'object' || this.parent.children.length !== 1) return false
+    if (this.parent.unionValue === this) return true
+    return declared?.branchNames?.has(this.name) ?? (this.type === 'object' && this.name.includes('.'))
   }
 
   /** Unlike `wrappedPath`, it also knows an event whose `op` or `source` an earlier rule has removed. */
@@ -203,14 +250,22 @@ export class ValueView implements JsonChild {
     )
   }
 
+  /** A secret is sought in `before` and `after` whatever else the object has. */
+  #hasRows({ findsSecrets }: PathOptions): boolean {
+    return findsSecrets
+      ? this.children.some(({ name }) => name === 'before' || name === 'after')
+      : this.#isChangeEvent
+  }
+
+  /** The events of MongoDB have their documents, and the fields of an update, as JSON in strings. */
+  #listRows(options: PathOptions): readonly ValueView[] {
+    const updates = this.#select('updateDescription', options).flatMap((each) =>
+      each.find(['updatedFields'], options),
+    )
+    return [...this.#select('after', options), ...this.#select('before', options), ...updates]
+  }
+
   #listWrapped(options: PathOptions): readonly ValueView[] {
-    if (options.findsCopies && this.#isChangeEvent) {
-      // The events of MongoDB have their documents, and the fields of an update, as JSON in strings.
-      const updates = this.#select('updateDescription', options).flatMap((each) =>
-        each.find(['updatedFields'], options),
-      )
-      return [...this.#select('after', options), ...this.#select('before', options), ...updates]
-    }
     const { wrappedPath } = this
     const [name] = wrappedPath
     if (name === undefined) return NO_VALUES
@@ -237,5 +292,6 @@ interface Search {
   readonly found: ValueView[]
 }
 
+const WRAPPED_STRING = /^\{\s*"string"/
 const NO_NAMES: readonly string[] = []
 const NO_VALUES: readonly ValueView[] = []

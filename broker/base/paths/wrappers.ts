@@ -4,7 +4,6 @@
  */
 import { isEnvelope } from './is-envelope.ts'
 import { findJsonRoot, type JsonChild, type JsonSpan, listJsonChildren } from './json-outline.ts'
-import { UNION_BRANCH, UNNAMED_TYPES } from './json-shapes.ts'
 
 /** The `op` of Debezium's change events. */
 export const OPERATIONS: ReadonlyMap<string, string> = new Map([
@@ -22,8 +21,15 @@ const TELEMETRY_LISTS = [
   ['resourceMetrics', 'scopeMetrics', 'metrics'],
 ]
 
-/** A type of Avro that has no name, or the full name of a type. */
-export const BRANCH_NAME: RegExp = UNION_BRANCH
+/** The fields of a change event itself. A path with such a name at its start does not mean a column. */
+export const EVENT_FIELD =
+  /^(?:before|after|source|op|ts_[mun]s|transaction|updateDescription|patch|filter)$/i
+
+/** The types of Avro that have no name. */
+const UNNAMED_TYPES = ['boolean', 'int', 'long', 'float', 'double', 'bytes', 'string', 'array', 'map']
+
+/** The name in the wrapper of a union: a type of Avro that has no name, or the full name of a type. */
+export const BRANCH_NAME = new RegExp(String.raw`^(?:${UNNAMED_TYPES.join('|')}|(?:[a-z_]\w*\.)+[A-Z]\w*)$`)
 
 /** All names by which this file recognises a wrapper, except the full names of types. */
 export const WRAPPER_NAMES: readonly string[] = [

@@ -5,7 +5,7 @@ import { parseJsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import type { SchemaCodec, SchemaText } from '../schema-codec.ts'
 import { AvroCursor } from './avro-cursor.ts'
-import { avroNames, describeAvroText } from './avro-names.ts'
+import { avroNames, describeAvroText, listDeclaredNames } from './avro-names.ts'
 import { avroTextSchema } from './avro-text-schema.ts'
 import type { AvroType } from './avro-type.ts'
 import { AvroWriter } from './avro-writer.ts'
@@ -49,6 +49,7 @@ export function openAvroCodec(
     },
     describeText: () => avroTextSchema(type),
     possibleNames: () => (readerSchema === schema ? avroNames(type) : null), // the defaults of a reader schema can add any text to a decoded value, so the names are then unknown
+    declaredNames: () => listDeclaredNames(type),
     messageNames: [],
     ...(readerSchema === schema
       ? { compileSelection, describeGeneratedText: () => describeAvroText(type) }

@@ -1,3 +1,4 @@
+import type { DeclaredNames } from '../../base/paths/value-view.ts'
 import type { GeneratedText } from '../schema-codec.ts'
 import { type AvroType, nameOfType } from './avro-type.ts'
 
@@ -11,25 +12,42 @@ export function avroNames(type: AvroType): readonly string[] {
 
 /** Says what the decoder writes of its own for values of this type. */
 export function describeAvroText(type: AvroType): GeneratedText {
-  const names = new Set<string>()
-  const visitedTypes = new Set<AvroType>()
-  const visit = (currentType: AvroType) => {
-    if (visitedTypes.has(currentType)) return
-    visitedTypes.add(currentType)
-    names.add(nameOfType(currentType))
-    if (currentType.kind === 'union') currentType.branches.forEach(visit)
-    else if (currentType.kind === 'array') visit(currentType.items)
-    else if (currentType.kind === 'map') visit(currentType.values)
-    else if (currentType.kind === 'enum') for (const symbol of currentType.symbols) names.add(symbol)
-    else if (currentType.kind === 'record')
-      for (const field of currentType.fields) {
-        names.add(field.name)
-        visit(field.type)
-      }
-  }
-  visit(type)
-  const hasBinaryUuids = [...visitedTypes].some(
+  const types = listTypes(type)
+  const names = types.flatMap((each) => [
+    nameOfType(each),
+    ...(each.kind === 'enum' ? each.symbols : []),
+    ...(each.kind === 'record' ? each.fields.map(({ name }) => name) : []),
+  ])
+  const hasBinaryUuids = types.some(
     (each) => (each.kind === 'fixed' || each.kind === 'bytes') && each.logical?.name === 'uuid',
   )
-  return { names: [...names], hasBinaryUuids, hasAnyWord: false }
+  return { names: [...new Set(names)], hasBinaryUuids, hasAnyWord: false }
+}
+
+const declaredNamesByType = new WeakMap<AvroType, DeclaredNames>()
+
+/** Returns the aliases of the fields, and the names of the types in unions. */
+export function listDeclaredNames(root: AvroType): DeclaredNames {
+  const known = declaredNamesByType.get(root)
+  if (known !== undefined) return known
+  const names = { otherNames: new Map<string, string[]>(), branchNames: new Set<string>() }
+  for (const type of listTypes(root)) {
+    if (type.kind === 'union') for (const branch of type.branches) names.branchNames.add(nameOfType(branch))
+    for (const { name, aliases } of type.kind === 'record' ? type.fields : [])
+      if (aliases.length > 0) names.otherNames.set(name, [...(names.otherNames.get(name) ?? []), ...aliases])
+  }
+  declaredNamesByType.set(root, names)
+  return names
+}
+
+/** Returns `root`, and then the types inside it at any depth. */
+export function listTypes(root: AvroType): AvroType[] {
+  const types = new Set([root]) // grows while the loop runs
+  for (const type of types) {
+    if (type.kind === 'record') for (const field of type.fields) types.add(field.type)
+    else if (type.kind === 'union') for (const branch of type.branches) types.add(branch)
+    else if (type.kind === 'array') types.add(type.items)
+    else if (type.kind === 'map') types.add(type.values)
+  }
+  return [...types]
 }

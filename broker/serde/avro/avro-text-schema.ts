@@ -20,7 +20,35 @@ export function avroTextSchema(type: AvroType): TextSchema {
   return { ...schema, definitions }
 }
 
+/** A logical type that the text shows in its own form, such as a time, needs no name: the codec checks its values. */
 function describeType(type: AvroType, definitions: Record<string, TextSchema>): TextSchema {
+  const schema = describeKind(type, definitions)
+  if (type.kind === 'union' || ('logical' in type && type.logical !== undefined)) return schema
+  if (type.kind === 'record' && type.isVariableDecimal) return schema
+  const {
+    'connect.name': connectName,
+    logicalType,
+    'connect.type': smallType,
+    'connect.parameters': parameters,
+  } = type.properties ?? {}
+  const name = connectName ?? logicalType
+  if (typeof name !== 'string' && typeof smallType !== 'string') return schema
+  return {
+    ...schema,
+    ...(typeof name === 'string' && { 'connect.name': name }),
+    'connect.type': typeof smallType === 'string' ? smallType : (CONNECT_TYPES[type.kind] ?? 'other'),
+    'connect.parameters': parameters,
+  }
+}
+
+const CONNECT_TYPES: Partial<Record<AvroType['kind'], string>> = {
+  int: 'int32',
+  long: 'int64',
+  string: 'string',
+  record: 'struct',
+}
+
+function describeKind(type: AvroType, definitions: Record<string, TextSchema>): TextSchema {
   switch (type.kind) {
     case 'null':
     case 'boolean':

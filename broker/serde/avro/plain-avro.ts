@@ -6,7 +6,7 @@ import type { SchemaCodec } from '../schema-codec.ts'
 import { InvalidSchemaError, type ReferencedSchema } from '../schema-source.ts'
 import { readPayload, toAvroJson } from './avro-codec.ts'
 import { isAvroContainer } from './avro-container.ts'
-import { avroNames } from './avro-names.ts'
+import { avroNames, listDeclaredNames, listTypes } from './avro-names.ts'
 import { avroTextSchema } from './avro-text-schema.ts'
 import type { AvroType } from './avro-type.ts'
 import { compileReader } from './compile-reader.ts'
@@ -36,6 +36,7 @@ export function openPlainAvroCodec({ type, names }: ChosenAvroType): SchemaCodec
     encode: (text) => encodeAvro(type, parseJsonNode(text), false),
     describeText: () => avroTextSchema(type),
     possibleNames: () => avroNames(type),
+    declaredNames: () => listDeclaredNames(type),
     messageNames: names,
   }
 }
@@ -47,7 +48,7 @@ export function openPlainAvroCodec({ type, names }: ChosenAvroType): SchemaCodec
 export function chooseAvroType(files: readonly ReferencedSchema[], name: string | null): ChosenAvroType {
   const { fileTypes, namedTypes } = parseFiles(files)
   const usedTypes = new Set<AvroType>()
-  for (const [, type] of fileTypes) for (const used of listUsedTypes(type)) usedTypes.add(used)
+  for (const [, type] of fileTypes) for (const used of listTypes(type).slice(1)) usedTypes.add(used)
   const choices = new Map<string, AvroType>()
   for (const [fileName, type] of fileTypes) {
     if (usedTypes.has(type)) continue
@@ -86,18 +87,6 @@ function parseFiles(files: readonly ReferencedSchema[]) {
     pendingFiles = failedFiles
   }
   return { fileTypes, namedTypes }
-}
-
-/** Returns the types inside `root`, at any depth, except `root` itself. */
-function listUsedTypes(root: AvroType): AvroType[] {
-  const types = new Set([root]) // grows while the loop runs
-  for (const type of types) {
-    if (type.kind === 'record') for (const field of type.fields) types.add(field.type)
-    else if (type.kind === 'union') for (const branch of type.branches) types.add(branch)
-    else if (type.kind === 'array') types.add(type.items)
-    else if (type.kind === 'map') types.add(type.values)
-  }
-  return [...types].slice(1)
 }
 
 /** Returns a hint for a payload that failed and starts like another framing of Avro, or else the empty string. */

@@ -1,7 +1,9 @@
 /** Reads Protobuf messages as Connect's structs. */
+
 import protobuf from 'protobufjs'
 import { toInt64 } from '../../base/int64.ts'
 import { fieldsOf } from '../../base/objects.ts'
+import { readFieldParameters } from '../protobuf/field-parameters.ts'
 import { readMessageType } from '../protobuf/message-indexes.ts'
 import { parseProtoFile } from '../protobuf/parse-protobuf.ts'
 import type { SchemaText } from '../schema-codec.ts'
@@ -63,7 +65,7 @@ export function compileMessage(type: protobuf.Type, readers: Map<protobuf.Type, 
 }
 
 function compileField(field: protobuf.Field, readers: Map<protobuf.Type, Reader | null>): Reader {
-  const { schema, read } = withName(compileItem(field, readers), readParameter(field, 'connect.name'))
+  const { schema, read } = withName(compileItem(field, readers), readFieldParameters(field)['connect.name'])
   if (field instanceof protobuf.MapField) {
     // protobufjs keeps a 64-bit key as its eight bytes.
     const toKey = (key: string) => {
@@ -96,16 +98,6 @@ function withName({ schema: plainSchema, read }: Reader, name: string | undefine
       return value instanceof Struct ? new Struct(schema, value.values) : value
     },
   }
-}
-
-/** Returns one of the `params` of `confluent.field_meta`. */
-function readParameter(field: protobuf.Field, key: string, valuePattern = '[\\w.]+'): string | undefined {
-  // Pattern cost: the callers pass a constant word and one repeated class.
-  const pattern = new RegExp(
-    `"value":"(${valuePattern})","key":"${key}"|"key":"${key}","value":"(${valuePattern})"`,
-  )
-  const [, before, after] = pattern.exec(JSON.stringify(field.parsedOptions ?? null)) ?? []
-  return before ?? after
 }
 
 function compileItem(field: protobuf.Field, readers: Map<protobuf.Type, Reader | null>): Reader {
@@ -157,7 +149,9 @@ function compileKnownMessage(
     case 'confluent.type.Decimal': {
       const read = (message: unknown) =>
         Decimal.fromBytes(copyBytes(get(message, 'value')), Number(get(message, 'scale')))
-      const [scale, precision] = ['scale', 'precision'].map((key) => readParameter(field, key, '-?\\d+'))
+      const [scale, precision] = ['scale', 'precision'].map(
+        (key) => /^-?\d+$/.exec(readFieldParameters(field)[key] ?? '')?.[0],
+      )
       // Without a declared scale, only a string holds every value.
       if (scale === undefined)
         return { schema: { type: 'string' }, read: (message) => read(message).toString() }

@@ -144,7 +144,10 @@ function decodeToJsonText(type: protobuf.Type, bytes: Uint8Array, hasDeclaredDef
 function createReaders(
   types: readonly protobuf.Type[],
   findType: (bytes: Buffer) => ReturnType<typeof readMessageType>,
-): Pick<SchemaCodec, 'fieldNames' | 'decodeWithDefaults' | 'compileSelection' | 'describeGeneratedText'> {
+): Pick<
+  SchemaCodec,
+  'fieldNames' | 'declaredNames' | 'decodeWithDefaults' | 'compileSelection' | 'describeGeneratedText'
+> {
   const decodeWithDefaults = (bytes: Buffer) =>
     withPayloadErrors(() => {
       const { type, end } = findType(bytes)
@@ -157,6 +160,7 @@ function createReaders(
   const fieldNames = () => (cachedNames ??= protobufFieldNames(types))
   return {
     fieldNames,
+    declaredNames: () => ({ otherNames: fieldNames() }),
     decodeWithDefaults: declaresDefaults ? decodeWithDefaults : undefined,
     compileSelection: (selection, hasDeclaredDefaults) => {
       const selector = new ProtobufSelector({

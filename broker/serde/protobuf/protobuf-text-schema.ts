@@ -1,6 +1,7 @@
 import protobuf from 'protobufjs'
 import { TYPE_PHRASES } from '../../base/fixed-phrases.ts'
 import { definitionRef, type TextSchema } from '../text-schema.ts'
+import { readFieldParameters } from './field-parameters.ts'
 
 /** Returns a JSON Schema that describes the ProtoJSON form of a message type. */
 export function protobufTextSchema(type: protobuf.Type): TextSchema {
@@ -55,7 +56,13 @@ function describeMessage(type: protobuf.Type, definitions: Record<string, TextSc
 
 function describeField(field: protobuf.Field, definitions: Record<string, TextSchema>): TextSchema {
   const { comment, partOf } = field
-  const valueSchema = describeType(field, definitions)
+  const { 'connect.name': name, 'connect.type': smallType, ...parameters } = readFieldParameters(field)
+  const connectType = smallType ?? (field.type === 'bytes' || field.type === 'int32' ? field.type : undefined)
+  const valueSchema: TextSchema = {
+    ...describeType(field, definitions),
+    ...(name !== undefined && { 'connect.name': name, 'connect.parameters': parameters }),
+    ...((name ?? smallType) !== undefined && connectType !== undefined && { 'connect.type': connectType }),
+  }
   const oneofDescription =
     partOf === null || partOf.name.startsWith('_') ? null : `Part of the oneof ${partOf.name}.`
   const description = [comment, oneofDescription, valueSchema.description].filter((text) => text).join(' ')

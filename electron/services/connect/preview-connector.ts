@@ -310,7 +310,7 @@ function maskStep(step: PreviewStep, masker: Masker | null): PreviewStep {
   const mask = (text: string | null = null) => text && (text.startsWith('0x') ? MASK : masker.mask(text))
   return {
     ...step,
-    error: step.error && masker.mask(step.error),
+    error: step.error && masker.maskMessage(step.error),
     key: mask(step.key),
     value: mask(step.value),
     headers: step.headers?.map(([name, text]) => [name, masker.hidesField(name) ? MASK : mask(text)]),

@@ -12,6 +12,7 @@ import { toFileError } from './files/file-error.ts'
 import type { Pipeline } from './pipeline.ts'
 import { describePlace, toSkippedRecord } from './skipped-record.ts'
 import { BadRecordError, type Source, type SourceRecord } from './source-record.ts'
+import { describeUnknownTypes } from './transform/fit-types.ts'
 import type { RunCall, RunEvent } from './worker-contract.ts'
 import type { Writer } from './writer.ts'
 
@@ -128,6 +129,7 @@ export class Ledger<Output> {
         ...(unreadableTime === null
           ? []
           : [incomplete('unreadable-time', describeUnreadableTime(unreadableTime))]),
+        ...describeUnknownTypes(this.pipeline.unknownTypes).map((note) => approximate('risk', note)),
         ...(isRepeated ? [approximate('risk', REPEATED_NOTE)] : []),
       ]),
     }

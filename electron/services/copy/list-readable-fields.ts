@@ -4,8 +4,9 @@
  */
 
 import { MASK } from '#broker/base/mask'
+import { compileName } from '#broker/base/paths/field-rules'
 import { ValueView } from '#broker/base/paths/value-view'
-import { findEnvelope } from '#broker/base/paths/wrappers'
+import { findEnvelope, openEnvelope, readOperation } from '#broker/base/paths/wrappers'
 import type { JsonNode } from '#broker/serde/json-text/json-node'
 import { Masker } from '#broker/serde/masker'
 import type { CopyRule } from '#contract/copy'
@@ -31,6 +32,8 @@ interface Leaf {
   readonly names: readonly string[]
   readonly text: string
   readonly isName?: boolean
+  /** Stands for the leaf in the lists, together with its neighbours. */
+  readonly listedPath?: string
 }
 
 interface Result {
@@ -102,10 +105,10 @@ function compileReplaces(rule: CopyRule): (record: TextRecord, payloads: Payload
         text === '0' || text === 'false'
   const { target } = rule
   if (target.type === 'header') {
-    const matcher = new Masker({ fields: [target.name], patterns: [] })
+    const matches = compileName(target.name)
     return () =>
       ({ names: [part, name = ''] }) =>
-        part === 'header' && matcher.matchesName(name)
+        part === 'header' && matches(name)
   }
   const part = target.type === 'field' || target.type === 'value' ? 'value' : 'key'
   return (record, payloads) => {
@@ -144,7 +147,7 @@ function judge(
     // Other text can differ only because it is decoded differently, as after the header with its schema id is removed.
     return replacers.some((replaces) => replaces(leaf)) ? 'replaced' : 'partly'
   }
-  return leaves.map((leaf) => ({ path: leaf.path, fate: fateOf(leaf) }))
+  return leaves.map((leaf) => ({ path: leaf.listedPath ?? leaf.path, fate: fateOf(leaf) }))
 }
 
 /** The paths appear on the screen, so `screen` masks the names in them, and hides those inside a hidden field. */
@@ -177,7 +180,7 @@ function listLeaves(record: TextRecord, screen: Masker | null): Leaf[] {
         ...place,
         path,
         names,
-        isHidden: place.isHidden || screen?.hidesProperty(key, place.names) === true,
+        isHidden: place.isHidden || screen?.mayHideField(key) === true,
       })
     }
   }
@@ -189,12 +192,25 @@ function listLeaves(record: TextRecord, screen: Masker | null): Leaf[] {
   for (const part of PARTS) {
     const start = leaves.length
     visitPayload(record[part], { path: rootPathOf(part), names: [part] })
-    // The schema of an envelope describes the data. Only its defaults are values, and they come after the others.
-    if (findEnvelope(record[part].text) === null) continue
     const own = leaves.splice(start)
-    for (const leaf of own) if (leaf.names[1] !== 'schema') leaves.push(leaf)
-    for (const leaf of own)
-      if (leaf.names[1] === 'schema' && leaf.names.includes('default')) leaves.push(leaf)
+    const hasEnvelope = findEnvelope(record[part].text) !== null
+    const [data = [], schema = []] = [false, true].map((isSchema) =>
+      own.filter(({ names }) => (hasEnvelope && names[1] === 'schema') === isSchema),
+    )
+    const fieldNames = new Set(schema.flatMap(({ names, text }) => (names.at(-1) === 'field' ? text : [])))
+    const event = ValueView.open(openEnvelope(record[part].text))
+    const isChangeEvent = readOperation(event.document, event.children) !== undefined
+    const sourcePath = [...(hasEnvelope ? ['payload'] : []), 'source'].reduce(joinPath, rootPathOf(part))
+    // A name that the schema has is no data. Debezium's `source` has a dozen fields about the database.
+    for (const leaf of data) {
+      const isSource = isChangeEvent && leaf.path.startsWith(`${sourcePath}.`)
+      if (!(leaf.isName && (isSource || fieldNames.has(leaf.text))))
+        leaves.push(isSource ? { ...leaf, listedPath: `${sourcePath}.*` } : leaf)
+    }
+    // Of a schema, only the defaults are values. Those that connectors write say nothing.
+    for (const leaf of schema)
+      if (leaf.names.includes('default') && !leaf.isName && !/^(?:0|false|true|)$/.test(leaf.text))
+        leaves.push(leaf)
   }
   for (const { key, value } of record.headers) {
     const place = { path: `header ${show(key)}`, names: ['header', key] }

@@ -71,8 +71,7 @@ export class PayloadReader {
 
   /** Returns how the path of a rule is followed in a payload. */
   pathOptionsOf(part: PayloadPart): PathOptions {
-    const otherNames = this.#decoded.decoder.codecOf(part)?.codec.fieldNames?.()
-    return { isCaseSensitive: false, findsCopies: true, otherNames }
+    return { isCaseSensitive: false, findsCopies: true, ...this.decode(part)?.declaredNames }
   }
 
   /** Returns the schema or decoder of a payload that needs no registry, or null. */

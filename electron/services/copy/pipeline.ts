@@ -17,6 +17,9 @@ const SLICE_RECORDS = 100
 /** Maximum number of loads for one record: its schemas, their subjects, and their ids in the target. */
 const MAX_LOADS_PER_RECORD = 20
 
+/** A warning with so many names needs no further ones. */
+const MAX_UNKNOWN_TYPES = 20
+
 /** What became of a record: its form in the target, null if a filter dropped it, or the reason to skip it. */
 export type Outcome<Output> = Output | null | BadRecordError
 
@@ -25,6 +28,8 @@ export class Pipeline<Output> {
   readonly appliedRules = new Set<number>()
   /** True if a rule has masked a field, because its schema does not let the rule remove it. */
   hasMaskedRemoval = false
+  /** The named types of changed values that Loupe could not check. */
+  readonly unknownTypes = new Set<string>()
   /** Set if a filter has seen the raw bytes of a payload that could not be decoded. */
   undecodedReason: string | null = null
   readonly #payloads: PayloadReader
@@ -101,6 +106,8 @@ export class Pipeline<Output> {
         this.hasMaskedRemoval ||= result === 'masked'
         if (result === 'dropped') return null
       }
+      for (const name of draft.unknownTypes)
+        if (this.unknownTypes.size < MAX_UNKNOWN_TYPES) this.unknownTypes.add(name)
       return this.#convert(draft.toRecord(), record)
     } catch (error) {
       if (error instanceof BadRecordError) return error

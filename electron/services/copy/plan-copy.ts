@@ -35,6 +35,7 @@ import { BadRecordError, PARTS, type SourceRecord } from './source-record.ts'
 import { NO_SUBJECTS, planSubjects } from './target-subjects.ts'
 import { describeTopic } from './target-topic.ts'
 import { planSourceRanges, rangesOfSelection } from './topic-source.ts'
+import { describeUnknownTypes } from './transform/fit-types.ts'
 import { describeUnusedRule } from './unused-rules.ts'
 import type { Decisions, PlanCall } from './worker-contract.ts'
 
@@ -169,6 +170,7 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
       `A rule makes different keys equal, and ${target.topic} is compacted, so it keeps only the last of their records. Hash the key instead.`,
     ...((await converter?.listRuleWarnings()) ?? []),
     ...unusedRules.map((rule) => describeUnusedRule(rule, namedRecords)),
+    ...describeUnknownTypes(pipeline.unknownTypes),
     pipeline.hasMaskedRemoval &&
       "A field that the schema in Connect's envelope requires is masked instead of removed, because JsonConverter would refuse the record.",
     converter?.hasVendorIds === true &&

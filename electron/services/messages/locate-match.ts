@@ -2,16 +2,18 @@
  * Finds where a record has matched a search, for the rows that the UI lists. The filters have already decided that it
  * matches, so a place that is not found here only leaves the row without one.
  */
+
 import type { RecordView } from '#broker'
 import { findJsonPathAtPosition, findJsonRoot, readJsonScalar } from '#broker/base/paths/json-outline'
 import { ValueView } from '#broker/base/paths/value-view'
 import { openEnvelope } from '#broker/base/paths/wrappers'
-import type { Masker } from '#broker/serde/masker'
+import type { MaskContext, Masker } from '#broker/serde/masker'
 import { pathText } from '#contract/logic/filter/condition'
 import { compileTextPredicate } from '#contract/logic/filter/text-predicate'
 import { findMatches, type Match, toSearchSource } from '#contract/logic/records/text-matches'
 import type { RecordMatch, RecordPreview } from '#contract/messages'
 import { createSearchFilter, type RecordFilter } from '#contract/record-filter'
+import { findDecoded } from '../shared/records/masked-view.ts'
 import { toPayloadPreview } from './payload.ts'
 
 /** Characters before a match, of the match, and after it. A cell shows no more. */
@@ -56,11 +58,13 @@ export function createMatchLocator(
 
 /** Yields the texts in the order of their importance. Connect's schema comes last, because it repeats every name. */
 function* listSources(row: RecordPreview, record: RecordView, masker: Masker | null): Generator<Source> {
-  const read = (bytes: Buffer | null) => masker?.mask(bytes?.toString() ?? '') ?? bytes?.toString() ?? ''
+  const read = (bytes: Buffer | null, decoded: MaskContext | null = null) =>
+    masker?.mask(bytes?.toString() ?? '', decoded) ?? bytes?.toString() ?? ''
   const envelopes: Source[] = []
   for (const part of ['value', 'key'] as const) {
     if (row[part].kind === 'binary') continue
-    const source = { part, name: '', text: read(record[part]()), isJson: row[part].kind === 'json' }
+    const decoded = masker && findDecoded(record, part)
+    const source = { part, name: '', text: read(record[part](), decoded), isJson: row[part].kind === 'json' }
     const text = source.isJson ? openEnvelope(source.text) : source.text
     if (text !== source.text) envelopes.push(source)
     yield { ...source, text }

@@ -3,14 +3,19 @@
  * only to text.
  */
 
+import type { RecordView } from '#broker'
 import { MASK } from '#broker/base/mask'
-import type { Masker } from '#broker/serde/masker'
-import type { Payload, PayloadPreview, RecordDetail, RecordPreview } from '#contract/messages'
+import type { MaskContext, Masker } from '#broker/serde/masker'
+import type { Payload, PayloadPreview, RecordPreview } from '#contract/messages'
+import { findDecoded, showsNumberKey } from '../shared/records/masked-view.ts'
 import { type ExportRow, isExportRow } from './export-row.ts'
 
-/** Masks a record row for the message grid or for an export. */
-export function maskRow(row: RecordPreview, masker: Masker): RecordPreview | ExportRow {
-  const maskedRow = { ...row, key: maskPreview(row.key, masker), value: maskPreview(row.value, masker) }
+/** Masks a row for the message grid or for an export. `record` is the view of it that filters test. */
+export function maskRow(row: RecordPreview, masker: Masker, record: RecordView): RecordPreview | ExportRow {
+  const decodedKey = findDecoded(record, 'key')
+  const isNumber = row.key.kind === 'binary' && decodedKey === null && showsNumberKey(record.key(), masker)
+  const key = isNumber ? row.key : maskPreview(row.key, masker, decodedKey)
+  const maskedRow = { ...row, key, value: maskPreview(row.value, masker, findDecoded(record, 'value')) }
   if (!isExportRow(row)) return maskedRow
   const headers = row.headers.map(({ key, value }) => ({
     key,
@@ -19,25 +24,18 @@ export function maskRow(row: RecordPreview, masker: Masker): RecordPreview | Exp
   return { ...maskedRow, headers }
 }
 
-export function maskDetail(record: RecordDetail, masker: Masker): RecordDetail {
-  return {
-    ...record,
-    key: maskPayload(record.key, masker),
-    value: maskPayload(record.value, masker),
-    headers: record.headers.map(({ key, value }) => ({
-      key,
-      value: masker.hidesHeader(key)
-        ? withBytesFromText({ ...value, ...HIDDEN_PAYLOAD })
-        : maskPayload(value, masker),
-    })),
-  }
+export function maskHeader(name: string, value: Payload, masker: Masker | null): Payload {
+  if (masker === null) return value
+  return masker.hidesHeader(name)
+    ? withBytesFromText({ ...value, ...HIDDEN_PAYLOAD })
+    : maskPayload(value, masker)
 }
 
 /** Masks the text of a payload. The raw bytes are replaced too, because the UI can show and save them. */
-export function maskPayload(payload: Payload, masker: Masker): Payload {
+export function maskPayload(payload: Payload, masker: Masker, decoded: MaskContext | null = null): Payload {
   if (payload.kind === 'null') return payload
   if (payload.text === null) return withBytesFromText({ ...payload, ...HIDDEN_PAYLOAD, isPartial: false })
-  const text = maskText(payload.text, masker, payload.isPartial)
+  const text = trimCutText(masker.mask(payload.text, decoded), payload.isPartial)
   return text === payload.text ? payload : withBytesFromText({ ...payload, text })
 }
 
@@ -55,13 +53,13 @@ function withBytesFromText(payload: Payload & { readonly text: string }): Payloa
 function maskPreview<
   Preview extends Pick<PayloadPreview, 'kind' | 'text'> &
     Partial<Pick<PayloadPreview, 'isTruncated' | 'textWithDefaults'>>,
->(preview: Preview, masker: Masker): Preview {
+>(preview: Preview, masker: Masker, decoded: MaskContext | null = null): Preview {
   if (preview.kind === 'binary') return { ...preview, ...HIDDEN_PAYLOAD }
   const { text, textWithDefaults, isTruncated } = preview
   return {
     ...preview,
-    text: maskText(text, masker, isTruncated),
-    ...(textWithDefaults !== undefined && { textWithDefaults: masker.mask(textWithDefaults) }),
+    text: trimCutText(masker.mask(text, decoded), isTruncated),
+    ...(textWithDefaults !== undefined && { textWithDefaults: masker.mask(textWithDefaults, decoded) }),
   }
 }
 
@@ -71,8 +69,7 @@ function maskPreview<
  */
 const MAX_TRIMMED_CHARACTERS = 256
 
-function maskText(text: string, masker: Masker, isTruncated = false): string {
-  const maskedText = masker.mask(text)
+function trimCutText(maskedText: string, isTruncated = false): string {
   if (!isTruncated) return maskedText
   return maskedText.slice(
     0,

@@ -1,5 +1,6 @@
 /** Reads the complete key and value of one record for the record inspector panel. */
 
+import type { Masker } from '#broker/serde/masker'
 import { PayloadError } from '#broker/serde/payload-error'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { isVendorKey } from '#broker/serde/vendor-frame'
@@ -17,6 +18,8 @@ import { RecordDecoder } from '../shared/payloads/record-decoder.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import type { PayloadWithDecoder } from '../shared/payloads/schema-matcher.ts'
 import { findSchemaPayload, findVendorPayload, type PayloadPart } from '../shared/payloads/schema-payload.ts'
+import { showsNumberKey } from '../shared/records/masked-view.ts'
+import { maskPayload } from './mask-records.ts'
 import { decodeValuePrefix, toPayload } from './payload.ts'
 
 /** A few compressed bytes can have a very long text. */
@@ -39,9 +42,10 @@ export async function createPayloadReader(
     readonly topic: string
     readonly formats: PayloadFormats
     readonly schemas: SchemaDecoders | null
+    readonly masker: Masker | null
   },
 ): Promise<PayloadReader> {
-  const { topic, formats, schemas } = options
+  const { topic, formats, schemas, masker } = options
   const decoder = new RecordDecoder({ ...formats, topic }, schemas)
   for (let missingId = decoder.prepare(record); missingId !== null; missingId = decoder.prepare(record))
     await schemas?.load(missingId)
@@ -112,7 +116,14 @@ export async function createPayloadReader(
       isPartial: true,
     }
   }
-  return { readWhole, readPrefix }
+  const withMask = (read: typeof readWhole) => async (part: PayloadPart) => {
+    const payload = await read(part)
+    const decoded = decoder.decode(part)
+    const mayBeNumber = part === 'key' && decoded === null && formats.key === 'auto'
+    if (masker === null || (mayBeNumber && showsNumberKey(record.key(), masker))) return payload
+    return maskPayload(payload, masker, decoded)
+  }
+  return { readWhole: withMask(readWhole), readPrefix: withMask(readPrefix) }
 }
 
 function noteUnknownFields(codec: SchemaCodec, bytes: Buffer): Pick<Payload, 'caveats'> {

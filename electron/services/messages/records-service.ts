@@ -17,7 +17,7 @@ import { toValueLines } from '../shared/payloads/value-lines.ts'
 import { listFieldsOfMessage } from './declared-fields.ts'
 import { createRowWithBytes, isExportRow, toExportRow } from './export-row.ts'
 import { HEADER_ROW_CREATORS } from './header-row.ts'
-import { maskDetail, maskPayload } from './mask-records.ts'
+import { maskHeader } from './mask-records.ts'
 import { splitPayload, toPayload } from './payload.ts'
 import type { SpareThreads } from './prefilter-pool.ts'
 import { readTopics } from './read-topics.ts'
@@ -126,19 +126,21 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
     get: ({ address, formats, ...cluster }, { signal }) =>
       withAppErrors(`Reading ${formatRecordAddress(address)}`, async () => {
         const { client, schemas, masker } = dependenciesFor(cluster)
-        const record = await readDetail(client, address, { runtime: options, signal, formats, schemas })
-        return masker === null ? record : maskDetail(record, masker)
+        return readDetail(client, address, { runtime: options, signal, formats, schemas, masker })
       }),
     readValue: async function* ({ address, formats, ...cluster }, { signal }) {
       const payload = await withAppErrors(`Reading ${formatRecordAddress(address)}`, async () => {
         const { record } = await findRecord(options.clientFor(cluster), address, { runtime: options, signal })
-        const schemas = options.schemasFor(cluster)
-        const payloadReader = await createPayloadReader(record, { topic: address.topic, formats, schemas })
+        const { schemas, masker } = dependenciesFor(cluster)
+        const payloadReader = await createPayloadReader(record, {
+          topic: address.topic,
+          formats,
+          schemas,
+          masker,
+        })
         return payloadReader.readWhole('value')
       })
-      yield* splitPayload(
-        cluster.masking === undefined ? payload : maskPayload(payload, new Masker(cluster.masking)),
-      )
+      yield* splitPayload(payload)
     },
   }
 }
@@ -172,7 +174,11 @@ async function findRecord(
 async function readDetail(
   client: KafkaClient,
   address: RecordAddress,
-  options: ReadOptions & { readonly formats: PayloadFormats; readonly schemas: SchemaDecoders | null },
+  options: ReadOptions & {
+    readonly formats: PayloadFormats
+    readonly schemas: SchemaDecoders | null
+    readonly masker: Masker | null
+  },
 ): Promise<RecordDetail> {
   const { topic, partition, offset } = address
   const { record, batch, topicId } = await findRecord(client, address, options)
@@ -195,9 +201,10 @@ async function readDetail(
     sizeBytes: (key?.length ?? 0) + (value?.length ?? 0) + headersSizeBytes(record),
     key: await payloadReader.readWhole('key'),
     value: await payloadReader.readPrefix('value'),
-    headers: headers
-      .slice(0, MAX_LOADED_HEADERS)
-      .map((header) => ({ key: header.key, value: toPayload(header.value) })),
+    headers: headers.slice(0, MAX_LOADED_HEADERS).map((header) => ({
+      key: header.key,
+      value: maskHeader(header.key, toPayload(header.value), options.masker),
+    })),
     ...(omittedHeaderCount > 0 ? { omittedHeaderCount } : {}),
   }
 }

@@ -513,7 +513,7 @@ export class ScanRun {
     const flaggedRow = isAborted ? { ...row, isAborted } : row
     const match = this.#locateMatch?.(row, record)
     const locatedRow = match === undefined ? flaggedRow : { ...flaggedRow, match }
-    return this.#masker === null ? locatedRow : maskRow(locatedRow, this.#masker)
+    return this.#masker === null ? locatedRow : maskRow(locatedRow, this.#masker, record)
   }
 
   /**

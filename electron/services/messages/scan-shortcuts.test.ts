@@ -68,7 +68,7 @@ it.each(listSeeds(12))('writes the same line from a value row as from a whole ro
     forEachRecord(bytes, batch, (record) => {
       decoded.decodedView(record)
       const rows = [toValueRow(record, batch, source), toExportRow(record, batch, source)]
-      pairs.push(isMasked ? rows.map((row) => maskRow(row, masker)) : rows)
+      pairs.push(isMasked ? rows.map((row) => maskRow(row, masker, record)) : rows)
     })
     const [lines, expected] = [0, 1].map((side) => toValueLines(pairs.flatMap((pair) => pair[side] ?? [])))
     expect(String(lines?.bytes)).toBe(pairs.map((pair) => `${pair[1]?.value.text}\n`).join(''))

@@ -17,6 +17,7 @@ import { RecordDecoder } from '../shared/payloads/record-decoder.ts'
 import type { DecodedPayload, PayloadPart } from '../shared/payloads/schema-payload.ts'
 import type { SchemaLoader } from '../shared/payloads/waiting-schemas.ts'
 import { FieldReader } from '../shared/records/field-reader.ts'
+import { showsNumberKey } from '../shared/records/masked-view.ts'
 import { JsonScanner } from './json-scanner.ts'
 import { namesColumn, selectFields } from './read-paths.ts'
 import { AvroTypes, addConnectFields, addProtoFileFields, addSchemaFields } from './schema-fields.ts'
@@ -135,7 +136,7 @@ export class RecordLineWriter {
   }
 
   #maskValue(value: Buffer, masker: Masker): Buffer {
-    const text = masker.mask(value.toString())
+    const text = masker.mask(value.toString(), this.#decoder.decode('value'))
     if (text.includes(MASK)) {
       this.#noteMasked('_value', text)
       for (const [name, field] of listFields(text)) this.#noteMasked(name, JSON.stringify(field))
@@ -179,13 +180,18 @@ export class RecordLineWriter {
     if (decoded !== null && 'text' in decoded) {
       const isJsonString = decoded.kind === 'json' && decoded.text.startsWith('"')
       const text = isJsonString ? String(JSON.parse(decoded.text)) : decoded.text
-      return masker?.mask(text) ?? text
+      return masker?.mask(text, decoded) ?? text
     }
     if (decoded !== null)
       this.#countFailure('key', `Partition ${partition}, offset ${record.offset}: ${decoded.reason}`)
     const bytes = record.key()
     if (formats.key === 'hex') return toHex(bytes, masker)
-    const text = toTextOrHex(formats.key === 'text' && bytes !== null ? toValidUtf8(bytes) : bytes, masker)
+    const isShown =
+      masker !== null && decoded === null && formats.key === 'auto' && showsNumberKey(bytes, masker)
+    const text = toTextOrHex(
+      formats.key === 'text' && bytes !== null ? toValidUtf8(bytes) : bytes,
+      isShown ? null : masker,
+    )
     if (bytes !== null && bytes.length <= 8) this.#readInteger('key', text)
     return text
   }

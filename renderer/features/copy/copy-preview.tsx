@@ -1,4 +1,5 @@
 /** The sampled records of a copy: each before and after the rules, or all in a table. */
+
 import { type ReactNode, useCallback, useMemo, useState } from 'react'
 import type { CopyPlan, CopySpec, SampleRecord } from '#contract/copy'
 import type { RecordPreview } from '#contract/messages'
@@ -11,6 +12,7 @@ import { RecordChange, SampleStepper } from '../../domain/records/view/record-ch
 import { formatDateTime } from '../../lib/format-time.ts'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { Segmented } from '../../ui/segmented.tsx'
+import { Skeleton } from '../../ui/skeleton.tsx'
 
 const VIEWS = [
   { value: 'record', label: 'Record' },
@@ -20,18 +22,25 @@ const VIEWS = [
 interface CopyPreviewProps {
   readonly rows: CopyPlan['rows']
   readonly spec: CopySpec
+  /** True while the rows are those of an earlier `spec`. */
+  readonly isOutdated: boolean
   /** Follows the records. */
   readonly children: ReactNode
 }
 
-export function CopyPreview({ rows, spec, children }: CopyPreviewProps) {
+export function CopyPreview({ rows, spec, isOutdated, children }: CopyPreviewProps) {
   const { timeZone } = useSettings().settings
   const [chosenView, setView] = useState<'record' | 'table' | null>(null)
   const [chosenIndex, setIndex] = useState(0)
+  const rulesText = JSON.stringify(spec.rules)
+  const [previewedRules, setPreviewedRules] = useState(rulesText)
+  if (!isOutdated && previewedRules !== rulesText) setPreviewedRules(rulesText)
   const hasRules = spec.rules.length > 0
   const view = chosenView ?? (hasRules ? 'record' : 'table')
   const index = Math.min(chosenIndex, rows.length - 1)
-  const row = rows[index]
+  // The rows of other rules would say "Nothing changes" of a new mask.
+  const isPending = isOutdated && previewedRules !== rulesText
+  const row = isPending ? undefined : rows[index]
   const withTime = ({ timestampMs: ms, ...record }: SampleRecord) => ({
     ...record,
     time:
@@ -65,7 +74,7 @@ export function CopyPreview({ rows, spec, children }: CopyPreviewProps) {
             }}
           />
         ))}
-      {children}
+      {isPending ? <Skeleton /> : children}
     </section>
   )
 }

@@ -77,7 +77,7 @@ export function PlanPane({ plan, spec, isOutdated, startProblem, missingText, ..
           />
         )}
       </div>
-      <CopyPreview rows={plan.rows} spec={spec}>
+      <CopyPreview rows={plan.rows} spec={spec} isOutdated={isOutdated}>
         {sample.written === 0 && (
           <EmptyState title={sample.read === 0 ? 'The source has no records' : 'No record to write'}>
             {sample.read > 0 &&

@@ -45,7 +45,7 @@ function RulesDialog({ onClose }: { readonly onClose: () => void }) {
     >
       <TextArea
         label="Fields and headers"
-        help="Comma-separated names or paths, such as email or card.number. Each matches at any nesting level. Use * as a wildcard."
+        help="Comma-separated names or paths, such as email or card.number. Each matches at any nesting level. Use * as a wildcard, and ! to exempt a field, as in !event_name."
         isData
         autoFocus
         rows={4}

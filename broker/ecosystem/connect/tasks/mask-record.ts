@@ -1,7 +1,8 @@
 /** Masks a record before the transforms of a preview, which could otherwise rename, move or test a hidden field. */
 
 import { MASK } from '../../../base/mask.ts'
-import { PAIR_NAME, PAIR_VALUE } from '../../../base/paths/json-shapes.ts'
+import { ROOT_PLACE, type RulePlace } from '../../../base/paths/field-rules.ts'
+import { type Container, findLabels, type Member } from '../../../base/paths/labels.ts'
 import type { Masker } from '../../../serde/masker.ts'
 import {
   type Data,
@@ -53,49 +54,70 @@ function maskStructSchema(schema: StructSchema, masker: Masker): StructSchema {
   return maskedSchema
 }
 
-function maskValue({ schema, value }: Data, masker: Masker, parents: readonly string[] = []): Value {
+function maskValue({ schema, value }: Data, masker: Masker, { place, isItem }: Position = ROOT): Value {
   if (value === null || typeof value === 'boolean') return value
-  if (typeof value === 'string') return masker.mask(value, parents)
+  if (typeof value === 'string') return masker.mask(value, { place })
   if (Buffer.isBuffer(value)) return masker.maskBytes(value)
-  if (isArray(value))
-    return value.map((item) =>
-      maskValue({ schema: schema?.type === 'array' ? schema.items : null, value: item }, masker, parents),
-    )
-  if (!(value instanceof Struct || isMap(value)))
+  if (!(value instanceof Struct || isMap(value) || isArray(value)))
     return masker.mask(String(value)) === String(value) ? value : toMask(schema)
-  const entries =
-    value instanceof Struct
-      ? value.schema.fields.map(({ name }, index) => [name, value.values[index] ?? null] as const)
-      : [...value]
-  const isHiddenPair = entries.some(
-    ([name, text]) =>
-      typeof name === 'string' &&
-      PAIR_NAME.test(name) &&
-      typeof text === 'string' &&
-      masker.hidesProperty(text, parents),
-  )
-  const maskField = (name: string, field: Data) =>
-    masker.hidesProperty(name, parents) || (isHiddenPair && PAIR_VALUE.test(name))
-      ? toMask(field.schema)
-      : maskValue(field, masker, [...parents, name])
-  if (value instanceof Struct)
+  const maskMembers = (fields: readonly (Data & { readonly key?: Value })[], container: Container) => {
+    const members = fields.map(toMember)
+    const labels = findLabels(members, container)
+    return members.map((member) => {
+      const names = [...(typeof member.key === 'string' ? [member.key] : []), ...(labels.get(member) ?? [])]
+      const entered = masker.enter(place, names, typeof member.key !== 'string')
+      if (entered.isHidden) return toMask(member.schema)
+      return maskValue(member, masker, { place: entered.place, isItem: container === 'list' })
+    })
+  }
+  if (isArray(value)) {
+    const items = schema?.type === 'array' ? schema.items : null
+    return maskMembers(
+      value.map((item) => ({ schema: items, value: item })),
+      'list',
+    )
+  }
+  const container = isItem ? 'item' : 'object'
+  if (value instanceof Struct) {
+    const fields = value.schema.fields.map(({ name, schema: type }, index) => ({
+      key: name,
+      schema: type,
+      value: value.values[index] ?? null,
+    }))
+    const masked = maskMembers(fields, container)
     return new Struct(
       maskStructSchema(value.schema, masker),
-      value.schema.fields.map((field, index) =>
-        masker.hidesField(field.name)
-          ? MASK
-          : maskField(field.name, { schema: field.schema, value: value.values[index] ?? null }),
-      ),
+      fields.map(({ key }, index) => (masker.hidesField(key) ? MASK : (masked[index] ?? null))),
     )
+  }
   const { keys = null, values = null } = schema?.type === 'map' ? schema : {}
+  const entries = [...value].map(([key, item]) => ({ key, schema: values, value: item }))
+  const masked = maskMembers(entries, container)
   return new Map(
-    entries.map(([key, item]) => [
-      maskValue({ schema: keys, value: key }, masker),
-      typeof key === 'string'
-        ? maskField(key, { schema: values, value: item })
-        : maskValue({ schema: values, value: item }, masker, parents),
-    ]),
+    entries.map(({ key }, index) => [maskValue({ schema: keys, value: key }, masker), masked[index] ?? null]),
   )
+}
+
+interface Position {
+  readonly place: RulePlace
+  /** True for a value in a list. */
+  readonly isItem: boolean
+}
+
+const ROOT: Position = { place: ROOT_PLACE, isItem: false }
+
+function toMember<Field extends Data & { readonly key?: Value }>(field: Field): Field & Member {
+  const { key, value } = field
+  const labelText = typeof value === 'string' ? value : null
+  return { ...field, name: typeof key === 'string' ? key : '', type: toJsonType(value), labelText }
+}
+
+function toJsonType(value: Value): Member['type'] {
+  if (value === null) return 'null'
+  if (typeof value === 'boolean') return 'boolean'
+  if (typeof value === 'string' || Buffer.isBuffer(value)) return 'string'
+  if (value instanceof Struct || isMap(value)) return 'object'
+  return isArray(value) ? 'array' : 'number'
 }
 
 function toMask(schema: Schema | null): Value {

@@ -1,19 +1,23 @@
 /** The fields that the user names in "mask everything except". */
 import { BoundedCache } from '#broker/base/bounded-cache'
-import { Masker } from '#broker/serde/masker'
+import { compileName } from '#broker/base/paths/field-rules'
 
 const MAX_CACHED_PATHS = 20_000
 
 /** A name is a whole path as the lists show it, with an optional `TOPIC:` before it. `*` stands for any text. */
 export class NamedFields {
-  readonly #names: readonly { readonly text: string; readonly path: string; readonly matcher: Masker }[]
+  readonly #names: readonly {
+    readonly text: string
+    readonly path: string
+    readonly matches: (name: string) => boolean
+  }[]
   readonly #usedNames = new Set<string>()
   readonly #matches = new BoundedCache<string, boolean>(MAX_CACHED_PATHS)
 
   constructor(names: readonly string[]) {
     this.#names = names.map((text) => {
       const path = text.replace(/^header:/i, 'header ').toLowerCase()
-      return { text, path, matcher: new Masker({ fields: [path], patterns: [] }) }
+      return { text, path, matches: compileName(path) }
     })
   }
 
@@ -28,7 +32,7 @@ export class NamedFields {
       const matches = this.#names.filter(
         (name) =>
           isOfValue(name.path) === isOfValue(field) &&
-          (name.matcher.matchesName(path) || (name.path.includes(':') && name.matcher.matchesName(field))),
+          (name.matches(path) || (name.path.includes(':') && name.matches(field))),
       )
       for (const { text } of matches) this.#usedNames.add(text)
       return matches.length > 0

@@ -3,9 +3,11 @@
  * bytes, and a changed one keeps its schema id.
  * Invariant: a piece that is listed as replaced is in a key, a value or a header that gets new bytes.
  */
+import { randomBytes } from 'node:crypto'
 import { assert } from '#broker/base/assert'
 import { readInt64 } from '#broker/base/int64'
 import { MASK } from '#broker/base/mask'
+import { ValueView } from '#broker/base/paths/value-view'
 import { readSchemaFrame, SCHEMA_HEADERS } from '#broker/serde/schema-frame'
 import { readText } from '#broker/serde/text-decoder'
 import { isVendorKey } from '#broker/serde/vendor-frame'
@@ -23,6 +25,12 @@ import { parseOrNull } from '../embedded-json.ts'
 import { FieldLists, rootPathOf } from '../field-lists.ts'
 import type { PayloadReader } from '../payload-reader.ts'
 import { PARTS } from '../source-record.ts'
+import {
+  createHashSubstitutes,
+  describeUnknownTypes,
+  fitValue,
+  type Substitutes,
+} from '../transform/fit-types.ts'
 import { hasUnknownBytes, type OpenPart, tryEncodePart, unknownBytesPath } from '../unknown-bytes.ts'
 import type { RecordChange } from './edit-batch.ts'
 import { applyEdits, encodeEdited, type JsonEdit } from './mask-json.ts'
@@ -35,6 +43,8 @@ const MAX_LISTED_RECORDS = 10_000
 const MAX_REASON_CHARACTERS = 500
 /** Binary headers of this size are numbers, such as the offset in a dead letter. */
 const MAX_NUMBER_BYTES = 8
+/** Its replacement is the secret of the substitutes, so no record may have these bytes. */
+const SUBSTITUTES_SEED = randomBytes(32)
 const MAX_MESSAGE_DEPTH = 15
 const APICURIO_HEADER = /^apicurio\.((key|value)\.(globalId|contentId|encoding)|protobuf\.type)$/
 const BINARY = '(binary)'
@@ -57,10 +67,13 @@ export class RecordMasker {
   readonly #counts = { checkedCount: 0, maskedCount: 0, undecodableCount: 0 }
   readonly #undecodable: MaskingReport['undecodable'] = []
   readonly #notes = new Set<string>()
+  readonly #unknownTypes = new Set<string>()
+  readonly #substitutes: Substitutes
 
   /** @throws DataError for an invalid pattern. */
   constructor(rules: MaskingRules, options: MaskingChoices & { readonly pseudonyms: Pseudonyms }) {
     this.#pseudonyms = options.pseudonyms
+    this.#substitutes = createHashSubstitutes(options.pseudonyms.bytes(SUBSTITUTES_SEED).toString('base64'))
     this.#keepsUndecodable = options.keepsUndecodable
     this.#named = options.exceptFields && new NamedFields(options.exceptFields)
     this.#texts = new TextMasker(rules, { ...options, named: this.#named })
@@ -75,6 +88,7 @@ export class RecordMasker {
     const reason = 'no checked record has such a field, or a masking rule of Settings hides it'
     return [
       ...this.#notes,
+      ...describeUnknownTypes(this.#unknownTypes),
       ...(unused.length === 0 ? [] : [`Nothing is kept for ${unused.join(', ')}: ${reason}.`]),
     ]
   }
@@ -189,8 +203,28 @@ export class RecordMasker {
       )
     const scope = this.#texts.open({ ...place, names: findSchemaNames(context) })
     const isPlain = root === null || (decoded === null && isConfigText(text, scope))
-    const edits = isPlain ? this.#editWhole(text, scope) : this.#texts.findEdits(text, root, scope)
+    const edits = isPlain
+      ? this.#editWhole(text, scope)
+      : this.#fitEdits(text, this.#texts.findEdits(text, root, scope), scope)
     return this.#encodePart({ bytes, text, edits }, { ...context, scope })
+  }
+
+  /** Gives a value whose logical type refuses its replacement another one. */
+  #fitEdits(text: string, edits: readonly JsonEdit[], { names }: Scope): readonly JsonEdit[] {
+    const root = ValueView.open(text)
+    const fitting = {
+      codec: names?.codec ?? null,
+      substitutes: this.#substitutes,
+      unknownTypes: this.#unknownTypes,
+    }
+    if (edits.length === 0 || (fitting.codec === null && root.wrappedPath[0] !== 'payload')) return edits
+    const values = new Map(root.listScalars({ entersStrings: false }).map((value) => [value.start, value]))
+    return edits.map((edit) => {
+      const source = edit.node === null ? undefined : values.get(edit.start)
+      return source === undefined
+        ? edit
+        : { ...edit, json: fitValue(source, ValueView.open(edit.json), fitting) }
+    })
   }
 
   #editWhole(text: string, scope: Scope): JsonEdit[] {

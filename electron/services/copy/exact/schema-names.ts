@@ -6,8 +6,10 @@ import { openOwnCodec } from '../../shared/payloads/payload-format.ts'
 import type { OpenPart } from '../unknown-bytes.ts'
 
 export interface SchemaNames {
-  /** For each name in the decoded text, the other names that the schema has for it. */
-  readonly aliases: ReadonlyMap<string, readonly string[]>
+  /** As the decoded text has them. */
+  readonly fieldNames: ReadonlySet<string>
+  /** Null for the schema of an envelope. */
+  readonly codec: SchemaCodec | null
   /** True for Avro and Protobuf, where any other name is the key of a map. */
   readonly isComplete: boolean
 }
@@ -34,17 +36,16 @@ export function findFileCodec({ part, payloads }: OpenPart): SchemaCodec | null 
 function readNames(codec: SchemaCodec, isComplete: boolean): SchemaNames {
   const known = namesByCodec.get(codec)
   if (known !== undefined) return known
-  const aliases = new Map(codec.fieldNames?.())
+  const fieldNames = new Set(codec.fieldNames?.().keys())
   const visit = (schema: unknown): void => {
     if (Array.isArray(schema)) return schema.forEach(visit)
     if (!isObject(schema)) return
     const { properties } = schema
-    for (const name of isObject(properties) ? Object.keys(properties) : [])
-      aliases.set(name, aliases.get(name) ?? [])
+    for (const name of isObject(properties) ? Object.keys(properties) : []) fieldNames.add(name)
     Object.values(schema).forEach(visit)
   }
   visit(codec.describeText())
-  const names = { aliases, isComplete }
+  const names = { fieldNames, codec, isComplete }
   namesByCodec.set(codec, names)
   return names
 }

@@ -6,15 +6,16 @@
 import { assert } from '#broker/base/assert'
 import { BoundedCache } from '#broker/base/bounded-cache'
 import { MASK } from '#broker/base/mask'
+import { ROOT_PLACE, type RulePlace } from '#broker/base/paths/field-rules'
 import { isEnvelope } from '#broker/base/paths/is-envelope'
-import { PAIR_VALUE } from '#broker/base/paths/json-shapes'
 import { ValueView } from '#broker/base/paths/value-view'
 import { getJsonProperty, type JsonNode, listJsonProperties } from '#broker/serde/json-text/json-node'
-import { CONNECT_SCHEMA_KEYS, Masker, type MaskPath } from '#broker/serde/masker'
+import { CONNECT_SCHEMA_KEYS, CONNECTOR_CONFIG, Masker } from '#broker/serde/masker'
 import { NO_FIELD_LABELS } from '#contract/exact-copy'
 import type { MaskingRules } from '#contract/settings'
 import { MAX_EMBEDDING_DEPTH, parseEmbedded, parseOrNull } from '../embedded-json.ts'
 import { type Fate, joinPath } from '../field-lists.ts'
+import { isMarker } from '../transform/fit-types.ts'
 import { applyEdits, type JsonEdit, type Scalar, toJson, valueOf } from './mask-json.ts'
 import type { NamedFields } from './named-fields.ts'
 import type { Pseudonyms } from './pseudonyms.ts'
@@ -24,8 +25,6 @@ const MAX_CACHED_TEXTS = 20_000
 const MAX_CACHED_LENGTH = 200
 /** Letters, with at most two digits in a row and three in all. Any other name is taken for data, such as a phone number. */
 const FIELD_NAME = /^(?!.*\d{3})(?!(?:\D*\d){4})[A-Za-z_$@][\w$.:-]{0,63}$/
-/** The masker hides the passwords of a connector, whatever the rules are. */
-const CONNECTOR_CONFIG = /^\{\s*"properties"\s*:\s*\{/
 const CONNECT_TYPE = /^(int(8|16|32|64)|float(32|64)?|double|boolean|string|bytes|array|map|struct)$/
 const PROTOBUF_TYPE_URL = /^type\.googleapis\.com\/[\w.]+$/
 
@@ -44,14 +43,19 @@ export interface Scope {
   /** As the lists show it: a replaced name is `*`. */
   readonly path: string
   readonly sourcePath: string
-  /** The names that lead here, for the rules with a path. */
-  readonly parents?: MaskPath
+  /** For the rules with a path. */
+  readonly place?: RulePlace
   /** `hidden`: a rule names the field. `unnamed`: the user masks everything, and has not named the field. */
   readonly access: 'hidden' | 'unnamed' | 'open'
   readonly names: SchemaNames | null
   /** The number of strings around this JSON. */
   readonly depth: number
   readonly isConnectSchema?: boolean
+}
+
+interface Located {
+  readonly node: JsonNode
+  readonly view: ValueView
 }
 
 interface Options {
@@ -128,58 +132,70 @@ export class TextMasker {
         node.kind === 'string' ? this.maskText(source, scope) : this.#maskScalar(source, scope, node.kind)
       if (copy !== source) edits.push({ start: node.start, end: node.end, json: toJson(node, copy), node })
     }
-    const visit = (node: JsonNode, scope: Scope, isTypeName: boolean): void => {
-      if (node.kind === 'array') return node.items.forEach((item) => visit(item, scope, isTypeName))
+    // A node has the exact places and values, and its view what the names around it mean.
+    const visit = ({ node, view }: Located, scope: Scope, isTypeName: boolean): void => {
+      if (scope.access !== 'open' && isMarker(view, top.names?.codec ?? null))
+        return take(node.start, node.end)
+      const locate = (child: JsonNode, index: number) => {
+        const childView = view.children[index]
+        assert(childView?.start === child.start, 'the view has the children of the node')
+        return { node: child, view: childView }
+      }
+      if (node.kind === 'array')
+        return node.items
+          .map(locate)
+          .forEach((item) => visit(item, this.#openItem(item.view, scope), isTypeName))
       if (node.kind !== 'object') {
         take(node.start, node.end)
         return node.kind === 'null' ? undefined : visitScalar(node, scope, isTypeName)
       }
-      for (const { key, keyText, value } of node.entries) {
+      for (const [index, { key, keyText, value }] of node.entries.entries()) {
+        const field = locate(value, index)
         const start = text.lastIndexOf(keyText, value.start - keyText.length)
         take(start, start + keyText.length)
         if (node === root && envelope !== null) {
           const schema = { path: joinPath(scope.path, NO_FIELD_LABELS.connectSchema), isConnectSchema: true }
-          visit(value, { ...scope, ...(key === 'schema' ? schema : { names: envelope }) }, false)
+          visit(field, { ...scope, ...(key === 'schema' ? schema : { names: envelope }) }, false)
           continue
         }
-        const pairs = PAIR_VALUE.test(key) ? ValueView.open(text.slice(node.start, node.end)).pairs : []
-        const child = this.#openField(
-          key,
-          scope,
-          pairs.map(({ name }) => name),
-        )
+        const child = this.#openField(field.view, scope)
         if (child.name !== key)
           edits.push({ start, end: start + keyText.length, json: JSON.stringify(child.name), node: null })
-        visit(value, child.scope, isTypeName || namesType({ key, value }, scope))
+        visit(field, child.scope, isTypeName || namesType({ key, value }, scope))
       }
     }
-    visit(root, top, false)
+    visit({ node: root, view: ValueView.open(text) }, top, false)
     take(text.length, text.length)
     return edits
   }
 
-  #openField(key: string, parent: Scope, pairNames: readonly string[]): { name: string; scope: Scope } {
+  #openItem(item: ValueView, list: Scope): Scope {
+    if (item.labels.length === 0 || list.isConnectSchema === true) return list
+    const { isHidden, place } = this.#masker.enterValue(item, list)
+    return { ...list, place, access: isHidden ? 'hidden' : list.access }
+  }
+
+  #openField(field: ValueView, parent: Scope): { name: string; scope: Scope } {
+    const key = field.name
     if (parent.isConnectSchema === true) {
       parent.pieces.push({ path: parent.path, fate: 'kept-name', source: key, copy: key })
       const isSecret = !CONNECT_SCHEMA_KEYS.has(key) && this.#masker.hidesField(key)
       return { name: key, scope: isSecret ? { ...parent, access: 'hidden' } : parent }
     }
     const sourcePath = joinPath(parent.sourcePath, key)
-    const aliases = parent.names?.aliases.get(key)
-    const { parents = [] } = parent
-    const isHidden =
-      parent.access === 'hidden' ||
-      [key, ...(aliases ?? []), ...pairNames].some((each) => this.#masker.hidesProperty(each, parents))
+    const declaredNames = parent.names?.codec?.declaredNames?.()
+    const entered = this.#masker.enterValue(field, { place: parent.place, declaredNames })
+    const isHidden = parent.access === 'hidden' || entered.isHidden
     const isNamed = !isHidden && this.#options.named?.includes(parent.topic, sourcePath) === true
     const scope = {
       ...parent,
       sourcePath,
-      parents: [...parents, pairNames[0] === undefined ? key : { pairName: pairNames[0] }],
+      place: entered.place,
       path: joinPath(parent.path, '*'),
       access: isNamed ? 'open' : parent.access,
     }
     const path = joinPath(parent.path, key)
-    const name = aliases === undefined ? this.#maskName(key, scope, path) : key
+    const name = parent.names?.fieldNames.has(key) ? key : this.#maskName(key, scope, path)
     return {
       name,
       scope: { ...scope, path: name === key ? path : scope.path, access: isHidden ? 'hidden' : scope.access },
@@ -211,20 +227,19 @@ export class TextMasker {
       ? { fate: 'replaced', copy: kind === 'boolean' ? 'false' : pseudonyms.text(source) }
       : kind === 'boolean'
         ? { fate: 'kept', copy: source }
-        : this.#applyRules(source, scope.parents)
+        : this.#applyRules(source, scope.place)
     scope.pieces.push({ path, source, ...result })
     return result.copy
   }
 
-  #applyRules(source: string, parents: MaskPath = []): Pick<Piece, 'copy' | 'fate'> {
+  #applyRules(source: string, place: RulePlace = ROOT_PLACE): Pick<Piece, 'copy' | 'fate'> {
     const apply = () => {
-      const copy = this.#masker.mask(source, parents)
+      const copy = this.#masker.mask(source, { place })
       if (copy === source) return { copy, fate: 'kept' } as const
-      const rest = this.#probe.mask(source, parents).replaceAll(MASK, '').trim()
+      const rest = this.#probe.mask(source, { place }).replaceAll(MASK, '').trim()
       return { copy, fate: rest === '' ? 'replaced' : 'partly' } as const
     }
-    // Only JSON in the text makes the result depend on its place.
-    return source.length > MAX_CACHED_LENGTH || source.includes('{')
+    return source.length > MAX_CACHED_LENGTH || place.length > 0
       ? apply()
       : this.#results.getOrCreate(source, apply)
   }
@@ -238,7 +253,7 @@ export class TextMasker {
   }
 }
 
-/** True for a connector's config, which only the rules for plain text can mask. */
+/** True for a connector's config, whose passwords are hidden whatever the rules are, and which only the rules for plain text can mask. */
 export function isConfigText(text: string, { access }: Scope): boolean {
   return access === 'open' && CONNECTOR_CONFIG.test(text)
 }
@@ -265,13 +280,13 @@ function readEnvelope(text: string, root: JsonNode): SchemaNames | null {
   const schema = isEnvelope(text, listJsonProperties(root)) && getJsonProperty(root, 'schema')
   if (!schema || !isConnectSchema(schema)) return null
   if ((getJsonProperty(schema, 'fields') ?? getJsonProperty(schema, 'optional')) === undefined) return null
-  const aliases = new Map<string, string[]>()
+  const fieldNames = new Set<string>()
   const visit = (node: JsonNode): void => {
     if (node.kind === 'array') return node.items.forEach(visit)
     for (const { key, value } of node.kind === 'object' ? node.entries : [])
-      if (key === 'field' && value.kind === 'string') aliases.set(value.value, [])
+      if (key === 'field' && value.kind === 'string') fieldNames.add(value.value)
       else visit(value)
   }
   visit(schema)
-  return { aliases, isComplete: false }
+  return { fieldNames, codec: null, isComplete: false }
 }

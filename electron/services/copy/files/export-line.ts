@@ -1,7 +1,8 @@
 /** Converts records to the lines of an export. */
+
 import { int64ToJson } from '#broker/base/int64'
 import { MASK } from '#broker/base/mask'
-import type { Masker } from '#broker/serde/masker'
+import type { MaskContext, Masker } from '#broker/serde/masker'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { isJson, readText } from '#broker/serde/text-decoder'
 import type { FileTarget } from '#contract/copy'
@@ -13,6 +14,7 @@ import {
   type TextRecord,
 } from '#contract/logic/records/record-text'
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
+import { showsNumberKey } from '../../shared/records/masked-view.ts'
 import type { PayloadReader } from '../payload-reader.ts'
 import type { SourceRecord } from '../source-record.ts'
 import { findOriginal, listSchemaIds, type Original } from './original.ts'
@@ -64,16 +66,19 @@ export function toTextRecord(
   masker: Masker | null,
 ): TextRecord {
   payloads.open(record)
-  const mask = (payload: TextPayload): TextPayload => {
+  const mask = (payload: TextPayload, decoded: MaskContext | null = null): TextPayload => {
     if (masker === null) return payload
-    return payload.kind === 'binary' ? HIDDEN : { ...payload, text: masker.mask(payload.text) }
+    return payload.kind === 'binary' ? HIDDEN : { ...payload, text: masker.mask(payload.text, decoded) }
   }
   const readPart = (part: PayloadPart) => {
     const decoded = payloads.decode(part)
-    if (decoded !== null && 'text' in decoded) return mask({ kind: decoded.kind, text: decoded.text })
+    if (decoded !== null && 'text' in decoded)
+      return mask({ kind: decoded.kind, text: decoded.text }, decoded)
     const format = payloads.formats[part]
     const isBinary = !(format === 'auto' || format === 'registry' || format === 'text')
     const payload = toTextPayload(record[part](), isBinary)
+    const isNumber = part === 'key' && decoded === null && format === 'auto'
+    if (isNumber && masker !== null && showsNumberKey(record.key(), masker)) return payload
     return mask(format === 'text' && payload.kind === 'json' ? { ...payload, kind: 'text' } : payload)
   }
   return {

@@ -1,20 +1,25 @@
 /** Compiles the rules of a copy to functions that change a record. */
 
 import { MASK } from '#broker/base/mask'
-import { ValueView } from '#broker/base/paths/value-view'
+import { compileName, ROOT_PLACE } from '#broker/base/paths/field-rules'
+import { findLabelledValues, replaceRanges } from '#broker/base/paths/text-labels'
+import { isIndex, type PathOptions, ValueView } from '#broker/base/paths/value-view'
 import { findEnvelope } from '#broker/base/paths/wrappers'
-import { type JsonNode, parseJsonNode } from '#broker/serde/json-text/json-node'
+import { type JsonNode, MAX_JSON_DEPTH, parseJsonNode } from '#broker/serde/json-text/json-node'
 import { Masker } from '#broker/serde/masker'
 import { PayloadError } from '#broker/serde/payload-error'
 import { isJson, readText } from '#broker/serde/text-decoder'
 import type { CopyRule } from '#contract/copy'
 import type { MaskingRules } from '#contract/settings'
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
+import { showsNumberKey } from '../../shared/records/masked-view.ts'
+import { parseOrNull } from '../embedded-json.ts'
 import { BadRecordError, PARTS } from '../source-record.ts'
 import type { PartRule } from '../unused-rules.ts'
-import { ConnectField } from './connect-field.ts'
+import type { ConnectField } from './connect-field.ts'
 import type { Draft } from './draft.ts'
 import { JsonEdit, mapScalars } from './edit-json.ts'
+import { findField } from './find-field.ts'
 import { createHashSubstitutes, fitTypes, MASK_SUBSTITUTES, type Substitutes } from './fit-types.ts'
 import { Hasher } from './hasher.ts'
 import { compileScriptRule } from './script-rule.ts'
@@ -67,14 +72,13 @@ export function compileRule(rule: CopyRule, settings: RuleSettings): RuleStep {
     const options = draft.pathOptionsOf(part)
     const fields = root.find(target.path, options)
     const edit = new JsonEdit(root)
-    const schemaOf = (field: ValueView) => (isEnvelope(root) ? ConnectField.of(field) : null)
     if (rule.action === 'set') {
-      for (const field of fields) edit.replace(field, toFieldJson(rule.value, schemaOf(field)))
+      for (const field of fields) edit.replace(field, toFieldJson(rule.value, findField(field)))
       edit.addMissing(target.path, toJson(rule.value), options)
       draft.write(part, edit.text)
       return 'applied'
     }
-    const required = fields.filter((field) => settings.keepsRequiredFields && schemaOf(field)?.isRequired)
+    const required = fields.filter((field) => settings.keepsRequiredFields && findField(field)?.isRequired)
     for (const field of fields) edit.replace(field, required.includes(field) ? field.source : null)
     draft.write(part, edit.text)
     if (required.length === 0) return fields.length > 0 ? 'applied' : 'absent'
@@ -93,9 +97,33 @@ function hideFields(draft: Draft, { part, path, replacer, substitutes }: Hiding)
   const options = { ...draft.pathOptionsOf(part), findsSecrets: true }
   const fields = path === null ? [findData(root)] : root.find(path, options)
   const edit = new JsonEdit(root)
+  const texts = path === null ? [] : findLabelledTexts(root, { path, options })
+  for (const { value, ranges } of texts)
+    edit.replace(
+      value,
+      JSON.stringify(replaceRanges(value.text, ranges, (text) => replacer.text(text) ?? '')),
+    )
   for (const field of fields) edit.replace(field, replacer.json(parse(field.source)))
   draft.write(part, fitTypes({ before, after: edit.text }, { draft, part, substitutes }))
-  return fields.length > 0 ? 'applied' : 'absent'
+  return fields.length + texts.length > 0 ? 'applied' : 'absent'
+}
+
+/** A path can lead into a text that is not JSON, such as XML. There, its last name counts as a label at any depth. */
+function findLabelledTexts(
+  root: ValueView,
+  { path, options }: { path: readonly string[]; options: PathOptions },
+) {
+  const name = path.findLast((each) => !isIndex(each)) ?? ''
+  const matches = compileName(name)
+  const isWanted = (label: string) => label.split('.').some(matches)
+  const outerValues = path.flatMap((_, length) =>
+    length === 0 ? findData(root) : root.find(path.slice(0, length), options),
+  )
+  return outerValues
+    .flatMap((value) => (value.type === 'array' ? value.children : (value.unionValue ?? value)))
+    .filter(({ type, embedded }) => type === 'string' && embedded === null)
+    .map((value) => ({ value, ranges: findLabelledValues(value.text, isWanted) }))
+    .filter(({ ranges }) => ranges.length > 0)
 }
 
 function isDocument(draft: Draft, part: PayloadPart, text: string): boolean {
@@ -163,11 +191,11 @@ function replacePart(
 }
 
 function compileHeaderRule(rule: PartRule, name: string, replacer: Replacer): RuleStep {
-  const matcher = new Masker({ fields: [name], patterns: [] })
+  const matches = compileName(name)
   return (draft) => {
-    const isFound = draft.headers.some(({ key }) => matcher.matchesName(key))
+    const isFound = draft.headers.some(({ key }) => matches(key))
     draft.headers = draft.headers.flatMap((header) => {
-      if (!matcher.matchesName(header.key)) return header
+      if (!matches(header.key)) return header
       if (rule.action === 'remove') return []
       if (header.value === null && rule.action !== 'set') return header
       const bytes = header.value ?? Buffer.alloc(0)
@@ -189,14 +217,19 @@ function compileMasking(masker: Masker): RuleStep {
   const maskText = (draft: Draft, part: PayloadPart, text: string) => {
     const fit = (after: string) =>
       fitTypes({ before: text, after }, { draft, part, substitutes: MASK_SUBSTITUTES })
+    const declaredNames = draft.pathOptionsOf(part)
     if (findEnvelope(text) === null || !isJson(text)) {
-      const masked = masker.mask(text)
-      if (masked === text || !draft.isEncodedJson(part)) return masked
+      const masked = masker.mask(text, { declaredNames })
+      if (masked === text || !isJson(text)) return masked
+      if (!draft.isEncodedJson(part)) return exceedsDepth(text) ? masked : fit(masked)
       if (draft.accepts(part, masked)) return fit(masked)
     }
     const root = openJson(text)
     const data = findData(root)
-    const masked = masker.mask(data.source, data.storedPath)
+    const masked = masker.mask(data.source, {
+      declaredNames,
+      place: masker.enter(ROOT_PLACE, data.storedPath).place,
+    })
     const edit = new JsonEdit(root)
     if (masked !== data.source) edit.replace(data, restoreTypes(parse(data.source), parse(masked), masker))
     return fit(edit.text)
@@ -204,7 +237,8 @@ function compileMasking(masker: Masker): RuleStep {
   return (draft) => {
     for (const part of PARTS) {
       const content = draft.read(part)
-      if (content !== null)
+      const isNumber = part === 'key' && Buffer.isBuffer(content) && showsNumberKey(content, masker)
+      if (content !== null && !isNumber)
         draft.write(part, typeof content === 'string' ? maskText(draft, part, content) : hidden)
     }
     draft.headers = draft.headers.map(({ key, value }) => {
@@ -244,8 +278,14 @@ function restoreTypes(source: JsonNode, masked: JsonNode | undefined, masker: Ma
 }
 
 function openJson(text: string): ValueView {
-  parse(text) // limits the depth
+  if (exceedsDepth(text))
+    throw new BadRecordError(`JSON can be nested at most ${MAX_JSON_DEPTH} levels deep.`)
   return ValueView.open(text)
+}
+
+/** For valid JSON. Counting its brackets is much faster than a parse, and mostly enough. */
+function exceedsDepth(text: string): boolean {
+  return (text.match(/[[{]/g)?.length ?? 0) > MAX_JSON_DEPTH && parseOrNull(text) === null
 }
 
 function toJson(text: string): string {

@@ -1,8 +1,17 @@
-/** Finds the schema of a value in an envelope of Connect's JsonConverter, and says which values the schema allows. */
+/** Says which values a field of Connect's model allows, by its type and its logical name. */
 
+import { fieldsOf } from '#broker/base/objects'
 import type { ValueView } from '#broker/base/paths/value-view'
-import { DECIMAL_NAME, readDecimalParameters } from '#broker/serde/model/connect-types'
+import { isUnavailableJson, UNAVAILABLE_PARAMETER } from '#broker/base/unavailable-value'
+import {
+  CONNECT_TIME_TYPES,
+  DECIMAL_NAME,
+  readDecimalParameters,
+  VARIABLE_DECIMAL_NAME,
+} from '#broker/serde/model/connect-types'
 import { isJson } from '#broker/serde/text-decoder'
+
+export const UUID_NAME = 'io.debezium.data.Uuid'
 
 const DAY_MS = 86_400_000
 
@@ -33,37 +42,57 @@ const SUBSTITUTE_DAYS = 719_000
 
 /** The strings that a sink parses. */
 const TEXT_SHAPES: Readonly<Record<string, RegExp>> = {
-  'io.debezium.data.Uuid': /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i,
+  [UUID_NAME]: /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i,
   'io.debezium.time.ZonedTimestamp': /^[+-]?\d{4,6}-\d\d-\d\dT\d\d:\d\d[\d:.]*(Z|[+-][\d:]+)$|^-?infinity$/,
   'io.debezium.time.ZonedTime': /^\d\d:\d\d[\d:.]*(Z|[+-][\d:]+)$/,
   'io.debezium.time.IsoDate': /^\d{4}-\d\d-\d\dZ$/,
   'io.debezium.time.IsoTime': /^\d\d:\d\d[\d:.]*Z$/,
   'io.debezium.time.IsoTimestamp': /^\d{4}-\d\d-\d\dT\d\d:\d\d[\d:.]*Z$/,
   'io.debezium.time.Interval': /^P[\d.YMDTHS-]+$/,
+  'io.debezium.data.Ltree': /^[\w.-]*$/,
+}
+
+/** The other types whose rules are below, or that take any value of their kind. */
+const KNOWN_NAME = /^io\.debezium\.(?:data\.(?:Json|Enum|EnumSet|Xml|Tsvector)|time\.(?:Micro|Nano)Duration)$/
+
+interface FieldFacts {
+  readonly type: string
+  readonly name: unknown
+  readonly parameters: unknown
+  /** True if JsonConverter refuses a struct that lacks this field. */
+  readonly isRequired: boolean
+  /** True in Avro, Protobuf and JSON Schema, whose codecs check the kind of a value. */
+  readonly isEncoded: boolean
 }
 
 export class ConnectField {
   readonly type: string
   /** The name of a logical type, or empty. */
   readonly name: string
-  readonly #schema: ValueView
+  readonly isRequired: boolean
+  readonly #isEncoded: boolean
+  readonly #parameters: Readonly<Record<string, unknown>>
 
-  private constructor(schema: ValueView) {
-    this.#schema = schema
-    this.type = childOf(schema, 'type')?.text ?? ''
-    this.name = childOf(schema, 'name')?.text ?? ''
+  constructor({ type, name, parameters, isRequired, isEncoded }: FieldFacts) {
+    this.type = type
+    this.name = typeof name === 'string' ? name : ''
+    this.isRequired = isRequired
+    this.#isEncoded = isEncoded
+    this.#parameters = fieldsOf(parameters)
   }
 
-  /** Returns null for a value that the schema does not describe, such as one in JSON inside a string. */
-  static of(value: ValueView): ConnectField | null {
-    const schema = findSchema(value)
-    return schema?.type === 'object' ? new ConnectField(schema) : null
+  /** False if Loupe cannot tell which values are valid. The name of a struct is that of a table or a class, unless it is Debezium's. */
+  get isKnown(): boolean {
+    const { name } = this
+    if (name === '' || name === DECIMAL_NAME || name === VARIABLE_DECIMAL_NAME) return true
+    if (/^(?:struct|object|map|array|)$/.test(this.type)) return !name.startsWith('io.debezium.data.')
+    return CONNECT_TIME_TYPES.has(name) || Object.hasOwn(TEXT_SHAPES, name) || KNOWN_NAME.test(name)
   }
 
-  /** True if JsonConverter refuses a struct that lacks this field. */
-  get isRequired(): boolean {
-    const has = (name: string) => childOf(this.#schema, name) !== undefined
-    return has('field') && !has('default') && childOf(this.#schema, 'optional')?.text !== 'true'
+  /** True for the text that the connector has instead of Debezium's marker for an unavailable value. */
+  isOwnMarker({ source }: ValueView): boolean {
+    const text = this.#parameters[UNAVAILABLE_PARAMETER]
+    return typeof text === 'string' && isUnavailableJson(source, text)
   }
 
   /** The first integer that is too large, if that is less than the limit of an `int64`. */
@@ -84,23 +113,23 @@ export class ConnectField {
   }
 
   get decimal(): ReturnType<typeof readDecimalParameters> {
-    const parameters = this.name === DECIMAL_NAME ? childOf(this.#schema, 'parameters') : undefined
-    return parameters === undefined ? null : readDecimalParameters(JSON.parse(parameters.source))
+    return this.name === DECIMAL_NAME ? readDecimalParameters(this.#parameters) : null
   }
 
   /** The symbols of an enum or of a set. Empty for other types. */
   get symbols(): string[] {
     const allowed = /^io\.debezium\.data\.Enum(Set)?$/.test(this.name)
-      ? childOf(childOf(this.#schema, 'parameters'), 'allowed')
+      ? this.#parameters['allowed']
       : undefined
-    return allowed?.text.split(',') ?? []
+    return typeof allowed === 'string' ? allowed.split(',') : []
   }
 
-  /** True if JsonConverter reads the value as it is written, and a sink can parse it. It does not look into lists and structs. */
+  /** True if a converter reads the value as it is written, and a sink can parse it. It does not look into lists and structs. */
   allows({ type, text }: ValueView): boolean {
     if (type === 'null') return !this.isRequired
     if (this.type === 'string') return type === 'string' && this.#allowsText(text)
     if (this.type === 'bytes') return this.#allowsBytes({ type, text })
+    if (this.#isEncoded && !this.type.startsWith('int')) return true
     if (this.type === 'boolean' || this.type === 'array') return type === this.type
     if (this.type === 'struct') return type === 'object'
     if (this.type === 'map') return type === 'object' || type === 'array'
@@ -110,13 +139,15 @@ export class ConnectField {
       this.name in DAY_LENGTHS
         ? Number(text) >= 0 && Number(text) <= limit
         : Number(text) >= -limit && Number(text) < limit
-    return type === 'number' && /^-?\d+$/.test(text) && isInRange
+    // Protobuf's JSON writes 64-bit integers as strings.
+    return (type === 'number' || this.#isEncoded) && /^-?\d+$/.test(text) && isInRange
   }
 
   #allowsText(text: string): boolean {
     if (this.name === 'io.debezium.data.Json') return isJson(text)
     const { symbols } = this
-    if (symbols.length > 0) return text === '' || text.split(',').every((each) => symbols.includes(each))
+    const isEmptySet = text === '' && this.name.endsWith('Set')
+    if (symbols.length > 0) return isEmptySet || text.split(',').every((each) => symbols.includes(each))
     return TEXT_SHAPES[this.name]?.test(text) ?? true
   }
 
@@ -134,29 +165,4 @@ export class ConnectField {
     )
     return bytes.length > 0 && Math.abs(unscaled) < 10 ** precision
   }
-}
-
-function childOf(parent: ValueView | undefined, name: string): ValueView | undefined {
-  return parent?.type === 'object' ? parent.children.find((each) => each.name === name) : undefined
-}
-
-const schemas = new WeakMap<ValueView, ValueView | undefined>()
-
-function findSchema(value: ValueView): ValueView | undefined {
-  if (!schemas.has(value)) schemas.set(value, readSchema(value))
-  return schemas.get(value)
-}
-
-function readSchema({ parent, name }: ValueView): ValueView | undefined {
-  if (parent === null || parent.type === 'string') return undefined
-  if (parent.parent === null) return name === 'payload' ? childOf(parent, 'schema') : undefined
-  const schema = findSchema(parent)
-  if (parent.type === 'object') {
-    const fields = childOf(schema, 'fields')?.children
-    return fields?.find((each) => childOf(each, 'field')?.text === name) ?? childOf(schema, 'values')
-  }
-  // A map whose keys are not strings is a list of pairs. Such a pair gets the schema of its map.
-  if (childOf(schema, 'type')?.text !== 'map') return childOf(schema, 'items')
-  const isPair = parent.parent.type === 'array' && findSchema(parent.parent) === schema
-  return isPair ? childOf(schema, name === '0' ? 'keys' : 'values') : schema
 }

@@ -1,9 +1,11 @@
 /** A record while the rules change it. A part that no rule changes keeps its bytes. */
+
 import type { Int64 } from '#broker/base/int64'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { isJson } from '#broker/serde/text-decoder'
 import type { RecordHeader } from '#broker/wire/record'
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
+import { findFileCodec } from '../exact/schema-names.ts'
 import type { PayloadReader } from '../payload-reader.ts'
 import { BadRecordError, SourceRecord } from '../source-record.ts'
 
@@ -11,6 +13,8 @@ export class Draft {
   readonly record: SourceRecord
   headers: readonly RecordHeader[]
   timestampMs: Int64
+  /** The named types of changed values that Loupe could not check. */
+  readonly unknownTypes = new Set<string>()
   readonly #payloads: PayloadReader
   /** A string is text that is not encoded yet. */
   readonly #changes: Partial<Record<PayloadPart, string | Buffer | null>> = {}
@@ -57,14 +61,17 @@ export class Draft {
     return decoded !== null && 'kind' in decoded && decoded.kind === 'json'
   }
 
-  /** Returns null if the part has no schema of a registry. */
+  /** Returns null if the part has no schema, or only that of an envelope. */
   codecOf(part: PayloadPart): SchemaCodec | null {
     const decoder = this.#payloads.schemaOf(part)?.decoder
-    return decoder !== undefined && 'codec' in decoder ? decoder.codec : null
+    return decoder !== undefined && 'codec' in decoder
+      ? decoder.codec
+      : findFileCodec({ part, payloads: this.#payloads })
   }
 
   /** False if the schema or format of the part refuses this text. */
   accepts(part: PayloadPart, text: string): boolean {
+    if (this.#payloads.decode(part)?.format === 'connect') return true
     try {
       this.#payloads.encode(part, text)
       return true

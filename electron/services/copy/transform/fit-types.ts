@@ -2,23 +2,23 @@
  * Makes the result of a mask or a hash fit the types of its fields. A replacement that fits stays as it is, so that it equals
  * those of earlier copies. Any other gives way to the first substitute that fits.
  */
-import { isObject } from '#broker/base/objects'
+
 import { ValueView } from '#broker/base/paths/value-view'
+import { isUnavailableJson } from '#broker/base/unavailable-value'
 import { VARIABLE_DECIMAL_NAME } from '#broker/serde/model/connect-types'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
-import { definitionRef, type TextSchema } from '#broker/serde/text-schema'
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
 import { readSchemaValues } from '../exact/mask-json.ts'
 import { Pseudonyms } from '../exact/pseudonyms.ts'
-import { ConnectField } from './connect-field.ts'
+import type { ConnectField } from './connect-field.ts'
 import type { Draft } from './draft.ts'
 import { JsonEdit } from './edit-json.ts'
+import { findField } from './find-field.ts'
 import { Hasher } from './hasher.ts'
 
 /** Each is another try for a range or a pattern of a JSON Schema. */
 const MAX_VARIANTS = 8
 
-const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/i
 const NIL_UUID = '00000000-0000-0000-0000-000000000000'
 
 const BLANK_TEXTS = [
@@ -71,24 +71,32 @@ interface Change {
   readonly result: ValueView
 }
 
+interface Fitting {
+  readonly codec: SchemaCodec | null
+  readonly substitutes: Substitutes
+  /** Gets the names of the types whose changed values Loupe cannot check. */
+  readonly unknownTypes: Set<string>
+}
+
 /** `before` and `after` are JSON with the same structure. Returns `after` if it fits, or if nothing does. */
 export function fitTypes(
   { before, after: changed }: { readonly before: string; readonly after: string },
-  options: { readonly draft: Draft; readonly part: PayloadPart; readonly substitutes: Substitutes },
+  {
+    draft,
+    part,
+    substitutes,
+  }: { readonly draft: Draft; readonly part: PayloadPart; readonly substitutes: Substitutes },
 ): string {
-  const { draft, part, substitutes } = options
   if (before === changed) return changed
-  const after = keepUuids({ before, after: changed }, draft.codecOf(part))
-  const [source, result] = [ValueView.open(before), ValueView.open(after)]
-  const isEnvelope = source.wrappedPath[0] === 'payload'
-  const isRefused = draft.isEncodedJson(part) && !draft.accepts(part, after) && draft.accepts(part, before)
-  if (!isEnvelope && !isRefused) return after
-  const changes = listChanges(source, result)
+  const fitting = { codec: draft.codecOf(part), substitutes, unknownTypes: draft.unknownTypes }
+  const [source, unfitted] = [ValueView.open(before), ValueView.open(changed)]
+  const fitted = new JsonEdit(unfitted)
+  for (const change of listChanges(source, unfitted, fitting.codec))
+    fitted.replace(change.result, fitValue(change.source, change.result, fitting))
+  const after = fitted.text
+  if (!draft.isEncodedJson(part) || draft.accepts(part, after) || !draft.accepts(part, before)) return after
+  const result = ValueView.open(after)
   const edit = new JsonEdit(result)
-  if (!isRefused) {
-    for (const change of changes) edit.replace(change.result, fitConnectField(change, substitutes))
-    return edit.text
-  }
   const accepts = (replacements: readonly (readonly [ValueView, string])[]) => {
     const trial = new JsonEdit(source)
     for (const [value, json] of replacements) trial.replace(value, json)
@@ -102,60 +110,57 @@ export function fitTypes(
       repair(group.slice(0, group.length >> 1))
       return repair(group.slice(group.length >> 1))
     }
-    for (const json of listEncodedSubstitutes(first.source, options))
-      if (accepts([[first.source, json]])) return edit.replace(first.result, json)
+    const field = findField(first.source, fitting.codec)
+    for (const json of listEncodedSubstitutes(first.source, fitting))
+      if (field?.allows(ValueView.open(json)) !== false && accepts([[first.source, json]]))
+        return edit.replace(first.result, json)
   }
-  repair(changes)
+  repair(listChanges(source, result, fitting.codec))
   return edit.text
 }
 
-/** Avro's writers take any text for the logical type `uuid`, but its readers parse it. A hash of a UUID is one already. */
-function keepUuids({ before, after }: Parameters<typeof fitTypes>[0], codec: SchemaCodec | null): string {
-  if (codec === null || !UUID.test(before)) return after
-  const root = textSchemas.get(codec) ?? codec.describeText()
-  textSchemas.set(codec, root)
-  const result = ValueView.open(after)
-  const edit = new JsonEdit(result)
-  for (const change of listChanges(ValueView.open(before), result))
-    if (
-      !UUID.test(change.result.text) &&
-      listSchemas(change.source, root).some(({ format }) => format === 'uuid')
-    )
-      edit.replace(change.result, `"${NIL_UUID}"`)
-  return edit.text
+/** True for a marker that tells a sink to keep the stored value. It is no data, so no rule changes it. */
+export function isMarker(value: ValueView, codec: SchemaCodec | null): boolean {
+  return isUnavailableJson(value.source) || findField(value, codec)?.isOwnMarker(value) === true
 }
 
-const textSchemas = new WeakMap<SchemaCodec, TextSchema>()
-
-/** Returns the schemas that a value can have: one for each branch of a union. */
-function listSchemas({ parent, name }: ValueView, root: TextSchema): TextSchema[] {
-  const schemas =
-    parent === null
-      ? [root]
-      : listSchemas(parent, root).map(({ items, properties, additionalProperties }) =>
-          parent.type === 'array' ? items : (properties?.[name] ?? additionalProperties),
-        )
-  return schemas
-    .filter((schema): schema is TextSchema => isObject(schema))
-    .flatMap((schema) => schema.anyOf ?? schema)
-    .map(
-      (schema) =>
-        Object.entries(root.definitions ?? {}).find(([each]) => definitionRef(each) === schema.$ref)?.[1] ??
-        schema,
-    )
-}
-
-function listChanges(source: ValueView, result: ValueView): Change[] {
-  if (source.type === result.type && source.text === result.text) return []
-  if (source.type !== 'object' && source.type !== 'array') return [{ source, result }]
-  return source.children.flatMap((child, index) => listChanges(child, result.children[index] ?? child))
-}
-
-function* listEncodedSubstitutes(
+/** Returns the JSON that replaces `source`: that of `result` if its logical type allows it. */
+export function fitValue(
   source: ValueView,
-  { draft, part, substitutes }: Parameters<typeof fitTypes>[1],
-): Generator<string> {
-  const codec = draft.codecOf(part)
+  result: ValueView,
+  { codec, substitutes, unknownTypes }: Fitting,
+): string {
+  if (isMarker(source, codec)) return source.source
+  const field = findField(source, codec)
+  const parentField = source.parent && findField(source.parent, codec)
+  for (const each of [field, parentField]) if (each?.isKnown === false) unknownTypes.add(each.name)
+  if (field === null) return result.source
+  // A scale of a thousand million would give a number with as many digits. It says nothing about the value.
+  if (source.name === 'scale' && parentField?.name === VARIABLE_DECIMAL_NAME)
+    return result.source === '0' ? '0' : source.source
+  for (const json of listConnectSubstitutes({ source, result }, field, substitutes)) {
+    const value = ValueView.open(json)
+    if (field.allows(value) && !field.isBeyondCalendar(value)) return json
+  }
+  return result.source
+}
+
+/** The sentence for a plan and for a result. */
+export function describeUnknownTypes(names: ReadonlySet<string>): string[] {
+  if (names.size === 0) return []
+  return [
+    `Loupe does not know which values are valid for ${[...names].sort().join(', ')}, so a reader can refuse a changed one.`,
+  ]
+}
+
+function listChanges(source: ValueView, result: ValueView, codec: SchemaCodec | null): Change[] {
+  if (source.type === result.type && source.text === result.text) return []
+  if ((source.type !== 'object' && source.type !== 'array') || isMarker(source, codec))
+    return [{ source, result }]
+  return source.children.flatMap((child, index) => listChanges(child, result.children[index] ?? child, codec))
+}
+
+function* listEncodedSubstitutes(source: ValueView, { codec, substitutes }: Fitting): Generator<string> {
   const { enums, constants } = codec === null ? { enums: [], constants: [] } : readSchemaValues(codec)
   for (const symbols of enums.filter((each) => each.includes(source.source)))
     yield symbols[substitutes.below(symbols.indexOf(source.source), symbols.length)] ?? 'null'
@@ -168,23 +173,6 @@ function* listOtherValues({ type, text }: ValueView, substitutes: Substitutes): 
   for (const other of substitutes.texts(text))
     if (type === 'string') yield JSON.stringify(other)
     else if (/^-?(0|[1-9]\d*)(\.\d+)?([eE][+-]?\d+)?$/.test(other)) yield other
-}
-
-function fitConnectField(change: Change, substitutes: Substitutes): string {
-  const { source, result } = change
-  const field = ConnectField.of(source)
-  if (field === null) return result.source
-  // A scale of a thousand million would give a number with as many digits. It says nothing about the value.
-  const isScale =
-    source.name === 'scale' &&
-    source.parent !== null &&
-    ConnectField.of(source.parent)?.name === VARIABLE_DECIMAL_NAME
-  if (isScale) return result.source === '0' ? '0' : source.source
-  for (const json of listConnectSubstitutes(change, field, substitutes)) {
-    const value = ValueView.open(json)
-    if (field.allows(value) && !field.isBeyondCalendar(value)) return json
-  }
-  return result.source
 }
 
 function* listConnectSubstitutes(
@@ -205,13 +193,14 @@ function* listConnectSubstitutes(
   if (limit !== undefined) {
     const value = Number(source.text)
     const other = substitutes.below((value < 0 ? -value - 1 : value) % limit, limit)
-    yield String(value < 0 ? -other - 1 : other)
+    const digits = String(value < 0 ? -other - 1 : other)
+    yield source.type === 'string' ? `"${digits}"` : digits
   }
   if (symbols.length > 0)
     yield JSON.stringify(
       symbols[substitutes.below(Math.max(0, symbols.indexOf(source.text)), symbols.length)],
     )
   // A column of JSON takes the replacement as a JSON string.
-  if (source.type === 'string') yield JSON.stringify(result.source)
+  if (source.type === 'string' && field.name.endsWith('.Json')) yield JSON.stringify(result.source)
   yield* listOtherValues(source, substitutes)
 }

@@ -37,7 +37,7 @@ export function maskServices(
       const fail = (error: unknown): never => {
         // The message of a `DOMException`, such as that of an abort, is read-only and has no data.
         if (error instanceof Error && !(error instanceof DOMException))
-          error.message = maskerFor(input)?.mask(error.message) ?? error.message
+          error.message = maskerFor(input)?.maskMessage(error.message) ?? error.message
         throw error
       }
       const result = method(input, context)
@@ -67,7 +67,7 @@ export function maskServices(
 
 function maskMessages(value: unknown, masker: Masker, { isMessage = false, depth = 0 } = {}): unknown {
   if (typeof value === 'string')
-    return isMessage && value.includes(' ') ? masker.mask(value) : masker.maskQuotes(value)
+    return isMessage && value.includes(' ') ? masker.maskMessage(value) : masker.maskQuotes(value)
   if (typeof value !== 'object' || value === null || depth > MAX_DEPTH) return value
   if (Array.isArray(value))
     return value.map((item) => maskMessages(item, masker, { isMessage, depth: depth + 1 }))

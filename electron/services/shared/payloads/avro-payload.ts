@@ -1,5 +1,7 @@
 /** Decodes and encodes Avro without a schema id: with the schema that the user has chosen, or in an object container. */
+
 import { BoundedCache } from '#broker/base/bounded-cache'
+import type { DeclaredNames } from '#broker/base/paths/value-view'
 import { parseAvroSchema, toAvroJson } from '#broker/serde/avro/avro-codec'
 import {
   canBeList,
@@ -7,6 +9,7 @@ import {
   encodeContainer,
   unpackContainer,
 } from '#broker/serde/avro/avro-container'
+import { listDeclaredNames } from '#broker/serde/avro/avro-names'
 import { avroTextSchema } from '#broker/serde/avro/avro-text-schema'
 import type { AvroType } from '#broker/serde/avro/avro-type'
 import { type AvroReader, compileReader } from '#broker/serde/avro/compile-reader'
@@ -48,7 +51,11 @@ export function openAvroSchema({ avroFiles, message, container }: AvroSchema): S
 }
 
 /** Returns the text of a container, and the schema that encodes it again. @throws PayloadError. */
-export function readContainer(bytes: Buffer): { readonly text: string; readonly avroSchema: AvroSchema } {
+export function readContainer(bytes: Buffer): {
+  readonly text: string
+  readonly avroSchema: AvroSchema
+  readonly declaredNames: DeclaredNames
+} {
   const container = unpackContainer(bytes)
   const { schemaText, codec } = container
   if (schemaText.length > MAX_SCHEMA_FILE_CHARACTERS)
@@ -66,7 +73,11 @@ export function readContainer(bytes: Buffer): { readonly text: string; readonly 
     known = { schema, type, readValue: compileReader(type) }
     containerSchemas.set(cacheKey, known)
   }
-  return { text: decodeContainer(container, known.type, known.readValue), avroSchema: known.schema }
+  return {
+    text: decodeContainer(container, known.type, known.readValue),
+    avroSchema: known.schema,
+    declaredNames: listDeclaredNames(known.type),
+  }
 }
 
 /** The parser's message can quote the record, and masking does not apply to the reason of a failure. */

@@ -94,7 +94,8 @@ export class ColumnMasker {
 
   /** The error of a record can quote any of its values, without the name of the field. ksqlDB and Flink mark none. */
   maskRecordError(message: string): string {
-    if (!this.#usesHiddenField) return this.#masker.mask(replaceQuotes(message, (value) => `"${value}"`))
+    if (!this.#usesHiddenField)
+      return this.#masker.maskMessage(replaceQuotes(message, (value) => `"${this.#masker.mask(value)}"`))
     return this.#masker.mask(message.includes('⟦') ? message : message.replace(/(?<!\w)['"].*['"…]/s, MASK))
   }
 

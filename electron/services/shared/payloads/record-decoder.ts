@@ -278,7 +278,7 @@ function decodeSchemaPart(
   const key = decodeWithSchema({ ...payload, bytes }, decoder)
   if ('reason' in key) return wholeResult ?? key
   const result = tryDecode(() => decodeWindowedKey(payload.rawBytes, windowFormat, key.text))
-  return { ...result, key: payload.key, format: windowFormat }
+  return { ...result, key: payload.key, format: windowFormat, declaredNames: key.declaredNames }
 }
 
 /** Apicurio can write Avro as JSON, which only the first byte after the id shows. */

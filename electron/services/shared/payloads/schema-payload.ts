@@ -1,6 +1,7 @@
 /** Finds and decodes payloads that use a registered schema. */
 
 import { describeError } from '#broker/base/logger'
+import type { DeclaredNames } from '#broker/base/paths/value-view'
 import { hasTextAt } from '#broker/serde/json-text/json-bytes'
 import type { ConnectType } from '#broker/serde/model/connect-envelope'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
@@ -36,6 +37,8 @@ export type DecodedPayload = {
   readonly avroSchema?: AvroSchema
   /** Set if the schema declares defaults. See `SchemaCodec.decodeWithDefaults`. */
   readonly decodeWithDefaults?: (() => string) | undefined
+  /** For masking, which goes by every name of a field. */
+  readonly declaredNames?: DeclaredNames | undefined
 } & (
   | { readonly kind: 'json' | 'text'; readonly text: string; readonly connectType?: ConnectType }
   | { readonly reason: string }
@@ -123,6 +126,7 @@ export function decodeWithCodec(bytes: Buffer, codec: SchemaCodec): DecodedPaylo
   return {
     kind: 'json',
     text: codec.decode(bytes),
+    declaredNames: codec.declaredNames?.(),
     ...(decodeWithDefaults && { decodeWithDefaults: () => decodeWithDefaults(bytes) }),
   }
 }

@@ -63,7 +63,9 @@ export class FieldReader {
     const decoded = original instanceof DecodedRecord ? original.getDecodedPayload(this.#options.part) : null
     const wholeText =
       text ?? (decoded !== null && 'text' in decoded && decoded.key !== undefined ? decoded.text : null)
-    return wholeText === null ? (record[this.#options.part]()?.toString() ?? null) : masker.mask(wholeText)
+    return wholeText === null
+      ? (record[this.#options.part]()?.toString() ?? null)
+      : masker.mask(wholeText, decoded)
   }
 
   /** Reads the current record of the decoder. Returns null if the usual text of the payload must do. */

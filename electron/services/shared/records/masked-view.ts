@@ -1,6 +1,21 @@
 import { MASK } from '#broker/base/mask'
-import type { Masker } from '#broker/serde/masker'
+import { LONG_BYTES } from '#broker/base/units'
+import type { MaskContext, Masker } from '#broker/serde/masker'
 import { RecordView } from '#broker/wire/record'
+import { readInteger } from '#contract/logic/records/hex-text'
+import type { PayloadPart } from '../payloads/schema-payload.ts'
+import { DecodedRecord } from './decoded-record.ts'
+
+/** True for a key that Automatic shows as a Long or an Integer, and that no pattern hides. It does not count as binary data. */
+export function showsNumberKey(key: Buffer | null, masker: Masker): boolean {
+  const digits = key !== null && key.length <= LONG_BYTES ? readInteger(key.toString('hex')) : null
+  return digits !== null && masker.mask(digits) === digits
+}
+
+/** Returns what the masker must know of a key or value. `record` is the view that filters test. */
+export function findDecoded(record: RecordView, part: PayloadPart): MaskContext | null {
+  return record instanceof DecodedRecord ? record.getDecodedPayload(part) : null
+}
 
 /** A record as the filters of an assistant see it. Its key, value and headers contain no byte of a hidden value. */
 export class MaskedView extends RecordView {
@@ -14,12 +29,13 @@ export class MaskedView extends RecordView {
     super()
     this.original = record
     this.masker = masker
-    const mask = (bytes: Buffer | null, isHidden = false) =>
-      isHidden ? Buffer.from(MASK) : bytes && masker.maskBytes(bytes)
+    const mask = (bytes: Buffer | null, decoded: MaskContext | null = null) =>
+      bytes && masker.maskBytes(bytes, decoded)
     const differs = (masked: Buffer | null, bytes: Buffer | null | undefined) =>
       masked !== null && bytes?.equals(masked) !== true
-    const key = mask(record.key())
-    const value = mask(record.value())
+    const isNumber = findDecoded(record, 'key') === null && showsNumberKey(record.key(), masker)
+    const key = isNumber ? record.key() : mask(record.key(), findDecoded(record, 'key'))
+    const value = mask(record.value(), findDecoded(record, 'value'))
     this.copyFrom(record)
     this.bytes = Buffer.concat([key, value].filter((part) => part !== null))
     this.keyStart = key === null ? -1 : 0
@@ -31,7 +47,7 @@ export class MaskedView extends RecordView {
     const headers = record.headers()
     this.#headers = headers.map((header) => ({
       key: header.key,
-      value: mask(header.value, masker.hidesHeader(header.key)),
+      value: masker.hidesHeader(header.key) ? Buffer.from(MASK) : mask(header.value),
     }))
     this.changes = {
       key: differs(key, record.key()),

@@ -1,14 +1,12 @@
 /** Reads a Debezium change event as the columns of a row. Values stay JSON text, so that no number is rounded. */
+
 import { ValueView } from '#broker/base/paths/value-view'
 import { openEnvelope, readOperation } from '#broker/base/paths/wrappers'
+import { isUnavailableJson } from '#broker/base/unavailable-value'
 
 /** A larger value is not analysed, and further columns are not listed. */
 const MAX_TEXT_CHARACTERS = 1_000_000
 const MAX_COLUMNS = 500
-
-/** Debezium writes this instead of a large value that PostgreSQL did not send: as text, or as bytes in base64 or hex. */
-const UNAVAILABLE_VALUE =
-  /^\[?"(__debezium_unavailable_value|X19kZWJleml1bV91bmF2YWlsYWJsZV92YWx1ZQ==|(0x)?5f5f646562657a69756d5f756e617661696c61626c655f76616c7565)"\]?$/
 
 export interface ChangedColumn {
   readonly name: string
@@ -47,7 +45,7 @@ export function readChangeEvent(source: string): ChangeEvent | null {
   const names = [...new Set([...(newRow?.keys() ?? []), ...(oldRow?.keys() ?? [])])]
   const columns = names.slice(0, MAX_COLUMNS).map((name) => {
     const [before, after] = [oldRow?.get(name) ?? null, newRow?.get(name) ?? null]
-    const isUnavailable = UNAVAILABLE_VALUE.test(after ?? '')
+    const isUnavailable = isUnavailableJson(after ?? '')
     return {
       name,
       before,

@@ -1,17 +1,13 @@
 /** The placeholders for a large value that PostgreSQL has not sent, because it did not change. */
+import {
+  listMarkerTexts,
+  UNAVAILABLE_PARAMETER,
+  UNAVAILABLE_UUID,
+  UNAVAILABLE_VALUE,
+} from '../../../../base/unavailable-value.ts'
 import { isArray, isMap, type Schema, type Value } from '../../../../serde/model/schema.ts'
 
-/** The default text. */
-export const UNAVAILABLE_VALUE = '__debezium_unavailable_value'
-/** Debezium's placeholder in an array of UUIDs: the name-based UUID of the default text. */
-const UNAVAILABLE_UUID = 'b68a35a7-17ad-35b3-af2a-ae46edb4545a'
-const PARAMETER = 'loupe.unavailable.value'
-/** What Debezium writes for bytes that it encodes as text, and for an hstore. */
-const ENCODED_TEXTS = [
-  Buffer.from(UNAVAILABLE_VALUE).toString('hex'),
-  Buffer.from(UNAVAILABLE_VALUE).toString('base64'),
-  JSON.stringify({ [UNAVAILABLE_VALUE]: UNAVAILABLE_VALUE }),
-]
+const DEFAULT_TEXTS = listMarkerTexts(UNAVAILABLE_VALUE)
 
 /** Returns null for a type that has no placeholder. */
 export function toPlaceholder(schema: Schema | null, text: string): Value {
@@ -26,13 +22,13 @@ export function toPlaceholder(schema: Schema | null, text: string): Value {
 /** Names a placeholder other than the default in the schema, so that a sink can recognise it. */
 export function withPlaceholder(schema: Schema, text: string): Schema {
   if (text === UNAVAILABLE_VALUE || toPlaceholder(schema, text) === null) return schema
-  return { ...schema, parameters: { ...schema.parameters, [PARAMETER]: text } }
+  return { ...schema, parameters: { ...schema.parameters, [UNAVAILABLE_PARAMETER]: text } }
 }
 
 /** True for the placeholders of Loupe and of Debezium. */
 export function isPlaceholder(schema: Schema, value: Value): boolean {
-  const text = schema.parameters?.[PARAMETER] ?? UNAVAILABLE_VALUE
-  if (typeof value === 'string') return value === text || ENCODED_TEXTS.includes(value)
+  const text = schema.parameters?.[UNAVAILABLE_PARAMETER] ?? UNAVAILABLE_VALUE
+  if (typeof value === 'string') return value === text || DEFAULT_TEXTS.includes(value)
   if (Buffer.isBuffer(value)) return value.equals(Buffer.from(text))
   if (isMap(value)) return value.size === 1 && value.get(text) === text
   if (!isArray(value)) return false

@@ -1,0 +1,160 @@
+/**
+ * Matches the names and paths of masking rules, which apply at any depth. A walk through a value passes each field to `enter`,
+ * with all names that the field has, and gives the resulting place to the fields inside it.
+ */
+
+/** The steps of rules that a walk has reached. */
+export type RulePlace = readonly number[]
+
+/** The place of a whole key or value. */
+export const ROOT_PLACE: RulePlace = []
+
+/** What the rules say about a field. */
+export interface Entered {
+  readonly isHidden: boolean
+  readonly place: RulePlace
+}
+
+/** A rule with this mark exempts a field from the other rules. */
+const EXEMPTION_MARK = '!'
+const MAX_CACHED_NAMES = 10_000
+
+type Matcher = (lowerCaseName: string) => boolean
+
+/** One name of a rule. The next step of the rule has the next index. */
+interface Step {
+  readonly matches: Matcher
+  readonly isFirst: boolean
+  readonly isLast: boolean
+  /** True if a `*` lets further names stand before it. */
+  readonly canWait: boolean
+  readonly isExemption: boolean
+}
+
+/** Returns a test for a whole name. `*` stands for any text, and letter case is ignored. */
+export function compileName(pattern: string): (name: string) => boolean {
+  const matches = compileMatcher(pattern)
+  return (name) => matches(name.toLowerCase())
+}
+
+/** The rules for fields. */
+export class FieldRules {
+  /** The rules that hide something. */
+  readonly hidingRules: readonly string[]
+  readonly #wholeNames: readonly Matcher[]
+  readonly #lastNames: readonly Matcher[]
+  readonly #steps: readonly Step[]
+  readonly #firstSteps: RulePlace
+  readonly #resultsAtRoot = new Map<string, Entered>()
+
+  constructor(rules: readonly string[]) {
+    this.hidingRules = rules.filter((rule) => !rule.startsWith(EXEMPTION_MARK))
+    this.#wholeNames = this.hidingRules.map(compileMatcher)
+    this.#lastNames = this.hidingRules.map((rule) =>
+      compileMatcher(splitRule(rule).findLast((name) => name !== '*') ?? rule),
+    )
+    this.#steps = rules.flatMap(compileSteps)
+    this.#firstSteps = this.#steps.flatMap(({ isFirst }, index) => (isFirst ? index : []))
+  }
+
+  /** With `canPass`, a rule need not name the field, which can be the branch of a union. */
+  enter(place: RulePlace, names: readonly string[], canPass = false): Entered {
+    const [name] = names
+    if (name === undefined || names.length > 1 || place.length > 0) return this.#enter(place, names, canPass)
+    const entered = this.#resultsAtRoot.get(name) ?? this.#enter(place, names, false)
+    if (this.#resultsAtRoot.size < MAX_CACHED_NAMES) this.#resultsAtRoot.set(name, entered)
+    return entered
+  }
+
+  /** For a field whose parents are unknown. It is hidden if a rule can end with it. */
+  mayHide(name: string): boolean {
+    if (this.enter(ROOT_PLACE, [name]).isHidden) return true
+    if (this.#steps.length === this.#firstSteps.length) return false
+    const names = listSpellings(name.slice(name.lastIndexOf('.') + 1))
+    return (
+      names.some((each) => this.#lastNames.some((matches) => matches(each))) &&
+      !this.#advance(ROOT_PLACE, names).isExempt
+    )
+  }
+
+  /** "a.b" counts as `b` inside `a`. */
+  #enter(start: RulePlace, names: readonly string[], canPass: boolean): Entered {
+    const places = new Set(canPass ? start : ROOT_PLACE)
+    let [isNamed, isExempt, isInHidden] = [false, false, false]
+    for (const name of names) {
+      let result = { place: start, isNamed: false, isExempt: false }
+      for (const part of name.split('.')) {
+        isInHidden ||= result.isNamed && !result.isExempt
+        result = this.#advance(result.place, listSpellings(part))
+      }
+      const spellings = listSpellings(name)
+      isNamed ||= result.isNamed || this.#wholeNames.some((matches) => spellings.some(matches))
+      isExempt ||= result.isExempt
+      for (const index of result.place) places.add(index)
+    }
+    return {
+      isHidden: isInHidden || (isNamed && !isExempt),
+      place: places.size === 0 ? ROOT_PLACE : [...places],
+    }
+  }
+
+  #advance(start: RulePlace, spellings: readonly string[]) {
+    const places = new Set<number>()
+    let [isNamed, isExempt] = [false, false]
+    for (const index of start.length === 0 ? this.#firstSteps : [...this.#firstSteps, ...start]) {
+      const step = this.#steps[index]
+      if (step?.canWait) places.add(index)
+      if (step === undefined || !spellings.some(step.matches)) continue
+      if (!step.isLast) places.add(index + 1)
+      else if (step.isExemption) isExempt = true
+      else isNamed = true
+    }
+    return { place: places.size === 0 ? ROOT_PLACE : [...places], isNamed, isExempt }
+  }
+}
+
+/** JSON that was made from Protobuf has `cardNumber` for `card_number`, also where no schema says so. */
+function listSpellings(name: string): string[] {
+  const lowerCaseName = name.toLowerCase()
+  if (lowerCaseName === name) return [name]
+  return [lowerCaseName, name.replace(/(?<=[^.])[A-Z]/g, '_$&').toLowerCase()]
+}
+
+function compileMatcher(pattern: string): Matcher {
+  const [first = '', ...middle] = pattern.toLowerCase().split('*')
+  const last = middle.pop()
+  if (last === undefined) return (name) => name === first
+  return (name) => {
+    if (!name.startsWith(first) || !name.endsWith(last)) return false
+    let position = first.length
+    for (const part of middle) {
+      const index = name.indexOf(part, position)
+      if (index < 0) return false
+      position = index + part.length
+    }
+    return position <= name.length - last.length
+  }
+}
+
+/** A `*` between two names can also stand for the items of an array, which have no name. */
+function compileSteps(rule: string): Step[] {
+  const isExemption = rule.startsWith(EXEMPTION_MARK)
+  const names = splitRule(isExemption ? rule.slice(EXEMPTION_MARK.length) : rule)
+  return names.flatMap((name, index) => {
+    const [isFirst, isLast] = [index === 0, index === names.length - 1]
+    if (name === '*' && !isFirst && !isLast) return []
+    const canWait = !isFirst && (name.startsWith('*') || names[index - 1]?.endsWith('*') === true)
+    return { matches: compileMatcher(name), isFirst, isLast, canWait, isExemption }
+  })
+}
+
+/** Accepts the paths of filters and of JSONPath. An index is dropped, so the rule hides the field in all items. */
+function splitRule(rule: string): string[] {
+  if (!/[.[]/.test(rule)) return [rule]
+  const names = rule
+    .replace(/\[(?:\*|\d*)\]/g, '')
+    .split('.')
+    .filter((name, index) => !/^\d*$/.test(name) && (index > 0 || name !== '$'))
+  // A filter puts `key` or `value` before a path, but a record does not have these names.
+  return /^(?:key|value)$/i.test(names[0] ?? '') && /[^*]/.test(names[1] ?? '') ? names.slice(1) : names
+}
