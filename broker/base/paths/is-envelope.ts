@@ -10,8 +10,15 @@ export interface PlacedProperty {
  * must have nothing else. The schema is null or names a type, which tells it from a user's own field of that name.
  */
 export function isEnvelope(text: string, properties: readonly PlacedProperty[]): boolean {
-  if (properties.length !== 2 || !properties.some(({ name }) => name === 'payload')) return false
+  if (!hasEnvelopeNames(properties)) return false
   const schema = properties.find(({ name }) => name === 'schema')
   const source = schema === undefined ? '' : text.slice(schema.start, schema.end)
   return source === 'null' || (source.startsWith('{') && source.includes('"type"'))
+}
+
+/** The part of `isEnvelope` that needs no values. */
+export function hasEnvelopeNames(fields: readonly { readonly name: string }[]): boolean {
+  return (
+    fields.length === 2 && ['schema', 'payload'].every((each) => fields.some(({ name }) => name === each))
+  )
 }

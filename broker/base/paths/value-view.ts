@@ -8,6 +8,7 @@
 
 import { findJsonRoot, type JsonChild, type JsonSpan, type JsonType, readJsonScalar } from './json-outline.ts'
 import { findLabels, MAX_LABEL_CHARACTERS, type Member } from './labels.ts'
+import { type NameOptions, selectNamed } from './select-named.ts'
 import {
   EVENT_FIELD,
   findUnionValue,
@@ -29,17 +30,13 @@ export function isIndex(segment: string): boolean {
 }
 
 /** What a schema says about the names in the text of its payloads. */
-export interface DeclaredNames {
-  /** Further names of the properties, by their names in the text. Protobuf shows `route_id` as `routeId`. */
-  readonly otherNames?: ReadonlyMap<string, readonly string[]> | undefined
+export interface DeclaredNames extends Pick<NameOptions, 'otherNames'> {
   /** The names of the types in unions, which need not look like such names. */
   readonly branchNames?: ReadonlySet<string> | undefined
 }
 
 /** How the names of a path are compared with those of a value. */
-export interface PathOptions extends DeclaredNames {
-  /** If false, a name that an object lacks matches the properties that differ only in letter case. */
-  readonly isCaseSensitive: boolean
+export interface PathOptions extends DeclaredNames, NameOptions {
   /**
    * A reader wants the current value of a field, but a rule that hides it must leave no copy. If true, a path also leads to
    * the old row of a change event, to each repetition of a name, and to each of its spellings. It never leads into
@@ -272,17 +269,11 @@ export class ValueView implements JsonChild, Member {
     return this.#select(name, options).flatMap((child) => child.find(wrappedPath.slice(1), options))
   }
 
-  #select(name: string, { isCaseSensitive, otherNames, findsCopies }: PathOptions): readonly ValueView[] {
-    const isEnvelope = findsCopies === true && this.wrappedPath[0] === 'payload'
+  #select(name: string, options: PathOptions): readonly ValueView[] {
+    const isEnvelope = options.findsCopies === true && this.wrappedPath[0] === 'payload'
     const children = isEnvelope ? this.children.filter((child) => child.name === 'payload') : this.children
-    // If a key is repeated, its last value is used, as in JSON.parse.
-    for (let index = findsCopies ? -1 : children.length - 1; index >= 0; index -= 1)
-      if (children[index]?.name === name) return children.slice(index, index + 1)
-    if (name === ANY_CHILD) return children
-    const lowerCaseName = name.toLowerCase()
-    const isWanted = (each: string) =>
-      isCaseSensitive ? each === name : each.toLowerCase() === lowerCaseName
-    return children.filter((child) => isWanted(child.name) || otherNames?.get(child.name)?.some(isWanted))
+    const named = selectNamed(children, name, options)
+    return name === ANY_CHILD && (named.length === 0 || options.findsCopies) ? children : named
   }
 }
 

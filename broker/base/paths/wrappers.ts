@@ -2,7 +2,7 @@
  * Recognises what serializers and connectors put around the data that people think of. Paths pass through these wrappers,
  * and the table opens them. The text of a record stays as it is.
  */
-import { isEnvelope } from './is-envelope.ts'
+import { hasEnvelopeNames, isEnvelope } from './is-envelope.ts'
 import { findJsonRoot, type JsonChild, type JsonSpan, listJsonChildren } from './json-outline.ts'
 
 /** The `op` of Debezium's change events. */
@@ -54,9 +54,30 @@ export function listChildren(text: string, span: JsonSpan): readonly JsonChild[]
 export function findWrappedPath(text: string, children: readonly JsonChild[]): readonly string[] | null {
   if (children.length === 1) return TELEMETRY_LISTS.find(([name]) => name === children[0]?.name) ?? null
   if (isEnvelope(text, children)) return ['payload']
-  if (readOperation(text, children) === undefined) return null
-  const row = findChild(children, 'after', 'object') ?? findChild(children, 'before', 'object')
+  const [row] = readOperation(text, children) === undefined ? [] : listRows(children)
   return row ? [row.name] : null
+}
+
+/** A field of a value, or the type of that field in a topic. */
+export interface TypedField {
+  readonly name: string
+  readonly type: JsonSpan['type']
+}
+
+/** Returns the new and the old row among the fields of a change event, and nothing for other fields. */
+export function listRows<Field extends TypedField>(fields: readonly Field[]): Field[] {
+  if (!findChild(fields, 'source', 'object') || !fields.some(({ name }) => name === 'op')) return []
+  return ['after', 'before'].flatMap((side) => findChild(fields, side, 'object') ?? [])
+}
+
+/** Returns the payload among the fields of Connect's envelope. */
+export function findPayload<Field extends TypedField>(fields: readonly Field[]): Field | undefined {
+  return hasEnvelopeNames(fields) ? findChild(fields, 'payload', 'object') : undefined
+}
+
+/** Returns the fields if all of them are branches of a union. */
+export function listBranches<Field extends TypedField>(fields: readonly Field[]): readonly Field[] {
+  return fields.every(({ name }) => BRANCH_NAME.test(name)) ? fields : []
 }
 
 /** Returns the name of the operation if an object with these children is a change event of Debezium. */
@@ -81,7 +102,7 @@ export function openEnvelope(text: string): string {
 
 /** Returns the value inside the wrapper of a union, such as `{"long": 5}`. */
 export function findUnionValue<Child extends JsonChild>(children: readonly Child[]): Child | undefined {
-  return children.length === 1 && BRANCH_NAME.test(children[0]?.name ?? '') ? children[0] : undefined
+  return children.length === 1 ? listBranches(children)[0] : undefined
 }
 
 /** Returns the content of a string that holds a JSON object or array, also after white space or in a further string, or null. */
@@ -97,10 +118,10 @@ export function readEmbeddedJson(text: string, { type, start, end }: JsonSpan): 
   }
 }
 
-function findChild(
-  children: readonly JsonChild[],
+function findChild<Field extends TypedField>(
+  children: readonly Field[],
   name: string,
   type: JsonSpan['type'],
-): JsonChild | undefined {
+): Field | undefined {
   return children.find((child) => child.name === name && child.type === type)
 }

@@ -52,6 +52,8 @@ export interface Shape {
   items: Shape | null
   /** True if the object has a field that a STRUCT cannot represent. */
   hasOtherFields: boolean
+  /** Only in the shape of a whole value of Protobuf: the declared names of all its fields, by their names in JSON. */
+  otherNames?: [name: string, declared: string[]][]
 }
 
 /** Returns the shape of a field without values. */

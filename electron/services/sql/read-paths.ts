@@ -23,7 +23,7 @@ export function namesColumn(paths: ReadPaths, column: string): boolean {
   return paths.some((path) => path.includes(column))
 }
 
-/** Returns what a filter with these paths would decode, or null for all fields. SQL takes `route_id` for `routeId` in any format. */
+/** Returns what a filter with these paths would decode, or null for all fields. A shape has Protobuf's `route_id` as `routeId`. */
 export function selectFields(paths: ReadPaths): FieldSelection | null {
   const inCamelCase = paths.map((path) => path.map((name) => name.replaceAll('_', '') || name))
   return selectPaths([...paths, ...inCamelCase], { marksOmissions: false })

@@ -13,6 +13,7 @@ import { parseExactJson } from '#broker/serde/json-text/exact-json'
 import { Kind, type Shape } from '#broker/serde/json-text/shape'
 import type { ConnectType } from '#broker/serde/model/connect-envelope'
 import { parseProtoFile, parseProtoFiles } from '#broker/serde/protobuf/parse-protobuf'
+import { protobufFieldNames } from '#broker/serde/protobuf/protobuf-names'
 import type { SchemaText } from '#broker/serde/schema-codec'
 import type { AvroSchema } from '#contract/avro-schema'
 import type { ProtoSchema } from '#contract/proto-schema'
@@ -133,12 +134,13 @@ function addProtobufFields(
   messageName: string | null,
 ): void {
   const firstMessage = types.find((type) => type instanceof protobuf.Type)
-  if (firstMessage !== undefined)
-    addMessageFields(
-      shape,
-      messageName === null ? firstMessage : firstMessage.root.lookupType(messageName),
-      [],
-    )
+  if (firstMessage === undefined) return
+  const message = messageName === null ? firstMessage : firstMessage.root.lookupType(messageName)
+  addMessageFields(shape, message, [])
+  const names = new Map(shape.otherNames)
+  for (const [name, declared] of protobufFieldNames([message]))
+    names.set(name, [...new Set([...(names.get(name) ?? []), ...declared])])
+  shape.otherNames = [...names]
 }
 
 const SCALAR_KIND_PATTERNS: readonly (readonly [RegExp, number])[] = [

@@ -9,7 +9,7 @@ import type { OffsetRange } from '#broker'
 import type { TopicContent } from './topic-content.ts'
 
 /** The number in the file name is the format version. */
-const MANIFEST_FILE = 'manifest-2.json'
+const MANIFEST_FILE = 'manifest-3.json'
 
 export interface Snapshot {
   readonly takenAtMs: number

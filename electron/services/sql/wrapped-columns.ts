@@ -1,10 +1,11 @@
 /**
- * Gives a path in SQL the meaning that it has in a filter (`value-view.ts`): it passes Connect's envelope, the row of a change
- * event, a union and JSON in a string, and it takes names with dots and Protobuf's declared names. Such a path is a short name.
- * A list stays a list. `declare-names.ts` decides where a statement means a short name.
+ * Writes the expression for a path that passes Connect's envelope, the row of a change event, a union or JSON in a string, or that
+ * has names with dots or Protobuf's declared names. Such a path is a short name. `broker/base/paths/` says what its names mean, as for
+ * a filter. A list stays a list. `declare-names.ts` decides where a statement means a short name.
  */
 
-import { BRANCH_NAME } from '#broker/base/paths/wrappers'
+import { type NameOptions, selectNamed } from '#broker/base/paths/select-named'
+import { findPayload, listBranches, listRows, type TypedField } from '#broker/base/paths/wrappers'
 import { emptyShape, Kind, type Shape } from '#broker/serde/json-text/shape'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import { readJsonPathSql } from './json-path-sql.ts'
@@ -26,25 +27,27 @@ interface Source extends Place {
 
 /** Returns the expression of a short name over the stored columns. Returns null for a stored path, and for an unknown one. */
 export function findShortSource(shape: Shape, path: readonly string[]): Omit<Source, 'shape'> | null {
-  const source = follow({ shape, sql: '' }, path)
+  const source = follow({ shape, sql: '' }, path, nameOptionsOf(shape))
   return source?.sql.toLowerCase() === path.map(quoteIdentifier).join('.').toLowerCase() ? null : source
 }
 
 /** Returns the names that the records table shows for the data inside the wrappers. */
 export function listWrappedNames(shape: Shape): string[] {
-  const payload = findPayload({ shape, sql: '' })
+  const payload = findPayload(listFields({ shape, sql: '' }))
   const data = payload ?? { shape, sql: '' }
-  const layers = [...(payload ? [payload] : []), ...listRows(data), ...listBranches(data)]
+  const layers = [...(payload ? [payload] : []), ...listRows(listFields(data)), ...listUnion(data)]
   return [...new Set(layers.flatMap((layer) => layer.shape.fields.map(({ name }) => name)))]
 }
 
 /** Returns the stored columns that a statement with these lower-case names can use. Notes about other columns do not concern it. */
 export function addWrapperNames(shape: Shape, names: readonly string[]): readonly string[] {
-  const keys = names.map(toKey)
+  const { otherNames } = nameOptionsOf(shape)
   const isNamed = (name: string) =>
-    keys.includes(toKey(name.split('.')[0] ?? '')) || keys.includes(toKey(name))
-  const columns = shape.fields.map(({ name }) => name.toLowerCase()).filter(isNamed)
-  const branches = listBranches({ shape, sql: '' }).map((branch) => branch.shape.name.toLowerCase())
+    [name, name.split('.')[0] ?? '', ...(otherNames?.get(name) ?? [])].some((each) =>
+      names.includes(each.toLowerCase()),
+    )
+  const columns = shape.fields.flatMap(({ name }) => (isNamed(name) ? name.toLowerCase() : []))
+  const branches = listUnion({ shape, sql: '' }).map((branch) => branch.shape.name.toLowerCase())
   const wrappers = listWrappedNames(shape).some(isNamed)
     ? ['payload', 'op', 'before', 'after', ...branches]
     : []
@@ -52,7 +55,7 @@ export function addWrapperNames(shape: Shape, names: readonly string[]): readonl
 }
 
 /** Of two fields with one name, the outer one counts, as in a filter. */
-function follow(place: Place, path: readonly string[]): Source | null {
+function follow(place: Place, path: readonly string[], options: NameOptions): Source | null {
   const { shape, sql } = place
   const [name] = path
   if (name === undefined) return { ...place, isInText: false }
@@ -64,24 +67,25 @@ function follow(place: Place, path: readonly string[]): Source | null {
       isInText: type === 'VARCHAR',
     }
   if (type.startsWith('MAP') && shape.kinds === Kind.object && shape.items !== null)
-    return follow({ shape: shape.items, sql: `${sql}[${quoteStringLiteral(name)}]` }, path.slice(1))
+    return follow({ shape: shape.items, sql: `${sql}[${quoteStringLiteral(name)}]` }, path.slice(1), options)
   if (!type.startsWith('STRUCT') || shape.kinds === Kind.list) return null
+  const fields = listFields(place)
   for (let length = 1; length <= path.length; length += 1) {
-    const field = findField(place, path.slice(0, length).join('.'))
-    const source = field && follow(field, path.slice(length))
+    const [field] = selectNamed(fields, path.slice(0, length).join('.'), options)
+    const source = field === undefined ? null : follow(field, path.slice(length), options)
     if (source !== null) return source
   }
-  const payload = findPayload(place)
-  if (payload !== null) return follow(payload, path)
-  const inBranches = listBranches(place).map((branch) => follow(branch, path))
+  const payload = findPayload(fields)
+  if (payload !== undefined) return follow(payload, path, options)
+  const inBranches = listUnion(place).map((branch) => follow(branch, path, options))
   if (inBranches.some(Boolean)) return choose(inBranches, (values) => `coalesce(${values.join(', ')})`)
   // The row of a change event is the new one, or the old one for a deletion.
-  const rows = listRows(place)
   const inRows = ['before', 'after'].map((side) => {
-    const row = rows.find((each) => each.shape.name === side)
-    return row === undefined ? null : follow(row, path)
+    const row = listRows(fields).find(({ name: each }) => each === side)
+    return row === undefined ? null : follow(row, path, options)
   })
-  return choose(inRows, (values) => `if(${findField(place, 'op')?.sql} = 'd', ${values.join(', ')})`)
+  const op = fields.find((field) => field.name === 'op')
+  return choose(inRows, (values) => `if(${op?.sql} = 'd', ${values.join(', ')})`)
 }
 
 /**
@@ -109,46 +113,24 @@ function choose(
   }
 }
 
-/** Protobuf's `route_id` is stored as `routeId`. */
-function toKey(name: string): string {
-  return name.toLowerCase().replaceAll('_', '')
+function nameOptionsOf({ otherNames = [] }: Shape): NameOptions {
+  return { isCaseSensitive: false, otherNames: new Map(otherNames) }
 }
 
-function findField(place: Place, name: string): Place | null {
-  const { fields } = place.shape
-  const field =
-    fields.find((each) => each.name.toLowerCase() === name.toLowerCase()) ??
-    (name.startsWith('_') ? undefined : fields.find((each) => each.name.toLowerCase() === toKey(name)))
-  return field === undefined ? null : toPlace(place, field)
-}
-
-function toPlace({ sql }: Place, field: Shape): Place {
-  return { shape: field, sql: `${sql && `${sql}.`}${quoteIdentifier(field.name)}` }
-}
-
-function findObject(place: Place, name: string): Place | null {
-  const field = findField(place, name)
-  return field?.shape.name === name && field.shape.kinds === Kind.object && field.shape.fields.length > 0
-    ? field
-    : null
-}
-
-function findPayload(place: Place): Place | null {
-  return place.shape.fields.length === 2 && findField(place, 'schema') !== null
-    ? findObject(place, 'payload')
-    : null
+/** Of the types, the wrappers need only that of an object. */
+function listFields({ shape, sql }: Place): (Place & TypedField)[] {
+  return shape.fields.map((field) => ({
+    name: field.name,
+    // A statement that does not name the fields of `source` can see an empty object there.
+    type:
+      field.kinds === Kind.object && (field.fields.length > 0 || field.name === 'source') ? 'object' : 'null',
+    shape: field,
+    sql: `${sql && `${sql}.`}${quoteIdentifier(field.name)}`,
+  }))
 }
 
 /** The record itself is a union only of event types. Its one field `string` could be just that. */
-function listBranches(union: Place): Place[] {
-  const { fields } = union.shape
-  const isBranch = ({ name, kinds }: Shape) =>
-    BRANCH_NAME.test(name) && (union.sql !== '' || kinds === Kind.object)
-  return fields.every(isBranch) ? fields.map((field) => toPlace(union, field)) : []
-}
-
-function listRows(event: Place): Place[] {
-  // A statement that does not name the fields of `source` can see an empty object there.
-  if (findField(event, 'source')?.shape.kinds !== Kind.object || findField(event, 'op') === null) return []
-  return ['after', 'before'].flatMap((side) => findObject(event, side) ?? [])
+function listUnion(union: Place): readonly Place[] {
+  const branches = listBranches(listFields(union))
+  return union.sql !== '' || branches.every(({ shape }) => shape.kinds === Kind.object) ? branches : []
 }
