@@ -66,6 +66,8 @@ export class Registry {
       )
       const parsedSchema = this.#parser.parse({ ...input, subject })
       const isNormalized = normalize || config.normalize === true
+      const [flaw] = isNormalized ? (parsedSchema.flaws ?? []) : []
+      if (flaw !== undefined) throw new RegistryError(42201, `Invalid schema: ${flaw}`)
       const existingVersion =
         this.#identity.findIdentical(versions, { input, parsedSchema, isNormalized }) ??
         (inherits

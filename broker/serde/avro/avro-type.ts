@@ -77,8 +77,10 @@ export interface RecordField {
   readonly name: string
   readonly aliases: readonly string[]
   readonly type: AvroType
-  /** Undefined if the field has no default. `null` is a valid default value. */
+  /** Undefined if the field has no default that fits its type. `null` is a valid default value. */
   readonly defaultValue: JsonValue | undefined
+  /** A sentence, if the schema has a default that does not fit. Registries accept such schemas, and their records are valid. */
+  readonly defaultProblem?: string
   readonly doc?: string
 }
 

@@ -159,9 +159,11 @@ function defaultValueReader(field: RecordField): AvroReader {
 }
 
 /** Returns a field's default value as JSON text. @throws PayloadError if the field has no default. */
-export function defaultText({ name, type, defaultValue }: RecordField): string {
+export function defaultText({ name, type, defaultValue, defaultProblem }: RecordField): string {
   if (defaultValue === undefined)
-    throw new PayloadError(`The payload has no field ${name}, and the field has no default.`)
+    throw new PayloadError(
+      `The payload has no field ${name}${defaultProblem ? `. ${defaultProblem}` : ', and the field has no default.'}`,
+    )
   return compileReader(type)(encodeDefault(type, defaultValue))
 }
 

@@ -21,11 +21,7 @@ interface Scope {
   readonly depth: number
 }
 
-interface PendingDefault {
-  readonly type: AvroType
-  readonly value: JsonValue
-  readonly path: string
-}
+type Field = { -readonly [Key in keyof RecordField]: RecordField[Key] }
 
 /** The named types that a schema can use. The parser adds the types that the schema defines. */
 export type NamedTypes = Map<string, AvroType>
@@ -40,17 +36,20 @@ export function parseAvroType(schema: JsonValue, namedTypes: NamedTypes): AvroTy
 
 class Parser {
   readonly #namedTypes: NamedTypes
-  /** Default values to validate later, after all types have been parsed. */
-  readonly #pendingDefaults: PendingDefault[] = []
+  /** Their defaults are checked after all types have been parsed. */
+  readonly #fields: Field[] = []
 
   constructor(namedTypes: NamedTypes) {
     this.#namedTypes = namedTypes
   }
 
   checkDefaults(): void {
-    for (const { type, value, path } of this.#pendingDefaults) {
-      const problem = findDefaultProblem(type, value)
-      if (problem !== null) fail(path, `The default ${problem}.`)
+    for (const field of this.#fields) {
+      const problem =
+        field.defaultValue === undefined ? null : findDefaultProblem(field.type, field.defaultValue)
+      if (problem === null) continue
+      field.defaultValue = undefined
+      field.defaultProblem = `The default of ${field.name} ${problem}.`
     }
   }
 
@@ -130,17 +129,16 @@ class Parser {
       fail(scope.path, `${stringifyExactly(name)} is not a valid field name.`)
     if (field['type'] === undefined) fail(scope.path, `Field ${name} needs a type.`)
     const type = this.parse(field['type'], childScope(scope, 'type'))
-    const defaultValue = field['default']
-    if (defaultValue !== undefined)
-      this.#pendingDefaults.push({ type, value: defaultValue, path: `${scope.path}/default` })
     const { doc } = field
-    return {
+    const parsedField = {
       name,
       aliases: readStrings(field['aliases'], scope, 'aliases'),
       type,
-      defaultValue,
+      defaultValue: field['default'],
       ...(typeof doc === 'string' ? { doc } : {}),
     }
+    this.#fields.push(parsedField)
+    return parsedField
   }
 
   #parseEnum(schema: JsonObject, scope: Scope): AvroType {

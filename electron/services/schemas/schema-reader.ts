@@ -16,6 +16,7 @@ import type { ImplementsArea } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { findNearestName } from '#contract/logic/text/nearest-name'
 import type { SchemaText } from '#contract/schemas'
+import { MAX_PROBLEMS_PER_LEVEL } from '#contract/schemas'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { createSchemaCache } from '../shared/payloads/schema-decoders.ts'
@@ -187,6 +188,14 @@ async function checkDraft(
     ...(source.references.length > given.references.length && { inheritedReferences: source.references }),
     caveats: [
       ...(latest === undefined ? [await describeNewSubject(reader, subject, signal)] : []),
+      ...(draft.parsed.flaws ?? [])
+        .slice(0, MAX_PROBLEMS_PER_LEVEL)
+        .map((flaw) =>
+          approximate(
+            'risk',
+            `${flaw} A registry accepts that unless it normalizes schemas, but many libraries do not.`,
+          ),
+        ),
       ...(inheritedVersion
         ? [advice(`The schema gets the references of version ${inheritedVersion}.`, 'assumed')]
         : []),

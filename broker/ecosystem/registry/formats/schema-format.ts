@@ -15,6 +15,8 @@ export interface ParsedSchema {
   readonly canonicalKey: string
   /** Like `canonicalKey`, but also ignores differences in ordering (`normalize=true`). */
   readonly normalizedKey: string
+  /** Sentences about what a registry accepts only without `normalize`, and what many libraries refuse. */
+  readonly flaws?: readonly string[]
   /** Set if the schema arrived as a Protobuf descriptor. `reducedText` is what Loupe 0.1.0 stored for it. */
   readonly descriptor?: { readonly reducedText: string }
   /** The text for clients that request `format=serialized`. Undefined if it equals `text`. */

@@ -84,7 +84,8 @@ class Comparison {
       const fieldPath = `${path}/fields/${index}`
       const writerField = findWriterField(writer, field)
       if (writerField !== undefined) return this.compare(field.type, writerField.type, `${fieldPath}/type`)
-      if (field.defaultValue !== undefined) return []
+      // Java's check asks only whether there is a default.
+      if (field.defaultValue !== undefined || field.defaultProblem !== undefined) return []
       const message = `The field ${field.name} has no default value, and it is missing from the writer schema.`
       return [{ type: 'READER_FIELD_MISSING_DEFAULT_VALUE', path: fieldPath, message }]
     })

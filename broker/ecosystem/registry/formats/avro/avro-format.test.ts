@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { openAvroCodec } from '../../../../serde/avro/avro-codec.ts'
 import { PRIMITIVES, type Primitive } from '../../../../serde/avro/avro-type.ts'
 import type { JsonValue } from '../../../../serde/json-text/exact-json.ts'
 import type { ReferencedSchema } from '../../../../serde/schema-source.ts'
@@ -264,10 +265,6 @@ describe('an Avro schema', () => {
     ['The type Missing is not defined.', 'Missing'],
     ['The type is missing.', { name: 'x' }],
     ['/fields/0: Field f needs a type.', recordSchema([{ name: 'f' }])],
-    [
-      '/fields/0/default: The default is "x", but the type is int.',
-      recordSchema([field('int', { default: 'x' })]),
-    ],
     ['/fields/1: Record R has the field f twice.', recordSchema([field('int'), field('int')])],
     ['A union cannot contain a union.', [['int'], 'null']],
     ['The union contains the type int twice.', ['int', 'int']],
@@ -324,4 +321,17 @@ describe('an Avro schema', () => {
       'The type shop.Address is not defined.',
     )
   })
+})
+
+it('accepts a default that does not fit its type, and reads the records of such a schema', () => {
+  const text = JSON.stringify(recordSchema([field('string', { default: null })]))
+  const schema = avroFormat.parse(text, [])
+  expect(schema.flaws).toEqual(['The default of f is null, but the type is string.'])
+  expect(
+    avroFormat.findIncompatibilities(avroFormat.parse(JSON.stringify(recordSchema([])), []), schema),
+  ).toEqual([])
+  const codec = openAvroCodec({ text, references: [] })
+  expect(codec.decode(Buffer.from('\x02a'))).toBe('{"f":"a"}')
+  expect(codec.describeText().definitions?.['R']?.required).toEqual(['f'])
+  expect(() => codec.encode('{}')).toThrow('f')
 })

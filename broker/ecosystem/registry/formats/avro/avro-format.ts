@@ -1,6 +1,7 @@
 /** Avro schemas in the registry. */
 
 import { toAvroJson } from '../../../../serde/avro/avro-codec.ts'
+import { listTypes } from '../../../../serde/avro/avro-names.ts'
 import type { AvroType } from '../../../../serde/avro/avro-type.ts'
 import { type NamedTypes, parseAvroType } from '../../../../serde/avro/parse-avro.ts'
 import { compactJson, parseExactJson } from '../../../../serde/json-text/exact-json.ts'
@@ -33,6 +34,9 @@ export const avroFormat: SchemaFormat<AvroSchema> = {
       canonicalKey,
       normalizedKey: normalizeJson(canonicalKey),
       root,
+      flaws: listTypes(root).flatMap((type) =>
+        type.kind === 'record' ? type.fields.flatMap(({ defaultProblem }) => defaultProblem ?? []) : [],
+      ),
       get resolved() {
         return resolveReferences(compactText, references)
       },
