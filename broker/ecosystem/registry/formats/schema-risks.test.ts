@@ -118,15 +118,18 @@ describe.each([
 })
 
 it.each(['N', 'map<string, N>'])(
-  'only warns about the imported message of a field of the type %s',
+  'refuses a breaking change in the imported message of a field of the type %s',
   (fieldType) => {
     const format = schemaFormats.PROTOBUF
     const parse = (type: string) =>
       format.parse(`syntax = "proto3"; import "n.proto"; message O { ${fieldType} n = 1; }`, [
         { name: 'n.proto', text: `${proto(type)} message N { N n = 1; M m = 2; }` },
       ])
-    expect(format.findIncompatibilities(parse('int32'), parse('string'))).toEqual([])
-    expect(format.findRisks(parse('int32'), parse('string'))).toHaveLength(1)
+    expect(format.findIncompatibilities(parse('int32'), parse('string'))).toMatchObject([
+      { type: 'FIELD_SCALAR_KIND_CHANGED' },
+    ])
+    expect(format.findIncompatibilities(parse('int64'), parse('int32'))).toEqual([])
+    expect(format.findRisks(parse('int64'), parse('int32'))).toHaveLength(1)
     expect(format.findRisks(parse('int32'), parse('int64'))).toEqual([])
   },
 )

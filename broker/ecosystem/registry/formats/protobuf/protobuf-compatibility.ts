@@ -1,7 +1,7 @@
 /**
  * Finds changes to a `.proto` file that make readers lose or misread old data. The rules, incompatibility types and
  * paths match Confluent's registry, which follows "Updating a Message Type" in the Protocol Buffers documentation.
- * Other harmful changes, and all changes in imported messages, get the type `RISK`.
+ * It also compares the imported messages that fields use. Other harmful changes get the type `RISK`.
  */
 import protobuf from 'protobufjs'
 import type { ProtoFile } from '../../../../serde/protobuf/parse-protobuf.ts'
@@ -119,8 +119,8 @@ class Comparison {
     // The loop also visits the messages that it adds.
     for (const [previous, { next, path }] of this.#usedMessages) {
       if (this.#comparedTypes.has(previous)) continue
-      for (const { message } of this.#compareMessage(previous, next, path))
-        problems.push(incompatibility(RISK, path, `In the imported message ${next.name}: ${message}`))
+      for (const { type, message } of this.#compareMessage(previous, next, path))
+        problems.push(incompatibility(type, path, `In the imported message ${next.name}: ${message}`))
     }
     return problems
   }
