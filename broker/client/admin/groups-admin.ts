@@ -184,7 +184,8 @@ async function describeConsumerGroups(
   const outcomeById = new Map<string, GroupDescription | KafkaError>()
   for (const group of groups) {
     const error = errorFromCode(group.errorCode, group.errorMessage, 'Describe')
-    if (error?.errorName === 'GROUP_ID_NOT_FOUND') continue
+    // A cluster on which the protocol is turned off has no such group.
+    if (error?.errorName === 'GROUP_ID_NOT_FOUND' || error?.errorName === 'UNSUPPORTED_VERSION') continue
     outcomeById.set(group.groupId, error ?? toConsumerGroupDescription(group, requestOptions.broker))
   }
   return outcomeById
