@@ -19,6 +19,8 @@ import { checkRecordCount, type Decision } from './decision.ts'
 
 const ENTITY_TYPES: ReadonlySet<string> = new Set(['user', 'client-id', 'ip'])
 
+const ANSWER_ORDER = ['ip', 'client-id', 'user']
+
 /** The largest fraction that Kafka tolerates in a whole number. */
 const MAX_ROUNDING_ERROR = 1e-6
 
@@ -41,7 +43,10 @@ export function alterClientQuotas(
   const duplicateKeys = findDuplicates(alterations.map(({ entity }) => entityKey(entity)))
   const alterationsByKey = new Map(alterations.map((entry) => [entityKey(entry.entity), entry]))
   const response = [...alterationsByKey].map(([key, entry]) => {
-    const { entity } = entry
+    // Kafka answers in the order of a HashMap, and the tests of some clients rely on it.
+    const entity = entry.entity.toSorted(
+      (a, b) => ANSWER_ORDER.indexOf(a.entityType) - ANSWER_ORDER.indexOf(b.entityType),
+    )
     try {
       if (duplicateKeys.has(key))
         throw invalidRequestError('The entity appears more than once in the request')
