@@ -135,14 +135,24 @@ it.each(listSeeds(8))('leaves exactly the firing alerts open in PagerDuty (seed 
   await app.poll(() => JSON.parse(readFile())).toEqual({ version: 0, data: [] })
 })
 
-it.each([
-  ['discord', 1],
-  ['json', 2],
-] as const)('stops posting to a deleted webhook of %s, also after a restart', async (kind, attemptCount) => {
+it("repeats a message while the proxy of a team's own receiver answers 404", async () => {
+  const app = new App()
+  let [missCount, postCount] = [0, 0]
+  const url = await startReceiver(() => (++postCount <= missCount ? 404 : 204))
+  await app.set({ url, kind: 'json' })
+  ;[missCount, postCount] = [6, 0]
+  app.check({ a: 1 })
+  await app.poll(() => postCount).toBe(7)
+  await app
+    .poll(() => app.manager.webhooks.describe(connectionId))
+    .toMatchObject({ isStopped: false, problem: null })
+})
+
+it('stops posting to a deleted webhook of a chat, also after a restart', async () => {
   const app = new App()
   let [status, postCount] = [204, 0]
   const url = await startReceiver(() => ((postCount += 1), status))
-  await app.set({ url, kind })
+  await app.set({ url, kind: 'discord' })
   ;[status, postCount] = [404, 0]
   app.check({ a: 1 })
   app.check({ a: 0, b: 1 })
@@ -151,11 +161,11 @@ it.each([
   expect(app.notify).toHaveBeenLastCalledWith(expect.objectContaining({ title: 'The webhook has stopped' }))
   app.restart()
   app.check({ b: 0, c: 1 })
-  expect([postCount, app.manager.webhooks.isIdle(connectionId)]).toEqual([attemptCount, true])
+  expect([postCount, app.manager.webhooks.isIdle(connectionId)]).toEqual([1, true])
   status = 204
   await app.set({})
   // The test, and the alert that fires.
-  await app.poll(() => postCount).toBe(attemptCount + 2)
+  await app.poll(() => postCount).toBe(3)
   expect(app.manager.webhooks.describe(connectionId)).toMatchObject({ isStopped: false, problem: null })
 })
 

@@ -14,8 +14,6 @@ const LATER_RETRY_DELAY_MS = MINUTE_MS
 /** A notification is given up at its first failure after this time. */
 const MAX_AGE_MS = HOUR_MS
 const MAX_WAITING_COUNT = 500
-/** A company's own receiver can answer 404 while it is deployed, so it gets one more attempt after this time. */
-const REFUSAL_RETRY_DELAY_MS = 20 * SECOND_MS
 
 export interface OutboxOptions {
   readonly open: () => Promise<OpenWebhook>
@@ -66,7 +64,6 @@ export class WebhookOutbox {
   async #deliver(notification: Notification, deadlineMs: number): Promise<void> {
     const { open, onPosting, onPosted, onRefused, clock, signal } = this.#options
     let sentCount = 0
-    let wasRefused = false
     for (let retryIndex = 0; !signal.aborted; retryIndex += 1) {
       let isChat = false
       try {
@@ -86,15 +83,13 @@ export class WebhookOutbox {
         if (signal.aborted) return
         this.problem = describeError(error)
         const { status = 0, retryAfterMs = 0 } = findServiceError(error) ?? {}
-        const isRefused = WEBHOOK_REFUSALS.includes(status)
-        if (isRefused && (isChat || wasRefused)) {
+        // Only the chat services document these answers as final. A proxy gives them while a team's own receiver is deployed.
+        if (isChat && WEBHOOK_REFUSALS.includes(status)) {
           this.close()
           return onRefused(this.problem)
         }
-        wasRefused = isRefused
         if (BODY_REFUSALS.includes(status) || clock.nowMs() >= deadlineMs) return
-        const usualMs = isRefused ? REFUSAL_RETRY_DELAY_MS : FIRST_RETRY_DELAYS_MS[retryIndex]
-        const pauseMs = Math.max(usualMs ?? LATER_RETRY_DELAY_MS, retryAfterMs)
+        const pauseMs = Math.max(FIRST_RETRY_DELAYS_MS[retryIndex] ?? LATER_RETRY_DELAY_MS, retryAfterMs)
         await delay(clock, Math.min(pauseMs, MAX_AGE_MS), signal).catch(() => {}) // the loop ends when it is aborted
       }
     }
