@@ -102,7 +102,11 @@ export async function runWithCluster(clusterScript: string, args: readonly strin
     const exitCode = await runCommand(command, {
       ...env,
       LOUPE_CONTROL_URL: `http://127.0.0.1:${addresses.controlPort}`,
-      LOUPE_RUN_CLUSTER: JSON.stringify({ version: 1, ...toLocalAddress(addresses, token) }),
+      LOUPE_RUN_CLUSTER: JSON.stringify({
+        version: 1,
+        outerHome: env['LOUPE_HOME'] ?? '',
+        ...toLocalAddress(addresses, token),
+      }),
     })
     const call = async <Reply>(request: { path: string; body?: object }) =>
       (await import('../cli/lab/reach-lab.ts'))

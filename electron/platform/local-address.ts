@@ -66,13 +66,26 @@ export function listProjectClusters(dataDirectory: string): ProjectCluster[] {
   })
 }
 
+interface RunCluster extends ProjectCluster {
+  /** `LOUPE_HOME`, if it was set inside the run. One from before the run does not choose another cluster. */
+  readonly ownHome: string | undefined
+}
+
 /** Returns the cluster of the `loupe run` in which this process runs, or null. @throws AppError for a damaged variable. */
-export function readRunCluster(): ProjectCluster | null {
+export function readRunCluster(): RunCluster | null {
   const text = process.env['LOUPE_RUN_CLUSTER']
   if (!text) return null
   try {
-    const address = LocalAddress.extend({ version: z.literal(1) }).parse(JSON.parse(text))
-    return { name: 'the cluster of loupe run', address }
+    const { outerHome, ...address } = LocalAddress.extend({
+      version: z.literal(1),
+      outerHome: z.string().optional(),
+    }).parse(JSON.parse(text))
+    const home = process.env['LOUPE_HOME'] ?? ''
+    return {
+      name: 'the cluster of loupe run',
+      address,
+      ownHome: home && home !== (outerHome ?? home) ? home : undefined,
+    }
   } catch (cause) {
     const message = 'LOUPE_RUN_CLUSTER is not what loupe run has set. Unset it, or pass --bootstrap.'
     throw new AppError('invalid-input', message, { cause })

@@ -89,9 +89,10 @@ export async function findRunningCluster({
   const { client, isApp, localAddress, projects } = backend
   const run = readRunCluster()
   if (run !== null) {
-    // The flag names a cluster only if one runs there. Otherwise, it keeps the command away from the user's data.
-    if (flags['data-dir'] === undefined || !localAddress?.bootstrapServers) return attachProject(backend, run)
-    terminal.note(`Using the cluster in ${flags['data-dir']}, not ${run.name}.`)
+    // A folder names a cluster only if one runs there. Otherwise, it keeps the command away from the user's data.
+    const folder = flags['data-dir'] ?? run.ownHome
+    if (folder === undefined || !localAddress?.bootstrapServers) return attachProject(backend, run)
+    terminal.note(`Using the cluster in ${folder}, not ${run.name}.`)
   }
   const profiles = isApp ? (await client.connections.list({})).filter(({ id }) => isLocalId(id)) : []
   if (profiles.length <= 1 && projects.length === 0) return findConnection(backend, LOCAL_CONNECTION_ID)
