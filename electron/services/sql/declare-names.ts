@@ -53,10 +53,7 @@ export async function declareShortNames(
       )
   }
   const tokens = new NodeTokens(statement)
-  const edits = [
-    ...uses.flatMap((use) => joinPath(use, tokens, aliases)),
-    ...(await hideAddedColumns(found, tokens, connection)),
-  ]
+  const edits = [...uses.flatMap((use) => joinPath(use, tokens, aliases)), ...hideAddedColumns(found, tokens)]
   // The parser copies some expressions, such as the operand of CASE.
   const uniqueEdits = new Map(edits.map((edit) => [`${edit.start} ${edit.text}`, edit]))
   const caveats = mergeCaveats([

@@ -1,7 +1,5 @@
 /** Keeps the columns of short names out of `*` and of whole rows, so that naming a field never changes what these show. */
-import type { DuckDBConnection } from '@duckdb/node-api'
 import { quoteIdentifier, type SqlSpan } from '#contract/logic/sql/sql-text'
-import { isValid } from './is-valid.ts'
 import type { FoundNames } from './name-scopes.ts'
 import type { NodeTokens } from './node-tokens.ts'
 import { countLeading, listExcluded, type Star } from './relations.ts'
@@ -9,14 +7,13 @@ import { errorAt } from './sql-errors.ts'
 import type { SyntaxNode } from './syntax-tree.ts'
 
 /**
- * Call this function after the short names are declared.
- * @throws AppError with code `invalid-input` if an expression would take such a column, and has no way to leave it out.
+ * Call this function after the short names are declared. A pattern or a lambda of COLUMNS sees them, as on a flat table.
+ * @throws AppError with code `invalid-input` if a position, or the row of a file, would take such a column.
  */
-export async function hideAddedColumns(
-  { uses, items, stars, rows, positions, blindSpots }: FoundNames,
+export function hideAddedColumns(
+  { items, stars, rows, positions }: FoundNames,
   tokens: NodeTokens,
-  connection: DuckDBConnection,
-): Promise<SqlSpan[]> {
+): SqlSpan[] {
   const refuse = (node: SyntaxNode, name: string | undefined) => {
     if (name === undefined) return
     throw errorAt(
@@ -24,26 +21,12 @@ export async function hideAddedColumns(
       `This expression would take the field ${name} as a column. Select the columns that it needs in a subquery.`,
     )
   }
-  for (const { node, relations, named } of blindSpots)
-    refuse(
-      node,
-      relations.flatMap((relation) => relation.listAdded()).find((name) => !named.includes(name)),
-    )
   for (const { node, relations } of positions) {
     // The added columns of a view come last. So those of the last table move no other, however many columns a file has.
     const isUncounted = relations.some(({ isOpen }) => isOpen) && relations.at(-1)?.items === undefined
     const moving = isUncounted ? relations.slice(0, -1) : relations
     if ((node.index ?? 0) > countLeading(relations))
       refuse(node, moving.flatMap((relation) => relation.listAdded())[0])
-  }
-  // A column has the letter case of the statement, which a lambda can see.
-  const spellings = new Set(uses.flatMap(({ meanings }) => meanings.map(({ name }) => name)))
-  for (const star of stars) {
-    const { expr } = star.node
-    const hidden = listHidden(star).map(({ name }) => name)
-    for (const name of spellings)
-      if (expr && hidden.includes(name.toLowerCase()) && (await mayTake(expr, name, { tokens, connection })))
-        refuse(star.node, name)
   }
   const starEdits = stars.flatMap((star) => {
     const list = listHidden(star)
@@ -80,19 +63,6 @@ function listHidden(star: Star): { readonly alias: string; readonly name: string
   })
 }
 
-/** `selector` is the argument of COLUMNS: a pattern, a list of names, or a lambda. */
-async function mayTake(
-  selector: SyntaxNode,
-  name: string,
-  { tokens, connection }: { readonly tokens: NodeTokens; readonly connection: DuckDBConnection },
-): Promise<boolean> {
-  const text = `${tokens.textOfSelector(selector)}\n`
-  // A list has each of its names on purpose.
-  if (await isValid(connection, `SELECT flatten([${text}])`)) return false
-  // DuckDB refuses a COLUMNS that takes no column.
-  return isValid(connection, `SELECT COLUMNS(${text}) FROM (SELECT 1 AS ${quoteIdentifier(name)})`)
-}
-
 function exclude({ node, place }: Star, names: string, tokens: NodeTokens): SqlSpan[] {
   const { list } = tokens
   const before = (index: number, text: string) => {
@@ -111,6 +81,11 @@ function exclude({ node, place }: Star, names: string, tokens: NodeTokens): SqlS
       place.parent ? tokens.indexOf(place.parent) : -1,
       tokens.indexOf(first),
     ]
+    // The statements PIVOT and UNPIVOT have no place for EXCLUDE.
+    const keyword = list.findLast(
+      ({ text }, index) => index < firstIndex && /^(?:from|(?:un)?pivot\w*)$/i.test(text),
+    )
+    if (place.from.type === 'PIVOT' && /pivot/i.test(keyword?.text ?? '')) return []
     const fromIndex = list.findLastIndex(({ text }, index) => index < firstIndex && /^from$/i.test(text))
     if (fromIndex > parentIndex) return [before(fromIndex, ` SELECT * EXCLUDE (${names}) `)]
     const openIndex = list.findIndex(({ text }, index) => index >= parentIndex && text === '(')

@@ -10,6 +10,7 @@ import {
   hasColumn,
   listPassedRelations,
   type Output,
+  pivotOutput,
   type Relation,
   type ShortName,
   type Star,
@@ -33,7 +34,7 @@ export interface NameUse {
   readonly rival: 'column' | 'alias' | 'unknown' | null
 }
 
-/** What the walk has found. Stars, rows, positions and blind spots would show the added columns. */
+/** What the walk has found. Stars, rows and positions would show the added columns. */
 export interface FoundNames {
   readonly uses: NameUse[]
   /** The items of all SELECTs. */
@@ -43,12 +44,6 @@ export interface FoundNames {
   readonly rows: { readonly node: SyntaxNode; readonly relation: Relation }[]
   /** References such as `#2`, with the tables whose columns they count. */
   readonly positions: { readonly node: SyntaxNode; readonly relations: readonly Relation[] }[]
-  /** What takes all columns of its tables, except the `named` ones, and cannot leave out any. */
-  readonly blindSpots: {
-    readonly node: SyntaxNode
-    readonly relations: readonly Relation[]
-    readonly named: readonly string[]
-  }[]
 }
 
 interface Scope {
@@ -81,7 +76,6 @@ class ScopeWalk {
     stars: [],
     rows: [],
     positions: [],
-    blindSpots: [],
   }
 
   /** `parent` is the subquery of a FROM clause that holds the query. */
@@ -154,12 +148,15 @@ class ScopeWalk {
       const rest = { ...table, source: null }
       this.#visitExpression(rest, within(relations, lateral.scope))
       for (const name of table.groups ?? []) this.#resolve(null, [name], within(relations).scope)
-      const named = allNodes(rest).map((node) => columnPathOf(node).join('.').toLowerCase())
-      if (!table.groups?.length) this.found.blindSpots.push({ node: table, relations, named })
+      if (!table.groups?.length) output = pivotOutput(rest, relations)
     } else this.#visitExpression(childrenOf(table), lateral)
     const unnamedCount = earlier.filter(({ alias }) => alias.startsWith(UNNAMED)).length
     const defaultAlias =
-      table.type === 'SUBQUERY' ? `${UNNAMED}${unnamedCount === 0 ? '' : unnamedCount + 1}` : ''
+      table.type === 'SUBQUERY'
+        ? `${UNNAMED}${unnamedCount === 0 ? '' : unnamedCount + 1}`
+        : table.type === 'PIVOT'
+          ? UNNAMED_PIVOT
+          : ''
     const alias = (table.alias || table.table_name || defaultAlias).toLowerCase()
     return [{ ...renameColumns(output, table.column_name_alias), alias, joinedNames: new Set() }]
   }
@@ -255,8 +252,9 @@ function findRival(match: Match, levels: readonly Level[], outerLevels: readonly
   return allNodes(item).some(isSameField) ? 'unknown' : 'alias'
 }
 
-/** What DuckDB calls a subquery without an alias. */
+/** What DuckDB calls a subquery and a PIVOT without an alias. */
 const UNNAMED = 'unnamed_subquery'
+const UNNAMED_PIVOT = '__unnamed_pivot'
 
 type Match = Omit<NameUse, 'node'>
 

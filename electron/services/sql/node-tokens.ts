@@ -1,4 +1,3 @@
-import { assert } from '#broker/base/assert'
 import { type SqlSpan, tokenizeSql } from '#contract/logic/sql/sql-text'
 import { byteToCharOffset, type EditedText } from './edited-text.ts'
 import { allNodes, listOperands, type SyntaxNode } from './syntax-tree.ts'
@@ -17,22 +16,6 @@ export class NodeTokens {
   indexOf(node: SyntaxNode): number {
     const offset = this.#offsetOf(node)
     return this.list.findIndex(({ end }) => end > offset)
-  }
-
-  /** Returns the text of the argument of COLUMNS. The location of a node can leave out its start, as that of a chained call does. */
-  textOfSelector(argument: SyntaxNode): string {
-    const { list } = this
-    const innerIndex = this.indexOf(allNodes(argument).find((node) => node.query_location) ?? {})
-    const first = list.findLastIndex(
-      ({ text }, index) => index < innerIndex && /^columns$/i.test(text) && list[index + 1]?.text === '(',
-    )
-    assert(first >= 0, 'the argument of COLUMNS follows that word')
-    let last = first + 1
-    for (let depth = 1; depth > 0 && last < list.length; ) {
-      last += 1
-      depth += Number(list[last]?.text === '(') - Number(list[last]?.text === ')')
-    }
-    return this.#statement.text.slice(list[first + 1]?.end, list[last]?.start)
   }
 
   /** Returns the position of a node in the text that the user wrote. */

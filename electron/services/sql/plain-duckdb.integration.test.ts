@@ -92,6 +92,13 @@ it.each([
   'SELECT id FROM customers_changes SEMI JOIN payments_changes p ON p.fee = total',
   'WITH RECURSIVE r AS (FROM customers_changes WHERE id = 1 UNION ALL SELECT c.* FROM customers_changes c JOIN r ON c.id = r.id + 1) SELECT id, name FROM r',
   "FROM customers_changes PIVOT (sum(total) FOR country IN ('a', 'FR') GROUP BY name)",
+  'SELECT id, kind, text FROM customers_changes UNPIVOT (text FOR kind IN (name, country))',
+  'SELECT u.id, address.city, kind FROM customers_envelope UNPIVOT (text FOR kind IN (name, country)) u WHERE total > 1',
+  'SELECT id, name, value FROM (UNPIVOT customers_changes ON id, total) JOIN (SELECT 1 AS id) ON true',
+  'SELECT id, kind FROM (UNPIVOT customers_changes ON name, country INTO NAME kind VALUE text)',
+  "SELECT id, a, FR FROM customers_changes PIVOT (sum(total) FOR country IN ('a', 'FR'))",
+  "SELECT COLUMNS('^id$') FROM customers_changes WHERE id = 2",
+  "SELECT COLUMNS(c -> c = 'id') FROM customers_changes WHERE id = 2",
   "SELECT 'é' || address.city FROM customers_string UNION SELECT address.city FROM payments_string",
 ])('gives the result of plain DuckDB for %s', expectSameResult)
 
@@ -120,15 +127,11 @@ describe('a short name adds no column', () => {
     expect(await headOf(text.replace('$', 'id = 2'))).toEqual(await headOf(text.replace('$', 'after.id = 2')))
   })
 
-  it.each([
-    "SELECT COLUMNS('d$') FROM customers_changes WHERE id = 2",
-    "SELECT COLUMNS('i' || 'd') FROM customers_changes WHERE id = 2",
-    "SELECT concat(*COLUMNS(('I' || 'D').lower())) FROM customers_changes WHERE id = 2",
-    "SELECT COLUMNS(CASE WHEN true THEN 'é|' || ('id')::VARCHAR END) FROM customers_changes WHERE id = 2",
-    "SELECT COLUMNS([c FOR c IN (*) IF c LIKE '%d']) FROM customers_changes WHERE id = 2",
-    "SELECT COLUMNS(c -> c <> 'op') FROM customers_changes WHERE id = 2",
-    "SELECT COLUMNS(c -> c = 'op' OR c = 'ID') FROM customers_changes WHERE ID = 2",
-  ])('to %s, which is refused', (text) => expect(small.run(text)).rejects.toThrow(/would take the field id/i))
+  it('to the star of UNPIVOT', async () => {
+    const text =
+      'SELECT * FROM customers_changes UNPIVOT (text FOR kind IN (name, country)) WHERE $ ORDER BY ALL'
+    expect(await headOf(text.replace('$', 'id = 2'))).toEqual(await headOf(text.replace('$', 'after.id = 2')))
+  })
 
   // Each row has the number of columns before those of the topic.
   it.each([

@@ -162,6 +162,33 @@ export function combineOutputs(branches: readonly Output[], isByName: boolean): 
   }
 }
 
+/**
+ * PIVOT without GROUP BY, and UNPIVOT, pass on the columns that they do not name. `clauses` are their parts except the source.
+ * A column that they make hides a short name.
+ */
+export function pivotOutput(clauses: SyntaxNode, relations: readonly Relation[]): Output {
+  const names = allNodes(clauses).flatMap(
+    ({ column_names: path = [], unpivot_names: made = [], ...node }) => [
+      path.join('.'),
+      ...made,
+      node.alias,
+      node.literal?.text,
+      ...(node.values ?? []).map(({ value }) => value),
+    ],
+  )
+  const ownNames = new Set(names.flatMap((name) => (typeof name === 'string' ? name.toLowerCase() : [])))
+  return {
+    ...UNKNOWN_OUTPUT,
+    findShortName: (path) => {
+      if (ownNames.has(path[0]?.toLowerCase() ?? '') || ownNames.has(path.join('.').toLowerCase()))
+        return null
+      return relations.flatMap((relation) => relation.findShortName(path) ?? [])[0] ?? null
+    },
+    listAdded: () =>
+      relations.flatMap((relation) => relation.listAdded()).filter((name) => !ownNames.has(name)),
+  }
+}
+
 function starOutput(star: Star, relation: Relation): Output {
   const { node, passedNames } = star
   const excluded = listExcluded(star, relation)

@@ -37,6 +37,8 @@ export interface SyntaxNode {
   /** The parts of PIVOT. */
   readonly source?: SyntaxNode
   readonly groups?: readonly string[]
+  readonly unpivot_names?: readonly string[]
+  readonly values?: readonly { readonly value?: unknown }[]
   /** The parts of a star. */
   readonly relation_name?: string
   readonly exclude_list?: readonly string[]
