@@ -58,6 +58,7 @@ export async function declareShortNames(
   const uniqueEdits = new Map(edits.map((edit) => [`${edit.start} ${edit.text}`, edit]))
   const caveats = mergeCaveats([
     ...starCaveats,
+    ...uses.flatMap(describeShadowed),
     ...(await warnOfTextOrder(connection, { tree, uses, views })),
   ])
   return { statement: editText(statement, [...uniqueEdits.values()]), caveats }
@@ -104,6 +105,19 @@ function joinPath(
 function describeUnreachedName(name: string): Caveat {
   const message = `The value of ${name} stays in the columns of *, because EXCLUDE, REPLACE and RENAME do not reach inside them. Select the fields that you need.`
   return approximate('ignored', message)
+}
+
+function describeShadowed({ shadowed, meanings: [meaning] }: NameUse): Caveat[] {
+  if (shadowed === undefined || meaning === undefined) return []
+  const [inner, outer] = [shadowed.inner, shadowed.outer].map(
+    (alias) => `${/^\w+$/.test(alias) ? alias : quoteIdentifier(alias)}.${meaning.name}`,
+  )
+  return [
+    advice(
+      `In the subquery, ${meaning.name} means ${inner}. For the outer table, write ${outer}.`,
+      'assumed',
+    ),
+  ]
 }
 
 function describeRival({ rival, meanings: [meaning] }: NameUse): Caveat[] {

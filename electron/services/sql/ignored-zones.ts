@@ -5,8 +5,8 @@
 import type { DuckDBConnection } from '@duckdb/node-api'
 import { describeError } from '#broker/base/logger'
 import { advice, approximate, type Caveat } from '#contract/caveat'
-import { quoteStringLiteral } from '#contract/logic/sql/sql-text'
-import { allNodes, listOperands, readSerializedSql, type SyntaxNode } from './syntax-tree.ts'
+import { parseQuery, printQuery } from './query-tree.ts'
+import { allNodes, listOperands, type SyntaxNode } from './syntax-tree.ts'
 import { ZONED_TIME } from './zoned-times.ts'
 
 const TYPE_WITHOUT_ZONE = /^(datetime|timestamp(_[mnu]?s)?)$/i
@@ -16,18 +16,20 @@ const REMEDY = 'To apply it, cast the text to TIMESTAMPTZ or TIMESTAMPTZ_NS.'
 /** `query` has succeeded on `connection`. It does not run again. */
 export async function warnOfIgnoredZones(connection: DuckDBConnection, query: string): Promise<Caveat[]> {
   if (!/\btimestamp|datetime|\d:\d/i.test(query)) return []
-  const tree = await parse(connection, query)
+  const tree: object = await parseQuery(connection, query)
   const nodes = allNodes(tree)
   /** Binds a copy in which each operand is wrapped in an expression that fails for these types. */
   const hasType = async (operands: readonly SyntaxNode[], types: string) => {
     if (operands.length === 0) return false
     const probe = `SELECT if(struct_extract({a: true}, if(typeof(x) IN (${types}), '${MARK}', 'a')), x, x)`
-    const [template = {}] = allNodes(await parse(connection, probe)).flatMap((node) => node.select_list ?? [])
+    const [template = {}] = allNodes(await parseQuery(connection, probe)).flatMap(
+      (node) => node.select_list ?? [],
+    )
     const wrap = (operand: SyntaxNode) =>
       replaceNodes(template, (part) => (part.column_names?.[0] === 'x' ? copy(operand) : null))
     const copy = (root: SyntaxNode): SyntaxNode =>
       replaceNodes(root, (node) => (node !== root && operands.includes(node) ? wrap(node) : null))
-    const text = await callFunction(connection, 'json_deserialize_sql', JSON.stringify(copy(tree)))
+    const text = await printQuery(connection, copy(tree))
     return (await connection.run(`DESCRIBE FROM (${text})`).then(() => '', describeError)).includes(MARK)
   }
   const castOperands = nodes.flatMap(({ child, type_expr: type }) =>
@@ -59,13 +61,4 @@ function isZonedTime({ literal }: SyntaxNode): boolean {
 function replaceNodes(root: SyntaxNode, replace: (node: SyntaxNode) => SyntaxNode | null): SyntaxNode {
   const json = JSON.stringify(root, (_, value: SyntaxNode | null) => value && (replace(value) ?? value))
   return JSON.parse(json) as SyntaxNode // safe: a copy of a node
-}
-
-async function parse(connection: DuckDBConnection, query: string): Promise<object> {
-  return readSerializedSql(await callFunction(connection, 'json_serialize_sql', query))
-}
-
-async function callFunction(connection: DuckDBConnection, name: string, text: string): Promise<string> {
-  const reader = await connection.runAndReadAll(`SELECT ${name}(${quoteStringLiteral(text)})`)
-  return String(reader.getRows()[0]?.[0])
 }

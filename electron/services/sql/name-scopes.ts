@@ -32,6 +32,8 @@ export interface NameUse {
    * that needs no note or that only DuckDB knows, such as a column of a file.
    */
   readonly rival: 'column' | 'alias' | 'unknown' | null
+  /** For a bare name in the condition of a subquery: the alias of its own table, and that of an outer table with such a column. */
+  readonly shadowed?: { readonly inner: string; readonly outer: string } | undefined
 }
 
 /** What the walk has found. Stars, rows and positions would show the added columns. */
@@ -52,6 +54,8 @@ interface Scope {
   readonly items: readonly SyntaxNode[]
   /** True in WHERE and in the items, which cannot use each alias: not that of an aggregate, for example. */
   readonly isBeforeGrouping?: boolean
+  /** True in WHERE and ON. */
+  readonly isCondition?: boolean
   readonly outer: Scope | null
 }
 
@@ -105,16 +109,16 @@ class ScopeWalk {
   #visitSelect(select: SyntaxNode, outerContext: Context, parent?: SyntaxNode): Output {
     const { from_table: from = {}, select_list: items = [], where_clause: where, ...clauses } = select
     const relations = this.#visitFrom(from, outerContext, [])
-    const seeing = (visibleItems: readonly SyntaxNode[], isBeforeGrouping: boolean) => ({
+    const seeing = (visibleItems: readonly SyntaxNode[], isBeforeGrouping: boolean, isCondition = false) => ({
       ...outerContext,
-      scope: { relations, items: visibleItems, isBeforeGrouping, outer: outerContext.scope },
+      scope: { relations, items: visibleItems, isBeforeGrouping, isCondition, outer: outerContext.scope },
     })
     const starCount = this.found.stars.length
     for (const [index, item] of items.entries()) {
       this.found.items.add(item)
       this.#visitExpression(item, seeing(items.slice(0, index), true))
     }
-    this.#visitExpression(where ?? {}, seeing(items, true))
+    this.#visitExpression(where ?? {}, seeing(items, true, true))
     this.#visitExpression({ ...clauses, cte_map: null }, seeing(items, false))
     const stars = this.found.stars.slice(starCount).filter(({ node }) => items.includes(node))
     for (const star of stars) star.place = { from, parent }
@@ -135,7 +139,11 @@ class ScopeWalk {
       const isNatural = table.ref_type === 'NATURAL'
       const common = isNatural ? [...left, ...right].flatMap(({ columns }) => columns) : table.using_columns
       for (const name of common ?? []) this.#joinBy(name, [left, right], isNatural)
-      this.#visitExpression({ ...table, left: null, right: null }, within([...left, ...right], lateral.scope))
+      const { scope } = within([...left, ...right], lateral.scope)
+      this.#visitExpression(
+        { ...table, left: null, right: null },
+        { ...context, scope: { ...scope, isCondition: true } },
+      )
       return /^(SEMI|ANTI)$/.test(table.join_type ?? '') ? left : [...left, ...right]
     }
     let output = UNKNOWN_OUTPUT
@@ -223,7 +231,13 @@ class ScopeWalk {
     const match = levels[index]?.match
     if (!match?.meanings.length) return
     const rival = findRival(match, levels.slice(0, index + 1), levels.slice(index + 1))
-    this.found.uses.push({ ...match, node, rival })
+    const isBare = innermost.isCondition === true && match.aliasCount === 0
+    this.found.uses.push({
+      ...match,
+      node,
+      rival,
+      shadowed: isBare ? findShadowed(path, levels.slice(index)) : undefined,
+    })
   }
 }
 
@@ -232,6 +246,20 @@ interface Level {
   readonly scope: Scope
   readonly match: Match | null
   readonly item: SyntaxNode | undefined
+}
+
+/** `levels` begin with the scope that has the short name. */
+function findShadowed(path: readonly string[], [own, ...outerLevels]: readonly Level[]): NameUse['shadowed'] {
+  const [name = ''] = path
+  const inner = own?.scope.relations.find(
+    (relation) => !hasColumn(relation, name) && relation.findShortName(path),
+  )
+  const outer = outerLevels
+    .flatMap(({ scope }) => scope.relations)
+    .find((relation) => hasColumn(relation, name))
+  return inner && outer && inner.alias !== outer.alias
+    ? { inner: inner.alias, outer: outer.alias }
+    : undefined
 }
 
 /** `levels` reach from the name to the scope of its match. */

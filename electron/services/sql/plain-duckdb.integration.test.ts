@@ -60,7 +60,12 @@ async function ask(app: SqlFixture, text: string) {
   const { rows, rowCount, runId, notes } = await app.run(text)
   while (rows.length < rowCount)
     rows.push(...(await app.services.sql.rows({ runId, offset: rows.length }, CALL_CONTEXT)))
-  return { text, lines: toLines(rows), notes }
+  // Generated statements have bare names in subqueries, and NULLs. These notes have their own tests.
+  return {
+    text,
+    lines: toLines(rows),
+    notes: notes.filter((note) => !/^(In the subquery|NOT IN is true)/.test(note)),
+  }
 }
 
 async function expectSameResult(text: string) {
@@ -208,4 +213,31 @@ it('points to the place of an error in the text of the user', async () => {
     message: expect.stringContaining('Did you mean country?'),
     detail: { offset: text.indexOf('contry') },
   })
+})
+
+it("names both meanings of a bare name in a subquery's condition", async () => {
+  const notesOf = async (name: string) =>
+    (
+      await small.run(
+        `SELECT id FROM customers_flat c WHERE EXISTS (FROM orders_changes o WHERE after.customer_id = ${name})`,
+      )
+    ).notes
+  expect(await notesOf('id')).toEqual(['In the subquery, id means o.id. For the outer table, write c.id.'])
+  expect([await notesOf('c.id'), await notesOf('o.id')]).toEqual([[], []])
+})
+
+it('says that a tombstone makes NOT IN find nothing', async () => {
+  await small.createTopic('deleted')
+  await small.produce('deleted', [
+    { key: Buffer.from('1'), value: Buffer.from('{"id":1}') },
+    { key: Buffer.from('1'), value: null },
+  ])
+  const run = (condition: string) =>
+    small.run(`WITH d AS (FROM deleted) SELECT 2 WHERE 2 NOT IN (SELECT id FROM d ${condition})`)
+  expect(await run('')).toMatchObject({ rowCount: 0, notes: [expect.stringContaining('tombstone')] })
+  expect(await run('WHERE id IS NOT NULL')).toMatchObject({ rowCount: 1, notes: [] })
+})
+
+it('takes a name with underscores for one in camel case only in Protobuf', async () => {
+  await expect(small.run('SELECT address.zip_code FROM customers_flat')).rejects.toThrow('zip_code')
 })

@@ -17,6 +17,7 @@ import { warnOfIgnoredZones } from './ignored-zones.ts'
 import { loadFile } from './load-file.ts'
 import { type LoadedTable, type LoadTopicOptions, loadTopic, type TopicReader } from './load-topic.ts'
 import { NodeTokens } from './node-tokens.ts'
+import { warnOfNullInList } from './null-in-list.ts'
 import { bindParameters, parseToSyntaxTree } from './parse-statement.ts'
 import { OVER_LIMIT_MESSAGE, statementError } from './sql-errors.ts'
 import { selectRows } from './stored-result.ts'
@@ -204,6 +205,7 @@ async function execute(
         const caveats = [
           ...declared.caveats,
           ...(await warnOfIgnoredZones(connection, query)),
+          ...(await warnOfNullInList(connection, text)),
           ...(isTruncated ? [cut] : []),
         ]
         return { columns, rowCount, isTruncated, caveats }

@@ -30,6 +30,7 @@ export interface SyntaxNode {
   readonly query?: SyntaxNode
   readonly query_node?: SyntaxNode
   readonly subquery?: { readonly node: SyntaxNode }
+  readonly subquery_type?: string
   /** The names of the columns of a CTE. */
   readonly aliases?: readonly string[]
   readonly setop_type?: string
