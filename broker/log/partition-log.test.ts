@@ -377,6 +377,15 @@ describe('PartitionLog.appendAsFollower', () => {
     expect(log.segmentCount).toBeGreaterThan(1)
   })
 
+  it("starts over at a batch that overlaps its end, but only if the leader has deleted the follower's records", () => {
+    const { log } = openTestLog()
+    append(log, ['a', 'diverged'])
+    const overlapping = encodeTestBatch(['b', 'c'], { baseOffset: 1, partitionLeaderEpoch: 1 })
+    expect(captureErrorName(() => log.appendAsFollower(overlapping, 1))).toBe('OFFSET_OUT_OF_RANGE')
+    log.appendAsFollower(overlapping, 2)
+    expect([log.logStartOffset, log.logEndOffset, log.leaderEpochOf(1)]).toEqual([1, 3, 1])
+  })
+
   it('rejects a corrupt batch', () => {
     const { log } = openTestLog()
     const batch = encodeTestBatch(['value'])

@@ -246,10 +246,12 @@ export class PartitionLog {
    * @throws KafkaError CORRUPT_MESSAGE, OFFSET_OUT_OF_RANGE when the batches begin before the log end offset,
    * KAFKA_STORAGE_ERROR. Batches that were written before the error stay in the log.
    */
-  appendAsFollower(records: Buffer): AppendResult {
+  appendAsFollower(records: Buffer, leaderStartOffset = this.#logStartOffset): AppendResult {
     this.#requireOpen()
-    // DeleteRecords can put the leader's log start offset, at which an empty follower starts, inside a batch.
-    const first = this.#logStartOffset === this.#logEndOffset ? tryReadBatchHeader(records) : null
+    // DeleteRecords can put the leader's log start offset inside a batch. An empty follower starts there, and a diverged one is
+    // truncated to it. Kafka starts over only in the first case. Loupe does in both, because the leader has deleted all that it drops.
+    const isDeleted = Math.max(this.#logStartOffset, leaderStartOffset) >= this.#logEndOffset
+    const first = isDeleted ? tryReadBatchHeader(records) : null
     if (first !== null && first.baseOffset < this.#logEndOffset && first.lastOffset >= this.#logEndOffset)
       this.truncateFullyAndStartAt(first.baseOffset)
     const headers = checkFetchedBatches(records, this.#logEndOffset)

@@ -288,7 +288,7 @@ export class Partition {
     leader: { readonly highWatermark: number; readonly logStartOffset: number },
   ): boolean {
     assert(!this.isLeader, 'this broker must be a follower')
-    if (records.length > 0) this.log.appendAsFollower(records)
+    if (records.length > 0) this.log.appendAsFollower(records, leader.logStartOffset)
     const logEndOffset = this.log.logEndOffset
     this.lagRecords = Math.max(0, leader.highWatermark - logEndOffset)
     this.#services.metrics?.countReplication(

@@ -30,6 +30,7 @@ export const KEPT_SEEDS: readonly number[] = [
   7700192, // for the checks: a power failure undoes a truncation on the last in-sync replica
   8801448, // compaction removes the first batch of a leader epoch before a later leader has copied it
   16500454, // a former leader refuses a position that the current leader still has
+  18500315, // a diverged follower is truncated to a log start offset inside the leader's batch
   27011922, // an eligible replica has lost the decision of a transaction in a power failure
   27012954, // a slow sync of a deleted log writes an index into the folder of the re-created topic
   32000863, // a leader moves to another directory before the first record of its epoch
