@@ -66,6 +66,17 @@ test('names the connection in the title, and runs the items of the menu bar @ele
   await expect(page.getByRole('dialog')).toContainText('Bootstrap')
 })
 
+test('applies a link to its own topic, whichever topic is in front', async ({ loupe }) => {
+  const { page } = loupe
+  await page.keyboard.press('Escape')
+  const link = await copyRecordLink(loupe, 'wanted')
+  await copyRecordLink(loupe, 'in-front')
+  await openInPalette(page, link)
+  await expectLinkedRecord(page)
+  await page.locator('.page-tab', { hasText: 'in-front' }).click()
+  await expect(page.getByRole('gridcell', { name: /^value-/ })).toHaveCount(5)
+})
+
 test('copies links to a record and a page, and opens them from the palette @electron', async ({ loupe }) => {
   const { page } = loupe
   await page.keyboard.press('Escape')

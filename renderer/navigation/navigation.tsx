@@ -1,5 +1,5 @@
 /** Links and page URLs. This file hides TanStack Router from the features. */
-import { useNavigate, useRouter, useRouterState } from '@tanstack/react-router'
+import { type RouterState, useNavigate, useRouter, useRouterState } from '@tanstack/react-router'
 import { type ComponentPropsWithRef, type MouseEvent, useCallback, useMemo } from 'react'
 import type { z } from 'zod'
 import { useCellTabIndex } from '../ui/data-table/in-grid.ts'
@@ -105,20 +105,30 @@ export type SearchChange<S extends z.ZodObject> = {
 export function useSearchState<S extends z.ZodObject>(
   schema: S,
 ): readonly [z.output<S>, (change: SearchChange<S>) => void] {
-  const rawSearch = useRouterState({ select: (state) => state.location.search as PageSearch })
+  // While another page loads, this one is still mounted. The new URL is not its own, so it neither reads nor changes it.
+  const rawSearch = useRouterState({
+    select: (state) => (isShown(state) ? state.location.search : state.matches.at(-1)?.search) as PageSearch,
+  })
+  const router = useRouter()
   const navigate = useNavigate()
   const value = useMemo(() => schema.parse(rawSearch), [schema, rawSearch])
   const setSearch = useCallback(
     (change: SearchChange<S>) => {
+      if (!isShown(router.state)) return
       void navigate({
         to: '.',
         search: (current: PageSearch) => withoutEmptyValues({ ...current, ...change }),
         replace: true,
       })
     },
-    [navigate],
+    [navigate, router],
   )
   return [value, setSearch]
+}
+
+/** True if the visible page is that of the URL. */
+function isShown({ location, matches }: Pick<RouterState, 'location' | 'matches'>): boolean {
+  return decodePath(matches.at(-1)?.pathname ?? location.pathname) === decodePath(location.pathname)
 }
 
 function withoutEmptyValues(search: PageSearch): PageSearch {
