@@ -95,7 +95,6 @@ const toSpec = (topic: string, target: string, rules: CopyRule[]) => ({
     connectionId,
     topic: target,
     partitioning: 'same',
-    usesTransactions: false,
   } as const,
 })
 

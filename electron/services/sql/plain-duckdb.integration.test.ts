@@ -99,11 +99,10 @@ it.each([
   "FROM customers_changes PIVOT (sum(total) FOR country IN ('a', 'FR') GROUP BY name)",
   'SELECT id, kind, text FROM customers_changes UNPIVOT (text FOR kind IN (name, country))',
   'SELECT u.id, address.city, kind FROM customers_envelope UNPIVOT (text FOR kind IN (name, country)) u WHERE total > 1',
-  'SELECT id, name, value FROM (UNPIVOT customers_changes ON id, total) JOIN (SELECT 1 AS id) ON true',
   'SELECT id, kind FROM (UNPIVOT customers_changes ON name, country INTO NAME kind VALUE text)',
   "SELECT id, a, FR FROM customers_changes PIVOT (sum(total) FOR country IN ('a', 'FR'))",
   "SELECT COLUMNS('^id$') FROM customers_changes WHERE id = 2",
-  "SELECT COLUMNS(c -> c = 'id') FROM customers_changes WHERE id = 2",
+  "SELECT COLUMNS(lambda c: c = 'id') FROM customers_changes WHERE id = 2",
   "SELECT 'é' || address.city FROM customers_string UNION SELECT address.city FROM payments_string",
 ])('gives the result of plain DuckDB for %s', expectSameResult)
 

@@ -166,7 +166,7 @@ export function combineOutputs(branches: readonly Output[], isByName: boolean): 
  * PIVOT without GROUP BY, and UNPIVOT, pass on the columns that they do not name. `clauses` are their parts except the source.
  * A column that they make hides a short name.
  */
-export function pivotOutput(clauses: SyntaxNode, relations: readonly Relation[]): Output {
+export function pivotOutput(clauses: object, relations: readonly Relation[]): Output {
   const names = allNodes(clauses).flatMap(
     ({ column_names: path = [], unpivot_names: made = [], ...node }) => [
       path.join('.'),
