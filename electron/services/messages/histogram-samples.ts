@@ -135,7 +135,7 @@ function toEnds(points: readonly Point[]): { readonly first: Point; readonly las
   const timesMs = points.map(({ timeMs }) => timeMs).sort((left, right) => left - right)
   const cutCount = points.every(({ timeMs }, index) => timeMs === timesMs[index]) ? 0 : points.length >> 2
   return {
-    first: { offset: points[0]?.offset ?? 0, timeMs: timesMs[cutCount] ?? 0 },
-    last: { offset: (points.at(-1)?.offset ?? 0) + 1, timeMs: timesMs.at(-1 - cutCount) ?? 0 },
+    first: { offset: points[cutCount]?.offset ?? 0, timeMs: timesMs[cutCount] ?? 0 },
+    last: { offset: (points.at(-1 - cutCount)?.offset ?? 0) + 1, timeMs: timesMs.at(-1 - cutCount) ?? 0 },
   }
 }
