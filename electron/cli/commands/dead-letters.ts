@@ -145,6 +145,7 @@ function placeOf({ partition, offset }: Pick<DeadLetter, 'partition' | 'offset'>
 
 async function readLetters({
   client,
+  terminal,
   connectionId,
   options,
   args: [topic = ''],
@@ -157,6 +158,7 @@ async function readLetters({
   let topicId: string | null = null
   let readCount = 0
   do {
+    terminal.progress(`${countOf(readCount, 'letter')} read`)
     const page: Page = await client.recovery.deadLetters(
       { connectionId, topic, headerNames: null, ranges, topicId, hasLongMessages: flags.cause !== undefined },
       options,
@@ -177,6 +179,7 @@ async function readLetters({
     readCount += page.letters.length
     if (page.letters.length === 0) break
   } while (ranges.length > 0 && readCount < MAX_LETTERS)
+  terminal.progress('')
   if (ranges.length > 0) gaps.add(`Only the newest ${countOf(readCount, 'letter')} were read.`)
   const missing = flags.record.find((place) => !letters.some((letter) => placeOf(letter) === place))
   if (missing !== undefined) throw new AppError('not-found', `${topic} has no such letter at ${missing}.`)
