@@ -40,7 +40,7 @@ export async function run(): Promise<readonly Metric[] | null> {
   }
 }
 
-export async function measureLargeTopics(link: Link): Promise<Metric[]> {
+async function measureLargeTopics(link: Link): Promise<Metric[]> {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
   const { client, close } = await startOwnServices(path.join(folder, 'app'), 'save')
   try {
@@ -53,7 +53,7 @@ export async function measureLargeTopics(link: Link): Promise<Metric[]> {
 }
 
 /** Reads until `isEnough` accepts the rows so far, or to the end. */
-export async function timeScan(
+async function timeScan(
   { client, link }: { readonly client: AppClient; readonly link: Link },
   input: Omit<ScanInput, 'connectionId'>,
   isEnough: (keys: readonly string[]) => boolean,
