@@ -6,7 +6,7 @@
 import type { Clock } from '#broker/base/clock'
 import { MIB } from '#broker/base/units'
 import { SEARCH_BUDGET, type SearchBudget } from '#contract/messages'
-import type { ScanRun } from './scan-run.ts'
+import type { PartitionCursor } from './scan-cursor.ts'
 
 /** The size of the records is unknown at first, and can be a megabyte. */
 export const FIRST_BUDGET_WINDOW_OFFSETS = 100
@@ -17,6 +17,12 @@ const WINDOWS_FRACTION = 1 / 16
 const MIN_WINDOW_BYTES = 2 * MIB
 /** The same for all windows together, if there are many partitions. They take this long after the budget is spent. */
 const MIN_TOTAL_BYTES = 48 * MIB
+
+interface Spending {
+  readonly cursors: readonly PartitionCursor[]
+  readonly scannedBytes: number
+  readonly aheadCounts: { readonly scanned: number }
+}
 
 export class ScanBudget {
   isSpent = false
@@ -37,11 +43,7 @@ export class ScanBudget {
   }
 
   /** Sizes the next windows, or stops the cursors if the budget is spent. */
-  enforce({
-    cursors,
-    scannedBytes,
-    aheadCounts,
-  }: Pick<ScanRun, 'cursors' | 'scannedBytes' | 'aheadCounts'>): void {
+  enforce({ cursors, scannedBytes, aheadCounts }: Spending): void {
     if (scannedBytes === 0) return
     const { sizeBytes, durationMs } = this.#limits ?? SEARCH_BUDGET
     const elapsedMs = Math.max(1, this.#clock.monotonicMs() - this.#startMs)
