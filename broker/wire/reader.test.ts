@@ -32,6 +32,14 @@ describe('Reader', () => {
     expect(new Reader(Buffer.from(hex, 'hex')).clampedInt64()).toBe(nearestValue)
   })
 
+  it.each([
+    ['ff', false],
+    ['00', false],
+    ['01', true],
+  ])('reads the marker %s of a nullable struct', (hex, isPresent) => {
+    expect(new Reader(Buffer.from(hex, 'hex')).structPresent()).toBe(isPresent)
+  })
+
   it('returns `ZERO_UUID` for 16 zero bytes', () => {
     expect(new Reader(Buffer.alloc(16)).uuid()).toBe(ZERO_UUID)
   })

@@ -184,9 +184,9 @@ export class Reader {
     return length === -1 ? -1 : this.#checkArrayLength(length, minElementBytes)
   }
 
-  /** Reads the marker byte of a nullable struct. Returns false if the struct is null. */
+  /** Reads the marker byte of a nullable struct. Returns false if the struct is null: Kafka writes -1, but 0 in a tagged field. */
   structPresent(): boolean {
-    return this.int8() >= 0
+    return this.int8() > 0
   }
 
   /** Reads the number of tagged fields. Each tagged field has a tag, a size and the content. */
