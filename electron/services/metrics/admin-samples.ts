@@ -36,6 +36,8 @@ export interface HistorySample {
   /** By `partitionKey`; null for a partition that could not be read. */
   readonly endOffsets?: ReadonlyMap<string, number | null>
   readonly previousEndOffsets?: HistorySample['endOffsets']
+  /** True if a coordinator has not answered, so that groups can be missing. */
+  readonly isIncomplete?: boolean
   /** Groups whose members have changed. */
   readonly rebalancedGroupIds: readonly string[]
 }

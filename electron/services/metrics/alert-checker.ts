@@ -18,6 +18,9 @@ const MAX_FIRING_PER_RULE = 1_000
  */
 const MAX_NO_DATA_MS = 300_000
 
+/** Their subject is the id of a group. */
+const GROUP_METRICS = ['group_lag', 'group_delay', 'group_stuck', 'group_records_out', 'group_members']
+
 interface RuleEvaluation {
   /** The series beyond the threshold in the last check, by subject, the worst first. */
   readonly breaches: ReadonlyMap<string, RuleBreach>
@@ -33,6 +36,8 @@ export type AlertChange = Alert & { readonly endReason?: string }
 export class AlertChecker {
   /** The firing and resolved alerts, newest first. Every change replaces the array. */
   history: Alert[]
+  /** All groups of the cluster, or null if some may be missing. */
+  groupIds: ReadonlySet<string> | null = null
   readonly #evaluationByRuleId = new Map<string, RuleEvaluation>()
   /** The alerts that have started during a silence. */
   readonly #unannounced = new WeakSet<Alert>()
@@ -119,6 +124,8 @@ export class AlertChecker {
         const { detail } = series.find((each) => each.subject === subject) ?? {}
         return this.#resolve(alert, nowMs).map((ended) => ({ ...ended, ...(detail && { detail }) }))
       }
+      if (!verdicts.has(subject) && GROUP_METRICS.includes(metric) && this.groupIds?.has(subject) === false)
+        return this.#resolve(alert, nowMs, 'Kafka no longer lists the group.')
       const lastAtMs = verdicts.has(subject) ? nowMs : (previous?.sampledAtMs.get(subject) ?? nowMs)
       if (nowMs - lastAtMs > MAX_NO_DATA_MS)
         return this.#resolve(alert, lastAtMs, 'There are no more samples. The problem may still exist.')

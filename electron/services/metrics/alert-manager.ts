@@ -79,6 +79,11 @@ export class AlertManager {
     }),
   }
 
+  /** Takes all groups of a cluster, or null if they are unknown. The next check ends the alerts of any other. */
+  noteGroups(id: ConnectionId, groupIds: ReadonlySet<string> | null): void {
+    this.#getOrCreateChecker(id).groupIds = groupIds
+  }
+
   /**
    * Evaluates the rules of a connection. Notifications are sent before the history is saved, so that alerts work even
    * if the disk is full.

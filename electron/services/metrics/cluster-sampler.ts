@@ -78,6 +78,8 @@ export class ClusterSampler {
   >()
   readonly #problemSamples = new ProblemSamples()
   #metadata: Metadata | null = null
+  /** All groups of the latest sample. Null if it may lack some. */
+  groupIds: ReadonlySet<string> | null = null
   #pendingLagSample: HistorySample | null = null
   #lastEndOffsets: HistorySample['endOffsets']
   #configWatcher = new ConfigWatcher()
@@ -108,6 +110,7 @@ export class ClusterSampler {
   queueLagSample(lagSample: HistorySample): void {
     this.#pendingLagSample = { ...lagSample, previousEndOffsets: this.#lastEndOffsets }
     this.#lastEndOffsets = lagSample.endOffsets
+    this.groupIds = lagSample.isIncomplete ? null : new Set(lagSample.samples.map(({ groupId }) => groupId))
   }
 
   async sample() {

@@ -207,6 +207,7 @@ export class Collector {
 
   #checkAlerts(id: ConnectionId, samples: readonly Sample[], timeMs: number): void {
     const value = this.options.isUnreachable?.(id) ? 1 : 0
+    this.alerts.noteGroups(id, this.getOrCreateSampler(id).groupIds)
     this.alerts.check(id, [...samples, { metric: UNREACHABLE_METRIC, node: '', item: '', value }], timeMs)
   }
 
