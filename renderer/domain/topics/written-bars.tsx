@@ -28,25 +28,49 @@ export function WrittenBars({ view: { data, error }, topics, delay }: WrittenBar
   const unreadMs = findUnreadStartMs(delay)
   const unreadBar =
     unreadMs === null
-      ? Infinity
-      : Math.max(0, (counts.length * (unreadMs - data.fromMs)) / (data.toMs - data.fromMs))
-  const isUnread = (bar: number) => bar + 1 > unreadBar
+      ? counts.length
+      : findUnreadBar(data, { barCount: counts.length, unreadMs, nowMs: delay?.readAtMs ?? 0 })
+  const unreadX = unreadBar * BAR_PITCH
+  const bars = recordBarsPath(counts, () => true)
   const [width, partialWidth] = [counts.length * BAR_PITCH, partialBarCount * BAR_PITCH]
   const text = [describeCounts(sum, topics.length), describeUnread(delay, timeZone)].filter(Boolean).join(' ')
   return (
     <span className="written-bars" role="img" aria-label={text} title={text}>
       {sum.isDisordered && <span className="written-doubt">≈</span>}
       <svg viewBox={`0 0 ${width} ${BASELINE_Y + 1}`} preserveAspectRatio="none" aria-hidden="true">
-        <path className="written-read" d={recordBarsPath(counts, (bar) => !isUnread(bar))} />
-        <path className="written-unread" d={recordBarsPath(counts, isUnread)} />
+        <path className="written-read" d={bars} />
+        {unreadX < width && (
+          <svg
+            x={unreadX}
+            width={width - unreadX}
+            viewBox={`${unreadX} 0 ${width - unreadX} ${BASELINE_Y + 1}`}
+            preserveAspectRatio="none"
+            className="written-clip"
+          >
+            <path className="written-unread" d={bars} />
+          </svg>
+        )}
         <path className="written-base written-base--partial" d={`M0 ${BASELINE_Y + 0.5}H${partialWidth}`} />
         <path className="written-base" d={`M${partialWidth} ${BASELINE_Y + 0.5}H${width}`} />
-        {unreadMs !== null && (
-          <path className="written-mark" d={`M${unreadBar * BAR_PITCH} -1V${BASELINE_Y + 3}`} />
-        )}
+        {unreadMs !== null && <path className="written-mark" d={`M${unreadX} -1V${BASELINE_Y + 3}`} />}
       </svg>
     </span>
   )
+}
+
+/** Returns a position in bars. The bar of the current hour stands for the part of it that has passed. */
+function findUnreadBar(
+  { fromMs, toMs }: { readonly fromMs: number; readonly toMs: number },
+  {
+    barCount,
+    unreadMs,
+    nowMs,
+  }: { readonly barCount: number; readonly unreadMs: number; readonly nowMs: number },
+): number {
+  const barMs = (toMs - fromMs) / barCount
+  const lastMs = toMs - barMs
+  if (unreadMs <= lastMs) return Math.max(0, (unreadMs - fromMs) / barMs)
+  return barCount - 1 + Math.min(1, (unreadMs - lastMs) / Math.max(1, nowMs - lastMs))
 }
 
 function describeCounts(

@@ -30,7 +30,7 @@ export interface TopicTableProps {
   readonly hiddenReason: string | null
 }
 
-/** Lists the busiest topics, sorted by produce rate and then by size. */
+/** Lists the busiest topics, sorted by produce rate and then by size and records. */
 export function TopicTable({ topics, error, statsByName, names, written, hiddenReason }: TopicTableProps) {
   const connectionId = useConnectionId()
   const topicByName = useMemo(() => new Map(topics?.map((topic) => [topic.name, topic])), [topics])
@@ -114,7 +114,10 @@ export function useTopicRows({
   useEffect(() => {
     latestStats.current = statsByName
   })
-  const loadedCount = statsByName.size
+  // A rate needs a second reading.
+  const loadedCount =
+    statsByName.size +
+    [...statsByName.values()].filter(({ stats }) => typeof stats?.recordsPerSec === 'number').length
   useEffect(() => {
     const sort = () => setNames(findBusiestTopics(topics ?? [], latestStats.current))
     sort()
@@ -134,7 +137,8 @@ function findBusiestTopics(
     .sort(
       (left, right) =>
         (getStats(right)?.recordsPerSec ?? 0) - (getStats(left)?.recordsPerSec ?? 0) ||
-        (numberOf(getStats(right)?.size) ?? 0) - (numberOf(getStats(left)?.size) ?? 0),
+        (numberOf(getStats(right)?.size) ?? 0) - (numberOf(getStats(left)?.size) ?? 0) ||
+        (numberOf(getStats(right)?.records) ?? 0) - (numberOf(getStats(left)?.records) ?? 0),
     )
     .slice(0, MAX_ROWS)
 }
