@@ -47,6 +47,26 @@ export const DeadLetter = RecordPreview.extend({
 })
 export type DeadLetter = z.infer<typeof DeadLetter>
 
+/** The records from a commit on that one call reads by default, and at most. A skip passes no more. */
+export const WAITING_PAGE_RECORDS = 500
+export const MAX_WAITING_RECORDS = 4_000
+
+/** A record that waits for a group, with what sets it apart. */
+export const WaitingRecord = RecordPreview.extend({
+  /** Why the key or the value does not decode, or null. */
+  decodingProblem: z.string().nullable(),
+  differences: z.array(z.string()),
+})
+export type WaitingRecord = z.infer<typeof WaitingRecord>
+
+/** True if a record does not decode, or differs from its neighbours. That does not prove that a consumer fails at it. */
+export function isMarked({
+  decodingProblem,
+  differences,
+}: Pick<WaitingRecord, 'decodingProblem' | 'differences'>): boolean {
+  return decodingProblem !== null || differences.length > 0
+}
+
 const TopicFields = { connectionId: ConnectionId, topic: z.string() }
 const PositionFields = { partition: PartitionIndex, offset: Offset.min(0) }
 const SendBackRecord = z.object({ ...PositionFields, targetTopic: TopicName })
@@ -135,18 +155,23 @@ export const recovery = {
     }),
   }),
   explainPosition: query({
-    doc: 'The first committed record at or after an offset, and how it differs from the records around it.',
-    input: z.object({ ...TopicFields, ...PositionFields }),
+    doc: 'The committed records from an offset on, and how each differs from the records around it.',
+    input: z.object({
+      ...TopicFields,
+      ...PositionFields,
+      limit: z.number().int().min(1).max(MAX_WAITING_RECORDS).optional(),
+      /** Returns only the counts. */
+      isBrief: z.boolean().optional(),
+    }),
     output: z.object({
-      /** Null if only transaction markers, or records of open or aborted transactions, follow. */
-      record: RecordPreview.nullable(),
-      /** Without a record, they name the transaction that holds it back. */
+      records: z.array(WaitingRecord),
+      /** 0 if only transaction markers, or records of open or aborted transactions, follow. */
+      recordCount: z.number().int(),
+      markedCount: z.number().int(),
+      hasMore: z.boolean(),
+      /** They name a transaction that holds further records back. */
       caveats: Caveats,
       previousOffset: Offset.nullable(),
-      neighbourCount: z.number().int(),
-      /** Why the key or the value does not decode, or null. */
-      decodingProblem: z.string().nullable(),
-      differences: z.array(z.string()),
       formats: PayloadFormats,
     }),
   }),
@@ -156,16 +181,18 @@ export const recovery = {
     output: z.object({ name: z.string(), exists: z.boolean() }),
   }),
   skipRecord: mutation({
-    doc: 'Copies a record to a dead letter topic, which is created if necessary, and then commits the offset after the record. The group must have no members. `offsets.restore` undoes the commit.',
+    doc: 'Copies the records from the commit up to `offset` to a dead letter topic, which is created if necessary, and then commits the offset after them. The group must have no members. `offsets.restore` undoes the commit.',
     effect: 'cluster-change',
     input: z.object({
       ...TopicFields,
       ...PositionFields,
       topicId: z.string().nullable(),
       groupId: GroupId,
-      /** The committed offset that the user saw. It is below `offset` if the log has a gap there. */
+      /** The committed offset that the user saw. */
       expectedOffset: Offset,
-      /** Null skips the record without a copy. */
+      /** The records that the user has agreed to pass. Default: 1. */
+      recordCount: z.number().int().min(1).max(MAX_WAITING_RECORDS).optional(),
+      /** Null skips the records without a copy. */
       deadLetterTopic: TopicName.nullable(),
       confirmation: Confirmation,
     }),

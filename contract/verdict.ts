@@ -1,7 +1,7 @@
 /** What Loupe says of a consumer group and of its partitions. `electron/services/history/verdict/` decides it. */
 import { z } from 'zod'
 import { Figure } from './figure.ts'
-import { PartitionIndex } from './values.ts'
+import { PartitionIndex, TimestampMs } from './values.ts'
 
 /** From the worst to the best. */
 export const VerdictKind = z.enum(['stuck', 'stopped', 'slow', 'unknown', 'keepsUp'])
@@ -15,13 +15,13 @@ export const VerdictCause = z.enum([
   'transaction',
   'noMembers',
   'unassigned',
-  'blocked',
   'notCommitted',
   'leftOver',
   'newPartition',
   'rebalancing',
   'backlog',
   'watching',
+  'withinStep',
   'checkpoints',
   'noCommit',
   'beyondEnd',
@@ -47,15 +47,15 @@ export const PartitionVerdict = z.object({
   /** The first offset that can hold an unread record. Null if no record is known to wait. */
   nextOffset: z.number().nullable(),
   delay: Figure,
-  /** True if no other partition can hold the record that stops the consumer, so that a skip can help. */
-  isSuspect: z.boolean(),
+  /** Since when Loupe has seen records wait at this commit. They can be older. */
+  standsSinceMs: TimestampMs.optional(),
 })
 export type PartitionVerdict = z.infer<typeof PartitionVerdict>
 
 /** The verdict of a group is that of its worst partition. Left-over offsets do not count. */
 export const GroupVerdict = z.object({
   ...VerdictFields,
-  /** The oldest record at which the group is stuck. Absent if Loupe cannot tell which that is. */
+  /** The offset that a stuck group has not got past for the longest time. The cause can be a later record, or none. */
   stuckAt: z.object({ topic: z.string(), partition: PartitionIndex, offset: z.number() }).optional(),
   /** True if the group is stuck, or a minute behind and not given up. Null while its delay is too unsure to tell. */
   needsAttention: z.boolean().nullable(),

@@ -213,6 +213,10 @@ releaseTest('shows a Long key as a number on each page', async ({ loupe: { page 
   ])
   await expectAccessible(page)
   await goToRoute(page, `#/c/local/groups/${GROUP}?tab=stuck`)
+  await page
+    .getByRole('grid', { name: /^Waiting records/ })
+    .getByText('0 @ 10')
+    .click()
   await expectReadable(page.getByRole('region', { name: 'Record', exact: true }), 'stuck', ['7011'])
 })
 

@@ -86,7 +86,7 @@ function simulateCommit(client: ClientName, { name, values, startsAt, atBadRecor
   }
   const group = new SimulatedGroup(
     'g',
-    { ...habits, protocol: 'classic', restartSeconds: 60, leavesAtCrash: true },
+    { ...habits, confirms: 'record', protocol: 'classic', restartSeconds: 60, leavesAtCrash: true },
     new Dice(1),
   )
   group.logs.push(log)

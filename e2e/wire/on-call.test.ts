@@ -183,9 +183,10 @@ describe.each(Object.entries(CLUSTERS))('on %s', (_name, startCluster) => {
         // Only a watch longer than a commit interval and a session tells a consumer that hangs from one that was killed.
         [seconds < 125
           ? `behind is ${listWaiting('behind').length} records behind`
-          : (Object.keys(reasons).find((title) => title.startsWith('behind is stuck at offset')) ?? 'stuck')]:
-          expect.stringMatching(/^About \d+ h delay/),
-        [`held is stuck at offset ${handled.get('held')?.[0]} in partition 0`]:
+          : (Object.keys(reasons).find((title) =>
+              title.startsWith('behind is stuck: it has not got past offset'),
+            ) ?? 'stuck')]: expect.stringMatching(/^About \d+ h delay/),
+        [`held is stuck: it has not got past offset ${handled.get('held')?.[0]} in partition 0`]:
           expect.stringContaining('open transaction'),
         'stuck may be stuck': expect.stringContaining(
           `in 1 partition, so the lag leaves out up to ${listWaiting('stuck').length} records`,
@@ -205,11 +206,10 @@ describe.each(Object.entries(CLUSTERS))('on %s', (_name, startCluster) => {
   it('gives the same answer in a command without the app', async () => {
     const alone = resources.adopt(createCommandFixture(), (each) => each.remove())
     const { stdout } = await alone.run(['health', '--bootstrap', bootstrap])
-    expect(stdout.match(/(?<=notice +)(behind|stuck|held|healthy|flink)/g)).toEqual([
-      'held',
-      'behind',
-      'stuck',
-    ])
+    // The log of commits shows the command for how long `behind` has hung, and a stuck group comes first.
+    expect(stdout.match(/(?<=notice +)(behind|stuck|held|healthy|flink)/g)).toEqual(
+      stdout.includes('behind is stuck') ? ['behind', 'held', 'stuck'] : ['held', 'behind', 'stuck'],
+    )
   })
 
   it('names a group that stands before old records which have only just arrived', async () => {

@@ -127,9 +127,9 @@ it('tells slow, blocked, crashing and stopped consumers apart', {
   await stopped.disconnect()
 
   const connectionId = await saveConnection(client, 'Far', { bootstrap, addresses: {} })
-  const listSuspects = async (groupId: string) =>
+  const listStuck = async (groupId: string) =>
     (await client.history.verdicts({ connectionId, groupId })).partitions
-      .filter(({ isSuspect }) => isSuspect)
+      .filter(({ kind }) => kind === 'stuck')
       .map(({ partition, nextOffset }) => ({ partition, offset: nextOffset }))
   const startMs = Date.now()
   let hasReset = false
@@ -155,7 +155,7 @@ it('tells slow, blocked, crashing and stopped consumers apart', {
       if (groupId === 'flink') expect(readPerSecond ?? 0).toBeLessThan(2 * PARTITIONS.length)
     }
     for (const groupId of ['healthy', 'slow', 'stopped', 'flink'])
-      expect(await listSuspects(groupId), groupId).toEqual([])
+      expect(await listStuck(groupId), groupId).toEqual([])
     if (isFlinkWaiting) isFlinkWaiting = false
     else if (!hasReset && elapsedMs > 30_000) {
       // The next sample sees the reset, and the one after it the commit that overwrites it.
@@ -166,22 +166,22 @@ it('tells slow, blocked, crashing and stopped consumers apart', {
     }
   }
   // The crash can also stall the partition after the bad one.
-  expect([[], [BAD]]).toContainEqual(await listSuspects('crashing'))
-  expect(await listSuspects('uncommitted')).toEqual([{ ...BAD, offset: 0 }])
+  expect(await listStuck('crashing')).toContainEqual(BAD)
+  expect(await listStuck('uncommitted')).toEqual([{ ...BAD, offset: 0 }])
 
   const listed = await loupe.run(['groups', 'list', '--connection', 'Far', '--format', 'json'])
   const rows: { group: string; verdict: string; delaySeconds: number }[] = JSON.parse(listed.stdout)
   expect(Object.fromEntries(rows.map(({ group, verdict }) => [group, verdict]))).toEqual(TRUTHS)
   expect(rows.find(({ group }) => group === 'stopped')?.delaySeconds).toBeGreaterThan(30)
   expect((await loupe.run(['health', '--connection', 'Far'])).stdout).toContain(
-    'blocked is stuck at offset 12 in partition 1',
+    'blocked is stuck: it has not got past offset 12 in partition 1',
   )
 
   await blocked.disconnect()
   await expect
     .poll(() => client.history.verdicts({ connectionId, groupId: 'blocked' }), waiting)
     .toMatchObject({ groups: [{ memberCount: 0 }] })
-  expect(await listSuspects('blocked')).toEqual([BAD])
+  expect(await listStuck('blocked')).toEqual([BAD])
 })
 
 for (const [name, requirement] of [
@@ -233,7 +233,8 @@ for (const [name, requirement] of [
       await send('orders', ['good', 'good'])
       const { partitions } = await client.history.verdicts({ connectionId, groupId: 'billing' })
       return partitions.map(
-        (row) => `${row.topic}-${row.partition} ${row.cause}${row.isSuspect ? ` at ${row.nextOffset}` : ''}`,
+        (row) =>
+          `${row.topic}-${row.partition} ${row.cause}${row.kind === 'stuck' ? ` at ${row.nextOffset}` : ''}`,
       )
     }
     await expect

@@ -141,6 +141,17 @@ export async function listGroups(context: ClusterContext) {
   }
 }
 
+/** Returns undefined if the group could not be judged. Its verdict is then unknown. */
+export async function readGroupVerdict({ client, connectionId, options }: ClusterContext, groupId: string) {
+  const { groups } = await client.history
+    .verdicts({ connectionId, groupId }, options)
+    .catch((error: unknown) => {
+      if (!(error instanceof AppError)) throw error
+      return { groups: [] }
+    })
+  return groups.at(0)
+}
+
 /** `stats` is undefined for a group that is newer than the last sample, or that could not be read. */
 export function toVerdictFields(stats: GroupStats | undefined) {
   const seconds = numberOf(stats?.delay)

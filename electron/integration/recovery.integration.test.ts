@@ -11,7 +11,12 @@ import {
   buildStatisticsSql,
   TopicStatistics,
 } from '#contract/logic/sql/topic-statistics'
-import { DEAD_LETTER_PAGE_RECORDS, type DeadLetterHeaders, MAX_SEND_BACK_RECORDS } from '#contract/recovery'
+import {
+  DEAD_LETTER_PAGE_RECORDS,
+  type DeadLetterHeaders,
+  isMarked,
+  MAX_SEND_BACK_RECORDS,
+} from '#contract/recovery'
 import { addTopic } from '../testing/changes-fixture.ts'
 import { committedOffsets } from '../testing/offsets-fixture.ts'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../testing/sql-fixture.ts'
@@ -299,14 +304,52 @@ describe('a stuck group', () => {
   it('says whether a record decodes, and how it differs', async () => {
     await app.createTopic('d')
     await app.produce('d', [...good, '{"id":"6"}', '{"id":7,"buy', '{"id":"8"}'])
-    expect(await explain('d', 5)).toMatchObject({ decodingProblem: null, differences: [], previousOffset: 4 })
-    expect((await explain('d', 6)).differences).toEqual([
+    const { records, previousOffset } = await explain('d', 5)
+    expect(previousOffset).toBe(4)
+    expect(records.map(isMarked)).toEqual([false, true, true, true])
+    expect(records[1]?.differences).toEqual([
       'The field id is a string; in its neighbours it is a number.',
       'The field buyer is missing; in its neighbours it is an object.',
     ])
-    expect((await explain('d', 7)).decodingProblem).toBe('The value is not valid JSON.')
-    expect((await explain('d', 8)).differences).toEqual([]) // the group has processed such a record
-    expect((await explain('d', 9)).record).toBeNull()
+    expect(records[2]?.decodingProblem).toBe('The value is not valid JSON.')
+    expect((await explain('d', 8)).markedCount).toBe(0) // the group has processed such a record
+    expect((await explain('d', 9)).records).toEqual([])
+  })
+
+  it('finds the broken record far behind the commit, and keeps each skipped record once', async () => {
+    const { connectionId, services, client } = app
+    await app.createTopic('batch')
+    await app.produce(
+      'batch',
+      Array.from({ length: 600 }, (_, id) => (id === 27 || id === 519 ? '{"id":' : `{"id":${id}}`)),
+    )
+    await client.admin.alterGroupOffsets('batcher', [{ topic: 'batch', partition: 0, offset: 20 }])
+    const { records, hasMore } = await explain('batch', 20)
+    expect([records.filter(isMarked).map(({ offset }) => offset), hasMore]).toEqual([[27, 519], true])
+    const group = { connectionId, groupId: 'batcher' }
+    const place = {
+      topic: 'batch',
+      topicId: records[0]?.topicId ?? null,
+      partition: 0,
+      offset: 27,
+      expectedOffset: 20,
+    }
+    const skip = (recordCount: number) =>
+      services.recovery.skipRecord(
+        { ...group, ...place, recordCount, deadLetterTopic: 'batch.dlq' },
+        CALL_CONTEXT,
+      )
+    await expect(skip(1)).rejects.toThrow('Nothing was skipped')
+    await services.offsets.restore({ ...group, snapshotId: (await skip(8)).snapshotId }, CALL_CONTEXT)
+    await skip(8)
+    expect(await committedOffsets(client, 'batcher')).toEqual({ 'batch-0': 28 })
+    const values = (await list('batch.dlq')).map(({ value }) => value.text)
+    expect(values.toSorted()).toEqual(
+      records
+        .slice(0, 8)
+        .map(({ value }) => value.text)
+        .toSorted(),
+    )
   })
 
   it('copies and skips exactly one record, which can be undone or sent back', async () => {
@@ -325,7 +368,7 @@ describe('a stuck group', () => {
       }),
       CALL_CONTEXT,
     )
-    const topicId = (await explain('e', 6)).record?.topicId ?? null
+    const topicId = (await explain('e', 6)).records[0]?.topicId ?? null
     const input = {
       ...group,
       topic: 'e',
@@ -370,7 +413,8 @@ describe('an awkward record', () => {
     await producer.send({ topic, key: null, value: bytes('x'), ...record }).finally(() => producer.close())
     await app.client.admin.alterGroupOffsets(topic, [{ topic, partition: 0, offset: 0 }])
     const place = { connectionId: app.connectionId, topic, partition: 0, offset: 0 }
-    const topicId = (await app.services.recovery.explainPosition(place, CALL_CONTEXT)).record?.topicId ?? null
+    const topicId =
+      (await app.services.recovery.explainPosition(place, CALL_CONTEXT)).records[0]?.topicId ?? null
     const input = { ...place, topicId, groupId: topic, expectedOffset: 0, deadLetterTopic: `${topic}.DLT` }
     return { topic, skip: () => app.services.recovery.skipRecord(input, CALL_CONTEXT) }
   }

@@ -120,3 +120,14 @@ function toDateParts(timestampMs: number, zone: TimeZone): DateParts {
 function padTwoDigits(value: number): string {
   return value.toString().padStart(2, '0')
 }
+
+const RECENT_MS = 12 * 3_600_000
+
+/** Returns the hour and the minute, and the date unless the time is recent. */
+export function formatRecentTime(timeMs: number, timeZone: TimeZone, nowMs: number): string {
+  const date = formatDate(timeMs, timeZone)
+  const time = formatTimeOfDay(timeMs, timeZone).slice(0, 'hh:mm'.length)
+  // Shortly after midnight, the date would hide that a problem has only just begun.
+  const isRecent = date === formatDate(nowMs, timeZone) || nowMs - timeMs < RECENT_MS
+  return isRecent ? time : `${date} ${time}`
+}

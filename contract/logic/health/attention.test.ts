@@ -156,7 +156,7 @@ describe('findAttentionItems', () => {
     const stuckAt = { topic: 'orders', partition: 2, offset: 7 }
     const stuck = group({ delay: delayOf(20), verdict: { ...group().verdict, kind: 'stuck', stuckAt } })
     expect(attentionItemsWith({ groups: [group(), stuck] })[0]).toMatchObject({
-      title: 'billing is stuck at offset 7 in partition 2',
+      title: 'billing is stuck: it has not got past offset 7 in partition 2',
       destination: { tab: 'stuck' },
     })
   })

@@ -82,6 +82,7 @@ export function findAttentionItems(facts: ClusterFacts): readonly AttentionItem[
     (rule) =>
       // These facts prove that the cluster answers.
       rule.metric !== 'cluster_unreachable' &&
+      !isAboutListedGroup(rule, groups) &&
       !itemsByMetric.get(rule.metric)?.some(({ tone }) => tone === 'bad' || toneOf(rule) === 'notice'),
   )
   const items = [
@@ -94,6 +95,13 @@ export function findAttentionItems(facts: ClusterFacts): readonly AttentionItem[
     ...disks,
   ]
   return [...items.filter(({ tone }) => tone === 'bad'), ...items.filter(({ tone }) => tone === 'notice')]
+}
+
+/** The lag and the delay of a group that has its own item are no further problems. */
+function isAboutListedGroup(rule: AlertListing['rules'][number], groups: readonly AttentionItem[]): boolean {
+  const { metric, breach } = rule
+  if (!metric.startsWith('group_') || breach === null || breach.otherCount !== undefined) return false
+  return toneOf(rule) === 'notice' && groups.some(({ id }) => id === toGroupItemId(breach.subject))
 }
 
 /** Includes rules that do not fire yet: the waiting time of a rule delays the notification, not the problem. */
@@ -263,7 +271,7 @@ function groupItems({
         id: toGroupItemId(groupId),
         tone: 'notice',
         title: isStuck
-          ? `${groupId} is stuck${stuckAt ? ` at offset ${stuckAt.offset} in partition ${stuckAt.partition}` : ''}`
+          ? `${groupId} is stuck${stuckAt ? `: it has not got past offset ${stuckAt.offset} in partition ${stuckAt.partition}` : ''}`
           : isBehind
             ? `${groupId} is ${formatFigure(lag, (count) => plural(count, 'record'))} behind`
             : `${groupId} ${isUnassigned ? 'does not read all its partitions' : 'may be stuck'}`,

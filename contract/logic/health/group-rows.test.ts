@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { exactFigure } from '../../figure.ts'
 import type { VerdictKind } from '../../verdict.ts'
-import { findSharedLines, hasOwnRow, rankRow } from './group-rows.ts'
+import { createRowRule, findSharedLines, rankRow } from './group-rows.ts'
 
 const HOUR_MS = 3_600_000
 const NOW_MS = 100 * HOUR_MS
@@ -14,6 +14,9 @@ function group(kind: VerdictKind, lag: number, rest: object = {}, needsAttention
     memberCount: 0,
     topics: ['orders'],
     lag: exactFigure(lag, NOW_MS),
+    delay: exactFigure(48 * 3_600, NOW_MS),
+    readPerSecond: null,
+    writtenPerSecond: null,
     sampledAtMs: NOW_MS,
     verdict: { kind, cause: 'none' as const, reason: '', needsAttention },
     ...rest,
@@ -38,12 +41,23 @@ const CASES = [
 ] as const
 
 it.each(CASES)('decides on the row of a group: %s', (_, stats, hasRow) => {
-  expect(hasOwnRow(stats)).toBe(hasRow)
+  expect(createRowRule([stats])(stats)).toBe(hasRow)
 })
 
 it('puts each group without a row into one shared line', () => {
   const { keepsUp, noMembers, other } = findSharedLines(CASES.map(([, stats]) => stats))
   expect([keepsUp.length, noMembers.length, other.length]).toEqual([1, 7, 1])
+})
+
+it('gives a row to five services that have died within a day, first to those whose topic gets records', () => {
+  const delay = exactFigure(7_200, NOW_MS)
+  const groups = [
+    ...[1, 2, 3, 4, 5, 6].map((lag) =>
+      group('stopped', lag, { groupId: `dead-${lag}`, delay, writtenPerSecond: lag === 1 ? 2 : 0 }),
+    ),
+    group('stopped', 9, { ...CONSOLE, delay }),
+  ]
+  expect(groups.map(createRowRule(groups))).toEqual([true, false, true, true, true, true, false])
 })
 
 it('ranks a stuck group first, and one that stopped long ago last', () => {

@@ -11,19 +11,50 @@ export const HIGH_LAG_RECORDS = 10_000
 /** After this time, a group that Loupe saw stop counts like any other without members. */
 const STOP_MATTERS_MS = 24 * 3_600_000
 
+/** Of the groups that were without members before Loupe looked, this many have a row for their delay alone. */
+const MAX_DEAD_ROWS = 5
+
 /** The ids that `kafka-console-consumer.sh` and `kafka-console-share-consumer.sh` choose. */
 const CONSOLE_GROUP_ID = /^console-(consumer-\d+|share-consumer)$/
 
 type Group = Pick<
   GroupStats,
-  'groupId' | 'memberCount' | 'topics' | 'lag' | 'verdict' | 'stoppedAtMs' | 'sampledAtMs'
+  | 'groupId'
+  | 'memberCount'
+  | 'topics'
+  | 'lag'
+  | 'delay'
+  | 'readPerSecond'
+  | 'writtenPerSecond'
+  | 'verdict'
+  | 'stoppedAtMs'
+  | 'sampledAtMs'
 >
 
-/** Returns whether a group has a row of its own on the Overview. Null while its delay is too unsure to tell. */
-export function hasOwnRow(group: Group): boolean | null {
-  const { kind, needsAttention } = group.verdict
+/** Returns the rule for whether one of these groups has a row of its own on the Overview. Null means too unsure to tell. */
+export function createRowRule(groups: readonly Group[]): (group: Group) => boolean | null {
+  const rank = (group: Group) => (group.writtenPerSecond ? 0 : 1)
+  const dead = groups
+    .filter((group) => hasOwnRow(group) !== true && mayHaveDied(group))
+    .sort((a, b) => rank(a) - rank(b) || (numberOf(b.lag) ?? 0) - (numberOf(a.lag) ?? 0))
+  const deadIds = new Set(dead.slice(0, MAX_DEAD_ROWS).map(({ groupId }) => groupId))
+  return (group) => deadIds.has(group.groupId) || hasOwnRow(group)
+}
+
+/** A service that died last night has a delay of hours, and a retired one of days. */
+function mayHaveDied({ groupId, memberCount, verdict, delay }: Group): boolean {
+  const isStanding = memberCount === 0 && verdict.kind === 'stopped' && verdict.needsAttention === true
+  // Only a partition without a commit gives an upper bound.
+  const isRecent = delay.kind !== 'atMost' && (numberOf(delay) ?? Infinity) * 1_000 < STOP_MATTERS_MS
+  return isStanding && isRecent && !CONSOLE_GROUP_ID.test(groupId)
+}
+
+function hasOwnRow(group: Group): boolean | null {
+  const { kind, cause, needsAttention } = group.verdict
   if (kind === 'stuck' || kind === 'slow') return true
   if (kind === 'keepsUp' || CONSOLE_GROUP_ID.test(group.groupId)) return false
+  // A sink that commits its busy partitions lets the few records of a quiet one wait.
+  if (cause === 'withinStep' && group.readPerSecond) return false
   // A running group that is behind is a problem also before Loupe can tell whether it is slow or stuck.
   if (group.memberCount !== 0) return needsAttention
   if (hasJustStopped(group)) return true
@@ -53,8 +84,9 @@ function hasJustStopped({ stoppedAtMs, sampledAtMs, topics, lag }: Group): boole
 /** Sorts the groups without a row of their own into the lines that they share. */
 export function findSharedLines<Stats extends Group>(groups: readonly Stats[]) {
   const lines: Record<'keepsUp' | 'noMembers' | 'other', Stats[]> = { keepsUp: [], noMembers: [], other: [] }
+  const hasRow = createRowRule(groups)
   for (const group of groups) {
-    if (hasOwnRow(group) === true) continue
+    if (hasRow(group) === true) continue
     lines[
       group.verdict.kind === 'keepsUp' ? 'keepsUp' : group.memberCount === 0 ? 'noMembers' : 'other'
     ].push(group)

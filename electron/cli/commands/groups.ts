@@ -15,7 +15,13 @@ import { deleteOffsets } from '../changes/delete-offsets.ts'
 import { planReset, requirePermissions } from '../changes/plan-changes.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { listFlag, parseAsUsage, textFlag } from '../flags.ts'
-import { describeGroup, listGroups, parseResetTarget } from '../read-cluster.ts'
+import {
+  describeGroup,
+  listGroups,
+  parseResetTarget,
+  readGroupVerdict,
+  toVerdictFields,
+} from '../read-cluster.ts'
 import {
   listJsonFields,
   listOwnerField,
@@ -68,13 +74,24 @@ const list = readCommand({
 
 const describe = readCommand({
   usage: 'describe <group>',
-  summary: 'show the offsets, lag and members of a group',
+  summary: 'show the offsets, lag, verdict and members of a group',
   examples: ['groups describe billing'],
   flags: {},
   run: async (call) => {
     const { facts, detail, warnings, gaps, ...lists } = await describeGroup(call, call.args[0] ?? '')
     const lag = toFigureCell(call, detail.lag)
-    await printObject(call, { ...facts, lag }, { ...lists, ...toGapList(call, gaps) })
+    const stats = await readGroupVerdict(call, facts.group)
+    const fields = toVerdictFields(stats)
+    const verdict =
+      call.flags.format === 'table'
+        ? { delay: toDelayCell(stats?.delay), verdict: VERDICT_LABELS[fields.verdict].toLowerCase() }
+        : fields
+    await printObject(call, { ...facts, lag, ...verdict }, { ...lists, ...toGapList(call, gaps) })
+    const { stuckAt, reason = '' } = stats?.verdict ?? {}
+    if (stuckAt)
+      call.terminal.note(
+        `The group has not got past offset ${stuckAt.offset} of ${stuckAt.topic}-${stuckAt.partition}: ${reason}.`,
+      )
     const uncommitted = describeUncommitted(detail.partitions.filter(isUncommitted))
     const leftOver = facts.leftOverTopics
       ? `The offsets of ${facts.leftOverTopics.join(', ')} are left over: no member subscribes there. "loupe groups delete" with --topic deletes them while the group runs.`

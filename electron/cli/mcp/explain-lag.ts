@@ -55,9 +55,17 @@ function describePartitions(verdicts: readonly PartitionVerdict[]): string[] {
     if (first === undefined) return []
     const names = rows
       .slice(0, MAX_NAMED_PARTITIONS)
-      .map((row) => `${row.topic}-${row.partition} (offset ${row.nextOffset ?? row.offset ?? 'none'})`)
+      .map(
+        (row) =>
+          `${row.topic}-${row.partition} (${row.kind === 'stuck' ? 'has not got past ' : ''}offset ${row.nextOffset ?? row.offset ?? 'none'})`,
+      )
     const reason = first.reason === '' ? '' : `: ${first.reason}`
-    const advice = first.cause === 'watching' ? ' Ask again in a minute.' : ''
+    const advice =
+      first.cause === 'watching'
+        ? ' Ask again in a minute.'
+        : first.kind === 'stuck' && first.cause !== 'transaction'
+          ? ' Offsets do not tell which record is the cause: it can be a later one, or none.'
+          : ''
     const label = first.cause === 'leftOver' ? 'Left-over offsets' : VERDICT_LABELS[first.kind]
     return `${label} in ${names.join(', ')}${rows.length > names.length ? ' and more' : ''}${reason}.${advice}`
   })

@@ -22,6 +22,8 @@ const LONG_SEARCH_SECONDS = 3_600
 const MAX_LONG_SEARCHES = 2_000
 /** A group whose lag is younger than this still moves, so its lag is not examined. */
 const STANDING_AFTER_SECONDS = 10
+/** A timestamp that is further ahead of this computer's clock says nothing of a record's age. */
+const MAX_CLOCK_LEAD_MS = 5_000
 /** Fetches must not hold up the figures of a page. */
 const EXAMINE_TIMEOUT_MS = 3_000
 
@@ -55,7 +57,7 @@ interface Lag extends WaitingPosition {
   readonly committedOffset: number | null
   readonly isShareGroup: boolean
   /** Where the snapshots have seen the consumer stand for too long. The verdict needs to know whether a record is there. */
-  readonly suspectOffset: number | undefined
+  readonly stalledOffset: number | undefined
   /** The samples before this time have a hole. */
   readonly countedSinceMs: number
   offset: number
@@ -82,14 +84,14 @@ export async function readDelays(sources: DelaySources): Promise<PartitionDelay[
         const offset = endOffset - count
         const committedOffset = isCommitted ? offset : null
         const key = partitionKey({ topic, partition })
-        const isSuspect = progress?.evidence.has(key) === true
+        const isStalled = progress?.evidence.has(key) === true
         const isOwn = !(progress && isLeftOver(progress, topic))
         const lag: Lag = {
           isStanding: progress?.partitions.get(key)?.advance?.timeMs !== timeMs,
-          urgency: isOwn && isSuspect ? 'suspect' : isOwn && isRunning ? 'running' : 'idle',
+          urgency: isOwn && isStalled ? 'stalled' : isOwn && isRunning ? 'running' : 'idle',
           countedSinceMs: progress?.partitions.get(key)?.countedSinceMs ?? 0,
           stableOffset: snapshot.stableOffsets?.get(key),
-          suspectOffset: isSuspect ? progress.partitions.get(key)?.waiting?.offset : undefined,
+          stalledOffset: isStalled ? progress.partitions.get(key)?.waiting?.offset : undefined,
           groupId,
           topic,
           partition,
@@ -145,14 +147,14 @@ export async function readDelays(sources: DelaySources): Promise<PartitionDelay[
     ({ offset }, index) => offset + (parts?.[index]?.deletedCount ?? 0) + (parts?.[index]?.emptyCount ?? 0),
   )
   const unsettled = lags.filter(
-    ({ waitingCount, age, suspectOffset }) =>
-      waitingCount > 0 && (!isSettled(age) || suspectOffset !== undefined),
+    ({ waitingCount, age, stalledOffset }) =>
+      waitingCount > 0 && (!isSettled(age) || stalledOffset !== undefined),
   )
   const newRecords = new Map(
     unsettled.flatMap((lag) => {
-      const { committedOffset, suspectOffset = 0, groupId } = lag
-      return committedOffset === null && suspectOffset > lag.offset
-        ? [[lag, { ...lag, groupId: `${groupId} new`, offset: suspectOffset }]]
+      const { committedOffset, stalledOffset = 0, groupId } = lag
+      return committedOffset === null && stalledOffset > lag.offset
+        ? [[lag, { ...lag, groupId: `${groupId} new`, offset: stalledOffset }]]
         : []
     }),
   )
@@ -232,8 +234,9 @@ function toDelay(
     withDoubt(exactFigure(seconds, nowMs), kind, reason)
   if (waitingCount === 0) return exactFigure(0, nowMs)
   const { seconds = null, minSeconds = 0, hasMoved = false } = age ?? {}
-  const readSeconds =
-    typeof time?.timestampMs === 'number' ? Math.max(0, (nowMs - time.timestampMs) / 1_000) : null
+  const ageMs = typeof time?.timestampMs === 'number' ? nowMs - time.timestampMs : null
+  const isAhead = ageMs !== null && ageMs < -MAX_CLOCK_LEAD_MS
+  const readSeconds = ageMs === null || isAhead ? null : Math.max(0, ageMs / 1_000)
   const stampSeconds = time?.isBound ? null : readSeconds
   // A timestamp that is younger than the samples allow comes from a wrong clock.
   const hasStamp = stampSeconds !== null && stampSeconds >= minSeconds - 1
@@ -255,6 +258,17 @@ function toDelay(
       Math.min(stampSeconds, (hasMoved ? seconds : null) ?? Infinity),
       'Read from the timestamp of the next record.',
     )
+  if (isAhead)
+    return minSeconds < BEHIND_SECONDS
+      ? unknownFigure(
+          'The timestamp of the next record is in the future, and the samples do not tell its age yet.',
+          nowMs,
+        )
+      : figure(
+          'atLeast',
+          minSeconds,
+          'The timestamp of the next record is in the future, and it is older than the samples.',
+        )
   // The offset that the samples have seen wait can be a marker, and this time is interpolated.
   if (stampSeconds !== null && time?.offset === undefined)
     return figure('estimate', minSeconds, 'Estimated from the sampled offsets.')

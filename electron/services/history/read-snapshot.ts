@@ -24,8 +24,8 @@ const SNAPSHOT_TIMEOUT_MS = 30_000
 export interface GroupSample extends GroupReading {
   /** Set by `CommitTracker` if it has seen the first member join. The rates before say nothing about the consumers. */
   readonly joinedAtMs?: number
-  /** Set by `CommitTracker`. */
-  readonly progress?: GroupProgress
+  /** Set by `CommitTracker`, and replaced when it learns of the time before its first snapshot. */
+  progress?: GroupProgress
 }
 
 /** What earlier snapshots have shown. */

@@ -3,6 +3,8 @@
 import { groupBy } from '#broker/base/group-by'
 import { describeError } from '#broker/base/logger'
 import type { AppServices } from '#contract'
+import type { GroupStats } from '#contract/history'
+import { createRowRule } from '#contract/logic/health/group-rows'
 import type { ConnectionId } from '#contract/values'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import type { Traffic } from '../shared/cluster/traffic.ts'
@@ -13,6 +15,8 @@ import { CLUSTER_SERIES } from './snapshot-samples.ts'
 
 /** The sampler reads a slow cluster less often. From this age on, the result says so. */
 const OLD_SNAPSHOT_MS = 60_000
+
+const NO_STATS: readonly GroupStats[] = []
 
 interface TrafficSources extends HistoryDependencies {
   readonly history: () => AppServices['history']
@@ -40,7 +44,7 @@ export function createTrafficReader(sources: TrafficSources) {
       history().groups({ connectionId }, { signal }),
     ]).catch((error: unknown) => {
       gaps.push(`Rates are unknown: ${asSentence(describeError(error))}`)
-      return [() => undefined, []] as const
+      return [() => undefined, NO_STATS] as const
     })
     // An idle topic has no samples, so its period is that of the cluster.
     const seconds = countsOf(CLUSTER_SERIES)?.seconds ?? 0
@@ -52,6 +56,9 @@ export function createTrafficReader(sources: TrafficSources) {
       topics.set(topic, { recordsPerSec: seconds === 0 ? null : producedCount / seconds, hasRecords })
     }
     const statsById = new Map(stats.map((entry) => [entry.groupId, entry]))
+    const problems = new Map(
+      stats.filter(createRowRule(stats)).map(({ groupId, verdict }) => [groupId, verdict]),
+    )
     const groups = snapshot.groups.map(
       ({ groupId, members, partitions, assignedTopics = [], uncommitted = [] }) => {
         const partitionsByTopic = groupBy(partitions, ({ topic }) => topic)
@@ -69,7 +76,7 @@ export function createTrafficReader(sources: TrafficSources) {
           groupId,
           delay: statsById.get(groupId)?.delay ?? null,
           trend: statsById.get(groupId)?.forecast.trend ?? 'unclear',
-          verdict: statsById.get(groupId)?.verdict,
+          verdict: problems.get(groupId),
           clientIds: members.map(({ clientId }) => clientId),
           topics: [...new Set([...partitionsByTopic.keys(), ...assignedTopics])].map(readTopic),
         }

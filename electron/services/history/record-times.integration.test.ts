@@ -44,5 +44,5 @@ it('tells the age of a running group after idle groups have spent the budget of 
   const bound = [{ timestampMs: nowMs - 4 * HOUR_MS, isBound: true }]
   expect(await read('idle', [10])).toMatchObject(bound)
   expect(await read('running', [11])).toMatchObject(bound)
-  expect(await read('suspect', [11])).toMatchObject([{ timestampMs, offset: 11 }])
+  expect(await read('stalled', [11])).toMatchObject([{ timestampMs, offset: 11 }])
 })

@@ -19,7 +19,7 @@ const LIMITS = {
   remote: { burstBytes: 2 * MIB, bytesPerMinute: 128 * KIB, maxAgeMs: MINUTE_MS },
 } as const
 /** How many bursts may be spent when a position is fetched. A cluster has many idle groups, and they must not use up all. */
-const BURSTS = { suspect: 8, running: 2, idle: 1 } as const
+const BURSTS = { stalled: 8, running: 2, idle: 1 } as const
 const MAX_POSITIONS_PER_CALL = 4_096
 const MAX_PARALLEL_ROUNDS = 8
 const MAX_REMEMBERED_POSITIONS = 50_000
@@ -33,7 +33,7 @@ export interface WaitingPosition extends Position {
   readonly stableOffset?: number | undefined
   /** True if the group was here in the snapshot before. The time of such a position is read, and not interpolated. */
   readonly isStanding?: boolean
-  /** A `suspect` may be stuck here. No consumer is known to work at an `idle` position. */
+  /** A group may be stuck at a `stalled` position. No consumer is known to work at an `idle` position. */
   readonly urgency: keyof typeof BURSTS
 }
 

@@ -87,10 +87,20 @@ it('names the record of a stuck group, and does not resolve its alert while the 
   }
   expect(check({ kind: 'slow' }, 299)).toEqual([])
   expect(check({ kind: 'stuck', stuckAt: { topic: 'orders', partition: 2, offset: 7 } }, 600)).toEqual([
-    'Far, billing: stuck at offset 7 of orders-2',
+    'Far, billing: has not got past offset 7 of orders-2',
     'Far, billing: 10 min',
   ])
   expect(check({ kind: 'unknown' }, null)).toEqual([])
   expect(check({ kind: 'stopped' }, 700)).toEqual(['Far, billing: stopped'])
   expect(check({ kind: 'keepsUp' }, 0)).toEqual(['Far, billing is within the threshold again.'])
+})
+
+it('ends the alert of a group at once when Kafka no longer lists it', () => {
+  const checker = new AlertChecker([])
+  checker.check([LAG_RULE], [{ metric: 'group_lag', node: '', item: 'billing', value: 11 }], 0)
+  expect(checker.check([LAG_RULE], [], STEP_MS)).toEqual([])
+  checker.groupIds = new Set(['mail'])
+  expect(checker.check([LAG_RULE], [], 2 * STEP_MS)).toMatchObject([
+    { endReason: 'Kafka no longer lists the group.' },
+  ])
 })

@@ -5,26 +5,23 @@ import { MASK } from '#broker/base/mask'
 import { openEnvelope } from '#broker/base/paths/wrappers'
 import type { AppServices } from '#contract'
 import { approximate } from '#contract/caveat'
-import { AppError } from '#contract/errors'
 import { isStackTraceHeader, readRootCause } from '#contract/logic/records/stack-trace'
-import { type PayloadPreview, PREVIEW_CHARACTERS, type RecordPreview } from '#contract/messages'
+import { type PayloadPreview, PREVIEW_CHARACTERS } from '#contract/messages'
 import { DEAD_LETTER_PAGE_RECORDS, type DeadLetter } from '#contract/recovery'
 import { withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { createSchemaCache } from '../shared/payloads/schema-decoders.ts'
 import { readTopicFormats } from '../shared/payloads/topic-formats.ts'
-import type { HeaderRow } from '../shared/records/header-rows.ts'
 import { describeDeadLetter } from './dead-letter-headers.ts'
 import { chooseDeadLetterTopic } from './dead-letter-topic.ts'
-import { findDecodingProblem, findDifferences } from './find-differences.ts'
+import { explainPosition } from './explain-position.ts'
 import { findOrigin } from './find-origin.ts'
 import { planSendBack } from './plan-send-back.ts'
 import { collectRows, type InputOf, type RecoveryContext } from './recovery-context.ts'
 import { sendBack } from './send-back.ts'
 import { positionKey, readSent } from './sent-store.ts'
 import { skipRecord } from './skip-record.ts'
+import { toPreview } from './to-preview.ts'
 
-/** Number of records on each side with which a record is compared. */
-const NEIGHBOUR_COUNT = 10
 /** Maximum length of a key, value or error message in the list of dead letters. */
 const LIST_CHARACTERS = 300
 
@@ -107,51 +104,8 @@ async function listDeadLetters(context: RecoveryContext, input: InputOf<'deadLet
   return { letters, rest, formats, caveats }
 }
 
-async function explainPosition(
-  context: RecoveryContext,
-  input: InputOf<'explainPosition'>,
-  signal: AbortSignal,
-) {
-  const { connectionId, topic, partition, offset } = input
-  const formats = await readTopicFormats(context.workspace, input)
-  const selection = { connectionId, topic, formats, partitions: [partition], content: 'whole' as const }
-  const position = { type: 'offset', offset } as const
-  const [earlier, later] = await Promise.all([
-    collectRows(context, { ...selection, to: position, order: 'newest', limit: NEIGHBOUR_COUNT }, signal),
-    collectRows(
-      context,
-      { ...selection, from: position, limit: NEIGHBOUR_COUNT + 1, ignoresTransactions: false },
-      signal,
-    ),
-  ])
-  const [record, ...laterRows] = later.rows
-  if (later.problems[0] !== undefined && record?.offset !== offset)
-    throw new AppError('broker-error', later.problems[0])
-  // The group has processed the earlier records, so they are the better model. All later records may be broken too.
-  const neighbours =
-    earlier.rows.length >= NEIGHBOUR_COUNT / 2 ? earlier.rows : [...earlier.rows, ...laterRows]
-  return {
-    record: record === undefined ? null : toPreview(record, PREVIEW_CHARACTERS),
-    caveats: record === undefined ? later.caveats : [],
-    previousOffset: earlier.rows[0]?.offset ?? null,
-    neighbourCount: neighbours.length,
-    decodingProblem: record === undefined ? null : findDecodingProblem(record, neighbours),
-    differences: record === undefined ? [] : findDifferences(record, neighbours),
-    formats,
-  }
-}
-
 function openPreview({ textWithDefaults: _textWithDefaults, ...payload }: PayloadPreview): PayloadPreview {
   return payload.kind === 'json' && !payload.isTruncated
     ? { ...payload, text: openEnvelope(payload.text) }
     : payload
-}
-
-function toPreview(headerRow: HeaderRow, maxCharacters: number): RecordPreview {
-  const { headers: _headers, ...row } = headerRow
-  const shorten = (payload: PayloadPreview): PayloadPreview =>
-    payload.text.length > maxCharacters
-      ? { ...payload, text: payload.text.slice(0, maxCharacters), isTruncated: true }
-      : payload
-  return { ...row, key: shorten(row.key), value: shorten(row.value) }
 }

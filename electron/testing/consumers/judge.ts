@@ -23,13 +23,17 @@ const HEALTHY_LIMIT_SECONDS = 60
 /** A rate is an average, and commits and samples cut its period at any second. */
 const TOLERANCE = 0.35
 const RATE_PERIOD_SECONDS = 60
+/** The rate of a sink comes from its last two commits, which can be this far apart. */
+const SINK_PAUSE_SECONDS = 300
+/** A partition whose commit has changed within this time moves. */
+const MOVING_SECONDS = 20
 
 export interface Answer {
   readonly stats: GroupStats
   readonly partitions: readonly PartitionVerdict[]
 }
 
-export const FAULTS = ['stuck', 'skip', 'keepsUp', 'lag', 'delay', 'rate'] as const
+export const FAULTS = ['stuck', 'stopped', 'slow', 'keepsUp', 'lag', 'delay', 'rate'] as const
 
 /** A time in which a group is stuck or healthy, and Loupe can see the cluster. */
 interface Episode {
@@ -43,6 +47,14 @@ interface Track {
   /** By second: the offsets that were read and written so far. */
   readonly readCounts: number[]
   readonly writtenCounts: Map<SimulatedLog, number[]>
+  /** The last second at which a partition had no working consumer, and at which the group was not healthy. */
+  stoppedAtSecond: number
+  troubledAtSecond: number
+  /** The commit of each partition, and the second at which it has changed. */
+  readonly commits: Map<SimulatedLog, { readonly second: number; readonly offset: number | undefined }>
+  /** The commits of the last sample, and whether two samples have shown a step of a settled group. */
+  sampled: { readonly second: number; readonly commits: ReadonlyMap<SimulatedLog, number> } | null
+  hasShownStep: boolean
   /** The last second at which the consumer of a partition could not get on, and why. */
   readonly stalls: Map<SimulatedLog, { readonly second: number; readonly offset: number | undefined }>
 }
@@ -60,7 +72,8 @@ export class Judge {
   }[] = []
   /** The delays with the mark "about", by whether they are within one sample and the tolerance of the truth. */
   readonly estimates = { closeCount: 0, farCount: 0 }
-  readonly suspectedGroups = new Set<SimulatedGroup>()
+  /** The answers that have taken back "stuck" of a group that still is. */
+  readonly relapses: string[] = []
   readonly #tracks = new Map<SimulatedGroup, Track>()
   readonly #sampleSeconds: number[] = []
 
@@ -69,7 +82,16 @@ export class Judge {
   }
 
   noteSample(): void {
-    this.#sampleSeconds.push(this.scenario.second)
+    const { second } = this.scenario
+    this.#sampleSeconds.push(second)
+    for (const [{ commits }, track] of this.#tracks) {
+      const { sampled, stoppedAtSecond } = track
+      track.hasShownStep ||=
+        sampled !== null &&
+        stoppedAtSecond < sampled.second - 2 * SAMPLE_SECONDS &&
+        [...sampled.commits].some(([log, offset]) => log.hasLeader && offset < (commits.get(log) ?? 0))
+      track.sampled = this.scenario.has('coordinatorLoading') ? null : { second, commits: new Map(commits) }
+    }
   }
 
   /** Call it after each second. */
@@ -84,8 +106,14 @@ export class Judge {
         const counts = track.writtenCounts.get(log) ?? []
         counts[second] = log.endOffset
         track.writtenCounts.set(log, counts)
-        if (isStalled(group, log)) track.stalls.set(log, { second, offset: group.commits.get(log) })
+        const offset = group.commits.get(log)
+        if (track.commits.get(log)?.offset !== offset) track.commits.set(log, { second, offset })
+        const isMoving = second - (track.commits.get(log)?.second ?? 0) < MOVING_SECONDS
+        if (isStalled(group, log, isMoving)) track.stalls.set(log, { second, offset })
       }
+      const state = scenario.isAway(group) ? 'stopped' : findTruth(group, second)
+      if (state !== 'healthy') track.troubledAtSecond = second
+      if (state !== 'healthy' && state !== 'behind') track.stoppedAtSecond = second
       const isVisible =
         second >= connectSecond &&
         group.isKnown &&
@@ -111,21 +139,30 @@ export class Judge {
     const track = this.#tracks.get(group) ?? createTrack()
     const { kind, cause } = answer.stats.verdict
     this.answers.push({ truth: findTruth(group, second), kind })
+    if (track.episode.truth === 'stuck' && track.episode.namedAtSecond !== null && kind !== 'stuck')
+      this.relapses.push(`${second} s, ${group.groupId} (${kind}, ${cause})`)
     if (kind === (track.episode.truth === 'stuck' ? 'stuck' : 'keepsUp'))
       track.episode.namedAtSecond ??= second
     const report = (fault: (typeof FAULTS)[number], text: string) =>
       this.faults.push({ kind: fault, text: `${second} s, ${group.groupId} (${kind}, ${cause}): ${text}` })
     const gapSeconds = this.#findLongestGap()
+    // A recovery shows with the next commit, in the sample after it.
+    const recoverySeconds = 2 * group.settings.commitSeconds + 2 * gapSeconds
+    if (kind === 'stopped' && second - track.stoppedAtSecond > recoverySeconds)
+      report('stopped', `all its consumers have worked since ${track.stoppedAtSecond} s`)
+    if (kind === 'slow' && second - track.troubledAtSecond > recoverySeconds + BEHIND_SECONDS)
+      report('slow', `it has been healthy since ${track.troubledAtSecond} s`)
+    const isSink = typeof group.settings.confirms === 'number'
+    // Until a sink has shown a step, Kafka shows the same of it as of a consumer that hangs.
+    const isUnknownSink = isSink && !track.hasShownStep
     for (const row of answer.partitions) {
       const log = group.logs.find(({ key }) => key === partitionKey(row))
       if (log === undefined) continue
       // Nobody can see that a consumer has recovered before it commits.
       const stall = track.stalls.get(log)
       const wasStalled = stall !== undefined && stall.offset === group.commits.get(log)
-      if (row.kind === 'stuck' && !wasStalled) report('stuck', `${log.key} is not stuck (${row.cause})`)
-      if (row.isSuspect && !hasMetBadRecord(group, log))
-        report('skip', `${log.key} has no bad record (${row.cause})`)
-      if (row.isSuspect) this.suspectedGroups.add(group)
+      if (row.kind === 'stuck' && !wasStalled && !isUnknownSink)
+        report('stuck', `${log.key} is not stuck (${row.cause})`)
       const delaySeconds = findDelaySeconds(group, log, second)
       if (!isTrue(row.delay, delaySeconds))
         report('delay', `${log.key} has ${delaySeconds} s, not ${JSON.stringify(row.delay)}`)
@@ -155,7 +192,8 @@ export class Judge {
     const lag = countLag(group)
     if (!isTrue(answer.stats.lag, lag))
       report('lag', `the lag is ${lag}, not ${JSON.stringify(answer.stats.lag)}`)
-    const periodSeconds = RATE_PERIOD_SECONDS + gapSeconds + 2 * group.settings.commitSeconds
+    const periodSeconds =
+      RATE_PERIOD_SECONDS + gapSeconds + (isSink ? SINK_PAUSE_SECONDS : 2 * group.settings.commitSeconds)
     // Nothing tells that a group without members, or in a rebalance, has stopped reading a topic.
     const { topics, leftOverTopics = [] } = answer.stats
     const counted = group.logs.filter(
@@ -191,11 +229,20 @@ export class Judge {
 
 function createTrack(): Track {
   const episode = { truth: null, fromSecond: 0, namedAtSecond: null }
-  return { episode, readCounts: [], writtenCounts: new Map(), stalls: new Map() }
+  const times = { stoppedAtSecond: 0, troubledAtSecond: 0, sampled: null, hasShownStep: false }
+  return {
+    episode,
+    ...times,
+    readCounts: [],
+    writtenCounts: new Map(),
+    commits: new Map(),
+    stalls: new Map(),
+  }
 }
 
 function describeSort(group: SimulatedGroup, truth: Truth): string {
-  const { commitSeconds, atBadRecord, leavesAtCrash } = group.settings
+  const { commitSeconds, confirms, atBadRecord, leavesAtCrash } = group.settings
+  if (typeof confirms === 'number') return 'a sink that commits after some records'
   if (listSubscribed(group).some((log) => !group.commits.has(log) && log.startOffset < log.endOffset))
     return 'a partition without a commit'
   if (truth === 'stuck' && atBadRecord === 'crashes')
@@ -212,11 +259,12 @@ function findLimitSeconds({ settings }: SimulatedGroup, truth: Truth | null): nu
  * True if the consumer of this partition hangs or crashes, or waits for a transaction. A consumer that has called
  * `pause()` counts too: Kafka shows exactly the same of it as of one that hangs.
  */
-function isStalled(group: SimulatedGroup, log: SimulatedLog): boolean {
+function isStalled(group: SimulatedGroup, log: SimulatedLog, isMoving: boolean): boolean {
   if (!listSubscribed(group).includes(log)) return false
   const isBad = (each: SimulatedLog) => hasMetBadRecord(group, each)
   const state = group.findOwner(log)?.state
-  const isShared = group.settings.atBadRecord !== 'blocks' && group.logs.some(isBad)
+  const isShared =
+    group.settings.atBadRecord !== 'blocks' && group.logs.some(isBad) && state !== 'running' && !isMoving
   return isBad(log) || isShared || state === 'paused' || isHeld(group, log)
 }
 

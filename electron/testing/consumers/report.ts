@@ -8,14 +8,15 @@ export class Report {
   readonly faults: string[] = []
   /** The episodes that Loupe has not named within their limit. */
   readonly misses: string[] = []
+  /** The first answer of each seed that takes back a right "stuck". */
+  readonly relapses: string[] = []
   readonly #sorts = new Set<string>()
   readonly #counts = new Map<string, number>()
 
-  add(seed: number, { faults, answers, episodes, estimates, scenario, suspectedGroups }: Judge): void {
+  add(seed: number, { faults, answers, episodes, estimates, relapses }: Judge): void {
     this.#increase('estimate true', estimates.closeCount)
     this.#increase('estimate false', estimates.farCount)
-    for (const group of scenario.groups)
-      if (group.badSinceSecond.size > 0) this.#increase(`suspected ${suspectedGroups.has(group)}`)
+    if (relapses[0] !== undefined) this.relapses.push(`seed ${seed}, ${relapses[0]}`)
     for (const { truth, kind } of answers) this.#increase(`${truth} ${kind}`)
     for (const { truth, isNamed, sort, text } of episodes) {
       this.#increase(`${truth} ${isNamed}`)
@@ -52,7 +53,7 @@ export class Report {
       ),
       `seeds with a wrong answer: ${FAULTS.map((fault) => `${fault} ${this.#count(fault)}`).join(', ')}`,
       ...[...this.#sorts].sort().map((name) => `${name}, named in time: ${describeShare(name)}`),
-      `groups with a bad record in which Loupe has suspected it: ${describeShare('suspected')}`,
+      `seeds in which a right "stuck" is taken back: ${this.relapses.length}`,
       `estimated delays near the truth: ${describeShare('estimate')}`,
     ].join('\n')
   }

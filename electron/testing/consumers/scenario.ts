@@ -14,6 +14,9 @@ const FATES = [
   ...(['hanging', 'frozen', 'pausing', 'killed', 'halfKilled'] as const),
 ]
 type Fate = (typeof FATES)[number]
+const CONFIRMATIONS = ['record', 'record', 'record', 'record', 'batch', 'batch', 20, 100] as const
+/** More than the age of any record, so that each timestamp is in the future. */
+const CLOCK_LEAD_SECONDS = 10_800
 type Disturbance = 'brokerDown' | 'coordinatorLoading' | 'vpnDown' | 'asleep'
 
 export class Scenario {
@@ -89,13 +92,17 @@ export class Scenario {
     const logs = topics.flatMap((topic) => this.#addTopic(topic))
     const writeRate = logs.reduce((sum, log) => sum + (this.#traffic.get(log)?.recordsPerSecond ?? 0), 0)
     const consumerCount = protocol === 'none' ? 1 : 1 + dice.below(3)
+    const canCollect = protocol !== 'none' && fate !== 'slow'
+    const confirms = canCollect ? dice.pick<GroupSettings['confirms']>(CONFIRMATIONS) : 'record'
     const settings: GroupSettings = {
+      confirms,
       protocol,
       client:
         protocol === 'none'
           ? 'java'
           : dice.pick(['java', 'librdkafka', protocol === 'classic' ? 'kafkajs' : 'java']),
-      commitSeconds: protocol === 'none' ? dice.pick([10, 60, 180]) : dice.pick([5, 5, 60]),
+      commitSeconds:
+        protocol === 'none' ? dice.pick([10, 60, 180]) : dice.pick(confirms === 'record' ? [5, 5, 60] : [5]),
       recordsPerSecond:
         fate === 'slow'
           ? Math.max(0.2, (dice.spread(0.2, 0.7) * writeRate) / consumerCount)
@@ -134,8 +141,10 @@ export class Scenario {
     const dice = this.#dice
     const isTransactional = dice.chance(0.25)
     const topicRate = dice.pick([0.05, 0.5, 3, 3])
+    const leadSeconds = dice.chance(0.05) ? CLOCK_LEAD_SECONDS : 0
     return Array.from({ length: dice.pick([1, 2, 3, 6]) }, (_, partition) => {
       const log = new SimulatedLog(topic, partition)
+      log.leadSeconds = leadSeconds
       if (dice.chance(0.5)) log.append(-dice.below(7_200), 1 + dice.below(30))
       this.#traffic.set(log, {
         recordsPerSecond: dice.chance(0.1) ? 0 : topicRate * dice.spread(0.3, 2),
@@ -226,6 +235,17 @@ export class Scenario {
       deploys: deploy('close', false),
       'deploys by killing': deploy('kill', false),
       'deploys with fewer topics': deploy('close', true),
+      'moves to another topic': () => {
+        const { consumers } = group
+        if (!consumers.every(({ isResponsive }) => isResponsive) || group.badSinceSecond.size > 0) return
+        group.topics = [`${group.groupId}.next`]
+        group.logs.push(...group.topics.flatMap((topic) => this.#addTopic(topic)))
+        const startSecond = this.second + 5 + dice.below(60)
+        for (const consumer of consumers) {
+          group.stop(consumer, this.second, 'close')
+          group.start(startSecond, group.topics)
+        }
+      },
       'scales up': () => group.start(this.second, group.consumers[0]?.topics ?? group.topics),
       'scales down': () => {
         const consumer = group.consumers[2]

@@ -63,7 +63,8 @@ function serveLogs(broker: FakeBroker, scenario: Scenario, startMs: number): voi
         const latest = isolationLevel === READ_COMMITTED ? log?.stableOffset : log?.endOffset
         const byTime = () =>
           log?.entries.findIndex(
-            ({ second }, offset) => offset >= log.startOffset && startMs + second * 1_000 >= timestamp,
+            ({ second }, offset) =>
+              offset >= log.startOffset && startMs + (second + log.leadSeconds) * 1_000 >= timestamp,
           )
         return {
           partitionIndex,
@@ -112,9 +113,13 @@ function serveLogs(broker: FakeBroker, scenario: Scenario, startMs: number): voi
   }))
 }
 
-function encodeEntry({ entries, aborted }: SimulatedLog, offset: number, startMs: number): Buffer {
+function encodeEntry(
+  { entries, aborted, leadSeconds }: SimulatedLog,
+  offset: number,
+  startMs: number,
+): Buffer {
   const { second = 0, producerId, isMarker } = entries[offset] ?? {}
-  const timestampMs = startMs + second * 1_000
+  const timestampMs = startMs + (second + leadSeconds) * 1_000
   const producer = producerId === undefined ? null : { producerId, producerEpoch: 0 }
   const batch =
     producer !== null && isMarker

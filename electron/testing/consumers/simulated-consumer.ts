@@ -19,12 +19,22 @@ const MAX_FETCHED_OFFSETS = 300
 export interface ConsumerSettings {
   readonly client: ClientName
   readonly commitSeconds: number
+  /** When a record is ready for a commit: at once, at the end of its batch, or after this many records of its partition. */
+  readonly confirms: 'record' | 'batch' | number
   /** What one consumer can handle. */
   readonly recordsPerSecond: number
   readonly startsAt: 'earliest' | 'latest'
   readonly readsCommitted: boolean
   /** What a bad record does: the consumer holds back only its partition, its one thread hangs, or it exits. */
   readonly atBadRecord: 'blocks' | 'hangs' | 'crashes'
+}
+
+interface Position {
+  offset: number
+  /** What the application has confirmed, and how many records it has handled since. */
+  confirmedOffset: number
+  openCount: number
+  hasRead: boolean
 }
 
 export class SimulatedConsumer {
@@ -35,7 +45,7 @@ export class SimulatedConsumer {
   /** The coordinator removes the member at this second, unless it runs again. */
   expiresAtSecond = Number.POSITIVE_INFINITY
   /** Its partitions, and where it is in each. */
-  readonly positions = new Map<SimulatedLog, { offset: number; hasRead: boolean }>()
+  readonly positions = new Map<SimulatedLog, Position>()
   readonly #settings: ConsumerSettings
   #commitAtSecond: number
   #credit = 0
@@ -60,7 +70,7 @@ export class SimulatedConsumer {
     for (const log of this.positions.keys()) if (!logs.includes(log)) this.positions.delete(log)
     for (const log of logs.filter((each) => !this.positions.has(each))) {
       const offset = commits.get(log) ?? (this.#settings.startsAt === 'latest' ? log.stableOffset : 0)
-      this.positions.set(log, { offset, hasRead: false })
+      this.positions.set(log, { offset, confirmedOffset: offset, openCount: 0, hasRead: false })
     }
     this.#fetched = this.#fetched.filter(({ log }) => logs.includes(log))
   }
@@ -104,8 +114,8 @@ export class SimulatedConsumer {
 
   /** Only Java's consumer commits a position at which it has read nothing. */
   commitTo(commits: Map<SimulatedLog, number>): void {
-    for (const [log, { offset, hasRead }] of this.positions)
-      if (hasRead || this.#settings.client === 'java') commits.set(log, offset)
+    for (const [log, { confirmedOffset, hasRead }] of this.positions)
+      if (hasRead || this.#settings.client === 'java') commits.set(log, confirmedOffset)
   }
 
   #handleNext(
@@ -115,17 +125,22 @@ export class SimulatedConsumer {
     const position = this.positions.get(log)
     if (position === undefined) return 'done'
     const offset = Math.min(log.findRecord(position.offset), Math.max(position.offset, endOffset))
-    const moveTo = (next: number) => {
-      onRead(next - position.offset)
-      Object.assign(position, { offset: next, hasRead: true })
+    const { client, confirms } = this.#settings
+    const confirm = () => {
+      if (position.offset === position.confirmedOffset) return
+      onRead(position.offset - position.confirmedOffset)
+      Object.assign(position, { confirmedOffset: position.offset, openCount: 0, hasRead: true })
     }
     if (offset >= endOffset) {
-      if (offset > position.offset && HABITS[this.#settings.client].commitsPastMarkers) moveTo(offset)
+      if (HABITS[client].commitsPastMarkers) position.offset = offset
+      if (typeof confirms !== 'number') confirm()
       return 'done'
     }
     if (offset === log.badOffset) return 'bad'
     this.#credit -= 1
-    moveTo(offset + 1)
+    position.offset = offset + 1
+    position.openCount += 1
+    if (confirms === 'record' || confirms === position.openCount) confirm()
     return 'handled'
   }
 }

@@ -18,6 +18,8 @@ export class SimulatedLog {
   readonly aborted = new Set<number>()
   startOffset = 0
   hasLeader = true
+  /** By how much the clock of its producer is ahead. */
+  leadSeconds = 0
   /** The second from which consumers know this partition. They refresh their metadata every five minutes. */
   knownFromSecond = Number.NEGATIVE_INFINITY
   /** The record that no consumer gets past. */

@@ -1,4 +1,4 @@
-import { exactFigure, type Figure, isZero, withDoubt } from '#contract/figure'
+import { exactFigure, type Figure, isZero } from '#contract/figure'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { FigureValue } from '../values/figure-value.tsx'
 import { MissingValue, roundForCsv } from '../values/values.tsx'
@@ -6,18 +6,18 @@ import { MissingValue, roundForCsv } from '../values/values.tsx'
 interface DelayProps {
   /** In seconds. Undefined until Loupe has sampled the group. */
   readonly delay: Figure | null | undefined
-  /** Why older records can wait in partitions that Loupe cannot read, or null. */
-  readonly hiddenReason?: string | null
   readonly hasWords?: boolean
 }
 
-/** Shows the age of the oldest record that a group has not read. Every delay is an estimate, so only a bound is marked. */
-export function Delay({ delay, hiddenReason = null, hasWords = false }: DelayProps) {
+/**
+ * Shows the age of the oldest record that a group has not read. Every delay is an estimate, so only a bound is marked.
+ * That a login may not see all topics is said by the lag beside it. */
+export function Delay({ delay, hasWords = false }: DelayProps) {
   if (delay === null || delay === undefined) return <MissingValue reason="not sampled yet" />
   const unmarked = delay.kind === 'estimate' ? exactFigure(delay.roughValue, delay.readAtMs) : delay
   return (
     <FigureValue
-      figure={withDoubt(unmarked, 'atLeast', hiddenReason)}
+      figure={unmarked}
       hasWords={hasWords}
       format={(seconds) => (
         <span

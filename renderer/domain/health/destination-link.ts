@@ -10,7 +10,7 @@ export function getDestinationLink(
     case 'group':
       if (destination.tab !== undefined)
         return {
-          label: 'Show record',
+          label: 'Show records',
           target: routes.group(connectionId, destination.groupId, { tab: destination.tab }),
         }
       return { label: 'Open group', target: routes.group(connectionId, destination.groupId) }

@@ -3,7 +3,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { incomplete } from '#contract/caveat'
 import { findUnknownDelays, type HealthFacts } from '#contract/logic/health/attention'
-import { hasOwnRow, rankRow } from '#contract/logic/health/group-rows'
+import { createRowRule, rankRow } from '#contract/logic/health/group-rows'
 import type { AlertListing } from '#contract/metrics'
 import { isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -23,6 +23,7 @@ export function useClusterHealth() {
   const groupStats = useGroupStats()
   const alerts = useAlerts()
   const services = useServiceHealth({ isComplete: true })
+  const groupRule = createRowRule(groupStats.data ?? [])
   const facts: HealthFacts | undefined =
     summary === undefined || alerts.isPending || services.isPending
       ? undefined
@@ -31,13 +32,13 @@ export function useClusterHealth() {
           nodes,
           lostControllers,
           groups: groupStats.data ?? [],
-          groupRule: hasOwnRow,
+          groupRule,
           rankGroup: rankRow,
           rules: alerts.data?.rules ?? [],
           services: { items: services.data?.items ?? [] },
           caveats: [
             ...(services.data?.caveats ?? []),
-            ...findUnknownDelays(groupStats.data ?? [], hasOwnRow),
+            ...findUnknownDelays(groupStats.data ?? [], groupRule),
             ...[
               (services.isError || services.data?.isLoading) && 'Connectors and queries are not checked yet.',
               groupStats.isPending && 'Lag is not checked yet.',

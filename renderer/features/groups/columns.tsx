@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
 import { numberOf } from '#contract/figure'
-import { explainGaps } from '#contract/gaps'
 import type { GroupStats } from '#contract/history'
 import { formatRate } from '#contract/logic/text/format-bytes'
 import { formatInteger } from '#contract/logic/text/format-number'
@@ -48,14 +47,12 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     priority: 4,
     isNumeric: true,
     sortBy: ({ sampledStats }) => numberOf(sampledStats?.delay),
-    cell: ({ sampledStats, summary }) => (
-      <Delay delay={sampledStats?.delay} hiddenReason={explainGaps(summary?.gaps, 'topics')} />
-    ),
+    cell: ({ sampledStats }) => <Delay delay={sampledStats?.delay} />,
   },
   {
     id: 'verdict',
     header: 'Progress',
-    hint: 'Whether the group keeps up, is slow, is stuck at a record, or has stopped',
+    hint: 'Whether the group keeps up, is slow, is stuck, or has stopped',
     width: 96,
     priority: 3,
     sortBy: ({ sampledStats }) =>

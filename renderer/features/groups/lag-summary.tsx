@@ -46,7 +46,7 @@ export function LagSummary({ detail, stats, delays, points }: LagSummaryProps) {
     <section className="answer" aria-label="Lag">
       {delay !== undefined && (
         <Figure label="delay" title="How long the oldest unread record of any partition has waited">
-          <Delay delay={delay} hiddenReason={hiddenReason} hasWords />
+          <Delay delay={delay} hasWords />
         </Figure>
       )}
       <Figure label={`${nounFor(lag, 'record')}${kind === 'share' ? ' unprocessed' : ''}`}>

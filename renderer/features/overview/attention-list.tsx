@@ -10,14 +10,12 @@ import { getDestinationLink } from '../../domain/health/destination-link.ts'
 import { GroupLink } from '../../domain/topics/topic-link.tsx'
 import type { WrittenView } from '../../domain/topics/use-written.ts'
 import { WrittenBars } from '../../domain/topics/written-bars.tsx'
-import { formatDate, formatIso, formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
+import { formatIso, formatRecentTime } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { describeGroupRow } from './group-row-text.ts'
-
-const RECENT_MS = 12 * 3_600_000
 
 export interface AttentionRow {
   readonly item: AttentionItem
@@ -66,7 +64,7 @@ function Row({
   const { timeZone } = useSettings().settings
   const { tone, title, reason, since, destination } = item
   const { label, target } = getDestinationLink(destination, useConnectionId())
-  const formatTime = (timeMs: number) => formatRecentTime(timeMs, timeZone)
+  const formatTime = (timeMs: number) => formatRecentTime(timeMs, timeZone, nowMs())
   return (
     <li>
       {group ? (
@@ -102,12 +100,4 @@ function Row({
       </PageLink>
     </li>
   )
-}
-
-function formatRecentTime(timeMs: number, timeZone: TimeZone): string {
-  const date = formatDate(timeMs, timeZone)
-  const time = formatTimeOfDay(timeMs, timeZone).slice(0, 'hh:mm'.length)
-  // Shortly after midnight, the date would hide that a problem has only just begun.
-  const isRecent = date === formatDate(nowMs(), timeZone) || nowMs() - timeMs < RECENT_MS
-  return isRecent ? time : `${date} ${time}`
 }

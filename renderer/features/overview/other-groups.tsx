@@ -3,7 +3,7 @@ import { formatFigure, maxFigures, numberOf, withDoubt } from '#contract/figure'
 import { explainGaps, type Gap } from '#contract/gaps'
 import type { GroupListing } from '#contract/groups'
 import type { GroupStats } from '#contract/history'
-import { findSharedLines, hasOwnRow } from '#contract/logic/health/group-rows'
+import { createRowRule, findSharedLines } from '#contract/logic/health/group-rows'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { Delay } from '../../domain/groups/delay.tsx'
@@ -37,7 +37,7 @@ export function OtherGroups({ stats, groups, unreachableBrokerIds, gaps }: Other
   const hasOutage = useContext(OutageContext)
   const { keepsUp, noMembers, other } = findSharedLines(stats ?? [])
   // The page lists no problems during an outage, but the groups that had a row must not vanish.
-  const behind = hasOutage ? (stats ?? []).filter(hasOwnRow) : []
+  const behind = hasOutage ? (stats ?? []).filter(createRowRule(stats ?? [])) : []
   const refusal = explainGaps(gaps, 'groups')
   const common = {
     hiddenReason: explainGaps(gaps, 'topics'),
@@ -116,9 +116,12 @@ function GroupLine({ title, groups, filter, hiddenReason, isIncomplete }: GroupL
         headers={['Group', 'Members', 'Lag', 'Delay', 'Progress']}
       >
         {groups.slice(0, MAX_ROWS).map((group) => (
-          <GroupRow key={group.groupId} group={group} hiddenReason={hiddenReason} />
+          <GroupRow key={group.groupId} group={group} />
         ))}
       </PlainTable>
+      {hiddenReason !== null && (
+        <p className="overview-none">The lags and delays are those in the topics that you see.</p>
+      )}
       {groups.length > MAX_ROWS && (
         <PageLink
           className="overview-more"
@@ -131,13 +134,8 @@ function GroupLine({ title, groups, filter, hiddenReason, isIncomplete }: GroupL
   )
 }
 
-function GroupRow({
-  group,
-  hiddenReason,
-}: {
-  readonly group: GroupStats
-  readonly hiddenReason: string | null
-}) {
+/** The list says once that the login may not see all topics. */
+function GroupRow({ group }: { readonly group: GroupStats }) {
   const { groupId, memberCount, lag, delay, verdict } = group
   return (
     <tr>
@@ -148,10 +146,10 @@ function GroupRow({
         <Count value={memberCount} />
       </td>
       <td>
-        <FigureValue figure={withDoubt(lag, 'atLeast', hiddenReason)} />
+        <FigureValue figure={lag} />
       </td>
       <td>
-        <Delay delay={delay} hiddenReason={hiddenReason} />
+        <Delay delay={delay} />
       </td>
       <td>
         <Verdict verdict={verdict} />

@@ -5,7 +5,7 @@ import { useMemo } from 'react'
 import type { AppClient } from '#contract'
 import { type GroupStats, MAX_HISTORY_TOPICS } from '#contract/history'
 import type { LagHistory } from '#contract/logic/health/attention'
-import { hasOwnRow } from '#contract/logic/health/group-rows'
+import { createRowRule } from '#contract/logic/health/group-rows'
 import { findAbsence, findLagStart } from '#contract/logic/health/lag-history'
 import { type ConnectionId, isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -88,7 +88,7 @@ export function useLagHistories(groups: readonly GroupStats[]): ReadonlyMap<stri
   const client = useClient()
   const connectionId = useConnectionId()
   const laggingGroupIds = groups
-    .filter(hasOwnRow)
+    .filter(createRowRule(groups))
     .slice(0, MAX_LAG_HISTORIES)
     .map(({ groupId }) => groupId)
   return useQueries({

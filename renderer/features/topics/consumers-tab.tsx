@@ -69,7 +69,7 @@ const columns: readonly Column<JudgedConsumer>[] = [
   {
     id: 'verdict',
     header: 'Progress',
-    hint: 'Whether the group keeps up with this topic, is slow, is stuck at a record, or has stopped',
+    hint: 'Whether the group keeps up with this topic, is slow, is stuck, or has stopped',
     width: 110,
     priority: 4,
     sortBy: ({ verdict }) => (verdict ? VerdictKind.options.indexOf(verdict.kind) : null),

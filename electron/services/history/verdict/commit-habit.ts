@@ -1,7 +1,8 @@
-/** Learns how often a group commits. Kafka does not tell, and the rules must know when a commit is overdue. */
+/** Learns how often a group commits, and in which steps. Kafka does not tell, and the rules must know when a commit is overdue. */
 import { MINUTE_MS } from '#broker/base/units'
 import { SAMPLE_INTERVAL_MS } from '../sample-interval.ts'
 import type { ConsumerProgress } from './consumer-progress.ts'
+import type { PartitionProgress } from './partition-progress.ts'
 
 /** A longer wait for a commit is taken for an outage, and not for the habit of the consumer. */
 export const MAX_COMMIT_PAUSE_MS = 15 * MINUTE_MS
@@ -12,6 +13,8 @@ const MEMORY_MS = 30 * MINUTE_MS
 /** Three times the default of `auto.commit.interval.ms`. A shorter wait for a commit is normal. */
 const MIN_OVERDUE_MS = 15_000
 const OVERDUE_FACTOR = 1.25
+/** Steps vary if a sink counts bytes, or if transaction markers lie between its records. */
+const STEP_FACTOR = 2
 
 interface Observation {
   readonly lengthMs: number
@@ -24,13 +27,15 @@ export interface CommitHabit {
   readonly shortestInterval: Observation | null
   /** The longest time for which a healthy consumer of this group lets a record wait for its commit. */
   readonly commitPauseMs: number
+  /** The fewest offsets by which a partition has moved outside a rebalance. Null until one has. */
+  readonly stepCount: number | null
 }
 
-/** `consumers` are those of the snapshot at `timeMs`. */
+/** `consumers` and `stepCounts` are those of the snapshot at `timeMs`. */
 export function trackCommitHabit(
   last: CommitHabit | undefined,
   consumers: readonly ConsumerProgress[],
-  timeMs: number,
+  { timeMs, stepCounts }: { readonly timeMs: number; readonly stepCounts: readonly number[] },
 ): CommitHabit {
   const keepExtreme = (
     kept: Observation | null,
@@ -49,7 +54,21 @@ export function trackCommitHabit(
   const longestWait = keepExtreme(last?.longestWait ?? null, waitsMs, Math.max)
   const shortestInterval = keepExtreme(last?.shortestInterval ?? null, intervalsMs, Math.min)
   const intervalMs = Math.min(shortestInterval?.lengthMs ?? Infinity, ASSUMED_COMMIT_PAUSE_MS)
-  return { longestWait, shortestInterval, commitPauseMs: Math.max(longestWait?.lengthMs ?? 0, intervalMs) }
+  const stepCount = stepCounts.reduce((a, b) => Math.min(a, b), last?.stepCount ?? Infinity)
+  return {
+    longestWait,
+    shortestInterval,
+    commitPauseMs: Math.max(longestWait?.lengthMs ?? 0, intervalMs),
+    stepCount: stepCount === Infinity ? null : stepCount,
+  }
+}
+
+/** A sink commits a partition only after some records of it, as with `flush.size`. Fewer can wait for any time. */
+export function isWithinStep({ stepCount }: CommitHabit, partition: PartitionProgress | undefined): boolean {
+  if (!partition?.waiting) return false
+  const ownCount = partition.advance?.count ?? stepCount ?? 0
+  const count = Math.min(ownCount, STEP_FACTOR * (stepCount ?? Infinity))
+  return partition.endOffset - partition.waiting.offset <= STEP_FACTOR * (Math.max(count, stepCount ?? 0) - 1)
 }
 
 /** Returns the time after which a commit is overdue. */

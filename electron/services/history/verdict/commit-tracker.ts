@@ -14,7 +14,7 @@ import {
   type OffsetsSnapshot,
   type SnapshotMemory,
 } from '../read-snapshot.ts'
-import { type GroupProgress, trackProgress } from './progress.ts'
+import { type Circumstances, type GroupProgress, trackProgress } from './progress.ts'
 
 const MIN_ADVANCE_COUNT = 3
 /** The count starts again after this time without an advance. */
@@ -30,6 +30,9 @@ interface Advances {
 
 export class CommitTracker implements SnapshotMemory {
   readonly #progressByGroup = new BoundedCache<string, GroupProgress>(MAX_SAMPLED_GROUPS)
+  readonly #latestByGroup = new BoundedCache<string, readonly [GroupSample, Circumstances]>(
+    MAX_SAMPLED_GROUPS,
+  )
   readonly #advancesByGroup = new BoundedCache<string, Advances>(MAX_SAMPLED_GROUPS)
   /** Null while a group has no members. 0 if it had some in the first snapshot. */
   readonly #joinedAtMsByGroup = new BoundedCache<string, number | null>(MAX_SAMPLED_GROUPS)
@@ -77,19 +80,18 @@ export class CommitTracker implements SnapshotMemory {
       const wasAway = this.#unreadGroupIds.has(group.groupId) || this.#awayAtMs > (last?.timeMs ?? 0)
       this.#unreadGroupIds.delete(group.groupId)
       const commitsWithoutMembers = isSimpleGroup || group.isSimpleGroup === true
-      const progress = trackProgress(last, group, {
-        ...snapshot,
-        wasAway,
-        resetOffsets,
-        commitsWithoutMembers,
-      })
+      const { timeMs, endOffsets, stableOffsets = new Map() } = snapshot
+      const circumstances = { timeMs, endOffsets, stableOffsets, resetOffsets, commitsWithoutMembers }
+      const progress = trackProgress(last, group, { ...circumstances, wasAway })
       this.#progressByGroup.set(group.groupId, progress)
-      return {
+      const tracked = {
         ...group,
         progress,
         ...(isSimpleGroup && { isSimpleGroup }),
         ...(joinedAtMs ? { joinedAtMs } : {}),
       }
+      this.#latestByGroup.set(group.groupId, [tracked, circumstances])
+      return tracked
     })
     if (snapshot.isIncomplete) {
       const readIds = new Set(groups.map(({ groupId }) => groupId))
@@ -98,6 +100,26 @@ export class CommitTracker implements SnapshotMemory {
     }
     this.#hasSnapshot = true
     return { ...snapshot, groups }
+  }
+
+  /**
+   * Takes snapshots of one group that were made from Kafka's log, and judges its latest snapshot as their successor. They
+   * count only if they begin before Loupe's own.
+   */
+  replay(
+    groupId: string,
+    { replay, stepCount }: { readonly replay: readonly OffsetsSnapshot[]; readonly stepCount: number | null },
+  ): void {
+    const [group, circumstances] = this.#latestByGroup.get(groupId) ?? []
+    if (group?.progress === undefined || circumstances === undefined) return
+    const { watchedSinceMs } = group.progress
+    let past: GroupProgress | undefined
+    if ((replay[0]?.timeMs ?? Infinity) < watchedSinceMs)
+      for (const { groups, ...snapshot } of replay)
+        past = groups[0] && trackProgress(past, groups[0], { ...circumstances, ...snapshot })
+    const progress = past === undefined ? group.progress : trackProgress(past, group, circumstances)
+    group.progress = { ...progress, watchedSinceMs, stepCount: progress.stepCount ?? stepCount }
+    this.#progressByGroup.set(groupId, group.progress)
   }
 
   #countAdvances(group: GroupSample, { endOffsets, timeMs }: OffsetsSnapshot): number {

@@ -1,5 +1,5 @@
 /**
- * The ways in which snapshots prove that a consumer does not get past a record. A partition that stands still proves
+ * The ways in which snapshots prove that a consumer does not get past its commit. A partition that stands still proves
  * nothing alone, because a slow consumer works through one partition while its others wait.
  *
  * Snapshots show offsets, and an offset can hold a transaction marker. So each rule returns a time: a record that has
@@ -24,14 +24,8 @@ const MAX_CRASH_MS = 30_000
 /** A backlog that it had longer than this before it left explains nothing. */
 const MAX_TOIL_AGE_MS = 120_000
 
-interface Proof {
-  /** A record that has waited since this time is stuck. */
-  readonly sinceMs: number
-  /** The consumer has failed by this time, so no younger record can be the cause. */
-  readonly failedAtMs: number
-  /** The last time at which it was seen to fail. */
-  readonly confirmedAtMs: number
-}
+/** A record that has waited since this time is stuck. */
+type Proof = number
 
 export interface Evidence {
   readonly passedOver: Proof | null
@@ -102,7 +96,7 @@ export function gatherEvidence(
 function isLapped({ group, consumer, watch, ownedSinceMs }: Case): Proof | null {
   const sinceMs = Math.min(consumer.twoLapsAtMs, consumer.advancedAtMs - findOverdueMs(group) - watch.blindMs)
   // A rebalance makes a consumer drop what it has fetched.
-  return sinceMs >= Math.max(ownedSinceMs, group.unsettledAtMs) ? toProof(sinceMs, group.timeMs) : null
+  return sinceMs >= Math.max(ownedSinceMs, group.unsettledAtMs) ? sinceMs : null
 }
 
 /** Two laps take long if a consumer commits rarely. One is enough if the consumer has had nothing else to do. */
@@ -115,11 +109,13 @@ function isLeftOutByIdleConsumer({ group, consumer, key, watch, ownedSinceMs }: 
   // The first commit after a pause can come before the consumer has reached all partitions.
   const isRegular =
     group.shortestInterval === null ? consumer.intervalMs !== null : consumer.regularMs !== null
-  return isIdle && isRegular && sinceMs >= ownedSinceMs ? toProof(sinceMs, group.timeMs) : null
+  return isIdle && isRegular && sinceMs >= ownedSinceMs ? sinceMs : null
 }
 
 /** A deployment replaces the old members once. In a crash loop, a member that has come since goes too. */
-function outlivesConsumers({ group, watch }: Case): Proof | null {
+function outlivesConsumers({ group, watch, ownedSinceMs }: Case): Proof | null {
+  // The restarts of other members say nothing of a partition that one member has had all the time.
+  if (group.members.size > 0 && ownedSinceMs === watch.sinceMs) return null
   const departures = group.departures.filter(
     ({ leftAtMs, joinedAtMs, toiledAtMs }) =>
       leftAtMs >= watch.sinceMs &&
@@ -140,7 +136,7 @@ function outlivesConsumers({ group, watch }: Case): Proof | null {
     earlier.leftAtMs,
     group.timeMs - MIN_CRASH_LOOP_MS - watch.blindMs,
   )
-  return sinceMs >= watch.sinceMs ? toProof(sinceMs, successor.leftAtMs) : null
+  return sinceMs >= watch.sinceMs ? sinceMs : null
 }
 
 /** A consumer that crashes at once is a member only between two snapshots. Its commits in the topic still show it. */
@@ -151,9 +147,7 @@ function isPassedByUnseenMembers({ group, key, watch }: Case): Proof | null {
     other.startsWith(topicPrefix) ? (laps.startsMs[1] ?? []) : [],
   )
   const sinceMs = Math.min(Math.max(0, ...lapsMs), group.timeMs - MIN_CRASH_LOOP_MS - watch.blindMs)
-  return sinceMs >= Math.max(watch.sinceMs, group.stoppedAtMs ?? 0, group.resetAtMs)
-    ? toProof(sinceMs, group.timeMs)
-    : null
+  return sinceMs >= Math.max(watch.sinceMs, group.stoppedAtMs ?? 0, group.resetAtMs) ? sinceMs : null
 }
 
 function hasAdvanced({ consumers, timeMs }: GroupHistory): boolean {
@@ -165,17 +159,11 @@ function isSilent({ group, consumer, watch, ownedSinceMs }: Case): Proof | null 
   const sinceMs = group.timeMs - group.commitPauseMs - MAX_DEAD_MEMBER_MS - watch.blindMs
   return group.members.size > 0 &&
     sinceMs >= Math.max(ownedSinceMs, consumer.advancedAtMs, consumer.hiddenAtMs, group.resetAtMs)
-    ? toProof(sinceMs, group.timeMs - MAX_DEAD_MEMBER_MS)
+    ? sinceMs
     : null
 }
 
-function toProof(sinceMs: number, failedAtMs: number): Proof {
-  return { sinceMs, failedAtMs, confirmedAtMs: failedAtMs }
-}
-
-/** Later evidence also covers younger records. The time of the failure stays the first one. */
+/** Later evidence also covers younger records. */
 function renew(kept: Proof | null | undefined, found: Proof | null): Proof | null {
-  return kept && found
-    ? { ...found, sinceMs: Math.max(kept.sinceMs, found.sinceMs), failedAtMs: kept.failedAtMs }
-    : (found ?? kept ?? null)
+  return kept && found ? Math.max(kept, found) : (found ?? kept ?? null)
 }

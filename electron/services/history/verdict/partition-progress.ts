@@ -25,7 +25,7 @@ interface Waiting {
 /** A move forward. */
 interface Advance {
   readonly timeMs: number
-  /** True if it has covered all that had waited at the first sight of the old offset. */
+  /** True if it has covered all that had waited at the first sight of the old offset, but for less than one step. */
   readonly hasCaughtUp: boolean
   /** True if it has covered all that the snapshot before it has seen. */
   readonly isFresh: boolean
@@ -75,6 +75,8 @@ export interface PartitionReading {
   readonly ownerId: string | undefined
   /** True if the group has settled without giving this partition to a member. */
   readonly isLeftOut: boolean
+  /** As in `CommitHabit`. */
+  readonly stepCount: number | null
   /** True if Loupe has set this offset. */
   readonly isOwnReset: boolean
 }
@@ -145,15 +147,17 @@ function toAdvance(last: PartitionProgress, reading: PartitionReading, isSameOwn
   const { waiting, watch, ownedSinceMs } = last
   // librdkafka does not commit the marker that ends a transaction.
   const covers = (endOffset: number) => (reading.offset ?? 0) >= endOffset - 1
+  const count = last.offset === null ? null : (reading.offset ?? 0) - last.offset
+  const restCount = Math.max(0, (reading.stepCount ?? count ?? 0) - 2)
   const sinceMs = Math.max(watch?.sinceMs ?? timeMs, ownedSinceMs ?? 0, waiting?.hold?.untilMs ?? 0)
   const isLoneOffset = waiting !== null && waiting.endOffset - waiting.offset === 1
   const startMs = Math.max(sinceMs, isLoneOffset ? (waiting.grownAtMs ?? timeMs) : 0)
   return {
     timeMs,
-    hasCaughtUp: covers(waiting?.endOffset ?? last.endOffset),
+    hasCaughtUp: covers((waiting?.endOffset ?? last.endOffset) - restCount),
     isFresh: covers(last.endOffset),
     waitedMs: isSameOwner ? Math.max(0, timeMs - startMs - (watch?.blindMs ?? 0)) : 0,
-    count: last.offset === null ? null : (reading.offset ?? 0) - last.offset,
+    count,
   }
 }
 

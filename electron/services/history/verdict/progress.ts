@@ -4,7 +4,9 @@
  */
 import { groupBy } from '#broker/base/group-by'
 import { partitionKey } from '#broker/base/partition-key'
+import { MINUTE_MS } from '#broker/base/units'
 import type { GroupReading } from '../group-reading.ts'
+import { SAMPLE_INTERVAL_MS } from '../sample-interval.ts'
 import { trackCommitHabit } from './commit-habit.ts'
 import { IDLE_CONSUMER, trackConsumer } from './consumer-progress.ts'
 import { type Evidence, type GroupHistory, gatherEvidence } from './evidence.ts'
@@ -13,20 +15,22 @@ import { type PartitionProgress, trackPartition } from './partition-progress.ts'
 
 /** An offset that moves this many times faster than the log grows, while no member stays, may have been reset. */
 const MAX_READ_PER_WRITTEN = 2
+/** Even the largest cluster is sampled more often while a page shows it. */
+const MAX_WATCH_PAUSE_MS = 10 * MINUTE_MS
 
 export interface GroupProgress extends GroupHistory {
   readonly firstSeenAtMs: number
+  /** The first snapshot after Loupe last was away, or had not looked for long. */
+  readonly watchedSinceMs: number
   /** The partitions that its members have, with the empty ones. */
   readonly assignedCount: number
   /** Like `resetAtMs`, but also for a move that may have been a reset. Older counts say nothing of the consumers. */
   readonly jumpedAtMs: number
-  /** The last snapshot in which a stalled partition has moved. It may have held the record that stalled the others. */
-  readonly loosenedAtMs: number
   /** By `partitionKey`. */
   readonly evidence: ReadonlyMap<string, Evidence>
 }
 
-interface Circumstances {
+export interface Circumstances {
   /** As in `OffsetsSnapshot`. */
   readonly timeMs: number
   readonly endOffsets: ReadonlyMap<string, number | null>
@@ -47,7 +51,8 @@ export function trackProgress(
 ): GroupProgress {
   const { timeMs } = circumstances
   const findToiledAtMs = (memberId: string) => last?.consumers.get(memberId)?.toiledAtMs ?? 0
-  const membership = trackMembership(last, group, { timeMs, findToiledAtMs })
+  const firstSeenAtMs = last?.firstSeenAtMs ?? timeMs
+  const membership = trackMembership(last, group, { timeMs, firstSeenAtMs, findToiledAtMs })
   const { members, departures } = membership
   const assignedCount = group.ownerIds?.size ?? 0
   const partitions = trackPartitions(last, group, circumstances)
@@ -74,13 +79,21 @@ export function trackProgress(
       }),
     ]),
   )
-  const habit = trackCommitHabit(last, [...consumers.values()], timeMs)
+  // A consumer commits what it has when it gives up a partition, and that can show one snapshot later.
+  const isSteady =
+    timeMs > unsettledAtMs + SAMPLE_INTERVAL_MS && (members.size > 0 || circumstances.commitsWithoutMembers)
+  const stepCounts = [...(isSteady ? partitions.values() : [])].flatMap(({ advance }) =>
+    advance?.timeMs === timeMs ? (advance.count ?? []) : [],
+  )
+  const habit = trackCommitHabit(last, [...consumers.values()], { timeMs, stepCounts })
+  const hasPaused = last === undefined || circumstances.wasAway || timeMs - last.timeMs > MAX_WATCH_PAUSE_MS
   const progress = {
     ...membership,
     ...habit,
     timeMs,
     hasHadMembers: group.isSimpleGroup !== true,
-    firstSeenAtMs: last?.firstSeenAtMs ?? timeMs,
+    firstSeenAtMs,
+    watchedSinceMs: hasPaused ? timeMs : last.watchedSinceMs,
     assignedCount,
     unsettledAtMs,
     consumers,
@@ -97,7 +110,6 @@ export function trackProgress(
   }
   return {
     ...timed,
-    loosenedAtMs: noteTime('loosened', last?.loosenedAtMs),
     evidence: group.isShareGroup ? new Map() : gatherEvidence(timed, last),
   }
 }
@@ -133,6 +145,7 @@ function trackPartitions(
       stableOffset: stableOffsets?.get(key),
       ownerId,
       isLeftOut: ownerId === undefined && subscribedTopics.has(row.topic),
+      stepCount: last?.stepCount ?? null,
       isOwnReset: offset === resetOffsets?.get(key),
     }
     partitions.set(key, trackPartition(before, reading))
@@ -140,7 +153,7 @@ function trackPartitions(
   return partitions
 }
 
-type Move = 'reset' | 'jump' | 'loosened'
+type Move = 'reset' | 'jump'
 
 function listMoves(
   last: GroupProgress,
@@ -161,10 +174,6 @@ function listMoves(
     const isUndone = before.isReset && now.members.size === 0
     const isLeap =
       (offset ?? 0) - (before.offset ?? 0) > MAX_READ_PER_WRITTEN * (endOffset - before.endOffset)
-    const { restarts, noProgress } = last.evidence.get(key) ?? {}
-    return [
-      ...(isUndone || (mayHaveBeenEmpty && isLeap) ? ['jump' as const] : []),
-      ...(restarts || noProgress ? ['loosened' as const] : []),
-    ]
+    return isUndone || (mayHaveBeenEmpty && isLeap) ? ['jump'] : []
   })
 }

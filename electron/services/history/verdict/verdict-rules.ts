@@ -4,7 +4,7 @@ import { numberOf, reaches } from '#contract/figure'
 import { BEHIND_SECONDS } from '#contract/logic/health/lag'
 import type { VerdictCause, VerdictKind } from '#contract/verdict'
 import type { PartitionDelay } from '../delays.ts'
-import { findOverdueMs, findValidityMs, MAX_COMMIT_PAUSE_MS } from './commit-habit.ts'
+import { findOverdueMs, findValidityMs, isWithinStep, MAX_COMMIT_PAUSE_MS } from './commit-habit.ts'
 import type { ConsumerProgress } from './consumer-progress.ts'
 import { MAX_DEAD_MEMBER_MS } from './evidence.ts'
 import type { Hang } from './hangs.ts'
@@ -24,7 +24,6 @@ const STRANGER_MEMORY_MS = 2 * MINUTE_MS
 export interface Judgement {
   readonly kind: VerdictKind
   readonly cause: VerdictCause
-  readonly isSuspect?: boolean
 }
 
 /** All that the rules know of one partition. */
@@ -62,21 +61,10 @@ const leftOver: Rule = ({ isLeftOver, nextOffset, group }) => {
 }
 
 /** Consumers that are no members cannot be told apart. The one of this partition may have ended, or may not read it. */
-const notCommitted: Rule = ({ hang }) => (hang?.cause === 'notCommitted' ? stopped('notCommitted') : null)
+const notCommitted: Rule = ({ hang }) => (hang === 'notCommitted' ? stopped('notCommitted') : null)
 
-/**
- * A consumer that has called `pause()` is as silent as one that hangs. So its record is no suspect while it runs, and a
- * skip has to wait for an empty group anyway.
- */
-const hanging: Rule = ({ hang, hasMembers }) => {
-  if (hang === undefined) return null
-  if (!hang.isOldest) return stopped('blocked')
-  return {
-    kind: 'stuck',
-    cause: hang.cause,
-    isSuspect: hang.isProven && !(hang.cause === 'noProgress' && hasMembers),
-  }
-}
+/** A consumer that has called `pause()` is as silent as one that hangs. */
+const hanging: Rule = ({ hang }) => (hang === undefined ? null : { kind: 'stuck', cause: hang })
 
 /** The members have settled, and none of them has this partition. */
 const unassigned: Rule = (facts) => {
@@ -138,6 +126,12 @@ const shareGroupBehind: Rule = (facts) => (facts.isShareGroup && isBehind(facts)
 /** A consumer that was up to date at its last commit is late only by the time since. */
 const betweenCommits: Rule = (facts) => (isBetweenCommits(facts) ? KEEPS_UP : null)
 
+/** A sink that still collects records for its next commit looks like a consumer that is stuck at the first of them. */
+const withinStep: Rule = (facts) =>
+  isWithinStep(facts.group, facts.progress) && isBehind(facts) && !isToiling(facts)
+    ? unknown('withinStep')
+    : null
+
 /** No commit for a while can mean slow, stuck or dead. `evidence.ts` decides that later. */
 const withoutRecentCommit: Rule = (facts) => {
   const { group, consumer, waitStartMs, isRebalancing } = facts
@@ -163,13 +157,14 @@ const RULES: readonly Rule[] = [
   unassigned,
   heldByTransaction,
   withoutMembers,
+  beyondEnd,
   betweenCheckpoints,
   hiddenByRebalance,
-  beyondEnd,
   nothingWaits,
   withoutCommit,
   shareGroupBehind,
   betweenCommits,
+  withinStep,
   withoutRecentCommit,
   backlog,
 ]

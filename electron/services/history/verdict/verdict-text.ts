@@ -5,16 +5,24 @@ import { forecastText } from '#contract/logic/health/forecast-text'
 import { formatRate } from '#contract/logic/text/format-bytes'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import type { VerdictCause } from '#contract/verdict'
+import type { GroupProgress } from './progress.ts'
+
+/** After this time, more watching is not what is missing. */
+const LONG_WATCH_MS = 180_000
 
 interface Evidence {
   readonly stats: Pick<GroupStats, 'forecast' | 'readPerSecond' | 'writtenPerSecond'>
+  readonly progress: GroupProgress
   /** For how long Loupe has seen the next record wait. */
   readonly waitedMs: number
   readonly topic: string
   readonly partition: number
 }
 
-export function explainVerdict(cause: VerdictCause, { stats, waitedMs, topic, partition }: Evidence): string {
+export function explainVerdict(
+  cause: VerdictCause,
+  { stats, progress, waitedMs, topic, partition }: Evidence,
+): string {
   const name = `${topic}-${partition}`
   const { forecast, readPerSecond, writtenPerSecond } = stats
   const wait = () => formatDuration(Math.max(1, Math.round(waitedMs / 1_000)) * 1_000)
@@ -24,15 +32,13 @@ export function explainVerdict(cause: VerdictCause, { stats, waitedMs, topic, pa
     case 'noProgress':
       return `its consumer has committed nothing for ${wait()}, so it hangs or is paused`
     case 'restarts':
-      return 'its consumers restart without getting past this record'
+      return 'its consumers restart without getting on'
     case 'transaction':
       return 'its next record is in an open transaction'
     case 'noMembers':
       return 'has no members'
     case 'unassigned':
       return `no member is assigned to ${name}`
-    case 'blocked':
-      return 'its consumer is stuck, here or in another partition'
     case 'notCommitted':
       return `commits in other partitions, but not in ${name}`
     case 'leftOver':
@@ -47,11 +53,15 @@ export function explainVerdict(cause: VerdictCause, { stats, waitedMs, topic, pa
         ? ''
         : `consumes ${formatRate(readPerSecond)} while producers write ${formatRate(writtenPerSecond)}`
     case 'watching':
-      return 'not watched long enough to tell slow from stuck'
+      return progress.timeMs - progress.watchedSinceMs < LONG_WATCH_MS
+        ? 'not watched long enough to tell slow from stuck'
+        : `has not committed in ${name} for ${wait()}, which does not tell slow from stuck yet`
+    case 'withinStep':
+      return `few records wait in ${name}, and it may commit only after more, as a sink does`
     case 'checkpoints':
       return 'has no members, but may commit at checkpoints, as Flink does'
     case 'noCommit':
-      return `has no commit in ${name}: it is stuck at the first record, or started at the end of the log`
+      return `has no commit in ${name}: it has not got past the first record, or started at the end of the log`
     case 'beyondEnd':
       return `its offset in ${name} is beyond the end of the log`
     case 'noDelay':

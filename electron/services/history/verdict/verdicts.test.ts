@@ -1,4 +1,4 @@
-/** What the simulation does not demand: the cause of a verdict, and that a skip is offered. */
+/** What the simulation does not demand: the cause of a verdict. */
 import { assert, expect, it } from 'vitest'
 import { partitionKey } from '#broker/base/partition-key'
 import { exactFigure, type Figure, maxFigures, unknownFigure, withDoubt } from '#contract/figure'
@@ -18,7 +18,7 @@ interface Moment {
   readonly before?: (tracker: CommitTracker, timeMs: number) => void
 }
 
-/** Samples every ten seconds, and returns the last verdict as text. A `!` marks a suspect. */
+/** Samples every ten seconds, and returns the last verdict as text. */
 function judgeAfter(seconds: number, momentAt: (second: number) => Moment | null) {
   const tracker = new CommitTracker()
   let result = {}
@@ -71,7 +71,7 @@ function judgeAfter(seconds: number, momentAt: (second: number) => Moment | null
       }
     })
     const { verdict, partitions } = judgeGroup({ ...group, progress }, delays, statsOf(delays))
-    const causes = partitions.map((row) => [partitionKey(row), `${row.cause}${row.isSuspect ? '!' : ''}`])
+    const causes = partitions.map((row) => [partitionKey(row), row.cause])
     result = { kind: verdict.kind, ...Object.fromEntries(causes) }
   }
   return result
@@ -96,53 +96,53 @@ const statsOf = (delays: { delay: Figure }[], overrides = {}) => ({
 })
 const BOTH = { a: ['t/0', 't/1'] }
 
-it('suspects the record that its consumer passes over, also after the consumer has stopped', () => {
+it('names the partition that its consumer passes over, also after the consumer has stopped', () => {
   const momentAt = (second: number) => ({
     offsets: { 't/0': Math.min(second, 100), 't/1': Math.min(second, 45) },
     members: second <= 100 ? BOTH : {},
   })
-  expect(judgeAfter(80, momentAt)).toEqual({ kind: 'stuck', 't/0': 'none', 't/1': 'passedOver!' })
-  expect(judgeAfter(300, momentAt)).toEqual({ kind: 'stuck', 't/0': 'noMembers', 't/1': 'passedOver!' })
+  expect(judgeAfter(80, momentAt)).toEqual({ kind: 'stuck', 't/0': 'none', 't/1': 'passedOver' })
+  expect(judgeAfter(300, momentAt)).toEqual({ kind: 'stuck', 't/0': 'noMembers', 't/1': 'passedOver' })
 })
 
-it('suspects the first record of a partition that never gets a commit', () => {
+it('names a partition that never gets a commit', () => {
   expect(
     judgeAfter(90, (second) => ({ offsets: { 't/0': second, 't/1': null }, members: BOTH })),
-  ).toMatchObject({ 't/1': 'passedOver!' })
+  ).toMatchObject({ 't/1': 'passedOver' })
 })
 
-it('suspects the record of a silent consumer only after it has gone, because it may be paused', () => {
+it('calls a silent consumer stuck, also after it has gone', () => {
   const momentAt = (second: number) => ({
     offsets: { 't/0': Math.min(second, 45) },
     members: second <= 150 ? { a: ['t/0'] } : {},
   })
   expect(judgeAfter(100, momentAt)).toEqual({ kind: 'unknown', 't/0': 'watching' })
   expect(judgeAfter(120, momentAt)).toEqual({ kind: 'stuck', 't/0': 'noProgress' })
-  expect(judgeAfter(160, momentAt)).toEqual({ kind: 'stuck', 't/0': 'noProgress!' })
+  expect(judgeAfter(160, momentAt)).toEqual({ kind: 'stuck', 't/0': 'noProgress' })
 })
 
 const crashLoop = (second: number) =>
   second < 50 ? BOTH : second % 20 === 0 ? { [`a${second}`]: BOTH.a } : {}
 
-it('suspects a record in a crash loop only if no other can be the cause', () => {
+it('names each partition that stands still in a crash loop', () => {
   const stallsBoth = (second: number) => ({
     offsets: { 't/0': Math.min(second, 46), 't/1': Math.min(second, 45) },
     members: crashLoop(second),
   })
-  expect(judgeAfter(120, stallsBoth)).toEqual({ kind: 'stuck', 't/0': 'blocked', 't/1': 'restarts' })
+  expect(judgeAfter(120, stallsBoth)).toEqual({ kind: 'stuck', 't/0': 'restarts', 't/1': 'restarts' })
   const stallsOne = (second: number) => ({
     offsets: { 't/0': second, 't/1': Math.min(second, 45) },
     members: crashLoop(second),
   })
-  expect(judgeAfter(120, stallsOne)).toMatchObject({ kind: 'stuck', 't/1': 'restarts!' })
+  expect(judgeAfter(120, stallsOne)).toMatchObject({ kind: 'stuck', 't/1': 'restarts' })
 })
 
 it('finds a crash loop whose members no sample shows', () => {
   const momentAt = (second: number) => ({ offsets: { 't/0': second, 't/1': 5 } })
-  expect(judgeAfter(90, momentAt)).toMatchObject({ kind: 'stuck', 't/1': 'restarts!' })
+  expect(judgeAfter(90, momentAt)).toMatchObject({ kind: 'stuck', 't/1': 'restarts' })
 })
 
-it('suspects no other record after the bad one was skipped', () => {
+it('forgets a crash loop after a skip', () => {
   const momentAt = (second: number): Moment => ({
     offsets: { 't/0': Math.min(second, 46), 't/1': second < 150 ? Math.min(second, 45) : 150 },
     members: second < 130 ? crashLoop(second) : {},
@@ -182,6 +182,27 @@ it('does not call a topic left over whose own consumers have gone', () => {
     members: { a: ['t/0'], ...(second <= 40 && { b: ['u/0'] }) },
   })
   expect(judgeAfter(300, momentAt)).toEqual({ kind: 'stopped', 't/0': 'none', 'u/0': 'unassigned' })
+  expect(judgeAfter(1_000, momentAt)).toEqual({ kind: 'keepsUp', 't/0': 'none', 'u/0': 'leftOver' })
+})
+
+it.each([
+  ['after a stop', 80, 90],
+  ['in a rolling deployment', 40, 150],
+])('leaves out the old topic of a service that has moved %s', (_, startSecond, seconds) => {
+  const momentAt = (second: number) => ({
+    offsets: { 't/0': second, 'u/0': Math.min(second, 60) },
+    members: { ...(second <= 60 && { old: ['u/0'] }), ...(second >= startSecond && { next: ['t/0'] }) },
+  })
+  expect(judgeAfter(seconds, momentAt)).toEqual({ kind: 'keepsUp', 't/0': 'none', 'u/0': 'leftOver' })
+})
+
+it('does not call a partition stuck while its lag is within the steps of a sink', () => {
+  const momentAt = (second: number) => ({
+    offsets: { 't/0': second - (second % 100), 't/1': 0 },
+    members: BOTH,
+  })
+  expect(judgeAfter(190, momentAt)).toMatchObject({ kind: 'unknown', 't/1': 'withinStep' })
+  expect(judgeAfter(500, momentAt)).toMatchObject({ kind: 'stuck' })
 })
 
 it('gives the consumers six minutes to see a new partition', () => {
@@ -190,7 +211,7 @@ it('gives the consumers six minutes to see a new partition', () => {
   expect(judgeAfter(400, momentAt)).toMatchObject({ kind: 'stopped', 't/1': 'unassigned' })
 })
 
-it('suspects no record of consumers that are no members, because one of them may have ended', () => {
+it('does not call consumers stuck that are no members, because one of them may have ended', () => {
   const momentAt = (second: number) => ({
     offsets: { 't/0': second, 't/1': Math.min(second, 45) },
     isSimple: true,

@@ -1,5 +1,5 @@
 /**
- * Decides whether a group keeps up, is slow, is stuck at a record, or has stopped. Every page, command and tool shows this
+ * Decides whether a group keeps up, is slow, is stuck, or has stopped. Every page, command and tool shows this
  * one verdict. `progress.ts` remembers the snapshots, `evidence.ts` and `hangs.ts` prove that a consumer is stuck, and
  * `verdict-rules.ts` judges each partition. `simulation.test.ts` compares the result with the truth.
  */
@@ -12,7 +12,7 @@ import { type GroupVerdict, type PartitionVerdict, VerdictKind } from '#contract
 import type { PartitionDelay } from '../delays.ts'
 import type { GroupSample } from '../read-snapshot.ts'
 import { IDLE_CONSUMER } from './consumer-progress.ts'
-import { findHangs, findWaitStartMs } from './hangs.ts'
+import { findHang, findWaitStartMs, isKnownToRead } from './hangs.ts'
 import { isLeftOver } from './membership.ts'
 import type { GroupProgress } from './progress.ts'
 import { judgePartition, type PartitionFacts } from './verdict-rules.ts'
@@ -28,19 +28,32 @@ export function judgeGroup(
   delays: readonly PartitionDelay[],
   stats: Figures,
 ): { readonly verdict: GroupVerdict; readonly partitions: PartitionVerdict[] } {
-  const allFacts = listFacts(group, delays)
-  const partitions = allFacts
+  const { progress } = group
+  const partitions = listFacts(group, delays)
     .map((facts): PartitionVerdict => {
       const { topic, partition, offset, nextOffset, delay } = facts
-      const { kind, cause, isSuspect = false } = judgePartition(facts)
-      const waitedMs = group.progress.timeMs - facts.waitStartMs
-      const reason = explainVerdict(cause, { stats, waitedMs, topic, partition })
-      return { topic, partition, offset, nextOffset, delay, kind, cause, reason, isSuspect }
+      const { kind, cause } = judgePartition(facts)
+      const waitedMs = progress.timeMs - facts.waitStartMs
+      const reason = explainVerdict(cause, { stats, progress, waitedMs, topic, partition })
+      const hasWaited = nextOffset !== null && waitedMs > 0
+      return {
+        topic,
+        partition,
+        offset,
+        nextOffset,
+        delay,
+        kind,
+        cause,
+        reason,
+        ...(hasWaited && { standsSinceMs: facts.waitStartMs }),
+      }
     })
     .sort((a, b) => rankOf(a) - rankOf(b) || (numberOf(b.delay) ?? 0) - (numberOf(a.delay) ?? 0))
   const verdict = summarize(partitions, {
     ...group,
-    hasRestarts: allFacts.some(({ hang }) => hang?.cause === 'restarts'),
+    hasRestarts: delays.some(
+      (row) => !isLeftOver(progress, row.topic) && findHang(progress, row) === 'restarts',
+    ),
   })
   return { verdict: { ...verdict, needsAttention: needsAttention(verdict.kind, stats) }, partitions }
 }
@@ -50,10 +63,6 @@ function listFacts(
   delays: readonly PartitionDelay[],
 ): PartitionFacts[] {
   const { progress, isShareGroup = false, isSimpleGroup = false } = group
-  const hangs = findHangs(
-    progress,
-    delays.filter(({ topic }) => !isLeftOver(progress, topic)),
-  )
   return delays.map((row) => {
     const partition = progress.partitions.get(partitionKey(row))
     return {
@@ -61,7 +70,7 @@ function listFacts(
       group: progress,
       progress: partition,
       consumer: progress.consumers.get(partition?.ownerId) ?? IDLE_CONSUMER,
-      hang: hangs.get(row),
+      hang: isKnownToRead(progress, row.topic) ? findHang(progress, row) : undefined,
       waitStartMs: findWaitStartMs(progress, row),
       hasMembers: group.members.length > 0,
       isShareGroup,
@@ -93,10 +102,9 @@ function summarize(
       ? { kind: 'stopped', cause: 'noMembers', reason: 'has no members' }
       : { kind: 'unknown', cause: 'noDelay', reason: 'has no offsets' }
   const { kind, cause, reason, topic, partition, nextOffset } = worst
-  if (cause === 'blocked')
-    return hasRestarts
-      ? { kind: 'stuck', cause: 'restarts', reason: 'its consumers restart without getting on' }
-      : { kind: 'stuck', cause: 'noProgress', reason: 'a consumer commits nothing, so it hangs or is paused' }
+  // Kafka has not shown the topics of these members, so Loupe cannot say where they stand.
+  if (hasRestarts && kind !== 'stuck')
+    return { kind: 'stuck', cause: 'restarts', reason: 'its consumers restart without getting on' }
   return {
     kind,
     cause,
@@ -105,9 +113,9 @@ function summarize(
   }
 }
 
-function rankOf({ kind, cause, isSuspect }: PartitionVerdict): number {
+function rankOf({ kind, cause }: PartitionVerdict): number {
   if (cause === 'leftOver') return Number.MAX_SAFE_INTEGER
-  return 2 * VerdictKind.options.indexOf(kind) + (isSuspect || cause === 'blocked' ? 0 : 1)
+  return 2 * VerdictKind.options.indexOf(kind) + (cause === 'withinStep' ? 1 : 0)
 }
 
 function needsAttention(kind: VerdictKind, stats: Figures): boolean | null {

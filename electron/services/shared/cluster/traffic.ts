@@ -5,7 +5,7 @@ import type { GroupStats } from '#contract/history'
 export interface GroupTraffic extends Pick<GroupStats, 'groupId'> {
   readonly delay: Figure | null
   readonly trend: GroupStats['forecast']['trend']
-  /** Absent until the group has a sample. */
+  /** Only for a group that has a row of its own on the Overview. */
   readonly verdict?: GroupStats['verdict'] | undefined
   readonly clientIds: readonly string[]
   /** The topics for which the group has an offset or an assignment. */

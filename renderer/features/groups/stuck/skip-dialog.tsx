@@ -3,16 +3,20 @@ import { useState } from 'react'
 import type { GroupDetail } from '#contract/groups'
 import { plural } from '#contract/logic/text/format-number'
 import type { OffsetsResult } from '#contract/offsets'
+import type { WaitingRecord } from '#contract/recovery'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useConnection } from '../../../domain/connection/connection-context.tsx'
-import { formatLocation, type RecordLocation } from '../../../domain/records/use-record.ts'
+import { type RecordLocation } from '../../../domain/records/use-record.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
 import { Checkbox, TextField } from '../../../ui/text-field.tsx'
+import { describeSkip } from './stuck-text.ts'
 
 export interface SkipTarget extends RecordLocation {
   readonly expectedOffset: number
+  /** All that the commit passes. The location is that of the last. */
+  readonly records: readonly WaitingRecord[]
 }
 
 export interface SkippedRecord {
@@ -30,6 +34,8 @@ interface SkipDialogProps {
 
 export function SkipDialog({ target, group, onSkipped, onClose }: SkipDialogProps) {
   const { groupId, members } = group
+  const recordCount = target.records.length
+  const isSingle = recordCount === 1
   const client = useClient()
   const { guard } = useConnection()
   const [keepsCopy, setKeepsCopy] = useState(true)
@@ -54,6 +60,7 @@ export function SkipDialog({ target, group, onSkipped, onClose }: SkipDialogProp
         partition,
         offset,
         expectedOffset,
+        recordCount,
         groupId,
         deadLetterTopic,
       }
@@ -72,7 +79,7 @@ export function SkipDialog({ target, group, onSkipped, onClose }: SkipDialogProp
       : `The group has ${plural(members.length, 'member')}. Stop its consumers first: Kafka changes only the offsets of an empty group.`
   return (
     <ConfirmDialog
-      title="Skip this record"
+      title={isSingle ? 'Skip this record' : `Skip ${plural(recordCount, 'record')}`}
       confirmLabel="Skip"
       width={760}
       {...(guard === 'typed' ? { nameToType: groupId } : {})}
@@ -88,16 +95,22 @@ export function SkipDialog({ target, group, onSkipped, onClose }: SkipDialogProp
       onConfirm={() => !lacksTopic && !skip.isPending && skip.mutate()}
     >
       <p>
-        <span className="mono">{groupId}</span> continues after{' '}
-        <span className="mono">{formatLocation(target)}</span>. The record stays in its topic, and you can
-        undo the skip.
+        <b>{describeSkip(target.records)}</b>
+      </p>
+      <p>
+        <span className="mono">{groupId}</span> continues at offset {Number(target.offset) + 1} of{' '}
+        <span className="mono">
+          {target.topic}-{target.partition}
+        </span>
+        . {isSingle ? 'The record stays in its' : 'The records stay in their'} topic, and you can undo the
+        skip.
       </p>
       {/* A group gets its protocol type from its first member, and keeps it when the members leave. */}
       {group.kind === 'classic' && group.protocolType === '' && (
         <p>Stop its consumer first. One without membership, such as Flink, overwrites the skip.</p>
       )}
       <Checkbox
-        label="Copy the record to a dead letter topic"
+        label={`Copy ${isSingle ? 'the record' : `all ${recordCount} records`} to a dead letter topic`}
         isChecked={keepsCopy}
         onChange={setKeepsCopy}
       />
@@ -106,7 +119,7 @@ export function SkipDialog({ target, group, onSkipped, onClose }: SkipDialogProp
           label="Dead letter topic"
           help={
             proposal?.exists && copyTopic === proposal.name
-              ? `${copyTopic} exists. Its consumers get the copy too.`
+              ? `${copyTopic} exists. Its consumers get the ${isSingle ? 'copy' : 'copies'} too.`
               : 'Loupe creates the topic if it does not exist.'
           }
           isData

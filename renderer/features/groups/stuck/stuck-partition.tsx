@@ -1,79 +1,45 @@
-import { useQuery } from '@tanstack/react-query'
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { capitalize } from '#contract/logic/health/forecast-text'
 import { countLogOffsets } from '#contract/logic/health/lag'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
-import type { VerdictCause } from '#contract/verdict'
+import { MAX_WAITING_RECORDS, WAITING_PAGE_RECORDS } from '#contract/recovery'
 import { useClient } from '../../../bridge/client-context.tsx'
-import { contractQuery } from '../../../bridge/contract-requests.ts'
+import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
-import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { Delay } from '../../../domain/groups/delay.tsx'
 import { Verdict } from '../../../domain/groups/verdict.tsx'
-import { CompareDialog } from '../../../domain/records/compare-dialog.tsx'
-import { HAS_RECORDS_META } from '../../../domain/records/use-masking.ts'
-import { formatLocation } from '../../../domain/records/use-record.ts'
-import { StoredRecord } from '../../../domain/records/view/stored-record.tsx'
-import { errorMessage } from '../../../domain/requests/describe-error.tsx'
-import { Timestamp } from '../../../domain/values/values.tsx'
+import { LoadFailure } from '../../../domain/requests/describe-error.tsx'
+import { formatRecentTime } from '../../../lib/format-time.ts'
+import { nowMs } from '../../../lib/now.ts'
 import { PageLink } from '../../../navigation/navigation.tsx'
 import { routes } from '../../../navigation/routes.ts'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { Skeleton } from '../../../ui/skeleton.tsx'
 import type { SkipTarget } from './skip-dialog.tsx'
-import type { StuckRow } from './stuck-rows.ts'
+import { findCommit, type StuckRow, waitingQuery } from './stuck-rows.ts'
+import { WaitingRecords } from './waiting-records.tsx'
 
 interface StuckPartitionProps {
   readonly row: StuckRow
-  readonly hasMembers: boolean
-  readonly groupCause: VerdictCause | undefined
   readonly onSkip: (target: SkipTarget) => void
 }
 
-export function StuckPartition({
-  row: { verdict, position, isOutdated },
-  hasMembers,
-  groupCause,
-  onSkip,
-}: StuckPartitionProps) {
+/** Says where a group stands in one partition, and lists the records from there on. */
+export function StuckPartition({ row, onSkip }: StuckPartitionProps) {
+  const { verdict, position, isOutdated } = row
   const { topic, partition, startOffset, lagRecords } = position
-  const offset = Number(position.committedOffset ?? startOffset)
+  const offset = findCommit(row)
   const connectionId = useConnectionId()
-  const { readOnlyReason } = useGuardedAction()
-  const [isComparing, setComparing] = useState(false)
-  const { data, error, refetch } = useQuery({
-    ...contractQuery(useClient(), 'recovery.explainPosition', {
-      connectionId,
-      topic,
-      partition,
-      offset: Math.max(0, offset),
-    }),
-    retry: false,
-    meta: HAS_RECORDS_META,
+  const { timeZone } = useSettings().settings
+  const [limit, setLimit] = useState(WAITING_PAGE_RECORDS)
+  const { data, error, refetch, isPlaceholderData } = useQuery({
+    ...waitingQuery(useClient(), connectionId, row, { limit }),
+    placeholderData: keepPreviousData,
   })
-  const record = data?.record ?? null
-  const location = data && record && { ...record, connectionId, topic, formats: data.formats }
-  const previousOffset = data?.previousOffset ?? null
-  const isStalled = verdict.kind === 'stuck' || verdict.cause === 'blocked'
-  const mayBePaused = groupCause === 'noProgress' && hasMembers
-  // The record itself is evidence too, where the commits do not tell which one is the cause.
-  const standsOut = isStalled && verdict.cause !== 'transaction' && Boolean(data?.differences.length)
-  const isSuspect =
-    verdict.isSuspect || typeof data?.decodingProblem === 'string' || (standsOut && !mayBePaused)
-  const doubt = mayBePaused
-    ? 'The consumer may only be paused. If it hangs, stop it first'
-    : 'Another record can be the cause. To pass this one, reset the offset'
-  const findings = [
-    verdict.cause === 'noMembers' || verdict.cause === 'notCommitted' || verdict.cause === 'rebalancing'
-      ? `The group ${verdict.reason}.`
-      : `${capitalize(verdict.reason)}.`,
-    ...(offset < (startOffset ?? 0)
-      ? [`The committed offset ${offset} was deleted. The consumer follows its auto.offset.reset, or fails.`]
-      : []),
-    ...(data?.differences ?? []),
-  ]
+  // The last offset can be the marker of a transaction.
+  const hasGrown = Number(position.endOffset) > Number(data?.records.at(-1)?.offset ?? Infinity) + 2
   return (
     <section className="stuck-partition" aria-label={`${topic}-${partition}`}>
       <header className="row">
@@ -82,81 +48,57 @@ export function StuckPartition({
           className="mono"
           to={routes.topic(connectionId, topic, { since: `offset ${offset}`, parts: String(partition) })}
         >
-          {formatLocation(location ?? { topic, partition, offset })}
+          {topic}-{partition}
         </PageLink>
-        <span className="fill" />
-        {location && (
-          <>
-            {previousOffset !== null && (
-              <Button isSmall onClick={() => setComparing(true)}>
-                Compare with previous
-              </Button>
-            )}
-            {(isSuspect || standsOut || (verdict.kind === 'stuck' && verdict.cause !== 'transaction')) && (
-              <Button
-                isSmall
-                disabledReason={
-                  isOutdated ? 'The group no longer waits at this record' : isSuspect ? readOnlyReason : doubt
-                }
-                onClick={() => onSkip({ ...location, expectedOffset: offset })}
-              >
-                Skip this record…
-              </Button>
-            )}
-          </>
-        )}
       </header>
-      <p className="muted">
-        Lag{' '}
+      <p>
+        The group has not got past offset {offset}
+        {verdict.standsSinceMs !== undefined &&
+          ` since ${formatRecentTime(verdict.standsSinceMs, timeZone, nowMs())} or earlier`}
+        . Lag{' '}
         {lagRecords === null
           ? `at most ${formatInteger(countLogOffsets(position) ?? 0)}`
           : formatInteger(lagRecords)}
-        , delay <Delay delay={verdict.delay} hasWords />
-      </p>
-      {error !== null && (
-        <p className="row" role="alert">
-          {errorMessage(error)}{' '}
-          <Button isSmall onClick={() => void refetch()}>
-            Retry
+        , delay <Delay delay={verdict.delay} hasWords />.{' '}
+        {offset < (startOffset ?? 0) &&
+          'That offset was deleted. The consumer follows its auto.offset.reset, or fails. '}
+        {data !== undefined && data.recordCount > 0 && (
+          <>
+            {data.markedCount === 0 ? 'None' : formatInteger(data.markedCount)} of the next{' '}
+            {plural(data.recordCount, 'record')}{' '}
+            {data.markedCount > 1 ? 'differ from their' : 'differs from its'} neighbours.{' '}
+          </>
+        )}
+        {(data?.hasMore ? limit < MAX_WAITING_RECORDS : hasGrown) && (
+          <Button
+            isSmall
+            variant="quiet"
+            isBusy={isPlaceholderData}
+            onClick={() =>
+              data?.hasMore ? setLimit(Math.min(MAX_WAITING_RECORDS, 2 * limit)) : void refetch()
+            }
+          >
+            Read more
           </Button>
-        </p>
-      )}
+        )}
+      </p>
+      {error !== null && <LoadFailure what="The records" error={error} onRetry={() => void refetch()} />}
       {data === undefined && error === null && <Skeleton />}
       <CaveatNotes caveats={data?.caveats ?? []} />
-      {data?.record === null && data.caveats.length === 0 && (
+      {data?.recordCount === 0 && data.caveats.length === 0 && (
         <p>
           No committed record follows. The remaining offsets hold transaction markers, an aborted transaction,
           or nothing since compaction.
         </p>
       )}
-      {data !== undefined && record !== null && (
-        <StateDot
-          tone={data.decodingProblem !== null ? 'bad' : data.differences.length > 0 ? 'notice' : 'good'}
-          label={data.decodingProblem ?? describeComparison(data.neighbourCount, data.differences.length)}
-        />
-      )}
-      <ul>
-        {findings.map((text) => (
-          <li key={text}>{text}</li>
-        ))}
-      </ul>
-      {location && (
-        <div className="stuck-record">
-          <StoredRecord location={location} actions={<Timestamp ms={location.timestampMs} form="full" />} />
-        </div>
-      )}
-      {isComparing && location && previousOffset !== null && (
-        <CompareDialog
-          before={{ ...location, offset: previousOffset }}
-          after={location}
-          onClose={() => setComparing(false)}
+      {data !== undefined && data.recordCount > 0 && (
+        <WaitingRecords
+          // A further page can bring the first mark.
+          key={String(data.markedCount > 0)}
+          {...{ ...data, topic, isOutdated }}
+          onSkip={(location, records) => onSkip({ ...location, expectedOffset: offset, records })}
         />
       )}
     </section>
   )
-}
-
-function describeComparison(neighbourCount: number, differenceCount: number): string {
-  if (neighbourCount === 0) return 'No decoding error. The partition has no other record to compare with.'
-  return `No decoding error. The record ${differenceCount > 0 ? 'differs from' : 'looks like'} its ${plural(neighbourCount, 'neighbour')}.`
 }

@@ -1,7 +1,11 @@
-/** Chooses and orders the partitions whose next record the tab shows. */
+/** Chooses and orders the partitions whose records the tab shows. */
 import { partitionKey } from '#broker/base/partition-key'
+import type { AppClient } from '#contract'
 import type { GroupDetail, GroupPartition } from '#contract/groups'
+import type { ConnectionId } from '#contract/values'
 import type { PartitionVerdict, VerdictCause } from '#contract/verdict'
+import { contractQuery } from '../../../bridge/contract-requests.ts'
+import { HAS_RECORDS_META } from '../../../domain/records/use-masking.ts'
 
 /** No consumer of the running group has had these records, so none of them has stopped it. */
 const WITHOUT_CONSUMER: readonly VerdictCause[] = ['leftOver', 'unassigned', 'newPartition']
@@ -14,24 +18,37 @@ export interface StuckRow {
 }
 
 /**
- * Returns the stuck partitions, and those that wait behind them. If none is stuck, it returns those that may be. A verdict
- * comes from a sample, so it is left out if the group has moved since.
+ * Returns the partitions that are not known to move, the worst first. A verdict comes from a sample, so it is left out if
+ * the group has moved since.
  */
 export function listStuckRows(
   verdicts: readonly PartitionVerdict[],
   { partitions }: GroupDetail,
 ): StuckRow[] {
   const positions = new Map(partitions.map((row) => [partitionKey(row), row]))
-  const hasStuck = verdicts.some(({ kind, cause }) => kind === 'stuck' || cause === 'blocked')
   return verdicts.flatMap((verdict) => {
     const { kind, cause, offset, nextOffset } = verdict
     const position = positions.get(partitionKey(verdict))
-    const isShown = hasStuck
-      ? kind === 'stuck' || cause === 'blocked'
-      : (kind === 'stopped' || kind === 'unknown') && !WITHOUT_CONSUMER.includes(cause)
+    const isShown = kind !== 'keepsUp' && kind !== 'slow' && !WITHOUT_CONSUMER.includes(cause)
     const hasWork = nextOffset !== null && position?.committedOffset === offset
     return isShown && hasWork ? { verdict, position, isOutdated: false } : []
   })
+}
+
+/** Without a commit, a consumer that starts at the beginning stands at the start of the log. */
+export function findCommit({ position }: StuckRow): number {
+  return Number(position.committedOffset ?? position.startOffset)
+}
+
+export function waitingQuery(
+  client: AppClient,
+  connectionId: ConnectionId,
+  row: StuckRow,
+  options: { readonly limit?: number; readonly isBrief?: boolean },
+) {
+  const { topic, partition } = row.position
+  const input = { connectionId, topic, partition, offset: Math.max(0, findCommit(row)), ...options }
+  return { ...contractQuery(client, 'recovery.explainPosition', input), retry: false, meta: HAS_RECORDS_META }
 }
 
 /** Returns `current` in the places of `shown`, so that no row moves: none is removed, and new ones come last. */

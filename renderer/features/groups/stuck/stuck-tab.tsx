@@ -1,46 +1,38 @@
-/** Answers "Why is this group stuck?" with the record at each partition that does not advance. */
+/** Answers "Why is this group stuck?" with what is known of it, and the records of each partition that does not advance. */
 
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
+import { DAY_MS } from '#broker/base/units'
 import { explainGaps } from '#contract/gaps'
 import type { GroupDetail } from '#contract/groups'
-import { capitalize } from '#contract/logic/health/forecast-text'
 import { describeLagParts } from '#contract/logic/health/lag'
 import { plural } from '#contract/logic/text/format-number'
-import type { GroupVerdict, VerdictKind } from '#contract/verdict'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
+import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { formatLocation } from '../../../domain/records/use-record.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
+import { historyQueries } from '../../../domain/requests/queries.ts'
+import { formatRecentTime } from '../../../lib/format-time.ts'
+import { nowMs } from '../../../lib/now.ts'
 import { PageLink } from '../../../navigation/navigation.tsx'
 import { routes } from '../../../navigation/routes.ts'
 import { Button } from '../../../ui/button.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
 import { PageScroll } from '../../../ui/page.tsx'
 import { SkipDialog, type SkippedRecord, type SkipTarget } from './skip-dialog.tsx'
-import { StuckPartition } from './stuck-partition.tsx'
+import { StuckList } from './stuck-list.tsx'
 import { holdRows, listStuckRows, type StuckRow } from './stuck-rows.ts'
+import { describeMembers, describeVerdict } from './stuck-text.ts'
 import './stuck.css'
 import { partitionKey } from '#broker/base/partition-key'
 import { Notice } from '../../../ui/notice.tsx'
 
-/** Each shown partition reads records, so they are shown in steps. */
-const PARTITIONS_PER_STEP = 12
-
 const REFRESH_INTERVAL_MS = 10_000
 /** The back end takes a new sample for a question after two seconds. */
 const AFTER_CHANGE_MS = 2_100
-
-const HEADLINES: Readonly<Record<VerdictKind, string>> = {
-  stuck: 'The group is stuck at or shortly after one of these records.',
-  stopped:
-    'The group has stopped. If its consumers have crashed, the cause is at or shortly after one of these records.',
-  unknown: 'Loupe cannot tell yet whether the group is stuck. It waits at these records.',
-  slow: 'The group is slow. It waits at these records.',
-  keepsUp: 'The group keeps up.',
-}
 
 interface StuckTabProps {
   readonly detail: GroupDetail
@@ -67,7 +59,6 @@ export function StuckTab({ detail, onMoved }: StuckTabProps) {
   }, [stoppedOffsets, refetch])
   /** The rows at the time when the pointer entered the list. Null while it is outside. */
   const [pointedRows, setPointedRows] = useState<readonly StuckRow[] | null>(null)
-  const [shownCount, setShownCount] = useState(PARTITIONS_PER_STEP)
   const [target, setTarget] = useState<SkipTarget | null>(null)
   const [skipped, setSkipped] = useState<SkippedRecord | null>(null)
   if (detail.kind === 'share')
@@ -127,24 +118,17 @@ export function StuckTab({ detail, onMoved }: StuckTabProps) {
             onPointerEnter={() => setPointedRows(stuck)}
             onPointerLeave={() => setPointedRows(null)}
           >
-            <p>{HEADLINES[verdict?.kind ?? 'unknown']}</p>
-            {stuck.slice(0, shownCount).map((row) => (
-              <StuckPartition
-                key={`${partitionKey(row.position)} ${row.verdict.offset}`}
-                row={row}
-                hasMembers={detail.members.length > 0}
-                groupCause={verdict?.cause}
-                onSkip={(next) => {
-                  setPointedRows(null)
-                  setTarget(next)
-                }}
-              />
-            ))}
-            {stuck.length > shownCount && (
-              <Button onClick={() => setShownCount(shownCount + PARTITIONS_PER_STEP)}>
-                Show more of {plural(stuck.length, 'partition')}
-              </Button>
-            )}
+            <p>
+              {verdict && describeVerdict(verdict)} <MembersText detail={detail} /> Offsets do not tell which
+              record is the cause: a consumer can fail well after its commit, or for another reason.
+            </p>
+            <StuckList
+              rows={stuck}
+              onSkip={(next) => {
+                setPointedRows(null)
+                setTarget(next)
+              }}
+            />
           </div>
         </PageScroll>
       )}
@@ -163,11 +147,13 @@ export function StuckTab({ detail, onMoved }: StuckTabProps) {
   )
 }
 
-function describeVerdict({ kind, reason }: GroupVerdict): string {
-  if (kind === 'keepsUp') return HEADLINES.keepsUp
-  if (kind === 'slow')
-    return `The group is slow, but it advances${reason && `: it ${reason}`}. A skip would not help.`
-  return kind === 'stuck' ? '' : `${capitalize(reason)}.`
+function MembersText({ detail: { groupId, members } }: Pick<StuckTabProps, 'detail'>) {
+  const { timeZone } = useSettings().settings
+  const { data: spans = [] } = useQuery(
+    historyQueries.members(useClient(), useConnectionId(), groupId, DAY_MS),
+  )
+  const formatTime = (timeMs: number) => formatRecentTime(timeMs, timeZone, nowMs())
+  return describeMembers(spans, { memberCount: members.length, nowMs: nowMs(), formatTime })
 }
 
 function SkippedNotice({
@@ -180,12 +166,14 @@ function SkippedNotice({
   readonly onUndone: () => void
 }) {
   const { target, deadLetterTopic, result } = skipped
+  const isSingle = target.records.length === 1
+  const first = formatLocation({ ...target, offset: target.records[0]?.offset ?? target.offset })
   const client = useClient()
   const connectionId = useConnectionId()
   const { confirm } = useGuardedAction()
   const undo = useMutation({
     mutationFn: async () => {
-      const description = `The group reads ${formatLocation(target)} again.`
+      const description = `The group reads from ${first} again.`
       const answer = await confirm({
         title: 'Undo the skip',
         description,
@@ -209,11 +197,11 @@ function SkippedNotice({
   return (
     <Notice role="status">
       <span>
-        {isUndone ? 'The group is back at' : 'Skipped'} <span className="mono">{formatLocation(target)}</span>
-        .{' '}
+        {isUndone ? 'The group is back at' : 'Skipped'} <span className="mono">{first}</span>
+        {!isSingle && !isUndone && ` to ${target.offset}`}.{' '}
         {deadLetterTopic !== null && (
           <>
-            A copy is in{' '}
+            {isSingle ? 'A copy is' : 'Copies are'} in{' '}
             <PageLink to={routes.deadLetters(connectionId, deadLetterTopic)}>{deadLetterTopic}</PageLink>.{' '}
           </>
         )}

@@ -1,0 +1,89 @@
+/** Reads the records that wait from a commit on, and marks those that stand out. */
+import { MIB } from '#broker/base/units'
+import { type Caveat, incomplete } from '#contract/caveat'
+import { AppError } from '#contract/errors'
+import { formatBytes } from '#contract/logic/text/format-bytes'
+import { PREVIEW_CHARACTERS, type RecordPreview } from '#contract/messages'
+import { isMarked, WAITING_PAGE_RECORDS } from '#contract/recovery'
+import { readTopicFormats } from '../shared/payloads/topic-formats.ts'
+import { markRecords, type Outline, outlineRecord } from './mark-records.ts'
+import {
+  type InputOf,
+  listProblems,
+  type RecoveryContext,
+  type RowSelection,
+  scanRows,
+} from './recovery-context.ts'
+import { toPreview } from './to-preview.ts'
+
+/** The records before the commit with which the waiting ones are compared. */
+const PROCESSED_RECORDS = 200
+const MAX_PROCESSED_BYTES = 4 * MIB
+/** For each page of records. */
+const MAX_WAITING_BYTES = 32 * MIB
+
+export async function explainPosition(
+  context: RecoveryContext,
+  input: InputOf<'explainPosition'>,
+  signal: AbortSignal,
+) {
+  const { connectionId, topic, partition, offset, limit = WAITING_PAGE_RECORDS, isBrief } = input
+  const formats = await readTopicFormats(context.workspace, input)
+  const selection = { connectionId, topic, formats, partitions: [partition], content: 'whole' as const }
+  const position = { type: 'offset', offset } as const
+  const maxBytes = MAX_WAITING_BYTES * Math.ceil(limit / WAITING_PAGE_RECORDS)
+  const [processed, waiting] = await Promise.all([
+    read(
+      context,
+      { ...selection, to: position, order: 'newest', limit: PROCESSED_RECORDS },
+      { maxBytes: MAX_PROCESSED_BYTES, signal },
+    ),
+    read(context, { ...selection, from: position, limit, ignoresTransactions: false }, { maxBytes, signal }),
+  ])
+  if (waiting.problems[0] !== undefined && waiting.previews[0]?.offset !== offset)
+    throw new AppError('broker-error', waiting.problems[0])
+  const marks = markRecords(processed.outlines, waiting.outlines)
+  const records = waiting.previews.map((row, index) => ({
+    ...row,
+    decodingProblem: null,
+    differences: [],
+    ...marks[index],
+  }))
+  const hasMore = waiting.isCut || records.length === limit
+  const cut = `Only ${records.length} records were read, because they have ${formatBytes(maxBytes)}.`
+  return {
+    records: isBrief ? [] : records,
+    recordCount: records.length,
+    markedCount: records.filter(isMarked).length,
+    hasMore,
+    // The marks say which records do not decode, and a transaction matters only where the table ends at it.
+    caveats: [
+      ...waiting.caveats.filter(({ code }) => (code === 'undecoded' ? !records.some(isMarked) : !hasMore)),
+      ...(waiting.isCut ? [incomplete('unknown', cut)] : []),
+    ],
+    previousOffset: processed.previews[0]?.offset ?? null,
+    formats,
+  }
+}
+
+async function read(
+  context: RecoveryContext,
+  selection: RowSelection,
+  { maxBytes, signal }: { readonly maxBytes: number; readonly signal: AbortSignal },
+) {
+  const previews: RecordPreview[] = []
+  const outlines: Outline[] = []
+  let [sizeBytes, problems, caveats]: [number, string[], readonly Caveat[]] = [0, [], []]
+  for await (const event of scanRows(context, selection, signal)) {
+    if (event.type === 'progress') [problems, caveats] = [listProblems(event), event.caveats]
+    if (event.type !== 'records') continue
+    for (const row of event.records) {
+      if (sizeBytes >= maxBytes) return { previews, outlines, problems, caveats, isCut: true }
+      sizeBytes += row.sizeBytes
+      previews.push(toPreview(row, PREVIEW_CHARACTERS))
+      outlines.push(outlineRecord(row))
+    }
+  }
+  signal.throwIfAborted()
+  return { previews, outlines, problems, caveats, isCut: false }
+}

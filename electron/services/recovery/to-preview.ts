@@ -1,0 +1,12 @@
+/** Shortens a record for a list. */
+import type { PayloadPreview, RecordPreview } from '#contract/messages'
+import type { HeaderRow } from '../shared/records/header-rows.ts'
+
+export function toPreview(headerRow: HeaderRow, maxCharacters: number): RecordPreview {
+  const { headers: _headers, ...row } = headerRow
+  const shorten = (payload: PayloadPreview): PayloadPreview =>
+    payload.text.length > maxCharacters
+      ? { ...payload, text: payload.text.slice(0, maxCharacters), isTruncated: true }
+      : payload
+  return { ...row, key: shorten(row.key), value: shorten(row.value) }
+}

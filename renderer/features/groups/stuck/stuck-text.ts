@@ -1,0 +1,56 @@
+/** The sentences of "Why stuck?". They say what is known, and never which record is the cause. */
+import type { MemberSpan } from '#contract/history'
+import { capitalize } from '#contract/logic/health/forecast-text'
+import { plural } from '#contract/logic/text/format-number'
+import { isMarked, type WaitingRecord } from '#contract/recovery'
+import type { GroupVerdict, VerdictKind } from '#contract/verdict'
+
+const HOUR_MS = 3_600_000
+
+const HEADLINES: Readonly<Record<VerdictKind, string>> = {
+  stuck: 'The group is stuck',
+  stopped: 'The group has stopped',
+  unknown: 'Loupe cannot tell whether the group is stuck',
+  slow: 'The group is slow, but it advances',
+  keepsUp: 'The group keeps up',
+}
+
+export function describeVerdict({ kind, reason }: GroupVerdict): string {
+  const subject = /^(has|is|commits|consumes|catches) /.test(reason) ? 'it ' : ''
+  return `${HEADLINES[kind]}${reason && `: ${subject}${reason}`}.`
+}
+
+/** `spans` are those of the last day. */
+export function describeMembers(
+  spans: readonly MemberSpan[],
+  {
+    memberCount,
+    nowMs,
+    formatTime,
+  }: {
+    readonly memberCount: number
+    readonly nowMs: number
+    readonly formatTime: (timeMs: number) => string
+  },
+): string {
+  const changes = spans.filter((span, index) => spans[index - 1]?.toMs === span.fromMs)
+  const recentCount = changes.filter(({ fromMs }) => fromMs > nowMs - HOUR_MS).length
+  const last = changes.at(-1)
+  const current = memberCount === 0 ? '' : `It has ${plural(memberCount, 'member')}. `
+  if (last === undefined) return current.trim()
+  const time = `${last.changedAfterMs === undefined ? 'at' : 'before'} ${formatTime(last.fromMs)}`
+  if (recentCount > 1)
+    return `${current}Its members have changed ${recentCount} times in the last hour, last ${time}.`
+  return `${current}${last.members.length === 0 ? 'Its last member left' : 'Its members last changed'} ${time}.`
+}
+
+/** `records` are all that the commit passes. */
+export function describeSkip(records: readonly WaitingRecord[]): string {
+  const [first, last] = [records[0]?.offset, records.at(-1)?.offset]
+  const normalCount = records.filter((row) => !isMarked(row)).length
+  if (records.length === 1)
+    return `Moves past 1 record, ${first}.${normalCount === 0 ? '' : ' It looks normal, and may not have been processed.'}`
+  const subject = normalCount === records.length ? 'all of them' : `${normalCount} of them`
+  const normal = ` ${capitalize(subject)} ${normalCount === 1 ? 'looks' : 'look'} normal, and may not have been processed.`
+  return `Moves past ${plural(records.length, 'record')}, ${first} to ${last}.${normalCount === 0 ? '' : normal}`
+}
