@@ -119,7 +119,7 @@ export const history = {
     output: z.array(z.string()),
   }),
   group: query({
-    doc: 'Lag and rates of a group, or of one of its partitions, over time.',
+    doc: 'Lag and rates of a group, or of one of its partitions, over time. The first call adds up to 24 hours from `__consumer_offsets`.',
     input: z.object({
       ...TimeRangeFields,
       groupId: GroupId,
@@ -130,6 +130,8 @@ export const history = {
       delays: z.array(PartitionVerdict),
       /** Null until the group has a sample. */
       stats: GroupStats.nullable(),
+      /** Why the time before Loupe looked is missing, such as a missing ACL. */
+      pastProblem: z.string().optional(),
     }),
   }),
   members: query({

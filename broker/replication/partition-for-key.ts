@@ -14,9 +14,21 @@ export function partitionForKey(
 ): number {
   const partitionCount = image.topics.get(topic)?.partitions.length ?? 0
   if (partitionCount === 0) return -1
+  const hash = hashKey(key)
+  return usesKafkaKeyHash(image)
+    ? toKafkaPartition(hash, partitionCount)
+    : (hash & 0x7fff_ffff) % partitionCount
+}
+
+/** Returns Java's `String.hashCode`. */
+export function hashKey(key: string): number {
   let hash = 0
   for (let index = 0; index < key.length; index += 1) hash = (Math.imul(hash, 31) + key.charCodeAt(index)) | 0
-  if (!usesKafkaKeyHash(image)) return (hash & 0x7fff_ffff) % partitionCount
+  return hash
+}
+
+/** Returns the partition of an internal topic in which Kafka stores the keys with this hash. */
+export function toKafkaPartition(hash: number, partitionCount: number): number {
   // Kafka's `Utils.abs` returns 0 for Integer.MIN_VALUE, whose absolute value does not fit in an int32.
   return hash === MIN_INT32 ? 0 : Math.abs(hash) % partitionCount
 }

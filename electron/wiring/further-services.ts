@@ -135,6 +135,7 @@ export function createFurtherServices(
       if (isSampled) await withAppErrors('Reading the lag', () => sampler.sampleNow(id, need))
       return isSampled
     },
+    commitsOf: (id) => sampler.commitsOf(id),
     longestIntervalMs: (id) => sampler.longestIntervalMs(id),
     latestSnapshot: (id, groupId) => sampler.latestSnapshot(id, groupId),
   }

@@ -12,6 +12,8 @@ export interface PopoverButtonProps {
   readonly width: number
   /** If true, the button is plain text, and the panel opens above it. */
   readonly isInStatusBar?: boolean
+  /** If true, the button is small and has no frame. */
+  readonly isQuiet?: boolean
   /** Returns the content of the panel. `close` closes the panel and returns the focus to the button. */
   readonly children: (close: () => void) => ReactNode
 }
@@ -25,6 +27,7 @@ export function PopoverButton({
   title,
   width,
   isInStatusBar = false,
+  isQuiet = false,
   children,
 }: PopoverButtonProps) {
   const [isOpen, setOpen] = useState(false)
@@ -54,7 +57,12 @@ export function PopoverButton({
             {label}
           </button>
         ) : (
-          <Button aria-expanded={isOpen} title={title} onClick={() => setOpen(!isOpen)}>
+          <Button
+            {...(isQuiet && { variant: 'quiet', isSmall: true })}
+            aria-expanded={isOpen}
+            title={title}
+            onClick={() => setOpen(!isOpen)}
+          >
             <span className="truncate">{label}</span>
             <ChevronDown size={13} aria-hidden="true" />
           </Button>

@@ -260,7 +260,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     guards: ['broker/client/', 'e2e/interop/go/kfake/', ...services('shared/rights')],
   },
   health: {
-    files: [...specs('data-flow'), ...wire('verdicts', 'consumer-habits')],
+    files: [...specs('data-flow'), ...wire('verdicts', 'consumer-habits', 'last-night')],
     fullFiles: [...specs('health'), ...wire('on-call')],
     guards: [
       'contract/logic/health/',

@@ -15,6 +15,8 @@ import { type DelaySources, readDelays } from './delays.ts'
 import { type Bucket, type BucketRange, FULL_DETAIL_SECONDS, type HistoryStore } from './history-store.ts'
 import { FORECAST_SAMPLE_COUNT, forecastLag } from './lag-forecast.ts'
 import { joinMemberSpans } from './member-spans.ts'
+import { chooseUnjudged } from './past/choose-unjudged.ts'
+import { PastReader } from './past/past-reader.ts'
 import {
   type OffsetsSnapshot,
   readGroupsSnapshot,
@@ -68,6 +70,8 @@ export interface HistoryDependencies {
   readonly peekClient?: (connectionId: ConnectionId) => ClusterView | undefined
   /** Connects if necessary. It reads the verdicts of a connection that is never sampled. */
   readonly client?: (connectionId: ConnectionId) => ClusterView
+  /** Returns the tracker of a connection that is sampled. Without it, the past of its groups is not read. */
+  readonly commitsOf?: (connectionId: ConnectionId) => CommitTracker | undefined
   /** Learns what the pages ask for. */
   readonly demand?: Pick<Demand, 'note'>
 }
@@ -85,6 +89,49 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
   /** For the connections that are never sampled. An assistant that asks again gets a surer verdict. */
   const trackers = new WeakMap<ClusterView, CommitTracker>()
 
+  const pastReader = new PastReader(clock)
+
+  /** Judges the groups of a snapshot. Those that are behind without a clear verdict are judged again with their past. */
+  async function judgeGroups(
+    sources: DelaySources,
+    tracker = dependencies.commitsOf?.(sources.connectionId),
+  ) {
+    const { connectionId, client, snapshot } = sources
+    const results = await readGroupStats(sources)
+    if (client === undefined || tracker === undefined) return results
+    const groups = chooseUnjudged(
+      snapshot,
+      results.map(({ stats }) => stats),
+    )
+    const hasPast = await pastReader.read({ connectionId, client, tracker, snapshot, groups, store: null })
+    return hasPast ? readGroupStats(sources) : results
+  }
+
+  /** Returns undefined if the latest snapshot lacks the group. */
+  async function readSampledGroup(connectionId: ConnectionId, groupId: string) {
+    const latest = latestSnapshot(connectionId, groupId)
+    if (latest === null) return undefined
+    const snapshot = { ...latest, groups: latest.groups.filter((group) => group.groupId === groupId) }
+    return (
+      await judgeGroups({ store, connectionId, snapshot, client: dependencies.peekClient?.(connectionId) })
+    )[0]
+  }
+
+  /** Completes the history of a group that a page shows. Returns why its past is missing, or null. */
+  async function completeHistory(connectionId: ConnectionId, groupId: string): Promise<string | null> {
+    // The stored history is worth showing while the cluster does not answer.
+    await dependencies.sampleNow?.(connectionId, { groupId }).catch(() => {})
+    const [client, tracker] = [
+      dependencies.peekClient?.(connectionId),
+      dependencies.commitsOf?.(connectionId),
+    ]
+    const snapshot = latestSnapshot(connectionId, groupId)
+    if (client === undefined || tracker === undefined || snapshot === null) return null
+    const groups = snapshot.groups.filter((group) => group.groupId === groupId)
+    await pastReader.read({ connectionId, client, tracker, snapshot, groups, store })
+    return pastReader.findProblem(tracker, groupId)
+  }
+
   const service: AppServices['history'] = {
     verdicts: async ({ connectionId: viewId, groupId }, { signal }) => {
       // An assistant has a connection of its own, and gets the samples of the app's if that is open.
@@ -99,7 +146,7 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
       ) {
         if (groupId === undefined)
           return { groups: await service.groups({ connectionId }, { signal }), partitions: [], gaps: [] }
-        const { stats, partitions = [] } = (await readSampledGroup(dependencies, connectionId, groupId)) ?? {}
+        const { stats, partitions = [] } = (await readSampledGroup(connectionId, groupId)) ?? {}
         return { groups: stats ? [stats] : [], partitions, gaps: [] }
       }
       return withAppErrors('Reading the lag', async () => {
@@ -116,7 +163,7 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
             throw error
           }),
         )
-        const results = await readGroupStats({ store: null, connectionId, snapshot, client })
+        const results = await judgeGroups({ store: null, connectionId, snapshot, client }, tracker)
         return {
           groups: results.map(({ stats }) => stats),
           partitions: groupId === undefined ? [] : results.flatMap(({ partitions }) => partitions),
@@ -163,7 +210,7 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
       if (snapshot === null) return []
       const snapshotStats =
         statsBySnapshot.get(snapshot) ??
-        readGroupStats({
+        judgeGroups({
           store,
           connectionId,
           snapshot,
@@ -176,16 +223,20 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
     group: async (input) => {
       demand?.note(input.connectionId, { groupId: input.groupId })
       const askedAtMs = clock.nowMs()
-      // The stored history is worth showing while the cluster does not answer.
-      await dependencies.sampleNow?.(input.connectionId, { groupId: input.groupId }).catch(() => {})
+      const pastProblem = await completeHistory(input.connectionId, input.groupId)
       // A range that ends at the time of the question must contain the sample that the question has caused.
       const isUpToNow = Math.abs(askedAtMs - input.toMs) < MAX_REQUEST_DELAY_MS
-      return readGroupHistory(
+      const points = await readGroupPoints(
         dependencies,
         isUpToNow ? { ...input, toMs: Math.max(input.toMs, clock.nowMs()) } : input,
       )
+      const { stats = null, partitions = [] } =
+        (await readSampledGroup(input.connectionId, input.groupId)) ?? {}
+      return { points, delays: partitions, stats, ...(pastProblem !== null && { pastProblem }) }
     },
     members: async ({ connectionId, groupId, fromMs, toMs }) => {
+      demand?.note(connectionId, { groupId })
+      await completeHistory(connectionId, groupId)
       const range = { fromSeconds: Math.floor(fromMs / 1_000), toSeconds: Math.ceil(toMs / 1_000) }
       return joinMemberSpans(await store.readMemberSpans(connectionId, groupId, range))
     },
@@ -226,19 +277,7 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
   return service
 }
 
-/** Returns undefined if the latest snapshot lacks the group. */
-async function readSampledGroup(
-  { store, latestSnapshot, peekClient }: HistoryDependencies,
-  connectionId: ConnectionId,
-  groupId: string,
-) {
-  const latest = latestSnapshot(connectionId, groupId)
-  if (latest === null) return undefined
-  const snapshot = { ...latest, groups: latest.groups.filter((group) => group.groupId === groupId) }
-  return (await readGroupStats({ store, connectionId, snapshot, client: peekClient?.(connectionId) }))[0]
-}
-
-async function readGroupHistory(
+async function readGroupPoints(
   dependencies: HistoryDependencies,
   { connectionId, groupId, partition, ...range }: Parameters<AppServices['history']['group']>[0],
 ) {
@@ -246,20 +285,14 @@ async function readGroupHistory(
   const groupSeries: SeriesName = { groupId, topic: '', partition: -1 }
   const series = partition === null ? groupSeries : { groupId, ...partition }
   const points = await readPoints(dependencies, { connectionId, series, range: bucketRange })
-  const { stats = null, partitions = [] } =
-    (await readSampledGroup(dependencies, connectionId, groupId)) ?? {}
-  return {
-    points: points.map(
-      ({ timeMs, bucket }): GroupHistoryPoint => ({
-        timeMs,
-        lagRecords: bucket?.lag ?? null,
-        readPerSecond: bucket?.consumedPerSecond ?? null,
-        writtenPerSecond: bucket?.producedPerSecond ?? null,
-      }),
-    ),
-    delays: partitions,
-    stats,
-  }
+  return points.map(
+    ({ timeMs, bucket }): GroupHistoryPoint => ({
+      timeMs,
+      lagRecords: bucket?.lag ?? null,
+      readPerSecond: bucket?.consumedPerSecond ?? null,
+      writtenPerSecond: bucket?.producedPerSecond ?? null,
+    }),
+  )
 }
 
 function toBucketRange(range: TimeRange, clock: Clock): BucketRange {

@@ -85,6 +85,7 @@ export class HistoryStore {
   readonly #maxBytes: number
   /** The series ids, keyed by connection and series name. They are loaded on first use. */
   #seriesIds: Promise<Map<string, number>> | null = null
+  #registration: Promise<unknown> = Promise.resolve()
   #storageProblem: string | null = null
 
   constructor(database: Database, maxBytes = MAX_HISTORY_BYTES) {
@@ -103,7 +104,7 @@ export class HistoryStore {
    */
   async add(connectionId: ConnectionId, interval: SampledInterval): Promise<void> {
     try {
-      await this.#append(connectionId, interval)
+      await this.addEarlier(connectionId, [interval])
       this.#storageProblem = null
     } catch (error) {
       this.#storageProblem = isDiskFull(error)
@@ -113,20 +114,25 @@ export class HistoryStore {
     }
   }
 
-  async #append(connectionId: ConnectionId, { timeMs, seconds, samples }: SampledInterval): Promise<void> {
-    const ids = await this.#registerSeries(connectionId, samples)
-    const time = Math.round(timeMs / 1_000)
+  /** Stores samples from any times. Throws like `add`. */
+  async addEarlier(connectionId: ConnectionId, intervals: readonly SampledInterval[]): Promise<void> {
+    const ids = await this.#registerSeries(
+      connectionId,
+      intervals.flatMap(({ samples }) => samples),
+    )
     const toRows = (predicate: (sample: Sample) => boolean) =>
-      samples
-        .filter(predicate)
-        .map((sample) => [
-          time,
-          seconds,
-          ids.get(seriesKey(connectionId, sample)) ?? -1,
-          sample.lagRecords,
-          sample.consumedCount,
-          sample.producedCount,
-        ])
+      intervals.flatMap(({ timeMs, seconds, samples }) =>
+        samples
+          .filter(predicate)
+          .map((sample) => [
+            Math.round(timeMs / 1_000),
+            seconds,
+            ids.get(seriesKey(connectionId, sample)) ?? -1,
+            sample.lagRecords,
+            sample.consumedCount,
+            sample.producedCount,
+          ]),
+      )
     const isTotal = ({ partition }: Sample) => partition < 0
     await this.#database.append(TOTALS_TABLE, toRows(isTotal))
     await this.#database.append(
@@ -358,6 +364,25 @@ export class HistoryStore {
     )
   }
 
+  /** Stores spans that have ended. They must not overlap those of `updateSpans`. */
+  async addSpans(
+    connectionId: ConnectionId,
+    groupId: string,
+    spans: readonly StoredMemberSpan[],
+  ): Promise<void> {
+    await this.#database.append(
+      'history_members',
+      spans.map((span) => [
+        connectionId,
+        groupId,
+        span.sinceSeconds,
+        span.untilSeconds,
+        0,
+        JSON.stringify(span.members),
+      ]),
+    )
+  }
+
   /** Returns the membership spans of a group in a time range, oldest first. */
   async readMemberSpans(
     connectionId: ConnectionId,
@@ -440,12 +465,17 @@ export class HistoryStore {
   }
 
   /** Assigns ids to new series, and returns the ids of all series. */
-  async #registerSeries(
-    connectionId: ConnectionId,
-    names: readonly SeriesName[],
-  ): Promise<Map<string, number>> {
+  #registerSeries(connectionId: ConnectionId, names: readonly SeriesName[]): Promise<Map<string, number>> {
+    // Two callers at the same time would give out the same ids. Each gets its own error.
+    const result = this.#registration.then(() => this.#assignIds(connectionId, names))
+    this.#registration = result.catch(() => {})
+    return result
+  }
+
+  async #assignIds(connectionId: ConnectionId, names: readonly SeriesName[]): Promise<Map<string, number>> {
     const ids = await this.#loadSeriesIds()
-    const newNames = names.filter((name) => !ids.has(seriesKey(connectionId, name)))
+    const unknownNames = names.filter((name) => !ids.has(seriesKey(connectionId, name)))
+    const newNames = [...new Map(unknownNames.map((name) => [seriesKey(connectionId, name), name])).values()]
     if (newNames.length === 0) return ids
     const firstId = ids.size
     await this.#database.append(

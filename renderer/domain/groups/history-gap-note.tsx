@@ -14,10 +14,17 @@ export function hasGap(values: readonly (number | null)[]): boolean {
   return values.slice(Math.max(0, values.findIndex(isKnown)), lastIndex + 1).includes(null)
 }
 
-/** Says why a chart has a gap. */
-export function HistoryGapNote() {
+/** Says why a chart has a gap. `hasPast` is true if it can have samples from `__consumer_offsets`. */
+export function HistoryGapNote({ hasPast = false }: { readonly hasPast?: boolean }) {
   const { profile } = useConnection()
-  const keepHistory = useKeepHistory()
+  if (hasPast && profile?.kind === 'remote')
+    return (
+      <p className="history-gap-note">
+        Where a line is dotted, Loupe was not watching. Its points come from Kafka’s log of commits and from
+        the timestamps of the records.
+        {!profile.keepsHistory && <KeepButton />}
+      </p>
+    )
   if (profile?.kind !== 'remote' || profile.keepsHistory)
     return (
       <p className="history-gap-note">
@@ -28,9 +35,16 @@ export function HistoryGapNote() {
   return (
     <p className="history-gap-note">
       Where a line is dotted or missing, no page showed this history, or the cluster did not answer.
-      <Button variant="quiet" isSmall onClick={() => keepHistory.mutate(true)}>
-        Keep history in the background
-      </Button>
+      <KeepButton />
     </p>
+  )
+}
+
+function KeepButton() {
+  const keepHistory = useKeepHistory()
+  return (
+    <Button variant="quiet" isSmall onClick={() => keepHistory.mutate(true)}>
+      Keep history in the background
+    </Button>
   )
 }

@@ -5,6 +5,7 @@ import { Button } from '../../../ui/button.tsx'
 import { Segmented, type SegmentedOption } from '../../../ui/segmented.tsx'
 import { HistoryChart } from './history-chart.tsx'
 import { sampledRange } from './history-lines.ts'
+import { PastProblemLink } from './past-problem-link.tsx'
 import type { HistoryRange, PartitionId, useGroupHistory } from './use-group-history.ts'
 import type { PointInTimeMenu } from './use-point-in-time-menu.tsx'
 
@@ -46,9 +47,11 @@ export function GroupHistory({ view, partition, onShowAll, menu }: GroupHistoryP
       segments={segments}
       membershipChangeTimesMs={membershipChangeTimesMs}
       menu={menu}
+      hasPast={history?.pastProblem === undefined}
       message={chartMessage(view, error)}
       controls={
         <>
+          {history?.pastProblem !== undefined && <PastProblemLink problem={history.pastProblem} />}
           {partition !== null && (
             <Button isSmall variant="quiet" onClick={onShowAll}>
               Show all partitions

@@ -28,6 +28,8 @@ export interface HistoryChartProps {
   readonly menu: PointInTimeMenu
   /** The text to show instead of the chart if there is no data to plot. */
   readonly message: string | null
+  /** True if the login may read the past of the group. */
+  readonly hasPast: boolean
   /** Controls that are placed to the right of the title. */
   readonly controls: ReactNode
 }
@@ -66,7 +68,7 @@ export function HistoryChart(props: HistoryChartProps) {
         )}
       </div>
       {hasGap(points.map(({ lagRecords, readPerSecond }) => lagRecords ?? readPerSecond)) && (
-        <HistoryGapNote />
+        <HistoryGapNote hasPast={props.hasPast} />
       )}
       {isTableOpen && (
         <TimeSeriesTable
