@@ -261,7 +261,11 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   },
   health: {
     files: [...specs('data-flow'), ...wire('verdicts', 'consumer-habits', 'last-night')],
-    fullFiles: [...specs('health'), ...wire('on-call')],
+    fullFiles: [
+      ...specs('health'),
+      ...wire('on-call'),
+      'electron/services/history/verdict/simulation.test.ts',
+    ],
     guards: [
       'contract/logic/health/',
       ...services('flow', 'health', 'history', 'metrics', 'offsets'),

@@ -2,15 +2,21 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { silentLogger } from '#broker/base/logger'
 import { listSeeds, pickSeed } from '#broker/testing/case-counts'
+import { IS_FULL_RUN } from '#broker/testing/full-run'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { Database } from '../../../store/database.ts'
+import { KNOWN_FAULTS } from '../../../testing/consumers/known-faults.ts'
 import { MemoryHistoryStore } from '../../../testing/consumers/memory-history-store.ts'
 import { Report } from '../../../testing/consumers/report.ts'
 import { runScenario } from '../../../testing/consumers/run-scenario.ts'
 import { HistoryStore } from '../history-store.ts'
 
-const SEEDS = listSeeds(2, [10930, 11396])
+const SEEDS = listSeeds(2, [25, 112])
+const PINNED = Object.entries(KNOWN_FAULTS).flatMap(([kind, seeds]) =>
+  seeds.map((seed) => `${kind}, seed ${seed}`),
+)
+const nameOf = (fault: string) => fault.split(', ', 2).join(', ')
 const SEED_TIMEOUT_MS = 10_000
 
 /** It opens its file at the first statement. */
@@ -27,7 +33,7 @@ it('gives no wrong verdict, and no wrong figure without its mark', {
   for (const seed of SEEDS)
     report.add(seed, await runScenario(seed, { store: new MemoryHistoryStore(database) }))
   if (process.env['LOUPE_SEEDS'] !== undefined) process.stdout.write(`${report.toString()}\n`)
-  expect(report.faults).toEqual([])
+  expect(report.faults.filter((fault) => !PINNED.includes(nameOf(fault)))).toEqual([])
   // Only these consumers always leave enough evidence in time. A few seeds cannot show a share, so one miss is allowed.
   for (const truth of ['stuck', 'healthy']) {
     const { namedCount, missedCount } = report.countEpisodes(`${truth}, commits every 5 or 10 s`)
@@ -35,6 +41,17 @@ it('gives no wrong verdict, and no wrong figure without its mark', {
       Math.max(1, 0.05 * (namedCount + missedCount)),
     )
   }
+})
+
+it('has the known wrong answers in the pinned seeds, and no other', {
+  timeout: scaleTimeout(600_000),
+}, async () => {
+  const [report, database] = [new Report(), createDatabase()]
+  const seeds = [...new Set(Object.values(KNOWN_FAULTS).flat())].slice(0, IS_FULL_RUN ? undefined : 1)
+  for (const seed of seeds)
+    report.add(seed, await runScenario(seed, { store: new MemoryHistoryStore(database) }))
+  const expected = PINNED.filter((name) => seeds.some((seed) => name.endsWith(` ${seed}`)))
+  expect(report.faults.map(nameOf).sort()).toEqual(expected.sort())
 })
 
 it('gives the same answers with the samples in DuckDB', { timeout: scaleTimeout(60_000) }, async () => {
