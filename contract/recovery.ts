@@ -47,8 +47,10 @@ export const DeadLetter = RecordPreview.extend({
 })
 export type DeadLetter = z.infer<typeof DeadLetter>
 
-/** The records from a commit on that one call reads by default, and at most. A skip passes no more. */
+/** The records from a commit on that one call reads by default. */
 export const WAITING_PAGE_RECORDS = 500
+
+/** Maximum number of records that one call reads, and that one skip passes. */
 export const MAX_WAITING_RECORDS = 4_000
 
 /** A record that waits for a group, with what sets it apart. */

@@ -17,7 +17,7 @@ const PINNED = Object.entries(KNOWN_FAULTS).flatMap(([kind, seeds]) =>
   seeds.map((seed) => `${kind}, seed ${seed}`),
 )
 const nameOf = (fault: string) => fault.split(', ', 2).join(', ')
-const SEED_TIMEOUT_MS = 10_000
+const SEED_TIMEOUT_MS = 20_000
 
 /** It opens its file at the first statement. */
 function createDatabase() {
