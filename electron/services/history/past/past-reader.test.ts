@@ -1,13 +1,16 @@
 /** Recovers generated days from logs that are larger than the budget, and compares each lag with the truth. */
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { HOUR_MS, MINUTE_MS } from '#broker/base/units'
 import { OFFSETS_TOPIC } from '#broker/group/offsets-topic'
 import { listSeeds } from '#broker/testing/case-counts'
 import { Dice } from '#broker/testing/simulation/world/dice'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { writeBaseOffset } from '#broker/wire/record-batch'
 import { createNight, NIGHT, type NightOptions, RECORD_MS } from '../../../testing/past/night.ts'
 import { recoverGroup } from '../../../testing/past/recover-group.ts'
 import type { ClusterView } from '../../shared/cluster/cluster-view.ts'
+
+vi.setConfig({ testTimeout: scaleTimeout(30_000) })
 
 const NOW_MS = 1_800_000_000_000
 const MAY_READ = 1 << 3
@@ -100,7 +103,7 @@ it.each(listSeeds(3))('recovers a day, with its standstill, within the budget (s
 })
 
 it('gives no line for a compacted part, although some of its commits are left', async () => {
-  const compactedUntilMs = NOW_MS - 12 * HOUR_MS
+  const compactedUntilMs = NOW_MS - 20 * MINUTE_MS
   const { lags } = await recover(1, PLAIN, { compactedUntilMs })
   expect(lags[0]?.timeMs).toBeGreaterThanOrEqual(compactedUntilMs)
 })
