@@ -3,15 +3,17 @@
  * value counts as replaced only if the result shows that: it is a mask, or it has changed at a place that a rule names.
  */
 
+import { BoundedCache } from '#broker/base/bounded-cache'
 import { MASK } from '#broker/base/mask'
 import { compileName } from '#broker/base/paths/field-rules'
 import { ValueView } from '#broker/base/paths/value-view'
-import { findEnvelope, openEnvelope, readOperation } from '#broker/base/paths/wrappers'
+import { findEnvelope, readOperation } from '#broker/base/paths/wrappers'
 import type { JsonNode } from '#broker/serde/json-text/json-node'
 import { Masker } from '#broker/serde/masker'
 import type { CopyRule } from '#contract/copy'
 import type { MaskedFields } from '#contract/exact-copy'
 import type { TextPayload, TextRecord } from '#contract/logic/records/record-text'
+import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
 import { MAX_EMBEDDING_DEPTH, parseEmbedded } from './embedded-json.ts'
 import { type Fate, FieldLists, joinPath, rootPathOf } from './field-lists.ts'
 import { toTextRecord } from './files/export-line.ts'
@@ -21,6 +23,9 @@ import { Pipeline } from './pipeline.ts'
 import { BadRecordError, PARTS, type SourceRecord } from './source-record.ts'
 import { hasUnknownBytes, unknownBytesPath } from './unknown-bytes.ts'
 import type { PlanCall } from './worker-contract.ts'
+
+/** Each envelope repeats its schema, which is often ten times as long as its payload. */
+const MAX_CACHED_SCHEMAS = 64
 
 const WHOLE_MASK = new RegExp(`^\\s*(${MASK}\\s*)+$`)
 const PARTIAL_MASK = new RegExp(`${MASK}|\\[hidden by masking\\]`)
@@ -34,6 +39,11 @@ interface Leaf {
   readonly isName?: boolean
   /** Stands for the leaf in the lists, together with its neighbours. */
   readonly listedPath?: string
+}
+
+interface SchemaSummary {
+  readonly fieldNames: ReadonlySet<string>
+  readonly defaults: readonly Leaf[]
 }
 
 interface Result {
@@ -51,6 +61,7 @@ export async function listReadableFields(
   const isFile = target.type === 'file'
   const masker = isFile ? screen : null
   const hasScript = rules.some(({ action }) => action === 'script')
+  const schemas = new BoundedCache<string, SchemaSummary>(MAX_CACHED_SCHEMAS)
   const ruleTests = rules.map(compileReplaces)
   const writesBytes = masker === null && (isFile || target.schemas !== 'json')
   const read = (record: SourceRecord, recordMasker: Masker | null) => {
@@ -62,8 +73,8 @@ export async function listReadableFields(
     })
     const shown = { ...texts, key: key ?? texts.key, value: value ?? texts.value }
     return {
-      replacers: ruleTests.map((compile) => compile(shown, payloads)),
-      leaves: listLeaves(shown, screen),
+      shown,
+      leaves: listLeaves(shown, screen, schemas),
       unknownParts: PARTS.filter((part) => {
         const bytes = record[part]()
         return bytes !== null && hasUnknownBytes(bytes, { part, payloads })
@@ -73,10 +84,12 @@ export async function listReadableFields(
   const spec = isFile ? maskBeforeScripts(call) : call.spec
   const convert = (result: SourceRecord, original: SourceRecord): Result => {
     const [before, after] = [read(original, null), read(result, masker)]
+    const views = { key: ValueView.open(after.shown.key.text), value: ValueView.open(after.shown.value.text) }
+    const replacers = ruleTests.map((compile) => compile(views, payloads))
     const keptParts = writesBytes ? after.unknownParts : []
     return {
       pieces: [
-        ...judge(after.leaves, { before: before.leaves, hasScript, replacers: after.replacers }),
+        ...judge(after.leaves, { before: before.leaves, hasScript, replacers }),
         ...keptParts.map((part) => ({ path: unknownBytesPath(part), fate: 'kept' as const })),
       ],
       losesUnknownBytes: before.unknownParts.some((part) => !keptParts.includes(part)),
@@ -97,7 +110,9 @@ export async function listReadableFields(
 type Replaces = (leaf: Leaf) => boolean
 
 /** The result must be called while `payloads` has the record open. */
-function compileReplaces(rule: CopyRule): (record: TextRecord, payloads: PayloadReader) => Replaces {
+function compileReplaces(
+  rule: CopyRule,
+): (views: Readonly<Record<PayloadPart, ValueView>>, payloads: PayloadReader) => Replaces {
   if (rule.action === 'script') return () => () => false
   if (rule.action === 'maskingRules')
     return () =>
@@ -111,8 +126,8 @@ function compileReplaces(rule: CopyRule): (record: TextRecord, payloads: Payload
         part === 'header' && matches(name)
   }
   const part = target.type === 'field' || target.type === 'value' ? 'value' : 'key'
-  return (record, payloads) => {
-    const fields = ValueView.open(record[part].text).find('path' in target ? target.path : [], {
+  return (views, payloads) => {
+    const fields = views[part].find('path' in target ? target.path : [], {
       ...payloads.pathOptionsOf(part),
       findsSecrets: rule.action === 'mask' || rule.action === 'hash',
     })
@@ -151,7 +166,11 @@ function judge(
 }
 
 /** The paths appear on the screen, so `screen` masks the names in them, and hides those inside a hidden field. */
-function listLeaves(record: TextRecord, screen: Masker | null): Leaf[] {
+function listLeaves(
+  record: TextRecord,
+  screen: Masker | null,
+  schemas: BoundedCache<string, SchemaSummary>,
+): Leaf[] {
   const leaves: Leaf[] = []
   const show = (name: string) => screen?.mask(name) ?? name
   const visitText = (
@@ -189,28 +208,33 @@ function listLeaves(record: TextRecord, screen: Masker | null): Leaf[] {
     place: Pick<Leaf, 'path' | 'names'>,
     isHidden = false,
   ) => (kind === 'null' || kind === 'empty' ? undefined : visitText(text, { ...place, isHidden, depth: 0 }))
-  for (const part of PARTS) {
+  /** Returns the leaves of a part, or of the `schema` or the `payload` of its envelope. */
+  const take = (payload: TextPayload, names: readonly [PayloadPart, ...string[]]) => {
     const start = leaves.length
-    visitPayload(record[part], { path: rootPathOf(part), names: [part] })
-    const own = leaves.splice(start)
-    const hasEnvelope = findEnvelope(record[part].text) !== null
-    const [data = [], schema = []] = [false, true].map((isSchema) =>
-      own.filter(({ names }) => (hasEnvelope && names[1] === 'schema') === isSchema),
+    visitPayload(payload, { path: names.slice(1).reduce(joinPath, rootPathOf(names[0])), names })
+    return leaves.splice(start)
+  }
+  for (const part of PARTS) {
+    const { kind, text } = record[part]
+    const envelope = findEnvelope(text)
+    const [dataText = text, schemaText = ''] = (envelope ? [envelope.payload, envelope.schema] : []).map(
+      ({ start, end }) => text.slice(start, end),
     )
-    const fieldNames = new Set(schema.flatMap(({ names, text }) => (names.at(-1) === 'field' ? text : [])))
-    const event = ValueView.open(openEnvelope(record[part].text))
+    const { fieldNames, defaults } = schemas.getOrCreate(part + schemaText, () =>
+      summarizeSchema(take({ kind: 'json', text: schemaText }, [part, 'schema'])),
+    )
+    const event = ValueView.open(dataText)
     const isChangeEvent = readOperation(event.document, event.children) !== undefined
-    const sourcePath = [...(hasEnvelope ? ['payload'] : []), 'source'].reduce(joinPath, rootPathOf(part))
+    const wrapper = envelope ? ['payload'] : []
+    const sourcePath = [...wrapper, 'source'].reduce(joinPath, rootPathOf(part))
+    const data = envelope && dataText === 'null' ? [] : take({ kind, text: dataText }, [part, ...wrapper])
     // A name that the schema has is no data. Debezium's `source` has a dozen fields about the database.
     for (const leaf of data) {
       const isSource = isChangeEvent && leaf.path.startsWith(`${sourcePath}.`)
       if (!(leaf.isName && (isSource || fieldNames.has(leaf.text))))
         leaves.push(isSource ? { ...leaf, listedPath: `${sourcePath}.*` } : leaf)
     }
-    // Of a schema, only the defaults are values. Those that connectors write say nothing.
-    for (const leaf of schema)
-      if (leaf.names.includes('default') && !leaf.isName && !/^(?:0|false|true|)$/.test(leaf.text))
-        leaves.push(leaf)
+    leaves.push(...defaults)
   }
   for (const { key, value } of record.headers) {
     const place = { path: `header ${show(key)}`, names: ['header', key] }
@@ -218,4 +242,15 @@ function listLeaves(record: TextRecord, screen: Masker | null): Leaf[] {
     visitPayload(value, place, screen?.hidesHeader(key))
   }
   return leaves
+}
+
+/** Of a schema, only the defaults are values. Those that connectors write say nothing. */
+function summarizeSchema(leaves: readonly Leaf[]): SchemaSummary {
+  const values = leaves.filter(({ isName }) => isName !== true)
+  return {
+    fieldNames: new Set(values.flatMap(({ names, text }) => (names.at(-1) === 'field' ? text : []))),
+    defaults: values.filter(
+      ({ names, text }) => names.includes('default') && !/^(?:0|false|true|)$/.test(text),
+    ),
+  }
 }

@@ -104,7 +104,7 @@ function hideFields(draft: Draft, { part, path, replacer, substitutes }: Hiding)
       JSON.stringify(replaceRanges(value.text, ranges, (text) => replacer.text(text) ?? '')),
     )
   for (const field of fields) edit.replace(field, replacer.json(parse(field.source)))
-  draft.write(part, fitTypes({ before, after: edit.text }, { draft, part, substitutes }))
+  draft.writeJson(part, fitTypes({ source: root, after: edit.text }, { draft, part, substitutes }))
   return fields.length + texts.length > 0 ? 'applied' : 'absent'
 }
 
@@ -216,7 +216,7 @@ function compileMasking(masker: Masker): RuleStep {
   const hidden = Buffer.from(MASK)
   const maskText = (draft: Draft, part: PayloadPart, text: string) => {
     const fit = (after: string) =>
-      fitTypes({ before: text, after }, { draft, part, substitutes: MASK_SUBSTITUTES })
+      fitTypes({ source: ValueView.open(text), after }, { draft, part, substitutes: MASK_SUBSTITUTES })
     const declaredNames = draft.pathOptionsOf(part)
     if (findEnvelope(text) === null || !isJson(text)) {
       const masked = masker.mask(text, { declaredNames })

@@ -18,6 +18,7 @@ export class Draft {
   readonly #payloads: PayloadReader
   /** A string is text that is not encoded yet. */
   readonly #changes: Partial<Record<PayloadPart, string | Buffer | null>> = {}
+  #validJson: string | null = null
 
   /** @throws The same errors as `PayloadReader.open`. */
   constructor(record: SourceRecord, payloads: PayloadReader) {
@@ -44,7 +45,7 @@ export class Draft {
   readJson(part: PayloadPart): string | null {
     const content = this.read(part)
     if (content === null || content.length === 0) return null
-    if (typeof content === 'string' && isJson(content)) return content
+    if (typeof content === 'string' && (content === this.#validJson || isJson(content))) return content
     const text = typeof content === 'string' ? content : this.#payloads.text(part, content)
     throw new BadRecordError(
       `A rule changes a field, but the ${part} is not JSON.${typeof text === 'string' ? '' : ` ${text.reason}`}`,
@@ -83,6 +84,12 @@ export class Draft {
 
   write(part: PayloadPart, content: string | Buffer | null): void {
     if (content !== this.read(part)) this.#changes[part] = content
+  }
+
+  /** Like `write`, for a text that is known to be JSON. The next rule need not check it again. */
+  writeJson(part: PayloadPart, text: string): void {
+    this.#validJson = text
+    this.write(part, text)
   }
 
   /** @throws BadRecordError if a changed text does not match its schema or format. */

@@ -78,18 +78,19 @@ interface Fitting {
   readonly unknownTypes: Set<string>
 }
 
-/** `before` and `after` are JSON with the same structure. Returns `after` if it fits, or if nothing does. */
+/** `source` and `after` are JSON with the same structure. Returns `after` if it fits, or if nothing does. */
 export function fitTypes(
-  { before, after: changed }: { readonly before: string; readonly after: string },
+  { source, after: changed }: { readonly source: ValueView; readonly after: string },
   {
     draft,
     part,
     substitutes,
   }: { readonly draft: Draft; readonly part: PayloadPart; readonly substitutes: Substitutes },
 ): string {
+  const before = source.document
   if (before === changed) return changed
   const fitting = { codec: draft.codecOf(part), substitutes, unknownTypes: draft.unknownTypes }
-  const [source, unfitted] = [ValueView.open(before), ValueView.open(changed)]
+  const unfitted = ValueView.open(changed)
   const fitted = new JsonEdit(unfitted)
   for (const change of listChanges(source, unfitted, fitting.codec))
     fitted.replace(change.result, fitValue(change.source, change.result, fitting))
