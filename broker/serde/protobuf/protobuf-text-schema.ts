@@ -1,5 +1,6 @@
 import protobuf from 'protobufjs'
 import { TYPE_PHRASES } from '../../base/fixed-phrases.ts'
+import { DECIMAL_NAME, VARIABLE_DECIMAL_NAME } from '../model/connect-types.ts'
 import { definitionRef, type TextSchema } from '../text-schema.ts'
 import { readFieldParameters } from './field-parameters.ts'
 
@@ -8,6 +9,10 @@ export function protobufTextSchema(type: protobuf.Type): TextSchema {
   const definitions: Record<string, TextSchema> = {}
   return { ...describeMessage(type, definitions), definitions }
 }
+
+/** Connect's converter writes a decimal as this message of `value`, `precision` and `scale`. */
+const CONFLUENT_DECIMAL = '.confluent.type.Decimal'
+const UNSCALED_PARAMETERS: Readonly<Record<string, string>> = { 'connect.name': DECIMAL_NAME, scale: '0' }
 
 const INT64_SCHEMA: TextSchema = { type: ['string', 'integer'], examples: ['0'] }
 
@@ -49,6 +54,9 @@ function describeMessage(type: protobuf.Type, definitions: Record<string, TextSc
         type.fieldsArray.map((field) => [field.jsonName, describeField(field, definitions)]),
       ),
       additionalProperties: false,
+      // Their fields, such as a month, have limits that the schema does not state.
+      ...(fullName.startsWith('.google.type.') && { 'connect.name': fullName.slice(1) }),
+      ...(fullName === CONFLUENT_DECIMAL && { 'connect.name': VARIABLE_DECIMAL_NAME }),
     }
   }
   return { $ref: definitionRef(fullName) }
@@ -56,7 +64,12 @@ function describeMessage(type: protobuf.Type, definitions: Record<string, TextSc
 
 function describeField(field: protobuf.Field, definitions: Record<string, TextSchema>): TextSchema {
   const { comment, partOf } = field
-  const { 'connect.name': name, 'connect.type': smallType, ...parameters } = readFieldParameters(field)
+  const isUnscaled = field.fullName === `${CONFLUENT_DECIMAL}.value`
+  const {
+    'connect.name': name,
+    'connect.type': smallType,
+    ...parameters
+  } = isUnscaled ? UNSCALED_PARAMETERS : readFieldParameters(field)
   const connectType = smallType ?? (field.type === 'bytes' || field.type === 'int32' ? field.type : undefined)
   const valueSchema: TextSchema = {
     ...describeType(field, definitions),

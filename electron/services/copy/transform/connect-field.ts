@@ -81,11 +81,12 @@ export class ConnectField {
     this.#parameters = fieldsOf(parameters)
   }
 
-  /** False if Loupe cannot tell which values are valid. The name of a struct is that of a table or a class, unless it is Debezium's. */
+  /** False if Loupe cannot tell which values are valid. The name of a struct is that of a table or a class, unless it is Debezium's or Google's. */
   get isKnown(): boolean {
     const { name } = this
     if (name === '' || name === DECIMAL_NAME || name === VARIABLE_DECIMAL_NAME) return true
-    if (/^(?:struct|object|map|array|)$/.test(this.type)) return !name.startsWith('io.debezium.data.')
+    if (/^(?:struct|object|map|array|)$/.test(this.type))
+      return !/^(?:io\.debezium\.data|google\.type)\./.test(name)
     return CONNECT_TIME_TYPES.has(name) || Object.hasOwn(TEXT_SHAPES, name) || KNOWN_NAME.test(name)
   }
 

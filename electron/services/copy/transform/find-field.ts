@@ -1,13 +1,17 @@
 /** Finds the Connect type of a value: in the schema of its envelope, or in what a converter has written into a registered schema. */
+
 import { BoundedCache } from '#broker/base/bounded-cache'
 import { fieldsOf, isObject } from '#broker/base/objects'
 import type { ValueView } from '#broker/base/paths/value-view'
+import { DECIMAL_NAME } from '#broker/serde/model/connect-types'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { resolveReference, type TextSchema } from '#broker/serde/text-schema'
 import { ConnectField, UUID_NAME } from './connect-field.ts'
 
 /** Each record repeats its schema, and a topic has few different ones. */
 const MAX_CACHED_SCHEMAS = 64
+/** A longer number has more than the 999 digits that a precision can name. */
+const MAX_DECIMAL_BYTES = 400
 /** Of unions and references around one schema. They can form a cycle. */
 const MAX_SCHEMA_STEPS = 8
 
@@ -62,10 +66,24 @@ function findEncodedField(value: ValueView, codec: SchemaCodec): ConnectField | 
     const type =
       schema['connect.type'] ?? (types.includes('integer') ? 'int64' : types.find((each) => each !== 'null'))
     if (name === undefined && schema['connect.type'] === undefined) continue
-    const parameters = schema['connect.parameters']
+    const parameters = {
+      ...(name === DECIMAL_NAME && readOwnPrecision(value)),
+      ...fieldsOf(schema['connect.parameters']),
+    }
     return new ConnectField({ type: type ?? '', name, parameters, isRequired: false, isEncoded: true })
   }
   return null
+}
+
+/** Protobuf's schema lacks the precision of a column, so a changed decimal gets at most the digits of this one. */
+function readOwnPrecision({ type, text }: ValueView): Schema {
+  const bytes = Buffer.from(type === 'string' ? text : '', 'base64')
+  if (bytes.length === 0 || bytes.length > MAX_DECIMAL_BYTES) return {}
+  const digits = String(BigInt.asIntN(8 * bytes.length, BigInt(`0x${bytes.toString('hex')}`))).replace(
+    '-',
+    '',
+  )
+  return { 'connect.decimal.precision': digits.length }
 }
 
 /** Returns the schemas that a value can have: one for each branch of a union. */

@@ -137,7 +137,7 @@ export function fitValue(
   for (const each of [field, parentField]) if (each?.isKnown === false) unknownTypes.add(each.name)
   if (field === null) return result.source
   // A scale of a thousand million would give a number with as many digits. It says nothing about the value.
-  if (source.name === 'scale' && parentField?.name === VARIABLE_DECIMAL_NAME)
+  if (/^(?:scale|precision)$/.test(source.name) && parentField?.name === VARIABLE_DECIMAL_NAME)
     return result.source === '0' ? '0' : source.source
   for (const json of listConnectSubstitutes({ source, result }, field, substitutes)) {
     const value = ValueView.open(json)
