@@ -37,6 +37,20 @@ const SIDE_NAME = /^(?:old|new|before|after|from|to|previous|current)$/i
 /** These describe a pair, as in JSON Patch. */
 const DESCRIPTION_NAME = /^op$|type$/i
 
+/** These say what they hold, so they are not the value of a pair. */
+const FACT_NAME = /^(?:status|state|outcome|provider|currency|price|qty|quantity|sku|country|version|timestamp)$/i
+/** An amount can be the value of `"type": "salary"`, but not that of `"method": "card"`. */
+const AMOUNT_NAME = /^(?:amount|total)$/i
+/** As in `AddressChanged`, `EMAIL_SENT` and `card.created`. */
+const EVENT_TEXT = /(?:[^e]ed|sent|event)$/i
+
+/** False if the names show that a neighbour is a field of its own, as the status in `{"channel": "email", "status": "sent"}`. */
+export function canLabel(label: { readonly name: string; readonly text: string }, neighbourName: string): boolean {
+  if (LABEL_NAME.test(label.name) || VALUE_NAME.test(neighbourName)) return true
+  if (/(?:type|event)$/i.test(label.name) && EVENT_TEXT.test(label.text)) return false
+  return !FACT_NAME.test(neighbourName) && !(/method$/i.test(label.name) && AMOUNT_NAME.test(neighbourName))
+}
+
 /** True for a text with the form of a name, a path, a JSON pointer or a flag. */
 export function isLabelText(text: string): boolean {
   return /^[\p{L}\d_.:/$[\]-]+$/u.test(text) && /\p{L}/u.test(text) && !text.includes('://')
@@ -73,8 +87,10 @@ export function findLabels<Each extends Member>(
     if (isRow) seenNames.add(label.name)
     const text = label.labelText
     if (text === null || text.length > MAX_LABEL_CHARACTERS) continue
-    if (container !== 'list') add(text, findValues(present, { label, text, isItem: container === 'item' }))
-    else if (isLabelText(text)) add(text, present.slice(index + 1, index + 2))
+    if (container !== 'list') {
+      const values = findValues(present, { label, text, isItem: container === 'item' })
+      add(text, values.filter(({ name }) => canLabel({ name: label.name, text }, name)))
+    } else if (isLabelText(text)) add(text, present.slice(index + 1, index + 2))
   }
   return namesByMember
 }
