@@ -1,5 +1,5 @@
 import { useContext } from 'react'
-import { formatFigure, maxFigures, numberOf, withDoubt } from '#contract/figure'
+import { formatFigure, isZero, maxFigures, numberOf, withDoubt } from '#contract/figure'
 import { explainGaps, type Gap } from '#contract/gaps'
 import type { GroupListing } from '#contract/groups'
 import type { GroupStats } from '#contract/history'
@@ -116,7 +116,7 @@ function GroupLine({ title, groups, filter, hiddenReason, isIncomplete }: GroupL
         headers={['Group', 'Members', 'Lag', 'Delay', 'Progress']}
       >
         {groups.slice(0, MAX_ROWS).map((group) => (
-          <GroupRow key={group.groupId} group={group} />
+          <GroupRow key={group.groupId} group={group} hiddenReason={hiddenReason} />
         ))}
       </PlainTable>
       {hiddenReason !== null && (
@@ -134,8 +134,14 @@ function GroupLine({ title, groups, filter, hiddenReason, isIncomplete }: GroupL
   )
 }
 
-/** The list says once that the login may not see all topics. */
-function GroupRow({ group }: { readonly group: GroupStats }) {
+/** The list says once that the login may not see all topics, so a lag of 0 and the delay have no mark. */
+function GroupRow({
+  group,
+  hiddenReason,
+}: {
+  readonly group: GroupStats
+  readonly hiddenReason: string | null
+}) {
   const { groupId, memberCount, lag, delay, verdict } = group
   return (
     <tr>
@@ -146,7 +152,7 @@ function GroupRow({ group }: { readonly group: GroupStats }) {
         <Count value={memberCount} />
       </td>
       <td>
-        <FigureValue figure={lag} />
+        <FigureValue figure={isZero(lag) ? lag : withDoubt(lag, 'atLeast', hiddenReason)} />
       </td>
       <td>
         <Delay delay={delay} />
