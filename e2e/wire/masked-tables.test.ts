@@ -1,4 +1,5 @@
 /** A table is captured, copied with a mask or a hash on its columns, and written to another table. PostgreSQL says which values are valid. */
+
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
 import {
@@ -13,6 +14,7 @@ import {
   startPostgres,
 } from '#broker/ecosystem/connect/testing/postgres-server'
 import { pickSeed } from '#broker/testing/case-counts'
+import { IS_FULL_RUN } from '#broker/testing/full-run'
 import { skipUnless } from '#broker/testing/requirements'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { scaleTimeout } from '#broker/testing/time-limits'
@@ -98,59 +100,56 @@ const toSpec = (topic: string, target: string, rules: CopyRule[]) => ({
   } as const,
 })
 
-it.for(Object.entries(CONVERTERS))(
-  'gives each column a value that its type takes: %s',
-  LONG_TEST,
-  async ([format, converter]) => {
-    const columns = Object.entries(COLUMNS).filter(
-      ([name]) => format !== 'protobuf' || NAMED_IN_PROTOBUF.includes(name),
-    )
-    const definition = `(id int primary key, state text, ${columns.map(([name, [type]]) => `${name} ${type}`).join()})`
-    const table = `in_${format}`
-    await postgres.query(`create table ${table} ${definition};
+it.for(
+  Object.entries(CONVERTERS).filter(([format]) => IS_FULL_RUN || format === 'avro' || format === 'protobuf'),
+)('gives each column a value that its type takes: %s', LONG_TEST, async ([format, converter]) => {
+  const columns = Object.entries(COLUMNS).filter(
+    ([name]) => format !== 'protobuf' || NAMED_IN_PROTOBUF.includes(name),
+  )
+  const definition = `(id int primary key, state text, ${columns.map(([name, [type]]) => `${name} ${type}`).join()})`
+  const table = `in_${format}`
+  await postgres.query(`create table ${table} ${definition};
     insert into ${table} select id, 'open', ${columns.map(([, [, value]]) => value).join()} from generate_series(1, 3) id`)
-    const topic = await capture(table, converter)
-    // PostgreSQL leaves the large values out of this update.
-    await postgres.query(`update ${table} set state = 'closed' where id = 2`)
-    await expect.poll(() => connect.read(topic), SOON).toHaveLength(4)
-    const isMasked = columns.map(() => random.below(2) === 0)
-    for (const target of [`${format}_1`, `${format}_2`]) {
-      const rules = columns.map(
-        ([name], index): CopyRule => ({
-          action: isMasked[index] === target.endsWith('1') ? 'mask' : 'hash',
-          target: { type: 'field', path: [name] },
-        }),
-      )
-      const spec = toSpec(topic, target, rules)
-      expect(
-        (await copies.plan(spec)).warnings.filter((text) => !/^(No rule masks|These fields show)/.test(text)),
-      ).toEqual([])
-      expect(await copies.run(spec)).toMatchObject({ state: 'done', skipped: [] })
-      await postgres.query(`create table ${target} ${definition}`)
-      await connect.put(target, {
-        ...convertersOf(converter),
-        'connector.class': 'io.debezium.connector.jdbc.JdbcSinkConnector',
-        'connection.url': `jdbc:postgresql://127.0.0.1:${postgres.port}/postgres`,
-        'connection.username': 'postgres',
-        'connection.password': POSTGRES_PASSWORD,
-        'insert.mode': 'upsert',
-        'primary.key.mode': 'record_key',
-        topics: target,
-      })
-      const readState = async () =>
-        (await connect.task(target))?.trace ??
-        (await postgres.query(`select state from ${target} order by id`)).join()
-      await expect.poll(readState, SOON).toBe('open,closed,open')
-      const isSame = columns
-        .flatMap(([name]) => (name === 'tier' ? [] : `a.${name} = b.${name}`))
-        .join(' or ')
-      const counts =
-        await postgres.query(`select count(*) filter (where ${isSame}), count(distinct a.body), count(distinct a.photo)
+  const topic = await capture(table, converter)
+  // PostgreSQL leaves the large values out of this update.
+  await postgres.query(`update ${table} set state = 'closed' where id = 2`)
+  await expect.poll(() => connect.read(topic), SOON).toHaveLength(4)
+  const isMasked = columns.map(() => random.below(2) === 0)
+  for (const target of [`${format}_1`, `${format}_2`]) {
+    const rules = columns.map(
+      ([name], index): CopyRule => ({
+        action: isMasked[index] === target.endsWith('1') ? 'mask' : 'hash',
+        target: { type: 'field', path: [name] },
+      }),
+    )
+    const spec = toSpec(topic, target, rules)
+    expect(
+      (await copies.plan(spec)).warnings.filter((text) => !/^(No rule masks|These fields show)/.test(text)),
+    ).toEqual([])
+    expect(await copies.run(spec)).toMatchObject({ state: 'done', skipped: [] })
+    await postgres.query(`create table ${target} ${definition}`)
+    await connect.put(target, {
+      ...convertersOf(converter),
+      'connector.class': 'io.debezium.connector.jdbc.JdbcSinkConnector',
+      'connection.url': `jdbc:postgresql://127.0.0.1:${postgres.port}/postgres`,
+      'connection.username': 'postgres',
+      'connection.password': POSTGRES_PASSWORD,
+      'insert.mode': 'upsert',
+      'primary.key.mode': 'record_key',
+      topics: target,
+    })
+    const readState = async () =>
+      (await connect.task(target))?.trace ??
+      (await postgres.query(`select state from ${target} order by id`)).join()
+    await expect.poll(readState, SOON).toMatch(/^open,closed,open$|Exception/)
+    expect(await readState()).toBe('open,closed,open')
+    const isSame = columns.flatMap(([name]) => (name === 'tier' ? [] : `a.${name} = b.${name}`)).join(' or ')
+    const counts =
+      await postgres.query(`select count(*) filter (where ${isSame}), count(distinct a.body), count(distinct a.photo)
       from ${target} a join ${table} b using (id)`)
-      expect(counts).toEqual([['0', '1', '1']])
-    }
-  },
-)
+    expect(counts).toEqual([['0', '1', '1']])
+  }
+})
 
 it('names a type whose values it cannot check', LONG_TEST, async () => {
   await postgres.query(

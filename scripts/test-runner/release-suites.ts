@@ -296,7 +296,7 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
   },
   copies: {
     files: [...wire('app-round-trips'), ...app('outages', 'unattended-work'), ...specs('reproduce')],
-    fullFiles: app('exact-copy'),
+    fullFiles: [...app('exact-copy'), ...wire('masked-tables')],
     guards: [...services('copy', 'producing'), 'electron/cli/commands/produce.ts', ...features('copy')],
   },
   'long-reads': {

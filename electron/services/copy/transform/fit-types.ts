@@ -135,10 +135,10 @@ export function fitValue(
   const field = findField(source, codec)
   const parentField = source.parent && findField(source.parent, codec)
   for (const each of [field, parentField]) if (each?.isKnown === false) unknownTypes.add(each.name)
-  if (field === null) return result.source
   // A scale of a thousand million would give a number with as many digits. It says nothing about the value.
   if (/^(?:scale|precision)$/.test(source.name) && parentField?.name === VARIABLE_DECIMAL_NAME)
     return result.source === '0' ? '0' : source.source
+  if (field === null) return result.source
   for (const json of listConnectSubstitutes({ source, result }, field, substitutes)) {
     const value = ValueView.open(json)
     if (field.allows(value) && !field.isBeyondCalendar(value)) return json
