@@ -93,14 +93,14 @@ export function formatPlan(
 /** In a terminal, the result of a change with many lines does not repeat them. */
 export function toResultCells(
   call: Pick<OutputCall, 'flags'>,
-  { lines }: Pick<ChangePreview, 'lines'> = {},
+  { lines, property }: Partial<Pick<ChangePreview, 'lines' | 'property'>> = {},
 ): Row {
   if (lines === undefined || !isForPeople(call)) return {}
   const [line] = lines
   // The first line of a schema has its version, and the others have its fields.
   return line !== undefined && (lines.length === 1 || line.property === 'schema')
     ? line
-    : { after: countOf(lines.length, 'setting') }
+    : { after: countOf(lines.length, property === 'offsets' ? 'topic' : 'setting') }
 }
 
 /** Previews, confirms and applies changes. If the preview finds a problem, none is applied. Returns the exit code. */

@@ -1,12 +1,36 @@
-/** Says how many records a change of a group's offsets skips or repeats. It counts offsets, some of which can have no record. */
+/** Describes a change of a group's offsets for people. */
 import { countOf } from '#broker/base/count-of'
+import { groupBy } from '#broker/base/group-by'
 import type { Int64 } from '#broker/base/int64'
 import { partitionKey } from '#broker/base/partition-key'
+import type { ChangeDescription } from '../shared/changes/change-handler.ts'
 import type { GroupPosition, TopicPartition } from '../shared/offsets/group-positions.ts'
 
+type Offsets = readonly (TopicPartition & { readonly offset: Int64 | null })[]
+
+/** In a topic. A line for each of 200 partitions would push the effect of the change out of view. */
+const MAX_LISTED_PARTITIONS = 12
+
+/** Returns a line for each topic, so that its name stands once and not before every offset. */
+export function listOffsetLines(before: Offsets, after: Offsets): NonNullable<ChangeDescription['lines']> {
+  const oldOffsets = new Map(before.map((row) => [partitionKey(row), row.offset]))
+  return [...groupBy(after, ({ topic }) => topic)].map(([topic, rows]) => {
+    const listed = rows.slice(0, MAX_LISTED_PARTITIONS)
+    const rest = rows.length > listed.length ? ` and ${rows.length - listed.length} more` : ''
+    const format = (offsetOf: (row: Offsets[number]) => Int64 | null | undefined) =>
+      listed.map((row) => `${row.partition}=${offsetOf(row) ?? 'none'}`).join(', ') + rest
+    return {
+      property: `offsets of ${topic}`,
+      before: format((row) => oldOffsets.get(partitionKey(row))),
+      after: format(({ offset }) => offset),
+    }
+  })
+}
+
+/** Says how many records the change skips or repeats. It counts offsets, some of which can have no record. */
 export function describeMoves(
   positions: readonly Omit<GroupPosition, 'metadata' | 'error'>[],
-  targets: readonly (TopicPartition & { readonly offset: Int64 | null })[],
+  targets: Offsets,
 ): string {
   const positionsByKey = new Map(positions.map((position) => [partitionKey(position), position]))
   const distances = targets.map(({ offset, ...partition }) => {

@@ -17,7 +17,7 @@ import {
 import { type GroupState, readPositions } from '../shared/offsets/group-positions.ts'
 import { readOffsetsBack } from '../shared/offsets/write-offsets.ts'
 import { isRefusal } from '../shared/rights/refusals.ts'
-import { describeMoves } from './describe-moves.ts'
+import { describeMoves, listOffsetLines } from './describe-moves.ts'
 import { listEarlierChanges } from './earlier-changes.ts'
 
 type Change = Extract<ClusterChange, { type: 'groupOffsets' }>
@@ -36,6 +36,7 @@ export const groupOffsets: ChangeHandler<Change> = {
         property: 'offsets',
         before: formatOffsets(before),
         after: formatOffsets(after),
+        lines: listOffsetLines(before, after),
         consequence: describeMoves(positions, after),
         caveat,
         isPermanent: false,
