@@ -32,20 +32,27 @@ export const LABEL_NAME = new RegExp(`^[kn]$|(?:${FIELD_WORDS}|name|label|tag|va
 /** The name of a property that has a labelled value: `value`, `values`, `oldValue`, `v`, and Jaeger's `vStr`. */
 export const VALUE_NAME = /[vV]al(?:ue)?s?(?![a-z])|VAL(?:UE)?S?(?![A-Z])|^[vV]$|^v[A-Z_](?!t?ype$)/
 
+/** The name of a list that names the items of the lists beside it, as `columnnames` does in wal2json's events. */
+export const COLUMNS_NAME = /(?:columns|cols|fields|headers?|keys|names)$/i
+
 /** The two sides of a changed field, as in an audit log. */
 const SIDE_NAME = /^(?:old|new|before|after|from|to|previous|current)$/i
 /** These describe a pair, as in JSON Patch. */
 const DESCRIPTION_NAME = /^op$|type$/i
 
 /** These say what they hold, so they are not the value of a pair. */
-const FACT_NAME = /^(?:status|state|outcome|provider|currency|price|qty|quantity|sku|country|version|timestamp)$/i
+const FACT_NAME =
+  /^(?:status|state|outcome|provider|currency|price|qty|quantity|sku|country|version|timestamp)$/i
 /** An amount can be the value of `"type": "salary"`, but not that of `"method": "card"`. */
 const AMOUNT_NAME = /^(?:amount|total)$/i
 /** As in `AddressChanged`, `EMAIL_SENT` and `card.created`. */
 const EVENT_TEXT = /(?:[^e]ed|sent|event)$/i
 
 /** False if the names show that a neighbour is a field of its own, as the status in `{"channel": "email", "status": "sent"}`. */
-export function canLabel(label: { readonly name: string; readonly text: string }, neighbourName: string): boolean {
+export function canLabel(
+  label: { readonly name: string; readonly text: string },
+  neighbourName: string,
+): boolean {
   if (LABEL_NAME.test(label.name) || VALUE_NAME.test(neighbourName)) return true
   if (/(?:type|event)$/i.test(label.name) && EVENT_TEXT.test(label.text)) return false
   return !FACT_NAME.test(neighbourName) && !(/method$/i.test(label.name) && AMOUNT_NAME.test(neighbourName))
@@ -89,7 +96,10 @@ export function findLabels<Each extends Member>(
     if (text === null || text.length > MAX_LABEL_CHARACTERS) continue
     if (container !== 'list') {
       const values = findValues(present, { label, text, isItem: container === 'item' })
-      add(text, values.filter(({ name }) => canLabel({ name: label.name, text }, name)))
+      add(
+        text,
+        values.filter(({ name }) => canLabel({ name: label.name, text }, name)),
+      )
     } else if (isLabelText(text)) add(text, present.slice(index + 1, index + 2))
   }
   return namesByMember

@@ -3,7 +3,14 @@
  * broken JSON. A name as a label marks what follows it. Unless the end of that value is certain, it marks the rest of the text.
  */
 import { HIDDEN_QUOTE } from '../mask.ts'
-import { canLabel, isLabelText, LABEL_NAME, listLabelNames, MAX_LABEL_CHARACTERS, VALUE_NAME } from './labels.ts'
+import {
+  canLabel,
+  isLabelText,
+  LABEL_NAME,
+  listLabelNames,
+  MAX_LABEL_CHARACTERS,
+  VALUE_NAME,
+} from './labels.ts'
 
 /** A part of a text. `start` is inclusive, and `end` is exclusive. */
 export interface TextRange {
@@ -236,7 +243,9 @@ function findXmlValues(text: string, isLabel: IsWanted): TextRange[] {
       const attributes = listAttributes(markup, index)
       const hasValue = (label: (typeof attributes)[number]) =>
         !isEmpty ||
-        attributes.some((each) => each !== label && canLabel({ name: label.name, text: label.value }, each.name))
+        attributes.some(
+          (each) => each !== label && canLabel({ name: label.name, text: label.value }, each.name),
+        )
       const label = attributes.find(
         (each) => (isLeaf || LABEL_NAME.test(each.name)) && isLabelValue(each.value) && hasValue(each),
       )

@@ -7,7 +7,7 @@
  */
 
 import { findJsonRoot, type JsonChild, type JsonSpan, type JsonType, readJsonScalar } from './json-outline.ts'
-import { findLabels, MAX_LABEL_CHARACTERS, type Member } from './labels.ts'
+import { COLUMNS_NAME, findLabels, MAX_LABEL_CHARACTERS, type Member } from './labels.ts'
 import { type NameOptions, selectNamed } from './select-named.ts'
 import {
   EVENT_FIELD,
@@ -23,6 +23,9 @@ export const ANY_CHILD = '*'
 
 /** Maximum number of arrays and wrappers in a row that a path passes without naming them. */
 export const MAX_UNNAMED_STEPS = 8
+
+/** In one object. Without a limit, an object of lists would take quadratic time. */
+const MAX_COLUMN_LISTS = 16
 
 /** Returns true if the path segment is an array index. */
 export function isIndex(segment: string): boolean {
@@ -60,6 +63,7 @@ export class ValueView implements JsonChild, Member {
   readonly parent: ValueView | null
   #children: readonly ValueView[] | undefined
   #embedded: ValueView | null | undefined
+  #columnLists: readonly ValueView[] | undefined
   #labelsByChild: ReadonlyMap<ValueView, readonly string[]> | undefined
 
   private constructor(document: string, span: JsonSpan & { name?: string }, parent: ValueView | null) {
@@ -213,7 +217,24 @@ export class ValueView implements JsonChild, Member {
     const holder = parent.parent?.unionValue === parent ? parent.parent : parent
     const container = parent.type === 'array' ? 'list' : holder.parent?.type === 'array' ? 'item' : 'object'
     parent.#labelsByChild ??= findLabels(parent.children, container)
-    return parent.#labelsByChild.get(this) ?? NO_NAMES
+    const labels = parent.#labelsByChild.get(this) ?? NO_NAMES
+    const columns = parent.type === 'array' ? parent.#findColumnNames(Number(this.name)) : NO_NAMES
+    return columns.length === 0 ? labels : [...labels, ...columns]
+  }
+
+  /** For a list of values, or a row in a list of rows. Returns the names at `index` in the lists of columns beside it. */
+  #findColumnNames(index: number): readonly string[] {
+    const table = this.parent?.type === 'array' ? this.parent.parent : this.parent
+    if (table?.type !== 'object') return NO_NAMES
+    table.#columnLists ??= table.children
+      .filter(({ type, name }) => type === 'array' && COLUMNS_NAME.test(name))
+      .slice(0, MAX_COLUMN_LISTS)
+    const isCut = this.end === this.document.length
+    return table.#columnLists.flatMap(({ children }) =>
+      children !== this.children && (isCut || children.length === this.children.length)
+        ? (children[index]?.labelText ?? [])
+        : [],
+    )
   }
 
   /** The content of a short string, which Avro's JSON can wrap as a union. Null for any other value. */

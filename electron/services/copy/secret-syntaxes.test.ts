@@ -141,6 +141,17 @@ it('hides a secret in each syntax, alone and inside JSON', async () => {
   }
 })
 
+it.each([
+  json({ columnnames: ['iban', 'id'], columnvalues: ['Qhead', OPEN] }),
+  `{"columns":["id","db.password"],"rows":[[6,null],[7,"Qhead"],["${OPEN}","Qtail"]]}`,
+])('hides only the column that another list names in %s', async (text) => {
+  for (const result of Object.values(await maskEverywhere(text))) {
+    expect(result).not.toMatch(PARTS)
+    expect(result).toContain(OPEN)
+  }
+  for (let end = 0; end < text.length; end += 1) expect(screen.mask(text.slice(0, end))).not.toMatch(PARTS)
+})
+
 it('keeps XML well formed', async () => {
   for (let run = 0; run < caseCount(500); run += 1)
     for (const result of Object.values(await maskEverywhere(pick(XML)(drawName(), drawSecret()))))
