@@ -328,9 +328,9 @@ describe('schemas', () => {
       target: toLaptop('paid'),
       rules: [{ action: 'mask', target: { type: 'field', path: ['card'] } }] satisfies CopyRule[],
     }
-    expect((await fixture.plan(spec)).schemas).toMatchObject([
-      { sourceId: 1, state: 'new', targetSubject: 'paid-value' },
-    ])
+    const { schemas, warnings } = await fixture.plan(spec)
+    expect(schemas).toMatchObject([{ sourceId: 1, state: 'new', targetSubject: 'paid-value' }])
+    expect(warnings.join()).toMatch(/^(?!.*only their names).*No rule masks these fields: .*\bid\b/)
     expect(await registry(1, 'subjects')).toEqual(['taken-value'])
     const result = await fixture.run(spec)
     expect(result.skipped).toMatchObject([

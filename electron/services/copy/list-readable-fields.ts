@@ -15,6 +15,7 @@ import type { MaskedFields } from '#contract/exact-copy'
 import type { TextPayload, TextRecord } from '#contract/logic/records/record-text'
 import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
 import { MAX_EMBEDDING_DEPTH, parseEmbedded } from './embedded-json.ts'
+import { findSchemaNames } from './exact/schema-names.ts'
 import { type Fate, FieldLists, joinPath, rootPathOf } from './field-lists.ts'
 import { toTextRecord } from './files/export-line.ts'
 import { maskBeforeScripts } from './mask-before-scripts.ts'
@@ -72,9 +73,14 @@ export async function listReadableFields(
       return isEnvelope ? { kind: 'json', text: String(record[part]()) } : texts[part]
     })
     const shown = { ...texts, key: key ?? texts.key, value: value ?? texts.value }
+    const declared = new Map<unknown, ReadonlySet<string> | undefined>(
+      PARTS.map((part) => [part, findSchemaNames({ part, payloads })?.fieldNames]),
+    )
     return {
       shown,
-      leaves: listLeaves(shown, screen, schemas),
+      leaves: listLeaves(shown, screen, schemas).filter(
+        ({ isName, names: [part], text }) => !(isName && declared.get(part)?.has(text)),
+      ),
       unknownParts: PARTS.filter((part) => {
         const bytes = record[part]()
         return bytes !== null && hasUnknownBytes(bytes, { part, payloads })
