@@ -6,6 +6,7 @@ import type { ValueView } from '#broker/base/paths/value-view'
 import { DECIMAL_NAME } from '#broker/serde/model/connect-types'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { resolveReference, type TextSchema } from '#broker/serde/text-schema'
+import { Decimal } from '#broker/serde/values/decimal'
 import { ConnectField, UUID_NAME } from './connect-field.ts'
 
 /** Each record repeats its schema, and a topic has few different ones. */
@@ -79,10 +80,7 @@ function findEncodedField(value: ValueView, codec: SchemaCodec): ConnectField | 
 function readOwnPrecision({ type, text }: ValueView): Schema {
   const bytes = Buffer.from(type === 'string' ? text : '', 'base64')
   if (bytes.length === 0 || bytes.length > MAX_DECIMAL_BYTES) return {}
-  const digits = String(BigInt.asIntN(8 * bytes.length, BigInt(`0x${bytes.toString('hex')}`))).replace(
-    '-',
-    '',
-  )
+  const digits = String(Decimal.fromBytes(bytes, 0).unscaled).replace('-', '')
   return { 'connect.decimal.precision': digits.length }
 }
 
@@ -97,7 +95,8 @@ function listTextSchemas({ parent, name }: ValueView, root: TextSchema): TextSch
   const found = new Set(schemas.filter(isTextSchema))
   for (let step = 0, size = 0; step < MAX_SCHEMA_STEPS && size < found.size; step += 1) {
     size = found.size
-    for (const { $ref, anyOf = [], oneOf = [], allOf = [] } of [...found])
+    const reached = [...found]
+    for (const { $ref, anyOf = [], oneOf = [], allOf = [] } of reached)
       for (const each of [$ref && resolveReference($ref, root), anyOf, oneOf, allOf].flat())
         if (isTextSchema(each)) found.add(each)
   }
