@@ -204,9 +204,8 @@ function findValue(text: string, { start: nameStart, separator, valueStart: star
   return { start, end: (isInUrl ? matchAt(NEXT_PARAMETER, text, start)?.index : null) ?? text.length }
 }
 
-// Pattern cost: a quotation mark ends at the next one of its kind, so only the last of each kind is read to the end of the text.
+// A quotation mark ends at the next one of its kind, so only the last of each kind is read to the end of the text.
 const MARKUP = /<!\[CDATA\[|<!--|<(\/?)([\p{L}_][\p{L}\d_.:-]*)(\s(?:[^<>"']|"[^"]*"|'[^']*')*|\/)?>/gu
-// Pattern cost: that of MARKUP, at one place.
 const WHOLE_MARKUP = new RegExp(MARKUP.source, 'uy')
 const ATTRIBUTE = /(?<![\w.:-])([\w.:-]{1,200})\s{0,8}=\s{0,8}(?:"([^"]*)"|'([^']*)'|([^\s"'>]+))/dg
 
