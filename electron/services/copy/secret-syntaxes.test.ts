@@ -42,6 +42,7 @@ const TEXTS: Syntax[] = [
   ...XML,
   (n, s) => `<Doc id="${OPEN}" ${n}="${xml(s)}"/>`,
   (n, s) => `<Body id="${OPEN}">${xml(`<${n}>${xml(s)}</${n}>`)}</Body>`,
+  (n, s) => `Call ${OPEN} failed with <Doc><${n}>${xml(s)}</${n}></Doc>`,
   (n, s) => `Struct{id=${OPEN},after=Struct{${n}=${s}},op=c}`,
   (n, s) => `User(id=${OPEN}, ${n}=${s}, age=3)`,
   (n, s) => `User{id='${OPEN}', ${n}='${s}'}`,
