@@ -307,7 +307,13 @@ export const producing = {
     effect: 'cluster-change',
     input: FeedInput,
     label: ({ topic }) => ({ action: 'produce', objectName: topic }),
-    output: z.object({ writtenCount: z.number().int(), problem: BatchProblem.nullable(), caveats: Caveats }),
+    output: z.object({
+      writtenCount: z.number().int(),
+      problem: BatchProblem.nullable(),
+      /** After a failed delivery: the records that were not written, if that is sure. The others were written. */
+      refusedIndexes: z.array(z.number().int()).optional(),
+      caveats: Caveats,
+    }),
   }),
   describeSchema: query({
     doc: 'Returns a JSON Schema and an example value that describe the JSON text that the given schema can encode. The editor uses them to help the user write a valid value.',

@@ -454,6 +454,47 @@ describe('an awkward record', () => {
     expect(isDeepStrictEqual({ ...copy, timestampMs: 0 }, { ...original, timestampMs: 0 })).toBe(true)
   })
 
+  it.each([
+    ['a new topic', null],
+    ['a compacted topic', { 'cleanup.policy': 'compact' }],
+    ['a topic that takes one of them only compressed', { 'max.message.bytes': '100000' }],
+  ])('copies 500 records in order, and in a few batches, to %s', async (_name, configs) => {
+    const { connectionId, services, client } = app
+    const topic = `many-${(topicCount += 1)}`
+    const deadLetterTopic = `${topic}.DLT`
+    await create(topic, {})
+    if (configs !== null) await create(deadLetterTopic, configs)
+    const values = Array.from({ length: 500 }, (_, id) => `record ${id}`.padEnd(id === 250 ? 150_000 : 0))
+    await app.produce(topic, values)
+    await client.admin.alterGroupOffsets(topic, [{ topic, partition: 0, offset: 0 }])
+    const start = { connectionId, topic, partition: 0, offset: 0 }
+    const topicId = (await services.recovery.explainPosition(start, CALL_CONTEXT)).records[0]?.topicId ?? null
+    const place = { ...start, topicId, offset: 499, expectedOffset: 0 }
+    await services.recovery.skipRecord(
+      { ...place, groupId: topic, recordCount: 500, deadLetterTopic },
+      CALL_CONTEXT,
+    )
+    expect(await committedOffsets(client, topic)).toEqual({ [`${topic}-0`]: 500 })
+    const { records, hasMore } = await services.recovery.explainPosition(
+      { ...start, topic: deadLetterTopic, limit: 1_000 },
+      CALL_CONTEXT,
+    )
+    expect([records.map(({ value }) => value.text.trim()), hasMore]).toEqual([
+      values.map((text) => text.trim()),
+      false,
+    ])
+    // Each write has its entry in the activity log.
+    const findWriteCount = async () => {
+      for await (const { entries } of services.activity.watch(
+        { connectionId, search: deadLetterTopic, show: 'changes', sinceMs: 0 },
+        CALL_CONTEXT,
+      ))
+        return entries.filter(({ action }) => action === 'Produce').length
+      return 0
+    }
+    await expect.poll(findWriteCount).toBeOneOf([3, 4, 5, 6])
+  })
+
   it('leaves nothing behind if the dead letter topic is too small', async () => {
     const { topic, skip } = await arrange({ value: randomBytes(20_000) })
     await create(`${topic}.DLT`, { 'max.message.bytes': '10000' })

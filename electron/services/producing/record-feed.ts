@@ -160,6 +160,7 @@ export class RecordFeeds {
     let problem: BatchProblem | null = batch.problem
     let failure: WriteFailure | undefined = problem ?? undefined
     let writtenCount = batch.encodedRecords.length
+    let refusedIndexes: number[] | undefined
     try {
       if (writtenCount > 0) await producer.sendBatch(topic, batch.encodedRecords)
     } catch (error) {
@@ -169,6 +170,10 @@ export class RecordFeeds {
       failure = describeWriteFailure(errorByIndex?.get(index) ?? error, mayBeWritten)
       problem = { index, message: failure.message }
       writtenCount = errorByIndex === null ? 0 : writtenCount - errorByIndex.size
+      if (!mayBeWritten && batch.problem === null)
+        refusedIndexes = errorByIndex
+          ? [...errorByIndex.keys()]
+          : Array.from({ length: batch.encodedRecords.length }, (_, each) => each)
     }
     const earlierFeed = this.#feeds.get(feedId)
     earlierFeed?.cancelTimer()
@@ -180,7 +185,7 @@ export class RecordFeeds {
       cancelTimer: this.#clock.after(IDLE_LOG_DELAY_MS, () => this.#log(feedId)),
     })
     if (input.isLast || problem !== null) this.#log(feedId, failure)
-    return { writtenCount, problem, caveats: fitter.caveats }
+    return { writtenCount, problem, ...(refusedIndexes && { refusedIndexes }), caveats: fitter.caveats }
   }
 
   /** A shortcut for plain lines without keys. Returns null for other records. */
