@@ -1,9 +1,11 @@
 /** Adds the past of a group to the history, where that has no samples of its own. */
 import type { ConnectionId } from '#contract/values'
 import type { HistoryStore, StoredMemberSpan } from '../history-store.ts'
+import type { OffsetsSnapshot } from '../read-snapshot.ts'
 import { SAMPLE_INTERVAL_MS } from '../sample-interval.ts'
 import { computeSamplesOfGroup } from '../snapshot-samples.ts'
 import type { PastGroup } from './past-group.ts'
+import type { PastSpan } from './past-members.ts'
 
 const BUCKET_SECONDS = SAMPLE_INTERVAL_MS / 1_000
 const MAX_SPANS = 500
@@ -35,7 +37,11 @@ export async function storePast(
       return []
     // The sum of the known partitions would look like a fall of the lag.
     const isComplete = [...endOffsets.values()].every((endOffset) => endOffset !== null)
-    const samples = computeSamplesOfGroup(groupId, previous, snapshot)
+    const samples = computeSamplesOfGroup(
+      groupId,
+      previous,
+      addVisitors(snapshot, spans, previous?.timeMs ?? timeMs),
+    )
       .filter(({ partition, lagRecords }) => lagRecords !== null && (partition >= 0 || isComplete))
       // A rate is the count by the time of `producedCount`, so neither may stand alone.
       .map((sample) => (sample.producedCount === null ? { ...sample, consumedCount: null } : sample))
@@ -43,16 +49,36 @@ export async function storePast(
   })
   await store.addEarlier(connectionId, intervals)
   const stored = await store.readMemberSpans(connectionId, groupId, range)
-  const own = spans.slice(-MAX_SPANS).map(({ fromMs, toMs, members }) => ({
-    sinceSeconds: toSeconds(fromMs),
-    untilSeconds: toSeconds(toMs),
-    members: members.map(({ clientId, host }) => ({ clientId, host })),
-  }))
+  const own = toStoredSpans(spans.slice(-MAX_SPANS))
   await store.addSpans(
     connectionId,
     groupId,
     own.flatMap((span) => subtract(span, stored)),
   )
+}
+
+/** The store has whole seconds. A consumer that crashes at once is a member for less, and gets one from the pause after it. */
+function toStoredSpans(spans: readonly PastSpan[]): StoredMemberSpan[] {
+  let untilSeconds = 0
+  return spans.map(({ fromMs, toMs, members }, index) => {
+    const sinceSeconds = Math.max(untilSeconds, toSeconds(fromMs))
+    const isVisit = members.length > 0 && spans[index + 1]?.members.length === 0
+    untilSeconds = Math.max(toSeconds(toMs), isVisit ? toSeconds(fromMs) + 1 : 0, sinceSeconds)
+    return { sinceSeconds, untilSeconds, members: members.map(({ clientId, host }) => ({ clientId, host })) }
+  })
+}
+
+/** A member that came and went between two snapshots has read what the commits show. Without one, a move may be a reset. */
+function addVisitors(
+  snapshot: OffsetsSnapshot,
+  spans: readonly PastSpan[],
+  sinceMs: number,
+): OffsetsSnapshot {
+  const visit = spans.find(
+    ({ fromMs, toMs, members }) => members.length > 0 && toMs > sinceMs && fromMs <= snapshot.timeMs,
+  )
+  if (visit === undefined) return snapshot
+  return { ...snapshot, groups: snapshot.groups.map((group) => ({ ...group, members: visit.members })) }
 }
 
 /** `others` are sorted. */
