@@ -8,6 +8,10 @@ describe('linePath', () => {
   it('interrupts the line at unknown values, and draws a single value as a dot', () => {
     expect(linePath(points, SCALE)).toBe('M0 100L100 50M300 0h0M500 80L600 80')
   })
+
+  it('ends at the edge of the chart', () => {
+    expect(linePath(points.slice(0, 2), { ...SCALE, toMs: 8 })).toBe('M0 100L1000 50')
+  })
 })
 
 describe('areaPath', () => {

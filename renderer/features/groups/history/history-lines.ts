@@ -73,7 +73,8 @@ function toCoordinateSegments(
       continue
     }
     if (segment.length === 0) segments.push(segment)
-    const x = ((timeMs - fromMs) / (toMs - fromMs)) * PLOT_WIDTH
+    // The last point has the time at which its interval ends, which can be after now.
+    const x = ((Math.min(timeMs, toMs) - fromMs) / (toMs - fromMs)) * PLOT_WIDTH
     const y = PLOT_HEIGHT - (value / axisMax) * PLOT_HEIGHT
     segment.push(`${roundToTwoDecimals(x)} ${roundToTwoDecimals(y)}`)
   }

@@ -35,6 +35,13 @@ export function listStuckRows(
   })
 }
 
+/** True if the group has moved in each partition that its verdict calls stuck, as after a skip. */
+export function hasMovedOn(verdicts: readonly PartitionVerdict[], { partitions }: GroupDetail): boolean {
+  const offsets = new Map(partitions.map((row) => [partitionKey(row), row.committedOffset]))
+  const stuck = verdicts.filter(({ kind }) => kind === 'stuck')
+  return stuck.length > 0 && stuck.every((verdict) => offsets.get(partitionKey(verdict)) !== verdict.offset)
+}
+
 /** Without a commit, a consumer that starts at the beginning stands at the start of the log. */
 export function findCommit({ position }: StuckRow): number {
   return Number(position.committedOffset ?? position.startOffset)

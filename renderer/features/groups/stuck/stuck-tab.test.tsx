@@ -13,10 +13,11 @@ const partly = (value: object) => value as never
 function renderTab({
   brokenOffsets = [6],
   recordCount = 3,
+  committedOffset = 6,
   onMoved = () => {},
   onSkip = (_input: object) => {},
 }) {
-  const partitions = [{ ...PLACE, committedOffset: 6, startOffset: 0, endOffset: 9, lagRecords: 3 }]
+  const partitions = [{ ...PLACE, committedOffset, startOffset: 0, endOffset: 9, lagRecords: 3 }]
   const detail = partly({ groupId: 'billing', kind: 'classic', members: [], gaps: [], partitions })
   const records = Array.from({ length: recordCount }, (_, index) => 6 + index).map((offset) => ({
     ...PLACE,
@@ -85,6 +86,12 @@ it('has the group read again after a skip, so that the skipped record is not off
   await expect.element(screen.getByText(/DLT exists/)).toBeVisible()
   await screen.getByRole('button', { name: 'Skip', exact: true }).click()
   await expect.poll(() => onMoved).toHaveBeenCalledOnce()
+})
+
+it('does not call a group stuck that has moved since its verdict', async () => {
+  const screen = await renderTab({ committedOffset: 7 })
+  await expect.element(screen.getByText('No partition is stuck')).toBeVisible()
+  await expect.element(screen.getByText(/The group is stuck/)).not.toBeInTheDocument()
 })
 
 it('shows the whole name of a long dead letter topic before a skip', async () => {

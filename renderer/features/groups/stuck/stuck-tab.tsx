@@ -24,7 +24,7 @@ import { EmptyState } from '../../../ui/empty-state.tsx'
 import { PageScroll } from '../../../ui/page.tsx'
 import { SkipDialog, type SkippedRecord, type SkipTarget } from './skip-dialog.tsx'
 import { StuckList } from './stuck-list.tsx'
-import { holdRows, listStuckRows, type StuckRow } from './stuck-rows.ts'
+import { hasMovedOn, holdRows, listStuckRows, type StuckRow } from './stuck-rows.ts'
 import { describeMembers, describeVerdict } from './stuck-text.ts'
 import './stuck.css'
 import { partitionKey } from '#broker/base/partition-key'
@@ -69,6 +69,7 @@ export function StuckTab({ detail, onMoved }: StuckTabProps) {
     )
   const isUnplaced = detail.members.length === 0 && detail.partitions.length === 0
   const verdict = data?.groups[0]?.verdict
+  const verdictText = verdict && !hasMovedOn(data?.partitions ?? [], detail) && describeVerdict(verdict)
   const currentRows = listStuckRows(data?.partitions ?? [], detail)
   // The user expects the skipped record to go, also under the pointer.
   const isSkipped = ({ position, isOutdated }: StuckRow) =>
@@ -108,8 +109,7 @@ export function StuckTab({ detail, onMoved }: StuckTabProps) {
                 : 'No partition is stuck'
           }
         >
-          {verdict && describeVerdict(verdict)} {describeLagParts(detail.partitions)}{' '}
-          {explainGaps(detail.gaps, 'topics')}
+          {verdictText} {describeLagParts(detail.partitions)} {explainGaps(detail.gaps, 'topics')}
         </EmptyState>
       ) : (
         <PageScroll>
@@ -119,8 +119,8 @@ export function StuckTab({ detail, onMoved }: StuckTabProps) {
             onPointerLeave={() => setPointedRows(null)}
           >
             <p>
-              {verdict && describeVerdict(verdict)} <MembersText detail={detail} /> Offsets do not tell which
-              record is the cause: a consumer can fail well after its commit, or for another reason.
+              {verdictText} <MembersText detail={detail} /> Offsets do not tell which record is the cause: a
+              consumer can fail well after its commit, or for another reason.
             </p>
             <StuckList
               rows={stuck}
