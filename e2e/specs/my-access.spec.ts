@@ -42,7 +42,13 @@ test('marks counts and lag as lower bounds', async ({ loupe: { page, dataDirecto
   await expect(page.getByText(/at least 2/).first()).toBeVisible()
   await saveScreenshot(page, 'limited-topics')
   await goTo(page, 'Consumer groups')
-  await expect(page.getByRole('row', { name: /team\.reports/ })).toContainText('≥')
+  await expect(page.getByText(/You see only the topics/)).toHaveCount(1)
+  await expect(page.getByRole('row', { name: /team\.reports/ }).locator('[data-csv-note] > .lag')).toHaveText(
+    '3',
+  )
+  await expect(
+    page.getByRole('row', { name: /team\.reports/ }).getByText('≥ 3', { exact: true }),
+  ).toBeHidden()
   await saveScreenshot(page, 'limited-groups')
   await goToRoute(page, `${home}/topics/team.audit`)
   await expect(page.getByText('You may not read team.audit')).toBeVisible()

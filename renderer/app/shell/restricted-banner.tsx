@@ -7,7 +7,7 @@ import { pageRoutes } from '../../navigation/routes.ts'
 /** The other pages have the gaps in their results. */
 const SUBJECTS_BY_PATH: Readonly<Record<string, readonly GapSubject[]>> = {
   [pageRoutes.topics.path]: ['topics', 'sizes'],
-  [pageRoutes.groups.path]: ['groups'],
+  [pageRoutes.groups.path]: ['groups', 'topics'],
   [pageRoutes.brokers.path]: ['topics', 'sizes'],
   [pageRoutes.metrics.path]: ['topics', 'groups', 'sizes'],
 }

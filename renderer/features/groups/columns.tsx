@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
-import { numberOf } from '#contract/figure'
+import { ACCURACY_MARKS, numberOf } from '#contract/figure'
+import { explainGaps } from '#contract/gaps'
 import type { GroupStats } from '#contract/history'
 import { formatRate } from '#contract/logic/text/format-bytes'
 import { formatInteger } from '#contract/logic/text/format-number'
@@ -37,7 +38,7 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     priority: 5,
     isNumeric: true,
     sortBy: (row) => numberOf(lagOfRow(row)),
-    cell: (row) => <StatsCell row={row}>{() => <LagBadge value={lagOfRow(row)} />}</StatsCell>,
+    cell: (row) => <StatsCell row={row}>{() => <ListedLag row={row} />}</StatsCell>,
   },
   {
     id: 'behind',
@@ -163,6 +164,18 @@ const SAMPLED_COLUMNS: ReadonlySet<string> = new Set(['lag', 'members', 'topics'
 /** Returns true if sorting by this column requires the summaries of all groups. */
 export function needsAllSummaries(columnId: string | undefined, hasSamples: boolean): boolean {
   return columnId === 'coordinator' || (!hasSamples && SAMPLED_COLUMNS.has(columnId ?? ''))
+}
+
+/** The page says once that Kafka may hide topics, so that doubt alone gets no mark. A CSV file has no such banner. */
+function ListedLag({ row }: { readonly row: GroupRow }) {
+  const lag = lagOfRow(row)
+  if (lag?.kind !== 'atLeast' || lag.reason !== explainGaps(row.summary?.gaps, 'topics'))
+    return <LagBadge value={lag} />
+  return (
+    <span data-csv-note={ACCURACY_MARKS.atLeast.words}>
+      <LagBadge value={lag.roughValue} />
+    </span>
+  )
 }
 
 /** Shows a rate without its unit, because the column header already shows the unit. */
