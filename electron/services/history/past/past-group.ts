@@ -8,6 +8,7 @@ import { SAMPLE_INTERVAL_MS } from '../sample-interval.ts'
 import { type CommitLists, findPastCommit, type GroupLog, listCommits } from './past-commits.ts'
 import { readPastEnds } from './past-ends.ts'
 import { haveSameIds, listPastSpans, type PastSpan } from './past-members.ts'
+import { hasUnprovenWait } from './unproven-wait.ts'
 
 /** This much of the past is sampled at the usual interval, and counts for the verdict. */
 export const REPLAY_MS = 5 * MINUTE_MS
@@ -20,6 +21,8 @@ const MIN_OLDER_TIMES = 12
 /** A lag counts if the commits that were not read can change it by no more than this share. */
 const MAX_DOUBT_RATIO = 0.02
 const MAX_REPLAYED_CHANGES = 60
+/** One restart: the member leaves, and a new one joins. */
+const MAX_QUIET_CHANGES = 2
 
 export interface PastGroup {
   /** Oldest first. Each has this one group, and null as the end offset of a partition whose lag is unknown. */
@@ -121,7 +124,20 @@ export async function readPastGroup(
     findUnbrokenSinceMs(spans),
   )
   const changesMs = spans.slice(-MAX_REPLAYED_CHANGES).map((span) => span.fromMs)
-  const replay = [...new Set([...timesMs, ...changesMs])]
+  const positions = rows.map(({ key, endOffset }, index) => [
+    ...timesMs.map((timeMs, position) => ({
+      timeMs,
+      offset: commitsByTime[position]?.[index]?.offset,
+      endOffset: ends.get(key)?.[position],
+    })),
+    { timeMs: now.timeMs, offset: currentOffsets.get(key) ?? null, endOffset },
+  ])
+  // Members that restart or leave are evidence of their own. Loupe watches the others itself.
+  const isDoubtful =
+    group.members.length > 0 &&
+    changesMs.filter((timeMs) => timeMs > replayFromMs).length <= MAX_QUIET_CHANGES &&
+    hasUnprovenWait(positions)
+  const replay = [...new Set(isDoubtful ? [] : [...timesMs, ...changesMs])]
     .filter((timeMs) => timeMs >= Math.max(replayFromMs, timesMs[0] ?? Infinity))
     .sort((a, b) => a - b)
     .map(toSnapshot)
