@@ -3,6 +3,9 @@ import { formatCompact } from '#contract/logic/text/format-number'
 import type { TimeRange } from '../../../ui/charts/time-series.ts'
 import { PLOT_HEIGHT, PLOT_WIDTH } from './history-lines.ts'
 
+/** More lines, as of a crash loop, would hide a dotted lag. The row of the members still shows each change. */
+const MAX_CHANGE_LINES = 24
+
 export interface HistoryPlotProps {
   readonly className: string
   readonly range: TimeRange
@@ -26,12 +29,12 @@ export function HistoryPlot({
   children,
 }: HistoryPlotProps) {
   const xOf = (timeMs: number) => ((timeMs - range.fromMs) / (range.toMs - range.fromMs)) * PLOT_WIDTH
+  const changesMs = membershipChangeTimesMs.filter((timeMs) => timeMs > range.fromMs && timeMs < range.toMs)
   return (
     <div className={`history-plot ${className}`} aria-hidden="true">
       <svg viewBox={`0 0 ${PLOT_WIDTH} ${PLOT_HEIGHT}`} preserveAspectRatio="none">
-        {membershipChangeTimesMs
-          .filter((timeMs) => timeMs > range.fromMs && timeMs < range.toMs)
-          .map((timeMs) => (
+        {changesMs.length <= MAX_CHANGE_LINES &&
+          changesMs.map((timeMs) => (
             <path key={timeMs} className="history-change" d={`M${xOf(timeMs)} 0V${PLOT_HEIGHT}`} />
           ))}
         {children}
