@@ -44,8 +44,8 @@ export function generatePerformance(root: string): GeneratorOutput {
 export function formatTable(metrics: readonly Metric[]): string {
   const columns: readonly (readonly [string, (metric: Metric) => string])[] = [
     ['Measurement', ({ metric }) => metric.replaceAll('|', String.raw`\|`)],
-    ['Loupe', ({ value, unit }) => `${formatNumber(value)} ${unit}`],
-    ['Peer', ({ peer, unit }) => (peer ? `${formatNumber(peer.value)} ${unit}` : '')],
+    ['Loupe', ({ value, unit }) => formatFigure(value, unit)],
+    ['Peer', ({ peer, unit }) => (peer ? formatFigure(peer.value, unit) : '')],
     ['Ratio', ({ peer }) => (peer ? `${formatNumber(peer.ratio)} ×` : '')],
     ['Range', ({ peer }) => peer?.range?.map(formatNumber).join(' to ') ?? ''],
     ['Beside the baseline', ({ baseline }) => (baseline ? `${formatNumber(baseline.ratio)} ×` : '')],
@@ -62,6 +62,11 @@ export function formatTable(metrics: readonly Metric[]): string {
   ]
     .map((cells) => `| ${cells.join(' | ')} |`)
     .join('\n')
+}
+
+/** A whole number is a count, such as that of round trips. */
+function formatFigure(value: number, unit: string): string {
+  return `${Number.isInteger(value) && unit !== '×' ? formatGoal(value) : formatNumber(value)} ${unit}`
 }
 
 /** JSON has null for a figure that could not be measured. */
