@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 import { Caveats } from './caveat.ts'
-import { mutation, query } from './define.ts'
+import { mutation, query, stream } from './define.ts'
 import { RecordPreview, ScanRange } from './messages.ts'
 import { OffsetsResult } from './offsets.ts'
 import { PayloadFormats } from './payload-formats.ts'
@@ -94,26 +94,42 @@ const SendBackPlan = z.object({
 /** What sending letters back would do. A letter is in at most one list. */
 export type SendBackPlan = z.infer<typeof SendBackPlan>
 
+const LetterPageRequest = z.object({
+  ...TopicFields,
+  headerNames: DeadLetterHeaders.nullable(),
+  ranges: z.array(ScanRange).max(10_000).optional(),
+  topicId: z.string().nullish(),
+  /** Cuts causes and messages at `PREVIEW_CHARACTERS`, instead of the length that a list can show. */
+  hasLongMessages: z.boolean().optional(),
+  /** For a table of fields: returns the payload of Connect's envelope, and `PREVIEW_CHARACTERS` of each value. */
+  opensEnvelopes: z.boolean().optional(),
+})
+
+const LetterPage = z.object({
+  letters: z.array(DeadLetter),
+  rest: z.array(ScanRange),
+  formats: PayloadFormats,
+  caveats: Caveats,
+})
+
+/** `maxCount` counts offsets, so a page can end below it. */
+export const LetterProgress = z.object({ readCount: z.int(), maxCount: z.int(), elapsedMs: z.number() })
+export type LetterProgress = z.infer<typeof LetterProgress>
+
 /** The `recovery` service. It copies the bytes in the back end, so masking never changes what is written. */
 export const recovery = {
   deadLetters: query({
     doc: 'The newest records of a dead letter topic, newest first. Pass `rest` as `ranges` to get older ones.',
-    input: z.object({
-      ...TopicFields,
-      headerNames: DeadLetterHeaders.nullable(),
-      ranges: z.array(ScanRange).max(10_000).optional(),
-      topicId: z.string().nullish(),
-      /** Cuts causes and messages at `PREVIEW_CHARACTERS`, instead of the length that a list can show. */
-      hasLongMessages: z.boolean().optional(),
-      /** For a table of fields: returns the payload of Connect's envelope, and `PREVIEW_CHARACTERS` of each value. */
-      opensEnvelopes: z.boolean().optional(),
-    }),
-    output: z.object({
-      letters: z.array(DeadLetter),
-      rest: z.array(ScanRange),
-      formats: PayloadFormats,
-      caveats: Caveats,
-    }),
+    input: LetterPageRequest,
+    output: LetterPage,
+  }),
+  readDeadLetters: stream({
+    doc: 'The same as `deadLetters`, with progress. The last event has the page.',
+    input: LetterPageRequest,
+    item: z.discriminatedUnion('type', [
+      LetterProgress.extend({ type: z.literal('progress') }),
+      LetterPage.extend({ type: z.literal('page') }),
+    ]),
   }),
   findOrigin: query({
     doc: 'What reproduces a dead letter: its original record if the headers name one that still exists, and otherwise the letter with its original topic.',

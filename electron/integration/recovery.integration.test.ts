@@ -261,7 +261,13 @@ describe('dead letters', () => {
       Array.from({ length: count }, (_, index) => ({ value: bytes(String(index)), headers })),
     )
     const input = { connectionId: app.connectionId, topic: 'many.dlq', headerNames: null }
-    const { rest } = await app.services.recovery.deadLetters(input, CALL_CONTEXT)
+    const { rest, letters } = await app.services.recovery.deadLetters(input, CALL_CONTEXT)
+    const events = []
+    for await (const event of app.services.recovery.readDeadLetters(input, CALL_CONTEXT)) events.push(event)
+    expect(events.slice(-2)).toMatchObject([
+      { type: 'progress', readCount: DEAD_LETTER_PAGE_RECORDS, maxCount: DEAD_LETTER_PAGE_RECORDS },
+      { type: 'page', rest, letters: { length: letters.length } },
+    ])
     const older = await app.services.recovery.deadLetters({ ...input, ranges: rest }, CALL_CONTEXT)
     expect(older).toMatchObject({ letters: [{ offset: 1 }, { offset: 0 }], rest: [] })
     const offsets = Array.from({ length: MAX_SEND_BACK_RECORDS }, (_, index) => 5 * index)

@@ -74,6 +74,10 @@ export async function collectRows(context: RecoveryContext, selection: RowSelect
   const events = []
   for await (const event of scanRows(context, selection, signal)) events.push(event)
   signal.throwIfAborted()
+  return summarizeRows(events)
+}
+
+export function summarizeRows(events: readonly HeaderRowEvent[]) {
   const progress = events.findLast((event) => event.type === 'progress')
   return {
     rows: events.flatMap((event) => (event.type === 'records' ? event.records : [])),

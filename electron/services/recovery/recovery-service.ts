@@ -11,12 +11,13 @@ import { DEAD_LETTER_PAGE_RECORDS, type DeadLetter } from '#contract/recovery'
 import { withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { createSchemaCache } from '../shared/payloads/schema-decoders.ts'
 import { readTopicFormats } from '../shared/payloads/topic-formats.ts'
+import type { HeaderRowEvent } from '../shared/records/header-rows.ts'
 import { describeDeadLetter } from './dead-letter-headers.ts'
 import { chooseDeadLetterTopic } from './dead-letter-topic.ts'
 import { explainPosition } from './explain-position.ts'
 import { findOrigin } from './find-origin.ts'
 import { planSendBack } from './plan-send-back.ts'
-import { collectRows, type InputOf, type RecoveryContext } from './recovery-context.ts'
+import { type InputOf, type RecoveryContext, scanRows, summarizeRows } from './recovery-context.ts'
 import { sendBack } from './send-back.ts'
 import { positionKey, readSent } from './sent-store.ts'
 import { skipRecord } from './skip-record.ts'
@@ -35,7 +36,16 @@ export function createRecoveryService(context: RecoveryContext): AppServices['re
           schemas: schemaCache(context.access.address(input.connectionId)),
         }),
       ),
-    deadLetters: (input, { signal }) => listDeadLetters(context, input, signal),
+    async deadLetters(input, { signal }) {
+      const steps = readDeadLetters(context, input, signal)
+      for (;;) {
+        const { done, value } = await steps.next()
+        if (done) return value
+      }
+    },
+    async *readDeadLetters(input, { signal }) {
+      yield { type: 'page', ...(yield* readDeadLetters(context, input, signal)) }
+    },
     findOrigin: (input, { signal }) => findOrigin(context, input, signal),
     sendBack: (input, { signal }) => withAppErrors('Sending back', () => sendBack(context, input, signal)),
     explainPosition: (input, { signal }) => explainPosition(context, input, signal),
@@ -50,10 +60,15 @@ export function createRecoveryService(context: RecoveryContext): AppServices['re
   }
 }
 
-async function listDeadLetters(context: RecoveryContext, input: InputOf<'deadLetters'>, signal: AbortSignal) {
+async function* readDeadLetters(
+  context: RecoveryContext,
+  input: InputOf<'deadLetters'>,
+  signal: AbortSignal,
+) {
   const { headerNames, hasLongMessages, opensEnvelopes = false, ...source } = input
   const formats = await readTopicFormats(context.workspace, source)
-  const { rows, rest, ...read } = await collectRows(
+  const events: HeaderRowEvent[] = []
+  const scan = scanRows(
     context,
     {
       ...source,
@@ -66,6 +81,17 @@ async function listDeadLetters(context: RecoveryContext, input: InputOf<'deadLet
     },
     signal,
   )
+  let readCount = 0
+  for await (const event of scan) {
+    events.push(event)
+    if (event.type === 'records') readCount += event.records.length
+    if (event.type !== 'progress') continue
+    const offsetCount = event.partitions.reduce((sum, each) => sum + each.toOffset - each.fromOffset, 0)
+    const maxCount = Math.min(DEAD_LETTER_PAGE_RECORDS, offsetCount)
+    yield { type: 'progress', readCount, maxCount, elapsedMs: event.elapsedMs } as const
+  }
+  signal.throwIfAborted()
+  const { rows, rest, ...read } = summarizeRows(events)
   // Many letters are dead because they cannot be decoded, so that is no news.
   const caveats = read.caveats.filter(({ code }) => code !== 'undecoded')
   const sent = await readSent(context.database, { ...source, topicId: rows[0]?.topicId ?? null }, rows).catch(

@@ -13,6 +13,7 @@ import { Button, IconButton } from '../../ui/button.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { InspectorBeside } from '../../ui/inspector-panel.tsx'
 import { Page, Stat } from '../../ui/page.tsx'
+import { Progress } from '../../ui/progress.tsx'
 import { useInspector } from '../../ui/slots.tsx'
 import { CauseList } from './cause-list.tsx'
 import { chooseArrangement, describeLetter } from './columns.tsx'
@@ -182,11 +183,20 @@ function Notices({
   readonly state: DeadLettersState
   readonly onNameHeaders: () => void
 }) {
-  const { query, letters, canLoadMore } = state
+  const { query, letters, canLoadMore, progress } = state
   const refreshErrors =
     query.isError && query.data !== undefined ? [`Out of date: ${errorMessage(query.error)}`] : []
   return (
     <>
+      {progress !== null && (
+        <Notice tone="neutral">
+          <span className="fill">
+            Reading the newest dead letters: {formatInteger(progress.readCount)} of{' '}
+            {formatInteger(progress.maxCount)}
+          </span>
+          <Progress label="Dead letters read" ratio={progress.readCount / Math.max(1, progress.maxCount)} />
+        </Notice>
+      )}
       <CaveatNotes caveats={state.caveats} />
       {refreshErrors.map((note) => (
         <Notice key={note} role="alert">

@@ -3,10 +3,11 @@ import { useMemo, useState } from 'react'
 import { z } from 'zod'
 import { groupBy } from '#broker/base/group-by'
 import { mergeCaveats } from '#contract/caveat'
+import { AppError } from '#contract/errors'
 import { dropListenerWords, shortenClassName } from '#contract/logic/records/stack-trace'
 import type { ScanInput } from '#contract/messages'
 import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
-import { type DeadLetter, DeadLetterHeaders } from '#contract/recovery'
+import { type DeadLetter, DeadLetterHeaders, type LetterProgress } from '#contract/recovery'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
@@ -15,6 +16,8 @@ import { readStored, writeStored } from '../../lib/local-store.ts'
 
 /** Maximum number of responses that the page holds. */
 const MAX_PAGES = 20
+/** A quicker read shows no progress, which would only make the list jump. */
+const PROGRESS_DELAY_MS = 700
 
 const FIRST_PAGE: Pick<ScanInput, 'ranges' | 'topicId'> = {}
 
@@ -38,13 +41,18 @@ export function useDeadLetters(topic: string) {
   const [headerNames, setHeaderNames] = useState(() =>
     readStored(storageKey, (value) => StoredHeaders.safeParse(value).data?.names ?? null),
   )
+  const [progress, setProgress] = useState<LetterProgress | null>(null)
   const query = useInfiniteQuery({
     queryKey: [...connectionKey(connectionId), 'dead-letters', topic, headerNames],
-    queryFn: ({ pageParam, signal }) =>
-      client.recovery.deadLetters(
-        { connectionId, topic, headerNames, opensEnvelopes: true, ...pageParam },
-        { signal },
-      ),
+    queryFn: async ({ pageParam, signal }) => {
+      const input = { connectionId, topic, headerNames, opensEnvelopes: true, ...pageParam }
+      setProgress(null)
+      for await (const event of client.recovery.readDeadLetters(input, { signal })) {
+        if (event.type === 'page') return event
+        if (event.elapsedMs >= PROGRESS_DELAY_MS) setProgress(event)
+      }
+      throw new AppError('cancelled', 'The dead letters were not read to their end.')
+    },
     initialPageParam: FIRST_PAGE,
     getNextPageParam: ({ rest, letters }) =>
       rest.length === 0 || letters.length === 0
@@ -58,6 +66,7 @@ export function useDeadLetters(topic: string) {
   const letters = useMemo(() => pages?.flatMap((page) => page.letters.map(withRootCause)) ?? [], [pages])
   return {
     query,
+    progress: query.isFetching ? progress : null,
     letters,
     causes: useMemo(() => groupByCause(letters), [letters]),
     caveats: mergeCaveats(pages?.flatMap(({ caveats }) => caveats) ?? []),
