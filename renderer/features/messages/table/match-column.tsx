@@ -38,7 +38,8 @@ export function measureMatches(
     if (match === undefined) return 0
     const text = match.before + match.text + match.after
     const isShown =
-      (showsKey && key.text === text) ||
+      (showsKey &&
+        (key.text === text || (key.text.length <= MAX_LENGTH && key.text.includes(`"${text}"`)))) ||
       (match.path !== undefined && namedPaths.some((path) => readFieldCell(value, path).text === text))
     return isShown ? 0 : toText(match).length
   })
