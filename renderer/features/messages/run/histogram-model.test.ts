@@ -49,6 +49,7 @@ describe('the time histogram', () => {
       timestampMs,
     }))
     expect(countMatchesPerBar(bars, rows)).toEqual([2, 1, 0, 0, 1])
+    expect(countMatchesPerBar({ ...bars, isSampled: true }, rows)).toEqual([3, 1, 0, 0, 3])
   })
 
   it('returns the same time range whether the user selects left to right or right to left', () => {

@@ -50,14 +50,18 @@ export function findScannedBars(
   })
 }
 
-/** Returns the number of matches in each bar. */
+/** Returns the number of matches in each bar. Sampled bars end before the outermost records, so the outer bars get those. */
 export function countMatchesPerBar(
-  bars: TimeBars,
+  bars: TimeBars & Pick<Histogram, 'isSampled'>,
   rows: readonly Pick<RecordPreview, 'timestampMs'>[],
 ): readonly number[] {
   const matchCounts = bars.counts.map(() => 0)
   for (const { timestampMs } of rows) {
-    const barIndex = barIndexAt(bars, Number(timestampMs))
+    const atMs = Number(timestampMs)
+    const barIndex = barIndexAt(
+      bars,
+      bars.isSampled ? Math.min(Math.max(atMs, bars.fromMs), bars.toMs - 1) : atMs,
+    )
     if (barIndex !== null) matchCounts[barIndex] = (matchCounts[barIndex] ?? 0) + 1
   }
   return matchCounts
