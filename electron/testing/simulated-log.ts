@@ -6,6 +6,8 @@ import { encodeBatch } from '#broker/wire/record-batch-records'
 export interface SimulatedPartition {
   readonly recordCount: number
   readonly batchRecords: number
+  /** The batches that start before this offset are one aborted transaction. */
+  readonly abortedCount?: number
   readonly recordAt: (offset: number) => RecordInput & { readonly timestampMs: number }
   /** Returns the first offset at or after a time, or -1. The default reads all records. */
   findOffset?(timestampMs: number): number
@@ -19,6 +21,7 @@ export interface SimulatedLink {
 }
 
 const BROKER_COUNT = 3
+const ABORTED_PRODUCER = { producerId: 7, producerEpoch: 0, baseSequence: 0, isTransactional: true }
 
 /** Answers as Kafka does: a partition ends inside a batch at its `maxBytes`, but the first batch of a response is whole. */
 export function createSimulatedClient(
@@ -53,7 +56,10 @@ export function createSimulatedClient(
       sizeBytes += records.length
       const endOffset = log?.recordCount ?? 0
       const offsets = { logStartOffset: 0, highWatermark: endOffset, lastStableOffset: endOffset }
-      return { topic, partition, error: null, abortedTransactions: [], records, ...offsets }
+      const abortedTransactions = log?.abortedCount
+        ? [{ producerId: ABORTED_PRODUCER.producerId, firstOffset: 0 }]
+        : []
+      return { topic, partition, error: null, abortedTransactions, records, ...offsets }
     })
     counts.fetchedBytes += sizeBytes
     await link.transfer(sizeBytes)
@@ -78,7 +84,7 @@ export function createSimulatedClient(
     fetchBatches,
     admin: { listOffsets },
   }
-  // The cast is safe, because a scan of a log without transactions calls only these.
+  // The cast is safe, because a scan of a log without open transactions calls only these.
   return { client: client as unknown as KafkaClient, counts }
 }
 
@@ -98,6 +104,7 @@ function readBatches(
     const length = Math.min(log.batchRecords, log.recordCount - baseOffset)
     const batch = encodeBatch({
       baseOffset,
+      ...(baseOffset < (log.abortedCount ?? 0) && ABORTED_PRODUCER),
       records: Array.from({ length }, (_, index) => log.recordAt(baseOffset + index)),
     })
     batches.push(batch)

@@ -64,20 +64,21 @@ export class AheadReader {
   async probe(range: OffsetRange, offset: number): Promise<Probe> {
     const { response, span } = await this.#fetch({ ...range, from: offset }, PROBE_BYTES)
     await this.#search(response, span)
-    const samples = await sampleIds(this.#open(response, span.from), this.#options.run.sampleTools)
+    // The ids of an aborted transaction rise like all others, and a probe can lie inside one.
+    const samples = await sampleIds(this.#open(response, span.from, true), this.#options.run.sampleTools)
     return { ...span, samples }
   }
 
   /** Searches the first unread batches of a range. Returns false if there are none. @throws KafkaError. */
-  async readNext(range: OffsetRange, maxBytes: number): Promise<boolean> {
+  async readNext(range: OffsetRange, maxBytes: number, isUrgent: boolean): Promise<boolean> {
     const [unread] = this.listUnread(range)
     if (unread === undefined) return false
-    const { response, span } = await this.#fetch(unread, maxBytes)
+    const { response, span } = await this.#fetch(unread, maxBytes, isUrgent)
     await this.#search(response, span)
     return true
   }
 
-  async #fetch({ partition, from, to }: OffsetRange, maxBytes: number) {
+  async #fetch({ partition, from, to }: OffsetRange, maxBytes: number, isUrgent = true) {
     const { client, input, plan, signal } = this.#options
     const { topic } = input
     const options = { signal, timeoutMs: FETCH_TIMEOUT_MS }
@@ -87,7 +88,7 @@ export class AheadReader {
     const { leaderId = -1, leaderEpoch = -1 } = partitions[partition] ?? {}
     if (leaderId < 0) throw new KafkaError('LEADER_NOT_AVAILABLE')
     const send = () =>
-      (client.ahead ?? client).fetchBatches({
+      ((isUrgent && client.ahead) || client).fetchBatches({
         ...options,
         broker: leaderId,
         partitions: [
@@ -134,8 +135,8 @@ export class AheadReader {
     }
   }
 
-  #open(response: FetchedPartition, offset: number): FetchedBatches {
-    const markAbortedRecords = this.#options.input.isolation === 'readUncommitted'
+  #open(response: FetchedPartition, offset: number, includesAborted = false): FetchedBatches {
+    const markAbortedRecords = includesAborted || this.#options.input.isolation === 'readUncommitted'
     return new FetchedBatches(response, { offset, isolation: 'readCommitted', markAbortedRecords })
   }
 }

@@ -35,6 +35,8 @@ interface Shape {
   batchRecords: number
   toKey: (customer: number) => Buffer
   padding: string
+  /** At the start of each partition. */
+  abortedCount?: number
 }
 
 const PLAIN: Shape = {
@@ -87,6 +89,7 @@ function createTopic(shape: Shape, seed: number) {
   const partitions = logs.map((log) => ({
     recordCount: log.length,
     batchRecords: shape.batchRecords,
+    abortedCount: shape.abortedCount ?? 0,
     recordAt: (offset: number) => {
       const { key, value, headers, timestampMs } = need(log[offset])
       return { key, value: Buffer.from(value), headers, timestampMs }
@@ -231,6 +234,7 @@ describe('the bytes until an old record is found', () => {
     ['a key from before partitions were added', { earlierCount: 17 }, ({ customer }) => `c-${customer}`],
     ['a key of one of two partitioners', { crcShare: 0.5 }, ({ customer }) => `c-${customer}`],
     ['a number that counts up', {}, ({ number }) => number],
+    ['a number, if the log starts with an aborted transaction', { abortedCount: 20 }, ({ number }) => number],
     ['a sortable id in a header', { repeatedShare: 0.15 }, ({ sortable }) => sortable],
     ['a number, if all timestamps are equal', { tickMs: 0 }, ({ number }) => number],
     ['a number, if timestamps are out of order', { skewedShare: 0.1 }, ({ number }) => number],
@@ -254,6 +258,26 @@ describe('the bytes until an old record is found', () => {
     }
     // In its order, the search would read 88 %.
     expect(share).toBeLessThan(0.25)
+  })
+
+  it('are not held back by another search that has its hit', async () => {
+    const topic = createTopic(PLAIN, 1)
+    const search = (text: string) =>
+      read(topic, { filters: [createSearchFilter(text)], likelyFirst: {} }, LIKELY_SIZES)
+    const first = search(need(topic.records[1_500]).ids.number)
+    while ((await first.next()).value?.type !== 'records');
+    const startBytes = topic.counts.fetchedBytes
+    const isOver = () => topic.counts.fetchedBytes - startBytes > 40_000_000
+    const countBytes = async (events: typeof first) => {
+      let sizeBytes = 0
+      for await (const event of events) {
+        if (event.type === 'progress') sizeBytes = event.fetchedBytes ?? 0
+        if (isOver()) break
+      }
+      return sizeBytes
+    }
+    const [, secondBytes] = await Promise.all([countBytes(first), countBytes(search('absent'))])
+    expect(secondBytes / (topic.counts.fetchedBytes - startBytes)).toBeGreaterThan(0.25)
   })
 
   it('are those of a few batches for the newest records of many partitions', async () => {

@@ -26,6 +26,7 @@ export const LIKELY_SIZES = {
 const PROBED_SHARES = [0, 0.5, 0.98]
 const MAX_RISING_FIELDS = 2
 const MAX_FOLLOWED_TIMES = 4
+const NARROW_RING_COUNT = 2
 /** A text with more matches is no id. */
 const MAX_ID_MATCHES = 100
 /** The fetches of likely places that are on their way. They fill the link also if all go to one broker. */
@@ -41,6 +42,8 @@ interface Task {
   /** What has not been started. */
   readonly ranges: OffsetRange[]
   readonly isGuess?: boolean
+  /** It does not go before other reads. The search has its hit, and the user may be waiting for another one. */
+  readonly yieldsLink?: boolean
 }
 
 /** Offsets that are read with one fetch at a time. */
@@ -233,8 +236,13 @@ export class LikelyPlaces {
       const rings = await this.#findRings(hit)
       // A hit knows the place better than a guess.
       if (hit.anchor) this.#tasks = this.#tasks.filter(({ isGuess, rank }) => !isGuess || rank <= RANKS.hit)
-      for (const [index, ranges] of rings.slice(0, this.#wish.isBrief ? 2 : undefined).entries())
-        this.#addTask({ rank: RANKS.hit + this.#followed.length + index, ranges: [...ranges] })
+      for (const [index, ranges] of rings
+        .slice(0, this.#wish.isBrief ? NARROW_RING_COUNT : undefined)
+        .entries()) {
+        const rank = RANKS.hit + this.#followed.length + index
+        const yieldsLink = hit.anchor !== undefined && index >= NARROW_RING_COUNT
+        this.#addTask({ rank, ranges: [...ranges], yieldsLink })
+      }
       this.#followed.push(rings[1] ?? [])
     })
   }
@@ -300,9 +308,11 @@ export class LikelyPlaces {
 
   #read(window: Window): void {
     const { fetchBytes } = this.#options.sizes
+    const isUrgent = () => !(window.task.yieldsLink && this.#options.client.ahead?.sharesLink())
     this.#windows.add(window)
     void this.#settle(async () => {
-      while (!this.#isStopped && (await this.#reader.readNext(window, fetchBytes))) this.#options.onChange()
+      while (!this.#isStopped && (await this.#reader.readNext(window, fetchBytes, isUrgent())))
+        this.#options.onChange()
     }).then(() => {
       this.#windows.delete(window)
       this.#options.onChange()

@@ -32,6 +32,8 @@ type Fetch = Omit<PartitionFetch, 'expectedBytes'>
 export interface AheadSource extends Pick<RecordSource, 'fetchBatches'> {
   /** Call it several times a second while such fetches are due, and with false after them. */
   reserveLink(isWanted: boolean): void
+  /** True while another read waits for the link or uses it. */
+  sharesLink(): boolean
 }
 
 interface SharedParts {
@@ -39,6 +41,8 @@ interface SharedParts {
   readonly pipeline: FetchPipeline
   readonly lookups: GatheredLookups
   readonly sizes: FetchSizes
+  /** The fetches of all reads that have been asked for and not answered. */
+  openCount: number
 }
 
 /** Proves that the store has no outdated batch of a partition. */
@@ -79,6 +83,7 @@ export class LongReadSource implements RecordSource {
       lookups: new GatheredLookups(client, clock),
       sizes: new FetchSizes(),
       link: new LinkShare(clock),
+      openCount: 0,
     }
     partsByClient.set(client, this.#parts)
     this.metadata = this.#parts.lookups.metadata
@@ -92,6 +97,7 @@ export class LongReadSource implements RecordSource {
   readonly ahead: AheadSource = {
     fetchBatches: (query) => this.#fetchPartition(query, true),
     reserveLink: (isWanted) => this.#parts.link.reserve(this, isWanted),
+    sharesLink: () => this.#parts.openCount > this.#openCount,
   }
 
   async #fetchPartition(query: Parameters<RecordSource['fetchBatches']>[0], isUrgent: boolean) {
@@ -102,6 +108,7 @@ export class LongReadSource implements RecordSource {
     setMaxListeners(0, signal) // one for each partition
     const fetch = { broker, target, isolation, maxWaitMs, signal, timeoutMs, isUrgent }
     this.#openCount += 1
+    this.#parts.openCount += 1
     try {
       const response = await this.#takeOrFetch(fetch)
       if (response?.error) this.#checks.delete(target.partition)
@@ -111,6 +118,7 @@ export class LongReadSource implements RecordSource {
       throw error
     } finally {
       this.#openCount -= 1
+      this.#parts.openCount -= 1
     }
   }
 
