@@ -277,7 +277,7 @@ describe('the bytes until an old record is found', () => {
       return sizeBytes
     }
     const [, secondBytes] = await Promise.all([countBytes(first), countBytes(search('absent'))])
-    expect(secondBytes / (topic.counts.fetchedBytes - startBytes)).toBeGreaterThan(0.25)
+    expect(secondBytes / (topic.counts.fetchedBytes - startBytes)).toBeGreaterThan(0.28)
   })
 
   it('are those of a few batches for the newest records of many partitions', async () => {
