@@ -60,10 +60,10 @@ export const TopicScan = z.object({
   isExact: z.boolean(),
   sizeBytes: z.number().nullable(),
   /**
-   * Estimated time to read the records. It is based on the throughput of the last query that read many records, or on a
-   * default throughput if there has been no such query.
+   * Estimated time to read the records, from the last query that read many. Null for a remote cluster that was not the
+   * source of that query.
    */
-  durationMs: z.number(),
+  durationMs: z.number().nullable(),
   snapshot: z.object({ takenAtMs: TimestampMs, newerCount: z.number() }).nullable(),
 })
 export type TopicScan = z.infer<typeof TopicScan>

@@ -20,6 +20,7 @@ import { bindParameters, parseStatement } from './parse-statement.ts'
 import { planScan } from './plan-scan.ts'
 import { planProduce, produceQueryRows } from './produce-query-rows.ts'
 import { findSnapshot } from './read-paths.ts'
+import { ReadSpeed } from './read-speed.ts'
 import { runStatement } from './run-statement.ts'
 import { SnapshotStore } from './snapshot-store.ts'
 import { withSqlErrors } from './sql-errors.ts'
@@ -28,11 +29,6 @@ import { columnsOf } from './topic-content.ts'
 
 const PROGRESS_INTERVAL_MS = 100
 const MAX_QUEUED_TASKS = 32
-/** The read speed is measured only when a query reads at least this many records. */
-const MIN_MEASURED_RECORDS = 10_000
-/** Duration estimates assume this read speed until the real speed has been measured. */
-const ASSUMED_RECORDS_PER_MS = 300
-const ASSUMED_BYTES_PER_MS = 30_000
 const LIST_FUNCTIONS_SQL = `SELECT function_name, function_name || '(' || array_to_string(first(parameters), ', ') || ')', coalesce(any_value(description), '')
   FROM duckdb_functions() WHERE function_name SIMILAR TO '[a-z]\\w*' AND function_type <> 'pragma'
   AND function_name NOT SIMILAR TO '(icu|collate|duckdb|pg|pragma)_.*' GROUP BY 1 ORDER BY 1`
@@ -48,7 +44,7 @@ export class SqlEngine {
   #queuedCount = 0
   /** Caches the first page of the last result, because opening the result file takes as long as a small query. */
   #firstPage: { readonly resultFile: string; readonly rows: SqlRow[] } | null = null
-  #msPerRecord: number | null = null
+  readonly #speed = new ReadSpeed()
 
   readonly service: Implements<typeof engineContract>['engine'] = {
     parse: this.#wrapMethod('Parsing the query', async (statement, signal) =>
@@ -133,7 +129,10 @@ export class SqlEngine {
           this.#firstPage = { resultFile: call.resultFile, rows }
         },
         onLoaded: (recordCount, elapsedMs) => {
-          if (recordCount >= MIN_MEASURED_RECORDS) this.#msPerRecord = elapsedMs / recordCount
+          const linkIds = Object.values(call.sources).flatMap((source) =>
+            'address' in source ? [source.address.linkId] : [],
+          )
+          this.#speed.note(linkIds, { recordCount, elapsedMs })
         },
       })
     }
@@ -166,10 +165,7 @@ export class SqlEngine {
       textOffset: source.requirements.textOffset ?? null,
       isExact: reusedSnapshot !== null || plan.caveats.length === 0,
       sizeBytes,
-      durationMs:
-        this.#msPerRecord === null
-          ? recordCount / ASSUMED_RECORDS_PER_MS + (sizeBytes ?? 0) / ASSUMED_BYTES_PER_MS
-          : recordCount * this.#msPerRecord,
+      durationMs: this.#speed.estimateMs(source.address.linkId, { recordCount, sizeBytes }),
       snapshot: snapshot && {
         takenAtMs: snapshot.takenAtMs,
         newerCount: countOffsets(rangesAfterSnapshot(plan.logRanges, snapshot)),

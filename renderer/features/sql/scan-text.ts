@@ -69,10 +69,11 @@ export function scopeChoices(
   zone: TimeZone,
 ): { readonly scope: SqlScope; readonly title: string; readonly detail: string }[] {
   const snapshotTimesMs = scans.flatMap(({ snapshot }) => snapshot?.takenAtMs ?? [])
-  const fullScanDurationMs = sum(scans, (scan) => scan.durationMs)
+  const timedScans = scans.some(({ durationMs }) => durationMs === null) ? [] : scans
+  const fullScanDurationMs = sum(timedScans, (scan) => scan.durationMs)
   const newestScanDurationMs = sum(
-    scans,
-    (scan) => scan.durationMs * Math.min(1, NEWEST_RECORD_COUNT / scan.recordCount),
+    timedScans,
+    (scan) => (scan.durationMs ?? 0) * Math.min(1, NEWEST_RECORD_COUNT / scan.recordCount),
   )
   const accuracy = scans.every(({ isExact }) => isExact) ? 'exact' : 'can miss records'
   const newerCount = sum(scans, (scan) => scan.snapshot?.newerCount)
