@@ -71,9 +71,12 @@ test('applies a link to its own topic, whichever topic is in front', async ({ lo
   await page.keyboard.press('Escape')
   const link = await copyRecordLink(loupe, 'wanted')
   await copyRecordLink(loupe, 'in-front')
+  // The link would replace a preview tab.
+  const otherTab = page.locator('.page-tab-name', { hasText: 'in-front' })
+  await otherTab.dblclick()
   await openInPalette(page, link)
   await expectLinkedRecord(page)
-  await page.locator('.page-tab', { hasText: 'in-front' }).click()
+  await otherTab.click()
   await expect(page.getByRole('gridcell', { name: /^value-/ })).toHaveCount(5)
 })
 
