@@ -1,6 +1,7 @@
 /** The API to list, describe and delete consumer groups and share groups. */
 
 import { z } from 'zod'
+import { Caveats } from './caveat.ts'
 import { mutation, query, stream } from './define.ts'
 import { Figure } from './figure.ts'
 import { Gaps } from './gaps.ts'
@@ -155,6 +156,10 @@ export const GroupDetail = z.object({
 })
 export type GroupDetail = z.infer<typeof GroupDetail>
 
+/** The next offset that a member reads in a partition. */
+export const MemberOffset = z.object({ topic: z.string(), partition: PartitionIndex, offset: Offset.min(0) })
+export type MemberOffset = z.infer<typeof MemberOffset>
+
 const GroupIdentityFields = { connectionId: ConnectionId, groupId: GroupId }
 
 /** The `groups` service: consumer groups and share groups. */
@@ -179,6 +184,42 @@ export const groups = {
     input: z.object({ ...GroupIdentityFields, intervalMs: z.number().int().min(500).max(60_000) }),
     item: GroupDetail,
     maxUnread: 1,
+  }),
+  join: mutation({
+    doc: 'Creates a member of a consumer group. It takes part in the group while its stream `assignments` is open.',
+    effect: 'cluster-change',
+    input: z.object({
+      ...GroupIdentityFields,
+      topics: z.array(z.string()).min(1).max(1_000),
+      /** For the partitions without a committed offset. */
+      start: z.enum(['earliest', 'latest']),
+      confirmation: Confirmation,
+    }),
+    label: ({ groupId }) => ({ action: 'join the group', objectName: groupId }),
+    output: z.object({ memberKey: z.string() }),
+  }),
+  assignments: stream({
+    doc: 'The partitions of a member after each rebalance, with the offsets at which it starts. `starts` is null during a rebalance.',
+    input: z.object({ connectionId: ConnectionId, memberKey: z.string() }),
+    item: z.object({
+      assignmentId: z.number().int(),
+      starts: z.array(MemberOffset).nullable(),
+      caveats: Caveats,
+    }),
+  }),
+  commit: mutation({
+    doc: 'Commits the offsets of a member, unless the group has rebalanced since that assignment. With `isLast`, the member then leaves.',
+    effect: 'cluster-change',
+    input: z.object({
+      ...GroupIdentityFields,
+      memberKey: z.string(),
+      assignmentId: z.number().int(),
+      offsets: z.array(MemberOffset).max(100_000),
+      isLast: z.boolean(),
+      confirmation: Confirmation,
+    }),
+    label: ({ groupId }) => ({ action: 'commit offsets', objectName: groupId }),
+    output: z.object({ isCommitted: z.boolean() }),
   }),
   delete: mutation({
     doc: 'Deletes a group and its committed offsets, or a share group and its state. Kafka rejects the deletion while the group has members.',

@@ -44,6 +44,8 @@ interface Definition<F extends Flags, C> extends Description {
   readonly flags: F
   /** False for a command that only reads the schema registry. */
   readonly needsBrokers?: boolean
+  /** For a command that only some flags make a change. */
+  isChange?(flags: Readonly<Record<string, unknown>>): boolean
   /** Returns the connection for a command whose arguments can name it. */
   readonly nameConnection?: (
     args: readonly string[],
@@ -68,7 +70,8 @@ export function backendCommand<F extends Flags>(
       // The cast is safe, because the flags of this command include `DATA_DIRECTORY_FLAGS`.
       const { flags } = call as Call<typeof DATA_DIRECTORY_FLAGS>
       const dataDirectory = parseDataDirectoryOption(flags['data-dir'], defaultDataDirectory)
-      const use = Reflect.get(flags, 'dry-run') === true ? 'read' : (definition.use ?? 'read')
+      const usualUse = definition.isChange?.(call.flags) ? 'change' : (definition.use ?? 'read')
+      const use = Reflect.get(flags, 'dry-run') === true ? 'read' : usualUse
       const backend = await openBackend(dataDirectory, use)
       try {
         void printLoginPrompts(backend.client, call.terminal)

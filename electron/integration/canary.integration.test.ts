@@ -366,6 +366,7 @@ it('shows no canary in any query or stream', async () => {
   expect(failures['connect.describe cast']).toContain('[hidden by masking] in iban cannot be cast to int32')
   expectOnly(results, /^(FAILED|INVALID)/, {
     'localCluster.adminPassword': 'not secured',
+    'groups.assignments': 'no member',
     'producing.describeSchema': 'not found',
     'metrics.searchMBeans': 'no metrics endpoint',
     'metrics.readMBean': 'no metrics endpoint',
@@ -436,7 +437,7 @@ it('shows no canary in any reading command', async () => {
   ]
   const commands = ALL_COMMANDS.filter(
     ({ name, flags }) =>
-      ['ksql run', 'import'].includes(name) || !('confirm' in flags || others.includes(name)),
+      ['ksql run', 'import', 'consume'].includes(name) || !('confirm' in flags || others.includes(name)),
   )
   const results = await runCommands(
     commands,
@@ -532,6 +533,7 @@ it('changes nothing through a read-only connection', async () => {
         'quotas alter': ['--user', 'fresh', '--set', 'producer_byte_rate=1'],
         'dead-letters send-back': ['cards', '--to', 'cards'],
         'topics alter': ['cards', '--partitions', '2'],
+        consume: ['cards', '--group', 'fresh'],
         copy: ['cards', 'fresh'],
         import: ['a.csv', 'cards'],
         'groups reset': ['readers', '--to', 'latest'],

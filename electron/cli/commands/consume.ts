@@ -5,8 +5,7 @@ import { type Caveat, lacksNothing } from '#contract/caveat'
 import { withLogEnd } from '#contract/logic/records/range'
 import { CSV_HEADER, recordAsCsv } from '#contract/logic/records/record-text'
 import { describeUnknownFields } from '#contract/logic/records/unknown-fields'
-import { MAX_SCAN_RECORDS, type ScanInput, type WholeRecord } from '#contract/messages'
-import { FormatName } from '#contract/payload-formats'
+import { type ScanInput, type WholeRecord } from '#contract/messages'
 import { MAX_DATE_MS } from '#contract/values'
 import type { SavedView } from '#contract/views'
 import { parseIntegerOption, UsageError } from '../../flags/options.ts'
@@ -15,17 +14,11 @@ import { toValueLines, type ValueLines } from '../../services/shared/payloads/va
 import type { ClusterCall } from '../call.ts'
 import { clusterCommand } from '../command.ts'
 import { createWaitReporter } from '../connection/wait-for-registry.ts'
-import {
-  choiceFlag,
-  FORMAT_FLAGS,
-  integerFlag,
-  listFlag,
-  parseAsUsage,
-  switchFlag,
-  textFlag,
-} from '../flags.ts'
-import { OWN_FORMAT_FLAGS, readFormatFlags } from '../records/format-flags.ts'
+import { type CHANGE_FLAGS, parseAsUsage } from '../flags.ts'
+import { consumeInGroup } from '../records/consume-group.ts'
+import { readFormatFlags } from '../records/format-flags.ts'
 import { createJsonFormatter } from '../records/json-lines.ts'
+import { createTemplatePrinter } from '../records/print-template.ts'
 import { createViewFormatter, createViewSorter } from '../records/print-view.ts'
 import {
   chooseFormats,
@@ -41,60 +34,38 @@ import { applyView, findView } from '../records/read-view.ts'
 import { createLineFormatter, reportCaveats } from '../terminal/output.ts'
 import { toPrintableText } from '../terminal/terminal.ts'
 import { describeCaveat } from '../watch-caveats.ts'
-
-export const CONSUME_FLAGS = {
-  from: textFlag(
-    'POSITION',
-    'earliest (default), latest, an offset, a time, or group:ID for the offsets of a group',
-  ),
-  to: textFlag('POSITION', 'stop before this offset or time (default: the current end)'),
-  'read-to-end': switchFlag('with a time in --to, search the whole rest of the topic for late records'),
-  partition: { ...listFlag('N', 'read only this partition'), short: 'p' },
-  limit: {
-    ...integerFlag('stop after this many records', { min: 1, max: Number.MAX_SAFE_INTEGER }),
-    short: 'n',
-  },
-  last: integerFlag('print only this many of the newest records', { min: 1, max: MAX_SCAN_RECORDS }),
-  follow: { ...switchFlag('keep printing new records'), short: 'f' },
-  filter: listFlag('CONDITION', 'a text to search for, or a condition such as "total > 100"'),
-  where: textFlag(
-    'SCRIPT',
-    'a JavaScript condition with key, value, headers, partition, offset and timestamp',
-  ),
-  'case-sensitive': switchFlag('match the letter case in filters'),
-  'read-uncommitted': switchFlag('include records of open and aborted transactions'),
-  'key-format': choiceFlag('how to decode keys', FormatName.options, undefined),
-  'value-format': { ...choiceFlag('', FormatName.options, undefined), description: 'the same for values' },
-  ...OWN_FORMAT_FLAGS,
-  format: choiceFlag(
-    'the output, where json has one record per line and raw only the values',
-    ['table', 'json', 'csv', 'raw'],
-    'table',
-  ),
-  spreadsheet: FORMAT_FLAGS.spreadsheet,
-  view: textFlag('NAME', 'use a view that was saved in the app, or the file of an exported view'),
-}
+import { CONSUME_FLAGS } from './consume-flags.ts'
 
 type ConsumeCall = ClusterCall<typeof CONSUME_FLAGS>
 
 export const consume = clusterCommand({
   usage: 'consume <topic>',
-  summary: 'print the decoded records of a topic, without joining a group',
+  summary: 'print the decoded records of a topic; only --group joins a group',
   examples: [
     'consume orders',
     'consume orders --last 10 --follow',
     'consume orders --from "2h ago" --filter "status = failed" --format json',
     'consume payments --view "Large payments" --format csv',
+    "consume orders --print '%p %o %k %s\\n'",
+    'loupe consume orders --partition 0 --from 42 --limit 1 --format bytes | protoc --decode_raw',
+    'consume orders --group nightly-export --format json --yes',
   ],
   flags: CONSUME_FLAGS,
+  isChange: (flags) => flags['group'] !== undefined,
   run: (call) => {
     const { flags, options } = call
     const [topic = ''] = call.args
     if (flags.follow && flags.to !== undefined) throw new UsageError('Use either --to or --follow.')
     if (flags.last !== undefined && flags.limit !== undefined)
       throw new UsageError('Use either --last or --limit.')
+    if (flags.print !== undefined && flags.format !== 'table')
+      throw new UsageError('Use either --print or --format.')
+    if (flags['dry-run'] && flags.group === undefined)
+      throw new UsageError('--dry-run needs --group. Without it, consume changes nothing.')
     return withTopicSuggestion({ ...call, ...options, topic }, async () => {
       const scan = { ...(await toScanInput(call, topic)), waitsForRegistry: true }
+      if (flags.group !== undefined)
+        return consumeInGroup(call, flags.group, [await createPrinter(call, scan)])
       if (flags.view === undefined) return printRecords(call, scan, null)
       const view = await findView(call, topic, flags.view)
       return printRecords(call, await applyView(call, scan, view), view)
@@ -103,7 +74,10 @@ export const consume = clusterCommand({
 })
 
 /** The flags that select and decode records. */
-type RangeFlags = Omit<typeof CONSUME_FLAGS, 'follow' | 'format' | 'spreadsheet' | 'view'>
+type RangeFlags = Omit<
+  typeof CONSUME_FLAGS,
+  'follow' | 'format' | 'print' | 'spreadsheet' | 'view' | 'group' | keyof typeof CHANGE_FLAGS
+>
 
 export async function toScanInput(call: ClusterCall<RangeFlags>, topic: string): Promise<ScanInput> {
   const { flags, connectionId } = call
@@ -134,22 +108,17 @@ async function printRecords(call: ConsumeCall, scan: ScanInput, view: SavedView 
   const { client } = flags.follow ? call.backend : call
   const sorter = view && createViewSorter(call, view)
   const limit = sorter === null ? scan.limit : (flags.last ?? Number.MAX_SAFE_INTEGER)
-  const input = { ...scan, limit, includesBytes: flags.format === 'json', readsWideValues: Boolean(view) }
-  const viewFormatter = view && createViewFormatter(call, view)
-  const reportLoss = createLossReporter(call)
-  const isPipedRaw = flags.format === 'raw' && !process.stdout.isTTY
-  const format = input.includesBytes
-    ? createJsonFormatter(call, scan.topic)
-    : (viewFormatter?.format ?? createRecordFormatter(call))
+  const viewFormatter = view && flags.print === undefined ? createViewFormatter(call, view) : null
+  const printer = await createPrinter(call, scan)
+  const input = { ...printer.input, limit, readsWideValues: Boolean(view) }
+  const format = viewFormatter?.format ?? printer.format
   let remainingCount = flags.limit ?? Number.POSITIVE_INFINITY
-  const printLines = ({ bytes, recordCount, lossyRecord }: ValueLines) => {
-    remainingCount -= recordCount
-    reportLoss(lossyRecord)
-    return terminal.print(receiveBytes(bytes))
+  const printLines = (lines: ValueLines) => {
+    remainingCount -= lines.recordCount
+    return terminal.print(printer.formatLines(lines))
   }
   const print = async (records: readonly WholeRecord[]) => {
     const printedRecords = records.slice(0, remainingCount)
-    if (isPipedRaw) return printLines(toValueLines(printedRecords))
     remainingCount -= printedRecords.length
     return terminal.print(await format(printedRecords))
   }
@@ -157,7 +126,7 @@ async function printRecords(call: ConsumeCall, scan: ScanInput, view: SavedView 
   const newestRecords: WholeRecord[] = []
   let progress: ReadProgress | null = null
   const events =
-    isPipedRaw && input.order === 'oldest' && sorter === null
+    isPipedRaw(call) && input.order === 'oldest' && sorter === null
       ? client.messages.readLines(scan, options)
       : client.messages.read(input, options)
   for await (const event of events) {
@@ -228,15 +197,31 @@ function describeEmptyResult(
   ].join(' ')
 }
 
-function createLossReporter({ terminal }: ConsumeCall): (record: ValueLines['lossyRecord']) => void {
-  let isReported = false
-  return (record) => {
-    if (record === null || isReported) return
-    isReported = true
-    terminal.note(
-      `Values that are null, empty, binary or have several lines cannot be restored from raw lines; the first is at offset ${record.offset} of partition ${record.partition}. For that, use --format json and loupe import.`,
-    )
+function isPipedRaw({ flags }: ConsumeCall): boolean {
+  return flags.format === 'raw' && !process.stdout.isTTY
+}
+
+/** Returns what to read for the chosen output, and the functions that format it. */
+async function createPrinter(call: ConsumeCall, scan: ScanInput) {
+  const { flags, terminal } = call
+  let isLossReported = false
+  const formatLines = ({ bytes, lossyRecord }: ValueLines) => {
+    if (lossyRecord !== null && !isLossReported)
+      terminal.note(
+        `Raw lines have binary values as Base64, and cannot restore those that are null, empty or have several lines; the first is at offset ${lossyRecord.offset} of partition ${lossyRecord.partition}. --format bytes prints the stored bytes, and --format json what loupe import restores.`,
+      )
+    isLossReported ||= lossyRecord !== null
+    return receiveBytes(bytes)
   }
+  if (flags.print !== undefined || flags.format === 'bytes') {
+    const printer = await createTemplatePrinter(call, flags.print)
+    const format = (records: readonly WholeRecord[]) => printer.format(records, scan.topic)
+    return { input: printer.toInput(scan), format, formatLines }
+  }
+  const input = { ...scan, includesBytes: flags.format === 'json' }
+  if (input.includesBytes) return { input, format: createJsonFormatter(call, scan.topic), formatLines }
+  const formatRaw = (records: readonly WholeRecord[]) => formatLines(toValueLines(records))
+  return { input, format: isPipedRaw(call) ? formatRaw : createRecordFormatter(call), formatLines }
 }
 
 /** Returns a function that formats the next records. The header comes before the first records. */

@@ -42,7 +42,8 @@ import {
 } from '../flags.ts'
 import { PARTITIONER_FLAG } from '../records/encode-records.ts'
 import { parseFilters, withTopicSuggestion } from '../records/read-records.ts'
-import { CONSUME_FLAGS, toScanInput } from './consume.ts'
+import { toScanInput } from './consume.ts'
+import { CONSUME_FLAGS } from './consume-flags.ts'
 
 const pick = <Name extends keyof typeof CONSUME_FLAGS>(...names: readonly Name[]) =>
   // The cast is safe, because the entries have exactly these names.

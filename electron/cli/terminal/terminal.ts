@@ -69,9 +69,14 @@ export class Terminal {
 
   /** Resolves when the text is written, so that a slow reader slows the command down. */
   async print(text: string | Buffer): Promise<void> {
-    if (text.length === 0) return
+    await this.write(text)
+  }
+
+  /** Like `print`, but resolves with false if the text could not be written. */
+  async write(text: string | Buffer): Promise<boolean> {
+    if (text.length === 0) return true
     this.#clearProgress()
-    await new Promise((resolve) => process.stdout.write(text, resolve))
+    return new Promise((resolve) => process.stdout.write(text, (error) => resolve(!error)))
   }
 
   /** Waits for pending output, which `process.exit` would cut off in a pipe. */

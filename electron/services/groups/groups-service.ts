@@ -23,10 +23,12 @@ import { findSubscribedTopics } from '../shared/offsets/subscriptions.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
 import { deleteGroup } from './delete-group.ts'
 import { readGroup, toGroupKind } from './group-detail.ts'
+import { createGroupMembers } from './group-members.ts'
 import { findUnreachableCoordinators, OFFSETS_TOPIC } from './missing-coordinators.ts'
 
 export function createGroupsService(access: ClusterAccess, clock: Clock): AppServices['groups'] {
   return {
+    ...createGroupMembers(access, clock),
     list: ({ connectionId }, { signal }) =>
       withAppErrors('Listing groups', async () => {
         const client = access.client(connectionId)

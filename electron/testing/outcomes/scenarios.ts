@@ -14,6 +14,7 @@ const WITHOUT_SCENARIO = {
     'localCluster clients exactCopy.startAgain configFiles.copyToLocal',
   'it starts a job that writes records, and reports its own progress':
     'copy.start sql.produce producing.startRun',
+  'a lost commit only repeats records, as for any consumer': 'groups.join groups.commit',
   'a cluster has one run at a time, so balancer-outcomes.integration.test.ts loses its requests':
     'balancer.control reassign',
   'it needs a database, and is unknown after a lost answer, like restartConnector': 'connectorSnapshot',

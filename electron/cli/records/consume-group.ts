@@ -1,0 +1,132 @@
+/** `loupe consume --group`: joins a group, prints its share of the records, and commits those that were written out. */
+import { once } from 'node:events'
+import { countOf } from '#broker/base/count-of'
+import { advice } from '#contract/caveat'
+import { AppError } from '#contract/errors'
+import { UsageError } from '../../flags/options.ts'
+import type { ClusterCall } from '../call.ts'
+import { confirmPlan } from '../changes/confirm-plan.ts'
+import type { CONSUME_FLAGS } from '../commands/consume-flags.ts'
+import { reportCaveats } from '../terminal/output.ts'
+import { EXIT_CODES } from '../terminal/terminal.ts'
+import { TrackedOutput } from '../terminal/tracked-output.ts'
+import { AssignmentReader, type TopicPrinter } from './read-assignment.ts'
+
+type ConsumeCall = ClusterCall<typeof CONSUME_FLAGS>
+
+/** With these flags, the group would get past records that were not printed. */
+const SELECTING_FLAGS = ['to', 'partition', 'last', 'filter', 'where', 'view'] as const
+
+/** `printers` has one entry for each topic. Returns the exit code. */
+export async function consumeInGroup(call: ConsumeCall, groupId: string, printers: readonly TopicPrinter[]) {
+  const { flags, terminal, connectionId } = call
+  const { client } = call.backend
+  const topics = printers.map(({ input }) => input.topic)
+  const start = chooseStart(flags, groupId)
+  const confirmation = await confirmJoin(call, { groupId, topics, start })
+  if (confirmation === null) return 0
+  const group = { connectionId, groupId, confirmation }
+  const { memberKey } = await client.groups.join({ ...group, topics, start }, call.options)
+  const output = new TrackedOutput(terminal)
+  const limit = { remainingCount: flags.limit ?? Number.POSITIVE_INFINITY }
+  // The member stays after Ctrl-C, for its last commit.
+  const membership = new AbortController()
+  const stream = client.groups.assignments({ connectionId, memberKey }, membership)[Symbol.asyncIterator]()
+  const whenStopped = once(terminal.signal, 'abort').then(() => null)
+  let current: { readonly assignmentId: number; readonly reader: AssignmentReader } | undefined
+  const commit = (isLast: boolean) => {
+    const [assignmentId, offsets] = [current?.assignmentId ?? 0, current?.reader.arrivedOffsets ?? []]
+    return client.groups.commit({ ...group, memberKey, assignmentId, offsets, isLast })
+  }
+  const readAssignments = async () => {
+    for (let next = stream.next(); limit.remainingCount > 0 && !terminal.signal.aborted; ) {
+      terminal.progress(`Joining the group ${groupId}`)
+      const result = await Promise.race([next, whenStopped])
+      if (result === null || result.done) return
+      const { assignmentId, starts, caveats } = result.value
+      const revocation = new AbortController()
+      const revoke = () => revocation.abort()
+      next = stream.next()
+      next.then(revoke, revoke)
+      if (starts === null) continue
+      terminal.progress('')
+      terminal.report(caveats)
+      const reader = new AssignmentReader(
+        { call, printers, output, limit, isFollowing: flags.follow },
+        starts,
+      )
+      current = { assignmentId, reader }
+      try {
+        await reader.run(() => commit(false), revocation.signal)
+        if (!flags.follow) return
+      } catch (error) {
+        const isRevoked = error instanceof AppError && error.code === 'cancelled'
+        if (!isRevoked) throw error
+      }
+    }
+  }
+  const leave = async () => {
+    await output.settle()
+    return commit(true).finally(() => membership.abort())
+  }
+  await readAssignments().catch(async (error: unknown) => {
+    await leave().catch(() => {}) // the first error is the cause
+    throw error
+  })
+  const { isCommitted } = await leave()
+  const exitCode = reportCaveats(call, current?.reader.caveats ?? [])
+  if (isCommitted) return exitCode
+  terminal.note(
+    `The group ${groupId} has rebalanced before the last commit, so it will read some records again.`,
+  )
+  return EXIT_CODES.failed
+}
+
+/** Returns where the group starts in a partition without a committed offset. @throws UsageError. */
+function chooseStart(flags: ConsumeCall['flags'], groupId: string): 'earliest' | 'latest' {
+  if (groupId === '') throw new UsageError('--group needs the id of a group.')
+  const name = SELECTING_FLAGS.find((each) => [flags[each] ?? []].flat().length > 0)
+  if (name !== undefined)
+    throw new UsageError(
+      `--group prints all records of its partitions, so it takes no --${name}. To read from the offsets of a group without joining it, use --from group:ID.`,
+    )
+  if (flags.from === 'latest' || flags.from === 'end') return 'latest'
+  if (['earliest', 'beginning', undefined].includes(flags.from)) return 'earliest'
+  throw new UsageError(
+    'With --group, --from is earliest or latest, for partitions without a committed offset. To move the group, use loupe groups reset.',
+  )
+}
+
+async function confirmJoin(
+  call: ConsumeCall,
+  {
+    groupId,
+    topics,
+    start,
+  }: { readonly groupId: string; readonly topics: readonly string[]; readonly start: string },
+) {
+  const { backend, connectionId, options, flags } = call
+  const detail = await backend.client.groups
+    .get({ connectionId, groupId }, options)
+    .catch((error: unknown) => {
+      if (error instanceof AppError && error.code === 'not-found') return null
+      throw error
+    })
+  const rows = topics.map((topic) => ({
+    action: 'Join and commit',
+    object: groupId,
+    topic,
+    from: detail?.partitions.some((row) => row.topic === topic && row.committedOffset !== null)
+      ? 'committed offsets'
+      : start,
+  }))
+  const memberCount = detail?.members.length ?? 0
+  const risk = `The group ${groupId} has ${countOf(memberCount, 'member')}. Joining makes it rebalance and takes partitions from them, and they never get the records that this command prints. --from group:ID only looks.`
+  return confirmPlan(
+    {
+      ...call,
+      flags: { ...flags, format: flags.format === 'json' || flags.format === 'csv' ? flags.format : 'table' },
+    },
+    { rows, caveats: memberCount > 0 ? [advice(risk, 'risk')] : [], objectName: groupId },
+  )
+}

@@ -1,0 +1,178 @@
+/**
+ * The members that commands have in consumer groups. A member only holds partitions and commits: its caller reads the
+ * records, with the formats and masks of any other read. It leaves when its caller ends.
+ */
+import { randomUUID } from 'node:crypto'
+import { type Consumer, KafkaError, type TopicPartition } from '#broker'
+import type { CancelTimer, Clock } from '#broker/base/clock'
+import { partitionKey, partitionName } from '#broker/base/partition-key'
+import type { AppServices } from '#contract'
+import { advice, approximate, type Caveat } from '#contract/caveat'
+import { AppError } from '#contract/errors'
+import type { MemberOffset } from '#contract/groups'
+import { formatCommittedOffsets } from '../shared/changes/read-back.ts'
+import { type ClusterAccess, toAppError, withAppErrors } from '../shared/cluster/cluster-access.ts'
+import { readStartAndEndOffsets } from '../shared/offsets/read-offsets.ts'
+import { fetchTopicMetadata } from '../shared/records/scan-ranges.ts'
+
+type Service = Pick<AppServices['groups'], 'join' | 'assignments' | 'commit'>
+type AssignedPartition = TopicPartition & { readonly committed: { readonly offset: number } | null }
+
+/** The time between `join` and `assignments`. */
+const OPEN_TIMEOUT_MS = 60_000
+const POLL_MS = 100
+const REBALANCE_ERRORS = new Set(['REBALANCE_IN_PROGRESS', 'ILLEGAL_GENERATION', 'UNKNOWN_MEMBER_ID'])
+
+interface Member {
+  readonly key: string
+  readonly input: Parameters<Service['join']>[0]
+  readonly consumer: Consumer
+  readonly cancelTimer: CancelTimer
+  /** Grows whenever the member gets or loses its partitions. */
+  assignmentId: number
+  /** By partition: the offset of the group as the member has last seen it, or null. */
+  readonly groupOffsets: Map<string, number | null>
+  /** By partition: what the commits of the member have changed. */
+  readonly moves: Map<string, MemberOffset & { readonly before: number | null }>
+}
+
+export function createGroupMembers(access: ClusterAccess, clock: Clock): Service {
+  const members = new Map<string, Member>()
+  const find = (connectionId: string, memberKey: string) => {
+    const member = members.get(memberKey)
+    if (member?.input.connectionId === connectionId) return member
+    throw new AppError('not-found', 'The command is no member of the group.')
+  }
+  const leave = async (member: Member) => {
+    if (!members.delete(member.key)) return
+    member.cancelTimer()
+    if (member.assignmentId > 0) log(access, member)
+    await member.consumer.close()
+  }
+  return {
+    join: (input, { signal }) =>
+      withAppErrors(`Joining group ${input.groupId}`, async () => {
+        const client = access.client(input.connectionId)
+        await Promise.all(input.topics.map((topic) => fetchTopicMetadata(client, topic, { signal })))
+        const member: Member = {
+          key: randomUUID(),
+          input,
+          // All members of a group need one assignor in common.
+          consumer: client.consumer({
+            groupId: input.groupId,
+            assignors: ['range', 'roundrobin', 'cooperative-sticky'],
+          }),
+          cancelTimer: clock.after(OPEN_TIMEOUT_MS, () => void leave(member)),
+          assignmentId: 0,
+          groupOffsets: new Map(),
+          moves: new Map(),
+        }
+        members.set(member.key, member)
+        return { memberKey: member.key }
+      }),
+    async *assignments({ connectionId, memberKey }, { signal }) {
+      const member = find(connectionId, memberKey)
+      const { consumer, input } = member
+      member.cancelTimer()
+      const changes: {
+        readonly assignmentId: number
+        readonly partitions: readonly AssignedPartition[] | null
+      }[] = []
+      const noteChange = (partitions: readonly AssignedPartition[] | null) =>
+        void changes.push({ assignmentId: ++member.assignmentId, partitions })
+      try {
+        await consumer.subscribe(input.topics, {
+          onAssigned: (partitions) => {
+            consumer.pause(partitions)
+            for (const { topic, partition } of partitions) consumer.seek(topic, partition, 0) // saves a lookup
+            noteChange(partitions)
+          },
+          onRevoked: () => noteChange(null),
+        })
+        for (;;) {
+          await consumer.poll({ maxWaitMs: POLL_MS, signal })
+          const { assignmentId, partitions } = changes.splice(0).at(-1) ?? {}
+          if (assignmentId === undefined) continue
+          log(access, member)
+          const plan = partitions && (await findStarts(access, member, { partitions, signal }))
+          yield { assignmentId, starts: null, caveats: [], ...plan }
+        }
+      } catch (error) {
+        if (!signal.aborted && members.has(memberKey))
+          throw toAppError(error, `Joining group ${input.groupId}`)
+      } finally {
+        await leave(member)
+      }
+    },
+    commit: async ({ connectionId, groupId, memberKey, assignmentId, offsets, isLast }) => {
+      const member = find(connectionId, memberKey)
+      if (member.input.groupId !== groupId)
+        throw new AppError('invalid-input', 'The member is in another group.')
+      const moved = offsets.filter((row) => member.groupOffsets.get(partitionKey(row)) !== row.offset)
+      try {
+        if (moved.length === 0) return { isCommitted: true }
+        if (assignmentId !== member.assignmentId) return { isCommitted: false }
+        await member.consumer.commit(moved)
+        for (const row of moved) {
+          const key = partitionKey(row)
+          const { before = null } = member.moves.get(key) ?? { before: member.groupOffsets.get(key) }
+          member.moves.set(key, { ...row, before })
+          member.groupOffsets.set(key, row.offset)
+        }
+        return { isCommitted: true }
+      } catch (error) {
+        if (error instanceof KafkaError && REBALANCE_ERRORS.has(error.errorName))
+          return { isCommitted: false }
+        throw toAppError(error, `Committing the offsets of ${groupId}`)
+      } finally {
+        if (isLast) await leave(member)
+      }
+    },
+  }
+}
+
+/** As in Kafka's consumers, a partition without a valid offset starts where `auto.offset.reset` would put it. */
+async function findStarts(
+  access: ClusterAccess,
+  { input, groupOffsets }: Member,
+  { partitions, signal }: { readonly partitions: readonly AssignedPartition[]; readonly signal: AbortSignal },
+) {
+  const logs = await readStartAndEndOffsets(access.client(input.connectionId), partitions, signal)
+  const caveats: Caveat[] = []
+  if (partitions.length === 0)
+    caveats.push(
+      advice(`The other members of ${input.groupId} have all partitions, so this command gets no records.`),
+    )
+  const starts = partitions.map(({ committed, ...place }, index) => {
+    const { start, end } = logs[index] ?? {}
+    groupOffsets.set(partitionKey(place), committed?.offset ?? null)
+    if (committed !== null && (end?.error !== null || committed.offset <= end.offset))
+      return { ...place, offset: committed.offset }
+    if (committed !== null)
+      caveats.push(
+        approximate(
+          'assumed',
+          `The committed offset ${committed.offset} is beyond the end of ${partitionName(place)}, so the group starts at the ${input.start} offset.`,
+        ),
+      )
+    const bound = input.start === 'latest' ? end : start
+    if (bound?.error !== null) throw bound?.error ?? new KafkaError('LEADER_NOT_AVAILABLE')
+    return { ...place, offset: bound.offset }
+  })
+  return { starts, caveats }
+}
+
+/** Each call replaces the entry of the member in the activity log. */
+function log(access: ClusterAccess, { key, input, moves }: Member): void {
+  const rows = [...moves.values()]
+  access.recordActivity({
+    key,
+    connectionId: input.connectionId,
+    action: 'Consume in group',
+    objectName: input.groupId,
+    before: formatCommittedOffsets(rows.map((row) => ({ ...row, offset: row.before }))) || null,
+    after: formatCommittedOffsets(rows) || null,
+    error: null,
+    command: null,
+  })
+}
