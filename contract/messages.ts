@@ -2,9 +2,10 @@
 
 import { z } from 'zod'
 import { Caveats } from './caveat.ts'
-import { query, stream } from './define.ts'
+import { mutation, query, stream } from './define.ts'
 import { DirectSchema } from './direct-schema.ts'
 import { Histogram, MAX_HISTOGRAM_BUCKETS } from './histogram.ts'
+import { CsvForm } from './logic/text/csv-text.ts'
 import { DecodedFormat, FormatName, PayloadFormats } from './payload-formats.ts'
 import { FieldPath, RecordFilter } from './record-filter.ts'
 import { SchemaType } from './schemas.ts'
@@ -41,6 +42,12 @@ export const VALUE_CHUNK_BYTES = 196_608
 
 /** Maximum number of records that one scan returns. */
 export const MAX_SCAN_RECORDS = 100_000
+
+/** Maximum number of topics that one scan reads together. */
+export const MAX_SCAN_TOPICS = 200
+
+/** Set only in a scan of several topics. */
+const ScannedTopic = z.string().optional()
 
 /**
  * The detected format of a key, value or header. `null` is a missing payload (as in a tombstone); `empty` has 0
@@ -137,6 +144,7 @@ export type RecordMatch = z.infer<typeof RecordMatch>
 
 /** A record as shown in a row of the message grid. */
 export const RecordPreview = z.object({
+  topic: ScannedTopic,
   /** Distinguishes a topic from a deleted topic with the same name. Null when the cluster has no topic ids. */
   topicId: z.string().nullable(),
   partition: PartitionIndex,
@@ -208,7 +216,12 @@ export const ScanEnd = z.discriminatedUnion('type', [
 export type ScanEnd = z.infer<typeof ScanEnd>
 
 /** Offsets of one partition: `from` inclusive, `to` exclusive. */
-export const ScanRange = z.object({ partition: PartitionIndex, from: Offset, to: Offset })
+export const ScanRange = z.object({
+  topic: ScannedTopic,
+  partition: PartitionIndex,
+  from: Offset,
+  to: Offset,
+})
 export type ScanRange = z.infer<typeof ScanRange>
 
 /** How much a search reads before it asks the user: bytes of batches as the broker sends them, and time. */
@@ -232,10 +245,22 @@ export const LikelyFirst = z.object({
 })
 export type LikelyFirst = z.infer<typeof LikelyFirst>
 
+const Filters = z.array(RecordFilter).max(32)
+
 /** Selects the records that a scan reads. */
 export const ScanInput = z.object({
   connectionId: ConnectionId,
   topic: z.string(),
+  /**
+   * If set, the scan merges these topics, and `topic` is only what messages call them. Each can have its own `formats` and
+   * `filters`. They share `limit`, `readLimit` and `budget`, and no places are guessed. A topic that cannot be read is
+   * in `failedTopics`, unless none can.
+   */
+  topics: z
+    .array(z.object({ topic: z.string(), formats: PayloadFormats.optional(), filters: Filters.optional() }))
+    .min(1)
+    .max(MAX_SCAN_TOPICS)
+    .optional(),
   from: SeekPosition,
   to: ScanEnd,
   /** Whether the scan returns the oldest or the newest records first. Not used for a live tail. */
@@ -249,7 +274,7 @@ export const ScanInput = z.object({
    * `ScanEvent`) and leave the other fields unchanged. A partition can have several.
    */
   ranges: z.array(ScanRange).max(100_000).optional(),
-  /** The topic that `ranges` belong to, as the earlier scan has reported it. */
+  /** The topic or topics that `ranges` belong to, as the earlier scan has reported it. */
   topicId: z.string().nullish(),
   /** Maximum number of matching records to return, in total for all partitions. Not used for a live tail. */
   limit: z.number().int().min(1).max(MAX_SCAN_RECORDS),
@@ -261,7 +286,7 @@ export const ScanInput = z.object({
   readLimit: z.number().int().min(1).nullable(),
   /** If set, the scan ends soon after it has spent the bytes or the time. Not used for a live tail. */
   budget: SearchBudget.optional(),
-  filters: z.array(RecordFilter).max(32),
+  filters: Filters,
   /**
    * A condition written as a JavaScript expression. It can use only the variables `key`, `value`, `headers`,
    * `partition`, `offset` and `timestamp`, and its execution time is limited. An empty condition selects all records.
@@ -304,11 +329,12 @@ export const UndecodedRecords = z.object({
 export type UndecodedRecords = z.infer<typeof UndecodedRecords>
 
 /** Where a record is in its topic. */
-export const RecordPlace = RecordPreview.pick({ partition: true, offset: true })
+export const RecordPlace = RecordPreview.pick({ topic: true, partition: true, offset: true })
 export type RecordPlace = z.infer<typeof RecordPlace>
 
 /** The progress of a scan in one partition. */
 export const PartitionProgress = z.object({
+  topic: ScannedTopic,
   partition: PartitionIndex,
   /**
    * The scan reads the offsets [fromOffset, toOffset) of this partition. For a live tail, `toOffset` is the latest
@@ -341,6 +367,8 @@ export const ScanEvent = z.discriminatedUnion('type', [
     type: z.literal('progress'),
     topicId: z.string().nullish(),
     partitions: z.array(PartitionProgress),
+    /** Those of several topics of which nothing could be read. `caveats` has the same messages. */
+    failedTopics: z.array(z.object({ topic: z.string(), message: z.string() })).optional(),
     scannedRecords: z.number().int(),
     matchedRecords: z.number().int(),
     /**
@@ -386,7 +414,12 @@ const WholePayload = PayloadPreview.pick({
 })
 
 /** A record with its whole key, value and headers as text. Binary payloads are base64. */
-export const WholeRecord = RecordPreview.pick({ partition: true, offset: true, timestampMs: true }).extend({
+export const WholeRecord = RecordPreview.pick({
+  topic: true,
+  partition: true,
+  offset: true,
+  timestampMs: true,
+}).extend({
   key: WholePayload,
   value: WholePayload,
   headers: z.array(z.object({ key: z.string(), value: WholePayload })),
@@ -475,9 +508,20 @@ export const messages = {
   }),
   readLines: stream({
     doc: 'Like `read`, but sends only the values, as lines in one block of bytes, which is several times as fast.',
-    input: ScanInput.extend({ limit: z.number().int().min(1) }),
+    input: ScanInput.omit({ topics: true }).extend({ limit: z.number().int().min(1) }),
     item: LinesEvent,
     maxUnread: 4,
+  }),
+  export: mutation({
+    doc: 'Writes all matches of a scan of several topics to a new file, oldest first. An empty `folder` is that of downloads.',
+    effect: 'local-setting',
+    input: z.object({
+      scan: ScanInput,
+      folder: z.string().max(4_096),
+      format: z.enum(['ndjson', 'json', 'csv']),
+      csvForm: CsvForm,
+    }),
+    output: z.object({ filePath: z.string(), recordCount: z.number().int(), caveats: Caveats }),
   }),
   histogram: query({
     doc: 'Estimates the number of records over time. Reads offsets, and a few batches if timestamps can be out of order.',

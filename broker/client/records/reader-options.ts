@@ -76,7 +76,7 @@ export interface RecordReaderOptions {
    */
   readonly outOfRange: 'continue' | 'report'
   /** With `continue`: called with the number of offsets that the reader has skipped, because they were deleted. */
-  readonly onDeleted?: ((offsetCount: number) => void) | undefined
+  readonly onDeleted?: ((offsetCount: number, topic: string) => void) | undefined
   /**
    * Called when records have arrived or a fetch is due. The callback must call `sendFetches`, and then read the
    * buffered records.

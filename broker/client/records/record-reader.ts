@@ -329,7 +329,7 @@ export class RecordReader {
       const { endOffset } = fetch.partition
       const offset = Math.min(endOffset, Math.max(earliestOffset, Math.min(fetch.offset, latestOffset)))
       // The seek also discards the buffered records.
-      if (offset > fetch.partition.offset) this.#options.onDeleted?.(offset - fetch.partition.offset)
+      if (offset > fetch.partition.offset) this.#options.onDeleted?.(offset - fetch.partition.offset, topic)
       fetch.partition.seek({ offset, endOffset })
       fetch.partition.notBeforeMs = this.#options.runtime.clock.monotonicMs() + OUT_OF_RANGE_PAUSE_MS
       this.#options.onChange()

@@ -73,6 +73,16 @@ export function recordAsCsv(
   return `${[...cells, ...encodings, ...lastCells].join(',')}\r\n`
 }
 
+/** Puts the topic at the start of the JSON of a record that comes from a read of several. */
+export function withJsonTopic(line: string, { topic }: Pick<RecordPreview, 'topic'>): string {
+  return topic === undefined ? line : `{"topic":${JSON.stringify(topic)},${line.slice(1)}`
+}
+
+/** The same for a line of CSV. */
+export function withCsvTopic(line: string, { topic }: Pick<RecordPreview, 'topic'>, form: CsvForm): string {
+  return topic === undefined ? line : `${formatCsvText(topic, form)},${line}`
+}
+
 /** Returns the headers as a JSON array. An object would lose headers that have the same key. */
 function headersAsJson(headers: TextRecord['headers']): string {
   return `[${headers.map(({ key, value }) => `{"key":${JSON.stringify(key)},"value":${payloadAsJson(value)}${formatEncodingField('value', value)}${formatNumberField(key, value)}}`).join(',')}]`

@@ -1,5 +1,6 @@
 /** Finds out, while a scan reads, whether open transactions hold back some of its records. */
 import type { PartitionReader } from '#broker'
+import { partitionKey } from '#broker/base/partition-key'
 import type { Caveat } from '#contract/caveat'
 import {
   checkHeldRanges,
@@ -48,8 +49,8 @@ export class HeldWatch {
         to: highWatermark ?? 0,
       }))
       .filter(({ from, to }) => from < to)
-    const watchedEnds = new Map(this.#watchedRanges.map(({ partition, to }) => [partition, to]))
-    if (ranges.every(({ partition, from }) => from >= (watchedEnds.get(partition) ?? 0))) {
+    const watchedEnds = new Map(this.#watchedRanges.map((range) => [partitionKey(range), range.to]))
+    if (ranges.every((range) => range.from >= (watchedEnds.get(partitionKey(range)) ?? 0))) {
       this.caveats = []
       this.#watchedRanges = ranges
       this.#nextCheckAtMs = nowMs + TAIL_WAIT_MS

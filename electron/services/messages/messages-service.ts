@@ -1,14 +1,18 @@
 /** The `messages` service. Offset lookups run in this thread; a worker thread (the reader thread) reads the records. */
+import { randomUUID } from 'node:crypto'
 import type { Clock } from '#broker/base/clock'
 import type { Random } from '#broker/base/random'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
+import { AppError } from '#contract/errors'
 import { settleTypedTexts } from '#contract/logic/filter/typed-text'
 import type { ScanEvent, ScanInput } from '#contract/messages'
 import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
 import { sendBytes } from '../../host/contract-bytes.ts'
 import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import type { KeptBatches } from '../shared/fetching/kept-batches.ts'
+import { buildExportFilePath } from '../shared/runtime/export-file.ts'
+import { exportTopics } from './export-topics.ts'
 import { estimateHistogram } from './histogram.ts'
 import type { RecordsService } from './records-service.ts'
 
@@ -24,18 +28,33 @@ export function createMessagesService(
   const { records, keptBatches, clock, random } = dependencies
   const toCall = async <Input extends ScanInput>(input: Input, context: CallContext) => {
     const cluster = access.address(input.connectionId)
-    if (input.isRefresh && cluster.store) keptBatches?.store.forgetTopic(cluster.store.scopeId, input.topic)
+    if (input.isRefresh && cluster.store)
+      for (const { topic } of input.topics ?? [input])
+        keptBatches?.store.forgetTopic(cluster.store.scopeId, topic)
     // The read takes the batches of a probe from the store, so they count as fetched by the read.
     let probedBytes = 0
-    const filters = await settleTypedTexts(input, async function* (probe) {
+    const runProbe = async function* (probe: ScanInput) {
       const scan = records.scan({ ...cluster, input: probe }, context)
       if (cluster.store === undefined) return yield* scan
       const events: ScanEvent[] = []
       for await (const event of scan) events.push(event)
       probedBytes += events.findLast((event) => event.type === 'progress')?.fetchedBytes ?? 0
       yield* events
-    })
-    return { call: { ...cluster, input: { ...input, filters } }, probedBytes }
+    }
+    const settleTopic = async (entry: NonNullable<ScanInput['topics']>[number]) => {
+      const own = { ...input, ...entry, filters: entry.filters ?? input.filters }
+      try {
+        return { ...entry, filters: await settleTypedTexts(own, runProbe) }
+      } catch (error) {
+        if (error instanceof AppError) return entry // the scan names the topic that it cannot read
+        throw error
+      }
+    }
+    const settled =
+      input.topics === undefined
+        ? { filters: await settleTypedTexts(input, runProbe) }
+        : { topics: await Promise.all(input.topics.map(settleTopic)) }
+    return { call: { ...cluster, input: { ...input, ...settled } }, probedBytes }
   }
   return {
     async *scan(input, context) {
@@ -52,6 +71,18 @@ export function createMessagesService(
       const { call } = await toCall(input, context)
       for await (const event of records.readLines(call, context))
         yield event.type === 'lines' ? { ...event, bytes: sendBytes(event.bytes) } : event
+    },
+    async export({ scan, folder, ...target }, context) {
+      if (scan.topics === undefined || scan.from.type === 'live')
+        throw new AppError('invalid-input', 'This export needs several topics and a range with an end.')
+      const name = `${scan.topics.length}-topics-${randomUUID().slice(0, 4)}`
+      const filePath = buildExportFilePath({ folder, name, format: target.format, nowMs: clock.nowMs() })
+      const whole = { order: 'oldest', limit: Number.MAX_SAFE_INTEGER, budget: undefined } as const
+      const { call } = await toCall(
+        { ...scan, ...whole, waitsForRegistry: true, readsWideValues: false },
+        context,
+      )
+      return exportTopics(records.read(call, context), { ...target, filePath }, context.signal)
     },
     get: async ({ connectionId, formats = AUTOMATIC_FORMATS, ...address }, context) =>
       records.get({ ...access.address(connectionId), address, formats }, context),

@@ -5,10 +5,11 @@
  */
 import { KafkaError } from '#broker'
 import { int64FromJson } from '#broker/base/int64'
+import { partitionKey } from '#broker/base/partition-key'
 import { MIB } from '#broker/base/units'
 import type { OffsetSource } from '../shared/cluster/outage.ts'
-import type { ScanPlan } from '../shared/records/scan-ranges.ts'
 import type { PartitionCursor } from './scan-cursor.ts'
+import type { TopicPlan } from './topic-plans.ts'
 
 /** With fewer partitions, the round trip of the lookup costs more than it can save. */
 const MIN_PARTITIONS = 17
@@ -20,13 +21,15 @@ const OPEN_LIMITS = { count: 6, sizeBytes: 3 * MIB, growthFactor: 8 }
 /** Adds the highest timestamp to each range for which the broker tells it. The ends of the ranges must be known before. */
 export async function addMaxTimestamps(
   client: OffsetSource,
-  plan: ScanPlan,
-  { topic, signal }: { readonly topic: string; readonly signal: AbortSignal },
-): Promise<ScanPlan> {
-  const queries = plan.ranges
-    .filter(({ from, to }) => from < to)
-    .map(({ partition }) => ({ topic, partition, timestampMs: MAX_TIMESTAMP }))
-  if (queries.length < MIN_PARTITIONS) return plan
+  plans: readonly TopicPlan[],
+  signal: AbortSignal,
+): Promise<readonly TopicPlan[]> {
+  const queries = plans.flatMap(({ input: { topic }, plan }) =>
+    plan.ranges
+      .filter(({ from, to }) => from < to)
+      .map(({ partition }) => ({ topic, partition, timestampMs: MAX_TIMESTAMP })),
+  )
+  if (queries.length < MIN_PARTITIONS) return plans
   const results = await client.admin
     .listOffsets(queries, { signal, timeoutMs: LOOKUP_TIMEOUT_MS, isolation: 'readUncommitted' })
     .catch((error: unknown) => {
@@ -34,12 +37,15 @@ export async function addMaxTimestamps(
       throw error
     })
   const known = results.filter(({ error, timestampMs }) => error === null && timestampMs >= 0)
-  const bounds = new Map(known.map(({ partition, timestampMs }) => [partition, timestampMs]))
-  const ranges = plan.ranges.map((range) => ({
-    ...range,
-    maxTimestampMs: bounds.get(range.partition) ?? Number.POSITIVE_INFINITY,
-  }))
-  return { ...plan, ranges }
+  const bounds = new Map(known.map((result) => [partitionKey(result), result.timestampMs]))
+  return plans.map((each) => {
+    const ranges = each.plan.ranges.map((range) => ({
+      ...range,
+      maxTimestampMs:
+        bounds.get(partitionKey({ ...range, topic: each.input.topic })) ?? Number.POSITIVE_INFINITY,
+    }))
+    return { ...each, plan: { ...each.plan, ranges } }
+  })
 }
 
 /** Starts the next partitions, as far as the merge will soon need them. `batchBytes` is 0 before the first batch. */

@@ -20,7 +20,13 @@ const COMPARED_MASK_MESSAGE =
 
 export function listScanCaveats(
   input: ScanInput,
-  { partitions, undecoded, unreadableTime, unreadTailOffsets, matchedRecords }: ScanProgress,
+  {
+    partitions,
+    undecoded,
+    unreadableTime,
+    unreadTailOffsets,
+    matchedRecords,
+  }: Omit<ScanProgress, 'elapsedMs'>,
   run: Pick<ScanRun, 'hasMissedMaskedRecord' | 'hasFoundMaskedRecord' | 'deletedCount' | 'isReplaced'>,
 ): Caveat[] {
   const { topic, filters, predicate } = input

@@ -18,12 +18,13 @@ export interface MergeOptions {
 
 /**
  * Returns the next rows in scan order. Stops when a partition with an empty buffer could still return a row that
- * precedes all buffered rows. Rows with equal timestamps are sorted by partition.
+ * precedes all buffered rows. Rows with equal timestamps are sorted like `cursors`.
  */
 export function takeMergedRows(cursors: readonly PartitionCursor[], options: MergeOptions): RecordPreview[] {
   const rows: RecordPreview[] = []
+  const openCursors = cursors.filter((cursor) => cursor.rows.length > 0 || options.shouldWaitFor(cursor))
   while (rows.length < options.maxRows) {
-    const cursor = nextCursor(cursors, options)
+    const cursor = nextCursor(openCursors, options)
     if (cursor === null) return rows
     const head = options.direction === 'forward' ? cursor.rows.takeFirst() : cursor.rows.takeLast()
     if (head === undefined) return rows
@@ -66,7 +67,10 @@ function nextCursor(
   if (best === null || (timestampBoundMs !== null && precedes(timestampBoundMs, best.timestampMs)))
     return null
   const { cursor, timestampMs } = best
-  const canPrecede = ({ maxTimestampMs = Number.POSITIVE_INFINITY, partition }: PartitionCursor) =>
-    maxTimestampMs > timestampMs || (maxTimestampMs >= timestampMs && partition > cursor.partition)
+  const canPrecede = (other: PartitionCursor) => {
+    const { maxTimestampMs = Number.POSITIVE_INFINITY } = other
+    if (maxTimestampMs > timestampMs) return true
+    return maxTimestampMs >= timestampMs && cursors.indexOf(other) > cursors.indexOf(cursor)
+  }
   return boundedCursors.some(canPrecede) ? null : cursor
 }

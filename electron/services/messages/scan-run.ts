@@ -1,7 +1,7 @@
 /**
- * Reads the records of a scan and creates their rows. A `ScanRun` has one cursor for each partition. It decodes records
+ * Reads the records of one topic of a scan and creates their rows. A `ScanRun` has one cursor for each partition. It decodes records
  * for a few milliseconds at a time, so that other work in the thread can run. If a partition stays unreadable for
- * `MAX_FAILING_MS`, it is marked as failed, and the scan continues with the other partitions. A search or a long
+ * some seconds, it is marked as failed, and the scan continues with the other partitions. A search or a long
  * read of a remote cluster waits longer for an outage.
  */
 
@@ -9,7 +9,7 @@ import {
   type BatchHeader,
   KafkaError,
   type ReadFailure,
-  RecordReader,
+  type RecordReader,
   type RecordView,
   type RecordVisitor,
   type TopicMetadata,
@@ -39,12 +39,10 @@ import { planRecoveredPartition, type ScanPlan } from '../shared/records/scan-ra
 import { compileTimeRange, type MarginSource } from '../shared/records/time-range.ts'
 import { isRefusal } from '../shared/rights/refusals.ts'
 import { DefaultsWatch } from './defaults-watch.ts'
-import { EndOffsetPoller } from './end-offset-poller.ts'
 import type { SampleTools } from './likely/id-samples.ts'
 import { createMatchLocator, type MatchLocator } from './locate-match.ts'
 import { compileMaskDoubts } from './mask-doubts.ts'
 import { maskRow } from './mask-records.ts'
-import { releaseNewest } from './newest-partitions.ts'
 import { PageSizer } from './page-sizer.ts'
 import { PrefilterPool, type SpareThreads } from './prefilter-pool.ts'
 import { toRecordRow } from './record-rows.ts'
@@ -59,20 +57,10 @@ import {
 } from './scan-shape.ts'
 
 /** Maximum decoding time before the scan yields to the event loop. */
-const DECODE_TIME_SLICE_MS = 16
+export const DECODE_TIME_SLICE_MS = 16
 /** The decoding loop checks its deadline after this many records or bytes. */
 const CLOCK_CHECK_RECORDS = 64
 const CLOCK_CHECK_BYTES = 256 * 1024
-
-/** The `maxWaitMs` of a fetch. Only a live tail needs a long poll, because other scans read existing records. */
-const LIVE_FETCH_MAX_WAIT_MS = 1_000
-const SCAN_FETCH_MAX_WAIT_MS = 100
-
-/** If all fetches of a partition keep failing or timing out for this long, the scan continues without the partition. */
-const MAX_FAILING_MS = 8_000
-
-/** How often a live tail checks for new partitions. */
-const LIVE_METADATA_REFRESH_MS = 5_000
 
 const OUTAGE_NOTE = `A broker does not answer. Waiting for it for up to ${MAX_CLUSTER_OUTAGE_MS / MINUTE_MS} minutes.`
 
@@ -101,7 +89,18 @@ export interface ScanRunOptions {
   readonly spareThreads?: SpareThreads | undefined
 }
 
+/** What the runs of one scan have in common. The counts are those of all its topics. */
+interface SharedRead {
+  readonly reader: RecordReader
+  /** Aborted when the scan closes. */
+  readonly signal: AbortSignal
+  readonly partitionCount: number
+  /** The partitions with offsets to read. */
+  readonly filledCount: number
+}
+
 export class ScanRun {
+  largestBatchBytes = 0
   scannedBytes = 0
   /** Why the first undecodable record could not be decoded. */
   undecodedReason = ''
@@ -138,7 +137,7 @@ export class ScanRun {
   readonly #locateMatch: MatchLocator | null
   readonly #cursorOptions: CursorOptions
   /** Null unless the scan reads a page from a remote cluster. */
-  readonly #sizer: PageSizer | null
+  readonly sizer: PageSizer | null
   /** Null if other threads cannot test the records of this scan. */
   readonly #prefilters: PrefilterPool | null
   /** The records that this thread has decoded and tested in vain. */
@@ -150,21 +149,21 @@ export class ScanRun {
   readonly #openingPartitions = new Set<number>()
   readonly #client: ScanSource
   readonly #startMs: number
-  readonly #closeController = new AbortController()
-  /** Null unless the scan is a live tail. */
-  readonly #endOffsetPoller: EndOffsetPoller | null
+  readonly #signal: AbortSignal
   /** The latest partition count. It decreases only if the topic is re-created during a live tail. */
   #partitionCount = Number.POSITIVE_INFINITY
   #roundRobinIndex = 0
-  #largestBatchBytes = 0
   /** Why the scan is waiting for the registry, or null. */
   #registryWait: string | null = null
   /** Of the latest load. */
   #whenSchemaLoaded: Promise<void> | undefined
   readonly #cursorsInOutage = new Set<PartitionCursor>()
 
-  constructor(options: ScanRunOptions, plan: ScanPlan) {
-    const { input, clock, random } = options
+  constructor(options: ScanRunOptions, plan: ScanPlan, shared: SharedRead) {
+    const { input, clock } = options
+    const { signal, partitionCount, filledCount } = shared
+    this.#signal = signal
+    this.#reader = shared.reader
     const isLive = input.from.type === 'live'
     this.#input = input
     this.deletedCount = plan.deletedCount
@@ -181,7 +180,6 @@ export class ScanRun {
     )
     this.#matcher = new RecordMatcher(input)
     this.#isInTimeRange = compileTimeRange(input)
-    const { signal } = this.#closeController
     const { schemas = null } = options
     this.#schemas =
       schemas !== null && input.waitsForRegistry
@@ -219,47 +217,20 @@ export class ScanRun {
       options.toRow !== undefined &&
       !(isLive || this.#isBackward || this.#matcher.isFiltering) &&
       input.limit >= MAX_BUFFERED_ROWS &&
-      plan.ranges.length <= MAX_BULK_PARTITIONS
+      partitionCount <= MAX_BULK_PARTITIONS
     const isRemotePage = options.isRemote === true && isPage(input)
-    const filledCount = plan.ranges.filter(({ from, to }) => from < to).length
-    const sizer = isRemotePage
+    this.sizer = isRemotePage
       ? new PageSizer({
           rowsPerPartition: Math.ceil(input.limit / Math.max(1, filledCount)),
           isBackward: this.#isBackward,
           endsAtLatest: input.to.type === 'latest' && input.ranges === undefined,
         })
       : null
-    this.#sizer = sizer
     this.#cursorOptions = {
-      ...cursorOptionsFor(input, Math.max(1, plan.ranges.length), isBulk),
+      ...cursorOptionsFor(input, { topic: plan.ranges.length, all: partitionCount }, isBulk),
       fetchesWhenEmpty: isRemotePage,
       takesWholeBatches: this.#matcher.isFiltering,
     }
-    this.#reader = new RecordReader(options.client, {
-      runtime: { clock, random },
-      isolation: input.isolation,
-      // The commit or abort marker follows the records of a transaction, so a live tail cannot know whether a record
-      // will be aborted.
-      markAbortedRecords: input.isolation === 'readUncommitted' && !isLive,
-      maxWaitMs: isLive ? LIVE_FETCH_MAX_WAIT_MS : SCAN_FETCH_MAX_WAIT_MS,
-      fetchTimeoutMs: MAX_FAILING_MS,
-      maxFailureMs: MAX_FAILING_MS,
-      outOfRange: 'continue',
-      onDeleted: (offsetCount) => (this.deletedCount += offsetCount),
-      decompressesAhead: this.#matcher.isFiltering && !isLive,
-      sizeFetch: sizer?.sizeFetch.bind(sizer),
-      onChange: options.onChange,
-      onFailure: (partition, failure) => this.#handleFailure(partition, failure),
-      ...(isLive
-        ? {
-            refreshIntervalMs: LIVE_METADATA_REFRESH_MS,
-            onTopicMetadata: (topic) => this.#addPartitions(topic),
-          }
-        : {}),
-    })
-    this.#endOffsetPoller = isLive
-      ? new EndOffsetPoller({ client: options.client, clock, isolation: input.isolation, signal })
-      : null
     for (const range of plan.ranges) this.#openCursor(range)
   }
 
@@ -294,28 +265,14 @@ export class ScanRun {
     return this.#matcher.unreadableTime
   }
 
-  get isReading(): boolean {
-    return this.cursors.some((cursor) => cursor.isReading)
+  noteDeleted(offsetCount: number): void {
+    this.deletedCount += offsetCount
   }
 
-  /**
-   * Sends the next fetches of a filtered scan early, so that fetching overlaps with filtering. Returns true if the scan
-   * is filtered. An unfiltered scan does not prefetch, because it usually needs only one fetch.
-   */
-  prefetch(): boolean {
-    if (this.#matcher.isFiltering) this.#reader.sendFetches()
-    return this.#matcher.isFiltering
-  }
-
-  /**
-   * Sends the fetches that are due, and decodes records for a few milliseconds. Returns true if fetched records remain
-   * to be decoded.
-   */
-  fetchAndDecode(): boolean {
-    const deadlineMs = this.#clock.monotonicMs() + DECODE_TIME_SLICE_MS
+  /** Decodes records, and prepares the next fetches. Returns true if fetched records remain to be decoded. */
+  decodeUntil(deadlineMs: number): boolean {
     const { cursors } = this
     this.#prefilters?.sendRequests()
-    if (cursors.some(({ isHeld }) => isHeld)) releaseNewest(cursors, this.#largestBatchBytes)
     this.#roundRobinIndex += 1
     let hasUndecodedRecords = false
     for (let index = 0; index < cursors.length; index += 1) {
@@ -332,8 +289,6 @@ export class ScanRun {
       cursor.prepareNextFetch()
       hasUndecodedRecords ||= cursor.needsMoreRows && cursor.reader.hasBufferedBatches
     }
-    this.#reader.sendFetches()
-    this.#endOffsetPoller?.pollIfDue(cursors.map(({ reader }) => reader))
     return hasUndecodedRecords
   }
 
@@ -369,8 +324,6 @@ export class ScanRun {
   }
 
   async close(): Promise<void> {
-    this.#closeController.abort()
-    this.#reader.close()
     await this.#prefilters?.stop()
   }
 
@@ -448,8 +401,8 @@ export class ScanRun {
       if (batch !== lastBatch) {
         if (batch.baseOffset !== cursor.countedBatchOffset) this.scannedBytes += batch.sizeBytes
         cursor.countedBatchOffset = batch.baseOffset
-        this.#largestBatchBytes = Math.max(this.#largestBatchBytes, batch.sizeBytes)
-        this.#sizer?.noteBatch(batch)
+        this.largestBatchBytes = Math.max(this.largestBatchBytes, batch.sizeBytes)
+        this.sizer?.noteBatch(batch)
       }
       lastBatch = batch
       recordsSinceCheck += 1
@@ -508,9 +461,11 @@ export class ScanRun {
     })
   }
 
-  /** Adds the place of the match, masks the row, and flags records of aborted transactions. */
+  /** Adds the topic and the place of the match, masks the row, and flags records of aborted transactions. */
   #completeRow(row: RecordPreview, record: RecordView, isAborted: boolean): RecordPreview {
-    const flaggedRow = isAborted ? { ...row, isAborted } : row
+    const { topic, topics } = this.#input
+    const namedRow = topics === undefined ? row : { ...row, topic }
+    const flaggedRow = isAborted ? { ...namedRow, isAborted } : namedRow
     const match = this.#locateMatch?.(row, record)
     const locatedRow = match === undefined ? flaggedRow : { ...flaggedRow, match }
     return this.#masker === null ? locatedRow : maskRow(locatedRow, this.#masker, record)
@@ -520,7 +475,7 @@ export class ScanRun {
    * Handles a read failure of one partition. A live tail keeps retrying, because the partition can become readable
    * again.
    */
-  #handleFailure(reader: PartitionReader, failure: ReadFailure): void {
+  handleFailure(reader: PartitionReader, failure: ReadFailure): void {
     const { error, isPermanent } = failure
     const cursor = this.#cursors.get(reader)
     if (cursor === undefined) return
@@ -541,7 +496,7 @@ export class ScanRun {
    * Opens the partitions that were added during a live tail, and the partitions that had no leader when the tail
    * started. An added partition is read from offset 0, because all its records are new.
    */
-  #addPartitions({ error, partitions, topicId }: TopicMetadata): void {
+  addPartitions({ error, partitions, topicId }: TopicMetadata): void {
     if (error !== null) return
     this.topicId = topicId
     this.#partitionCount = partitions.length
@@ -564,7 +519,7 @@ export class ScanRun {
   async #openRecoveredPartition(metadata: TopicMetadata['partitions'][number]): Promise<void> {
     const { partition } = metadata
     this.#openingPartitions.add(partition)
-    const { signal } = this.#closeController
+    const signal = this.#signal
     const from = this.#unreadablePartitions.get(partition) ?? null
     try {
       const recoveredPartition = { input: this.#input, partition: metadata, startMs: this.#startMs }

@@ -45,17 +45,24 @@ export function isNewestFirst({ from, order }: Pick<ScanInput, 'from' | 'order'>
   return order === 'newest' && from.type !== 'live'
 }
 
-export function cursorOptionsFor(input: ScanInput, partitionCount: number, isBulk: boolean): CursorOptions {
-  const rowsPerPartition = Math.ceil(Math.min(input.limit, MAX_BUFFERED_ROWS) / partitionCount)
+/** Any one of several topics can have all rows of a page, so its buffers may grow to those of the topic alone. */
+export function cursorOptionsFor(
+  input: ScanInput,
+  partitionCounts: { readonly topic: number; readonly all: number },
+  isBulk: boolean,
+): CursorOptions {
+  const rowCount = Math.min(input.limit, MAX_BUFFERED_ROWS)
+  const partitionCount = Math.max(1, partitionCounts.all)
+  const rowsPerPartition = Math.ceil(rowCount / partitionCount)
+  const topicRows = Math.ceil(Math.min(rowCount, MAX_PAGE_ROWS) / Math.max(1, partitionCounts.topic))
+  const bufferRows =
+    Math.max(rowsPerPartition, isNewestFirst(input) ? topicRows : 0) * PARTITION_BUFFER_FACTOR
   return {
     direction: isNewestFirst(input) ? 'backward' : 'forward',
     bufferLimit: {
       rows: isBulk
         ? BULK_BUFFER_ROWS
-        : Math.max(
-            MIN_PARTITION_BUFFER_ROWS,
-            Math.min(input.limit, rowsPerPartition * PARTITION_BUFFER_FACTOR),
-          ),
+        : Math.max(MIN_PARTITION_BUFFER_ROWS, Math.min(input.limit, bufferRows)),
       bytes: Math.floor(MAX_BUFFERED_BYTES / partitionCount),
     },
     fetchesAhead: isBulk,

@@ -3,6 +3,7 @@ import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { ScanInput } from '#contract/messages'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
+import { GatheredLookups } from '../shared/fetching/gathered-lookups.ts'
 import { LongReadSource } from '../shared/fetching/long-read-source.ts'
 import { PageSource } from '../shared/fetching/page-source.ts'
 import type { ScanOptions } from './scan.ts'
@@ -15,35 +16,38 @@ export function openScanSource(
 ): Pick<ScanOptions, 'client' | 'countFetchedBytes'> {
   const isSearch = input.filters.length > 0 || input.predicate !== ''
   const isRemote = address.linkId !== undefined
-  if (isRemote && isPage(input)) {
-    const page = new PageSource(client)
+  const hasGain = address.store !== undefined || (isSearch && (isNewestFirst(input) || input.likelyFirst))
+  const toSource = (methods: Omit<ScanOptions['client'], 'admin'>, admin: object) => ({
+    ...methods,
+    admin: { ...client.admin, ...admin },
+    get linkPace() {
+      return client.linkPace
+    },
+  })
+  if (isLongScan(input) && hasGain) {
+    const open = () => new LongReadSource(client, { clock, store: address.store })
+    const first = open()
+    const sources = new Map(input.topics?.map(({ topic }) => [topic, open()]))
+    const { metadata, combinesFetches, ahead } = first
+    const fetchBatches: typeof first.fetchBatches = (query) =>
+      (sources.get(query.partitions[0]?.topic ?? '') ?? first).fetchBatches(query)
+    const countFetchedBytes = () =>
+      [...sources.values()].reduce((sum, { fetchedBytes }) => sum + fetchedBytes, first.fetchedBytes)
     return {
-      client: {
-        metadata: (options) => client.metadata(options),
-        fetchBatches: page.fetchBatches,
-        admin: client.admin,
-        get linkPace() {
-          return client.linkPace
-        },
-      },
-      countFetchedBytes: () => page.fetchedBytes,
+      client: toSource({ metadata, fetchBatches, combinesFetches, ahead }, first.admin),
+      countFetchedBytes: isRemote ? countFetchedBytes : undefined,
     }
   }
-  const hasGain = address.store !== undefined || (isSearch && (isNewestFirst(input) || input.likelyFirst))
-  if (!(isLongScan(input) && hasGain)) return { client }
-  const source = new LongReadSource(client, { clock, store: address.store })
-  const { metadata, fetchBatches, combinesFetches, ahead } = source
+  const page = isRemote && isPage(input) ? new PageSource(client) : null
+  const lookups = input.topics === undefined ? null : new GatheredLookups(client, clock)
+  if (page === null && lookups === null) return { client }
+  const metadata = lookups?.metadata ?? ((options) => client.metadata(options))
+  const fetchBatches = page?.fetchBatches ?? ((query) => client.fetchBatches(query))
   return {
-    client: {
-      metadata,
-      fetchBatches,
-      combinesFetches,
-      ahead,
-      admin: { ...client.admin, ...source.admin },
-      get linkPace() {
-        return client.linkPace
-      },
-    },
-    countFetchedBytes: isRemote ? () => source.fetchedBytes : undefined,
+    client: toSource(
+      { metadata, fetchBatches },
+      lookups === null ? {} : { listOffsets: lookups.listOffsets },
+    ),
+    countFetchedBytes: page === null ? undefined : () => page.fetchedBytes,
   }
 }

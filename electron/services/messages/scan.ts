@@ -1,5 +1,5 @@
 /**
- * Scans a topic: reads and filters its records, and yields rows and progress events. Rows of all partitions
+ * Scans one or several topics: reads and filters their records, and yields rows and progress events. Rows of all partitions
  * are merged by timestamp. The scan ends when every readable partition has been read to its end offset, when the row
  * limit is reached, when its budget is spent, or when it is cancelled. At a limit, it returns the remaining ranges, so that another scan can
  * resume without gaps or duplicates. The scan reads only as fast as the caller consumes its events.
@@ -7,27 +7,24 @@
 
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { ChangeNotifier } from '#broker/base/change-notifier'
-import { groupBy } from '#broker/base/group-by'
-import type { RecordPreview, ScanEvent, ScanRange } from '#contract/messages'
-import { outlastOutage } from '../shared/cluster/outage.ts'
-import { narrowSample } from '../shared/records/narrow-sample.ts'
-import { spanAll } from '../shared/records/offset-set.ts'
-import { countOffsets, planScan, type ScanPlan } from '../shared/records/scan-ranges.ts'
-import { addMargin, MARGIN_BYTES } from '../shared/records/time-range.ts'
+import type { Caveat } from '#contract/caveat'
+import type { RecordPreview, ScanEvent } from '#contract/messages'
 import { HeldWatch } from './held-watch.ts'
 import { EarlyRows } from './likely/early-rows.ts'
 import { LIKELY_SIZES, LikelyPlaces } from './likely/likely-places.ts'
-import { addMaxTimestamps } from './newest-partitions.ts'
 import { ScanBudget } from './scan-budget.ts'
-import { listScanCaveats, type ScanProgress } from './scan-caveats.ts'
-import type { PartitionCursor } from './scan-cursor.ts'
 import { type MergeOptions, takeMergedRows } from './scan-merge.ts'
-import { ScanRun, type ScanRunOptions } from './scan-run.ts'
-import { isLongScan, isNewestFirst, isPage } from './scan-shape.ts'
+import { measureScan, remainingRanges } from './scan-progress.ts'
+import type { ScanRunOptions } from './scan-run.ts'
+import { ScanRuns } from './scan-runs.ts'
+import { isNewestFirst } from './scan-shape.ts'
+import { planTopics } from './topic-plans.ts'
 
 /** Minimum time between two `records` events, and between two `progress` events. */
 const ROWS_INTERVAL_MS = 50
 const PROGRESS_INTERVAL_MS = 250
+/** An event lists all partitions, so a scan of several topics with more than this many sends fewer. */
+const PROGRESS_PARTITIONS = 500
 
 /**
  * A live tail first shows a few existing records, called the backlog. The tail waits at most this long for the backlog
@@ -64,27 +61,28 @@ export interface ScanOptions
 export async function* scan(options: ScanOptions): AsyncGenerator<ScanEvent> {
   const startedAtMs = options.clock.monotonicMs()
   const { client, input, signal } = options
-  const plan = await planRead(options)
+  const plans = await planTopics(options)
   const changeNotifier = new ChangeNotifier()
   const onChange = () => changeNotifier.notify()
-  const run = new ScanRun({ ...options, onChange }, plan)
+  const runs = new ScanRuns({ ...options, onChange }, plans)
+  const onlyTopic = input.topics === undefined ? runs.topics[0] : undefined
   const sizes = options.likelySizes ?? LIKELY_SIZES
-  const likely = LikelyPlaces.start({ client, input, run, plan, signal, sizes, onChange })
+  const likely = onlyTopic ? LikelyPlaces.start({ ...onlyTopic, client, signal, sizes, onChange }) : null
   const closeController = new AbortController()
   const heldWatch = new HeldWatch({
     admin: client.admin,
     clock: options.clock,
     signal: AbortSignal.any([signal, closeController.signal]),
   })
-  if (input.ignoresTransactions !== true) heldWatch.start(plan.heldRanges)
+  if (input.ignoresTransactions !== true) heldWatch.start(plans.flatMap(({ plan }) => plan.heldRanges))
   const budget =
     (input.budget || likely) && input.from.type !== 'live'
       ? new ScanBudget(input.budget, options.clock)
       : null
   try {
     for await (const event of readRows(options, {
-      run,
-      plan,
+      runs,
+      aheadRows: onlyTopic?.run.aheadRows ?? [],
       heldWatch,
       changeNotifier,
       startedAtMs,
@@ -96,66 +94,26 @@ export async function* scan(options: ScanOptions): AsyncGenerator<ScanEvent> {
       yield event
       budget?.refund(options.clock.monotonicMs() - sentAtMs)
     }
-    const rest = remainingRanges(run, plan)
-    const unfinishedCursors = run.cursors.filter(
+    const rest = runs.topics.flatMap(remainingRanges)
+    const unfinishedCursors = runs.cursors.filter(
       ({ remainingRange, readAhead }) =>
         remainingRange !== null && readAhead.listMissing(remainingRange).length > 0,
     )
     const isAtEnd =
       unfinishedCursors.every(({ hasFailed, rows }) => hasFailed && rows.length === 0) &&
-      !(plan.isLimited && rest.length > 0)
+      !(plans.some(({ plan }) => plan.isLimited) && rest.length > 0)
     const isSpent = budget?.isSpent || input.likelyFirst?.isBrief
     yield { type: 'done', reason: isAtEnd ? 'end' : isSpent ? 'budget' : 'limit', rest }
   } finally {
     closeController.abort()
     likely?.close()
-    await run.close()
+    await runs.close()
   }
-}
-
-async function planRead(options: ScanOptions): Promise<ScanPlan> {
-  const { client, input, signal, isRemote } = options
-  const { topic } = input
-  const source = isLongScan(input) ? outlastOutage(client, { signal, runtime: options }) : client
-  let plan = await planScan(source, input, signal)
-  if (isRemote && input.ignoresTransactions && plan.isLimited && input.ranges === undefined) {
-    const sampled = await narrowSample(client, plan.ranges, { topic, runtime: options, signal })
-    const partitions = sampled.map(({ partition }) => partition)
-    if (sampled !== plan.ranges) {
-      const narrowed = await planScan(source, { ...input, partitions }, signal)
-      const others = [...plan.ranges, ...plan.deferredRanges].filter(
-        ({ partition, from, to }) => from < to && !partitions.includes(partition),
-      )
-      plan = { ...narrowed, isLimited: true, deferredRanges: [...narrowed.deferredRanges, ...others] }
-    }
-  }
-  const remoteMarginBytes = isLongScan(input) ? MARGIN_BYTES.remote : MARGIN_BYTES.remotePage
-  const marginBytes = isRemote ? remoteMarginBytes : MARGIN_BYTES.local
-  plan = await addMargin(client, plan, { input, marginBytes, runtime: options, signal })
-  // A search that continues has left the newest records behind.
-  const startsAtNewest = isNewestFirst(input) && (isPage(input) || input.ranges === undefined)
-  return isRemote && startsAtNewest ? addMaxTimestamps(client, plan, { topic, signal }) : plan
-}
-
-/** Returns the offset ranges that a later scan must read to continue this one. */
-function remainingRanges(run: ScanRun, plan: ScanPlan): ScanRange[] {
-  const { cursors } = run
-  // A partition that recovered during a live tail has a cursor, which replaces its deferred range.
-  const openPartitions = new Map(cursors.map((cursor) => [cursor.partition, cursor]))
-  const ranges = [
-    ...cursors.flatMap(({ remainingRange }) => remainingRange ?? []),
-    ...plan.deferredRanges.filter(({ partition }) => !openPartitions.has(partition) || plan.isLimited),
-  ]
-  // The unread part of a cursor and the part beyond `readLimit` are adjacent.
-  return [...groupBy(ranges, ({ partition }) => partition)].flatMap(
-    ([partition, parts]) =>
-      openPartitions.get(partition)?.readAhead.listMissing({ partition, ...spanAll(parts) }) ?? parts,
-  )
 }
 
 interface ScanState {
-  readonly run: ScanRun
-  readonly plan: ScanPlan
+  readonly runs: ScanRuns
+  readonly aheadRows: RecordPreview[]
   readonly heldWatch: HeldWatch
   readonly changeNotifier: ChangeNotifier
   readonly startedAtMs: number
@@ -167,28 +125,30 @@ interface ScanState {
 /** Yields rows and progress until all records have been read and yielded, or until the row limit is reached. */
 async function* readRows(options: ScanOptions, state: ScanState): AsyncGenerator<ScanEvent> {
   const { clock, signal, input } = options
-  const { run, heldWatch, changeNotifier, likely, earlyRows } = state
+  const { runs, heldWatch, changeNotifier, likely, earlyRows } = state
   const mergeOptions = mergeOptionsFor(options)
   let remainingRows = input.from.type === 'live' ? Number.POSITIVE_INFINITY : input.limit
   // Only the UI, a search and a live tail gain from fewer events. Any other read would wait with full buffers.
   const isPaced = options.toRow === undefined || mergeOptions.isFiltered || input.from.type === 'live'
   let maxEventRows =
     input.readsWideValues && input.from.type !== 'live' ? FIRST_SCREEN_ROWS : MAX_ROWS_PER_EVENT
+  const progressIntervalMs =
+    PROGRESS_INTERVAL_MS * (input.topics ? Math.max(1, runs.cursors.length / PROGRESS_PARTITIONS) : 1)
   let rowsSentAtMs = Number.NEGATIVE_INFINITY
   let progressSentAtMs = Number.NEGATIVE_INFINITY
   while (!signal.aborted) {
-    if (run.prefetch()) await nextTurn() // yield to the event loop, so that the fetch requests are sent
-    const hasUndecodedRecords = run.fetchAndDecode()
-    state.budget?.enforce(run)
+    if (runs.prefetch()) await nextTurn() // yield to the event loop, so that the fetch requests are sent
+    const hasUndecodedRecords = runs.fetchAndDecode()
+    state.budget?.enforce(runs)
     if (state.budget?.isSpent) likely?.stop()
     // Check this before `takeMergedRows`, so that the last rows are not missed.
-    let hasReadAll = !run.isReading
+    let hasReadAll = !runs.cursors.some(({ isReading }) => isReading)
     const nowMs = clock.monotonicMs()
     let isDone = false
     let hasMoreRows = false
     if (hasReadAll || nowMs >= rowsSentAtMs + ROWS_INTERVAL_MS) {
-      remainingRows -= earlyRows.takePassed(run.cursors)
-      const rows = takeMergedRows(run.cursors, {
+      remainingRows -= earlyRows.takePassed(runs.cursors)
+      const rows = takeMergedRows(runs.cursors, {
         ...mergeOptions,
         maxRows: Math.min(remainingRows, maxEventRows),
       })
@@ -204,13 +164,13 @@ async function* readRows(options: ScanOptions, state: ScanState): AsyncGenerator
     if (remainingRows > 0) likely?.advance()
     if (remainingRows > 0 && likely?.isBusy) [isDone, hasReadAll] = [false, false]
     if (isDone) likely?.close()
-    if (isDone || hasEarlyRows || nowMs >= progressSentAtMs + PROGRESS_INTERVAL_MS) {
+    if (isDone || hasEarlyRows || nowMs >= progressSentAtMs + progressIntervalMs) {
       progressSentAtMs = nowMs
       // An oldest-first scan that stops at its limit does not get as far as the held records.
       if (isDone && ((remainingRows > 0 && !state.budget?.isSpent) || isNewestFirst(input)))
         await heldWatch.whenChecked()
-      else if (input.from.type === 'live') heldWatch.follow(run.cursors.map(({ reader }) => reader))
-      if (isDone) await run.defaultsWatch?.whenChecked()
+      else if (input.from.type === 'live') heldWatch.follow(runs.cursors.map(({ reader }) => reader))
+      if (isDone) await Promise.all(runs.topics.flatMap(({ run }) => run.defaultsWatch?.whenChecked() ?? []))
       yield* sendEarlyRows(state, null) // the event counts their offsets as read
       yield createProgressEvent(state, options)
     }
@@ -220,7 +180,7 @@ async function* readRows(options: ScanOptions, state: ScanState): AsyncGenerator
       const rowsDueMs = rowsSentAtMs + ROWS_INTERVAL_MS
       const nextEventDueMs = Math.min(
         rowsDueMs > nowMs ? rowsDueMs : Number.POSITIVE_INFINITY,
-        progressSentAtMs + PROGRESS_INTERVAL_MS,
+        progressSentAtMs + progressIntervalMs,
       )
       await changeNotifier.wait(clock, Math.max(1, nextEventDueMs - nowMs), signal).catch(() => {}) // an abort is handled by the loop condition
     }
@@ -232,16 +192,14 @@ async function* readRows(options: ScanOptions, state: ScanState): AsyncGenerator
  * true if there were any. None are left when it returns.
  */
 function* sendEarlyRows(
-  { run, likely, earlyRows }: ScanState,
+  { runs, aheadRows, likely, earlyRows }: ScanState,
   mergeOptions: Omit<MergeOptions, 'maxRows'> | null,
 ): Generator<ScanEvent, boolean> {
-  const take = (): RecordPreview[] => run.aheadRows.splice(0, MAX_ROWS_PER_EVENT)
+  const take = (): RecordPreview[] => aheadRows.splice(0, MAX_ROWS_PER_EVENT)
   const maxRows = FIRST_SCREEN_ROWS
   if (mergeOptions !== null && likely?.isSeekingId)
-    run.aheadRows.push(
-      ...takeMergedRows(run.cursors, { ...mergeOptions, maxRows, shouldWaitFor: () => false }),
-    )
-  const hasRows = run.aheadRows.length > 0
+    aheadRows.push(...takeMergedRows(runs.cursors, { ...mergeOptions, maxRows, shouldWaitFor: () => false }))
+  const hasRows = aheadRows.length > 0
   for (let records = take(); records.length > 0; records = take()) {
     earlyRows.add(records)
     likely?.noteHits(records)
@@ -262,68 +220,17 @@ function mergeOptionsFor({ input, clock }: ScanOptions): Omit<MergeOptions, 'max
   }
 }
 
-function createProgressEvent(state: ScanState, options: ScanOptions): ScanEvent {
-  const progress = measureProgress(state, options)
-  const caveats = listScanCaveats(options.input, progress, state.run)
+function createProgressEvent(state: ScanState, { clock, countFetchedBytes }: ScanOptions): ScanEvent {
+  const progress = measureScan(state.runs.topics, state.earlyRows.count)
+  const isDefault = ({ code }: Caveat) => code === 'default'
   return {
     ...progress,
-    ...(options.countFetchedBytes && { fetchedBytes: options.countFetchedBytes() }),
-    caveats: [...caveats, ...state.heldWatch.caveats, ...(state.run.defaultsWatch?.caveats ?? [])],
-  }
-}
-
-function measureProgress(
-  { run, plan, startedAtMs, earlyRows }: ScanState,
-  { clock, input }: ScanOptions,
-): ScanProgress {
-  const isLive = input.from.type === 'live'
-  const sumOf = (countOf: (cursor: PartitionCursor) => number) =>
-    run.cursors.reduce((sum, cursor) => sum + countOf(cursor), 0)
-  const ahead = run.aheadCounts
-  const undecodedCount = ahead.undecoded + sumOf(({ undecodedRecords }) => undecodedRecords)
-  return {
-    type: 'progress',
-    topicId: run.topicId,
-    partitions: [
-      ...run.cursors.map((cursor) => ({
-        partition: cursor.partition,
-        fromOffset: cursor.from,
-        toOffset: isLive ? cursor.liveEndOffset : cursor.to,
-        // Rows that wait in the buffer are not on the screen yet, so a live tail counts them as lag.
-        position:
-          (isLive ? cursor.rows.first?.row.offset : undefined) ?? cursor.from + cursor.readOffsetCount,
-        // A live tail continues to read a partition after an error.
-        error: isLive && cursor.reader.failingSinceMs === null ? null : cursor.error,
-        skipped: cursor.reportSkipped(),
-      })),
-      ...plan.unreadable
-        .filter(({ partition }) => run.isStillUnreadable(partition))
-        .map(({ partition, error }) => ({
-          partition,
-          fromOffset: 0,
-          toOffset: 0,
-          position: 0,
-          error,
-          skipped: null,
-        })),
-    ].map((progress) => (run.hasPartition(progress.partition) ? progress : { ...progress, error: null })),
-    scannedRecords: ahead.scanned + sumOf(({ scannedRecords }) => scannedRecords),
-    matchedRecords: ahead.matched + sumOf(({ matchedRecords }) => matchedRecords),
-    restScannedRecords: sumOf(({ restCounts }) => restCounts.scanned),
-    ...(ahead.scanned > 0 && { ahead: { scannedRecords: ahead.scanned, rowCount: earlyRows.count } }),
-    undecoded:
-      undecodedCount === 0
-        ? null
-        : {
-            count: undecodedCount,
-            restCount: sumOf(({ restCounts }) => restCounts.undecoded),
-            reason: run.undecodedReason,
-          },
-    ...(run.unreadableTime !== null && { unreadableTime: run.unreadableTime }),
-    ...(run.waitingFor !== null && { waitingFor: run.waitingFor }),
-    ...(plan.tails.length > 0 && { unreadTailOffsets: countOffsets(plan.tails) }),
-    scannedBytes: run.scannedBytes,
-    elapsedMs: Math.round(clock.monotonicMs() - startedAtMs),
-    rest: remainingRanges(run, plan),
+    elapsedMs: Math.round(clock.monotonicMs() - state.startedAtMs),
+    ...(countFetchedBytes && { fetchedBytes: countFetchedBytes() }),
+    caveats: [
+      ...progress.caveats.filter((caveat) => !isDefault(caveat)),
+      ...state.heldWatch.caveats,
+      ...progress.caveats.filter(isDefault),
+    ],
   }
 }

@@ -23,17 +23,17 @@ export class PageSource {
   readonly #kept: KeptResponse[] = []
   #keptBytes = 0
 
-  /** One source reads one topic. */
   constructor(client: Pick<RecordSource, 'fetchBatches'>) {
     this.#client = client
   }
 
   readonly fetchBatches: RecordSource['fetchBatches'] = async (query) => {
     const { isolation } = query
-    const known = query.partitions.map(({ partition, fetchOffset }) =>
+    const known = query.partitions.map(({ topic, partition, fetchOffset }) =>
       this.#kept.findLast(
         (kept) =>
           kept.response.partition === partition &&
+          kept.response.topic === topic &&
           kept.isolation === isolation &&
           kept.from <= fetchOffset &&
           fetchOffset < kept.to,

@@ -53,7 +53,7 @@ export interface ScanPlan {
   readonly heldRanges: readonly (OffsetRange & { readonly topic: string })[]
 }
 
-const EMPTY_PLAN: ScanPlan = {
+export const EMPTY_PLAN: ScanPlan = {
   topicId: null,
   isReplaced: false,
   deletedCount: 0,
@@ -87,7 +87,7 @@ export async function planScan(
     client,
     {
       topic: topic.name,
-      partitions: choosePartitions(topic, requestedPartitions),
+      partitions: choosePartitions(topic, requestedPartitions, input),
       start: toRangeStart(input),
       end: toRangeEnd(input),
       isolation: input.isolation,
@@ -124,7 +124,7 @@ export async function planScan(
       ranges: plan.ranges.map((range) => {
         const requestedRange = requestedRangeByPartition.get(range.partition)
         return requestedRange === undefined
-          ? liveRange(range, plan.ranges.length)
+          ? liveRange(range, plan.ranges.length * (input.topics?.length ?? 1))
           : unboundedRange(clampRange(range, { from: requestedRange.from }))
       }),
       deferredRanges,
@@ -299,11 +299,13 @@ export async function fetchTopicMetadata(
 function choosePartitions(
   topic: TopicMetadata,
   requestedPartitions: readonly number[],
+  { topics }: ScanInput,
 ): TopicMetadata['partitions'] {
   if (requestedPartitions.length === 0) return topic.partitions
   const selectedPartitions = new Set(requestedPartitions)
   const missingPartition = requestedPartitions.find((index) => index >= topic.partitions.length)
-  if (missingPartition !== undefined) {
+  // Several topics differ in their numbers of partitions.
+  if (missingPartition !== undefined && topics === undefined) {
     throw new AppError(
       'invalid-input',
       `Topic ${topic.name} has no partition ${missingPartition}; the last partition is ${topic.partitions.length - 1}.`,

@@ -1,0 +1,54 @@
+/** Writes the merged records of several topics to one file. The export of one topic is a copy, which can resume. */
+import { open, rename, rm } from 'node:fs/promises'
+import type { z } from 'zod'
+import type { Caveat } from '#contract/caveat'
+import {
+  CSV_HEADER,
+  recordAsCsv,
+  recordAsJson,
+  withCsvTopic,
+  withJsonTopic,
+} from '#contract/logic/records/record-text'
+import type { messages, ReadEvent } from '#contract/messages'
+import { toFileError } from '../copy/files/file-error.ts'
+import { partialPath } from '../copy/files/partial-path.ts'
+
+type Target = Pick<z.infer<typeof messages.export.input>, 'format' | 'csvForm'> & {
+  readonly filePath: string
+}
+
+/** A file that is not complete is removed. */
+export async function exportTopics(
+  events: AsyncIterable<ReadEvent>,
+  { filePath, format, csvForm }: Target,
+  signal: AbortSignal,
+): Promise<z.infer<typeof messages.export.output>> {
+  const partPath = partialPath(filePath)
+  const fail = (error: unknown) => Promise.reject(toFileError(error, filePath, 'written'))
+  const file = await open(partPath, 'wx').catch(fail)
+  let recordCount = 0
+  let caveats: readonly Caveat[] = []
+  try {
+    await file.writeFile({ csv: `topic,${CSV_HEADER}`, json: '[', ndjson: '' }[format])
+    for await (const event of events) {
+      if (event.type === 'progress') caveats = event.caveats
+      if (event.type !== 'records') continue
+      const lines = event.records.map((record, index) => {
+        if (format === 'csv') return withCsvTopic(recordAsCsv(record, csvForm), record, csvForm)
+        const line = withJsonTopic(recordAsJson(record), record)
+        return format === 'json' ? `${recordCount + index === 0 ? '' : ','}\n${line}` : `${line}\n`
+      })
+      await file.writeFile(lines.join(''))
+      recordCount += lines.length
+    }
+    signal.throwIfAborted() // a cancelled read ends without an error
+    if (format === 'json') await file.writeFile('\n]\n')
+    await file.close()
+    await rename(partPath, filePath)
+    return { filePath, recordCount, caveats }
+  } catch (error) {
+    await file.close()
+    await rm(partPath, { force: true })
+    return fail(error)
+  }
+}

@@ -1,0 +1,129 @@
+/** The runs of all topics of a scan. They have one reader, so a request to a broker carries the partitions of every topic. */
+import { RecordReader } from '#broker'
+import { EndOffsetPoller } from './end-offset-poller.ts'
+import { releaseNewest } from './newest-partitions.ts'
+import type { PartitionCursor } from './scan-cursor.ts'
+import { DECODE_TIME_SLICE_MS, ScanRun, type ScanRunOptions } from './scan-run.ts'
+import { isPage } from './scan-shape.ts'
+import type { TopicPlan } from './topic-plans.ts'
+
+/** The `maxWaitMs` of a fetch. Only a live tail needs a long poll, because other scans read existing records. */
+const LIVE_FETCH_MAX_WAIT_MS = 1_000
+const SCAN_FETCH_MAX_WAIT_MS = 100
+/** More partitions take turns in the fetches of a tail, so each poll is shorter. */
+const PARTITIONS_PER_POLL = 256
+
+/** If all fetches of a partition keep failing or timing out for this long, the scan continues without the partition. */
+const MAX_FAILING_MS = 8_000
+
+/** How often a live tail checks for new partitions. */
+const LIVE_METADATA_REFRESH_MS = 5_000
+
+export interface TopicRun extends TopicPlan {
+  readonly run: ScanRun
+}
+
+export class ScanRuns {
+  readonly topics: readonly TopicRun[]
+  readonly #options: ScanRunOptions
+  readonly #reader: RecordReader
+  readonly #isFiltering: boolean
+  readonly #closeController = new AbortController()
+  /** Null unless the scan is a live tail. */
+  readonly #endOffsetPoller: EndOffsetPoller | null
+  #roundRobinIndex = 0
+
+  constructor(options: ScanRunOptions, plans: readonly TopicPlan[]) {
+    const { client, input, clock, random } = options
+    const { isolation } = input
+    const isLive = input.from.type === 'live'
+    const ranges = plans.flatMap(({ plan }) => plan.ranges)
+    const runs = new Map<string, ScanRun>()
+    const pollCount = input.topics === undefined ? 1 : Math.ceil((ranges.length || 1) / PARTITIONS_PER_POLL)
+    const liveWaitMs = Math.max(SCAN_FETCH_MAX_WAIT_MS, Math.floor(LIVE_FETCH_MAX_WAIT_MS / pollCount))
+    this.#options = options
+    this.#isFiltering = input.filters.length > 0 || input.predicate.trim() !== ''
+    this.#reader = new RecordReader(client, {
+      runtime: { clock, random },
+      isolation,
+      // The commit or abort marker follows the records of a transaction, so a live tail cannot know whether a record
+      // will be aborted.
+      markAbortedRecords: isolation === 'readUncommitted' && !isLive,
+      maxWaitMs: isLive ? liveWaitMs : SCAN_FETCH_MAX_WAIT_MS,
+      fetchTimeoutMs: MAX_FAILING_MS,
+      maxFailureMs: MAX_FAILING_MS,
+      outOfRange: 'continue',
+      onDeleted: (offsetCount, topic) => runs.get(topic)?.noteDeleted(offsetCount),
+      decompressesAhead: this.#isFiltering && !isLive,
+      sizeFetch:
+        options.isRemote === true && isPage(input)
+          ? (partition, offset) => runs.get(partition.topic)?.sizer?.sizeFetch(partition, offset) ?? 1
+          : undefined,
+      onChange: options.onChange,
+      onFailure: (partition, failure) => runs.get(partition.topic)?.handleFailure(partition, failure),
+      ...(isLive && {
+        refreshIntervalMs: LIVE_METADATA_REFRESH_MS,
+        onTopicMetadata: (topic) => runs.get(topic.name)?.addPartitions(topic),
+      }),
+    })
+    const { signal } = this.#closeController
+    this.#endOffsetPoller = isLive ? new EndOffsetPoller({ client, clock, isolation, signal }) : null
+    const filledCount = ranges.filter(({ from, to }) => from < to).length
+    const shared = { reader: this.#reader, signal, partitionCount: ranges.length, filledCount }
+    this.topics = plans.map((each) => ({
+      ...each,
+      run: new ScanRun({ ...options, input: each.input }, each.plan, shared),
+    }))
+    for (const {
+      input: { topic },
+      run,
+    } of this.topics)
+      runs.set(topic, run)
+  }
+
+  /** The cursors, by topic and partition. */
+  get cursors(): readonly PartitionCursor[] {
+    return this.topics.flatMap(({ run }) => run.cursors)
+  }
+
+  get scannedBytes(): number {
+    return this.topics.reduce((sum, { run }) => sum + run.scannedBytes, 0)
+  }
+
+  get aheadCounts(): { readonly scanned: number } {
+    return { scanned: this.topics.reduce((sum, { run }) => sum + run.aheadCounts.scanned, 0) }
+  }
+
+  /**
+   * Sends the next fetches of a filtered scan early, so that fetching overlaps with filtering. Returns true if the scan
+   * is filtered. An unfiltered scan does not prefetch, because it usually needs only one fetch.
+   */
+  prefetch(): boolean {
+    if (this.#isFiltering) this.#reader.sendFetches()
+    return this.#isFiltering
+  }
+
+  /**
+   * Sends the fetches that are due, and decodes records for a few milliseconds. Returns true if fetched records remain
+   * to be decoded.
+   */
+  fetchAndDecode(): boolean {
+    const deadlineMs = this.#options.clock.monotonicMs() + DECODE_TIME_SLICE_MS
+    const { cursors, topics } = this
+    if (cursors.some(({ isHeld }) => isHeld))
+      releaseNewest(cursors, Math.max(...topics.map(({ run }) => run.largestBatchBytes)))
+    this.#roundRobinIndex = (this.#roundRobinIndex + 1) % topics.length
+    let hasUndecodedRecords = false
+    for (const { run } of [...topics.slice(this.#roundRobinIndex), ...topics.slice(0, this.#roundRobinIndex)])
+      if (run.decodeUntil(deadlineMs)) hasUndecodedRecords = true
+    this.#reader.sendFetches()
+    this.#endOffsetPoller?.pollIfDue(cursors.map(({ reader }) => reader))
+    return hasUndecodedRecords
+  }
+
+  async close(): Promise<void> {
+    this.#closeController.abort()
+    this.#reader.close()
+    await Promise.all(this.topics.map(({ run }) => run.close()))
+  }
+}
