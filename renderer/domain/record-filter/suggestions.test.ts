@@ -117,3 +117,17 @@ describe('a pasted id', () => {
     expect(group?.suggestions[0]).toMatchObject({ conditions: [{ target: { type: 'any' } }] })
   })
 })
+
+it.each([
+  ['status = paid', 'data.order.status = paid'],
+  ['Status:paid', 'data.order.status = paid'],
+  ['(status = a or sku = b) and id = 1', 'data.order.status = a or data.lines.sku = b and id = 1'],
+  ['log.level = warn', 'data."log.level" = warn'],
+  ['city = Bonn', 'city = Bonn'],
+  ['key = 1', 'key = 1'],
+])('writes the full path for the name of a column: %s', (text, expected) => {
+  const data = { id: 2, key: 1, order: { status: 'paid' }, lines: [{ sku: 'b' }], 'log.level': 'warn' }
+  const value = JSON.stringify({ id: 1, data, from: { city: 'Bonn' }, to: { city: 'Ulm' } })
+  const [group] = createSuggestionGroups(text, sampleFields([recordWithValue(value)]))
+  expect(group?.suggestions.map(suggestionText)[0]).toBe(expected)
+})

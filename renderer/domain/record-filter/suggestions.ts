@@ -1,6 +1,7 @@
 /** Creates suggestions for the text that the user has typed into the filter field. */
 
 import {
+  type Comparison,
   type Condition,
   type ConditionDraft,
   conditionText,
@@ -57,13 +58,14 @@ export function createSuggestionGroups(
   const inputText = text.trim()
   if (inputText === '') return []
   const conditionsText = replaceFieldColon(inputText, samples)
-  const draft = parseCondition(conditionsText)
+  const typedDraft = parseCondition(conditionsText)
+  const draft = typedDraft && withFullPath(typedDraft, samples)
   const scopes: readonly SearchScope[] = offersNewestSearch ? ['newest', 'all'] : ['all']
   const isText = inputText.length > MAX_VALUE_LENGTH || isBase64(inputText, samples)
-  const searches = searchGroups(inputText, isText ? null : conditionsText, scopes)
+  const searches = searchGroups(inputText, isText ? null : conditionsText, { scopes, samples })
   const groups = [
     ...(draft !== null && isShownText(inputText, draft, samples)
-      ? [...searchGroups(inputText, null, scopes), ...(isText ? [] : searches.slice(0, 1))]
+      ? [...searchGroups(inputText, null, { scopes, samples }), ...(isText ? [] : searches.slice(0, 1))]
       : searches),
     ...fieldGroups(inputText, draft, {
       ...samples,
@@ -93,23 +95,46 @@ function isShownText(text: string, draft: ConditionDraft, { texts }: FieldSample
 /** The padding of Base64 looks like a condition without its value, but no record has such a field. */
 function isBase64(text: string, { fields }: FieldSamples): boolean {
   const [, name] = /^([\w+/-]+)={1,2}$/.exec(text) ?? []
-  const names: readonly string[] = [...RECORD_ATTRIBUTES, ...fields.map(({ path }) => pathText(path))]
+  const names: readonly string[] = [
+    ...RECORD_ATTRIBUTES,
+    ...fields.flatMap(({ path }) => [pathText(path), ...path.slice(-1)]),
+  ]
   return name !== undefined && !names.includes(name)
 }
 
 /** Turns `status:paid` into `status = paid` if the records have such a field, unless they have texts such as `status:7`. */
-function replaceFieldColon(text: string, { fields, texts }: FieldSamples): string {
+function replaceFieldColon(text: string, samples: FieldSamples): string {
+  const { fields, texts } = samples
   const [, name = '', value] = /^([^\s:]+):(?!\/)([^]*)$/.exec(text) ?? []
-  const field = fields.find(({ path }) => pathText(path).toLowerCase() === name.toLowerCase())
-  return field !== undefined && !texts.some((sample) => sample.includes(`${name}:`))
-    ? `${name} = ${value}`
-    : text
+  const isField =
+    fields.some(({ path }) => pathText(path).toLowerCase() === name.toLowerCase()) ||
+    findColumnPath([name], samples) !== null
+  return isField && !texts.some((sample) => sample.includes(`${name}:`)) ? `${name} = ${value}` : text
+}
+
+/** The column of a nested field shows only its last name, so a condition may do the same. */
+function withFullPath<Part extends Pick<Comparison, 'target'>>(part: Part, samples: FieldSamples): Part {
+  const path = part.target.type === 'field' ? findColumnPath(part.target.path, samples) : null
+  return path === null ? part : { ...part, target: { type: 'field', path } }
+}
+
+/** Returns the path of the only field with this name, unless the typed path already leads to a field. */
+function findColumnPath(typedPath: readonly string[], { fields, documents }: FieldSamples): string[] | null {
+  const name = typedPath.join('.').toLowerCase()
+  const paths = fields.flatMap(({ path }) =>
+    path.flatMap((each, index) => (each.toLowerCase() === name ? [path.slice(0, index + 1)] : [])),
+  )
+  const [path] = paths
+  if (path === undefined || new Set(paths.map(pathText)).size > 1) return null
+  const exists = { operator: 'exists', value: '', isCaseSensitive: false } as const
+  const { inDocument } = compileFieldPredicate(typedPath, exists)
+  return documents.some((text) => inDocument(text)) ? null : path
 }
 
 function searchGroups(
   inputText: string,
   conditionsText: string | null,
-  scopes: readonly SearchScope[],
+  { scopes, samples }: { readonly scopes: readonly SearchScope[]; readonly samples: FieldSamples },
 ): readonly SuggestionGroup[] {
   const searchSuggestions = (conditions: readonly Condition[]) =>
     scopes.map((scope): Suggestion => ({ type: 'search', conditions, scope }))
@@ -119,15 +144,19 @@ function searchGroups(
     suggestions: searchSuggestions([textSearch]),
   }
   if (conditionsText === null) return [textSearchGroup]
-  const conditions = parseExpression(conditionsText)
-  if (conditions === null) return [textSearchGroup]
-  if (typeof conditions === 'string')
+  const parsed = parseExpression(conditionsText)
+  if (parsed === null) return [textSearchGroup]
+  if (typeof parsed === 'string')
     return [
       {
-        title: conditions,
+        title: parsed,
         suggestions: [{ type: 'complete', label: 'Edit the condition', text: inputText }],
       },
     ]
+  const conditions = parsed.map((condition) => ({
+    ...withFullPath(condition, samples),
+    ...(condition.or && { or: condition.or.map((part) => withFullPath(part, samples)) }),
+  }))
   const conditionGroup = {
     title: `Records with ${shorten(conditions.length === 1 ? conditions.map(conditionText).join('') : conditionsText)}`,
     suggestions: searchSuggestions(withTypedText(conditions, inputText)),
