@@ -19,6 +19,8 @@ import { type CopyAs, copyAsEntries, TOO_MANY_HEADERS_REASON, type useWholeRecor
 
 const MAX_CONDITION_CHARACTERS = 10_000
 
+const NO_VALUE = { kind: 'null', sizeBytes: -1, text: null, base64: null, undecodedReason: null } as const
+
 export interface RecordMenuActions {
   readonly openInspector: () => void
   readonly addCondition: (condition: Condition) => void
@@ -39,6 +41,7 @@ export function recordMenu(
   actions: RecordMenuActions,
 ): readonly MenuEntry[] {
   const recordLocation = `${topic}-${row.partition}@${row.offset}`
+  const disabledReason = row.headerCount > MAX_LOADED_HEADERS ? TOO_MANY_HEADERS_REASON : null
   const createCopyEntry = (id: string, label: string, text: string): MenuEntry => ({
     id,
     label,
@@ -55,8 +58,14 @@ export function recordMenu(
     {
       id: 'edit',
       label: 'Edit as new',
-      disabledReason: row.headerCount > MAX_LOADED_HEADERS ? TOO_MANY_HEADERS_REASON : null,
+      disabledReason,
       onSelect: () => actions.withRecord(row, actions.editAsNew),
+    },
+    {
+      id: 'tombstone',
+      label: 'New tombstone for this key…',
+      disabledReason: row.key.kind === 'null' ? 'The record has no key.' : disabledReason,
+      onSelect: () => actions.withRecord(row, (record) => actions.editAsNew({ ...record, value: NO_VALUE })),
     },
     ...actions.compareEntries(row),
     {
