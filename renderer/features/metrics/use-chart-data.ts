@@ -47,8 +47,11 @@ export function useChartData(chart: Chart, { range, refreshedAtMs, compareMs }: 
       const { timesMs, results } = await fetchSeries(0)
       const comparisonResults = compareMs === 0 ? [] : (await fetchSeries(compareMs)).results
       const colorByName = new Map<string, string>()
-      const coloredSeriesNames = results.map(({ lines }) => {
-        const names = lines.map(({ name }) => name)
+      const coloredSeriesNames = results.map(({ lines }, index) => {
+        // The most critical lines come first. Idle topics after them would take the room of the legend.
+        const activeCount = lines.findLastIndex(({ values }) => values.some(Boolean)) + 1
+        const isCut = chart.queries[index]?.by === 'item' && activeCount > 0
+        const names = lines.slice(0, isCut ? activeCount : undefined).map(({ name }) => name)
         return names.slice(0, countNamedLines(names))
       })
       const countColored = (index: number) => coloredSeriesNames[index]?.length ?? 0
@@ -61,12 +64,19 @@ export function useChartData(chart: Chart, { range, refreshedAtMs, compareMs }: 
               const { by, label } = chart.queries[index] ?? {}
               const name = label ?? (by === 'node' ? nodeLabel(key) : key || chart.title)
               const brokerId = by === 'node' ? parseBrokerId(key) : null
-              const unusedColor = (chart.isProblem ? ['--bad'] : candidateColors(key, by)).find(
-                (token) => ![...colorByName.values()].includes(`var(${token})`),
-              )
+              const isUnused = (token: string) => ![...colorByName.values()].includes(`var(${token})`)
+              const chooseToken = () => {
+                if (chart.isProblem) return ['--bad'].find(isUnused)
+                if (by === 'item') return chooseItemColor(key, isUnused)
+                return [
+                  ...(by === 'node' ? [] : ['--accent']),
+                  '--text-muted',
+                  ...CATEGORY_COLORS.slice(3),
+                ].find(isUnused)
+              }
               const color =
                 colorByName.get(name) ??
-                (brokerId === null ? `var(${unusedColor ?? '--text-muted'})` : brokerColor(brokerId))
+                (brokerId === null ? `var(${chooseToken() ?? '--text-muted'})` : brokerColor(brokerId))
               colorByName.set(name, color)
               return { name, values, brokerId, color }
             }),
@@ -104,13 +114,16 @@ function compareByName(left: Series, right: Series): number {
   return left.name.localeCompare(right.name, 'en', { numeric: true })
 }
 
-/**
- * Returns the candidate colours for a series, in order of preference. The colour depends on the topic or group name, so
- * it is usually the same in all charts.
- */
-function candidateColors(name: string, by: string | undefined): readonly string[] {
-  if (by !== 'item')
-    return [...(by === 'node' ? [] : ['--accent']), '--text-muted', ...CATEGORY_COLORS.slice(3)]
-  const hash = name.split('').reduce((sum, char) => (sum * 31 + char.charCodeAt(0)) % 65_521, 0)
-  return [...CATEGORY_COLORS.slice(hash % CATEGORY_COLORS.length), ...CATEGORY_COLORS]
+const MAX_COLORED_ITEMS = 1_000
+const colorsByItem = new Map<string, string>()
+
+/** A topic or group keeps its colour in all charts. It gets another one only if a chart has that colour already. */
+function chooseItemColor(name: string, isUnused: (token: string) => boolean): string | undefined {
+  const earlier = colorsByItem.get(name)
+  if (earlier !== undefined && isUnused(earlier)) return earlier
+  if (colorsByItem.size >= MAX_COLORED_ITEMS) colorsByItem.clear()
+  const countUses = (token: string) => [...colorsByItem.values()].filter((each) => each === token).length
+  const [rarest] = CATEGORY_COLORS.filter(isUnused).sort((left, right) => countUses(left) - countUses(right))
+  if (rarest !== undefined) colorsByItem.set(name, rarest)
+  return rarest
 }
