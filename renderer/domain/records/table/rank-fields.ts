@@ -60,8 +60,10 @@ const TYPE_NAME = /type$|event|action|kind$/i
 const EVENT_NAME = /^(?:action|event|(?:event_?)?type)$/i
 const AMOUNT_NAME = /amount|total|price|balance|cents$|^sum$/i
 const WORDS_NAME = /name$|title$|message$|^msg$|subject$/i
+const MESSAGE_NAME = /^(?:@?message|msg|log)$/i
+const LOG_FIELD_NAME = /(?:^|[._])(?:level|severity)|^logger|^pod[_.]?(?:name|id)?$/i
 
-/** Returns the ids in order: one id, up to two statuses, an amount, a name, and then the others. */
+/** Returns the ids in order: one id, up to two statuses, an amount, a name, and then the others. A log starts with its level and message. */
 export function rankFields(
   sampledFields: readonly SampledField[],
   { rowCount, isKeyAnId }: Sample,
@@ -86,7 +88,10 @@ export function rankFields(
   )
   // The operation of a change event says nothing about the row, so the row's own status stays beside it.
   const statusesOfRow = firstStatus?.name === 'op' ? otherStatuses : []
+  const isLog = fields.some(({ name }) => LOG_FIELD_NAME.test(name))
+  const message = isLog ? candidates.find(({ name }) => MESSAGE_NAME.test(name)) : undefined
   const leading = [
+    ...(message === undefined ? [] : [statuses.find(({ name }) => STATUS_NAME.test(name)), message]),
     isKeyAnId ? undefined : (listBest(['code'], ID_NAME)[0] ?? listBest(['id'], /^id$/i, ID_NAME)[0]),
     firstStatus,
     ...statusesOfRow,

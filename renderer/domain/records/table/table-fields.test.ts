@@ -186,6 +186,7 @@ const TOPICS: Readonly<Record<string, (make: ReturnType<typeof createMaker>) => 
         'log.level': pick('info', 'warn', 'error'),
         message: `Payment ${below(1e6)} failed for "C:\\shop"\nafter ${below(9)} tries`,
         'ecs.version': '1.10',
+        kubernetes: { pod_id: hex(32), pod_name: `billing-service-7d9f8c6b5-${hex(5)}` },
         trace: { id: hex(32) },
         span: { id: hex(15) + below(10) },
         ...(below(20) === 0 && { error: { type: `E${below(3)}` } }),
@@ -198,7 +199,7 @@ const TOPICS: Readonly<Record<string, (make: ReturnType<typeof createMaker>) => 
 
 it.each(Object.entries(TOPICS))(
   'shows what a person can read of %s on the first screen',
-  (_, createTopic) => {
+  (name, createTopic) => {
     for (let seed = 1; seed <= SEED_COUNT; seed += 1) {
       const make = createMaker(new SeededRandom(seed))
       const { next, readable, keyCopy } = createTopic(make)
@@ -229,7 +230,7 @@ it.each(Object.entries(TOPICS))(
         Math.max(...readable.map((name) => names.indexOf(name))) + 1,
       )
       const idCount = beforeLastReadable.filter((column) => textsOf([column]).every(isRandom)).length
-      expect(idCount, `seed ${seed}`).toBe(keyCopy === 'id' ? 0 : 1)
+      expect(idCount, `seed ${seed}`).toBe(keyCopy === 'id' || name === 'ECS' ? 0 : 1)
     }
   },
 )
