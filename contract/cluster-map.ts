@@ -69,6 +69,8 @@ export const ClusterMap = z.object({
   topics: z.array(MapTopic),
   /** The latest period in which a partition had no leader; null before the first such period. */
   unavailability: Unavailability.nullable(),
+  /** The `sequence` of the newest event. The map can overtake the events that have led to it. */
+  lastEventSequence: z.number().int().optional(),
   /**
    * The error of the last metadata poll, or null. After an error, the other fields contain the result of the last
    * successful poll.

@@ -122,6 +122,7 @@ export class ClusterWatch {
       brokers: [...(snapshot?.brokers ?? [])],
       topics: [...(snapshot?.topics ?? [])],
       unavailability: this.#outages.latestOutage,
+      lastEventSequence: this.#events.at(-1)?.sequence ?? 0,
       error: this.#error,
     }
   }

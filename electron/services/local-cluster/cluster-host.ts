@@ -548,8 +548,7 @@ export class ClusterHost {
   #recordTraffic(): void {
     for (const { nodeId, metrics } of this.#cluster?.nodes ?? [])
       this.traffic.addNodeReadings(nodeId, metrics?.recordCounts ?? [])
-    const delays = this.demo.delays()
-    if (delays !== null) this.traffic.addDemoDelays(this.#options.clock.nowMs(), delays)
+    this.traffic.addDemoDelays(this.#options.clock.nowMs(), this.demo.delays())
   }
 
   #notify(): void {

@@ -57,5 +57,8 @@ describe('TrafficLog', () => {
       lostCount: 0,
     })
     expect(new TrafficLog().trafficBetween(0, 9_000).demo).toBeNull()
+    trafficLog.addDemoDelays(4_000, { delayedCount: 163, waitingCount: 7, lostCount: 1 })
+    trafficLog.addDemoDelays(5_000, null) // the demo is turned off
+    expect(trafficLog.trafficBetween(8_000, 9_000).demo?.waitingCount).toBe(0)
   })
 })

@@ -49,7 +49,13 @@ export class TrafficLog {
     this.#readingsByNode.set(nodeId, storedReadings)
   }
 
-  addDemoDelays(atMs: number, delays: DemoDelays): void {
+  /** `delays` is null while the demo is off. Its last record then no longer waits. */
+  addDemoDelays(atMs: number, delays: DemoDelays | null): void {
+    if (delays === null) {
+      const last = this.#delaySamples.at(-1)?.delays
+      if (last !== undefined && last.waitingCount > 0) this.addDemoDelays(atMs, { ...last, waitingCount: 0 })
+      return
+    }
     const recentSamples = this.#delaySamples.filter((sample) => sample.atMs >= atMs - RETENTION_MS)
     this.#delaySamples = [...recentSamples, { atMs, delays }]
   }

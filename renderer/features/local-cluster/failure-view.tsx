@@ -90,6 +90,7 @@ function NoFailure({
 /** Returns text such as `New leaders: 1 and 2. 47 other partitions kept their leader.` */
 function leadersText(failure: Failure, clusterMap: ClusterMap | undefined): TextWithBrokers {
   const { lanes, leaderlessCount, longestLeaderlessMs, events } = failure
+  if (failure.isCounting && leaderlessCount === 0) return []
   if (lanes.length === 0) {
     const movedCount = events.filter(({ what }) => what.kind === 'leader').length
     return [movedCount === 0 ? '' : `${plural(movedCount, 'partition')} moved to another leader.`]

@@ -101,6 +101,12 @@ describe('latestFailure', () => {
     )
   })
 
+  it('gives no count while the map is ahead of the events', () => {
+    const map = { ...createClusterMap([{ leaderId: 1, inSync: [1, 2] }], [3]), lastEventSequence: 1_000 }
+    const failure = latestFailure(KILL_EVENTS, map)
+    expect(failure && failureSentence(failure)).toBe('Counting the partitions that lost their leader…')
+  })
+
   it('counts the partitions that still have no leader', () => {
     const clusterMap = createClusterMap(
       [

@@ -49,6 +49,8 @@ export interface Failure {
   readonly leaderlessCount: number
   /** The longest leaderless period among the partitions that have recovered. */
   readonly longestLeaderlessMs: number
+  /** True while events that the map already reflects are on their way, so that `lanes` can still grow. */
+  readonly isCounting: boolean
 }
 
 /**
@@ -96,11 +98,18 @@ export function latestFailure(events: readonly ClusterEvent[], map: ClusterMap |
     hasRecovered,
     leaderlessCount: leaderlessPartitionMap.size,
     longestLeaderlessMs: findLongestGapMs(lanes, cause.timeMs),
+    isCounting: !hasRecovered && Math.max(0, events.at(-1)?.sequence ?? 0) < (map?.lastEventSequence ?? 0),
   }
 }
 
 /** Describes the effect of a failure in one sentence. */
-export function failureSentence({ lanes, leaderlessCount, longestLeaderlessMs }: Failure): string {
+export function failureSentence({
+  lanes,
+  leaderlessCount,
+  longestLeaderlessMs,
+  isCounting,
+}: Failure): string {
+  if (isCounting && leaderlessCount === 0) return 'Counting the partitions that lost their leader…'
   if (leaderlessCount > 0 && leaderlessCount < lanes.length)
     return `${plural(lanes.length, 'partition')} lost their leader; ${leaderlessCount} still ${leaderlessCount === 1 ? 'has' : 'have'} no leader`
   if (leaderlessCount > 0) return `${plural(leaderlessCount, 'partition has', 'partitions have')} no leader`
