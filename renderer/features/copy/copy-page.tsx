@@ -117,7 +117,7 @@ function DraftCopy({ id, draft, copies, onChange }: DraftCopyProps) {
         <PlanPane
           plan={plan}
           spec={previewSpec}
-          missingText={typeof spec === 'string' ? spec : null}
+          missingText={describeMissing(spec, plan)}
           isOutdated={isOutdated}
           acceptsUnusedMask={!needsConsent}
           onAcceptUnusedMask={(isAccepted) => setAcceptedRules(isAccepted ? rulesText : null)}
@@ -126,6 +126,12 @@ function DraftCopy({ id, draft, copies, onChange }: DraftCopyProps) {
       )}
     </CopyLayout>
   )
+}
+
+/** Until the plan of a new target arrives, the plan is that of the earlier one, or of the export that stands in for it. */
+function describeMissing(spec: CopySpec | string, plan: CopyPlan): string | null {
+  if (typeof spec === 'string') return spec
+  return (plan.topic === null) === (spec.target.type === 'file') ? null : 'Checking the target…'
 }
 
 function usePlan(draft: CopyDraft) {

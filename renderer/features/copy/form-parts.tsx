@@ -37,7 +37,7 @@ export function TopicFields({
   const { profiles } = useConnections()
   const { data: topics = [] } = useQuery(topicQueries.list(useClient(), connectionId))
   return (
-    <div className="copy-pair">
+    <>
       <SelectField
         label="Cluster"
         value={connectionId}
@@ -51,6 +51,6 @@ export function TopicFields({
         suggestions={topics.flatMap((each) => (isPlumbing(each) ? [] : each.name))}
         onChange={(name) => onChange({ connectionId, topic: name })}
       />
-    </div>
+    </>
   )
 }

@@ -60,7 +60,7 @@ const createColumns = (connectionId: ConnectionId, textWidth: number): readonly 
     id: 'delay',
     header: 'Delay',
     hint: 'The difference from the timestamp of the previous hop',
-    width: 80,
+    width: 108, // fits `+17 h 11 min`
     priority: 1,
     isNumeric: true,
     cell: (step) =>
