@@ -45,6 +45,8 @@ const ROWS = {
     detectedBy: 'The bytes are one complete MessagePack value.',
   },
   cbor: { kind: 'json', label: 'CBOR', detectedBy: 'The bytes are one complete CBOR value.' },
+  /** Its text is JSON when it is read, and XML when it is written. */
+  xml: { kind: 'text', label: 'XML' },
   'protobuf-raw': { kind: 'json', label: 'Protobuf without a schema', phrase: 'Protobuf without a schema' },
   gzip: {
     kind: 'text',

@@ -2,9 +2,11 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
 import { type FuzzedParser, fuzzParser } from '#broker/base/testing/fuzz-parser'
+import { xmlCodec } from '#broker/serde/formats/xml'
 import { PayloadError } from '#broker/serde/payload-error'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { AppError } from '#contract/errors'
+import { indentXml } from '#contract/logic/records/xml-text'
 import { parseResetTarget } from './cli/read-cluster.ts'
 import { parseFilters } from './cli/records/read-records.ts'
 import { parseMatch } from './services/audit/parse-match.ts'
@@ -117,6 +119,14 @@ const PARSERS: Readonly<Record<string, FuzzedParser>> = {
     length: 20_000,
     samples: [
       'USE CATALOG a; CREATE TEMPORARY TABLE a.`b` (c INT); EXECUTE STATEMENT SET BEGIN INSERT INTO b SELECT 1; END;',
+    ],
+  },
+  XML: {
+    parse: (text) => [indentXml(text), xmlCodec.decode(Buffer.from(text))],
+    refusal: PayloadError,
+    length: 20_000,
+    samples: [
+      `<?xml version="1.0"?><!DOCTYPE a><p:a xmlns:p="u" b='&#65;'><!--c--><d/>e<![CDATA[<]]><?f g?></p:a>`,
     ],
   },
   'JSON of schemas': {

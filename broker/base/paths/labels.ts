@@ -33,7 +33,7 @@ export const LABEL_NAME = new RegExp(`^[kn]$|(?:${FIELD_WORDS}|name|label|tag|va
 export const VALUE_NAME = /[vV]al(?:ue)?s?(?![a-z])|VAL(?:UE)?S?(?![A-Z])|^[vV]$|^v[A-Z_](?!t?ype$)/
 
 /** The name of a list that names the items of the lists beside it, as `columnnames` does in wal2json's events. */
-export const COLUMNS_NAME = /(?:columns|cols|fields|headers?|keys|names)$/i
+export const COLUMNS_NAME = /(?:columns|cols|fields|headers?|keys?|names?)$/i
 
 /** The two sides of a changed field, as in an audit log. */
 const SIDE_NAME = /^(?:old|new|before|after|from|to|previous|current)$/i

@@ -6,6 +6,7 @@ import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { isVendorKey } from '#broker/serde/vendor-frame'
 import type { RecordView } from '#broker/wire/record'
 import { incomplete } from '#contract/caveat'
+import { looksLikeXml } from '#contract/logic/records/xml-text'
 import {
   MAX_UNTRUNCATED_VALUE_BYTES,
   type Payload,
@@ -77,6 +78,8 @@ export async function createPayloadReader(
       }
     }
     if (payload.format !== undefined) return { ...payload, isReversible: isReversible(payload) }
+    if (format === 'auto' && payload.kind === 'text' && looksLikeXml(payload.text ?? ''))
+      return { ...payload, fittingFormat: 'xml' }
     const vendorKey =
       format === 'auto' && payload.kind === 'binary' ? findVendorPayload(record, part)?.key : undefined
     if (isVendorKey(vendorKey)) {

@@ -16,6 +16,7 @@ import {
   isWindowFormat,
   windowSizeBytes,
 } from '#broker/serde/formats/windowed-key'
+import { xmlCodec } from '#broker/serde/formats/xml'
 import { PayloadError } from '#broker/serde/payload-error'
 import { openPlainProtobufCodec } from '#broker/serde/protobuf/protobuf-codec'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
@@ -34,6 +35,7 @@ const CODECS: Readonly<Record<CodecFormat, FormatCodec>> = {
   gzip: gzipCodec,
   messagepack: messagePackCodec,
   cbor: cborCodec,
+  xml: xmlCodec,
   'protobuf-raw': rawProtobufCodec,
 }
 

@@ -54,7 +54,7 @@ function Content({ payload, source: { form, text, part }, marks, label, actions 
   if (form === 'lines') return <LongText {...{ text, marks }} partLabel={label} />
   if (form === 'tree')
     return <JsonTree {...{ text, marks, actions }} label={part === 'value' ? 'JSON' : 'Key'} />
-  if (part === 'value' && payload.kind === 'json' && marks.matches.length === 0)
+  if (part === 'value' && payload.kind === 'json' && !text.startsWith('<') && marks.matches.length === 0)
     return <PayloadText kind="json" text={text} />
   const isFolded =
     part !== 'value' && !isUnfolded && text.length > MAX_UNFOLDED_CHARACTERS && marks.current === null
@@ -92,5 +92,5 @@ export function PayloadActions({
 /** Saves the raw bytes of the payload to a file. */
 export function savePayload(payload: Payload, fileName: string): void {
   const extension = payload.kind === 'json' ? 'json' : payload.kind === 'text' ? 'txt' : 'bin'
-  saveFile(`${fileName}.${extension}`, decodeBase64(payload.base64 ?? ''))
+  saveFile(`${fileName}.${payload.format === 'xml' ? 'xml' : extension}`, decodeBase64(payload.base64 ?? ''))
 }

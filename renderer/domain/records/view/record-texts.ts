@@ -6,12 +6,14 @@ import { LONG_BYTES } from '#broker/base/units'
 import { readHeaderNumber } from '#contract/logic/records/header-number'
 import { readInteger } from '#contract/logic/records/hex-text'
 import { findMatches, type Match, toSearchSource } from '#contract/logic/records/text-matches'
+import { indentXml, looksLikeXml } from '#contract/logic/records/xml-text'
 import {
   MAX_UNTRUNCATED_VALUE_BYTES,
   type Payload,
   type RecordDetail,
   type RecordMatch,
 } from '#contract/messages'
+import { decodeUtf8 } from '../../../lib/bytes.ts'
 import { formatJson, parseJson } from '../../../lib/json-lossless.ts'
 import { showLetters } from '../json-tree.tsx'
 import { decodeBase64, hexRow } from './hex.ts'
@@ -88,9 +90,17 @@ function toText(payload: Payload, view: PayloadView | null, number: string | nul
   if (text === null) return { form: 'text', text: number ?? hexRow(decodeBase64(base64 ?? ''), 0).hex.trim() }
   if (kind === 'json' && payload.isPartial !== true && (view ?? chooseView(payload)) === 'tree')
     return { form: 'tree', text: showLetters(openEnvelope(text)) }
-  if (sizeBytes > MAX_UNTRUNCATED_VALUE_BYTES) return { form: 'lines', text }
-  const parsed = kind === 'json' && view === 'text' ? parseJson(text) : null
-  return { form: 'text', text: parsed?.isOk === true ? formatJson(parsed.root) : text }
+  const xml = readXml(payload)
+  const plainText = xml !== null && view !== 'original' ? indentXml(xml) : (xml ?? text)
+  if (sizeBytes > MAX_UNTRUNCATED_VALUE_BYTES) return { form: 'lines', text: plainText }
+  const parsed = kind === 'json' && xml === null && view === 'text' ? parseJson(text) : null
+  return { form: 'text', text: parsed?.isOk === true ? formatJson(parsed.root) : plainText }
+}
+
+/** Returns the XML of a payload, or null. In the format XML, `text` has the fields as JSON. */
+function readXml({ format, text, base64 }: Payload): string | null {
+  const source = format === 'xml' ? decodeUtf8(decodeBase64(base64 ?? '')) : text
+  return source !== null && looksLikeXml(source) ? source : null
 }
 
 /** Returns the matches of the user's text, or without one those of the search, and the one at which the record opens. */

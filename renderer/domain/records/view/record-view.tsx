@@ -1,6 +1,7 @@
 /** Shows a whole record in one scroll: key, value and headers. Ctrl+F finds a text in them, also in folded parts. */
 import { ChevronDown, ChevronUp } from 'lucide-react'
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
+import { looksLikeXml } from '#contract/logic/records/xml-text'
 import { formatInteger } from '#contract/logic/text/format-number'
 import type { RecordDetail, RecordPreview } from '#contract/messages'
 import { isLetterKey } from '../../../lib/keys.ts'
@@ -125,7 +126,9 @@ export function RecordView(props: RecordViewProps) {
             <h3>Value</h3>
             {sizeBytes > 0 && <Bytes value={sizeBytes} />}
             {props.valueNote}
-            {kind === 'json' && texts.value.form === 'text' && (
+            {(kind === 'json'
+              ? texts.value.form === 'text'
+              : shownView !== 'hex' && looksLikeXml(text ?? '')) && (
               <LinkButton onClick={() => setView(view === 'original' ? 'text' : 'original')}>
                 {view === 'original' ? 'Format' : 'Show original text'}
               </LinkButton>

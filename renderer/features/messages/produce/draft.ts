@@ -4,6 +4,7 @@ import { findEnvelope, openEnvelope } from '#broker/base/paths/wrappers'
 import type { DirectSchema } from '#contract/direct-schema'
 import { hasTemplateExpression } from '#contract/logic/producing/template'
 import { readInteger } from '#contract/logic/records/hex-text'
+import { looksLikeXml } from '#contract/logic/records/xml-text'
 import type { Payload, RecordDetail } from '#contract/messages'
 import type { FormatName } from '#contract/payload-formats'
 import type { Compression, EncodingSchema, RunKeys } from '#contract/producing'
@@ -278,6 +279,14 @@ function toPayloadDraft(payload: Payload, name: string, opensMark = false): Payl
   const bytes = readBytes(payload)
   // Encoding the shown text may not reproduce the bytes. A Connect envelope is shown with converted values.
   const originalText = decodeUtf8(bytes)
+  // XML is edited as it is stored. A masked record has only the JSON of its fields, which the format refuses.
+  if (format === 'xml' && originalText !== null && (looksLikeXml(originalText) || originalText === text))
+    return {
+      ...EMPTY_PAYLOAD,
+      text: originalText,
+      schema: null,
+      format: originalText === text ? format : 'text',
+    }
   const hasMark = opensMark && originalText === BYTE_ORDER_MARK + text
   if (originalText !== null && (originalText === text || hasMark || payload.format === 'connect'))
     return { ...EMPTY_PAYLOAD, text: originalText, schema: null, format: 'text' }

@@ -1,4 +1,5 @@
 import { columnName } from '#contract/logic/records/cells'
+import { looksLikeXml } from '#contract/logic/records/xml-text'
 import { formatInteger } from '#contract/logic/text/format-number'
 import { isFiltered, MAX_FIELD_COLUMNS } from '#contract/views'
 import { LinkButton } from '../../../ui/button.tsx'
@@ -9,6 +10,9 @@ import { useOpenSql } from './use-open-sql.ts'
 import type { RecordTable } from './use-record-table.ts'
 
 const MAX_NAMED_FIELDS = 8
+const SAMPLED_ROW_COUNT = 20
+/** `<?xml` in the preview of bytes that are not UTF-8. */
+const XML_START_AS_HEX = '3c 3f 78 6d 6c'
 
 interface TableNoteProps {
   readonly messages: MessageBrowserState
@@ -33,6 +37,16 @@ export function SortNote({ messages, table }: TableNoteProps) {
       )}
     </span>
   )
+}
+
+/** Offers the format XML if most of the first values look like it. */
+export function XmlOffer({ messages: { formats, setFormats }, table }: TableNoteProps) {
+  const values = table.rows
+    .slice(0, SAMPLED_ROW_COUNT)
+    .flatMap(({ value }) => (value.sizeBytes > 0 ? value.text : []))
+  const xmlCount = values.filter((text) => looksLikeXml(text) || text.startsWith(XML_START_AS_HEX)).length
+  if (formats.value !== 'auto' || xmlCount <= values.length / 2) return null
+  return <LinkButton onClick={() => setFormats({ ...formats, value: 'xml' })}>Read as XML</LinkButton>
 }
 
 /** Names the fields that the table lacks, and those of a saved view that the records lack. */

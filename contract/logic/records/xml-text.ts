@@ -1,0 +1,37 @@
+/** Recognises and indents XML for the eye. The text can be cut or broken, so this is no parser. */
+
+/** Deeper elements are indented no further. */
+const MAX_INDENT_LEVELS = 30
+
+/** A comment, CDATA, a tag or text. Markup without an end takes the rest, so nothing is read twice. */
+const TOKEN = /<!--[^]*?(?:-->|$)|<!\[CDATA\[[^]*?(?:\]\]>|$)|<(?:[^>"']|"[^"]*"?|'[^']*'?)*>?|[^<]+/g
+
+/** True if the text starts with a declaration or a tag. `<13>` of syslog and `<ann@example.org>` do not count. */
+export function looksLikeXml(text: string): boolean {
+  return /^\s*<(?:\?xml\s|!--|!DOCTYPE\s|[\p{L}_][\p{L}\d_.:-]*(?:\/?>|\s))/u.test(text)
+}
+
+/** Puts each element on its own line. It changes only the white space between two pieces of markup, and never a text. */
+export function indentXml(text: string): string {
+  const tokens = text.match(TOKEN) ?? []
+  const isText = (token = '') => /^(?:[^<]|<!\[CDATA\[)/.test(token)
+  const opens = (token = '') => /^<[^/!?]/.test(token) && !token.endsWith('/>')
+  const closes = (token = '') => token.startsWith('</')
+  const kept = tokens.filter(
+    (token, index) =>
+      token.trim() !== '' ||
+      isText(tokens[index - 1]) ||
+      isText(tokens[index + 1]) ||
+      (opens(tokens[index - 1]) && closes(tokens[index + 1])),
+  )
+  let depth = 0
+  const pieces = kept.map((token, index) => {
+    const previous = kept[index - 1]
+    if (closes(token)) depth = Math.max(0, depth - 1)
+    const staysInLine = index === 0 || isText(token) || isText(previous) || (opens(previous) && closes(token))
+    const indent = staysInLine ? '' : `\n${'  '.repeat(Math.min(depth, MAX_INDENT_LEVELS))}`
+    if (opens(token)) depth += 1
+    return indent + token
+  })
+  return pieces.join('')
+}
