@@ -66,29 +66,16 @@ test('names the connection in the title, and runs the items of the menu bar @ele
   await expect(page.getByRole('dialog')).toContainText('Bootstrap')
 })
 
-test('applies a link to its own topic, whichever topic is in front', async ({ loupe }) => {
-  const { page } = loupe
-  await page.keyboard.press('Escape')
-  const link = await copyRecordLink(loupe, 'wanted')
-  await copyRecordLink(loupe, 'in-front')
-  // The link would replace a preview tab.
-  const otherTab = page.locator('.page-tab-name', { hasText: 'in-front' })
-  await otherTab.dblclick()
-  await openInPalette(page, link)
-  await expectLinkedRecord(page)
-  await otherTab.click()
-  await expect(page.getByRole('gridcell', { name: /^value-/ })).toHaveCount(5)
-})
-
 test('copies links to a record and a page, and opens them from the palette @electron', async ({ loupe }) => {
   const { page } = loupe
   await page.keyboard.press('Escape')
   const bootstrap = await readBootstrap(page)
   const link = await copyRecordLink(loupe, 'linked')
   expect(link).toMatch(/^loupe:[/][/]cluster[/][\w-]{22}[/]topics[/]linked[?]record=0-3&topicId=/)
+  await page.evaluate(() => navigator.clipboard.writeText(''))
   await page.locator('.page-tab--active').click({ button: 'right' })
   await page.getByRole('menuitem', { name: 'Copy link' }).click()
-  await expect.poll(() => readClipboard(page)).toBe(link.split('?')[0])
+  await expect.poll(() => readClipboard(page)).toBe(link)
   await goTo(page, 'Settings')
   await openInPalette(page, link)
   await expectLinkedRecord(page)

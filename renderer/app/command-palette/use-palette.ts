@@ -58,7 +58,9 @@ export function usePalette(shellActions: ShellActions, onClose: () => void) {
           ...findLinkRows(query),
           ...joinRows(query, { targets, commands: findCommandRows(query, [...commands, ...shellCommands]) }),
           ...findGuideRows(query, guides),
-          ...findTraceRows(query, (value) => switchToPage(requestTrace(connectionId, value))),
+          ...findTraceRows(query, (value) =>
+            switchToPage(requestTrace(connectionId, { value, fromMs: null })),
+          ),
         ]
       : targets
 

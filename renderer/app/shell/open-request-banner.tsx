@@ -14,7 +14,8 @@ import {
   type ParsedLink,
   parseLink,
 } from '../../domain/links/app-link.ts'
-import { checkLinkedRecord } from '../../domain/links/check-linked-record.ts'
+import { readLinkedRecord } from '../../domain/links/read-linked-record.ts'
+import { requestTrace } from '../../domain/records/request-trace.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { createStore, useStore } from '../../lib/create-store.ts'
 import { useCurrentPage, useOpenPage } from '../../navigation/navigation.tsx'
@@ -94,7 +95,15 @@ function ClusterLink({
   const { profiles } = useConnections()
   const [chosenId, setChosenId] = useState<ConnectionId | null>(null)
   const [openedId, setOpenedId] = useState<ConnectionId | null>(null)
-  if (openedId !== null) return link.record && <RecordCheck connectionId={openedId} record={link.record} />
+  if (openedId !== null)
+    return (
+      link.record && (
+        <RecordCheck
+          connectionId={openedId}
+          record={{ ...link.record, hasUncommitted: link.hasUncommitted === true }}
+        />
+      )
+    )
   const matches = profiles.filter(({ id }) => clusterIds.get(id)?.clusterId === link.clusterId)
   const profile = matches.length === 1 ? matches[0] : matches.find(({ id }) => id === chosenId)
   if (matches.length === 0)
@@ -124,7 +133,11 @@ function ClusterLink({
       <Refusal>{`It names a Connect cluster that the connection ${profile.name} does not have.`}</Refusal>
     )
   const target = linkTo(route, { ...params, connectionId: profile.id }, { ...search, url })
-  return <Opener target={target} onOpened={() => setOpenedId(profile.id)} />
+  const onOpened = () => {
+    if (link.trace !== undefined) requestTrace(profile.id, link.trace)
+    setOpenedId(profile.id)
+  }
+  return <Opener target={target} onOpened={onOpened} />
 }
 
 function Connecting({ profile: { id, name } }: { readonly profile: ConnectionProfile }) {
@@ -176,12 +189,12 @@ function RecordCheck({
   record,
 }: {
   readonly connectionId: ConnectionId
-  readonly record: LinkedRecord
+  readonly record: LinkedRecord & { readonly hasUncommitted: boolean }
 }) {
   const client = useClient()
   const { error } = useQuery({
     queryKey: ['linked-record', connectionId, record],
-    queryFn: ({ signal }) => checkLinkedRecord(client, { connectionId, ...record }, signal),
+    queryFn: ({ signal }) => readLinkedRecord(client, { connectionId, ...record }, signal).then(() => true),
     retry: false,
     gcTime: 0,
     staleTime: Number.POSITIVE_INFINITY,

@@ -18,6 +18,7 @@ import { connectionColor } from '../../domain/connection/environment.ts'
 import { LoginPromptBanner } from '../../domain/connection/login-prompt-banner.tsx'
 import { useOutage } from '../../domain/connection/use-outage.ts'
 import { OffsetResetContext } from '../../domain/groups/offset-reset.ts'
+import { CopiedLinkBanner } from '../../domain/links/copy-link.tsx'
 import { NodeActionDialogHost } from '../../domain/local-cluster/node-action-dialog.tsx'
 import { MessagesTabContext } from '../../domain/records/messages-tab.ts'
 import { ReproduceDialogHost } from '../../domain/reproduce/reproduce-host.tsx'
@@ -157,6 +158,7 @@ function ShellLayout() {
         <LoginPromptBanner />
         <UncaughtErrorBanner />
         <OpenRequestBanner />
+        <CopiedLinkBanner />
         <DemoVisitorBanner />
         {displayedOutage !== null && (
           <OutageBanner outage={displayedOutage} onDiagnose={() => setOverlay('diagnosis')} />

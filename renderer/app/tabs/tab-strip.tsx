@@ -2,8 +2,8 @@ import { defaultParseSearch, useRouter } from '@tanstack/react-router'
 import { ChevronDown, X } from 'lucide-react'
 import { type CSSProperties, useEffect, useRef, useState } from 'react'
 import { useClusterIds } from '../../domain/connection/cluster-ids.ts'
-import { findLinkObstacle, formatLink } from '../../domain/links/app-link.ts'
-import { copyText } from '../../lib/clipboard.ts'
+import { findLinkObstacle } from '../../domain/links/app-link.ts'
+import { useCopyLink } from '../../domain/links/copy-link.tsx'
 import { useStore } from '../../lib/create-store.ts'
 import { cx } from '../../lib/cx.ts'
 import { useCurrentPage, useOpenPage } from '../../navigation/navigation.tsx'
@@ -25,7 +25,7 @@ export function TabStrip() {
   const [menu, setMenu] = useState<{ at: { x: number; y: number }; tab: OpenTab } | null>(null)
   const router = useRouter()
   const openPage = useOpenPage()
-  const clusterId = useClusterIds().get(connectionId)?.clusterId ?? null
+  const copyLinkEntry = useCopyLinkEntry(connectionId)
   const { listRef, isOverflowing } = useOverflow()
   useTrackVisitedPages(connectionId)
   const showTab = (tab: OpenTab) => router.history.push(tab.href)
@@ -65,7 +65,11 @@ export function TabStrip() {
       <ContextMenu
         at={menu?.at ?? null}
         label="Tab"
-        entries={menu === null ? [] : tabMenuEntries(menu.tab, { tabs, clusterId }, closeAndShowNext)}
+        entries={
+          menu === null
+            ? []
+            : tabMenuEntries(menu.tab, { tabs, linkEntry: copyLinkEntry(menu.tab) }, closeAndShowNext)
+        }
         onClose={() => setMenu(null)}
       />
     </div>
@@ -168,7 +172,7 @@ function useTrackVisitedPages(connectionId: string): void {
 
 function tabMenuEntries(
   tab: OpenTab,
-  { tabs, clusterId }: { readonly tabs: readonly OpenTab[]; readonly clusterId: string | null },
+  { tabs, linkEntry }: { readonly tabs: readonly OpenTab[]; readonly linkEntry: MenuEntry },
   closeAndShowNext: (tab: OpenTab) => void,
 ): readonly MenuEntry[] {
   const otherTabs = tabs.filter(({ path }) => path !== tab.path)
@@ -179,7 +183,7 @@ function tabMenuEntries(
       disabledReason: tab.isPreview ? null : 'This tab already stays open.',
       onSelect: () => keepTabOpen(tab.path),
     },
-    copyLinkEntry(tab, clusterId),
+    linkEntry,
     'divider',
     { id: 'close', label: 'Close', shortcut: 'mod+w', onSelect: () => closeAndShowNext(tab) },
     { id: 'others', label: 'Close others', onSelect: () => otherTabs.forEach(closeAndShowNext) },
@@ -187,13 +191,17 @@ function tabMenuEntries(
   ]
 }
 
-function copyLinkEntry({ page, params, href }: OpenTab, clusterId: string | null): MenuEntry {
-  const route = findPageByName(page)?.route ?? pageRoutes.overview
-  const search = defaultParseSearch(/\?.*/.exec(href)?.[0] ?? '')
-  return {
-    id: 'copy',
-    label: 'Copy link',
-    disabledReason: findLinkObstacle(route.path, clusterId),
-    onSelect: () => void copyText(formatLink({ route, params, search }, clusterId)),
+function useCopyLinkEntry(connectionId: string): (tab: OpenTab) => MenuEntry {
+  const clusterId = useClusterIds().get(connectionId)?.clusterId ?? null
+  const copyLink = useCopyLink()
+  return ({ page, params, href, path }) => {
+    const route = findPageByName(page)?.route ?? pageRoutes.overview
+    const search = defaultParseSearch(/\?.*/.exec(href)?.[0] ?? '')
+    return {
+      id: 'copy',
+      label: 'Copy link',
+      disabledReason: findLinkObstacle(route.path, clusterId),
+      onSelect: () => copyLink({ target: { route, params, search }, path }),
+    }
   }
 }

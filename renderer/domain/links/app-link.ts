@@ -3,8 +3,11 @@
  * people, so it can name only pages and parameters that show something, and none that run, change or contact anything.
  */
 import { defaultParseSearch, defaultStringifySearch } from '@tanstack/react-router'
+import { z } from 'zod'
 import { LINK_SCHEME, MAX_LINK_CHARACTERS } from '#contract/logic/app-links'
 import { linkTo, type PageSearch, type Target } from '../../navigation/routes.ts'
+import type { TracedValue } from '../records/request-trace.ts'
+import { LINKED_SEARCH } from './linked-search.ts'
 
 const CLUSTER_PREFIX = '/c/$connectionId'
 
@@ -49,7 +52,12 @@ const PARAMETERS: ReadonlySet<string> = new Set([
   'url',
   'record',
   'topicId',
+  ...Object.keys(LINKED_SEARCH),
+  'trace',
+  'since',
 ])
+
+const LinkedSearch = z.object(LINKED_SEARCH)
 
 export interface LinkedRecord {
   readonly topic: string
@@ -65,6 +73,9 @@ export interface AppLink {
   /** The page, without the parameter `connectionId`. */
   readonly target: Target
   readonly record: LinkedRecord | null
+  /** True if the link's search includes uncommitted records. */
+  readonly hasUncommitted?: boolean
+  readonly trace?: TracedValue
 }
 
 export type ParsedLink = AppLink | { readonly problem: string }
@@ -118,7 +129,13 @@ export function parseLink(text: string): ParsedLink {
   const params = Object.fromEntries(
     pattern.flatMap((part, index) => (part.startsWith('$') ? [[part.slice(1), segments[index] ?? '']] : [])),
   )
-  const { record: recordText, topicId, ...search }: PageSearch = defaultParseSearch(query)
+  const {
+    record: recordText,
+    topicId,
+    trace: _,
+    since: __,
+    ...search
+  }: PageSearch = defaultParseSearch(query)
   const record = recordText === undefined ? null : parseRecord(params['topic'], { recordText, topicId })
   if (record === undefined)
     return { problem: 'Its record is not a partition and an offset of a topic, such as 0-42.' }
@@ -126,12 +143,25 @@ export function parseLink(text: string): ParsedLink {
     name: 'link',
     path: `${clusterText === undefined ? '' : CLUSTER_PREFIX}/${pattern.join('/')}`,
   } as const
-  const range = record && {
-    tab: 'messages',
-    since: `offset ${record.offset}`,
-    parts: String(record.partition),
+  const linked = LinkedSearch.safeParse(search).data
+  if (linked === undefined)
+    return {
+      problem:
+        'Its search or its formats are not valid in this version of Loupe. A link cannot have JavaScript or a decoder.',
+    }
+  const trace = parseTrace(query)
+  if (trace === undefined || (trace !== null && pattern[0] !== 'data-flow'))
+    return { problem: 'Its trace is not an id on Data flow, with a time such as 2026-03-01T09:15:00Z.' }
+  const range = record &&
+    linked.search === undefined && { since: `offset ${record.offset}`, parts: String(record.partition) }
+  const selection = record && { tab: 'messages', select: record }
+  return {
+    clusterId: clusterId || null,
+    target: linkTo(route, params, { ...search, ...range, ...selection }),
+    record,
+    ...(linked.search?.hasUncommitted && { hasUncommitted: true }),
+    ...(trace && { trace }),
   }
-  return { clusterId: clusterId || null, target: linkTo(route, params, { ...search, ...range }), record }
 }
 
 /** Returns the saved address that the `url` of a link means, or undefined. */
@@ -151,6 +181,19 @@ function parseRecord(
     partition: Number(partition),
     offset: Number(offset),
   }
+}
+
+/** Returns null if the link has no trace, and undefined if that is not valid. */
+function parseTrace(query: string): TracedValue | null | undefined {
+  const { trace, since }: PageSearch = defaultParseSearch(query)
+  if (trace === undefined) return since === undefined ? null : undefined
+  // The router would round an id of many digits.
+  const value = typeof trace === 'string' ? trace : new URLSearchParams(query).get('trace')
+  if (!value) return undefined
+  if (since === undefined) return { value, fromMs: null }
+  const fromMs =
+    typeof since === 'string' && /^\d{4}-\d\d-\d\dT[\d:.]+Z$/.test(since) ? Date.parse(since) : Number.NaN
+  return fromMs >= 0 ? { value, fromMs } : undefined
 }
 
 function toPattern(pagePath: string): string {

@@ -1,6 +1,8 @@
 import { Route, X } from 'lucide-react'
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
-import { TRACE_REQUEST_STATE_NAME } from '../../domain/records/request-trace.ts'
+import { useSettings } from '../../domain/app-state/settings-context.tsx'
+import { TRACE_REQUEST_STATE_NAME, type TracedValue } from '../../domain/records/request-trace.ts'
+import { formatDateTime } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import { usePageState } from '../../navigation/page-state.ts'
 import { IconButton } from '../../ui/button.tsx'
@@ -17,7 +19,8 @@ const PERIODS = [
   { value: 'all', label: 'All time' },
 ] as const
 
-type Period = (typeof PERIODS)[number]['value']
+/** A number is the start that a link has named, in Unix milliseconds. */
+type Period = (typeof PERIODS)[number]['value'] | number
 
 /** The value and the period of a trace. Enter starts it, and `T` moves the focus here. */
 export function TraceField({
@@ -34,7 +37,8 @@ export function TraceField({
   // The value can be personal data, so it is neither stored nor part of the URL.
   const [text, setText] = usePageState('traceText', '')
   const [period, setPeriod] = usePageState<Period>('tracePeriod', 'all')
-  const [requestedText, setRequestedText] = usePageState<string | null>(TRACE_REQUEST_STATE_NAME, null)
+  const [requested, setRequested] = usePageState<TracedValue | null>(TRACE_REQUEST_STATE_NAME, null)
+  const { timeZone } = useSettings().settings
   /** True after an Enter that came before the topics. */
   const [isWaiting, setIsWaiting] = useState(false)
   const input = useRef<HTMLInputElement>(null)
@@ -51,25 +55,29 @@ export function TraceField({
     window.addEventListener('keydown', onKeyDown)
     return () => window.removeEventListener('keydown', onKeyDown)
   }, [])
-  const start = (minutes: Period, value = text.trim(), topics = listTopics(false)) => {
+  const start = (chosen: Period, value = text.trim(), topics = listTopics(false)) => {
     setIsWaiting(!isReady)
-    const fromMs = minutes === 'all' ? null : nowMs() - Number(minutes) * 60_000
+    const fromMs = toStartMs(chosen)
     if (value !== '' && isReady) control.start({ value, topics, fromMs, allowsLarge: false })
   }
   const continueTrace = useEffectEvent(() => {
-    if (requestedText !== null && isReady) {
-      setRequestedText(null)
-      setText(requestedText)
-      setPeriod('all')
-      start('all', requestedText, listTopics(true))
+    if (requested !== null && isReady) {
+      setRequested(null)
+      setText(requested.value)
+      setPeriod(requested.fromMs ?? 'all')
+      start(requested.fromMs ?? 'all', requested.value, listTopics(true))
     } else if (isWaiting && isReady) start(period)
   })
-  useEffect(() => continueTrace(), [requestedText, isReady])
+  useEffect(() => continueTrace(), [requested, isReady])
   const clear = () => {
     setText('')
     control.clear()
     input.current?.focus()
   }
+  const linkedPeriods =
+    typeof period === 'number'
+      ? [{ value: 'link', label: `Since ${formatDateTime(period, timeZone).slice(0, 16)}` }]
+      : []
   const isUsed = text !== '' || control.trace !== null
   return (
     <>
@@ -97,14 +105,20 @@ export function TraceField({
       />
       <SelectField
         ariaLabel="Period of the trace"
-        width={116}
-        value={period}
-        options={PERIODS}
-        onChange={(next) => {
+        width={typeof period === 'number' ? 184 : 116}
+        value={typeof period === 'number' ? 'link' : period}
+        options={[...linkedPeriods, ...PERIODS]}
+        onChange={(value) => {
+          const next = PERIODS.find((each) => each.value === value)?.value ?? period
           setPeriod(next)
           if (control.trace !== null) start(next)
         }}
       />
     </>
   )
+}
+
+function toStartMs(period: Period): number | null {
+  if (typeof period === 'number') return period
+  return period === 'all' ? null : nowMs() - Number(period) * 60_000
 }

@@ -3,6 +3,7 @@ import { incomplete } from '#contract/caveat'
 import type { TracedTopic, TraceEvent } from '#contract/flow'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { TRACE_STATE_NAME, type TracedValue } from '../../domain/records/request-trace.ts'
 import { useMaskingKey } from '../../domain/records/use-masking.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { usePageState } from '../../navigation/page-state.ts'
@@ -10,10 +11,8 @@ import { usePageState } from '../../navigation/page-state.ts'
 /** The page shows the events of a running trace at most this often. */
 const RENDER_INTERVAL_MS = 150
 
-export interface TraceRequest {
-  readonly value: string
+export interface TraceRequest extends TracedValue {
   readonly topics: string[]
-  readonly fromMs: number | null
   readonly allowsLarge: boolean
 }
 
@@ -33,7 +32,7 @@ export function useTrace() {
   const client = useClient()
   const connectionId = useConnectionId()
   const maskingKey = useMaskingKey()
-  const [trace, setTrace] = usePageState<Trace | null>('trace', null)
+  const [trace, setTrace] = usePageState<Trace | null>(TRACE_STATE_NAME, null)
   const stopRun = useRef<(() => void) | null>(null)
   useEffect(() => () => stopRun.current?.(), [maskingKey, connectionId])
 

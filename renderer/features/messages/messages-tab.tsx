@@ -31,11 +31,12 @@ import { ScanStatusBar } from './run/scan-status-bar.tsx'
 import { DeadLettersNote, LiveGapNote, ScanNotes, UnreadTailNote } from './scan-notes.tsx'
 import { formatScanSummary } from './scan-summary.ts'
 import { ColumnsButton } from './table/columns-button.tsx'
-import { FieldNotes, SortNote } from './table/table-notes.tsx'
+import { FieldNotes, SortNote, XmlOffer } from './table/table-notes.tsx'
 import { type RecordTable, useRecordTable } from './table/use-record-table.ts'
 import { UnknownFieldNotes } from './unknown-field-note.tsx'
 import { useComparison } from './use-comparison.tsx'
 import { useCopyAs, useWholeRecord } from './use-copy-as.ts'
+import { useLinkedRecord } from './use-linked-record.ts'
 import { type MessageBrowserState, useMessages } from './use-messages.ts'
 import { useOpenRecord } from './use-open-record.ts'
 import './messages.css'
@@ -64,7 +65,8 @@ function MessageBrowser({
   const { topic, partitionCount } = props
   const [{ produce }, setSearch] = useSearchState(SearchParams)
   const { view, scan, refresh, change } = messages
-  const { selectedRow, openRow, select } = useOpenRecord(messages)
+  const openRecord = useOpenRecord(messages)
+  const { selectedRow, openRow, select } = openRecord
   // The record that was just produced. It is shown only until the filter or range changes.
   const [justSent, setJustSent] = useState<{
     readonly row: RecordPreview
@@ -80,6 +82,7 @@ function MessageBrowser({
   useSaveScanSpeed(messages)
   useScrollToTop(view, gridRef)
   useScrollToTop(messages.sort, gridRef)
+  useLinkedRecord(messages, openRecord, gridRef)
   const hasRoomForInspector = useExclusivePanel(produce, () => setSearch({ produce: false }))
   return (
     <FilterActionsContext value={actions}>
@@ -238,6 +241,7 @@ function RecordsPane({
         sortNote={table.sort && <SortNote messages={messages} table={table} />}
       >
         <span className="table-controls">
+          <XmlOffer messages={messages} table={table} />
           {isTable && <ColumnsButton table={table} />}
           {(isTable || table.fields.size > 0) && (
             <Segmented

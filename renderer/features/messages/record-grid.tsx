@@ -276,10 +276,11 @@ const parseStoredKey = (storedValue: unknown) => (typeof storedValue === 'string
  */
 function usePersistedSelection(
   rows: readonly RecordPreview[],
-  { active, onActive }: Pick<RecordGridProps, 'active' | 'onActive'>,
+  { active, onActive, messages }: Pick<RecordGridProps, 'active' | 'onActive' | 'messages'>,
 ): string | null {
   const [storedKey, setStoredKey] = usePageState<string | null>('messages.selected', null, parseStoredKey)
   const initialKey = useRef(storedKey)
+  if (messages.link !== null) initialKey.current = null // a link has its own selection
   const activeKey = active === null ? null : recordRowKey(active)
   const keyToRestore = activeKey === null ? initialKey.current : null
   useEffect(() => {

@@ -5,11 +5,11 @@ import { recordAsCsv, recordAsJson } from '#contract/logic/records/record-text'
 import { MAX_LOADED_HEADERS, type RecordDetail, type RecordPreview } from '#contract/messages'
 import type { PayloadFormats } from '#contract/payload-formats'
 import { useClient } from '../../bridge/client-context.tsx'
-import { useClusterIds } from '../../domain/connection/cluster-ids.ts'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
-import { formatLink, toRecordSearch } from '../../domain/links/app-link.ts'
+import { useCopyLink } from '../../domain/links/copy-link.tsx'
 import { forOwnShell } from '../../domain/values/shell-text.ts'
 import { copyText } from '../../lib/clipboard.ts'
+import { useCurrentPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import type { MenuEntry } from '../../ui/menu.tsx'
 import { kcatCommand, toTextRecord } from './copy-record.ts'
@@ -52,16 +52,14 @@ export function useCopyAs(topic: string, formats: PayloadFormats): CopyAs {
   const withRecord = useWholeRecord(topic, formats)
   const { id, profile } = useConnection()
   const bootstrapServers = profile?.bootstrapServers ?? ''
-  const clusterId = useClusterIds().get(id)?.clusterId ?? null
+  const copyLink = useCopyLink()
+  const { path } = useCurrentPage()
   const securityFolder = getClientConfigFolder(profile)
   return useCallback(
     (row, format) => {
       const { topicId, partition, offset } = row
       const address = { topic, topicId, partition, offset, formats }
-      if (format === 'link') {
-        void copyText(formatLink(routes.topic(id, topic, toRecordSearch(address)), clusterId))
-        return
-      }
+      if (format === 'link') return copyLink({ target: routes.topic(id, topic), path, record: row })
       if (format === 'kcat') {
         void copyText(forOwnShell(kcatCommand(bootstrapServers, address, securityFolder)))
         return
@@ -75,6 +73,6 @@ export function useCopyAs(topic: string, formats: PayloadFormats): CopyAs {
         )
       })
     },
-    [withRecord, id, clusterId, bootstrapServers, securityFolder, topic, formats],
+    [withRecord, id, copyLink, path, bootstrapServers, securityFolder, topic, formats],
   )
 }

@@ -5,11 +5,14 @@ import { useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } fro
 import { type Histogram } from '#contract/histogram'
 import { buildScanRequest } from '#contract/logic/records/scan-request'
 import type { ScanInput } from '#contract/messages'
+import type { PayloadFormats } from '#contract/payload-formats'
 import { DEFAULT_VIEW, type MessagesView, type SavedView } from '#contract/views'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import type { LinkedRecord } from '../../domain/links/app-link.ts'
+import { VIEW_STATE } from '../../domain/records/messages-state.ts'
 import { REFRESH_STATE_NAME } from '../../domain/records/refresh-messages.ts'
 import { useViews } from '../../domain/views/use-views.ts'
 import { nowMs } from '../../lib/now.ts'
@@ -19,7 +22,7 @@ import { persistPageState, usePageState } from '../../navigation/page-state.ts'
 import { keepTabOpen } from '../../navigation/tab-store.ts'
 import { countNewerOffsets } from './scan/scan-model.ts'
 import { type Scan, useScan } from './scan/use-scan.ts'
-import { linkToView, MessagesLink, parseView } from './view.ts'
+import { linkToView, MessagesLink } from './view.ts'
 import { type Arrangement, useArrangement } from './views/use-arrangement.ts'
 
 export interface MessageBrowserState extends Arrangement {
@@ -42,15 +45,22 @@ export interface MessageBrowserState extends Arrangement {
   readonly histogram: Histogram | null
   /** Number of offsets that were written after the scan had found the end of the log. */
   readonly newerRecordCount: number
+  /** The time to which the scan's relative times refer. */
+  readonly startedAtMs: number
+  /** The link that the scan has come from, until `endLink` says that its record is selected. */
+  readonly link: OpenedLink | null
+  readonly endLink: () => void
 }
 
-/** The key under which the filter and range settings are saved in the page state. */
-const VIEW_STATE_KEY = 'messages'
+interface OpenedLink {
+  readonly view: MessagesView
+  readonly record: LinkedRecord | null
+}
 
 export function useMessages({ topic, partitionCount, endOffsets }: MessagesTabProps): MessageBrowserState {
   const connectionId = useConnectionId()
   const { settings } = useSettings()
-  const [view, setView] = usePageState(VIEW_STATE_KEY, DEFAULT_VIEW, parseView)
+  const [view, setView] = usePageState(VIEW_STATE.name, DEFAULT_VIEW, VIEW_STATE.parse)
   const [refreshCount, setRefreshCount] = usePageState(REFRESH_STATE_NAME, 0)
   const arrangement = useArrangement(topic)
   const { formats, arrangeAs } = arrangement
@@ -64,32 +74,48 @@ export function useMessages({ topic, partitionCount, endOffsets }: MessagesTabPr
     },
     [setView, arrangeAs, refreshCount, setRefreshCount, path],
   )
-  const isApplyingLink = useDeepLink(topic, { setView, openView })
+  const [link, setLink] = useState<OpenedLink | null>(null)
+  const isApplyingLink = useDeepLink(topic, {
+    openView,
+    openLink: (opened, linkedFormats) => {
+      setView(opened.view)
+      arrangement.takeFormats(linkedFormats)
+      setLink(opened)
+    },
+  })
   const [fullyReadRange, setFullyReadRange] = useState<MessagesView['range'] | null>(null)
   const readsToLogEnd = fullyReadRange === view.range
   const request = useMemo(() => {
     // Leave `scope` out of the request key, so that changing it does not restart the scan.
     const { scope: _, ...viewWithoutScope } = view
     const range = { ...viewWithoutScope, conditions: [], isCaseSensitive: false, predicate: '' }
+    const startedAtMs = nowMs()
     const scanRequest = buildScanRequest(view, {
       connectionId,
       topic,
       partitionCount,
       rowLimit: settings.scanLimit,
       timeZone: settings.timeZone,
-      nowMs: nowMs(),
+      nowMs: startedAtMs,
       formats,
       readsToLogEnd,
     })
     const otherKeyParts = [refreshCount, settings.scanLimit, settings.timeZone, formats, readsToLogEnd]
     return {
       ...scanRequest,
+      startedAtMs,
       key: JSON.stringify([viewWithoutScope, ...otherKeyParts]),
       rangeKey: JSON.stringify([range, ...otherKeyParts]),
     }
   }, [view, refreshCount, connectionId, topic, partitionCount, settings, formats, readsToLogEnd])
   const isWaiting = !request.isReady || isApplyingLink
   const scan = useScan(useMemo(() => (isWaiting || !request.isReady ? null : request), [isWaiting, request]))
+  // A tab that comes to the front again keeps its earlier scan.
+  const isOwnScan = request.isReady && scan.input === request.input
+  const [startedAtMs, setStartedAtMs] = usePageState('messages.startedAt', request.startedAtMs)
+  useEffect(() => {
+    if (isOwnScan) setStartedAtMs(request.startedAtMs)
+  }, [isOwnScan, request, setStartedAtMs])
   const histogram = useHistogram(request.isReady ? request.input : null, { refreshCount, scan })
   const restart = useCallback(() => setRefreshCount(refreshCount + 1), [refreshCount, setRefreshCount])
   useRefreshWhenRecordsArrive(scan, endOffsets, restart)
@@ -104,6 +130,9 @@ export function useMessages({ topic, partitionCount, endOffsets }: MessagesTabPr
     ...arrangement,
     setSort: useSortOutsideLive(scan, arrangement),
     openView,
+    startedAtMs,
+    link: isOwnScan && link?.view === view ? link : null,
+    endLink: useCallback(() => setLink(null), []),
   }
 }
 
@@ -132,7 +161,7 @@ function useViewActions(
   const isLiveTailStopped = view.isLive && scan.state === 'ended' && scan.input?.from.type === 'live'
   const isLiveOn = view.isLive && !isLiveTailStopped
   useEffect(() => {
-    if (view.isLive) persistPageState(path, VIEW_STATE_KEY, { ...view, isLive: isLiveOn })
+    if (view.isLive) persistPageState(path, VIEW_STATE.name, { ...view, isLive: isLiveOn })
   }, [path, view, isLiveOn])
   const change = useCallback(
     (change: Partial<MessagesView>) => {
@@ -170,15 +199,17 @@ function useRefreshWhenRecordsArrive(
 }
 
 /**
- * Applies the range, the partitions or the saved view of a link, and removes these parameters from the URL. Returns
+ * Applies the search or the saved view of a link, and removes these parameters from the URL. Returns
  * true until the link has been applied.
  */
 function useDeepLink(
   topic: string,
   {
-    setView,
+    openLink,
     openView,
-  }: Pick<MessageBrowserState, 'openView'> & { readonly setView: (view: MessagesView) => void },
+  }: Pick<MessageBrowserState, 'openView'> & {
+    readonly openLink: (link: OpenedLink, formats: Partial<PayloadFormats>) => void
+  },
 ): boolean {
   const [link, setLink] = useSearchState(MessagesLink)
   const { views, isPending } = useViews()
@@ -186,8 +217,13 @@ function useDeepLink(
   const isLink = viewFromLink !== null || link.savedView !== undefined
   const apply = useEffectEvent(() => {
     openView(views.find((view) => view.topic === topic && `~${view.name}` === link.savedView) ?? null)
-    if (viewFromLink !== null) setView(viewFromLink)
-    setLink({ since: undefined, parts: undefined, where: undefined, savedView: undefined })
+    const { select, keyFormat: key, valueFormat: value } = link
+    if (viewFromLink !== null)
+      openLink(
+        { view: viewFromLink, record: select === undefined ? null : { topic, ...select } },
+        { ...(key && { key }), ...(value && { value }) },
+      )
+    setLink(Object.fromEntries(Object.keys(MessagesLink.shape).map((name) => [name, undefined])))
   })
   const isReady = isLink && (link.savedView === undefined || !isPending)
   useEffect(() => {

@@ -1,8 +1,10 @@
 /** The record that the inspector shows. It closes when the list no longer has it. */
-import { useCallback, useMemo, useState } from 'react'
+import { useCallback, useEffect, useMemo, useState } from 'react'
 import type { RecordPreview } from '#contract/messages'
+import { READ_STATE } from '../../domain/records/messages-state.ts'
 import { useMaskingKey } from '../../domain/records/use-masking.ts'
-import { usePageState } from '../../navigation/page-state.ts'
+import { useCurrentPage } from '../../navigation/navigation.tsx'
+import { usePageState, writePageState } from '../../navigation/page-state.ts'
 import type { MessageBrowserState } from './use-messages.ts'
 
 export interface OpenRecord {
@@ -12,7 +14,7 @@ export interface OpenRecord {
   readonly select: (row: RecordPreview | null) => void
 }
 
-export function useOpenRecord({ scan, view }: MessageBrowserState): OpenRecord {
+export function useOpenRecord({ scan, view, startedAtMs }: MessageBrowserState): OpenRecord {
   const [selectedRow, setSelectedRow] = usePageState<RecordPreview | null>(
     `messages.record${useMaskingKey()}`,
     null,
@@ -31,15 +33,22 @@ export function useOpenRecord({ scan, view }: MessageBrowserState): OpenRecord {
   // A record that was chosen during this scan can come from the history of a key, or from a frozen live tail. During a
   // refresh, the record is about to be listed again.
   const isKept = origin !== null && (origin.input === input || (origin.view === view && state === 'running'))
+  const openRow = listedRow ?? (isKept ? selectedRow : null)
+  const { path } = useCurrentPage()
+  useEffect(() => {
+    const value: typeof READ_STATE.initial = { startedAtMs, rows: model.rows, openRow }
+    writePageState(path, READ_STATE.name, { value, isStored: false })
+  }, [path, startedAtMs, model.rows, openRow])
   return {
     selectedRow,
-    openRow: listedRow ?? (isKept ? selectedRow : null),
+    openRow,
     select: useCallback(
       (row) => {
         setSelectedRow(row)
-        setOrigin({ input, view })
+        // A row of the earlier list stays only until the scan ends, unless this finds it too.
+        setOrigin({ input: row !== null && staleRows.includes(row) ? null : input, view })
       },
-      [setSelectedRow, input, view],
+      [setSelectedRow, input, view, staleRows],
     ),
   }
 }

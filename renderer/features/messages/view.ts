@@ -1,12 +1,7 @@
-/** Reads the view of the message browser from a stored tab or from a link. */
+/** Reads the view of the message browser from a link. */
 import { z } from 'zod'
 import { DEFAULT_VIEW, MessagesView } from '#contract/views'
-
-/** Parses a stored view. Returns null if it is not valid. */
-export function parseView(storedValue: unknown): MessagesView | null {
-  const parsed = MessagesView.safeParse(storedValue)
-  return parsed.success ? parsed.data : null
-}
+import { LINKED_SEARCH } from '../../domain/links/linked-search.ts'
 
 /**
  * A string URL parameter. The router parses values that look like numbers or booleans, so this schema converts them
@@ -27,17 +22,28 @@ export const MessagesLink = z.object({
   savedView: stringParam,
   /** The conditions of a search in the newest records. */
   where: MessagesView.shape.conditions.optional().catch(undefined),
+  search: LINKED_SEARCH.search.catch(undefined),
+  keyFormat: LINKED_SEARCH.keyFormat.catch(undefined),
+  valueFormat: LINKED_SEARCH.valueFormat.catch(undefined),
+  /** The record to show in the inspector. */
+  select: z
+    .object({ topicId: z.string().nullable(), partition: z.int(), offset: z.int() })
+    .optional()
+    .catch(undefined),
 })
 export type MessagesLink = z.output<typeof MessagesLink>
 
 /** Converts link parameters to a view. Returns null if the link has no parameters. */
-export function linkToView({ since, parts, where }: MessagesLink): MessagesView | null {
-  if (since === undefined && parts === undefined && where === undefined) return null
+export function linkToView(link: MessagesLink): MessagesView | null {
+  const { savedView: _, ...parameters } = link
+  if (Object.values(parameters).every((value) => value === undefined)) return null
+  const { since, parts, where, search } = link
   return {
     ...DEFAULT_VIEW,
     conditions: where ?? [],
     range: { from: since ?? '', to: '' },
     order: since === undefined ? 'newest' : 'oldest',
     partitions: parts ?? '',
+    ...(search as Partial<MessagesView>), // it comes from JSON, which has no `undefined`
   }
 }

@@ -59,6 +59,8 @@ export interface DataTableHandle {
   scrollToTop(): void
   /** Makes the row with this key active and scrolls to it. Returns false if there is no such row. */
   activate(key: string): boolean
+  /** Leaves no row active. It does not call `onActiveChange`. */
+  deactivate(): void
 }
 
 export interface DataTableProps<Row> {
@@ -303,6 +305,7 @@ function useDataTable<Row>(props: DataTableProps<Row>) {
       if (activeIndex < 0) activate(0)
     },
     scrollToTop: () => scroller.current?.scrollTo({ top: 0 }),
+    deactivate: grid.deactivate,
     activate: (key) => {
       const index = sortedRows.findIndex((row) => rowKey(row) === key)
       if (index >= 0) activate(index)

@@ -73,6 +73,7 @@ export function useGridRows<Row>(options: GridRowsOptions<Row>) {
     withRow,
     /** Makes a row active without scrolling to it. */
     setActive,
+    deactivate: () => setActiveKey(null),
     /** Makes a row active and scrolls to it. Keyboard navigation uses this function. */
     activate: (index: number) => {
       setActive(index)

@@ -1,20 +1,19 @@
 /**
- * The layout, the formats and the sort of a tab. Layout and formats belong to the topic. While a saved view is open,
- * the tab has its own, so that opening a view changes nothing that the user has chosen for the topic.
+ * The layout, the formats and the sort of a tab. Layout and formats belong to the topic. While a saved view or a link is open,
+ * the tab has its own, so that opening it changes nothing that the user has chosen for the topic.
  */
 import { useCallback, useState } from 'react'
 import { z } from 'zod'
-import { PayloadFormats } from '#contract/payload-formats'
+import type { PayloadFormats } from '#contract/payload-formats'
 import { DEFAULT_RECORD_LAYOUT, RecordLayout, RecordSort, type SavedView } from '#contract/views'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
+import { ARRANGEMENT_STATE } from '../../../domain/records/messages-state.ts'
 import { useOpenViewName, useViews } from '../../../domain/views/use-views.ts'
 import { readStored, writeStored } from '../../../lib/local-store.ts'
 import { usePageState } from '../../../navigation/page-state.ts'
 import { type TopicFormats, useTopicFormats } from '../payload-formats.ts'
 
 const StoredLayout = RecordLayout.extend({ version: z.literal(1) })
-const ViewArrangement = z.object({ version: z.literal(1), layout: RecordLayout, formats: PayloadFormats })
-const parseArrangement = (stored: unknown) => ViewArrangement.safeParse(stored).data ?? null
 const parseSort = (stored: unknown) => RecordSort.safeParse(stored).data ?? null
 
 export interface Arrangement extends TopicFormats {
@@ -26,13 +25,15 @@ export interface Arrangement extends TopicFormats {
   readonly savedView: SavedView | null
   /** Takes the layout, the formats and the sort of a view, or with null those of the topic. */
   readonly arrangeAs: (view: SavedView | null) => void
+  /** Takes the formats that a link names, for this tab alone. */
+  readonly takeFormats: (formats: Partial<PayloadFormats>) => void
 }
 
 export function useArrangement(topic: string): Arrangement {
   const topicFormats = useTopicFormats(topic)
   const [topicLayout, setTopicLayout] = useTopicLayout(topic)
   const [name, setName] = useOpenViewName()
-  const [own, setOwn] = usePageState('messages.arrangement', null, parseArrangement)
+  const [own, setOwn] = usePageState(ARRANGEMENT_STATE.name, null, ARRANGEMENT_STATE.parse)
   const [sort, setSort] = usePageState('messages.sort', null, parseSort)
   const { views } = useViews()
   return {
@@ -43,6 +44,11 @@ export function useArrangement(topic: string): Arrangement {
       (layout) => (own === null ? setTopicLayout(layout) : setOwn({ ...own, layout })),
       [own, setOwn, setTopicLayout],
     ),
+    takeFormats: (linked) => {
+      const formats = { ...topicFormats.formats, ...linked }
+      if (formats.key !== topicFormats.formats.key || formats.value !== topicFormats.formats.value)
+        setOwn({ version: 1, layout: topicLayout, formats })
+    },
     sort,
     setSort,
     savedView: views.find((view) => view.topic === topic && view.name === name) ?? null,

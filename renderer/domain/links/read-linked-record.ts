@@ -1,17 +1,27 @@
 import type { AppClient } from '#contract'
 import { AppError } from '#contract/errors'
+import type { RecordPreview } from '#contract/messages'
+import type { PayloadFormats } from '#contract/payload-formats'
 import type { ConnectionId } from '#contract/values'
 import type { LinkedRecord } from './app-link.ts'
 
 /**
- * Resolves if the page of a link starts with the linked record. That page reads only committed records.
- * @throws AppError with the reason why it starts with another one.
+ * Reads the record of a link as the link's page does, which lists only committed records unless `hasUncommitted`.
+ * @throws AppError with the reason why the page cannot show it.
  */
-export async function checkLinkedRecord(
+export async function readLinkedRecord(
   client: AppClient,
-  address: LinkedRecord & { readonly connectionId: ConnectionId },
+  {
+    hasUncommitted,
+    formats,
+    ...address
+  }: LinkedRecord & {
+    readonly connectionId: ConnectionId
+    readonly hasUncommitted: boolean
+    readonly formats?: PayloadFormats
+  },
   signal: AbortSignal,
-): Promise<true> {
+): Promise<RecordPreview> {
   const { isTransactional } = await client.messages.get(address, { signal })
   const { connectionId, topic, partition, offset } = address
   const events = client.messages.scan(
@@ -26,12 +36,15 @@ export async function checkLinkedRecord(
       readLimit: null,
       filters: [],
       predicate: '',
-      isolation: 'readCommitted',
+      isolation: hasUncommitted ? 'readUncommitted' : 'readCommitted',
+      ...(formats && { formats }),
     },
     { signal },
   )
-  for await (const event of events)
-    if (event.type === 'records' && event.records.some((record) => record.offset === offset)) return true
+  for await (const event of events) {
+    const row = event.type === 'records' && event.records.find((record) => record.offset === offset)
+    if (row) return row
+  }
   const reason = isTransactional
     ? 'belongs to a transaction that was aborted, or that is not visible yet'
     : 'comes after a transaction that is still open'

@@ -1,0 +1,33 @@
+/** The page state of the Messages tab that Copy link also reads. */
+import { z } from 'zod'
+import type { RecordPreview } from '#contract/messages'
+import { PayloadFormats } from '#contract/payload-formats'
+import { DEFAULT_VIEW, MessagesView, RecordLayout } from '#contract/views'
+
+/** The filter and the range. */
+export const VIEW_STATE = {
+  name: 'messages',
+  initial: DEFAULT_VIEW,
+  parse: (stored: unknown) => MessagesView.safeParse(stored).data ?? null,
+}
+
+const ViewArrangement = z.object({ version: z.literal(1), layout: RecordLayout, formats: PayloadFormats })
+
+/** The layout and the formats of a saved view or a link. Null while the tab has those of the topic. */
+export const ARRANGEMENT_STATE = {
+  name: 'messages.arrangement',
+  initial: null,
+  parse: (stored: unknown) => ViewArrangement.safeParse(stored).data ?? null,
+}
+
+interface Read {
+  readonly startedAtMs: number
+  readonly rows: readonly RecordPreview[]
+  readonly openRow: RecordPreview | null
+}
+
+/** The result of the last read. It is not stored. */
+export const READ_STATE: { readonly name: string; readonly initial: Read | null } = {
+  name: 'messages.read',
+  initial: null,
+}
