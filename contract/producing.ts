@@ -232,6 +232,8 @@ const TextEncoding = PayloadInput.options[2].pick({ schema: true, format: true }
  * validate and to encode than many short texts.
  */
 const LineRecords = BatchRecord.pick({ partition: true, headers: true }).extend({
+  /** Default: the current time. */
+  timestampMs: RecordTimestamp.optional(),
   keyEncoding: TextEncoding,
   valueEncoding: TextEncoding,
   /** The key of all records, or the text between the key and the value of each line. */
@@ -277,10 +279,14 @@ export const producing = {
       ignoreRules: IgnoredRules,
       /** If true, a key or value whose schema cannot be found gets a `problem`, so that it does not fail the other. */
       isLenient: z.boolean().optional(),
+      /** That of the records, if the user has chosen one. */
+      timestampMs: RecordTimestamp.optional(),
     }),
     output: PlannedTopic.extend({
       /** What the plan guesses. A send reports those that it has used as its caveats. */
       guesses: Caveats,
+      /** What the topic does with `timestampMs`. */
+      caveats: Caveats.optional(),
       /** Null if the user may not read the configs. */
       maxMessageBytes: SizeBytes.nullable(),
     }),
@@ -359,7 +365,7 @@ export const producing = {
       value: true,
       headers: true,
       plan: true,
-    }),
+    }).extend({ timestampMs: RecordTimestamp.nullish() }),
     output: z.string(),
   }),
   partitionsOf: query({

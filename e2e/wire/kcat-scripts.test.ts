@@ -239,3 +239,39 @@ describe('consume --group', REQUIRES_KCAT, () => {
     })
   })
 })
+
+describe('produce', REQUIRES_KCAT, () => {
+  it('writes the same records as kcat -P from whole files, with a header without a value', async () => {
+    const files = Array.from({ length: 40 }, (_, index) => path.join(loupe.dataDirectory, `${index}.bin`))
+    // kcat skips an empty file.
+    for (const file of files)
+      fs.writeFileSync(
+        file,
+        pick([pick(TEXTS) || '\n', pick(BYTES), random.bytes(1 + random.below(200_000))]),
+      )
+    await run('topics create by-loupe by-kcat --partitions 1 --config retention.ms=-1 --yes')
+    const args = ['-k', 'a key', '-H', 'flag', '-H', 'empty=', '-H', 'a=b=c', ...files]
+    await readBytes(KCAT, ['-b', cluster.bootstrap, '-P', '-t', 'by-kcat', ...args])
+    await readBytes(
+      process.execPath,
+      toArguments(['produce', 'by-loupe', '--timestamp', '7', '--yes', ...args]),
+    )
+    const isEqual =
+      (await kcat('by-loupe', '-f', '%T %k %h %R%s')) === (await kcat('by-kcat', '-f', '7 %k %h %R%s'))
+    expect(isEqual).toBe(true)
+    expect(await run('produce by-loupe 0.bin missing.bin --yes')).toMatchObject({ status: 2, stdout: '' })
+  })
+
+  it('names the command that creates a missing topic, and says what becomes of a timestamp', async () => {
+    const [, command = ''] = /run: loupe (.*)/.exec((await run('produce timed --yes', 'a')).stderr) ?? []
+    await loupe.run([...command.split(' '), '--yes'])
+    expect((await run('produce timed --timestamp 2001-01-01T00:00Z --yes', 'a')).stderr).toContain(
+      'retention of 7 d',
+    )
+    expect(await kcat('timed', '-f', '%T %s')).toBe('978307200000 a')
+    await run('topics alter timed --config message.timestamp.type=LogAppendTime --yes')
+    expect((await run('produce timed --timestamp now --dry-run', 'a')).stderr).toContain(
+      'replaces the timestamp',
+    )
+  })
+})

@@ -57,6 +57,12 @@ export function parseTime(text: string, context: TimeContext): Int64 | null {
   return time.hasZone ? timeMs : toInstantMs(timeMs, zone)
 }
 
+/** Like `parseTime`, for the timestamp of a new record: it cannot be before 1970, and a short number is milliseconds. */
+export function parseRecordTimestamp(text: string, context: TimeContext): Int64 | null {
+  const timestampMs = /^(\d{1,9}|\d{11})$/.test(text.trim()) ? Number(text) : parseTime(text, context)
+  return timestampMs !== null && Number(timestampMs) >= 0 ? timestampMs : null
+}
+
 function resolveDate(day: string, wallClockMs: number): string {
   // On the wall clock, every day has 24 hours.
   return new Date(wallClockMs - (day === 'today' ? 0 : DAY_MS)).toISOString().slice(0, 10)

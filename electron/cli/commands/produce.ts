@@ -3,9 +3,13 @@
 import { randomUUID } from 'node:crypto'
 import { countOf } from '#broker/base/count-of'
 import { describeError } from '#broker/base/logger'
+import { advice } from '#contract/caveat'
 import { AppError } from '#contract/errors'
+import { formatShellCommand } from '#contract/logic/shell/shell-command'
+import { parseRecordTimestamp } from '#contract/logic/time/parse-time'
 import { FormatName } from '#contract/payload-formats'
-import { Compression } from '#contract/producing'
+import { type BatchInput, Compression, type PayloadInput, type ProduceInput } from '#contract/producing'
+import { type Int64, MAX_DATE_MS } from '#contract/values'
 import { withPartitioner } from '#contract/write-plan'
 import { UsageError } from '../../flags/options.ts'
 import { sendBytes } from '../../host/contract-bytes.ts'
@@ -14,10 +18,16 @@ import type { ChangeCall } from '../call.ts'
 import { confirmPlan } from '../changes/confirm-plan.ts'
 import { changeCommand } from '../command.ts'
 import { waitForRegistry } from '../connection/wait-for-registry.ts'
-import { choiceFlag, IGNORE_RULE_FLAG, integerFlag, pairsFlag, switchFlag, textFlag } from '../flags.ts'
-import { findTopicEncoding, PARTITIONER_FLAG, type TopicEncoding } from '../records/encode-records.ts'
+import { choiceFlag, IGNORE_RULE_FLAG, integerFlag, listFlag, switchFlag, textFlag } from '../flags.ts'
+import {
+  findTopicEncoding,
+  PARTITIONER_FLAG,
+  type TopicEncoding,
+  toPayloadInput,
+} from '../records/encode-records.ts'
 import { FeedWindow } from '../records/feed-window.ts'
-import { OWN_FORMAT_FLAGS, readFormatFlags } from '../records/format-flags.ts'
+import { checkFileNames, readFileBatches } from '../records/file-batches.ts'
+import { listFormatFlags, OWN_FORMAT_FLAGS, readFormatFlags } from '../records/format-flags.ts'
 import { readLineBatches } from '../records/line-batches.ts'
 import { printRows } from '../terminal/output.ts'
 import { openStdin } from '../terminal/read-input.ts'
@@ -29,8 +39,12 @@ const FLAGS = {
     ...textFlag('TEXT', 'each line is a key, this text and a value; \\t is a tab'),
     short: 'K',
   },
-  tombstones: switchFlag('a line with a key and an empty value becomes a tombstone'),
-  header: { ...pairsFlag('a header of all records'), short: 'H' },
+  tombstones: switchFlag('an empty file, or a line with a key and an empty value, becomes a tombstone'),
+  header: {
+    ...listFlag('NAME[=VALUE]', 'a header of all records; without =, its value is null'),
+    short: 'H',
+  },
+  timestamp: textFlag('TIME', 'the timestamp of all records: a time, or epoch milliseconds (default: now)'),
   partition: {
     ...integerFlag('the partition (default: by key)', { min: 0, max: 2_147_483_647 }),
     short: 'p',
@@ -53,37 +67,59 @@ const RECORD_LINE = /^\{("topic":"[^"]*",)?"partition":\d+,"offset":\d+,/
 /** For a user who may not read the configs of the topic. */
 const DEFAULT_MAX_MESSAGE_BYTES = 1_048_588
 
+/** The flags that select a cluster. A token command can contain a secret, so no hint repeats it. */
+const CLUSTER_FLAGS =
+  'connection bootstrap command-config kube-context kube-namespace strimzi strimzi-user data-dir'.split(' ')
+
 type ProduceCall = ChangeCall<typeof FLAGS>
 
 export const produce = changeCommand({
-  usage: 'produce <topic>',
-  summary: 'produce one record for each line of stdin, encoded with the schema of the topic',
+  usage: 'produce <topic> [files...]',
+  summary:
+    'produce one record for each line of stdin, encoded with the schema of the topic, or for each file',
   examples: [
     `echo '{"id":1}' | loupe produce orders --key c-1 --yes`,
     'produce orders --key-separator : --dry-run < orders.txt',
+    'produce invoices invoice-1.pdf invoice-2.pdf --timestamp "2026-03-01 09:15" --header resent --yes',
   ],
   flags: FLAGS,
   run: async (call) => {
     const { flags, terminal } = call
-    const [topic = ''] = call.args
+    const [topic = '', ...files] = call.args
     const hasKeys = (flags.key ?? flags['key-separator']) !== undefined
     if ((flags.key !== undefined && flags['key-separator'] !== undefined) || flags['key-separator'] === '')
       throw new UsageError('Use either --key, or --key-separator with at least one character.')
+    if (files.length > 0 && flags['key-separator'] !== undefined)
+      throw new UsageError('A file is one value, so it takes --key and no --key-separator.')
+    checkFileNames(files)
+    const headers = flags.header.map(parseHeader)
+    const timestampMs = parseTimestamp(flags.timestamp)
     const encoding = await waitForRegistry(terminal, async () =>
       findTopicEncoding(call, topic, {
         ...(await readFormatFlags(call)),
         ignoreRules: [...flags['ignore-rule']],
+        timestampMs,
       }),
-    )
+    ).catch((error: unknown) => {
+      throw addCreateHint(call, error)
+    })
+    const isExact = files.length > 0 && listFormatFlags(flags, 'value').length === 0
     const row = {
       action: 'Produce',
       object: topic,
       key: hasKeys ? encoding.key.description : null,
-      value: encoding.value.description,
+      value: isExact ? `the bytes of ${countOf(files.length, 'file')}` : encoding.value.description,
+      ...(timestampMs !== undefined && {
+        timestamp:
+          Number(timestampMs) <= MAX_DATE_MS ? new Date(Number(timestampMs)).toISOString() : timestampMs,
+      }),
     }
-    const confirmation = await confirmPlan(call, { rows: [row], objectName: topic, isRoutine: true })
-    if (process.stdin.isTTY) terminal.note('Type one record per line. End with Ctrl-D (on Windows, Ctrl-C).')
-    const { recordCount, problem } = await feedLines(call, { topic, encoding, confirmation })
+    const caveats = encoding.caveats ?? []
+    const confirmation = await confirmPlan(call, { rows: [row], caveats, objectName: topic, isRoutine: true })
+    if (process.stdin.isTTY && files.length === 0)
+      terminal.note('Type one record per line. End with Ctrl-D (on Windows, Ctrl-C).')
+    const feed = { topic, files, isExact, encoding, headers, timestampMs, confirmation }
+    const { recordCount, problem } = await feedRecords(call, feed)
     const recordsText = countOf(recordCount, 'record')
     if (confirmation !== null) await printRows(call, ['topic', 'written'], [{ topic, written: recordCount }])
     const outcome =
@@ -94,76 +130,170 @@ export const produce = changeCommand({
   },
 })
 
+function parseHeader(text: string): Feed['headers'][number] {
+  const [, key, value] = /^([^=]+)(?:=(.*))?$/s.exec(text) ?? []
+  if (key === undefined) throw new UsageError(`--header must be NAME=VALUE or NAME, not "${text}".`)
+  return { key, value: value === undefined ? { type: 'null' } : { type: 'text', text: value } }
+}
+
+function parseTimestamp(text: string | undefined): Int64 | undefined {
+  if (text === undefined) return undefined
+  const timestampMs = parseRecordTimestamp(text, { timeZone: 'local', nowMs: Date.now() })
+  if (timestampMs !== null) return timestampMs
+  throw new UsageError(
+    `--timestamp must be a time since 1970, such as 2026-03-01T09:15Z, "2h ago" or epoch milliseconds, not "${text}".`,
+  )
+}
+
+/** Unlike kcat, Loupe lets no typo create a topic. The suggested command goes to the same cluster. */
+function addCreateHint({ args: [topic = ''], flags }: ProduceCall, error: unknown): unknown {
+  if (!(error instanceof AppError) || error.detail['missingTopic'] !== topic) return error
+  const clusterArgs = CLUSTER_FLAGS.flatMap((name) => {
+    const value: unknown = Reflect.get(flags, name)
+    return typeof value === 'string' ? [`--${name}`, value] : []
+  })
+  const command = formatShellCommand(['loupe', 'topics', 'create', topic, ...clusterArgs])
+  return new AppError('not-found', `${error.message} To create it, run: ${command}`, { cause: error })
+}
+
 interface Feed {
   readonly topic: string
+  /** Without files, the records are the lines of stdin. */
+  readonly files: readonly string[]
+  /** True if the files are sent as they are. */
+  readonly isExact: boolean
   readonly encoding: TopicEncoding
+  readonly headers: ProduceInput['headers']
+  readonly timestampMs: Int64 | undefined
   /** Null only checks the records. */
   readonly confirmation: string | null
 }
 
+interface Batch {
+  readonly records: BatchInput['records']
+  readonly recordCount: number
+  readonly sizeBytes: number
+  /** Names the line or the file of a record. */
+  readonly nameRecord: (index: number) => string
+}
+
+const LAST_BATCH: Batch = { records: [], recordCount: 0, sizeBytes: 0, nameRecord: () => '' }
+
 /**
- * Sends lines as they arrive, and stops at the first one that fails. Empty lines are skipped. One batch is on
- * its way at a time: no line may pass one that the broker has refused, and the next batch reuses the memory.
+ * Sends records as they arrive, and stops at the first one that fails. One batch is on its way at a time: no record
+ * may pass one that the broker has refused, and the next batch reuses the memory.
  */
-async function feedLines(call: ProduceCall, { topic, encoding, confirmation }: Feed) {
+async function feedRecords(call: ProduceCall, feed: Feed) {
   const { client, connectionId, flags, terminal } = call
+  const { topic, files, encoding, confirmation } = feed
   const plan = withPartitioner(encoding.plan, flags.partitioner)
-  const feed = { connectionId, topic, plan, feedId: randomUUID(), compression: flags.compression }
+  const target = { connectionId, topic, plan, feedId: randomUUID(), compression: flags.compression }
+  const window = new FeedWindow()
+  let recordCount = 0
+  const sendRecords = async (batch: Batch) => {
+    const startMs = performance.now()
+    const input = { ...target, records: batch.records }
+    const send = async () => {
+      if (confirmation !== null)
+        return client.producing.sendBatch({ ...input, isLast: batch === LAST_BATCH, confirmation })
+      const result = await client.producing.checkBatch(input)
+      return { ...result, writtenCount: result.problem?.index ?? batch.recordCount }
+    }
+    const { writtenCount, problem, caveats } = await waitForRegistry(terminal, () =>
+      terminal.signal.aborted ? send() : terminal.withoutInterruption(send),
+    )
+    window.addCall({ sizeBytes: batch.sizeBytes, elapsedMs: performance.now() - startMs })
+    recordCount += writtenCount
+    terminal.report(caveats)
+    terminal.progress(countOf(recordCount, 'record'))
+    if (problem === null) return
+    const laterText =
+      writtenCount > problem.index
+        ? ` Later ${files.length > 0 ? 'files' : 'lines'} were written to other partitions.`
+        : ''
+    throw new AppError(
+      'invalid-input',
+      `${batch.nameRecord(problem.index)}: ${asSentence(problem.message)}${laterText}`,
+    )
+  }
+  const batches = files.length > 0 ? readFiles(call, feed, window) : readLines(call, feed, window)
+  let error: unknown = null
+  try {
+    for await (const batch of batches) await sendRecords(batch)
+  } catch (cause) {
+    error = cause
+  }
+  // This ends the feed, which writes it to the activity log.
+  await sendRecords(LAST_BATCH).catch((cause: unknown) => (error ??= cause))
+  if (error === null) return { recordCount, problem: null }
+  if (!(error instanceof AppError) || error.code === 'disconnected') throw error
+  return { recordCount, problem: describeError(error) }
+}
+
+/** Skips empty lines. */
+async function* readLines(
+  { flags, terminal }: ProduceCall,
+  { encoding, headers, timestampMs }: Feed,
+  window: FeedWindow,
+): AsyncGenerator<Batch> {
   const separator = flags['key-separator']?.replaceAll('\\t', '\t')
   const sharedFields = {
     keyEncoding: { format: encoding.key.format, schema: encoding.key.schema ?? undefined },
     valueEncoding: { format: encoding.value.format, schema: encoding.value.schema ?? undefined },
     keys: separator === undefined ? { text: flags.key ?? null } : { separator },
-    headers: flags.header.map(([key, text]) => ({ key, value: { type: 'text', text } as const })),
+    headers,
+    timestampMs,
     partition: flags.partition ?? null,
     hasTombstones: flags.tombstones,
   }
-  const window = new FeedWindow()
-  let recordCount = 0
-  const sendLines = async (bytes: Buffer, lineNumbers: readonly number[]) => {
-    const startMs = performance.now()
-    const batch = { ...feed, records: { ...sharedFields, bytes: sendBytes(bytes) } }
-    const send = async () => {
-      if (confirmation !== null)
-        return client.producing.sendBatch({ ...batch, isLast: bytes.length === 0, confirmation })
-      const result = await client.producing.checkBatch(batch)
-      return { ...result, writtenCount: result.problem?.index ?? lineNumbers.length }
-    }
-    const { writtenCount, problem, caveats } = await waitForRegistry(terminal, () =>
-      terminal.signal.aborted ? send() : terminal.withoutInterruption(send),
-    )
-    window.addCall({ sizeBytes: bytes.length, elapsedMs: performance.now() - startMs })
-    recordCount += writtenCount
-    terminal.report(caveats)
-    terminal.progress(countOf(recordCount, 'record'))
-    if (problem === null) return
-    const laterText = writtenCount > problem.index ? ` Later lines were written to other partitions.` : ''
-    throw new AppError(
-      'invalid-input',
-      `Line ${lineNumbers[problem.index]}: ${asSentence(problem.message)}${laterText}`,
-    )
-  }
-  const batches = readLineBatches(openStdin(terminal.signal), {
+  for await (const { bytes, lineNumbers } of readLineBatches(openStdin(terminal.signal), {
     signal: terminal.signal,
     separator,
     maxLineBytes: encoding.maxMessageBytes ?? DEFAULT_MAX_MESSAGE_BYTES,
     window,
-  })
-  let error: unknown = null
-  try {
-    for await (const { bytes, lineNumbers } of batches) {
-      if (lineNumbers[0] === 1 && RECORD_LINE.test(bytes.toString('latin1', 0, 400)))
-        terminal.note(
-          'Line 1 describes a whole record, but produce writes each line as a value. To restore keys and headers, use loupe import.',
-        )
-      await sendLines(bytes, lineNumbers)
+  })) {
+    if (lineNumbers[0] === 1 && RECORD_LINE.test(bytes.toString('latin1', 0, 400)))
+      terminal.note(
+        'Line 1 describes a whole record, but produce writes each line as a value. To restore keys and headers, use loupe import.',
+      )
+    yield {
+      records: { ...sharedFields, bytes: sendBytes(bytes) },
+      recordCount: lineNumbers.length,
+      sizeBytes: bytes.length,
+      nameRecord: (index) => `Line ${lineNumbers[index]}`,
     }
-  } catch (cause) {
-    error = cause
   }
-  // No lines end the feed, which writes it to the activity log.
-  await sendLines(Buffer.alloc(0), []).catch((cause: unknown) => (error ??= cause))
-  if (error === null) return { recordCount, problem: null }
-  if (!(error instanceof AppError) || error.code === 'disconnected') throw error
-  return { recordCount, problem: describeError(error) }
+}
+
+async function* readFiles(
+  { flags, terminal }: ProduceCall,
+  { files, isExact, encoding, headers, timestampMs }: Feed,
+  window: FeedWindow,
+): AsyncGenerator<Batch> {
+  const sharedFields = {
+    key: toPayloadInput(flags.key ?? null, encoding.key),
+    headers,
+    timestampMs: timestampMs ?? null,
+    partition: flags.partition ?? null,
+  }
+  const toValue = (bytes: Buffer): PayloadInput => {
+    if (bytes.length === 0) return { type: flags.tombstones ? 'null' : 'empty' }
+    if (!isExact) return toPayloadInput(bytes.toString(), encoding.value)
+    if (encoding.value.schema !== null && /^\s*[[{]/.test(bytes.toString('latin1', 0, 400)))
+      terminal.report([
+        advice(
+          `A file looks like JSON, and is sent as it is. --value-format registry encodes it with the topic's schema.`,
+          'risk',
+        ),
+      ])
+    return { type: 'base64', base64: bytes.toString('base64') }
+  }
+  const maxFileBytes = encoding.maxMessageBytes ?? DEFAULT_MAX_MESSAGE_BYTES
+  for await (const batch of readFileBatches(files, { terminal, isText: !isExact, maxFileBytes, window }))
+    yield {
+      records: batch.map(({ bytes }) => ({ ...sharedFields, value: toValue(bytes) })),
+      recordCount: batch.length,
+      sizeBytes: batch.reduce((sum, { bytes }) => sum + bytes.length, 0),
+      nameRecord: (index) => batch[index]?.name ?? '',
+    }
 }

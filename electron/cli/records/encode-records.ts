@@ -2,6 +2,7 @@
 import type { AppClient } from '#contract'
 import type { PayloadFormat } from '#contract/payload-formats'
 import type { PartEncoding, PayloadInput } from '#contract/producing'
+import type { Int64 } from '#contract/values'
 import { PartitionerChoice } from '#contract/write-plan'
 import { choiceFlag } from '../flags.ts'
 import type { ClusterContext } from '../read-cluster.ts'
@@ -19,12 +20,18 @@ export type TopicEncoding = Awaited<ReturnType<AppClient['producing']['target']>
 export async function findTopicEncoding(
   { client, connectionId, options }: ClusterContext,
   topic: string,
-  choices?: Readonly<Record<'key' | 'value', PayloadFormat | undefined>> & { readonly ignoreRules: string[] },
+  choices?: Readonly<Record<'key' | 'value', PayloadFormat | undefined>> & {
+    readonly ignoreRules: string[]
+    readonly timestampMs: Int64 | undefined
+  },
 ): Promise<TopicEncoding> {
   const context = { client, connectionId, topic, ...options }
   const formats = await chooseFormats(context, choices)
   return withTopicSuggestion(context, () =>
-    client.producing.target({ connectionId, topic, formats, ignoreRules: choices?.ignoreRules }, options),
+    client.producing.target(
+      { connectionId, topic, formats, ignoreRules: choices?.ignoreRules, timestampMs: choices?.timestampMs },
+      options,
+    ),
   )
 }
 

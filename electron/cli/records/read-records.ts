@@ -97,6 +97,9 @@ export async function withTopicSuggestion<Result>(
     if (names.includes(topic)) throw error
     const nearestName = findNearestName(topic, names)
     const suggestion = nearestName === null ? '' : ` Did you mean ${nearestName}?`
-    throw new AppError('not-found', `The topic ${topic} does not exist.${suggestion}`, { cause: error })
+    throw new AppError('not-found', `The topic ${topic} does not exist.${suggestion}`, {
+      cause: error,
+      detail: { missingTopic: topic },
+    })
   }
 }

@@ -6,6 +6,7 @@ import { describeError } from '#broker/base/logger'
 import { MIB } from '#broker/base/units'
 import { AppError } from '#contract/errors'
 import { decodeTextFile } from '#contract/logic/text/text-file'
+import { MAX_VALUE_BYTES } from '#contract/values'
 import type { Terminal } from './terminal.ts'
 
 /** Configs and schemas are much smaller. The limit catches a wrong file, such as a device. */
@@ -15,22 +16,32 @@ const READ_AHEAD_BYTES = 2 * MIB
 
 /** Reads a text file, or stdin for `-`. @throws AppError with code `invalid-input`. */
 export async function readUserFile(file: string, terminal: Terminal): Promise<string> {
+  const { text, note } = decodeTextFile(file, await readUserBytes(file, terminal, MAX_FILE_BYTES))
+  if (note !== null) terminal.note(note)
+  return text
+}
+
+/** Like `readUserFile`, for any bytes. */
+export async function readUserBytes(
+  file: string,
+  terminal: Terminal,
+  maxBytes = MAX_VALUE_BYTES,
+): Promise<Buffer> {
   const chunks: Buffer[] = []
   let sizeBytes = 0
   try {
     const stream = file === '-' ? requireStdin() : fs.createReadStream(file)
     for await (const chunk of addAbortSignal(terminal.signal, stream)) {
       sizeBytes += chunk.length
-      if (sizeBytes > MAX_FILE_BYTES) throw new AppError('invalid-input', 'It is larger than 16 MiB.')
+      if (sizeBytes > maxBytes)
+        throw new AppError('invalid-input', `It is larger than ${maxBytes / MIB} MiB.`)
       chunks.push(chunk)
     }
   } catch (error) {
     const reason = describeError(error).replace(/^E[A-Z]+: (.*?),.*/, '$1.')
     throw new AppError('invalid-input', `${file} cannot be read: ${reason}`, { cause: error })
   }
-  const { text, note } = decodeTextFile(file, Buffer.concat(chunks))
-  if (note !== null) terminal.note(note)
-  return text
+  return Buffer.concat(chunks)
 }
 
 /** Reads stdin ahead, so that a busy reader gets fewer and larger chunks. The next chunk can overwrite the last. */

@@ -27,6 +27,7 @@ import { DELIVERY_TIMEOUT_MS, produceRecord, toUnsentError } from './produce.ts'
 import { ProduceRunManager, type StartJob } from './produce-run-manager.ts'
 import { readDescriptorSet } from './read-descriptor-set.ts'
 import { BATCH_BYTES, encodeBatch, RecordFeeds } from './record-feed.ts'
+import { listTimestampCaveats } from './timestamp-caveats.ts'
 import { writeCurl } from './write-curl.ts'
 
 /** A batch of a feed cannot be cancelled. */
@@ -53,7 +54,7 @@ export class ProducingService implements ProduceService {
     dependencies: {
       readonly clock: Clock
       readonly startJob: StartJob
-      /** Only `target` needs them. */
+      /** Only `target` and the check of a timestamp need them. */
       readonly services?: () => OtherServices
       /** The URL of the REST proxy of a local cluster. */
       readonly restProxyOf?: (connectionId: ConnectionId) => string | null
@@ -79,7 +80,18 @@ export class ProducingService implements ProduceService {
     })
     const isAutomatic = ({ format, schema }: PartEncoding) => format === 'auto' && schema === null
     const guesses = listGuesses(plan, { key: isAutomatic(key), value: isAutomatic(value) })
-    return { key, value, plan, guesses, maxMessageBytes: Number(configs['max.message.bytes']) || null }
+    const caveats = listTimestampCaveats(configs, {
+      timestampMs: input.timestampMs,
+      nowMs: this.#clock.nowMs(),
+    })
+    return {
+      key,
+      value,
+      plan,
+      guesses,
+      ...(caveats.length > 0 && { caveats }),
+      maxMessageBytes: Number(configs['max.message.bytes']) || null,
+    }
   }
 
   readonly startRun: ProduceService['startRun'] = (input, { signal }) =>
@@ -117,7 +129,10 @@ export class ProducingService implements ProduceService {
           clock: this.#clock,
           signal,
         })
-        return { ...producedRecord, caveats: fitter.caveats }
+        return {
+          ...producedRecord,
+          caveats: [...fitter.caveats, ...(await this.#checkTimestamp(input, signal))],
+        }
       })
     })
 
@@ -210,6 +225,15 @@ export class ProducingService implements ProduceService {
     return Buffer.isBuffer(result)
       ? { sizeBytes: result.length, problem: null }
       : { sizeBytes: null, problem: result }
+  }
+
+  async #checkTimestamp({ connectionId, topic, timestampMs }: ProduceInput, signal: AbortSignal) {
+    if (timestampMs === null) return []
+    const configs = await this.#services?.()
+      .topics.configs({ connectionId, name: topic }, { signal })
+      .catch(() => []) // the record is written, so the send must not fail
+    const valueByName = Object.fromEntries(configs?.map(({ name, value }) => [name, value]) ?? [])
+    return listTimestampCaveats(valueByName, { timestampMs, nowMs: this.#clock.nowMs() })
   }
 
   /** Only a caller that has shown no plan gets a new one. */

@@ -78,9 +78,10 @@ export async function encodeBatch(input: BatchInput, schemas: SchemaDecoders | n
   return { encodedRecords: await follower.place(encodedRecords), problem: null }
 }
 
-/** True for lines that are written as they are, without headers. */
+/** True for lines that are written as they are, without headers or a timestamp. */
 function isPlain(records: BatchInput['records'], fitter: TopicFitter): records is LineRecords {
   if (Array.isArray(records) || !fitter.isPlain || records.headers.length > 0) return false
+  if (records.timestampMs !== undefined) return false
   return [records.keyEncoding, records.valueEncoding].every(
     ({ schema, format = 'text' }) => schema === undefined && isUtf8(format),
   )
@@ -88,7 +89,7 @@ function isPlain(records: BatchInput['records'], fitter: TopicFitter): records i
 
 function listRecords({ records }: BatchInput) {
   if (Array.isArray(records)) return records
-  const { keyEncoding, valueEncoding, headers } = records
+  const { keyEncoding, valueEncoding, headers, timestampMs = null } = records
   const toInput = (bytes: Buffer | null, { format, schema }: typeof keyEncoding): PayloadInput =>
     bytes === null ? { type: 'null' } : { type: 'text', text: bytes.toString(), format, schema }
   return splitLines(records).map(({ key, value, partition }) => ({
@@ -96,7 +97,7 @@ function listRecords({ records }: BatchInput) {
     value: toInput(value, valueEncoding),
     headers,
     partition,
-    timestampMs: null,
+    timestampMs,
   }))
 }
 

@@ -1,6 +1,7 @@
 /** Writes a record as a `curl` command for v3 of a REST proxy. */
 import { isUtf8 } from 'node:buffer'
 import { compactJson } from '#broker/serde/json-text/exact-json'
+import { AppError } from '#contract/errors'
 import { formatShellCommand } from '#contract/logic/shell/shell-command'
 import type { PayloadInput, ProduceInput } from '#contract/producing'
 import { buildCurlSecurityOptions } from '../shared/changes/curl-options.ts'
@@ -9,6 +10,7 @@ import type { PayloadEncoder } from '../shared/payloads/payload-encoder.ts'
 
 /** Where `loupe rest-proxy` listens by default. */
 const DEFAULT_URL = 'http://127.0.0.1:8082'
+const MAX_TIMESTAMP_MS = Date.UTC(10_000, 0) - 1
 /** If such a string is a decimal, the proxy reads it as bytes. */
 const DIFFERS_IN_AVRO_JSON = /"[+-]?[\d.]+(?:e[+-]?\d+)?"/i
 
@@ -27,7 +29,10 @@ export function writeCurl(
     key,
     value,
     headers,
-  }: Pick<ProduceInput, 'topic' | 'partition' | 'key' | 'value' | 'headers'>,
+    timestampMs = null,
+  }: Pick<ProduceInput, 'topic' | 'partition' | 'key' | 'value' | 'headers'> & {
+    readonly timestampMs?: ProduceInput['timestampMs'] | undefined
+  },
   encode: PayloadEncoder,
   { address, clusterId, localUrl }: CurlTarget,
 ): string {
@@ -35,8 +40,11 @@ export function writeCurl(
     name: header.key,
     value: encode(header.value)?.toString('base64') ?? null,
   }))
+  if (Number(timestampMs) > MAX_TIMESTAMP_MS)
+    throw new AppError('invalid-input', 'A REST proxy takes no timestamp after the year 9999.')
   const fields = {
     partition_id: partition,
+    timestamp: timestampMs === null ? null : JSON.stringify(new Date(Number(timestampMs))),
     headers: headerList.length === 0 ? null : JSON.stringify(headerList),
     key: writeData(key, encode(key)),
     value: writeData(value, encode(value)),

@@ -57,6 +57,7 @@ export const StoredDraft = z.object({
   partition: z.number().nullable(),
   partitioner: Partitioner.optional(),
   origin: z.string().optional(),
+  timestamp: z.string().optional(),
   compression: Compression,
   fillsTemplates: z.boolean(),
   sentCount: z.number(),

@@ -84,6 +84,8 @@ export interface ProduceDraft {
   readonly sourcePartition?: number | undefined
   /** Where the copied record is, for example `3 @ 9989`. */
   readonly origin?: string | undefined
+  /** As the user has typed it. Without it, a record gets the time of its send, and so do those of a run. */
+  readonly timestamp?: string | undefined
   readonly compression: Compression
   /** If false, placeholders such as `{{uuid}}` are sent literally instead of being expanded. */
   readonly fillsTemplates: boolean

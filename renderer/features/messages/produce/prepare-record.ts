@@ -26,8 +26,8 @@ export interface PreparedPayload {
 }
 
 export interface Problem {
-  /** The invalid part of the record: `key`, `value` or the index of a header. */
-  readonly part: 'key' | 'value' | number
+  /** The invalid part of the record: its name, or the index of a header. */
+  readonly part: 'key' | 'value' | 'timestamp' | number
   readonly message: string
   /** True if the problem is invalid JSON in a value that has no schema. The value can then be sent as plain text. */
   readonly canSendAsText: boolean
@@ -51,7 +51,7 @@ export type TemplateValues = Pick<TemplateContext, 'seed' | 'nowMs'>
 export function prepareRecord(draft: ProduceDraft, templateValues: TemplateValues): PrepareResult {
   const { fillsTemplates, sentCount } = draft
   const problems: Problem[] = []
-  const prepare = (payload: PayloadDraft, part: Problem['part'], context: TemplateContext) => {
+  const prepare = (payload: PayloadDraft, part: 'key' | 'value' | number, context: TemplateContext) => {
     const partIndex = part === 'key' ? 0 : part === 'value' ? 1 : part + 2
     const preparedPayload = preparePayload(payload, {
       partIndex,

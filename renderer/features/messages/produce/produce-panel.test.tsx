@@ -130,6 +130,20 @@ describe('the Produce panel', () => {
     await expect.element(problem).not.toBeInTheDocument()
   })
 
+  it('sends a timestamp, and refuses a text that is no time', async () => {
+    const { screen, sendRequests } = await renderProducePanel('timed')
+    const sendWith = async (text: string) => {
+      await screen.getByRole('button', { name: 'More' }).click()
+      await screen.getByRole('textbox', { name: 'Timestamp' }).fill(text)
+      await screen.getByRole('button', { name: 'More' }).click()
+      await screen.getByRole('button', { name: /^Send/ }).click()
+    }
+    await sendWith('soon')
+    await expect.element(screen.getByRole('alert').filter({ hasText: 'is not a time' })).toBeVisible()
+    await sendWith('2026-03-01T09:15Z')
+    await expect.poll(() => sendRequests).toMatchObject([{ timestampMs: Date.UTC(2026, 2, 1, 9, 15) }])
+  })
+
   it('says before the send where a tombstone goes, and what it leaves', async () => {
     const { screen, sendRequests } = await renderProducePanel('tombstone')
     const keyInput = screen.getByRole('combobox', { name: 'Key', exact: true })

@@ -31,6 +31,7 @@ import { type Problem, prepareRecord } from './prepare-record.ts'
 import { PanelButtons, showRecordsBeside } from './produce-beside.tsx'
 import type { ProducePanelProps } from './produce-panel-props.ts'
 import { RecordPreviewPane } from './record-preview.tsx'
+import { TimestampField, useRecordTimestamp } from './record-timestamp.tsx'
 import { useEncodedSizes } from './schema-text.ts'
 import { SentList } from './sent-list.tsx'
 import { createSentRow } from './sent-row.ts'
@@ -158,7 +159,8 @@ function SingleRecordPanel(props: ProducePanelProps & { readonly modeSwitch: Rea
           <SendResult sender={sender} onShow={show} />
           {sender.producedRecord === null && (
             <PlanLine shownPlan={form.shownPlan} draft={draft} hasKey={form.hasKey} onChange={setDraft}>
-              {form.partitionText} {describeCopiedBytes(draft.value, prepared.value.input)}
+              {form.partitionText} <span className="nowrap">{form.timestampText}</span>{' '}
+              {describeCopiedBytes(draft.value, prepared.value.input)}
             </PlanLine>
           )}
         </div>
@@ -223,6 +225,18 @@ function useRecordForm({ topic, partitionCount, onSent }: ProducePanelProps) {
     tombstone,
     value: draft,
   })
+  const readTimestamp = useRecordTimestamp(draft.timestamp)
+  const prepareToSend = (encodings: Parameters<typeof withEncodings>[1]) => {
+    const result = prepareRecord(withEncodings(draft, encodings), { seed, nowMs: nowMs() })
+    const { timestampMs, problem } = readTimestamp()
+    const timeProblems: Problem[] =
+      problem === null ? [] : [{ part: 'timestamp', message: problem, canSendAsText: false }]
+    return {
+      ...result,
+      record: { ...result.record, timestampMs },
+      problems: [...timeProblems, ...result.problems],
+    }
+  }
   const submit = async (allowsInvalidJson = false) => {
     if (readOnlyReason !== null || sender.isBusy) return
     const encodings = await Promise.all([keyState.load(), valueState.load()]).catch((error: unknown) => {
@@ -231,7 +245,7 @@ function useRecordForm({ topic, partitionCount, onSent }: ProducePanelProps) {
     })
     if (encodings === null) return
     const [key, value] = encodings
-    const finalRecord = prepareRecord(withEncodings(draft, { key, value }), { seed, nowMs: nowMs() })
+    const finalRecord = prepareToSend({ key, value })
     const problems = finalRecord.problems.filter((problem) => !(problem.canSendAsText && allowsInvalidJson))
     setBlockingProblems(problems)
     sender.setProblem(problems[0]?.message ?? null)
@@ -246,7 +260,7 @@ function useRecordForm({ topic, partitionCount, onSent }: ProducePanelProps) {
   }
   const writeCurl = async () => {
     const [key, value] = await Promise.all([keyState.load(), valueState.load()])
-    const { record, problems } = prepareRecord(withEncodings(draft, { key, value }), { seed, nowMs: nowMs() })
+    const { record, problems } = prepareToSend({ key, value })
     const problem = problems.find(({ canSendAsText }) => !canSendAsText)
     if (problem !== undefined) throw new AppError('invalid-input', problem.message)
     return client.producing.curl({ ...record, connectionId, topic, plan: shownPlan.read() })
@@ -264,6 +278,7 @@ function useRecordForm({ topic, partitionCount, onSent }: ProducePanelProps) {
     shownPlan,
     tombstone,
     partitionText,
+    timestampText: readTimestamp().sentence,
     hasKey: prepared.record.key.type !== 'null',
     keyEncoding: keyState.encoding,
     valueEncoding: valueState.encoding,
@@ -394,9 +409,12 @@ function SendOptions({
             value={draft}
             onChange={(choice) => setDraft({ ...draft, ...choice })}
           />
+          <TimestampField
+            value={draft.timestamp}
+            onChange={(timestamp) => setDraft({ ...draft, timestamp })}
+          />
           <SelectField
             label="Compression"
-            help="The timestamp is the time of the send."
             value={draft.compression}
             options={Compression.options.map((value) => ({ value, label: value }))}
             onChange={(compression) => setDraft({ ...draft, compression })}

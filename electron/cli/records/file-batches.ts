@@ -1,0 +1,61 @@
+/** Reads the files of `loupe produce`, each as the value of one record. */
+import { isUtf8 } from 'node:buffer'
+import fs from 'node:fs'
+import { AppError } from '#contract/errors'
+import { MAX_BATCH_RECORDS } from '#contract/producing'
+import { UsageError } from '../../flags/options.ts'
+import { readUserBytes } from '../terminal/read-input.ts'
+import type { Terminal } from '../terminal/terminal.ts'
+
+export interface ValueFile {
+  readonly name: string
+  readonly bytes: Buffer
+}
+
+interface FileRules {
+  readonly terminal: Terminal
+  /** If true, each file must be UTF-8. */
+  readonly isText: boolean
+  /** A larger file ends its batch: the broker may refuse it, and then no later file should be on its way. */
+  readonly maxFileBytes: number
+  /** A batch ends with the file that reaches this size. */
+  readonly window: { readonly maxBytes: number }
+}
+
+/** Finds a mistyped name before any record is written. `-` is stdin. @throws UsageError. */
+export function checkFileNames(names: readonly string[]): void {
+  for (const name of names.filter((each) => each !== '-')) {
+    const stats = fs.existsSync(name) ? fs.statSync(name) : null
+    if (stats === null) throw new UsageError(`The file ${name} does not exist. Nothing was written.`)
+    if (stats.isDirectory()) throw new UsageError(`${name} is a folder. Name its files. Nothing was written.`)
+  }
+}
+
+/** Ends early after Ctrl-C. @throws AppError with code `invalid-input` for a file, after the files before it. */
+export async function* readFileBatches(
+  names: readonly string[],
+  { terminal, isText, maxFileBytes, window }: FileRules,
+): AsyncGenerator<ValueFile[]> {
+  const files: ValueFile[] = []
+  let sizeBytes = 0
+  for (const name of names) {
+    try {
+      const bytes = await readUserBytes(name, terminal)
+      if (isText && !isUtf8(bytes))
+        throw new AppError(
+          'invalid-input',
+          `${name} is not UTF-8. Without a format for values, its bytes are sent.`,
+        )
+      files.push({ name, bytes })
+      sizeBytes += bytes.length
+    } catch (error) {
+      if (terminal.signal.aborted) return
+      if (files.length > 0) yield files
+      throw error
+    }
+    if (sizeBytes < Math.min(window.maxBytes, maxFileBytes) && files.length < MAX_BATCH_RECORDS) continue
+    yield files.splice(0)
+    sizeBytes = 0
+  }
+  if (files.length > 0) yield files
+}
