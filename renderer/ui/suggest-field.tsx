@@ -37,7 +37,6 @@ export function SuggestField(props: SuggestFieldProps) {
       description={help}
       inputWrapperOrder={['label', 'input', 'description', 'error']}
       placeholder={placeholder ?? ''}
-      title={value}
       spellCheck={false}
       maxDropdownHeight={320}
       classNames={{ input: 'field-data' }}

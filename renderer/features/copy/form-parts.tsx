@@ -7,8 +7,12 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import type { CopyDraft } from '../../domain/copy/copy-draft.ts'
 import { topicQueries } from '../../domain/requests/queries.ts'
+import { Name } from '../../ui/name/name.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { SuggestField } from '../../ui/suggest-field.tsx'
+
+/** The field cuts a longer name, which is therefore repeated below it. */
+const MAX_VISIBLE_CHARACTERS = 50
 
 export interface SectionProps {
   readonly draft: CopyDraft
@@ -48,6 +52,7 @@ export function TopicFields({
         label="Topic"
         value={topic}
         placeholder={placeholder}
+        help={topic.length > MAX_VISIBLE_CHARACTERS && <Name text={topic} wraps />}
         suggestions={topics.flatMap((each) => (isPlumbing(each) ? [] : each.name))}
         onChange={(name) => onChange({ connectionId, topic: name })}
       />

@@ -34,6 +34,10 @@ describe('cutName', () => {
     expect(show(member, 30)).toBe('consumer-billing-1-4a32c4e3…')
   })
 
+  it('fills the room with the start of a long id', () => {
+    expect(show('pay_9f86d081884c7d659a2feaa0c55ad015', 16)).toBe('pay_9f86d081884…')
+  })
+
   it('cuts a name of 30,000 characters', () => {
     expect(countColumns(show('a.'.repeat(15_000), 40, ['a.'.repeat(14_000)]))).toBeLessThanOrEqual(40)
   })

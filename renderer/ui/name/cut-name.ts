@@ -20,6 +20,8 @@ const MAX_SEARCHED_HALF = 130
 const MIDDLE = '\uffff'
 /** A shared segment of up to this length, such as `eu-west-1.`, goes as a whole, so that the rows of a list stay aligned. */
 const MAX_SEGMENT_LENGTH = 12
+/** A longer word is an id. Its start says more than the free room would. */
+const MAX_WORD_LENGTH = 16
 
 const SEPARATOR = /[\s._:/,=@|-]/
 const SEGMENTS = /[^.:/]+[.:/]*/g
@@ -80,7 +82,12 @@ function searchCut(name: string, room: number, neighbours: readonly string[]): r
       if (measure(parts) > room) continue
       // One long word can free more room than was needed, so some of the words before it may fit again.
       const removedWords = ranges === words ? words.filter(([at]) => hidden[at] && !before[at]) : []
-      return restore(name, hidden, { ranges: removedWords.toReversed(), room })
+      const idStarts = removedWords
+        .filter(([from, to]) => to - from > MAX_WORD_LENGTH)
+        .flatMap(([from, to]) =>
+          characters.filter(([at]) => at >= from && at < to).map(([, last]): Range => [from, last]),
+        )
+      return restore(name, hidden, { ranges: [...removedWords.toReversed(), ...idStarts], room })
     }
   }
   return parts
