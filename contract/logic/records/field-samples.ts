@@ -38,7 +38,7 @@ export const NO_SAMPLES: FieldSamples = { documents: [], fields: [], texts: [] }
 
 const MAX_RECORDS = 500
 const MAX_FIELDS = 300
-const MAX_DEPTH = 12
+const MAX_DEPTH = 20
 /** Maximum number of distinct values that are counted for a field. */
 const MAX_VALUES = 200
 const MAX_SUGGESTED_VALUES = 5

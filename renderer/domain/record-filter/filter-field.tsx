@@ -232,7 +232,12 @@ function ComparisonParts(props: { readonly comparison: Comparison; readonly isAl
 
 function ConditionTarget({ condition: { target } }: { readonly condition: Condition }) {
   if (target.type === 'any') return null
-  if (target.type !== 'header') return <span>{targetText(target)}</span>
+  if (target.type !== 'header')
+    return (
+      <span className="chip-path truncate">
+        <bdi>{targetText(target)}</bdi>
+      </span>
+    )
   return (
     <span>
       <span className="muted">header </span>

@@ -123,11 +123,18 @@ it.each([
   ['Status:paid', 'data.order.status = paid'],
   ['(status = a or sku = b) and id = 1', 'data.order.status = a or data.lines.sku = b and id = 1'],
   ['log.level = warn', 'data."log.level" = warn'],
+  ['order.status = paid', 'data.order.status = paid'],
+  ['Amt > 5', 'to.Amt.value > 5'],
   ['city = Bonn', 'city = Bonn'],
   ['key = 1', 'key = 1'],
 ])('writes the full path for the name of a column: %s', (text, expected) => {
   const data = { id: 2, key: 1, order: { status: 'paid' }, lines: [{ sku: 'b' }], 'log.level': 'warn' }
-  const value = JSON.stringify({ id: 1, data, from: { city: 'Bonn' }, to: { city: 'Ulm' } })
+  const value = JSON.stringify({
+    id: 1,
+    data,
+    from: { city: 'Bonn' },
+    to: { city: 'Ulm', Amt: { value: '7' } },
+  })
   const [group] = createSuggestionGroups(text, sampleFields([recordWithValue(value)]))
   expect(group?.suggestions.map(suggestionText)[0]).toBe(expected)
 })

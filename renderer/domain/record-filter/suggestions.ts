@@ -113,16 +113,25 @@ function replaceFieldColon(text: string, samples: FieldSamples): string {
 }
 
 /** The column of a nested field shows only its last name, so a condition may do the same. */
-function withFullPath<Part extends Pick<Comparison, 'target'>>(part: Part, samples: FieldSamples): Part {
+function withFullPath<Part extends Pick<Comparison, 'target' | 'operator'>>(
+  part: Part,
+  samples: FieldSamples,
+): Part {
   const path = part.target.type === 'field' ? findColumnPath(part.target.path, samples) : null
-  return path === null ? part : { ...part, target: { type: 'field', path } }
+  if (path === null) return part
+  // An XML element with attributes has its text in `value`.
+  const hasField = (each: string[]) => samples.fields.some((field) => pathText(field.path) === pathText(each))
+  const meansText = part.operator !== 'exists' && !hasField(path) && hasField([...path, 'value'])
+  return { ...part, target: { type: 'field', path: meansText ? [...path, 'value'] : path } }
 }
 
-/** Returns the path of the only field with this name, unless the typed path already leads to a field. */
+/** Returns the path of the only field whose path ends like the typed one, unless the typed path already leads to a field. */
 function findColumnPath(typedPath: readonly string[], { fields, documents }: FieldSamples): string[] | null {
   const name = typedPath.join('.').toLowerCase()
   const paths = fields.flatMap(({ path }) =>
-    path.flatMap((each, index) => (each.toLowerCase() === name ? [path.slice(0, index + 1)] : [])),
+    path
+      .map((_, index) => path.slice(0, index + 1))
+      .filter((start) => start.some((_, index) => start.slice(index).join('.').toLowerCase() === name)),
   )
   const [path] = paths
   if (path === undefined || new Set(paths.map(pathText)).size > 1) return null

@@ -12,6 +12,8 @@ import { MAX_FIELD_COLUMNS } from '#contract/views'
 
 /** An object at this depth is one column. */
 const MAX_DEPTH = 6
+/** SOAP and ISO 20022 use up six levels before the first amount. */
+const MAX_XML_DEPTH = 16
 /** A name that is data, such as an id or a date. An object with only such names would add columns with every record. */
 const DATA_NAME = /^\d|\d{4}|^[\da-f]{8}-/
 
@@ -31,11 +33,12 @@ export function listLeaves(value: CellPayload): FoundField[] | null {
     (longest, { storedPath }) => (storedPath.length > longest.length ? storedPath : longest),
     [],
   )
+  const maxDepth = value.format === 'xml' ? MAX_XML_DEPTH : MAX_DEPTH
   const found: FoundField[] = []
   const visit = (field: Omit<FoundField, 'isParent'>, view: ValueView | null) => {
     const { path, storedPath, isAround } = field
-    const children = view?.type === 'object' && path.length < MAX_DEPTH ? view.children : []
-    const isParent = children.some(({ name }) => !DATA_NAME.test(name) || isFieldNumber(name, value))
+    const children = view?.type === 'object' && path.length < maxDepth ? view.children : []
+    const isParent = children.some(({ name }) => !DATA_NAME.test(name) || isDeclaredName(name, value))
     for (const child of isParent ? children.slice(0, MAX_FIELD_COLUMNS + 1) : []) {
       const { name, type, text } = child
       const inner = {
@@ -65,7 +68,7 @@ function openCell({ type, text }: Cell): ValueView | null {
   return type === 'string' && text.startsWith('{') ? ValueView.open(JSON.stringify(text)).embedded : null
 }
 
-/** Protobuf without a schema has numbers for names. */
-function isFieldNumber(name: string, { format }: CellPayload): boolean {
-  return format === 'protobuf-raw' && /^\d+$/.test(name)
+/** Protobuf without a schema has numbers for names, and the name of an XML element is never data. */
+function isDeclaredName(name: string, { format }: CellPayload): boolean {
+  return format === 'xml' || (format === 'protobuf-raw' && /^\d+$/.test(name))
 }
