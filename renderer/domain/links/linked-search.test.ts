@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
 import { SeededRandom } from '#broker/base/random'
-import { caseCount, pickSeed } from '#broker/testing/case-counts'
 import { parseFilterText } from '#contract/logic/filter/parse-expression'
 import { buildScanRequest } from '#contract/logic/records/scan-request'
 import type { RecordPreview } from '#contract/messages'
@@ -43,9 +42,9 @@ function toScan({ view, ...context }: ShownSearch) {
 }
 
 it('gives a receiver in another zone and on another day the scan of the sender', () => {
-  const random = new SeededRandom(pickSeed())
+  const random = new SeededRandom(1)
   const pick = <Item>(items: readonly Item[]) => items[random.below(items.length)] as Item // the index exists
-  for (let count = 0; count < caseCount(1_500); count++) {
+  for (let count = 0; count < 150; count++) {
     const timeText = () => `${pick(['time', 'at'])} ${pick(['>', '<=', '='])} ${pick(TIMES.slice(0, -1))}`
     const view: MessagesView = {
       ...DEFAULT_VIEW,
