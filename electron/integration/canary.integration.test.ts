@@ -18,6 +18,7 @@ import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { NO_CONNECTION_SECURITY, SecretName } from '#contract/connections'
 import { TopicSource } from '#contract/copy'
+import { ScanInput } from '#contract/messages'
 import { MirrorSpec } from '#contract/mirror'
 import { openBackend } from '../cli/connection/backend.ts'
 import { ScratchClusters } from '../cli/mcp/scratch-clusters.ts'
@@ -281,6 +282,10 @@ it('shows no canary in any query or stream', async () => {
     target: { type: 'file', format: 'ndjson', path: inFolder('exports') },
   })
   await prepare('copy.watch', {}, /"state":"(done|failed)"/)
+  await prepare('messages.export', {
+    scan: { ...sampleInput(ScanInput, values), topics: [{ topic: 'cards' }] },
+    folder: inFolder('exports'),
+  })
   await prepare('sql.export', { format: 'csv', file: inFolder('exports', 'result.csv') })
   await prepare('connections.export', { folder: inFolder('exports'), passphrase: 'a long passphrase' })
   const range = { record: { topic: 'cards', partition: 0, offset: 0 } }
@@ -442,6 +447,7 @@ it('shows no canary in any reading command', async () => {
   const results = await runCommands(
     commands,
     {
+      consume: ['cards'],
       'export-records': ['cards', 'exports/cards.csv'],
       'schemas check': ['notes', 'a.avsc'],
       'connectors describe': ['plain', '--trace'],

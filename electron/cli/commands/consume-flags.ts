@@ -25,6 +25,7 @@ export const CONSUME_FLAGS = {
     short: 'n',
   },
   last: integerFlag('print only this many of the newest records', { min: 1, max: MAX_SCAN_RECORDS }),
+  'topic-pattern': textFlag('REGEX', 'read the topics whose whole name matches, with --follow also new ones'),
   follow: { ...switchFlag('keep printing new records'), short: 'f' },
   filter: listFlag('CONDITION', 'a text to search for, or a condition such as "total > 100"'),
   where: textFlag(

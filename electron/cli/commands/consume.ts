@@ -1,9 +1,9 @@
 /** `loupe consume` */
 
 import { countOf } from '#broker/base/count-of'
-import { type Caveat, lacksNothing } from '#contract/caveat'
+import { lacksNothing } from '#contract/caveat'
 import { withLogEnd } from '#contract/logic/records/range'
-import { CSV_HEADER, recordAsCsv } from '#contract/logic/records/record-text'
+import { CSV_HEADER, recordAsCsv, withCsvTopic } from '#contract/logic/records/record-text'
 import { describeUnknownFields } from '#contract/logic/records/unknown-fields'
 import { type ScanInput, type WholeRecord } from '#contract/messages'
 import { MAX_DATE_MS } from '#contract/values'
@@ -15,7 +15,9 @@ import type { ClusterCall } from '../call.ts'
 import { clusterCommand } from '../command.ts'
 import { createWaitReporter } from '../connection/wait-for-registry.ts'
 import { type CHANGE_FLAGS, parseAsUsage } from '../flags.ts'
+import { chooseTopics, type TopicChoice } from '../records/choose-topics.ts'
 import { consumeInGroup } from '../records/consume-group.ts'
+import { followRecords } from '../records/follow-records.ts'
 import { readFormatFlags } from '../records/format-flags.ts'
 import { createJsonFormatter } from '../records/json-lines.ts'
 import { createTemplatePrinter } from '../records/print-template.ts'
@@ -33,18 +35,19 @@ import {
 import { applyView, findView } from '../records/read-view.ts'
 import { createLineFormatter, reportCaveats } from '../terminal/output.ts'
 import { toPrintableText } from '../terminal/terminal.ts'
-import { describeCaveat } from '../watch-caveats.ts'
 import { CONSUME_FLAGS } from './consume-flags.ts'
 
 type ConsumeCall = ClusterCall<typeof CONSUME_FLAGS>
 
 export const consume = clusterCommand({
-  usage: 'consume <topic>',
-  summary: 'print the decoded records of a topic; only --group joins a group',
+  usage: 'consume [topics...]',
+  summary: 'print the decoded records of topics, merged by time; only --group joins a group',
   examples: [
     'consume orders',
     'consume orders --last 10 --follow',
     'consume orders --from "2h ago" --filter "status = failed" --format json',
+    'consume orders payments --from "10 min ago"',
+    "consume --topic-pattern 'billing\\..*' --from latest --follow",
     'consume payments --view "Large payments" --format csv',
     "consume orders --print '%p %o %k %s\\n'",
     'loupe consume orders --partition 0 --from 42 --limit 1 --format bytes | protoc --decode_raw',
@@ -52,7 +55,7 @@ export const consume = clusterCommand({
   ],
   flags: CONSUME_FLAGS,
   isChange: (flags) => flags['group'] !== undefined,
-  run: (call) => {
+  run: async (call) => {
     const { flags, options } = call
     const [topic = ''] = call.args
     if (flags.follow && flags.to !== undefined) throw new UsageError('Use either --to or --follow.')
@@ -62,21 +65,62 @@ export const consume = clusterCommand({
       throw new UsageError('Use either --print or --format.')
     if (flags['dry-run'] && flags.group === undefined)
       throw new UsageError('--dry-run needs --group. Without it, consume changes nothing.')
+    const choice = await chooseTopics(call)
+    if (choice !== null) return consumeTopics(call, choice)
     return withTopicSuggestion({ ...call, ...options, topic }, async () => {
       const scan = { ...(await toScanInput(call, topic)), waitsForRegistry: true }
-      if (flags.group !== undefined)
-        return consumeInGroup(call, flags.group, [await createPrinter(call, scan)])
-      if (flags.view === undefined) return printRecords(call, scan, null)
+      if (flags.group !== undefined) {
+        const { toInput, format } = await createPrinter(call, scan)
+        const toPrinter = async () => ({ input: toInput(scan), format })
+        return consumeInGroup(call, flags.group, { names: [topic], choice, toPrinter })
+      }
+      if (flags.view === undefined) return printRecords(call, scan, { view: null })
       const view = await findView(call, topic, flags.view)
-      return printRecords(call, await applyView(call, scan, view), view)
+      return printRecords(call, await applyView(call, scan, view), { view })
     })
   },
 })
 
+/** Several topics and the scan of any of them. */
+interface Several {
+  readonly choice: TopicChoice
+  readonly toScan: (names: readonly string[]) => Promise<ScanInput>
+}
+
+/** Each topic has the formats that were chosen for it in the app, unless a flag names one. */
+async function consumeTopics(call: ConsumeCall, choice: TopicChoice): Promise<number> {
+  const base = { ...(await toScanInput(call, 'the topics')), waitsForRegistry: true }
+  const flagFormats = await readFormatFlags(call)
+  const toEntry = async (topic: string) => ({
+    topic,
+    formats: await chooseFormats({ ...call, ...call.options, topic }, flagFormats),
+  })
+  const toScan = async (names: readonly string[]) => ({
+    ...base,
+    topics: await Promise.all(names.map(toEntry)),
+  })
+  const scan = await toScan(choice.names)
+  if (call.flags.group === undefined)
+    return printRecords(call, scan, { view: null, several: { choice, toScan } })
+  const { toInput, format } = await createPrinter(call, scan)
+  const toPrinter = async (topic: string) => ({
+    input: toInput({ ...base, ...(await toEntry(topic)) }),
+    format: (records: readonly WholeRecord[]) => format(records.map((record) => ({ ...record, topic }))),
+  })
+  return consumeInGroup(call, call.flags.group, { names: choice.names, choice, toPrinter })
+}
+
 /** The flags that select and decode records. */
 type RangeFlags = Omit<
   typeof CONSUME_FLAGS,
-  'follow' | 'format' | 'print' | 'spreadsheet' | 'view' | 'group' | keyof typeof CHANGE_FLAGS
+  | 'follow'
+  | 'format'
+  | 'print'
+  | 'spreadsheet'
+  | 'view'
+  | 'group'
+  | 'topic-pattern'
+  | keyof typeof CHANGE_FLAGS
 >
 
 export async function toScanInput(call: ClusterCall<RangeFlags>, topic: string): Promise<ScanInput> {
@@ -102,7 +146,11 @@ export async function toScanInput(call: ClusterCall<RangeFlags>, topic: string):
   }
 }
 
-async function printRecords(call: ConsumeCall, scan: ScanInput, view: SavedView | null): Promise<number> {
+async function printRecords(
+  call: ConsumeCall,
+  scan: ScanInput,
+  { view, several }: { readonly view: SavedView | null; readonly several?: Several },
+): Promise<number> {
   const { flags, terminal, options } = call
   // A tail reports its caveats while they hold, and not at its end.
   const { client } = flags.follow ? call.backend : call
@@ -110,7 +158,8 @@ async function printRecords(call: ConsumeCall, scan: ScanInput, view: SavedView 
   const limit = sorter === null ? scan.limit : (flags.last ?? Number.MAX_SAFE_INTEGER)
   const viewFormatter = view && flags.print === undefined ? createViewFormatter(call, view) : null
   const printer = await createPrinter(call, scan)
-  const input = { ...printer.input, limit, readsWideValues: Boolean(view) }
+  const toInput = (each: ScanInput) => ({ ...printer.toInput(each), limit, readsWideValues: Boolean(view) })
+  const input = toInput(scan)
   const format = viewFormatter?.format ?? printer.format
   let remainingCount = flags.limit ?? Number.POSITIVE_INFINITY
   const printLines = (lines: ValueLines) => {
@@ -122,11 +171,18 @@ async function printRecords(call: ConsumeCall, scan: ScanInput, view: SavedView 
     remainingCount -= printedRecords.length
     return terminal.print(await format(printedRecords))
   }
+  const tail = {
+    choice: several?.choice ?? null,
+    toInput: async (names: readonly string[] = []) =>
+      several ? toInput(await several.toScan(names)) : input,
+    print: (records: readonly WholeRecord[]) => print(records).then(() => remainingCount > 0),
+  }
+  if (scan.topics?.length === 0) return followRecords(call, tail, null).then(() => 0)
   const reportWait = createWaitReporter(terminal)
   const newestRecords: WholeRecord[] = []
   let progress: ReadProgress | null = null
   const events =
-    isPipedRaw(call) && input.order === 'oldest' && sorter === null
+    isPipedRaw(call) && input.order === 'oldest' && sorter === null && several === undefined
       ? client.messages.readLines(scan, options)
       : client.messages.read(input, options)
   for await (const event of events) {
@@ -152,37 +208,8 @@ async function printRecords(call: ConsumeCall, scan: ScanInput, view: SavedView 
   const hasMatch = progress.matchedRecords > 0
   const fieldNotes = await describeUnknownFields(client.messages.scan, { ...options, input: scan, hasMatch })
   for (const note of [...fieldNotes, ...(viewFormatter?.listNotes() ?? [])]) terminal.note(note)
-  if (!flags.follow || remainingCount === 0) return exitCode
-  // The tail starts at the offsets where the scan has ended, so that no record is missed or repeated.
-  const ranges = progress.partitions.map(({ partition, toOffset, position, error }) => ({
-    partition,
-    from: error === null ? toOffset : position,
-    to: Number.MAX_SAFE_INTEGER,
-  }))
-  let reportedCaveats: string[] = []
-  const filters = [...scan.filters, ...toTimeFilters(scan.from)]
-  for await (const event of client.messages.read(
-    { ...input, from: { type: 'live' }, ranges, topicId: progress.topicId, filters },
-    options,
-  )) {
-    if (event.type === 'records') await print(event.records)
-    if (remainingCount === 0) break
-    if (event.type !== 'progress') continue
-    reportWait(event.waitingFor)
-    // A count that grows is no news.
-    const toKey = ({ code, message }: Caveat) => (code === 'unreadable' ? message : code)
-    for (const caveat of event.caveats)
-      if (!reportedCaveats.includes(toKey(caveat))) terminal.note(describeCaveat(caveat))
-    reportedCaveats = event.caveats.map(toKey)
-  }
+  if (flags.follow && remainingCount > 0) await followRecords(call, tail, progress)
   return exitCode
-}
-
-/** A live tail has no start time, but a record that arrives late must still lie in the range. */
-function toTimeFilters(from: ScanInput['from']): ScanInput['filters'] {
-  if (from.type !== 'timestamp') return []
-  const comparison = { operator: 'atLeast', isNegated: false, isCaseSensitive: true } as const
-  return [{ ...comparison, target: { type: 'time' }, value: String(from.timestampMs) }]
 }
 
 function describeEmptyResult(
@@ -208,7 +235,7 @@ async function createPrinter(call: ConsumeCall, scan: ScanInput) {
   const formatLines = ({ bytes, lossyRecord }: ValueLines) => {
     if (lossyRecord !== null && !isLossReported)
       terminal.note(
-        `Raw lines have binary values as Base64, and cannot restore those that are null, empty or have several lines; the first is at offset ${lossyRecord.offset} of partition ${lossyRecord.partition}. --format bytes prints the stored bytes, and --format json what loupe import restores.`,
+        `Raw lines have binary values as Base64, and cannot restore those that are null, empty or have several lines; the first is at offset ${lossyRecord.offset} of partition ${lossyRecord.partition}${lossyRecord.topic ? ` of ${lossyRecord.topic}` : ''}. --format bytes prints the stored bytes, and --format json what loupe import restores.`,
       )
     isLossReported ||= lossyRecord !== null
     return receiveBytes(bytes)
@@ -216,35 +243,46 @@ async function createPrinter(call: ConsumeCall, scan: ScanInput) {
   if (flags.print !== undefined || flags.format === 'bytes') {
     const printer = await createTemplatePrinter(call, flags.print)
     const format = (records: readonly WholeRecord[]) => printer.format(records, scan.topic)
-    return { input: printer.toInput(scan), format, formatLines }
+    return { toInput: printer.toInput, format, formatLines }
   }
-  const input = { ...scan, includesBytes: flags.format === 'json' }
-  if (input.includesBytes) return { input, format: createJsonFormatter(call, scan.topic), formatLines }
+  const toInput = (each: ScanInput) => ({ ...each, includesBytes: flags.format === 'json' })
+  if (flags.format === 'json') return { toInput, format: createJsonFormatter(call, scan.topic), formatLines }
   const formatRaw = (records: readonly WholeRecord[]) => formatLines(toValueLines(records))
-  return { input, format: isPipedRaw(call) ? formatRaw : createRecordFormatter(call), formatLines }
+  return { toInput, format: isPipedRaw(call) ? formatRaw : createRecordFormatter(call, scan), formatLines }
 }
 
 /** Returns a function that formats the next records. The header comes before the first records. */
-function createRecordFormatter({
-  flags: { format, spreadsheet },
-}: ConsumeCall): (records: readonly WholeRecord[]) => string {
+function createRecordFormatter(
+  { flags: { format, spreadsheet } }: ConsumeCall,
+  { topics }: ScanInput,
+): (records: readonly WholeRecord[]) => string {
   if (format === 'raw')
     return (records) => records.map(({ value }) => `${toPrintableText(value.text)}\n`).join('')
   let isFirst = true
+  const topicWidth = Math.max(0, ...(topics ?? []).map(({ topic }) => topic.length))
   let formatLine = createLineFormatter([], [])
   return (records) => {
     if (format === 'csv') {
-      const header = isFirst ? CSV_HEADER : ''
+      const header = isFirst ? `${topics ? 'topic,' : ''}${CSV_HEADER}` : ''
       isFirst = false
-      return (
-        header + records.map((record) => recordAsCsv(record, spreadsheet ? 'spreadsheet' : 'raw')).join('')
-      )
+      const form = spreadsheet ? 'spreadsheet' : 'raw'
+      return header + records.map((record) => withCsvTopic(recordAsCsv(record, form), record, form)).join('')
     }
-    const lines = records.map(toCells)
+    const lines = records.map((record) => [
+      ...(record.topic === undefined ? [] : [record.topic.padEnd(topicWidth)]),
+      ...toCells(record),
+    ])
     if (isFirst && lines.length > 0) {
       isFirst = false
-      lines.unshift(['PARTITION', 'OFFSET', 'TIME', 'KEY', 'VALUE'])
-      formatLine = createLineFormatter(lines, [true, true])
+      lines.unshift([
+        ...(topics ? ['TOPIC'.padEnd(topicWidth)] : []),
+        'PARTITION',
+        'OFFSET',
+        'TIME',
+        'KEY',
+        'VALUE',
+      ])
+      formatLine = createLineFormatter(lines, topics ? [false, true, true] : [true, true])
     }
     return lines.map((cells) => formatLine(cells)).join('')
   }

@@ -1,7 +1,7 @@
 /** `loupe consume --group`: joins a group, prints its share of the records, and commits those that were written out. */
 import { once } from 'node:events'
 import { countOf } from '#broker/base/count-of'
-import { advice } from '#contract/caveat'
+import { advice, incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { UsageError } from '../../flags/options.ts'
 import type { ClusterCall } from '../call.ts'
@@ -10,36 +10,90 @@ import type { CONSUME_FLAGS } from '../commands/consume-flags.ts'
 import { reportCaveats } from '../terminal/output.ts'
 import { EXIT_CODES } from '../terminal/terminal.ts'
 import { TrackedOutput } from '../terminal/tracked-output.ts'
-import { AssignmentReader, type TopicPrinter } from './read-assignment.ts'
+import type { TopicChoice } from './choose-topics.ts'
+import { AssignmentReader, type GroupRead, type TopicPrinter } from './read-assignment.ts'
 
 type ConsumeCall = ClusterCall<typeof CONSUME_FLAGS>
 
 /** With these flags, the group would get past records that were not printed. */
 const SELECTING_FLAGS = ['to', 'partition', 'last', 'filter', 'where', 'view'] as const
 
-/** `printers` has one entry for each topic. Returns the exit code. */
-export async function consumeInGroup(call: ConsumeCall, groupId: string, printers: readonly TopicPrinter[]) {
+/** The topics of the member. With a `choice`, a member that follows joins again when it has found more. */
+interface GroupTopics {
+  readonly names: readonly string[]
+  readonly choice: TopicChoice | null
+  readonly toPrinter: (topic: string) => Promise<TopicPrinter>
+}
+
+/** Returns the exit code. */
+export async function consumeInGroup(
+  call: ConsumeCall,
+  groupId: string,
+  { names, choice, toPrinter }: GroupTopics,
+) {
+  const { flags, terminal } = call
+  const start = chooseStart(flags, groupId)
+  const missingNames = choice?.missingNames ?? []
+  const missingCode = reportCaveats(
+    call,
+    missingNames.map((name) =>
+      incomplete('unreadable', `The topic ${name} does not exist, or you may not see it.`),
+    ),
+  )
+  const findMore = async (signal: AbortSignal) =>
+    (await choice?.waitForNew(signal))?.map(({ name }) => name) ?? []
+  const topics = names.filter((name) => !missingNames.includes(name))
+  if (topics.length === 0 && !flags.follow) return missingCode
+  if (topics.length === 0) topics.push(...(await findMore(terminal.signal)))
+  const confirmation = await confirmJoin(call, { groupId, topics, start })
+  if (confirmation === null) return 0
+  const output = new TrackedOutput(terminal)
+  const limit = { remainingCount: flags.limit ?? Number.POSITIVE_INFINITY }
+  for (;;) {
+    const printers = await Promise.all(topics.map(toPrinter))
+    const [search, growth] = [new AbortController(), new AbortController()]
+    if (choice !== null && flags.follow)
+      findMore(search.signal).then(
+        (found) => {
+          topics.push(...found)
+          growth.abort()
+        },
+        () => {}, // the member has left
+      )
+    const member = { groupId, start, confirmation, printers, output, limit, growth: growth.signal }
+    const exitCode = await readAsMember(call, member).finally(() => search.abort())
+    if (!growth.signal.aborted || terminal.signal.aborted || limit.remainingCount === 0)
+      return exitCode || missingCode
+  }
+}
+
+interface Member extends Pick<GroupRead, 'printers' | 'output' | 'limit'> {
+  readonly groupId: string
+  readonly start: 'earliest' | 'latest'
+  readonly confirmation: string
+  /** Makes the member commit and leave. */
+  readonly growth: AbortSignal
+}
+
+async function readAsMember(call: ConsumeCall, member: Member): Promise<number> {
+  const { groupId, start, confirmation, printers, output, limit } = member
   const { flags, terminal, connectionId } = call
   const { client } = call.backend
   const topics = printers.map(({ input }) => input.topic)
-  const start = chooseStart(flags, groupId)
-  const confirmation = await confirmJoin(call, { groupId, topics, start })
-  if (confirmation === null) return 0
+  const stop = AbortSignal.any([terminal.signal, member.growth])
   const group = { connectionId, groupId, confirmation }
   const { memberKey } = await client.groups.join({ ...group, topics, start }, call.options)
-  const output = new TrackedOutput(terminal)
-  const limit = { remainingCount: flags.limit ?? Number.POSITIVE_INFINITY }
   // The member stays after Ctrl-C, for its last commit.
   const membership = new AbortController()
   const stream = client.groups.assignments({ connectionId, memberKey }, membership)[Symbol.asyncIterator]()
-  const whenStopped = once(terminal.signal, 'abort').then(() => null)
+  const whenStopped = once(stop, 'abort').then(() => null)
   let current: { readonly assignmentId: number; readonly reader: AssignmentReader } | undefined
   const commit = (isLast: boolean) => {
     const [assignmentId, offsets] = [current?.assignmentId ?? 0, current?.reader.arrivedOffsets ?? []]
     return client.groups.commit({ ...group, memberKey, assignmentId, offsets, isLast })
   }
   const readAssignments = async () => {
-    for (let next = stream.next(); limit.remainingCount > 0 && !terminal.signal.aborted; ) {
+    for (let next = stream.next(); limit.remainingCount > 0 && !stop.aborted; ) {
       terminal.progress(`Joining the group ${groupId}`)
       const result = await Promise.race([next, whenStopped])
       if (result === null || result.done) return
@@ -52,7 +106,7 @@ export async function consumeInGroup(call: ConsumeCall, groupId: string, printer
       terminal.progress('')
       terminal.report(caveats)
       const reader = new AssignmentReader(
-        { call, printers, output, limit, isFollowing: flags.follow },
+        { call, printers, output, limit, stop, isFollowing: flags.follow },
         starts,
       )
       current = { assignmentId, reader }

@@ -1,5 +1,5 @@
 /** The lines of `loupe consume --format json`. Different records give different lines, which `import` reads back. */
-import { recordAsJson, type TextPayload } from '#contract/logic/records/record-text'
+import { recordAsJson, type TextPayload, withJsonTopic } from '#contract/logic/records/record-text'
 import type { WholeRecord } from '#contract/messages'
 import { findOriginal, listSchemaIds } from '../../services/copy/files/original.ts'
 import type { ClusterContext } from '../read-cluster.ts'
@@ -7,12 +7,12 @@ import type { ClusterContext } from '../read-cluster.ts'
 type WholePayload = WholeRecord['key']
 
 /** The records must come from a read with `includesBytes`. */
-export function createJsonFormatter({ client, connectionId, options }: ClusterContext, topic: string) {
-  const carriedIds = new Set<number | string>()
+export function createJsonFormatter({ client, connectionId, options }: ClusterContext, onlyTopic: string) {
+  const carriedIds = new Set<string>()
   return async (records: readonly WholeRecord[]): Promise<string> => {
     let lines = ''
     for (const record of records) {
-      const { key, value, headers } = record
+      const { topic = onlyTopic, key, value, headers } = record
       const original = findOriginal(
         record,
         {
@@ -24,9 +24,9 @@ export function createJsonFormatter({ client, connectionId, options }: ClusterCo
       )
       const schemas = []
       for (const id of original === null ? [] : listSchemaIds(original)) {
-        if (!carriedIds.has(id))
+        if (!carriedIds.has(`${topic}/${id}`))
           schemas.push({ id, schema: await client.copy.schema({ connectionId, topic, id }, options) })
-        carriedIds.add(id)
+        carriedIds.add(`${topic}/${id}`)
       }
       const line = recordAsJson({
         ...record,
@@ -42,7 +42,7 @@ export function createJsonFormatter({ client, connectionId, options }: ClusterCo
                 schemas: schemas.length > 0 ? schemas : undefined,
               }),
       })
-      lines += `${line}\n`
+      lines += `${withJsonTopic(line, record)}\n`
     }
     return lines
   }

@@ -105,8 +105,12 @@ export async function createTemplatePrinter(call: TemplateCall, template: string
     /** Decodes only for filters and masks, so that stored bytes need no registry. */
     toInput(scan: ScanInput) {
       const needsText = isMasking || scan.filters.length > 0 || scan.predicate !== ''
-      const choose = (part: Part) => (needsText || isDecoded[part] ? (scan.formats?.[part] ?? 'auto') : 'hex')
-      return { ...scan, formats: { key: choose('key'), value: choose('value') }, includesBytes: true }
+      const toFormats = ({ formats }: Pick<ScanInput, 'formats'>) => {
+        const choose = (part: Part) => (needsText || isDecoded[part] ? (formats?.[part] ?? 'auto') : 'hex')
+        return { key: choose('key'), value: choose('value') }
+      }
+      const topics = scan.topics?.map((entry) => ({ ...entry, formats: toFormats(entry) }))
+      return { ...scan, formats: toFormats(scan), topics, includesBytes: true }
     },
     format(records: readonly WholeRecord[], topic: string): Buffer | string {
       if (
@@ -121,7 +125,12 @@ export async function createTemplatePrinter(call: TemplateCall, template: string
       valueCount += records.length
       const bytes = Buffer.concat(
         records.flatMap((record) => {
-          const printed = { record, topic, terminal, toBytes: (part: Part) => toBytes(record[part], part) }
+          const printed = {
+            record,
+            topic: record.topic ?? topic,
+            terminal,
+            toBytes: (part: Part) => toBytes(record[part], part),
+          }
           return parts
             .map((part) => part(printed))
             .map((piece) => (typeof piece === 'string' ? Buffer.from(piece) : piece))

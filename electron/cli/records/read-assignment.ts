@@ -1,6 +1,6 @@
 /** Prints the partitions that a group has assigned to the command, and knows the offsets that may be committed. */
 import { groupBy } from '#broker/base/group-by'
-import type { Caveat } from '#contract/caveat'
+import { type Caveat, withSubject } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { MemberOffset } from '#contract/groups'
 import type { ReadEvent, ScanInput, WholeRecord } from '#contract/messages'
@@ -22,11 +22,14 @@ export interface GroupRead {
   readonly printers: readonly TopicPrinter[]
   readonly output: TrackedOutput
   readonly isFollowing: boolean
+  /** Ends the read at its next progress event, so that all printed records can be committed. */
+  readonly stop: AbortSignal
   /** The records that may still be printed. It outlasts a rebalance. */
   readonly limit: { remainingCount: number }
 }
 
 interface TopicState {
+  readonly topic: string
   /** By partition: all records before this offset were passed to the output. */
   offsets: ReadonlyMap<number, number>
   /** By partition: the first record that was read, but not printed. */
@@ -48,7 +51,7 @@ export class AssignmentReader {
     this.#read = read
     for (const [topic, rows] of groupBy(starts, (row) => row.topic)) {
       const offsets = new Map(rows.map(({ partition, offset }) => [partition, offset]))
-      this.#topics.set(topic, { offsets, unprintedOffsets: new Map(), isCaughtUp: false, caveats: [] })
+      this.#topics.set(topic, { topic, offsets, unprintedOffsets: new Map(), isCaughtUp: false, caveats: [] })
     }
   }
 
@@ -97,7 +100,7 @@ export class AssignmentReader {
       for await (const event of events) {
         await (this.#turn = this.#turn.then(() => handle(event)))
         // Only a progress event tells how far the printed records reach.
-        if (event.type === 'progress' && (limit.remainingCount === 0 || call.terminal.signal.aborted)) return
+        if (event.type === 'progress' && (limit.remainingCount === 0 || this.#read.stop.aborted)) return
       }
     }
     try {
@@ -117,8 +120,11 @@ export class AssignmentReader {
     if (count > 0) await output.write(await format(records.slice(0, count)))
   }
 
-  #advance(state: TopicState, { partitions, rest, caveats }: ReadProgress): void {
-    const { call, output, isFollowing } = this.#read
+  #advance(state: TopicState, { partitions, rest, ...progress }: ReadProgress): void {
+    const { call, output, isFollowing, printers } = this.#read
+    const caveats = progress.caveats.map((each) =>
+      printers.length > 1 ? withSubject(state.topic, each) : each,
+    )
     const replaced = caveats.find(({ code }) => code === 'replaced')
     if (replaced !== undefined) throw new AppError('not-found', replaced.message)
     // A count that grows is no news.

@@ -2,7 +2,7 @@ import { assert } from '#broker/base/assert'
 import type { LinesEvent, WholeRecord } from '#contract/messages'
 import { LINE_FEED } from './line-bytes.ts'
 
-type ValueRecord = Pick<WholeRecord, 'partition' | 'offset' | 'value'> & {
+type ValueRecord = Pick<WholeRecord, 'topic' | 'partition' | 'offset' | 'value'> & {
   /** Takes the place of the value's text, if the value is printable ASCII and not empty. */
   readonly asciiBytes?: Uint8Array | undefined
 }
@@ -18,9 +18,10 @@ export function toValueLines(records: readonly ValueRecord[]): ValueLines {
   const bytes = Buffer.allocUnsafeSlow(sizeBytes)
   let position = 0
   let lossyRecord: ValueLines['lossyRecord'] = null
-  for (const { asciiBytes, value, partition, offset } of records) {
+  for (const { asciiBytes, value, topic, partition, offset } of records) {
     if (asciiBytes !== undefined) bytes.set(asciiBytes, position)
-    else if (lossyRecord === null && isLossy(value)) lossyRecord = { partition, offset }
+    else if (lossyRecord === null && isLossy(value))
+      lossyRecord = { ...(topic !== undefined && { topic }), partition, offset }
     position += asciiBytes?.length ?? bytes.write(value.text, position)
     bytes[position++] = LINE_FEED
   }
