@@ -80,6 +80,8 @@ export interface TopicTabProps {
 }
 
 export interface MessagesTabProps extends TopicTabProps {
+  /** Set if these topics are read together. `topic` is then what the UI calls them, and `partitionCount` their highest. */
+  readonly topics?: readonly string[]
   /** The end offset of each partition; 0 if it is unknown. Empty until the topic's details have loaded. */
   readonly endOffsets: readonly number[]
   /** Why the topic can have fewer records than offsets, or null. */

@@ -96,8 +96,13 @@ function getOrCreateTabState(path: string): Map<string, unknown> {
   return values
 }
 
+/** A stored name has at most 1,024 characters, and the path of several topics can have more. */
+const MAX_STORED_PATH_LENGTH = 1_000
+
 function getStorageKey(path: string): string {
-  return `page.${path}`
+  if (path.length <= MAX_STORED_PATH_LENGTH) return `page.${path}`
+  const hash = [...path].reduce((sum, letter) => (Math.imul(sum, 31) + letter.charCodeAt(0)) >>> 0, 0)
+  return `page.${path.slice(0, MAX_STORED_PATH_LENGTH)}#${hash}`
 }
 
 function asObject(value: unknown): object | null {

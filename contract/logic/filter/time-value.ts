@@ -73,6 +73,6 @@ function parseTimeOfDay(text: string): bigint | null {
 }
 
 /** Returns the note for a search that has met a value which may be a time, but which it cannot read. */
-export function describeUnreadableTime({ partition, offset }: RecordPlace): string {
-  return `Some values are not in a form of time that Loupe knows, so the condition could not compare them. One is in partition ${partition}, at offset ${offset}.`
+export function describeUnreadableTime({ topic, partition, offset }: RecordPlace): string {
+  return `Some values are not in a form of time that Loupe knows, so the condition could not compare them. One is in partition ${partition}${topic === undefined ? '' : ` of ${topic}`}, at offset ${offset}.`
 }

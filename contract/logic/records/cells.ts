@@ -9,7 +9,7 @@ import { pathText } from '../filter/condition.ts'
 export type CellPayload = Pick<PayloadPreview, 'kind' | 'text'> & Partial<PayloadPreview>
 
 /** A record of a scan or of a read. */
-export interface CellRecord extends Pick<RecordPreview, 'partition' | 'offset' | 'timestampMs'> {
+export interface CellRecord extends Pick<RecordPreview, 'topic' | 'partition' | 'offset' | 'timestampMs'> {
   readonly key: CellPayload
   readonly value: CellPayload
   readonly headerCount: number
@@ -162,6 +162,8 @@ export function compileCellReader(columnId: string): (record: CellRecord) => Cel
   switch (columnId) {
     case 'record':
       return ({ partition, offset }) => ({ type: 'string', text: `${partition} @ ${offset}` })
+    case 'topic':
+      return ({ topic }) => number(topic)
     case 'timestamp':
       return ({ timestampMs }) =>
         Number(timestampMs) < 0 ? MISSING : { type: 'number', text: String(timestampMs) }

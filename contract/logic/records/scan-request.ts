@@ -19,6 +19,7 @@ const MAX_MATCHES = 10_000
 export interface RequestContext {
   readonly connectionId: ConnectionId
   readonly topic: string
+  readonly topics?: ScanInput['topics']
   readonly partitionCount: number
   /** The row limit of an unfiltered scan, from the settings. */
   readonly rowLimit: number
@@ -59,6 +60,7 @@ export function buildScanRequest(view: MessagesView, context: RequestContext): S
     input: {
       connectionId: context.connectionId,
       topic: context.topic,
+      ...(context.topics && { topics: context.topics }),
       from,
       to: withLogEnd(to, context.readsToLogEnd),
       order: view.order,
@@ -90,7 +92,7 @@ function partitionsToRead(view: MessagesView, context: RequestContext): readonly
     .map(({ value }) => Number(value))
   const nonexistentPartition = requiredPartitions.find((partition) => partition >= partitionCount)
   if (nonexistentPartition !== undefined)
-    return `${context.topic} has no partition ${nonexistentPartition}. The last partition is ${partitionCount - 1}.`
+    return `${context.topics ? `None of the ${context.topic} has a` : `${context.topic} has no`} partition ${nonexistentPartition}. The last partition is ${partitionCount - 1}.`
   const [requiredPartition] = requiredPartitions
   if (requiredPartition === undefined) return selectedPartitions
   return selectedPartitions.length === 0 || selectedPartitions.includes(requiredPartition)

@@ -67,7 +67,10 @@ export async function checkField(
       else {
         result.checkedCount = event.scannedRecords
         result.undecodedCount = event.undecoded?.count ?? 0
-        result.hasGaps = event.undecoded !== null || event.partitions.some(({ error }) => error !== null)
+        result.hasGaps =
+          event.undecoded !== null ||
+          Boolean(event.failedTopics?.length) ||
+          event.partitions.some(({ error }) => error !== null)
       }
     }
     return result

@@ -42,7 +42,9 @@ export function asFolderTarget(target: FileTarget): FileTarget {
 export function ExportFields({
   target,
   onChange,
+  omitsParquet = false,
 }: {
+  readonly omitsParquet?: boolean
   readonly target: FileTarget
   readonly onChange: (target: FileTarget) => void
 }) {
@@ -56,7 +58,7 @@ export function ExportFields({
       <Segmented
         label="Format"
         value={target.format}
-        options={FORMATS}
+        options={FORMATS.filter(({ value }) => !omitsParquet || value !== 'parquet')}
         onChange={(format) => onChange({ ...target, format })}
       />
       {target.format === 'csv' && (

@@ -5,7 +5,9 @@
 import { defaultParseSearch, defaultStringifySearch } from '@tanstack/react-router'
 import { z } from 'zod'
 import { LINK_SCHEME, MAX_LINK_CHARACTERS } from '#contract/logic/app-links'
+import type { RecordPreview } from '#contract/messages'
 import { linkTo, type PageSearch, type Target } from '../../navigation/routes.ts'
+import { splitTopics } from '../../navigation/topic-set.ts'
 import type { TracedValue } from '../records/request-trace.ts'
 import { LINKED_SEARCH } from './linked-search.ts'
 
@@ -51,6 +53,7 @@ const PARAMETERS: ReadonlySet<string> = new Set([
   'setting',
   'url',
   'record',
+  'recordTopic',
   'topicId',
   ...Object.keys(LINKED_SEARCH),
   'trace',
@@ -98,9 +101,18 @@ export function formatLink({ route, params, search }: Target, clusterId: string 
   return `${LINK_SCHEME}://${start}/${page}${defaultStringifySearch(Object.fromEntries(entries))}`
 }
 
-/** The parameters of the topic page in a link to one record. */
-export function toRecordSearch({ topicId, partition, offset }: Omit<LinkedRecord, 'topic'>): PageSearch {
-  return { record: `${partition}-${offset}`, ...(topicId === null ? {} : { topicId }) }
+/** The parameters of the topic page in a link to one record. Only a row of several topics has `topic`; see `savedView` for the tilde. */
+export function toRecordSearch({
+  topic,
+  topicId,
+  partition,
+  offset,
+}: Pick<RecordPreview, keyof LinkedRecord>): PageSearch {
+  return {
+    record: `${partition}-${offset}`,
+    ...(topic !== undefined && { recordTopic: `~${topic}` }),
+    ...(topicId === null ? {} : { topicId }),
+  }
 }
 
 export function parseLink(text: string): ParsedLink {
@@ -131,12 +143,15 @@ export function parseLink(text: string): ParsedLink {
   )
   const {
     record: recordText,
+    recordTopic,
     topicId,
     trace: _,
     since: __,
     ...search
   }: PageSearch = defaultParseSearch(query)
-  const record = recordText === undefined ? null : parseRecord(params['topic'], { recordText, topicId })
+  const topics = splitTopics(params['topic'] ?? '')
+  const topic = topics === null ? params['topic'] : topics.find((name) => `~${name}` === recordTopic)
+  const record = recordText === undefined ? null : parseRecord(topic, { recordText, topicId })
   if (record === undefined)
     return { problem: 'Its record is not a partition and an offset of a topic, such as 0-42.' }
   const route = {
@@ -153,6 +168,7 @@ export function parseLink(text: string): ParsedLink {
   if (trace === undefined || (trace !== null && pattern[0] !== 'data-flow'))
     return { problem: 'Its trace is not an id on Data flow, with a time such as 2026-03-01T09:15:00Z.' }
   const range = record &&
+    topics === null &&
     linked.search === undefined && { since: `offset ${record.offset}`, parts: String(record.partition) }
   const selection = record && { tab: 'messages', select: record }
   return {

@@ -1,7 +1,7 @@
 /** Copy link, for a tab or a record. It also works for a tab that is not in front, so it reads the state of the page. */
 import { useCallback, useEffect } from 'react'
 import { MAX_LINK_CHARACTERS } from '#contract/logic/app-links'
-import { formatInteger } from '#contract/logic/text/format-number'
+import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { RecordPreview } from '#contract/messages'
 import { copyText } from '../../lib/clipboard.ts'
 import { createStore, useStore } from '../../lib/create-store.ts'
@@ -9,6 +9,7 @@ import { nowMs } from '../../lib/now.ts'
 import { useCurrentPage } from '../../navigation/navigation.tsx'
 import { readPageState } from '../../navigation/page-state.ts'
 import { type PageSearch, pageRoutes, type Target } from '../../navigation/routes.ts'
+import { splitTopics } from '../../navigation/topic-set.ts'
 import { Notice } from '../../ui/notice.tsx'
 import { useSettings } from '../app-state/settings-context.tsx'
 import { useClusterIds } from '../connection/cluster-ids.ts'
@@ -49,7 +50,7 @@ export function useCopyLink(): (source: LinkSource) => void {
       const refuse = (text: string) => noteStore.set({ title: 'No link was copied.', text })
       if (link.length > MAX_LINK_CHARACTERS)
         return refuse(
-          `It would have more than ${formatInteger(MAX_LINK_CHARACTERS)} characters. Shorten the filter, or save it as a view and export that.`,
+          `It would have more than ${formatInteger(MAX_LINK_CHARACTERS)} characters. Shorten the filter, or ${splitTopics(target.params['topic'] ?? '') ? 'read fewer topics' : 'save it as a view and export that'}.`,
         )
       const masking = isMasking && privateText !== null ? [`It contains ${privateText}, without a mask.`] : []
       const text = [...notes, ...masking].join(' ')
@@ -99,9 +100,17 @@ function readContent({ target, path, record }: LinkSource, timeZone: string): Li
     nowMs: read?.startedAtMs ?? nowMs(),
     timeZone,
   })
+  const topics = splitTopics(topic)
+  const hasOwnFormats = (name: string) =>
+    Object.values(readTopicFormats(connectionId, name)).some((format) => format !== 'auto')
+  const ownCount = topics?.filter(hasOwnFormats).length ?? 0
+  if (ownCount > 0) notes.push(`It leaves out the formats that you chose for ${plural(ownCount, 'topic')}.`)
   const linkedRecord = record ?? read?.openRow
   return {
-    parameters: { ...(linkedRecord && toRecordSearch(linkedRecord)), ...parameters },
+    parameters: {
+      ...(linkedRecord && toRecordSearch(linkedRecord)),
+      ...(topics === null ? parameters : { search: parameters['search'] }),
+    },
     notes,
     privateText: view.conditions.length > 0 ? 'the text of the filter' : null,
   }

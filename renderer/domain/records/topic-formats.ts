@@ -1,3 +1,4 @@
+import type { RecordPreview } from '#contract/messages'
 import { AUTOMATIC_FORMATS, getFormatsStorageKey, PayloadFormats } from '#contract/payload-formats'
 import { readStored } from '../../lib/local-store.ts'
 
@@ -5,4 +6,13 @@ import { readStored } from '../../lib/local-store.ts'
 export function readTopicFormats(connectionId: string, topic: string): PayloadFormats {
   const storageKey = getFormatsStorageKey(connectionId, topic)
   return readStored(storageKey, (value) => PayloadFormats.safeParse(value).data ?? null) ?? AUTOMATIC_FORMATS
+}
+
+/** Returns the topic and the formats of a row: its own in a list of several topics, and otherwise those of the list. */
+export function findRowSource(
+  connectionId: string,
+  { topic }: Pick<RecordPreview, 'topic'>,
+  list: { readonly topic: string; readonly formats: PayloadFormats },
+): typeof list {
+  return topic === undefined ? list : { topic, formats: readTopicFormats(connectionId, topic) }
 }

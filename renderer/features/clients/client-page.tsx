@@ -10,6 +10,7 @@ import { contractQuery } from '../../bridge/contract-requests.ts'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
+import { ReadTogetherButton } from '../../domain/topics/read-together-button.tsx'
 import { nowMs } from '../../lib/now.ts'
 import { useCurrentPage, useSearchState } from '../../navigation/navigation.tsx'
 import { usePageState } from '../../navigation/page-state.ts'
@@ -95,6 +96,9 @@ function ApplicationPage({ client }: { readonly client: string }) {
       actions={
         application?.isOwn === false && (
           <>
+            <ReadTogetherButton
+              topics={[...application.writes, ...application.reads].map(({ topic }) => topic)}
+            />
             <Button onClick={() => setIsDeriving(true)}>Derive ACLs</Button>
             {view !== 'survive' && (
               <Button variant="primary" icon={<Zap size={14} />} onClick={breakIt}>

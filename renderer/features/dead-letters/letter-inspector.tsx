@@ -49,7 +49,7 @@ export function LetterInspector({ location, newer, onSend }: LetterInspectorProp
       ? 'This value cannot be edited as text.'
       : null
   return (
-    <Inspector title={<RecordTitle row={location} />}>
+    <Inspector title={<RecordTitle row={{ ...location, topic: undefined }} />}>
       {error !== null ? (
         <LoadFailure what="The record" error={error} onRetry={() => void refetch()} />
       ) : record === undefined ? (

@@ -20,6 +20,7 @@ import { UnsavedSamplesBanner } from '../../domain/groups/unsaved-samples.tsx'
 import { ReproduceDialog } from '../../domain/reproduce/reproduce-dialog.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { groupQueries } from '../../domain/requests/queries.ts'
+import { ReadTogetherButton } from '../../domain/topics/read-together-button.tsx'
 import { Age } from '../../domain/values/age.tsx'
 import { StarButton } from '../../domain/views/star-button.tsx'
 import { PageLink, useCurrentPage, useOpenPage, useSearchState } from '../../navigation/navigation.tsx'
@@ -133,6 +134,12 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
         detail !== undefined &&
         !isUnavailable && (
           <>
+            <ReadTogetherButton
+              topics={[
+                ...detail.partitions.map(({ topic }) => topic),
+                ...(detail.topology?.subtopologies.flatMap(({ sinkTopics }) => sinkTopics ?? []) ?? []),
+              ]}
+            />
             <Button onClick={() => setSearch({ dialog: 'reproduce' })}>Reproduce locally…</Button>
             <PageLink
               className="button button--default"

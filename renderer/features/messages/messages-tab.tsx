@@ -30,6 +30,7 @@ import { storeScanSpeed } from './run/scan-speed.ts'
 import { ScanStatusBar } from './run/scan-status-bar.tsx'
 import { DeadLettersNote, LiveGapNote, ScanNotes, UnreadTailNote } from './scan-notes.tsx'
 import { formatScanSummary } from './scan-summary.ts'
+import { OwnTopicActions, useEditInOwnTopic } from './several-topics.tsx'
 import { ColumnsButton } from './table/columns-button.tsx'
 import { FieldNotes, SortNote, XmlOffer } from './table/table-notes.tsx'
 import { type RecordTable, useRecordTable } from './table/use-record-table.ts'
@@ -62,8 +63,9 @@ function MessageBrowser({
   messages,
   ...props
 }: MessagesTabProps & { readonly messages: MessageBrowserState }) {
-  const { topic, partitionCount } = props
-  const [{ produce }, setSearch] = useSearchState(SearchParams)
+  const { topic, topics, partitionCount } = props
+  const [search, setSearch] = useSearchState(SearchParams)
+  const produce = search.produce && topics === undefined
   const { view, scan, refresh, change } = messages
   const openRecord = useOpenRecord(messages)
   const { selectedRow, openRow, select } = openRecord
@@ -73,7 +75,8 @@ function MessageBrowser({
     readonly view: MessagesView
   } | null>(null)
   const openProducePanel = useCallback(() => setSearch({ produce: true }), [setSearch])
-  const { editAsNew, dialog } = useCopyToDraft(topic, openProducePanel)
+  const { editAsNew: copyToDraft, dialog } = useCopyToDraft(topic, openProducePanel)
+  const editAsNew = useEditInOwnTopic(topic, copyToDraft)
   // Do not focus the Produce panel while a dialog is asking whether to replace the draft.
   const producePanelRef = useFocusOnOpen(produce && dialog === false)
   const gridRef = useRef<DataTableHandle>(null)
@@ -155,7 +158,9 @@ function MessageBrowser({
       <StatusBarText>
         <span>{formatScanSummary(scan, partitionCount)}</span>
       </StatusBarText>
-      <RecordInspector topic={topic} row={openRow} onEditAsNew={editAsNew} />
+      <OwnTopicActions topic={openRow?.topic} onFormatsChange={refresh}>
+        <RecordInspector topic={openRow?.topic ?? topic} row={openRow} onEditAsNew={editAsNew} />
+      </OwnTopicActions>
       {dialog}
     </FilterActionsContext>
   )
@@ -280,7 +285,9 @@ function RecordsPane({
           onRetry={refresh}
         />
       </InspectorBeside>
-      <RecreatedTopicNote topic={topic} rows={scan.model.rows} onRefresh={refresh} />
+      {rest.topics === undefined && (
+        <RecreatedTopicNote topic={topic} rows={scan.model.rows} onRefresh={refresh} />
+      )}
       <ScanNotes scan={scan} partitionCount={partitionCount} onRetry={refresh} />
       {comparison.dialog}
     </div>

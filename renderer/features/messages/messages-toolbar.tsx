@@ -8,9 +8,10 @@ import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { useOpenCopy } from '../../domain/copy/copy-draft.ts'
 import { FilterField } from '../../domain/record-filter/filter-field.tsx'
-import type { TopicTabProps } from '../../navigation/feature.ts'
+import type { MessagesTabProps } from '../../navigation/feature.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { ExportDialog } from './export-dialog.tsx'
+import { ExportTopicsDialog } from './export-topics-dialog.tsx'
 import { OptionsButton } from './options-button.tsx'
 import { RangeButton } from './range/range-button.tsx'
 import { estimateScanDurationMs } from './run/scan-speed.ts'
@@ -19,7 +20,7 @@ import type { RecordTable } from './table/use-record-table.ts'
 import type { MessageBrowserState } from './use-messages.ts'
 import { ViewsButton } from './views/views-button.tsx'
 
-export interface MessagesToolbarProps extends TopicTabProps {
+export interface MessagesToolbarProps extends MessagesTabProps {
   readonly messages: MessageBrowserState
   readonly table: RecordTable
   readonly onRefresh: () => void
@@ -29,7 +30,7 @@ export interface MessagesToolbarProps extends TopicTabProps {
 
 /** Toolbar of the message browser: the filter field, the range and options menus, and the Refresh and Live buttons. */
 export function MessagesToolbar(props: MessagesToolbarProps) {
-  const { messages, topic, partitionCount, onFocusRows } = props
+  const { messages, topic, topics, partitionCount, onFocusRows } = props
   const { view, change, scan, problem } = messages
   const filterError =
     scan.state === 'failed' && scan.error?.code === 'invalid-input' ? scan.error.message : null
@@ -39,7 +40,7 @@ export function MessagesToolbar(props: MessagesToolbarProps) {
   return (
     <>
       <div className="page-toolbar messages-toolbar">
-        <ViewsButton topic={topic} messages={messages} table={props.table} />
+        {topics === undefined && <ViewsButton topic={topic} messages={messages} table={props.table} />}
         <FilterField
           {...view}
           getSamples={useSamples(messages)}
@@ -50,12 +51,17 @@ export function MessagesToolbar(props: MessagesToolbarProps) {
         />
         <span className="messages-actions row">
           <RangeButton
-            topic={topic}
+            topic={topics === undefined ? topic : null}
             range={convertRange(view.range, unpinTime, timeZone)}
             isLive={view.isLive}
             onChange={(range) => change({ range: convertRange(range, pinTime, timeZone), isLive: false })}
           />
-          <OptionsButton {...messages} topic={topic} partitionCount={partitionCount} onChange={change} />
+          <OptionsButton
+            {...messages}
+            topic={topics === undefined ? topic : null}
+            partitionCount={partitionCount}
+            onChange={change}
+          />
           <span className="button-pair">
             <Button aria-label="Refresh" title="Refresh" onClick={props.onRefresh}>
               <RefreshCw size={13} aria-hidden="true" />
@@ -65,11 +71,13 @@ export function MessagesToolbar(props: MessagesToolbarProps) {
               Live
             </Button>
           </span>
-          <IconButton
-            label="Copy records"
-            icon={<CopyPlus size={14} />}
-            onClick={() => openCopy({ ...view, topic })}
-          />
+          {topics === undefined && (
+            <IconButton
+              label="Copy records"
+              icon={<CopyPlus size={14} />}
+              onClick={() => openCopy({ ...view, topic })}
+            />
+          )}
           <ExportButton messages={messages} />
         </span>
       </div>
@@ -87,6 +95,7 @@ function ExportButton({ messages }: { readonly messages: MessageBrowserState }) 
   const { scan, view } = messages
   const [isOpen, setOpen] = useState(false)
   const { input } = scan
+  const ScanDialog = input?.topics === undefined ? ExportDialog : ExportTopicsDialog
   const disabledReason = input === null ? 'No records have been read yet.' : null
   return (
     <>
@@ -97,7 +106,7 @@ function ExportButton({ messages }: { readonly messages: MessageBrowserState }) 
         onClick={() => setOpen(true)}
       />
       {isOpen && input !== null && (
-        <ExportDialog
+        <ScanDialog
           scan={input}
           isFiltered={isFiltered(view)}
           hasUnreadTail={scan.model.unreadTailOffsets !== undefined}
@@ -139,6 +148,7 @@ function useSearchCost({ view, scan, histogram }: MessageBrowserState): SearchCo
     bytes: estimatedBytes,
     ms: estimateScanDurationMs(connectionId, estimatedBytes),
     rangeLabel: rangeLabel(convertRange(view.range, unpinTime, timeZone)),
+    isSeveral: scan.input?.topics !== undefined,
     isLive: view.isLive,
     order: view.order,
   }

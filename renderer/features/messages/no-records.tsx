@@ -65,8 +65,14 @@ export function NoRecords(props: NoRecordsProps) {
     )
   }
   const refusal = model.partitions.find(({ error }) => error?.includes(NEEDS_OPERATION))?.error
-  if (refusal) return <RefusalState title={`You may not read ${topic}`} message={refusal} onRetry={onRetry} />
+  const isSeveral = input?.topics !== undefined
+  if (refusal && !isSeveral)
+    return <RefusalState title={`You may not read ${topic}`} message={refusal} onRetry={onRetry} />
   if (props.isFiltered) return <NoMatch {...props} failedPartitionCount={partitionsWithErrors.length} />
+  if (isSeveral && (partitionsWithErrors.length > 0 || model.failedTopics?.length))
+    return (
+      <EmptyState title="No records in what could be read">The other topics may have records.</EmptyState>
+    )
   if (partitionsWithErrors.length > 0) {
     const haveAllPartitionsFailed = model.partitions.every(({ error }) => error !== null)
     return (
@@ -93,6 +99,12 @@ export function NoRecords(props: NoRecordsProps) {
     )
   if (model.heldBack !== undefined)
     return <EmptyState title="No records found">The part before the open transaction has none.</EmptyState>
+  if (isSeveral)
+    return (
+      <EmptyState title="No records here">
+        Turn on Live to see new records of these {topic} as they arrive.
+      </EmptyState>
+    )
   return <EmptyRange {...props} />
 }
 

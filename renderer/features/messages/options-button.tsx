@@ -28,7 +28,8 @@ const PARTITIONERS = [
 ] as const
 
 export interface OptionsButtonProps extends TopicFormats {
-  readonly topic: string
+  /** Null for several topics, which keep their own formats. */
+  readonly topic: string | null
   readonly view: MessagesView
   readonly partitionCount: number
   readonly onChange: (change: Partial<Options>) => void
@@ -39,7 +40,7 @@ export interface OptionsButtonProps extends TopicFormats {
  * defaults.
  */
 export function OptionsButton(props: OptionsButtonProps) {
-  const { view, partitionCount, onChange, formats, setFormats } = props
+  const { topic, view, partitionCount, onChange, formats, setFormats } = props
   const changedFormats = Object.values(formats).filter((format) => format !== 'auto')
   const changedOptions = OPTION_NAMES.filter((name) => view[name] !== DEFAULT_VIEW[name])
   const changedCount = changedOptions.length + changedFormats.length
@@ -74,31 +75,37 @@ export function OptionsButton(props: OptionsButtonProps) {
                 onChange={(partitions) => onChange({ partitions: formatPartitions(partitions) })}
               />
             </OptionRow>
-            {RECORD_PARTS.map((part) => (
-              <FormatField
-                key={part}
-                part={part}
-                format={formats[part]}
-                onChange={(format) => setFormats({ ...formats, [part]: format })}
-                onChooseFiles={(kind) => {
-                  close()
-                  setDialog({ part, kind })
-                }}
-              />
-            ))}
+            {topic === null && (
+              <p className="muted">Each topic has the formats that you chose on its own page.</p>
+            )}
+            {topic !== null &&
+              RECORD_PARTS.map((part) => (
+                <FormatField
+                  key={part}
+                  part={part}
+                  format={formats[part]}
+                  onChange={(format) => setFormats({ ...formats, [part]: format })}
+                  onChooseFiles={(kind) => {
+                    close()
+                    setDialog({ part, kind })
+                  }}
+                />
+              ))}
             <Switch
               label="Show uncommitted records"
               help="Includes records of open and aborted transactions."
               isChecked={view.hasUncommitted}
               onChange={(hasUncommitted) => onChange({ hasUncommitted })}
             />
-            <SelectField
-              label="Partition of a key"
-              help="In a large topic, a search for a key reads the partition of that key first, and then the others."
-              value={view.keyPartitioner}
-              options={PARTITIONERS}
-              onChange={(keyPartitioner) => onChange({ keyPartitioner })}
-            />
+            {topic !== null && (
+              <SelectField
+                label="Partition of a key"
+                help="In a large topic, a search for a key reads the partition of that key first, and then the others."
+                value={view.keyPartitioner}
+                options={PARTITIONERS}
+                onChange={(keyPartitioner) => onChange({ keyPartitioner })}
+              />
+            )}
             {changedCount > 0 && (
               <Button
                 isSmall
@@ -114,7 +121,9 @@ export function OptionsButton(props: OptionsButtonProps) {
           </div>
         )}
       </PopoverButton>
-      {dialog?.kind === 'decoder' && <DecoderDialog topic={props.topic} {...toDialogProps(dialog.part)} />}
+      {dialog?.kind === 'decoder' && topic !== null && (
+        <DecoderDialog topic={topic} {...toDialogProps(dialog.part)} />
+      )}
       {dialog !== null && dialog.kind !== 'decoder' && (
         <SchemaFilesDialog kind={dialog.kind} {...toDialogProps(dialog.part)} />
       )}

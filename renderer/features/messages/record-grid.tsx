@@ -17,6 +17,7 @@ import {
   type RecordColumnOptions,
   recordColumns,
   recordRowKey,
+  TOPIC_COLUMN,
 } from '../../domain/records/table/columns.tsx'
 import { describeFieldless } from '../../domain/records/table/field-cell.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
@@ -86,7 +87,9 @@ export function RecordGrid(props: RecordGridProps) {
     justSent,
   })
   const sheetProps = useSheetProps(props, justSent)
-  const ownColumns = table.isTable ? table.columns : columns
+  const isSeveral = scan.input?.topics !== undefined
+  const jsonColumns = useMemo(() => (isSeveral ? [TOPIC_COLUMN, ...columns] : columns), [isSeveral, columns])
+  const ownColumns = table.isTable ? table.columns : jsonColumns
   const showsKey = ownColumns.some(({ id }) => id === 'key')
   const matchLength = useMemo(
     () => (props.isFiltered ? measureMatches(visibleRows, namedPaths, showsKey) : 0),
@@ -97,7 +100,7 @@ export function RecordGrid(props: RecordGridProps) {
   const { deletionEntry, deletionDialog } = useRecordDeletion(topic)
   const rowMenu = useCallback(
     (row: RecordPreview, clickedCell: CellPoint | null) => [
-      ...recordMenu({ topic, row, clickedCell }, menu),
+      ...recordMenu({ topic: row.topic ?? topic, row, clickedCell }, menu),
       ...selectionEntries(row),
       'divider' as const,
       deletionEntry(row),

@@ -18,6 +18,7 @@ import { Notice } from '../../ui/notice.tsx'
 import { failedPartitions, getSkippedPartitions, type ScanModel } from './scan/scan-model.ts'
 import { abbreviatePartitions, failedPartitionsText, skippedBatchesText } from './scan/scan-text.ts'
 import type { Scan } from './scan/use-scan.ts'
+import { FailedTopicsNote } from './several-topics.tsx'
 
 export interface ScanNotesProps {
   readonly scan: Scan
@@ -28,6 +29,7 @@ export interface ScanNotesProps {
 export function ScanNotes({ scan, partitionCount, onRetry }: ScanNotesProps) {
   const { model, state, error } = scan
   const hasRows = model.rows.length > 0 || scan.staleRows.length > 0
+  const FailureNote = scan.input?.topics === undefined ? FailedPartitionsNote : FailedTopicsNote
   const hasOutageBanner = useIsOutageError(error)
   return (
     <>
@@ -55,7 +57,7 @@ export function ScanNotes({ scan, partitionCount, onRetry }: ScanNotesProps) {
         </Notice>
       )}
       <SkippedBatchesNote model={model} />
-      <FailedPartitionsNote
+      <FailureNote
         model={model}
         partitionCount={partitionCount}
         onRetry={state === 'running' ? null : onRetry}
@@ -101,12 +103,14 @@ function UndecodedNote({ scan: { model, state, input }, onRetry }: Pick<ScanNote
 /** Reports the record batches that the scan skipped, and why. */
 function SkippedBatchesNote({ model }: { readonly model: ScanModel }) {
   const skippedBatchList = getSkippedPartitions(model)
-  if (skippedBatchList.length === 0) return null
-  return (
-    <Notice tone="bad" role="alert">
-      <span className="fill">{skippedBatchesText(skippedBatchList)}</span>
+  return [...Map.groupBy(skippedBatchList, ({ topic }) => topic)].map(([topic, skipped]) => (
+    <Notice key={topic ?? ''} tone="bad" role="alert">
+      <span className="fill">
+        {topic && `${topic}: `}
+        {skippedBatchesText(skipped)}
+      </span>
     </Notice>
-  )
+  ))
 }
 
 /** Reports the partitions that could not be read, and why. */

@@ -13,7 +13,9 @@ export function formatScanSummary(
   const order = isLive ? 'Live, newest on top' : input.order === 'newest' ? 'Newest first' : 'Oldest first'
   const optionsText = [
     order,
-    formatSelectedPartitions(input.partitions, partitionCount),
+    input.topics !== undefined && input.partitions.length === 0
+      ? input.topic
+      : formatSelectedPartitions(input.partitions, partitionCount),
     input.isolation === 'readCommitted' ? 'committed records only' : 'also uncommitted records',
   ].join(', ')
   const { scannedRecords, scannedBytes, fetchedBytes, elapsedMs, matchedRecords, rows } = model

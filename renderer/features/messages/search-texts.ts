@@ -13,6 +13,7 @@ export interface SearchCost {
   readonly ms: number | null
   /** The label of the selected range, for example `Last 7 days`. */
   readonly rangeLabel: string
+  readonly isSeveral?: boolean
   readonly isLive: boolean
   readonly order: 'newest' | 'oldest'
 }
@@ -31,8 +32,9 @@ function limitedSearchLabel({ isLive, order }: SearchCost): string {
   return `${order === 'newest' ? 'Newest' : 'Oldest'} first, up to ${formatBytes(sizeBytes)} or ${formatDuration(durationMs)}`
 }
 
-function wholeRangeLabel({ rangeLabel }: SearchCost): string {
-  return rangeLabel === 'All time' ? 'The whole topic' : `All of: ${rangeLabel.toLowerCase()}`
+function wholeRangeLabel({ rangeLabel, isSeveral }: SearchCost): string {
+  if (rangeLabel !== 'All time') return `All of: ${rangeLabel.toLowerCase()}`
+  return isSeveral ? 'All records of the topics' : 'The whole topic'
 }
 
 function formatCost({ records, bytes, ms }: SearchCost): string {

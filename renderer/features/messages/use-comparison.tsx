@@ -4,11 +4,12 @@ import type { RecordPreview } from '#contract/messages'
 import type { PayloadFormats } from '#contract/payload-formats'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { CompareDialog } from '../../domain/records/compare-dialog.tsx'
+import { findRowSource } from '../../domain/records/topic-formats.ts'
 import { formatLocation, type RecordLocation } from '../../domain/records/use-record.ts'
 import { createStore, useStore } from '../../lib/create-store.ts'
 import type { MenuEntry } from '../../ui/menu.tsx'
 
-type Position = Pick<RecordPreview, 'topicId' | 'partition' | 'offset'>
+type Position = Pick<RecordPreview, 'topic' | 'topicId' | 'partition' | 'offset'>
 
 export interface Comparison {
   readonly menuEntries: (record: Position) => readonly MenuEntry[]
@@ -26,13 +27,16 @@ export function useComparison(topic: string, formats: PayloadFormats): Compariso
     readonly after: RecordLocation
   } | null>(null)
   return useMemo(() => {
-    const locate = ({ topicId, partition, offset }: Position) => ({
+    const locate = ({ topic: ownTopic, topicId, partition, offset }: Position) => ({
       connectionId,
-      topic,
+      ...findRowSource(
+        connectionId,
+        { topic: ownTopic === topic ? undefined : ownTopic },
+        { topic, formats },
+      ),
       topicId,
       partition,
       offset,
-      formats,
     })
     return {
       menuEntries: (record) => [

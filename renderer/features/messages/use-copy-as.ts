@@ -7,6 +7,7 @@ import type { PayloadFormats } from '#contract/payload-formats'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { useCopyLink } from '../../domain/links/copy-link.tsx'
+import { findRowSource } from '../../domain/records/topic-formats.ts'
 import { forOwnShell } from '../../domain/values/shell-text.ts'
 import { copyText } from '../../lib/clipboard.ts'
 import { useCurrentPage } from '../../navigation/navigation.tsx'
@@ -32,15 +33,20 @@ export function copyAsEntries(row: RecordPreview, copyAs: CopyAs): readonly Menu
   ]
 }
 
+function toAddress(connectionId: string, row: RecordPreview, list: Parameters<typeof findRowSource>[2]) {
+  const { topicId, partition, offset } = row
+  return { ...findRowSource(connectionId, row, list), topicId, partition, offset }
+}
+
 /** Returns a function that loads the record of a row, which contains only the beginning of the key and value. */
 export function useWholeRecord(topic: string, formats: PayloadFormats) {
   const client = useClient()
   const queryClient = useQueryClient()
   const { id } = useConnection()
   return useCallback(
-    ({ topicId, partition, offset }: RecordPreview, onLoaded: (record: RecordDetail) => void) =>
+    (row: RecordPreview, onLoaded: (record: RecordDetail) => void) =>
       void queryClient
-        .fetchQuery(recordQuery(client, id, { topic, topicId, partition, offset, formats }))
+        .fetchQuery(recordQuery(client, id, toAddress(id, row, { topic, formats })))
         // Ignore the error here, because the record inspector already displays it.
         .then(onLoaded, () => {}),
     [client, queryClient, id, topic, formats],
@@ -53,13 +59,13 @@ export function useCopyAs(topic: string, formats: PayloadFormats): CopyAs {
   const { id, profile } = useConnection()
   const bootstrapServers = profile?.bootstrapServers ?? ''
   const copyLink = useCopyLink()
-  const { path } = useCurrentPage()
+  const { path, params } = useCurrentPage()
+  const pageTopic = params['topic'] ?? topic
   const securityFolder = getClientConfigFolder(profile)
   return useCallback(
     (row, format) => {
-      const { topicId, partition, offset } = row
-      const address = { topic, topicId, partition, offset, formats }
-      if (format === 'link') return copyLink({ target: routes.topic(id, topic), path, record: row })
+      const address = toAddress(id, row, { topic, formats })
+      if (format === 'link') return copyLink({ target: routes.topic(id, pageTopic), path, record: row })
       if (format === 'kcat') {
         void copyText(forOwnShell(kcatCommand(bootstrapServers, address, securityFolder)))
         return
@@ -73,6 +79,6 @@ export function useCopyAs(topic: string, formats: PayloadFormats): CopyAs {
         )
       })
     },
-    [withRecord, id, copyLink, path, bootstrapServers, securityFolder, topic, formats],
+    [withRecord, id, copyLink, path, pageTopic, bootstrapServers, securityFolder, topic, formats],
   )
 }

@@ -4,6 +4,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { readLinkedRecord } from '../../domain/links/read-linked-record.ts'
 import { recordRowKey } from '../../domain/records/table/columns.tsx'
+import { readTopicFormats } from '../../domain/records/topic-formats.ts'
 import { HAS_RECORDS_META } from '../../domain/records/use-masking.ts'
 import type { DataTableHandle } from '../../ui/data-table/data-table.tsx'
 import { setInspectorOpen } from '../../ui/slots.tsx'
@@ -21,16 +22,20 @@ export function useLinkedRecord(
 ): void {
   const client = useClient()
   const connectionId = useConnectionId()
+  const isSeveral = scan.input?.topics !== undefined
   const address = link?.record && {
     connectionId,
     ...link.record,
-    formats,
+    formats: isSeveral ? readTopicFormats(connectionId, link.record.topic) : formats,
     hasUncommitted: view.hasUncommitted,
   }
   // The banner of the link reports a record that cannot be read.
   const { data } = useQuery({
     queryKey: ['linked-row', address],
-    queryFn: ({ signal }) => (address ? readLinkedRecord(client, address, signal) : null),
+    queryFn: async ({ signal }) =>
+      address
+        ? { ...(await readLinkedRecord(client, address, signal)), ...(isSeveral && { topic: address.topic }) }
+        : null,
     enabled: Boolean(address),
     meta: HAS_RECORDS_META,
     retry: false,

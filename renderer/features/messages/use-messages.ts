@@ -14,6 +14,7 @@ import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import type { LinkedRecord } from '../../domain/links/app-link.ts'
 import { VIEW_STATE } from '../../domain/records/messages-state.ts'
 import { REFRESH_STATE_NAME } from '../../domain/records/refresh-messages.ts'
+import { readTopicFormats } from '../../domain/records/topic-formats.ts'
 import { useViews } from '../../domain/views/use-views.ts'
 import { nowMs } from '../../lib/now.ts'
 import type { MessagesTabProps } from '../../navigation/feature.ts'
@@ -57,12 +58,20 @@ interface OpenedLink {
   readonly record: LinkedRecord | null
 }
 
-export function useMessages({ topic, partitionCount, endOffsets }: MessagesTabProps): MessageBrowserState {
+/** All lists of several topics share the layout that is stored under this name, which no topic can have. */
+const SEVERAL_TOPICS = 'several topics'
+
+export function useMessages({
+  topic,
+  topics,
+  partitionCount,
+  endOffsets,
+}: MessagesTabProps): MessageBrowserState {
   const connectionId = useConnectionId()
   const { settings } = useSettings()
   const [view, setView] = usePageState(VIEW_STATE.name, DEFAULT_VIEW, VIEW_STATE.parse)
   const [refreshCount, setRefreshCount] = usePageState(REFRESH_STATE_NAME, 0)
-  const arrangement = useArrangement(topic)
+  const arrangement = useArrangement(topics === undefined ? topic : SEVERAL_TOPICS)
   const { formats, arrangeAs } = arrangement
   const { path } = useCurrentPage()
   const openView = useCallback(
@@ -90,9 +99,11 @@ export function useMessages({ topic, partitionCount, endOffsets }: MessagesTabPr
     const { scope: _, ...viewWithoutScope } = view
     const range = { ...viewWithoutScope, conditions: [], isCaseSensitive: false, predicate: '' }
     const startedAtMs = nowMs()
+    const sources = topics?.map((name) => ({ topic: name, formats: readTopicFormats(connectionId, name) }))
     const scanRequest = buildScanRequest(view, {
       connectionId,
       topic,
+      topics: sources,
       partitionCount,
       rowLimit: settings.scanLimit,
       timeZone: settings.timeZone,
@@ -100,14 +111,20 @@ export function useMessages({ topic, partitionCount, endOffsets }: MessagesTabPr
       formats,
       readsToLogEnd,
     })
-    const otherKeyParts = [refreshCount, settings.scanLimit, settings.timeZone, formats, readsToLogEnd]
+    const otherKeyParts = [
+      refreshCount,
+      settings.scanLimit,
+      settings.timeZone,
+      sources ?? formats,
+      readsToLogEnd,
+    ]
     return {
       ...scanRequest,
       startedAtMs,
       key: JSON.stringify([viewWithoutScope, ...otherKeyParts]),
       rangeKey: JSON.stringify([range, ...otherKeyParts]),
     }
-  }, [view, refreshCount, connectionId, topic, partitionCount, settings, formats, readsToLogEnd])
+  }, [view, refreshCount, connectionId, topic, topics, partitionCount, settings, formats, readsToLogEnd])
   const isWaiting = !request.isReady || isApplyingLink
   const scan = useScan(useMemo(() => (isWaiting || !request.isReady ? null : request), [isWaiting, request]))
   // A tab that comes to the front again keeps its earlier scan.
@@ -116,7 +133,10 @@ export function useMessages({ topic, partitionCount, endOffsets }: MessagesTabPr
   useEffect(() => {
     if (isOwnScan) setStartedAtMs(request.startedAtMs)
   }, [isOwnScan, request, setStartedAtMs])
-  const histogram = useHistogram(request.isReady ? request.input : null, { refreshCount, scan })
+  const histogram = useHistogram(request.isReady && topics === undefined ? request.input : null, {
+    refreshCount,
+    scan,
+  })
   const restart = useCallback(() => setRefreshCount(refreshCount + 1), [refreshCount, setRefreshCount])
   useRefreshWhenRecordsArrive(scan, endOffsets, restart)
   return {
@@ -220,7 +240,7 @@ function useDeepLink(
     const { select, keyFormat: key, valueFormat: value } = link
     if (viewFromLink !== null)
       openLink(
-        { view: viewFromLink, record: select === undefined ? null : { topic, ...select } },
+        { view: viewFromLink, record: select === undefined ? null : select },
         { ...(key && { key }), ...(value && { value }) },
       )
     setLink(Object.fromEntries(Object.keys(MessagesLink.shape).map((name) => [name, undefined])))

@@ -2,6 +2,7 @@
 import { useCallback, useEffect, useMemo, useState } from 'react'
 import type { RecordPreview } from '#contract/messages'
 import { READ_STATE } from '../../domain/records/messages-state.ts'
+import { recordRowKey } from '../../domain/records/table/columns.tsx'
 import { useMaskingKey } from '../../domain/records/use-masking.ts'
 import { useCurrentPage } from '../../navigation/navigation.tsx'
 import { usePageState, writePageState } from '../../navigation/page-state.ts'
@@ -25,8 +26,9 @@ export function useOpenRecord({ scan, view, startedAtMs }: MessageBrowserState):
   )
   const listedRow = useMemo(() => {
     if (selectedRow === null) return undefined
-    const isSelected = ({ partition, offset, topicId }: RecordPreview) =>
-      offset === selectedRow.offset && partition === selectedRow.partition && topicId === selectedRow.topicId
+    const selectedKey = recordRowKey(selectedRow)
+    const isSelected = (row: RecordPreview) =>
+      row.offset === selectedRow.offset && recordRowKey(row) === selectedKey
     const showsStaleRows = staleRowsMatchFilter || state === 'failed'
     return model.rows.find(isSelected) ?? (showsStaleRows ? staleRows.find(isSelected) : undefined)
   }, [selectedRow, model.rows, staleRows, staleRowsMatchFilter, state])

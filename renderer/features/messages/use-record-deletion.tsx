@@ -5,18 +5,18 @@ import { DeleteRecordsDialog, type RecordDeletion } from '../../domain/topics/de
 import type { MenuEntry } from '../../ui/menu.tsx'
 
 /** The menu entry that deletes a record together with the earlier ones of its partition, and its dialog. */
-export function useRecordDeletion(topic: string) {
+export function useRecordDeletion(listTopic: string) {
   const { readOnlyReason } = useGuardedAction()
   const [deletion, setDeletion] = useState<RecordDeletion | null>(null)
   const deletionEntry = useCallback(
-    ({ topicId, partition, offset }: RecordPreview): MenuEntry => ({
+    ({ topic = listTopic, topicId, partition, offset }: RecordPreview): MenuEntry => ({
       id: 'delete',
       label: 'Delete up to this record…',
       isDanger: true,
       disabledReason: readOnlyReason,
       onSelect: () => setDeletion({ topic, topicId, partition, beforeOffset: offset + 1 }),
     }),
-    [topic, readOnlyReason],
+    [listTopic, readOnlyReason],
   )
   return {
     deletionEntry,

@@ -16,6 +16,13 @@ export function useRecordSelection(topic: string, rows: readonly RecordPreview[]
         ? rows.filter((candidate) => selected.has(recordRowKey(candidate)))
         : [row]
       const records = chosenRows.map(({ partition, offset }) => ({ partition, offset }))
+      const sendEntry = {
+        id: 'copy-to',
+        label: `Send ${plural(records.length, 'record')} to a topic or file…`,
+        onSelect: () => openCopy({ topic: row.topic ?? topic, records }),
+      }
+      // A copy has one source.
+      if (row.topic !== undefined) return ['divider', sendEntry]
       return [
         'divider',
         selected.size === 0
@@ -30,11 +37,7 @@ export function useRecordSelection(topic: string, rows: readonly RecordPreview[]
               shortcut: 'Escape',
               onSelect: () => setSelected(new Set()),
             },
-        {
-          id: 'copy-to',
-          label: `Send ${plural(records.length, 'record')} to a topic or file…`,
-          onSelect: () => openCopy({ topic, records }),
-        },
+        sendEntry,
       ]
     },
     [topic, rows, selected, openCopy],

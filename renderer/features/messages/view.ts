@@ -27,7 +27,7 @@ export const MessagesLink = z.object({
   valueFormat: LINKED_SEARCH.valueFormat.catch(undefined),
   /** The record to show in the inspector. */
   select: z
-    .object({ topicId: z.string().nullable(), partition: z.int(), offset: z.int() })
+    .object({ topic: z.string(), topicId: z.string().nullable(), partition: z.int(), offset: z.int() })
     .optional()
     .catch(undefined),
 })

@@ -9,6 +9,7 @@ import {
 import { topicQueries } from '../../domain/requests/queries.ts'
 import type { Command, CommandContext, Feature, PaletteTarget } from '../../navigation/feature.ts'
 import { pageRoutes, routes } from '../../navigation/routes.ts'
+import { splitTopics } from '../../navigation/topic-set.ts'
 import { TopicPage } from './topic-page.tsx'
 import { TopicsPage } from './topics-page.tsx'
 
@@ -19,7 +20,10 @@ export const topicsFeature: Feature = {
     {
       route: pageRoutes.topic,
       component: TopicPage,
-      title: ({ topic }) => topic ?? '',
+      title: ({ topic = '' }) => {
+        const [first, ...others] = splitTopics(topic) ?? []
+        return first === undefined ? topic : `${first} + ${others.length}`
+      },
       icon: <Rows3 />,
       isDetailPage: true,
     },

@@ -1,5 +1,6 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { Ellipsis, Send } from 'lucide-react'
+import { useMemo } from 'react'
 import { z } from 'zod'
 import { AppError } from '#contract/errors'
 import { DEAD_LETTER_TOPIC_PATTERN } from '#contract/logic/health/workload-problems'
@@ -19,6 +20,7 @@ import { StarButton } from '../../domain/views/star-button.tsx'
 import { nowMs } from '../../lib/now.ts'
 import { PageLink, useCurrentPage, useOpenPage, useSearchState } from '../../navigation/navigation.tsx'
 import { routes, type TopicTab } from '../../navigation/routes.ts'
+import { splitTopics } from '../../navigation/topic-set.ts'
 import { Badge, StateDot } from '../../ui/badge.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
@@ -35,6 +37,7 @@ import { StatisticsTab } from './statistics/statistics-tab.tsx'
 import { RemoteSize, TierProblem } from './tiers.tsx'
 import { TopicFailure } from './topic-failure.tsx'
 import { calculateTopicTotals, describeTopicHealth } from './topic-totals.ts'
+import { TopicsTogether } from './topics-together.tsx'
 import { TopicDialogs, useTopicActions } from './use-topic-actions.tsx'
 
 const SearchParams = z.object({
@@ -50,6 +53,8 @@ const SearchParams = z.object({
 export function TopicPage() {
   const { params } = useCurrentPage()
   const name = params['topic'] ?? ''
+  const names = useMemo(() => splitTopics(name), [name])
+  if (names !== null) return <TopicsTogether key={name} names={names} />
   // The `key` prop resets the component state when the topic changes.
   return <TopicPageContent key={name} name={name} />
 }

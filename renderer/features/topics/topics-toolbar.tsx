@@ -3,6 +3,7 @@ import { MAX_CHANGES } from '#contract/changes'
 import { sumFigures } from '#contract/figure'
 import { plural } from '#contract/logic/text/format-number'
 import { ListCount, ListFilter, QuickFilters } from '../../domain/lists/list-filter.tsx'
+import { ReadTogetherButton } from '../../domain/topics/read-together-button.tsx'
 import { FigureValue } from '../../domain/values/figure-value.tsx'
 import { Bytes } from '../../domain/values/values.tsx'
 import { copyText } from '../../lib/clipboard.ts'
@@ -105,6 +106,7 @@ function SelectionActions({
           <FigureValue figure={sumFigures(sizes, Infinity)} format={(bytes) => <Bytes value={bytes} />} />
         </span>
       )}
+      <ReadTogetherButton topics={names} variant="quiet" isSmall />
       <Button
         variant="quiet"
         isSmall

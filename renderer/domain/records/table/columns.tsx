@@ -5,6 +5,7 @@ import type { RecordPreview } from '#contract/messages'
 import type { PayloadFormats } from '#contract/payload-formats'
 import { dayBounds, type TimeZone } from '../../../lib/format-time.ts'
 import type { Column } from '../../../ui/data-table/columns.ts'
+import { Name } from '../../../ui/name/name.tsx'
 import { Bytes, Count, MissingValue, OffsetText, Timestamp } from '../../values/values.tsx'
 import type { Highlighter } from '../highlight.ts'
 import { AbortedMark } from '../payload-text.tsx'
@@ -12,8 +13,21 @@ import type { FieldPath } from './field-catalog.ts'
 import { FieldCell } from './field-cell.tsx'
 import { PreviewText } from './preview-text.tsx'
 
-export function recordRowKey({ topicId, partition, offset }: RecordPreview): string {
-  return `${partition}@${offset}/${topicId}`
+export function recordRowKey({ topic, topicId, partition, offset }: RecordPreview): string {
+  return `${partition}@${offset}/${topicId ?? topic ?? null}`
+}
+
+/** The column of a list that has the records of several topics. */
+export const TOPIC_COLUMN: Column<RecordPreview> = {
+  id: 'topic',
+  header: 'Topic',
+  plainHeader: 'topic',
+  width: 240,
+  minWidth: 140,
+  maxWidth: 320,
+  isAlwaysVisible: true,
+  cell: ({ topic = '' }) => <Name text={topic} />,
+  plainValue: ({ topic = '' }) => ({ text: topic }),
 }
 
 /** Width of `2023-11-14 22:13:20.000`. */

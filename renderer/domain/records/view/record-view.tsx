@@ -6,6 +6,7 @@ import { formatInteger } from '#contract/logic/text/format-number'
 import type { RecordDetail, RecordPreview } from '#contract/messages'
 import { isLetterKey } from '../../../lib/keys.ts'
 import { IconButton, LinkButton } from '../../../ui/button.tsx'
+import { Name } from '../../../ui/name/name.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
 import { Bytes, Timestamp } from '../../values/values.tsx'
 import type { RenderScalarActions } from '../json-tree.tsx'
@@ -48,10 +49,11 @@ export interface RecordViewProps {
 export function RecordTitle({
   row,
 }: {
-  readonly row: Pick<RecordPreview, 'partition' | 'offset' | 'timestampMs'>
+  readonly row: Pick<RecordPreview, 'topic' | 'partition' | 'offset' | 'timestampMs'>
 }) {
   return (
     <span className="record-title">
+      {row.topic !== undefined && <Name className="record-title-topic" text={row.topic} wraps />}
       <span>
         Partition {row.partition}, offset {row.offset}
       </span>{' '}

@@ -48,7 +48,7 @@ export function StoredRecordInspector(
   props: StoredRecordProps & { readonly location: Pick<RecordPreview, 'timestampMs'> },
 ) {
   return (
-    <Inspector title={<RecordTitle row={props.location} />}>
+    <Inspector title={<RecordTitle row={{ ...props.location, topic: undefined }} />}>
       <StoredRecord
         {...props}
         actions={<PageLink to={linkToRecord(props.location)}>Open in Messages</PageLink>}

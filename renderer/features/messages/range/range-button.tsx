@@ -13,7 +13,8 @@ import { PopoverButton } from '../../../ui/popover-button.tsx'
 import { TextField } from '../../../ui/text-field.tsx'
 
 export interface RangeButtonProps {
-  readonly topic: string
+  /** Null for several topics. */
+  readonly topic: string | null
   readonly range: Range
   /** True during a live tail, which ignores `range`. */
   readonly isLive: boolean
@@ -113,7 +114,9 @@ function CustomRangeForm({ topic, range, onChange }: Omit<RangeButtonProps, 'isL
         help={boundHelpText(end, timeZone)}
         error={typeof end === 'string' ? end : isEndNotAfterStart && disabledReason}
       />
-      <GroupStartButtons topic={topic} onChoose={(groupId) => setFrom(`group ${groupId}`)} />
+      {topic !== null && (
+        <GroupStartButtons topic={topic} onChoose={(groupId) => setFrom(`group ${groupId}`)} />
+      )}
       <Button type="submit" disabledReason={disabledReason} className="range-apply">
         Apply
       </Button>

@@ -166,6 +166,7 @@ function LiveHistogram({ scan, isFiltered }: ScanStatusBarProps) {
 /** Shows the rate and lag of a live tail, for example `2 480 rec/s · 38 records behind`. */
 function LiveProgress({ scan }: { readonly scan: Scan }) {
   const { state, model, samples, input } = scan
+  if (state === 'paused' && input?.topics !== undefined) return 'Paused'
   if (state === 'paused' && input !== null) return <PausedProgress model={model} input={input} />
   if (state !== 'running') return 'Stopped'
   // Records that are written before the tail has found the end of the log are not all shown.

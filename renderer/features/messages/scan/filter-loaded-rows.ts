@@ -3,7 +3,7 @@
 import { SEARCH_READ_LIMIT } from '#contract/logic/records/scan-request'
 import type { RecordPreview, ScanInput, ScanRange } from '#contract/messages'
 import { compileRowPredicate } from './row-predicate.ts'
-import { EMPTY_SCAN, modelForResuming, type ScanModel } from './scan-model.ts'
+import { EMPTY_SCAN, modelForResuming, placeKey, type ScanModel } from './scan-model.ts'
 
 /** The loaded rows that satisfy the conditions of the next scan. */
 interface MatchingRows {
@@ -28,9 +28,9 @@ export function filterLoadedRows(
     .filter((filter) => !previousFilters.has(JSON.stringify(filter)))
     .map(compileRowPredicate)
   // The user's `.proto` files can give a field another name or a default, which the rows do not show.
-  const hasProtoFiles = Object.values(nextInput.formats ?? {}).some(
-    (format) => typeof format === 'object' && 'files' in format,
-  )
+  const hasProtoFiles = (nextInput.topics ?? [nextInput])
+    .flatMap(({ formats }) => Object.values(formats ?? {}))
+    .some((format) => typeof format === 'object' && 'files' in format)
   let isComplete =
     !(hasProtoFiles && addedFilterPredicates.length > 0) &&
     nextInput.predicate === previousInput.predicate &&
@@ -88,10 +88,10 @@ export function continueLiveTail(
   previousInput: ScanInput,
   nextInput: ScanInput,
 ): Continuation | null {
-  const nextOffsets = new Map(model.rest.map(({ partition, from }) => [partition, from]))
+  const nextOffsets = new Map(model.rest.map((range) => [placeKey(range), range.from]))
   // Drop rows at or after the resume offset: the next scan reads them again.
   const rowsBeforeResumeOffset = model.rows.filter(
-    ({ partition, offset }) => offset < (nextOffsets.get(partition) ?? Number.POSITIVE_INFINITY),
+    (row) => row.offset < (nextOffsets.get(placeKey(row)) ?? Number.POSITIVE_INFINITY),
   )
   const matchResult = filterLoadedRows(rowsBeforeResumeOffset, previousInput, nextInput)
   if (matchResult?.isComplete !== true || model.rest.length === 0) return null

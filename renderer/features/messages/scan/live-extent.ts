@@ -3,17 +3,18 @@
  * one before it must read them again, because the records that the old one left out are not loaded.
  */
 import type { PartitionProgress, ScanRange } from '#contract/messages'
-import { MAX_LIVE_ROWS } from './scan-model.ts'
+import { MAX_LIVE_ROWS, placeKey } from './scan-model.ts'
 
-export type LiveExtent = ReadonlyMap<number, ScanRange>
+export type LiveExtent = ReadonlyMap<ReturnType<typeof placeKey>, ScanRange>
 
 export function extendLiveExtent(extent: LiveExtent, partitions: readonly PartitionProgress[]): LiveExtent {
   const extended = new Map(extent)
-  for (const { partition, fromOffset, toOffset, error } of partitions) {
+  for (const { topic, partition, fromOffset, toOffset, error } of partitions) {
     // A partition that could not be opened reports the offset 0.
     if (error !== null && toOffset === 0) continue
-    const from = Math.min(fromOffset, extent.get(partition)?.from ?? fromOffset)
-    extended.set(partition, { partition, from, to: toOffset })
+    const key = placeKey({ topic, partition })
+    const from = Math.min(fromOffset, extent.get(key)?.from ?? fromOffset)
+    extended.set(key, { ...(topic !== undefined && { topic }), partition, from, to: toOffset })
   }
   return extended
 }

@@ -33,14 +33,23 @@ interface Totals {
 }
 
 /** The batches of a partition that could not be decoded. */
-export interface SkippedPartition extends SkippedBatches {
-  readonly partition: number
+export interface SkippedPartition extends SkippedBatches, Place {}
+
+type Place = Pick<RecordPlace, 'topic' | 'partition'>
+
+/** Identifies a partition, also in a scan of several topics. */
+export function placeKey({ topic, partition }: Place): string | number {
+  return topic === undefined ? partition : `${topic}/${partition}`
 }
+
+type Progress = Extract<ScanEvent, { type: 'progress' }>
 
 export interface ScanModel {
   /** The rows in display order. */
   readonly rows: readonly RecordPreview[]
   readonly partitions: readonly PartitionProgress[]
+  /** Those of several topics of which nothing could be read. */
+  readonly failedTopics?: Progress['failedTopics']
   readonly scannedRecords: number
   readonly matchedRecords: number
   readonly scannedBytes: number
@@ -111,13 +120,14 @@ export function applyEvents(model: ScanModel, events: readonly ScanEvent[], inpu
     if (event.type === 'progress') {
       const { previousTotals } = nextModel
       const defaults = event.caveats.filter(({ code }) => code === 'default')
-      const reportedPartitions = new Set(event.partitions.map(({ partition }) => partition))
+      const reportedPartitions = new Set(event.partitions.map(placeKey))
       nextModel = {
         ...nextModel,
         partitions: [
-          ...nextModel.partitions.filter(({ partition }) => !reportedPartitions.has(partition)),
+          ...nextModel.partitions.filter((each) => !reportedPartitions.has(placeKey(each))),
           ...event.partitions,
         ],
+        ...(event.failedTopics && { failedTopics: mergeFailedTopics(nextModel, event) }),
         scannedRecords: previousTotals.scannedRecords + event.scannedRecords,
         matchedRecords: previousTotals.matchedRecords + event.matchedRecords,
         scannedBytes: previousTotals.scannedBytes + event.scannedBytes,
@@ -136,7 +146,7 @@ export function applyEvents(model: ScanModel, events: readonly ScanEvent[], inpu
         heldBack:
           event.caveats.find(({ code }) => code === 'held-back') ??
           (input.from.type === 'live' ? undefined : nextModel.heldBack),
-        deleted: event.caveats.find(({ code }) => code === 'deleted') ?? nextModel.deleted,
+        deleted: findDeleted(event) ?? nextModel.deleted,
         defaults: defaults.length > 0 ? defaults : nextModel.defaults,
         topicId: event.topicId,
         hasReadAhead: nextModel.hasReadAhead === true || event.ahead !== undefined,
@@ -156,9 +166,9 @@ export function applyEvents(model: ScanModel, events: readonly ScanEvent[], inpu
  * `restScannedRecords` from the scanned count. The next run reads those records again.
  */
 export function modelForResuming(model: ScanModel): ScanModel {
-  const rest = Map.groupBy(model.rest, ({ partition }) => partition)
+  const rest = Map.groupBy(model.rest, placeKey)
   const rows = model.rows.filter(
-    ({ partition, offset }) => !rest.get(partition)?.some(({ from, to }) => from <= offset && offset < to),
+    (row) => !rest.get(placeKey(row))?.some(({ from, to }) => from <= row.offset && row.offset < to),
   )
   const { scannedBytes, fetchedBytes, elapsedMs } = model
   const counts = {
@@ -202,12 +212,14 @@ export function countNewerOffsets({ endOffsets }: ScanModel, logEndOffsets: read
 /** Returns the batches that could not be decoded, summed per partition over all runs of the scan. */
 export function getSkippedPartitions({ partitions, previousTotals }: ScanModel): readonly SkippedPartition[] {
   const skippedByPartition = new Map(
-    previousTotals.skipped.map((partitionState) => [partitionState.partition, partitionState]),
+    previousTotals.skipped.map((partitionState) => [placeKey(partitionState), partitionState]),
   )
-  for (const { partition, skipped } of partitions) {
+  for (const { topic, partition, skipped } of partitions) {
     if (skipped === null) continue
-    const earlierSkips = skippedByPartition.get(partition)
-    skippedByPartition.set(partition, {
+    const key = placeKey({ topic, partition })
+    const earlierSkips = skippedByPartition.get(key)
+    skippedByPartition.set(key, {
+      ...(topic !== undefined && { topic }),
       ...skipped,
       ...earlierSkips,
       partition,
@@ -224,7 +236,10 @@ export function failedPartitions({ partitions }: ScanModel): readonly PartitionP
 
 /** True if the scan has left out records of its range that a further run would not read. */
 export function hasOmissions(model: ScanModel): boolean {
-  const hasFailures = failedPartitions(model).length > 0 || getSkippedPartitions(model).length > 0
+  const hasFailures =
+    Boolean(model.failedTopics?.length) ||
+    failedPartitions(model).length > 0 ||
+    getSkippedPartitions(model).length > 0
   return (
     hasFailures || model.unreadTailOffsets !== undefined || (model.heldBack ?? model.deleted) !== undefined
   )
@@ -233,6 +248,20 @@ export function hasOmissions(model: ScanModel): boolean {
 /** True if every partition failed before it delivered a record, so that the scan says nothing about the topic. */
 export function hasReadNothing({ partitions, scannedRecords }: ScanModel): boolean {
   return scannedRecords === 0 && partitions.length > 0 && partitions.every(({ error }) => error !== null)
+}
+
+/** A further run has no ranges of a topic that has failed, so it does not report that topic again. */
+function mergeFailedTopics({ failedTopics = [] }: ScanModel, event: Progress): Progress['failedTopics'] {
+  const reported = event.failedTopics ?? []
+  const names = new Set([...reported, ...event.partitions].map(({ topic }) => topic))
+  return [...failedTopics.filter(({ topic }) => !names.has(topic)), ...reported]
+}
+
+/** A single topic that was created again has a note of its own. */
+function findDeleted({ caveats, failedTopics }: Progress): Caveat | undefined {
+  const found = caveats.filter(({ code }) => code === 'deleted' || (code === 'replaced' && failedTopics))
+  if (failedTopics === undefined) return found[0]
+  return found[0] && { ...found[0], message: found.map(({ message }) => message).join(' ') }
 }
 
 function raiseEndOffsets(endOffsets: ScanModel['endOffsets'], partitions: readonly PartitionProgress[]) {

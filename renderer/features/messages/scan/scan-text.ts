@@ -53,7 +53,7 @@ export function countRange(
   offsetGapReason: string | null,
 ): Figure | null {
   const isPage = input !== null && input.from.type !== 'live' && state === 'ended' && model.end === 'limit'
-  if (!isPage || failedPartitions(model).length > 0) return null
+  if (!isPage || failedPartitions(model).length > 0 || model.failedTopics?.length) return null
   const hasTime = input.from.type === 'timestamp' || input.to.type === 'timestamp'
   const timeReason = hasTime ? 'These are offsets, whose records can lie outside the time range.' : null
   const tailReason =

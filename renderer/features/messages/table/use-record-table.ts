@@ -8,6 +8,7 @@ import type { DeclaredField, RecordPreview } from '#contract/messages'
 import type { RecordLayout, RecordSort } from '#contract/views'
 import type { Highlighter } from '../../../domain/records/highlight.ts'
 import { addFields, orderColumns, putInView } from '../../../domain/records/table/arrange-columns.ts'
+import { TOPIC_COLUMN } from '../../../domain/records/table/columns.tsx'
 import type { FieldPath } from '../../../domain/records/table/field-catalog.ts'
 import type { TableField } from '../../../domain/records/table/table-fields.ts'
 import { useRecordColumns, useStickyFlag } from '../../../domain/records/table/use-record-columns.ts'
@@ -70,15 +71,20 @@ export function useRecordTable(messages: MessageBrowserState, highlight: Highlig
     savedView,
     highlight,
   })
+  const isSeveral = scan.input?.topics !== undefined
   const columns = useMemo(
     () =>
-      putInView(orderColumns(found.columns, layout.order), namedPaths).map((column) =>
+      putInView(
+        orderColumns(isSeveral ? [TOPIC_COLUMN, ...found.columns] : found.columns, layout.order),
+        namedPaths,
+      ).map((column) =>
         // Beside an open record, the time and the key give way first.
         savedIds.includes(column.id) ? { ...column, priority: 3 } : column,
       ),
-    [found.columns, layout.order, namedPaths, savedIds],
+    [found.columns, isSeveral, layout.order, namedPaths, savedIds],
   )
-  const isTable = layout.mode === null ? found.isStructured === true : layout.mode === 'table'
+  // Several topics seldom have the same fields.
+  const isTable = layout.mode === null ? found.isStructured === true && !isSeveral : layout.mode === 'table'
   const sort = isTable ? messages.sort : null
   return {
     isTable,

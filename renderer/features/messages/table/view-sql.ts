@@ -55,7 +55,7 @@ export function toViewSql(
   const columnId = 'sort' in question ? question.sort.columnId : question.countBy
   const path = pathOfColumn(columnId)
   const column = path === null ? (RECORD_COLUMNS[columnId] ?? null) : toColumn(path, fields)
-  if (column === null) return null
+  if (column === null || input.topics !== undefined) return null
   const omissions = [
     ...(input.predicate === '' ? [] : ['the JavaScript condition']),
     ...(input.from.type === 'group' ? ['the start at the offsets of a group'] : []),

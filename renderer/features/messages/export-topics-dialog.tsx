@@ -1,0 +1,86 @@
+import { useMutation } from '@tanstack/react-query'
+import { useEffect, useRef, useState } from 'react'
+import { withLogEnd } from '#contract/logic/records/range'
+import { plural } from '#contract/logic/text/format-number'
+import { useClient } from '../../bridge/client-context.tsx'
+import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
+import {
+  createFileTarget,
+  ExportFields,
+  LateRecordsCheckbox,
+  rememberFolder,
+  ShowFileButton,
+} from '../../domain/copy/export-fields.tsx'
+import { useMaskingKey } from '../../domain/records/use-masking.ts'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { Button } from '../../ui/button.tsx'
+import { Dialog } from '../../ui/dialog.tsx'
+import type { ExportDialogProps } from './export-dialog.tsx'
+
+/** Exports the matches of several topics to one file. Closing the dialog cancels the export. */
+export function ExportTopicsDialog({ scan, isFiltered, hasUnreadTail, onClose }: ExportDialogProps) {
+  const client = useClient()
+  const [target, setTarget] = useState(createFileTarget)
+  const [readsToLogEnd, setReadsToLogEnd] = useState(false)
+  const controller = useRef<AbortController | null>(null)
+  useEffect(() => () => controller.current?.abort(), [])
+  const isLive = scan.from.type === 'live'
+  const isMasking = useMaskingKey() !== ''
+  const { data, error, isPending, mutate } = useMutation({
+    mutationFn: () => {
+      const { path: folder, format, csvForm } = target
+      const from = isLive ? ({ type: 'earliest' } as const) : scan.from
+      controller.current = new AbortController()
+      return client.messages.export(
+        {
+          scan: { ...scan, from, to: withLogEnd(scan.to, readsToLogEnd) },
+          ...{ folder, csvForm, format: format === 'parquet' ? 'ndjson' : format },
+        },
+        { signal: controller.current.signal },
+      )
+    },
+    onSuccess: () => rememberFolder(target),
+  })
+  return (
+    <Dialog
+      isOpen
+      title={`Export ${scan.topic}`}
+      onClose={onClose}
+      onSubmit={() => data === undefined && !isPending && mutate()}
+      result={
+        <>
+          {error !== null && <p className="export-problem">{errorMessage(error)}</p>}
+          {isPending && <p role="status">Exporting. Closing this dialog cancels the export.</p>}
+          {data && (
+            <p>
+              Exported {plural(data.recordCount, 'record')} to {data.filePath}.
+            </p>
+          )}
+          {data && <CaveatNotes caveats={data.caveats} />}
+        </>
+      }
+      footer={
+        <>
+          <div className="fill" />
+          {data && <ShowFileButton path={data.filePath} />}
+          <Button onClick={onClose}>{data ? 'Close' : 'Cancel'}</Button>
+          {data === undefined && (
+            <Button type="submit" variant="primary" isBusy={isPending}>
+              Export
+            </Button>
+          )}
+        </>
+      }
+    >
+      <div className="export-fields">
+        <p>
+          Exports {isFiltered ? 'every match' : 'all records'}{' '}
+          {isLive ? 'that the topics have now' : 'in the selected range'} to one file, oldest first, with the
+          topic and the {isMasking ? 'masked' : 'complete'} key, value and headers.
+        </p>
+        {hasUnreadTail && <LateRecordsCheckbox isChecked={readsToLogEnd} onChange={setReadsToLogEnd} />}
+        <ExportFields target={target} onChange={setTarget} omitsParquet />
+      </div>
+    </Dialog>
+  )
+}
