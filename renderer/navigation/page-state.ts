@@ -101,7 +101,7 @@ const MAX_STORED_PATH_LENGTH = 1_000
 
 function getStorageKey(path: string): string {
   if (path.length <= MAX_STORED_PATH_LENGTH) return `page.${path}`
-  const hash = [...path].reduce((sum, letter) => (Math.imul(sum, 31) + letter.charCodeAt(0)) >>> 0, 0)
+  const hash = path.split('').reduce((sum, letter) => (Math.imul(sum, 31) + letter.charCodeAt(0)) >>> 0, 0)
   return `page.${path.slice(0, MAX_STORED_PATH_LENGTH)}#${hash}`
 }
 

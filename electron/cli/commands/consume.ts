@@ -243,7 +243,7 @@ async function createPrinter(call: ConsumeCall, scan: ScanInput) {
   if (flags.print !== undefined || flags.format === 'bytes') {
     const printer = await createTemplatePrinter(call, flags.print)
     const format = (records: readonly WholeRecord[]) => printer.format(records, scan.topic)
-    return { toInput: printer.toInput, format, formatLines }
+    return { toInput: (each: ScanInput) => printer.toInput(each), format, formatLines }
   }
   const toInput = (each: ScanInput) => ({ ...each, includesBytes: flags.format === 'json' })
   if (flags.format === 'json') return { toInput, format: createJsonFormatter(call, scan.topic), formatLines }

@@ -34,7 +34,9 @@ export function ExportTopicsDialog({ scan, isFiltered, hasUnreadTail, onClose }:
       return client.messages.export(
         {
           scan: { ...scan, from, to: withLogEnd(scan.to, readsToLogEnd) },
-          ...{ folder, csvForm, format: format === 'parquet' ? 'ndjson' : format },
+          folder,
+          csvForm,
+          format: format === 'parquet' ? 'ndjson' : format, // the dialog does not offer it
         },
         { signal: controller.current.signal },
       )

@@ -211,3 +211,29 @@ it('counts undecoded records once across resumed scans, and knows what was writt
   expect(model.undecoded?.count).toBe(7)
   expect(countNewerOffsets(model, [15_896])).toBe(4_130)
 })
+
+it('tells the partitions of several topics apart, and keeps naming a failed topic in further runs', () => {
+  const input = { from: { type: 'earliest' } } as const
+  const counts = {
+    scannedRecords: 2,
+    matchedRecords: 2,
+    restScannedRecords: 0,
+    scannedBytes: 0,
+    elapsedMs: 0,
+  }
+  const progress = { ...counts, type: 'progress', undecoded: null, caveats: [] } as const
+  const failedTopics = [{ topic: 'c', message: 'Denied' }]
+  const rest = [{ topic: 'b', partition: 0, from: 5, to: 9 }]
+  const rows = ['a', 'b'].map((topic) => ({ ...row(0, 5, 50), topic }))
+  const first = applyEvents(
+    EMPTY_SCAN,
+    [recordsEvent(...rows), { ...progress, partitions: [], failedTopics, rest }],
+    input,
+  )
+  expect(
+    applyEvents(modelForResuming(first), [{ ...progress, partitions: [], failedTopics: [], rest }], input),
+  ).toMatchObject({
+    rows: [{ topic: 'a' }],
+    failedTopics,
+  })
+})
