@@ -29,7 +29,7 @@ const WITHOUT_COMMAND = {
     'javaPlugins.configure javaPlugins.control javaPlugins.upload javaPlugins.add javaPlugins.remove javaPlugins.setOwnWorker',
   '`mirror` and `apply` take a file, and `promote` copies schemas':
     'mirror.create mirror.resume mirror.complete mirror.copySchemas',
-  'it saves a file; a command prints': 'streamDebug.exportState sql.export configFiles.save',
+  'it saves a file; a command prints': 'streamDebug.exportState sql.export configFiles.save messages.export',
 }
 
 it('has a command for each mutation of the contract, or a reason', () => {

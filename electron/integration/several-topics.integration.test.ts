@@ -76,16 +76,22 @@ async function write(topics: readonly string[], random: SeededRandom, maxCount: 
   const { topics: metadata } = await owner.metadata({ topics, fresh: true })
   for (const [index, topic] of topics.entries()) {
     const times = Array.from({ length: 1 + draw(maxCount) }, () => START_MS + draw(SPAN_MS))
-    const records = (index % 3 === 0 ? times : times.sort()).map((timestampMs) => {
-      const text = JSON.stringify({ n: writtenCount++, id: draw(5) === 0 ? 'needle' : 'hay', iban: 'secret' })
-      const partition = draw(metadata.get(topic)?.partitions.length ?? 1)
-      return {
-        partition,
-        timestampMs,
-        key: null,
-        value: Buffer.from(text, isWide(topic) ? 'utf16le' : 'utf8'),
-      }
-    })
+    const records = (index % 3 === 0 ? times : times.sort((left, right) => left - right)).map(
+      (timestampMs) => {
+        const text = JSON.stringify({
+          n: writtenCount++,
+          id: draw(5) === 0 ? 'needle' : 'hay',
+          iban: 'secret',
+        })
+        const partition = draw(metadata.get(topic)?.partitions.length ?? 1)
+        return {
+          partition,
+          timestampMs,
+          key: null,
+          value: Buffer.from(text, isWide(topic) ? 'utf16le' : 'utf8'),
+        }
+      },
+    )
     await producer.sendBatch(topic, records)
   }
   await producer.close()
@@ -122,7 +128,9 @@ function merge(logs: readonly Row[][], order: ScanInput['order']): Row[] {
 }
 
 const toRow = ({ topic, partition, offset, timestampMs, value }: RecordPreview): Row => ({
-  ...{ topic, partition, offset },
+  topic,
+  partition,
+  offset,
   timeMs: Number(timestampMs),
   text: value.text,
 })

@@ -11,8 +11,8 @@ import { AppError } from '#contract/errors'
 import { MaskingRules } from '#contract/settings'
 import { JsonStore } from '../../store/json-store.ts'
 import { convertNotesToCaveats } from '../../store/notes-to-caveats.ts'
+import { toFileError } from '../shared/runtime/file-error.ts'
 import { checkpointPath, createFirstCheckpoint, openCheckpoints } from './checkpoint.ts'
-import { toFileError } from './files/file-error.ts'
 import { Decisions, ResolvedSpec } from './worker-contract.ts'
 
 const StoredCopy = Copy.omit({ progress: true }).extend({

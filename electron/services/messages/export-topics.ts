@@ -10,8 +10,8 @@ import {
   withJsonTopic,
 } from '#contract/logic/records/record-text'
 import type { messages, ReadEvent } from '#contract/messages'
-import { toFileError } from '../copy/files/file-error.ts'
-import { partialPath } from '../copy/files/partial-path.ts'
+import { toFileError } from '../shared/runtime/file-error.ts'
+import { partialPath } from '../shared/runtime/partial-path.ts'
 
 type Target = Pick<z.infer<typeof messages.export.input>, 'format' | 'csvForm'> & {
   readonly filePath: string

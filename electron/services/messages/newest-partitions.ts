@@ -8,8 +8,8 @@ import { int64FromJson } from '#broker/base/int64'
 import { partitionKey } from '#broker/base/partition-key'
 import { MIB } from '#broker/base/units'
 import type { OffsetSource } from '../shared/cluster/outage.ts'
+import type { TopicPlan } from '../shared/records/scan-ranges.ts'
 import type { PartitionCursor } from './scan-cursor.ts'
-import type { TopicPlan } from './topic-plans.ts'
 
 /** With fewer partitions, the round trip of the lookup costs more than it can save. */
 const MIN_PARTITIONS = 17

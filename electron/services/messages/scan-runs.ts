@@ -1,11 +1,11 @@
 /** The runs of all topics of a scan. They have one reader, so a request to a broker carries the partitions of every topic. */
 import { RecordReader } from '#broker'
+import type { TopicPlan } from '../shared/records/scan-ranges.ts'
 import { EndOffsetPoller } from './end-offset-poller.ts'
 import { releaseNewest } from './newest-partitions.ts'
 import type { PartitionCursor } from './scan-cursor.ts'
 import { DECODE_TIME_SLICE_MS, ScanRun, type ScanRunOptions } from './scan-run.ts'
 import { isPage } from './scan-shape.ts'
-import type { TopicPlan } from './topic-plans.ts'
 
 /** The `maxWaitMs` of a fetch. Only a live tail needs a long poll, because other scans read existing records. */
 const LIVE_FETCH_MAX_WAIT_MS = 1_000

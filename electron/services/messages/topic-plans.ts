@@ -8,22 +8,18 @@ import { toAppError } from '../shared/cluster/cluster-access.ts'
 import { outlastOutage } from '../shared/cluster/outage.ts'
 import type { TopicFormats } from '../shared/payloads/record-decoder.ts'
 import { narrowSample } from '../shared/records/narrow-sample.ts'
-import { EMPTY_PLAN, planScan, type ScanPlan } from '../shared/records/scan-ranges.ts'
+import { EMPTY_PLAN, planScan, type ScanPlan, type TopicPlan } from '../shared/records/scan-ranges.ts'
 import { addMargin, MARGIN_BYTES } from '../shared/records/time-range.ts'
 import { addMaxTimestamps } from './newest-partitions.ts'
-import type { ScanOptions } from './scan.ts'
+import type { ScanRunOptions } from './scan-run.ts'
 import { isLongScan, isNewestFirst, isPage } from './scan-shape.ts'
 
-export interface TopicPlan {
-  /** The scan of this topic alone. It still has `topics` if it is one of several. */
-  readonly input: ScanInput
-  readonly plan: ScanPlan
-  /** Why one of several topics cannot be read at all. */
-  readonly failure?: AppError
+type PlanOptions = Pick<ScanRunOptions, 'client' | 'input' | 'clock' | 'random' | 'isRemote'> & {
+  readonly signal: AbortSignal
 }
 
 /** Returns the plans in the order of the topics' names. @throws the error of the first topic if none can be read. */
-export async function planTopics(options: ScanOptions): Promise<readonly TopicPlan[]> {
+export async function planTopics(options: PlanOptions): Promise<readonly TopicPlan[]> {
   const { client, input, signal, isRemote } = options
   const plans =
     input.topics === undefined ? [{ input, plan: await planTopic(options) }] : await planSeveral(options)
@@ -37,7 +33,7 @@ export function joinTopicIds(topics: readonly { topic: string; topicId: string |
   return topics.flatMap(({ topic, topicId }) => (topicId === null ? [] : `${topic}:${topicId}`)).join()
 }
 
-async function planSeveral(options: ScanOptions): Promise<TopicPlan[]> {
+async function planSeveral(options: PlanOptions): Promise<TopicPlan[]> {
   const { admin } = options.client
   let whenGroupRead: ReturnType<typeof admin.listGroupOffsets> | undefined
   const listGroupOffsets: typeof admin.listGroupOffsets = (...args) =>
@@ -90,7 +86,7 @@ function splitInput(input: ScanInput): ScanInput[] {
 
 const nameFormats = (formats: PayloadFormats, topic: string): TopicFormats => ({ ...formats, topic })
 
-async function planTopic(options: ScanOptions): Promise<ScanPlan> {
+async function planTopic(options: PlanOptions): Promise<ScanPlan> {
   const { client, input, signal, isRemote } = options
   const { topic } = input
   const source = isLongScan(input) ? outlastOutage(client, { signal, runtime: options }) : client

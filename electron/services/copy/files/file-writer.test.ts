@@ -2,8 +2,8 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
+import { toFileError } from '../../shared/runtime/file-error.ts'
 import { createFirstCheckpoint } from '../checkpoint.ts'
-import { toFileError } from './file-error.ts'
 import { openFileWriter } from './file-writer.ts'
 
 const folder = createTemporaryFolder()

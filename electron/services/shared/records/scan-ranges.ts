@@ -53,6 +53,15 @@ export interface ScanPlan {
   readonly heldRanges: readonly (OffsetRange & { readonly topic: string })[]
 }
 
+/** One topic of a scan. */
+export interface TopicPlan {
+  /** The scan of this topic alone. It still has `topics` if it is one of several. */
+  readonly input: ScanInput
+  readonly plan: ScanPlan
+  /** Why one of several topics cannot be read at all. */
+  readonly failure?: AppError
+}
+
 export const EMPTY_PLAN: ScanPlan = {
   topicId: null,
   isReplaced: false,
