@@ -28,7 +28,10 @@ const PIECES = [
 describe('a link', () => {
   it('keeps every pair of difficult characters in a cluster id, a name and a filter', () => {
     for (const text of PIECES.flatMap((first) => PIECES.map((second) => first + second))) {
-      const link = formatLink(routes.group('mine', text, { q: text, dialog: 'reproduce' }), text)
+      const link = formatLink(
+        routes.group('mine', text, { q: text, dialog: 'reproduce', since: 'offset 1' }),
+        text,
+      )
       expect(new URL(link).href).toBe(link)
       const target = {
         route: { name: 'link', path: pageRoutes.group.path },

@@ -57,7 +57,7 @@ const PARAMETERS: ReadonlySet<string> = new Set([
   'topicId',
   ...Object.keys(LINKED_SEARCH),
   'trace',
-  'since',
+  'traceSince',
 ])
 
 const LinkedSearch = z.object(LINKED_SEARCH)
@@ -146,7 +146,7 @@ export function parseLink(text: string): ParsedLink {
     recordTopic,
     topicId,
     trace: _,
-    since: __,
+    traceSince: __,
     ...search
   }: PageSearch = defaultParseSearch(query)
   const topics = splitTopics(params['topic'] ?? '')
@@ -201,7 +201,7 @@ function parseRecord(
 
 /** Returns null if the link has no trace, and undefined if that is not valid. */
 function parseTrace(query: string): TracedValue | null | undefined {
-  const { trace, since }: PageSearch = defaultParseSearch(query)
+  const { trace, traceSince: since }: PageSearch = defaultParseSearch(query)
   if (trace === undefined) return since === undefined ? null : undefined
   // The router would round an id of many digits.
   const value = typeof trace === 'string' ? trace : new URLSearchParams(query).get('trace')

@@ -85,7 +85,7 @@ function readContent({ target, path, record }: LinkSource, timeZone: string): Li
     if (trace === null) return plain
     const { value, fromMs } = trace.request
     const since = fromMs === null ? undefined : new Date(fromMs).toISOString()
-    return { ...plain, parameters: { trace: value, since }, privateText: 'the traced id' }
+    return { ...plain, parameters: { trace: value, traceSince: since }, privateText: 'the traced id' }
   }
   if (target.route.path !== pageRoutes.topic.path || (target.search['tab'] ?? 'messages') !== 'messages')
     return plain

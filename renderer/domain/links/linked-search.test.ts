@@ -94,7 +94,7 @@ it('carries no code and no search without a limit', () => {
 
 it('reads every digit of a traced id', () => {
   expect(
-    parseLink('loupe://cluster/id/data-flow?trace=12345678901234567891&since=1970-01-01T00:00:01Z'),
+    parseLink('loupe://cluster/id/data-flow?trace=12345678901234567891&traceSince=1970-01-01T00:00:01Z'),
   ).toMatchObject({
     trace: { value: '12345678901234567891', fromMs: 1_000 },
   })
