@@ -1,5 +1,6 @@
 /** Formats a record as text for the clipboard. */
 
+import type { ConnectionProfile } from '#contract/connections'
 import type { TextPayload, TextRecord } from '#contract/logic/records/record-text'
 import { formatShellCommand, kcatSecurityOptions } from '#contract/logic/shell/shell-command'
 import type { Payload, RecordDetail } from '#contract/messages'
@@ -14,15 +15,27 @@ export function toTextRecord(record: RecordDetail): TextRecord {
   }
 }
 
-/** Returns a kcat command that consumes only this record. */
+type SchemaParts = Partial<Record<'key' | 'value', Pick<Payload, 'schema'>>>
+
+/** Returns a kcat command that consumes only this record. Of all schemas, kcat decodes only Avro behind an id. */
 export function kcatCommand(
-  bootstrapServers: string,
-  { topic, partition, offset }: Pick<RecordDetail, 'topic' | 'partition' | 'offset'>,
+  { bootstrapServers, schemaRegistry }: Pick<ConnectionProfile, 'bootstrapServers' | 'schemaRegistry'>,
+  { topic, partition, offset, ...parts }: Pick<RecordDetail, 'topic' | 'partition' | 'offset'> & SchemaParts,
   securityFolder?: string,
 ): string {
+  const avroParts = (['key', 'value'] as const).filter((part) => {
+    const schema = parts[part]?.schema
+    return schema?.type === 'AVRO' && typeof schema.key === 'number' && !schema.isInHeader
+  })
+  // `-s avro` alone fails at a key that is a text.
+  const serde = avroParts.length > 1 ? 'avro' : `${avroParts[0]}=avro`
+  const avroOptions =
+    avroParts.length === 0 || schemaRegistry === null
+      ? ''
+      : ` ${formatShellCommand(['-s', serde, '-r', schemaRegistry])}`
   const securityOptions =
     securityFolder === undefined ? '' : ` ${kcatSecurityOptions(securityFolder).join(' ')}`
-  return `${formatShellCommand(['kcat', '-C', '-b', bootstrapServers, '-t', topic])} -p ${partition} -o ${offset} -c 1${securityOptions}`
+  return `${formatShellCommand(['kcat', '-C', '-b', bootstrapServers, '-t', topic])} -p ${partition} -o ${offset} -c 1${avroOptions}${securityOptions}`
 }
 
 function toTextPayload({ kind, text, base64 }: Payload): TextPayload {

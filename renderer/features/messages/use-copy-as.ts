@@ -57,7 +57,7 @@ export function useWholeRecord(topic: string, formats: PayloadFormats) {
 export function useCopyAs(topic: string, formats: PayloadFormats): CopyAs {
   const withRecord = useWholeRecord(topic, formats)
   const { id, profile } = useConnection()
-  const bootstrapServers = profile?.bootstrapServers ?? ''
+  const { bootstrapServers = '', schemaRegistry = null } = profile ?? {}
   const copyLink = useCopyLink()
   const { path, params } = useCurrentPage()
   const pageTopic = params['topic'] ?? topic
@@ -67,8 +67,14 @@ export function useCopyAs(topic: string, formats: PayloadFormats): CopyAs {
       const address = toAddress(id, row, { topic, formats })
       if (format === 'link') return copyLink({ target: routes.topic(id, pageTopic), path, record: row })
       if (format === 'kcat') {
-        void copyText(forOwnShell(kcatCommand(bootstrapServers, address, securityFolder)))
-        return
+        const copy = (record: Parameters<typeof kcatCommand>[1]) =>
+          void copyText(
+            forOwnShell(kcatCommand({ bootstrapServers, schemaRegistry }, record, securityFolder)),
+          )
+        // A row does not tell the type of its schemas.
+        return (row.key.schemaKey ?? row.value.schemaKey) === undefined
+          ? copy(address)
+          : withRecord(row, copy)
       }
       withRecord(row, (detail) => {
         const record = toTextRecord(detail)
@@ -79,6 +85,17 @@ export function useCopyAs(topic: string, formats: PayloadFormats): CopyAs {
         )
       })
     },
-    [withRecord, id, copyLink, path, pageTopic, bootstrapServers, securityFolder, topic, formats],
+    [
+      withRecord,
+      id,
+      copyLink,
+      path,
+      pageTopic,
+      bootstrapServers,
+      schemaRegistry,
+      securityFolder,
+      topic,
+      formats,
+    ],
   )
 }
