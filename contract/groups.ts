@@ -199,7 +199,7 @@ export const groups = {
     output: z.object({ memberKey: z.string() }),
   }),
   assignments: stream({
-    doc: 'The partitions of a member after each rebalance, with the offsets at which it starts. `starts` is null during a rebalance.',
+    doc: 'The partitions of a member after each rebalance, with the offsets at which it starts. `starts` is null when a rebalance waits for the last commit.',
     input: z.object({ connectionId: ConnectionId, memberKey: z.string() }),
     item: z.object({
       assignmentId: z.number().int(),
@@ -208,14 +208,15 @@ export const groups = {
     }),
   }),
   commit: mutation({
-    doc: 'Commits the offsets of a member, unless the group has rebalanced since that assignment. With `isLast`, the member then leaves.',
+    doc: 'Commits the offsets of a member, unless the group has rebalanced since that assignment.',
     effect: 'cluster-change',
     input: z.object({
       ...GroupIdentityFields,
       memberKey: z.string(),
       assignmentId: z.number().int(),
       offsets: z.array(MemberOffset).max(100_000),
-      isLast: z.boolean(),
+      /** What the member does next: it keeps its partitions, gives them to the rebalance, or leaves the group. */
+      next: z.enum(['keep', 'release', 'leave']),
       confirmation: Confirmation,
     }),
     label: ({ groupId }) => ({ action: 'commit offsets', objectName: groupId }),

@@ -88,9 +88,9 @@ async function readAsMember(call: ConsumeCall, member: Member): Promise<number> 
   const stream = client.groups.assignments({ connectionId, memberKey }, membership)[Symbol.asyncIterator]()
   const whenStopped = once(stop, 'abort').then(() => null)
   let current: { readonly assignmentId: number; readonly reader: AssignmentReader } | undefined
-  const commit = (isLast: boolean) => {
+  const commit = (next: 'keep' | 'release' | 'leave') => {
     const [assignmentId, offsets] = [current?.assignmentId ?? 0, current?.reader.arrivedOffsets ?? []]
-    return client.groups.commit({ ...group, memberKey, assignmentId, offsets, isLast })
+    return client.groups.commit({ ...group, memberKey, assignmentId, offsets, next })
   }
   const readAssignments = async () => {
     for (let next = stream.next(); limit.remainingCount > 0 && !stop.aborted; ) {
@@ -102,26 +102,26 @@ async function readAsMember(call: ConsumeCall, member: Member): Promise<number> 
       const revoke = () => revocation.abort()
       next = stream.next()
       next.then(revoke, revoke)
-      if (starts === null) continue
+      if (starts === null) {
+        await current?.reader.settleIfCaughtUp()
+        await commit('release')
+        continue
+      }
       terminal.progress('')
       terminal.report(caveats)
+      const read = { call, printers, output, limit, isFollowing: flags.follow }
       const reader = new AssignmentReader(
-        { call, printers, output, limit, stop, isFollowing: flags.follow },
+        { ...read, stop: AbortSignal.any([stop, revocation.signal]) },
         starts,
       )
       current = { assignmentId, reader }
-      try {
-        await reader.run(() => commit(false), revocation.signal)
-        if (!flags.follow) return
-      } catch (error) {
-        const isRevoked = error instanceof AppError && error.code === 'cancelled'
-        if (!isRevoked) throw error
-      }
+      await reader.run(() => commit('keep'))
+      if (!flags.follow && !revocation.signal.aborted) return
     }
   }
   const leave = async () => {
     await output.settle()
-    return commit(true).finally(() => membership.abort())
+    return commit('leave').finally(() => membership.abort())
   }
   await readAssignments().catch(async (error: unknown) => {
     await leave().catch(() => {}) // the first error is the cause

@@ -68,8 +68,8 @@ export class AssignmentReader {
     return index < 0 ? [] : (this.#checkpoints[0]?.offsets ?? [])
   }
 
-  /** Ends at the end of the partitions, at the limit or after Ctrl-C. Rejects if `signal` is aborted. */
-  async run(commit: () => Promise<unknown>, signal: AbortSignal): Promise<void> {
+  /** Ends at the end of the partitions, at the limit or after `stop`. */
+  async run(commit: () => Promise<unknown>): Promise<void> {
     const { call, printers, isFollowing, limit } = this.#read
     const reportWait = createWaitReporter(call.terminal)
     const failure = new AbortController()
@@ -88,7 +88,7 @@ export class AssignmentReader {
           partitions: [...state.offsets.keys()],
           ranges,
         },
-        { signal: AbortSignal.any([signal, failure.signal]) },
+        { signal: failure.signal },
       )
       const handle = async (event: ReadEvent) => {
         if (event.type === 'records') await this.#print(state, event.records, format)
@@ -111,9 +111,14 @@ export class AssignmentReader {
     }
   }
 
+  /** While records wait, the reader of a pipe can be far behind. */
+  async settleIfCaughtUp(): Promise<void> {
+    if ([...this.#topics.values()].every(({ isCaughtUp }) => isCaughtUp)) await this.#read.output.settle()
+  }
+
   async #print(state: TopicState, records: readonly WholeRecord[], format: TopicPrinter['format']) {
-    const { call, limit, output } = this.#read
-    const count = call.terminal.signal.aborted ? 0 : Math.min(records.length, limit.remainingCount)
+    const { stop, limit, output } = this.#read
+    const count = stop.aborted ? 0 : Math.min(records.length, limit.remainingCount)
     for (const { partition, offset } of records.slice(count))
       if (!state.unprintedOffsets.has(partition)) state.unprintedOffsets.set(partition, offset)
     limit.remainingCount -= count
@@ -159,7 +164,7 @@ export class AssignmentReader {
     if (call.terminal.signal.aborted) return
     await output.releaseIfDue()
     if (performance.now() - this.#committedAtMs < COMMIT_INTERVAL_MS) return
-    if ([...this.#topics.values()].every(({ isCaughtUp }) => isCaughtUp)) await output.settle()
+    await this.settleIfCaughtUp()
     await commit()
     this.#committedAtMs = performance.now()
   }

@@ -4,6 +4,7 @@
  */
 import { randomUUID } from 'node:crypto'
 import { type Consumer, KafkaError, type TopicPartition } from '#broker'
+import { ChangeNotifier } from '#broker/base/change-notifier'
 import type { CancelTimer, Clock } from '#broker/base/clock'
 import { partitionKey, partitionName } from '#broker/base/partition-key'
 import type { AppServices } from '#contract'
@@ -20,7 +21,8 @@ type AssignedPartition = TopicPartition & { readonly committed: { readonly offse
 
 /** The time between `join` and `assignments`. */
 const OPEN_TIMEOUT_MS = 60_000
-const POLL_MS = 100
+/** A rebalance waits this long for the last commit of a caller, whose output can be blocked. */
+const RELEASE_TIMEOUT_MS = 5_000
 const REBALANCE_ERRORS = new Set(['REBALANCE_IN_PROGRESS', 'ILLEGAL_GENERATION', 'UNKNOWN_MEMBER_ID'])
 
 interface Member {
@@ -28,6 +30,8 @@ interface Member {
   readonly input: Parameters<Service['join']>[0]
   readonly consumer: Consumer
   readonly cancelTimer: CancelTimer
+  /** Lets a rebalance go on. */
+  release: () => void
   /** Grows whenever the member gets or loses its partitions. */
   assignmentId: number
   /** By partition: the offset of the group as the member has last seen it, or null. */
@@ -46,6 +50,7 @@ export function createGroupMembers(access: ClusterAccess, clock: Clock): Service
   const leave = async (member: Member) => {
     if (!members.delete(member.key)) return
     member.cancelTimer()
+    member.release()
     if (member.assignmentId > 0) log(access, member)
     await member.consumer.close()
   }
@@ -63,6 +68,7 @@ export function createGroupMembers(access: ClusterAccess, clock: Clock): Service
             assignors: ['range', 'roundrobin', 'cooperative-sticky'],
           }),
           cancelTimer: clock.after(OPEN_TIMEOUT_MS, () => void leave(member)),
+          release: () => {},
           assignmentId: 0,
           groupOffsets: new Map(),
           moves: new Map(),
@@ -74,23 +80,38 @@ export function createGroupMembers(access: ClusterAccess, clock: Clock): Service
       const member = find(connectionId, memberKey)
       const { consumer, input } = member
       member.cancelTimer()
+      const notifier = new ChangeNotifier()
       const changes: {
         readonly assignmentId: number
         readonly partitions: readonly AssignedPartition[] | null
       }[] = []
-      const noteChange = (partitions: readonly AssignedPartition[] | null) =>
-        void changes.push({ assignmentId: ++member.assignmentId, partitions })
-      try {
+      const noteChange = (partitions: readonly AssignedPartition[] | null) => {
+        changes.push({ assignmentId: member.assignmentId, partitions })
+        notifier.notify()
+      }
+      const poll = async () => {
         await consumer.subscribe(input.topics, {
           onAssigned: (partitions) => {
             consumer.pause(partitions)
             for (const { topic, partition } of partitions) consumer.seek(topic, partition, 0) // saves a lookup
+            member.assignmentId += 1
             noteChange(partitions)
           },
-          onRevoked: () => noteChange(null),
+          onRevoked: async () => {
+            if (!members.has(memberKey)) return
+            const released = new ChangeNotifier()
+            member.release = () => released.notify()
+            noteChange(null)
+            await released.wait(clock, RELEASE_TIMEOUT_MS)
+            member.assignmentId += 1
+          },
         })
+        for (;;) await consumer.poll({ signal })
+      }
+      const polling = poll()
+      try {
         for (;;) {
-          await consumer.poll({ maxWaitMs: POLL_MS, signal })
+          await Promise.race([polling, notifier.wait(clock, Number.POSITIVE_INFINITY)])
           const { assignmentId, partitions } = changes.splice(0).at(-1) ?? {}
           if (assignmentId === undefined) continue
           log(access, member)
@@ -104,7 +125,7 @@ export function createGroupMembers(access: ClusterAccess, clock: Clock): Service
         await leave(member)
       }
     },
-    commit: async ({ connectionId, groupId, memberKey, assignmentId, offsets, isLast }) => {
+    commit: async ({ connectionId, groupId, memberKey, assignmentId, offsets, next }) => {
       const member = find(connectionId, memberKey)
       if (member.input.groupId !== groupId)
         throw new AppError('invalid-input', 'The member is in another group.')
@@ -125,7 +146,8 @@ export function createGroupMembers(access: ClusterAccess, clock: Clock): Service
           return { isCommitted: false }
         throw toAppError(error, `Committing the offsets of ${groupId}`)
       } finally {
-        if (isLast) await leave(member)
+        if (next === 'release') member.release()
+        if (next === 'leave') await leave(member)
       }
     },
   }
