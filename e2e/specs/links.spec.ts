@@ -1,8 +1,7 @@
 /** Opens links and saved views of every kind from every kind of tab, in a seeded order, and compares both topics with a model. */
 import type { Page } from '@playwright/test'
 import { SeededRandom } from '#broker/base/random'
-import { pickSeed } from '#broker/testing/case-counts'
-import { IS_FULL_RUN } from '#broker/testing/full-run'
+import { CASE_STEP, pickSeed } from '#broker/testing/case-counts'
 import { expect, test } from '../fixtures.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'
@@ -117,7 +116,7 @@ test('shows a link or a view in its own tab, and leaves the other tab alone', as
   const random = new SeededRandom(pickSeed())
   const fronts = ['other topic', 'own topic', 'partitions', 'other page']
   const shift = random.below(fronts.length)
-  for (let step = 0; step < (IS_FULL_RUN ? 24 : 8); step++) {
+  for (let step = 0; step < (CASE_STEP === 1 ? 24 : 8); step++) {
     const [topic = '', other = ''] = random.below(2) === 0 ? TOPICS : TOPICS.toReversed()
     const [text = '', shown = ALL] = links.get(topic)?.[step % 6] ?? []
     const front = fronts[(step + Math.floor(step / 12) + shift) % fronts.length]
