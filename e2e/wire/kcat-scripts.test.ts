@@ -3,9 +3,10 @@ import { execFile, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import fs from 'node:fs'
 import path from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import type { RunningCluster } from '#broker'
+import { KafkaClient, type RunningCluster, systemRuntime } from '#broker'
 import { int64FromJson } from '#broker/base/int64'
 import { MASK } from '#broker/base/mask'
 import { SeededRandom } from '#broker/base/random'
@@ -182,20 +183,25 @@ describe('consume --group', REQUIRES_KCAT, () => {
       const args = toArguments(['consume', 'lines', '-G', end, '--format', 'raw', '--yes'])
       const child = spawn(process.execPath, args, { env: loupe.env, stdio: ['ignore', 'pipe', 'ignore'] })
       const whenEnded = once(child, 'exit')
-      // The reader ends just before the command has written a whole event, whose rest is then in the pipe.
-      const readBytesCount = 1_001 * (3_900 + random.below(90))
+      const client = new KafkaClient({
+        clientId: 'watcher',
+        bootstrapServers: [cluster.bootstrap],
+        runtime: systemRuntime,
+      })
+      onTestFinished(() => client.close())
       let text = ''
       for await (const chunk of child.stdout) {
         text += String(chunk)
-        await new Promise((resolve) => setTimeout(resolve, chunk.length / 2_000))
-        if (text.length < readBytesCount) continue
-        await new Promise((resolve) => setTimeout(resolve, 1_500)) // time for a commit
+        await sleep(chunk.length / 1_000)
+        // The worst moment is right after a commit, while the pipe is full.
+        const [group] = await client.admin.listGroupOffsets([end])
+        if (!group?.partitions.some(({ offset }) => offset > 0)) continue
         if (end !== 'close') child.kill(end)
         break
       }
       await whenEnded
       const rest = await peekRest(end)
-      expect(rest.length).toBeLessThan(numbers.length)
+      expect(rest.length).toBeGreaterThan(0)
       expect(new Set([...toNumbers(text), ...rest]).size).toBe(numbers.length)
     },
   )
