@@ -4,6 +4,7 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import v8 from 'node:v8'
 import { Worker, type WorkerOptions } from 'node:worker_threads'
+import { createParserGate } from '../ports/parser-gate.ts'
 import { CLUSTER_WORKERS, type WorkerEntry } from './worker-entries.ts'
 
 /** True if the code runs from the sources. In a build, each worker entry point is a `.js` file next to this module. */
@@ -49,6 +50,21 @@ export interface LaunchOptions extends Pick<WorkerOptions, 'workerData' | 'trans
   readonly name: string
 }
 
+/** A thread whose termination cannot end the process. */
+class GatedWorker extends Worker {
+  readonly #closeGate: ReturnType<typeof createParserGate>
+
+  constructor(url: URL, options: WorkerOptions) {
+    const closeGate = createParserGate()
+    super(url, options)
+    this.#closeGate = closeGate
+  }
+
+  override terminate(): Promise<number> {
+    return new Promise((resolve) => this.#closeGate(() => resolve(super.terminate())))
+  }
+}
+
 let preloadedNodeThread: Worker | null = null
 
 /** Starts the thread of the first node, so that it loads its code while this thread loads the supervisor. */
@@ -72,7 +88,7 @@ export function launchNodeThread(name: string): Worker {
 export function launchThread(entry: WorkerEntry | URL, options: LaunchOptions): Worker {
   const heap = entry instanceof URL ? undefined : entry.heap
   const launch = () =>
-    new Worker(entry instanceof URL ? entry : entryModuleUrl(entry), {
+    new GatedWorker(entry instanceof URL ? entry : entryModuleUrl(entry), {
       ...options,
       resourceLimits: heap === 'large' ? LARGE_HEAP_LIMITS : DEFAULT_HEAP_LIMITS,
       env: workerEnvironment(),

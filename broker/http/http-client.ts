@@ -16,6 +16,7 @@ import {
 } from '../base/network.ts'
 import { raceAbort } from '../base/race-abort.ts'
 import { MIB, SECOND_MS } from '../base/units.ts'
+import { feedParser } from '../ports/parser-gate.ts'
 import { getAccessToken } from './access-token.ts'
 import { nodeHttp } from './node-http.ts'
 import { readLines } from './read-lines.ts'
@@ -334,7 +335,7 @@ class ConnectionStream extends Duplex {
     this.#pendingConnection = pendingConnection.then(
       (connection) => {
         connection.setHandler({
-          onData: (chunk) => this.push(chunk),
+          onData: (chunk) => feedParser(() => this.push(chunk)),
           onDrain: () => {},
           onClose: (error) => (error === null ? this.push(null) : this.#fail(error)),
         })

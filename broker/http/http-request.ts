@@ -14,7 +14,8 @@ export class HttpRequest {
   readonly headers: http.IncomingHttpHeaders
   /** Aborts when the connection closes. Handlers use this signal to stop streams and long operations. */
   readonly signal: AbortSignal
-  readonly #message: http.IncomingMessage
+  /** With HTTP/2, `socket` only wraps the connection (`accept-http2.ts`). */
+  readonly #message: http.IncomingMessage & { readonly clientSocket?: http.IncomingMessage['socket'] }
   readonly #params: ReadonlyMap<string, string>
   readonly #maxBodyBytes: number
 
@@ -37,7 +38,7 @@ export class HttpRequest {
 
   /** The connection of the client. */
   get socket(): http.IncomingMessage['socket'] {
-    return this.#message.socket
+    return this.#message.clientSocket ?? this.#message.socket
   }
 
   /** Returns the decoded value of the path parameter `{name}`. */

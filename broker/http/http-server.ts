@@ -12,6 +12,7 @@ import type { SecureContextOptions } from 'node:tls'
 import { describeError, type Logger } from '../base/logger.ts'
 import { MIB } from '../base/units.ts'
 import { claimPort, listenWith } from '../ports/claim-port.ts'
+import { guardParser } from '../ports/parser-gate.ts'
 import { acceptHttp2 } from './accept-http2.ts'
 import { HttpError } from './http-error.ts'
 import { jsonReply, sendReply } from './http-reply.ts'
@@ -75,6 +76,7 @@ export async function openHttpServer(options: HttpServerOptions): Promise<HttpSe
     options.certificates === undefined
       ? nodeHttp.createServer()
       : createHttpsServer(options.certificates, options)
+  server.on(options.certificates === undefined ? 'connection' : 'secureConnection', guardParser)
   if (options.acceptsHttp2 === true) await acceptHttp2(server)
   server.on('request', (message, response) => void respond(message, response, options))
   if (options.acceptsEndlessBodies === true) server.requestTimeout = 0
