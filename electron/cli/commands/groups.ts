@@ -23,6 +23,7 @@ import {
   toVerdictFields,
 } from '../read-cluster.ts'
 import {
+  isForPeople,
   listJsonFields,
   listOwnerField,
   printObject,
@@ -82,10 +83,9 @@ const describe = readCommand({
     const lag = toFigureCell(call, detail.lag)
     const stats = await readGroupVerdict(call, facts.group)
     const fields = toVerdictFields(stats)
-    const verdict =
-      call.flags.format === 'table'
-        ? { delay: toDelayCell(stats?.delay), verdict: VERDICT_LABELS[fields.verdict].toLowerCase() }
-        : fields
+    const words = { delay: toDelayCell(stats?.delay), verdict: VERDICT_LABELS[fields.verdict].toLowerCase() }
+    // In a pipe, further lines would move the released ones.
+    const verdict = call.flags.format === 'table' ? isForPeople(call) && words : fields
     await printObject(call, { ...facts, lag, ...verdict }, { ...lists, ...toGapList(call, gaps) })
     const { stuckAt, reason = '' } = stats?.verdict ?? {}
     if (stuckAt)
