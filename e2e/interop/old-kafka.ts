@@ -13,6 +13,7 @@ import { buildClientAccess } from '../../electron/services/connections/client-ac
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../electron/testing/sql-fixture.ts'
 import { findFreePort, type ServerConfig, waitForBrokers, writeServerConfig } from './apache-kafka.ts'
 import { expectEqual, expectText } from './checks.ts'
+import { listWrongAnswers } from './missing-objects.ts'
 import type { Program, RunContext } from './program.ts'
 import { oldKafkaCommand } from './toolchains.ts'
 
@@ -37,7 +38,7 @@ export const oldKafkaProgram: Program = {
   toolchain: 'old-kafka',
   package: 'kafka',
   checksDescription:
-    'the client, the message browser and SQL read the formats v0, v1 and v2 in one partition, with every codec; producing without idempotence; a SCRAM password with non-ASCII characters; a trust store with only the issuing CA; an old PKCS #12 file',
+    'the client, the message browser and SQL read the formats v0, v1 and v2 in one partition, with every codec; producing without idempotence; a SCRAM password with non-ASCII characters; a trust store with only the issuing CA; an old PKCS #12 file; commands for missing groups and topics',
   timeoutMs: 420_000,
   isSingleBroker: true,
   run: async (run) => {
@@ -115,6 +116,7 @@ async function checkCurrentProtocol(run: RunContext, zookeeper: string): Promise
     env: { LC_ALL: 'C.UTF-8' },
   })
   await withApp(run, bootstrap, checkMessageFormats)
+  expectEqual('commands for missing objects', await listWrongAnswers(bootstrap, null), [])
   const access = buildClientAccess(
     {
       ...NO_CONNECTION_SECURITY,

@@ -1,7 +1,9 @@
 /** Tests clients against a cluster that emulates an older Kafka release, including its transaction protocol. */
 import { Kafka, logLevel } from 'kafkajs'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { listWrongAnswers } from '../interop/missing-objects.ts'
 import { kcatConfigArgs, REQUIRES_KCAT, runKcat } from './kcat.ts'
 import { uniqueName, useCluster, waitUntil } from './wire-cluster.ts'
 
@@ -83,4 +85,10 @@ describe.each(['2.8', '3.9'])('a cluster that behaves like Kafka %s', (kafkaVers
     expect(group?.partitions).toMatchObject([{ partition: 0, offset: 2 }])
     await client.close()
   })
+})
+
+it('says on Kafka 3.9 that a group, a topic or a subject is missing', async () => {
+  const cluster = await startTestCluster({ brokers: 1, schemaRegistry: true, kafkaVersion: '3.9' })
+  onTestFinished(() => cluster.stop())
+  expect(await listWrongAnswers(cluster.bootstrap, cluster.schemaRegistry ?? null)).toEqual([])
 })

@@ -77,6 +77,7 @@ it('gives a loupe command without a connection the cluster of the run, although 
       topics: String(loupe('topics list')),
       plugins: String(loupe('connectors plugins')),
       ofApp: String(loupe('topics list --connection local')),
+      ofHome: (process.env.LOUPE_HOME += '/.', String(loupe('topics list'))),
     })))`
   const { stdout, stderr } = await loupe.run([
     'run',
@@ -93,5 +94,6 @@ it('gives a loupe command without a connection the cluster of the run, although 
     topics: expect.stringContaining('of-the-run'),
     plugins: expect.stringContaining('FileStreamSinkConnector'),
     ofApp: expect.not.stringContaining('of-the-run'),
+    ofHome: expect.not.stringContaining('of-the-run'),
   })
 })
