@@ -1,77 +1,63 @@
 /**
- * Programs keep working: this version and the two previous releases get the same questions, and must give the same exit codes,
- * JSON and columns. New fields, columns at the end and other sentences are allowed.
+ * Programs keep working: this version and the last release get the same data and the same questions, most of them generated.
+ * They must give the same exit codes, rows, order and column names, and write the same records. New fields, columns at the end
+ * and other sentences in JSON are allowed.
  */
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
+import { pickSeed } from '#broker/testing/case-counts'
 import { skipUnless } from '#broker/testing/requirements'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { askCopies } from './previous-release/ask-copies.ts'
-import {
-  type Answer,
-  askRelease,
-  buildRelease,
-  hasCommit,
-  listExamples,
-  ROOT,
-} from './previous-release/ask-release.ts'
+import { askCalls, askCommands } from './previous-release/ask-generated.ts'
+import { askRelease, buildRelease, hasCommit, listExamples, ROOT } from './previous-release/ask-release.ts'
 import { askTables } from './previous-release/ask-tables.ts'
 import { listDifferences } from './previous-release/compare-answers.ts'
 import { DIFFERENCES } from './previous-release/differences.ts'
-import { RECORDS } from './previous-release/questions.ts'
 
-/** Versions 0.5.0 and 0.6.0. */
-const [OLDER, NEWER] = ['1a961a41', '86963be9'] as const
+/** Version 0.7.0. */
+const RELEASE = '8f889777'
 const OPTIONS = {
-  timeout: scaleTimeout(1_800_000),
-  ...skipUnless(
-    [OLDER, NEWER].every(hasCommit),
-    'the repository lacks an earlier release; fetch its whole history',
-  ),
+  timeout: scaleTimeout(1_200_000),
+  ...skipUnless(hasCommit(RELEASE), 'the repository lacks the last release; fetch its whole history'),
 }
 
-/** Returns the answers of the older release, and the differences without an entry. */
-async function askAll(ask: (folder: string) => Promise<Map<string, Answer>>) {
-  const [olderFolder, newerFolder] = [buildRelease(OLDER), buildRelease(NEWER)]
-  const [older, newer, now] = await Promise.all([ask(olderFolder), ask(newerFolder), ask(ROOT)])
-  const successCount = [...older.values()].filter(({ status }) => status === 0 || status === 200).length
-  expect(successCount).toBeGreaterThan(0.7 * older.size)
-  const differences = listDifferences(
-    { commit: OLDER, answers: older },
-    { commit: NEWER, answers: newer },
-    now,
-  )
-  return { older, differences }
-}
+/** Each has a text that shows that the release had data. On empty topics, all versions would agree. */
+const PARTS = [
+  ['generated command lines', askCommands, 'ann@example.org'],
+  ['generated queries and calls of an assistant', askCalls, 'zipCode'],
+  [
+    'the kits, filters and the examples of its manual',
+    (folder: string) => askRelease(folder, listExamples(buildRelease(RELEASE))),
+    'Zürich',
+  ],
+  ['the headings of piped tables', askTables, 'TOPICS'],
+  ['copies with rules', askCopies, '••••'],
+] as const
 
-it(`answers as ${OLDER} and ${NEWER} do, unless that was wrong`, OPTIONS, async () => {
-  const examples = listExamples(buildRelease(OLDER))
-  expect(examples.length).toBeGreaterThan(10)
-  const { older, differences } = await askAll((folder) => askRelease(folder, examples))
-  // On an empty topic, all versions would agree.
-  expect(older.get('loupe consume orders')?.json).toHaveLength(RECORDS.length)
-  const selections = [...older].filter(([question]) => question.startsWith('search for'))
-  expect(new Set(selections.map(([, { json }]) => json)).size).toBeGreaterThan(20)
-  expect(differences).toEqual([])
+const corrections = new Map<string, string[]>()
+
+it.each(PARTS)(`answers %s as ${RELEASE} does, unless that was wrong`, OPTIONS, async (part, ask, text) => {
+  const folder = buildRelease(RELEASE)
+  const [before, now] = await Promise.all([ask(folder), ask(ROOT)])
+  const successCount = [...before.values()].filter(({ status }) => status === 0 || status === 200).length
+  const lines = listDifferences(before, now)
+  process.stdout.write(`${part}: ${before.size} questions, of which ${successCount} succeed\n`)
+  corrections.set(part, lines)
+  expect(successCount).toBeGreaterThan(0.7 * before.size)
+  expect(JSON.stringify([...before.values()])).toContain(text)
+  expect(lines.filter((line) => !DIFFERENCES.some(({ lines }) => lines.test(line)))).toEqual([])
 })
 
-it('keeps the order of the columns of piped tables', OPTIONS, async () => {
-  const { older, differences } = await askAll(askTables)
-  expect(older.get('loupe groups list | cat')?.json).toMatchObject({ 0: { 0: 'GROUP', 5: 'TOPICS' } })
-  expect(differences).toEqual([])
-})
-
-it('writes the same copies with rules', OPTIONS, async () => {
-  const { older, differences } = await askAll(askCopies)
-  expect(JSON.stringify([...older.values()])).toContain('••••')
-  expect(differences).toEqual([])
+// Otherwise, the return of a fault of the release would pass.
+it('still makes each correction', ({ skip }) => {
+  skip(corrections.size < PARTS.length || pickSeed() !== 1, 'it needs all parts, with the fixed seed')
+  const found = [...corrections.values()].flat()
+  expect(DIFFERENCES.filter(({ lines }) => !found.some((line) => lines.test(line)))).toEqual([])
 })
 
 it('names each correction in the notes for an upgrade', () => {
-  const notes = ['CHANGELOG.md', 'docs/upgrading.md']
-    .map((name) => fs.readFileSync(path.join(ROOT, name), 'utf8').replaceAll(/\s+/g, ' '))
-    .join()
-  const entries = Object.values(DIFFERENCES).flatMap((differences) => differences.map(({ entry }) => entry))
-  expect(entries.filter((entry) => !notes.includes(entry))).toEqual([])
+  const notes = fs.readFileSync(path.join(ROOT, 'docs/upgrading.md'), 'utf8').replaceAll(/\s+/g, ' ')
+  expect(DIFFERENCES.filter(({ entry }) => !notes.includes(entry))).toEqual([])
 })

@@ -1,7 +1,5 @@
 /** Copies records of several shapes with rules, and reads what a release has written. */
-import fs from 'node:fs'
-import path from 'node:path'
-import { type Answer, run, withCluster } from './ask-release.ts'
+import { type Answer, run, withCluster, writeHashKey } from './ask-release.ts'
 
 const PERSON = { id: 17, email: 'ann@example.org', total: 19.9, isActive: true, city: 'Gent' }
 const field = (name: string, type: string, optional = false) => ({ field: name, type, optional })
@@ -49,14 +47,9 @@ const RULES = [
   '--transform headers.copied=key --filter key=c-0',
 ]
 
-/** All releases get the same secret, because the hashes of different copies must stay equal. */
 export function askCopies(folder: string): Promise<Map<string, Answer>> {
   return withCluster(folder, async ({ script, home, env, bootstrap, schemaRegistry, controlPort }) => {
-    fs.mkdirSync(path.join(home, 'copies'))
-    fs.writeFileSync(
-      path.join(home, 'copies/hash-key.json'),
-      JSON.stringify({ version: 0, data: '5a'.repeat(32) }),
-    )
+    writeHashKey(home)
     const call = async (url: string, body?: object) => {
       const init = body && {
         method: 'POST',

@@ -9,11 +9,16 @@ import { text } from 'node:stream/consumers'
 import { Client } from '@modelcontextprotocol/client'
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio'
 import { assert } from '#broker/base/assert'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { GENERATED_FILTERS, MIXED_RECORDS, WRITE_TOPICS, WRITTEN_RECORDS } from './generated.ts'
 import { LIBRARY_PROGRAM, PYTHON_PROGRAM } from './kit-programs.ts'
 import { COMMANDS, KIT_CALLS, SCHEMA, TOOL_CALLS } from './questions.ts'
 
 export const ROOT = path.resolve(import.meta.dirname, '../../..')
+export const AUTHORIZER_FLAGS = [
+  '--config=authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer',
+  '--config=super.users=User:ANONYMOUS',
+]
 const COMMAND_TIMEOUT_MS = 300_000
 /** So many of the generated filters also go through a wait of the kits. */
 const WAIT_COUNT = 60
@@ -96,8 +101,12 @@ export async function withCluster<Result>(
   }
 }
 
-export function askRelease(folder: string, examples: readonly string[][]): Promise<Map<string, Answer>> {
-  return withCluster(folder, (cluster) => askCluster(cluster, { folder, examples }))
+export async function askRelease(
+  folder: string,
+  examples: readonly string[][],
+): Promise<Map<string, Answer>> {
+  const answers = await withCluster(folder, (cluster) => askCluster(cluster, { folder, examples }))
+  return new Map([...answers, ...(await withAssistant(folder, askAssistant))])
 }
 
 async function askCluster(
@@ -105,70 +114,90 @@ async function askCluster(
   { folder, examples }: { readonly folder: string; readonly examples: readonly string[][] },
 ): Promise<Map<string, Answer>> {
   const answers = new Map<string, Answer>()
+  for (const [index, [method, route, body]] of KIT_CALLS.entries()) {
+    const response = await fetch(`http://127.0.0.1:${controlPort}${route}`, {
+      method,
+      ...(body && { body: JSON.stringify(body) }),
+    })
+    const json: unknown = await response.json()
+    answers.set(`${index}: ${method} ${route}`, { status: response.status, ...(response.ok && { json }) })
+  }
+  fs.writeFileSync(path.join(home, 'payment.avsc'), SCHEMA)
+  for (const args of [...COMMANDS, ...examples]) {
+    const connection = ['--bootstrap', bootstrap, '--schema-registry', schemaRegistry, '--format', 'json']
+    const { status, stdout } = await run([script, ...args, ...connection], { env, cwd: home })
+    const output = args[0] === 'consume' ? `[${stdout.trim().split('\n').join()}]` : stdout
+    answers.set(`loupe ${args.join(' ')}`, { status, ...(output !== '' && { json: JSON.parse(output) }) })
+  }
+  const callKit = async (route: string, body?: object) => {
+    const init = body && { method: 'POST', body: JSON.stringify(body) }
+    return JSON.parse(await (await fetch(`http://127.0.0.1:${controlPort}${route}`, init)).text())
+  }
+  await callKit('/topics', { topic: 'mixed', partitions: 2 })
+  await callKit('/topics/mixed/records', { records: MIXED_RECORDS })
+  for (const filter of GENERATED_FILTERS.slice(0, WAIT_COUNT)) {
+    const { records } = await callKit('/wait/records', { topic: 'mixed', filter, count: 1, timeoutMs: 0 })
+    answers.set(`wait for «${filter}»`, toSelection(records))
+  }
+  const input = WRITTEN_RECORDS.map(({ key, value }) => `${key}|${value}\n`).join('')
+  for (const { topic, partitions, records } of WRITE_TOPICS) {
+    await callKit('/topics', { topic, partitions })
+    if (records.length > 0) await callKit(`/topics/${topic}/records`, { records })
+    await run([script, 'produce', topic, '-K', '|', '-b', bootstrap, '--yes'], { env, cwd: home, input })
+    addWrites(answers, 'the command', { [topic]: (await callKit(`/topics/${topic}/records`)).records })
+  }
+  for (const [way, topics] of await writeWithKits(folder, { env, cwd: home })) addWrites(answers, way, topics)
+  return answers
+}
+
+/** Calls a tool on the cluster of the assistant. */
+type CallTool = (
+  name: string,
+  input: object,
+) => Promise<Answer & { readonly json?: ReturnType<typeof JSON.parse> }>
+
+/** Starts the MCP server of a release, and lets it start a cluster. */
+export async function withAssistant<Result>(
+  folder: string,
+  use: (call: CallTool, cluster: Pick<ReleaseCluster, 'bootstrap' | 'schemaRegistry'>) => Promise<Result>,
+): Promise<Result> {
   const assistant = new Client({ name: 'test', version: '1' })
-  try {
-    for (const [index, [method, route, body]] of KIT_CALLS.entries()) {
-      const response = await fetch(`http://127.0.0.1:${controlPort}${route}`, {
-        method,
-        ...(body && { body: JSON.stringify(body) }),
-      })
-      const json: unknown = await response.json()
-      answers.set(`${index}: ${method} ${route}`, { status: response.status, ...(response.ok && { json }) })
-    }
-    fs.writeFileSync(path.join(home, 'payment.avsc'), SCHEMA)
-    for (const args of [...COMMANDS, ...examples]) {
-      const connection = ['--bootstrap', bootstrap, '--schema-registry', schemaRegistry, '--format', 'json']
-      const { status, stdout } = await run([script, ...args, ...connection], { env, cwd: home })
-      const output = args[0] === 'consume' ? `[${stdout.trim().split('\n').join()}]` : stdout
-      answers.set(`loupe ${args.join(' ')}`, { status, ...(output !== '' && { json: JSON.parse(output) }) })
-    }
-    const callKit = async (route: string, body?: object) => {
-      const init = body && { method: 'POST', body: JSON.stringify(body) }
-      return JSON.parse(await (await fetch(`http://127.0.0.1:${controlPort}${route}`, init)).text())
-    }
-    await callKit('/topics', { topic: 'mixed', partitions: 2 })
-    await callKit('/topics/mixed/records', { records: MIXED_RECORDS })
-    for (const filter of GENERATED_FILTERS.slice(0, WAIT_COUNT)) {
-      const { records } = await callKit('/wait/records', { topic: 'mixed', filter, count: 1, timeoutMs: 0 })
-      answers.set(`wait for «${filter}»`, toSelection(records))
-    }
-    const input = WRITTEN_RECORDS.map(({ key, value }) => `${key}|${value}\n`).join('')
-    for (const { topic, partitions, records } of WRITE_TOPICS) {
-      await callKit('/topics', { topic, partitions })
-      if (records.length > 0) await callKit(`/topics/${topic}/records`, { records })
-      await run([script, 'produce', topic, '-K', '|', '-b', bootstrap, '--yes'], { env, cwd: home, input })
-      addWrites(answers, 'the command', { [topic]: (await callKit(`/topics/${topic}/records`)).records })
-    }
-    for (const [way, topics] of await writeWithKits(folder, { env, cwd: home }))
-      addWrites(answers, way, topics)
-    await assistant.connect(
-      new StdioClientTransport({ command: process.execPath, args: [script, 'mcp'], env }),
+  const env = { ...process.env, LOUPE_HOME: createTemporaryFolder(), TZ: 'UTC' }
+  const args = [path.join(folder, 'dist/main/loupe.js'), 'mcp']
+  const call: CallTool = async (name, input) => {
+    const { content, isError } = await assistant.callTool(
+      { name, arguments: { ...input } },
+      { timeout: COMMAND_TIMEOUT_MS },
     )
-    const call = async (name: string, input: object) => {
-      const { content, isError } = await assistant.callTool({ name, arguments: { ...input } })
-      const [first] = content
-      return {
-        status: isError ? 1 : 0,
-        json: isError || first?.type !== 'text' ? undefined : JSON.parse(first.text),
-      }
-    }
-    const { connection } = (await call('start_cluster', {})).json
-    for (const [name, input] of TOOL_CALLS) answers.set(name, await call(name, { connection, ...input }))
-    await call('create_topic', { connection, topic: 'mixed', partitions: 2 })
-    await call('produce_records', { connection, topic: 'mixed', records: MIXED_RECORDS })
-    for (const filter of GENERATED_FILTERS) {
-      const { json } = await call('search_records', {
-        connection,
-        topic: 'mixed',
-        filters: [filter],
-        limit: 20,
-      })
-      answers.set(`search for «${filter}»`, toSelection(json?.records))
-    }
-    return answers
+    const [first] = content
+    return isError || first?.type !== 'text' ? { status: 1 } : { status: 0, json: JSON.parse(first.text) }
+  }
+  try {
+    await assistant.connect(new StdioClientTransport({ command: process.execPath, args, env }))
+    const { json: cluster } = await call('start_cluster', {})
+    return await use((name, input) => call(name, { connection: cluster.connection, ...input }), cluster)
   } finally {
     await assistant.close()
   }
+}
+
+/** All releases get the same secret, because the hashes of different copies must stay equal. */
+export function writeHashKey(home: string): void {
+  fs.mkdirSync(path.join(home, 'copies'))
+  const key = JSON.stringify({ version: 0, data: '5a'.repeat(32) })
+  fs.writeFileSync(path.join(home, 'copies/hash-key.json'), key)
+}
+
+async function askAssistant(call: CallTool): Promise<Map<string, Answer>> {
+  const answers = new Map<string, Answer>()
+  for (const [name, input] of TOOL_CALLS) answers.set(name, await call(name, input))
+  await call('create_topic', { topic: 'mixed', partitions: 2 })
+  await call('produce_records', { topic: 'mixed', records: MIXED_RECORDS })
+  for (const filter of GENERATED_FILTERS) {
+    const { json } = await call('search_records', { topic: 'mixed', filters: [filter], limit: 20 })
+    answers.set(`search for «${filter}»`, toSelection(json?.records))
+  }
+  return answers
 }
 
 type Place = Readonly<Record<'partition' | 'offset', number>>

@@ -7,7 +7,7 @@ import { assert } from '#broker/base/assert'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { JSON_FIELDS } from '../released-commands.ts'
 import { writeInputFiles } from '../released-output.ts'
-import { type Answer, type ReleaseCluster, run, withCluster } from './ask-release.ts'
+import { type Answer, run } from './ask-release.ts'
 
 /** Those that `JSON_FIELDS` lacks. They run after them. */
 const FURTHER_COMMANDS = [
@@ -20,33 +20,10 @@ const FURTHER_COMMANDS = [
   'schemas delete lamps-value --yes',
   'topics delete copied --yes',
 ]
-/** These need an authorizer, which the app's cluster lacks. */
-const ACL_COMMANDS = ['acls add --principal User:ann --operation Read --topic orders --yes', 'acls list']
-const AUTHORIZER_FLAGS = [
-  '--config=authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer',
-  '--config=super.users=User:ANONYMOUS',
-]
 const HEADING = /^[A-Z][A-Z\d-]*$/
 const START_ATTEMPTS = 100
 
 export async function askTables(folder: string): Promise<Map<string, Answer>> {
-  return new Map([...(await askApp(folder)), ...(await askForAcls(folder))])
-}
-
-function askForAcls(folder: string): Promise<Map<string, Answer>> {
-  const ask = async ({ script, env, home, bootstrap }: ReleaseCluster) => {
-    const answers = new Map<string, Answer>()
-    for (const line of ACL_COMMANDS)
-      answers.set(
-        `loupe ${line} | cat`,
-        toAnswer(await run([script, ...line.split(' '), '-b', bootstrap], { env, cwd: home })),
-      )
-    return answers
-  }
-  return withCluster(folder, ask, AUTHORIZER_FLAGS)
-}
-
-async function askApp(folder: string): Promise<Map<string, Answer>> {
   const cwd = createTemporaryFolder()
   const script = path.join(folder, 'dist/main/loupe.js')
   const options = { env: { ...process.env, LOUPE_HOME: cwd }, cwd, input: 'x\n' }

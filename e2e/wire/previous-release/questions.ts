@@ -1,4 +1,4 @@
-/** What two releases are asked. Everything here was released in 0.3.0, so any later pair of releases can answer it. */
+/** The fixed questions. */
 
 const DAY_MS = 86_400_000
 /** The start of yesterday. A broker refuses a record that is over an hour ahead, and retention deletes an old one. */
@@ -69,31 +69,7 @@ export const KIT_CALLS: readonly (readonly [method: string, path: string, body?:
   ['GET', '/faults'],
 ]
 
-const FILTERS = [
-  'paid',
-  'c-1',
-  'key = c-1',
-  'status = failed',
-  'status != paid',
-  'total > 100',
-  'total >= 19.90',
-  'total = 7',
-  'id = 4',
-  'id = 9007199254740993',
-  'version = 1.1',
-  'version = "1.10"',
-  'customer.zip = 08001',
-  'customer.city ~ ^Z',
-  'email exists',
-  'header source = web',
-  'day >= "03/15/2026"',
-  'at > 2026-03-02',
-  'items.0.sku = lamp',
-  'total > 1 and status = paid',
-  'says "hi"',
-  'nothing = 1',
-]
-const CONDITIONS = [
+export const CONDITIONS = [
   'value?.total > 100',
   'value?.tags?.map',
   'value?.id === 1',
@@ -150,8 +126,6 @@ export const COMMANDS: readonly (readonly string[])[] = [
     'consume orders.copy',
     'audit --from invoices --to orders --match key --grace 0',
   ].map((line) => line.split(' ')),
-  ...FILTERS.map((filter) => ['consume', 'orders', '--filter', filter]),
-  ...CONDITIONS.map((condition) => ['consume', 'orders', '--where', condition]),
   ...STATEMENTS.map((statement) => ['sql', statement]),
 ]
 
