@@ -7,6 +7,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { describeError } from '../base/logger.ts'
 import { REMOTE_STORAGE_FOLDER } from '../base/object-store.ts'
+import { renameSync } from '../files/held-files.ts'
 import { DataDirectoryError, lockDirectory } from './directory-lock.ts'
 
 /** Version of the directory layout. A directory with another version is rejected. */
@@ -275,7 +276,7 @@ export class DataDirectory {
       const description = readOrCreateDescription(copying, () => this.description.clusterId)
       const text = JSON.stringify({ ...description, restoreId }, null, 2)
       fs.writeFileSync(path.join(copying, DESCRIPTION_FILE), text, { flush: true })
-      fs.renameSync(copying, path.join(this.path, RESTORE_FOLDERS.complete))
+      renameSync(copying, path.join(this.path, RESTORE_FOLDERS.complete))
     } finally {
       await fs.promises.rm(copying, { recursive: true, force: true })
     }
@@ -322,12 +323,12 @@ function finishReplacement(directory: string): void {
     for (const name of fs
       .readdirSync(directory)
       .filter((each) => isStateFile(each) && each !== DESCRIPTION_FILE))
-      fs.renameSync(path.join(directory, name), path.join(replaced, name))
-    fs.renameSync(complete, installing)
+      renameSync(path.join(directory, name), path.join(replaced, name))
+    renameSync(complete, installing)
   }
   if (!fs.existsSync(installing)) return
   for (const name of fs.readdirSync(installing).filter(isStateFile))
-    fs.renameSync(path.join(installing, name), path.join(directory, name))
+    renameSync(path.join(installing, name), path.join(directory, name))
   fs.rmSync(installing, { recursive: true })
 }
 
@@ -367,7 +368,7 @@ function readOrCreateDescription(directory: string, newClusterId: () => string):
 /** Writes a temporary file and renames it, so that a reader never sees a partly written file. */
 function replaceFileAtomically(file: string, text: string): void {
   fs.writeFileSync(`${file}.tmp`, `${text}\n`)
-  fs.renameSync(`${file}.tmp`, file)
+  renameSync(`${file}.tmp`, file)
 }
 
 /** Returns null if the text is not a JSON object. */

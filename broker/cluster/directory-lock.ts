@@ -4,6 +4,7 @@
  */
 import fs from 'node:fs'
 import path from 'node:path'
+import { renameSync } from '../files/held-files.ts'
 import { queryProcessStartMs } from './process-start.ts'
 
 /**
@@ -125,7 +126,7 @@ function tryCreateLock(tempFile: string, file: string): boolean {
  */
 function removeStaleLock(file: string, renamedFile: string): void {
   try {
-    fs.renameSync(file, renamedFile)
+    renameSync(file, renamedFile)
   } catch (error) {
     if (isSystemError(error) && error.code === 'ENOENT') return // another process has removed it
     throw error

@@ -1,5 +1,5 @@
 /** Starts threads and processes. Only this file uses `new Worker` and `fork`. */
-import { type ChildProcess, fork } from 'node:child_process'
+import { type ChildProcess, type ForkOptions, fork, type SpawnOptions } from 'node:child_process'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import v8 from 'node:v8'
@@ -118,15 +118,20 @@ export function launchProcess(
   const file = fileURLToPath(entryModuleUrl(entry))
   // The packaged app cannot run as Node (ADR 23). Its command has a Node, and the same bundles outside the archive.
   const [, archive, bundle] = /^(.*app\.asar)([\\/].*)$/.exec(file) ?? []
-  return fork(archive === undefined ? file : `${archive}.unpacked${bundle}`, [name], {
+  const options: SpawnOptions & ForkOptions = {
     ...(archive !== undefined && { execPath: path.join(`${archive}.unpacked`, OWN_NODE) }),
-    stdio: [hasInput ? 'pipe' : 'ignore', 'ignore', 'inherit', 'ipc'],
+    stdio: [hasInput ? 'pipe' : 'ignore', 'ignore', 'pipe', 'ipc'],
     env: workerEnvironment(),
     execArgv: [
       `--max-old-space-size=${MAX_HEAP_MIB}`,
       `--max-semi-space-size=${MAX_YOUNG_HEAP_MIB / SEMI_SPACE_COUNT}`,
     ],
-  })
+    // Windows hides the console window only if the process inherits no stream.
+    windowsHide: true,
+  }
+  const child = fork(archive === undefined ? file : `${archive}.unpacked${bundle}`, [name], options)
+  child.stderr?.on('data', (bytes: Buffer) => process.stderr.write(bytes))
+  return child
 }
 
 /**

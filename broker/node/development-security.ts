@@ -10,6 +10,7 @@ import { isIpAddress } from '../base/ip-address.ts'
 import { DAY_MS } from '../base/units.ts'
 import { SECURITY_FOLDER } from '../cluster/data-directory.ts'
 import type { ClusterSecurity, ScramUser, SecurityProtocol } from '../cluster/node-security.ts'
+import { renameSync } from '../files/held-files.ts'
 import {
   type CertificateWithKey,
   createAuthority,
@@ -153,7 +154,7 @@ class SecretFiles {
   write(name: string, content: string | Buffer): string {
     const file = path.join(this.#folder, name)
     fs.writeFileSync(`${file}.tmp`, content, { mode: 0o600 })
-    fs.renameSync(`${file}.tmp`, file)
+    renameSync(`${file}.tmp`, file)
     return file
   }
 

@@ -2,6 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
+import { renameSync } from '#broker/files/held-files'
 import { AppError } from '#contract/errors'
 import { PortOwner } from '#contract/local-cluster'
 import { listProjectDirectories } from './project-clusters.ts'
@@ -44,7 +45,7 @@ export function createLocalAddressWriter(dataDirectory: string): (address: Local
       if (address === null) fs.rmSync(file, { force: true })
       else {
         fs.writeFileSync(`${file}.tmp`, text, { mode: 0o600 })
-        fs.renameSync(`${file}.tmp`, file)
+        renameSync(`${file}.tmp`, file)
       }
       lastWrittenText = text
     } catch {

@@ -3,6 +3,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { createLogger, type Logger, type LogRecord } from '#broker/base/logger'
 import { MIB } from '#broker/base/units'
+import { renameSync } from '#broker/files/held-files'
 
 /** When the log file reaches this size, it is renamed to `loupe.log.1`. This overwrites the previous `loupe.log.1`. */
 const MAX_LOG_BYTES = 5 * MIB
@@ -16,7 +17,7 @@ export function openAppLogger(dataDirectory: string, nowMs: () => number): Logge
   const write = (record: LogRecord) => {
     const line = `${JSON.stringify(record)}\n`
     if (sizeBytes + line.length > MAX_LOG_BYTES && sizeBytes > 0) {
-      fs.renameSync(file, `${file}.1`)
+      renameSync(file, `${file}.1`)
       sizeBytes = 0
     }
     fs.appendFileSync(file, line)

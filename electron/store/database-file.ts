@@ -8,6 +8,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import type * as DuckDB from '@duckdb/node-api'
 import { describeError, type Logger } from '#broker/base/logger'
+import { renameSync } from '#broker/files/held-files'
 import { AppError } from '#contract/errors'
 import { setAside } from './set-aside.ts'
 
@@ -97,7 +98,7 @@ export function setAsideIfMarked(file: string, logger: Logger): void {
 
 function setAsideWithLog(file: string, cause: unknown, logger: Logger): void {
   const renamedFile = setAside(file, cause, logger)
-  if (fs.existsSync(file + LOG_SUFFIX)) fs.renameSync(file + LOG_SUFFIX, renamedFile + LOG_SUFFIX)
+  if (fs.existsSync(file + LOG_SUFFIX)) renameSync(file + LOG_SUFFIX, renamedFile + LOG_SUFFIX)
 }
 
 /** Runs statements in one transaction. No other statement may use the connection meanwhile. */
@@ -124,7 +125,7 @@ async function createFile(file: string, options: DatabaseFileOptions): Promise<v
   instance.closeSync()
   if (fs.existsSync(file + LOG_SUFFIX))
     setAside(file + LOG_SUFFIX, 'The database of this log is missing.', options.logger)
-  fs.renameSync(newFile, file)
+  renameSync(newFile, file)
 }
 
 async function openAndMigrate(

@@ -6,6 +6,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
 import type { Logger } from '#broker/base/logger'
+import { renameSync } from '#broker/files/held-files'
 import { AppError } from '#contract/errors'
 import { setAside } from './set-aside.ts'
 
@@ -41,7 +42,7 @@ export class JsonStore<T> {
     const tempFile = `${file}.${process.pid}.tmp`
     const content = `${JSON.stringify({ version: migrations.length, data: value }, null, 2)}\n`
     fs.writeFileSync(tempFile, content, { mode: 0o600, flush: true })
-    fs.renameSync(tempFile, file)
+    renameSync(tempFile, file)
     this.#value = value
   }
 

@@ -7,6 +7,7 @@ import path from 'node:path'
 import { z } from 'zod'
 import { NEWEST_RELEASE } from '#broker'
 import type { Logger } from '#broker/base/logger'
+import { renameSync } from '#broker/files/held-files'
 import { LocalClusterSettings, MAX_LOCAL_CLUSTERS, Racks } from '#contract/local-cluster'
 import { DEFAULT_REMOTE_TIER, RemoteTier } from '#contract/remote-tier'
 import { ConnectionId, isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
@@ -82,7 +83,7 @@ export class LocalClusterStore {
   /** Removes a cluster in one step. `deleteRemoved` frees its space. */
   remove(id: ConnectionId): void {
     const folder = path.join(this.#root, id)
-    if (fs.existsSync(folder)) fs.renameSync(folder, folder + DELETED_SUFFIX)
+    if (fs.existsSync(folder)) renameSync(folder, folder + DELETED_SUFFIX)
   }
 
   async deleteRemoved(): Promise<void> {

@@ -5,6 +5,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { describeError, type Logger } from '#broker/base/logger'
+import { renameSync } from '#broker/files/held-files'
 import type { SetAsideFile } from '#contract/system'
 
 /** Matches `NAME.unreadable-NUMBER`. */
@@ -25,7 +26,7 @@ export function setAside(file: string, cause: unknown, logger: Logger): string {
   let number = Date.now()
   while (fs.existsSync(`${file}.unreadable-${number}`)) number += 1
   const renamedFile = `${file}.unreadable-${number}`
-  fs.renameSync(file, renamedFile)
+  renameSync(file, renamedFile)
   const reason = describeError(cause)
   logger.error('an unreadable file was set aside', { file, renamedFile, error: reason })
   try {

@@ -10,6 +10,7 @@ import { z } from 'zod'
 import { describeError, type Logger } from '#broker/base/logger'
 import { fieldsOf } from '#broker/base/objects'
 import { MIB } from '#broker/base/units'
+import { rename } from '#broker/files/held-files'
 import { AppError } from '#contract/errors'
 import { setAside } from './set-aside.ts'
 
@@ -139,7 +140,7 @@ export class WorkspaceStore {
     await fs.writeFile(tempFile, JSON.stringify({ name, value } satisfies z.infer<typeof StoredFile>), {
       mode: 0o600,
     })
-    await fs.rename(tempFile, file)
+    await rename(tempFile, file)
   }
 
   async #load(): Promise<void> {

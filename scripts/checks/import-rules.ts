@@ -160,7 +160,7 @@ export const importRules: readonly ImportRule[] = [
     'ecosystem/ reaches the brokers over TCP, like any client.',
     {
       from: /^broker\/ecosystem\/(?!threads\/)/,
-      to: /^broker\/(?!(base|client|config|ecosystem|http|metrics|ports|registry-client|security|serde|wire)\/)/,
+      to: /^broker\/(?!(base|client|config|ecosystem|files|http|metrics|ports|registry-client|security|serde|wire)\/)/,
       allowedSources: TEST_FILE,
       allowedTargets: /^broker\/cluster\/(start-worker|worker-entries)[.]ts$/,
     },
@@ -235,7 +235,7 @@ export const importRules: readonly ImportRule[] = [
     'engine-uses-runtime',
     'Access the clock, random numbers, network and disk through the Runtime interface, which node/ implements.',
     {
-      from: /^broker\/(?!node\/|cluster\/|ports\/|http\/|testing\/|wire\/|launch\/start-cluster[.]ts|ecosystem\/threads\/|ecosystem\/connect\/(connectors|system)\/|ecosystem\/ksql\/functions\/function-folder[.]ts)/,
+      from: /^broker\/(?!node\/|cluster\/|files\/|ports\/|http\/|testing\/|wire\/|launch\/start-cluster[.]ts|ecosystem\/threads\/|ecosystem\/connect\/(connectors|system)\/|ecosystem\/ksql\/functions\/function-folder[.]ts)/,
       to: /^node:(net|tls|fs|dgram|http|https|timers|worker_threads|child_process|perf_hooks)(\/|$)/,
       allowedSources: TEST_FILE,
     },
@@ -291,7 +291,7 @@ export const importRules: readonly ImportRule[] = [
     {
       from: /^broker\/cluster\//,
       to: /^broker\//,
-      allowedTargets: /^broker\/(base|cluster|ports|applications\/model)\//,
+      allowedTargets: /^broker\/(base|cluster|files|ports|applications\/model)\//,
       allowedSources: TEST_FILE,
     },
   ),

@@ -36,6 +36,19 @@ describe('tidy', () => {
       'deferred()',
     ],
     ['direct use of Electron IPC', { 'electron/services/a.ts': 'ipcMain.handle("x", f)' }, 'MessagePort'],
+    ['a rename without retries', { 'electron/a.ts': 'fs.renameSync(a, b)' }, 'virus scanner'],
+    [
+      'an imported rename',
+      { 'electron/a.ts': `import { rename, rm } from 'node:fs/promises'` },
+      'virus scanner',
+    ],
+    ...['{}', `{ windowsHide: true, stdio: 'inherit' }`].map(
+      (options): [string, Record<string, string>, string] => [
+        `a child process with ${options}`,
+        { 'electron/a.ts': `import { spawn } from 'node:child_process'\nspawn('a', ${options})` },
+        'console window',
+      ],
+    ),
     ['an Error without a code', { 'broker/log/a.ts': `throw new Error('x')` }, 'KafkaError'],
     ['a way around the types', { 'broker/log/a.ts': 'Object(value).name' }, 'fieldsOf()'],
     ['a call of console.log', { 'broker/log/a.ts': `console.log('x')` }, 'Logger'],

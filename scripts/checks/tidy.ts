@@ -74,6 +74,11 @@ const FORBIDDEN_USES: readonly ForbiddenUse[] = [
     suggestion: 'use launchThread() or startWorker()',
   },
   {
+    pattern: /\b(fs|promises)\.rename(Sync)?\b|\brename(Sync)?\b[\w\s,]{0,200}\} from 'node:fs/,
+    allowedPaths: /^broker\/files\/held-files[.]ts$|^(scripts|e2e|bench)\/|[.]test[.]ts$|\/testing\//,
+    suggestion: 'use broker/files/held-files.ts, which waits for a virus scanner on Windows',
+  },
+  {
     pattern: /\bawait fetch\(/,
     allowedPaths: /^(scripts|e2e|bench|renderer)\/|[.]test[.]ts$|\/testing\//,
     suggestion: 'use HttpClient, which knows tunnels, proxies and trust stores',
@@ -122,6 +127,7 @@ export function findStyleViolations(tree: RepositoryTree): string[] {
     ...tree.files.flatMap((file) => checkFile(file)),
     ...tree.files.flatMap((file) => checkDocComments(file)),
     ...tree.files.flatMap(({ name, text }) => checkDroppedErrors(name, text)),
+    ...tree.files.flatMap((file) => checkChildProcesses(file)),
     ...checkMatchedSentences(tree.files),
     ...checkHandlers(tree),
     ...checkContractServices(tree),
@@ -171,6 +177,20 @@ function checkDocComments({ name, text }: SourceFile): string[] {
     seenExports.add(exportName)
     return commentEnd !== undefined || isRepeated ? [] : [`${name}: add a doc comment to ${exportName}`]
   })
+}
+
+/** A command shares its own console with its children. The login shell is not for Windows, and a browser must be visible. */
+const WITHOUT_NEW_CONSOLE =
+  /^electron\/(cli|control|launcher)\/|\/(login-shell|headless-platform)[.]ts$|[.]test[.]ts$|\/testing\//
+
+/** Windows opens a console window for a child of the app, unless it is hidden and inherits no stream. */
+function checkChildProcesses({ name, text }: SourceFile): string[] {
+  if (!/^(broker|electron)\//.test(name) || WITHOUT_NEW_CONSOLE.test(name)) return []
+  if (!/^import (?!type ).*'(node:child_process|cross-spawn)'$/m.test(text)) return []
+  const code = withoutComments(text)
+  return code.includes('windowsHide: true') && !code.includes(`'inherit'`)
+    ? []
+    : [`${name}: a child process opens a console window; pass windowsHide: true, and inherit no stream`]
 }
 
 /** Checks that every request handler has a schema with the same file name, and a row in the protocol reference. */

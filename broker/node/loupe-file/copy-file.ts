@@ -12,6 +12,7 @@ import { assert } from '../../base/assert.ts'
 import { describeError } from '../../base/logger.ts'
 import { GIB, MIB } from '../../base/units.ts'
 import type { CopyBlock } from '../../cluster/control-messages.ts'
+import { rename } from '../../files/held-files.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { copyFileError, inflateBlock, MAX_BLOCK_BYTES, readStoredBlock } from './copy-block.ts'
 import { CopyManifest, MAX_COPY_BYTES, MAX_COPY_PARTITIONS } from './copy-manifest.ts'
@@ -111,7 +112,7 @@ export class CopyFileWriter {
     await this.#write(header, 0)
     await this.#file.sync()
     await this.#file.close()
-    await fs.rename(this.#paths.temporary, this.#paths.final)
+    await rename(this.#paths.temporary, this.#paths.final)
     return { path: this.#paths.final, manifest, fileBytes: this.#fileBytes, sizeBytes: this.#sizeBytes }
   }
 

@@ -2,6 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { promisify } from 'node:util'
 import { type Disk, DiskError, type DiskErrorCode, type DiskFile, type DiskSpace } from '../../base/disk.ts'
+import { renameSync, retryWhileHeld } from '../../files/held-files.ts'
 
 /**
  * The real disk, based on `node:fs`. Reads and writes are synchronous, because they usually only copy bytes
@@ -9,19 +10,11 @@ import { type Disk, DiskError, type DiskErrorCode, type DiskFile, type DiskSpace
  * thread pool.
  */
 
-/** How long an operation waits for a file that another program holds, such as a virus scanner on Windows. */
-const MAX_HELD_FILE_WAIT_MS = 3_000
-
-const HELD_FILE_RETRY_MS = 20
-
-/** The errors with which Windows reports a file that another program holds. */
-const HELD_FILE_CODES: ReadonlySet<string> = new Set(['EBUSY', 'EPERM', 'EACCES'])
-
 /** Creates a `Disk` for the file system of this machine. */
 export function createNodeDisk(platform: NodeJS.Platform = process.platform): Disk {
-  const maxWaitMs = platform === 'win32' ? MAX_HELD_FILE_WAIT_MS : 0
+  // A failure would take the log directory offline.
   const whenReleased = <T>(filePath: string, operation: () => T): T =>
-    withDiskErrors(filePath, () => retryWhileHeld(operation, maxWaitMs))
+    withDiskErrors(filePath, () => retryWhileHeld(operation, platform))
   return {
     open: (filePath, { create }) =>
       whenReleased(filePath, () => {
@@ -32,7 +25,7 @@ export function createNodeDisk(platform: NodeJS.Platform = process.platform): Di
     replaceFile: (filePath, content) => {
       // Only the failed step is repeated, because each write would start another scan.
       whenReleased(filePath, () => writeDurably(`${filePath}.tmp`, content))
-      whenReleased(filePath, () => fs.renameSync(`${filePath}.tmp`, filePath))
+      withDiskErrors(filePath, () => renameSync(`${filePath}.tmp`, filePath, platform))
       // Windows cannot sync a directory.
       if (platform !== 'win32') withDiskErrors(filePath, () => syncDirectory(path.dirname(filePath)))
     },
@@ -51,7 +44,7 @@ export function createNodeDisk(platform: NodeJS.Platform = process.platform): Di
     list: (directory) => whenReleased(directory, () => listDirectory(directory)),
     makeDirectory: (directory) =>
       whenReleased(directory, () => void fs.mkdirSync(directory, { recursive: true })),
-    rename: (from, to) => whenReleased(from, () => fs.renameSync(from, to)),
+    rename: (from, to) => withDiskErrors(from, () => renameSync(from, to, platform)),
     removeFile: (filePath) => whenReleased(filePath, () => fs.rmSync(filePath, { force: true })),
     removeTree: (directory) =>
       whenReleased(directory, () => fs.rmSync(directory, { recursive: true, force: true, maxRetries: 3 })),
@@ -174,22 +167,6 @@ function syncDirectory(directory: string): void {
   } finally {
     fs.closeSync(descriptor)
   }
-}
-
-/** Blocks the node's thread between attempts, as a slow disk would. A failure would take the log directory offline. */
-function retryWhileHeld<T>(operation: () => T, maxWaitMs: number): T {
-  for (let waitedMs = 0; ; waitedMs += HELD_FILE_RETRY_MS) {
-    try {
-      return operation()
-    } catch (error) {
-      if (waitedMs >= maxWaitMs || !isHeld(error)) throw error
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, HELD_FILE_RETRY_MS)
-    }
-  }
-}
-
-function isHeld(error: unknown): boolean {
-  return HELD_FILE_CODES.has(systemErrorCodeOf(error))
 }
 
 function listDirectory(directory: string): { name: string; isDirectory: boolean; sizeBytes: number }[] {

@@ -5,6 +5,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { describeError } from '#broker/base/logger'
 import { MIB } from '#broker/base/units'
+import { rename } from '#broker/files/held-files'
 import { MAX_CONFIG_FILES } from '#contract/config-files'
 import { AppError } from '#contract/errors'
 import { decodeTextFile } from '#contract/logic/text/text-file'
@@ -120,7 +121,7 @@ export async function saveDiskFile(file: {
       flag: 'wx',
       flush: true,
     })
-    await fs.rename(temporaryPath, realPath)
+    await rename(temporaryPath, realPath)
   } catch (error) {
     await fs.rm(temporaryPath, { force: true })
     refuse(file.path, 'written')(error)

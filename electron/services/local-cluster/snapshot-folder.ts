@@ -7,6 +7,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
 import type { LocalCluster } from '#broker'
+import { renameSync } from '#broker/files/held-files'
 import { AppError } from '#contract/errors'
 import { ClusterSnapshot, MAX_CLUSTER_SNAPSHOTS, SnapshotId } from '#contract/local-cluster'
 import type { JobContext } from '../shared/runtime/job-runner.ts'
@@ -73,7 +74,7 @@ export class SnapshotFolder {
       }
       const description = { version: FORMAT_VERSION, ...facts, sizeBytes: await copyFiles(plan, context) }
       fs.writeFileSync(path.join(incomplete, DESCRIPTION_FILE), JSON.stringify(description), { flush: true })
-      fs.renameSync(incomplete, folder)
+      renameSync(incomplete, folder)
     } finally {
       await deleteFolder(incomplete)
     }
@@ -91,7 +92,7 @@ export class SnapshotFolder {
 
   async remove({ id }: ClusterSnapshot): Promise<void> {
     const folder = path.join(this.#path, id)
-    fs.renameSync(folder, folder + INCOMPLETE_SUFFIX)
+    renameSync(folder, folder + INCOMPLETE_SUFFIX)
     await deleteFolder(folder + INCOMPLETE_SUFFIX)
   }
 

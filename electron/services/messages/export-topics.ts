@@ -1,6 +1,7 @@
 /** Writes the merged records of several topics to one file. The export of one topic is a copy, which can resume. */
-import { open, rename, rm } from 'node:fs/promises'
+import { open, rm } from 'node:fs/promises'
 import type { z } from 'zod'
+import { rename } from '#broker/files/held-files'
 import type { Caveat } from '#contract/caveat'
 import {
   CSV_HEADER,

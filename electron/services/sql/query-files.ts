@@ -6,6 +6,7 @@ import { existsSync } from 'node:fs'
 import fs from 'node:fs/promises'
 import path from 'node:path'
 import { describeError } from '#broker/base/logger'
+import { rename } from '#broker/files/held-files'
 import { AppError } from '#contract/errors'
 import { decodeTextFile } from '#contract/logic/text/text-file'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
@@ -59,7 +60,7 @@ export async function writeQuery(
   if (text === null) return fs.rm(file, { force: true })
   await fs.mkdir(path.dirname(file), { recursive: true })
   await fs.writeFile(`${file}.tmp`, text)
-  await fs.rename(`${file}.tmp`, file)
+  await rename(`${file}.tmp`, file)
 }
 
 /** Appends a chunk to a temporary file, which gets its name with the last chunk. @throws AppError `invalid-input`. */
@@ -83,7 +84,7 @@ export async function writeFileChunk(
     throw new AppError('invalid-input', `A part of ${name} is missing. Add the file again.`)
   try {
     await fs.writeFile(partFile, Buffer.from(base64, 'base64'), { flag: offset === 0 ? 'w' : 'a' })
-    if (isLast) await fs.rename(partFile, file)
+    if (isLast) await rename(partFile, file)
   } catch (error) {
     await fs.rm(partFile, { force: true })
     throw error

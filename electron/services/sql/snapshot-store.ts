@@ -6,6 +6,7 @@ import { createHash, randomUUID } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
 import type { OffsetRange } from '#broker'
+import { renameSync } from '#broker/files/held-files'
 import type { TopicContent } from './topic-content.ts'
 
 /** The number in the file name is the format version. */
@@ -52,7 +53,7 @@ export class SnapshotStore {
     const files = [...snapshot.files]
     for (const addedFile of addedFiles) {
       const destination = path.join(folder, `${randomUUID()}.parquet`)
-      fs.renameSync(addedFile, destination)
+      renameSync(addedFile, destination)
       files.push({ path: destination, sizeBytes: fs.statSync(destination).size })
     }
     for (const file of listPaths(folder))

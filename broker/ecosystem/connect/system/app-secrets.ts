@@ -7,6 +7,7 @@ import { createHash } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
+import { renameSync } from '../../../files/held-files.ts'
 import { HttpError } from '../../../http/http-error.ts'
 import type { HttpRequest } from '../../../http/http-request.ts'
 import { ConnectError } from '../../../serde/model/data-error.ts'
@@ -126,7 +127,7 @@ export class AppSecrets {
       fs.writeFileSync(`${this.#file}.tmp`, JSON.stringify({ version: 1, hashes: [...hashes] }), {
         flush: true,
       })
-      fs.renameSync(`${this.#file}.tmp`, this.#file)
+      renameSync(`${this.#file}.tmp`, this.#file)
     }
     this.#hashByConnector = hashes
     return hashes

@@ -1,7 +1,8 @@
 /** Writes an export. The lines go to a `.part` file, so that an incomplete export never has the name of a complete one. */
 
 import { existsSync } from 'node:fs'
-import { open, rename, rm, truncate } from 'node:fs/promises'
+import { open, rm, truncate } from 'node:fs/promises'
+import { rename } from '#broker/files/held-files'
 import { approximate } from '#contract/caveat'
 import type { FileTarget } from '#contract/copy'
 import { AppError } from '#contract/errors'

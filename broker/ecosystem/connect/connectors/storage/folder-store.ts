@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs'
 import fs from 'node:fs/promises'
 import path from 'node:path'
 import { describeError } from '../../../../base/logger.ts'
+import { rename } from '../../../../files/held-files.ts'
 import { ConfigError, RetriableError } from '../../errors.ts'
 import type { PluginContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'
@@ -27,7 +28,7 @@ export function openFolder(settings: Settings, context: PluginContext): PutObjec
       const oldSize = existsSync(file) ? (await fs.stat(file)).size : null
       if (oldSize !== null && (oldSize > bytes.length || !(await isStartOf(file, bytes)))) return 'refused'
       await fs.writeFile(partFile, bytes, { flush: true })
-      await fs.rename(partFile, file)
+      await rename(partFile, file)
       return oldSize === null ? 'created' : oldSize === bytes.length ? 'same' : 'extended'
     } catch (cause) {
       if (cause instanceof ConfigError) throw cause

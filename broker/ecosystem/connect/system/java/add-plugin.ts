@@ -4,6 +4,7 @@ import { createReadStream, existsSync } from 'node:fs'
 import fs from 'node:fs/promises'
 import path from 'node:path'
 import { MIB } from '../../../../base/units.ts'
+import { rename } from '../../../../files/held-files.ts'
 import { ConnectError } from '../../../../serde/model/data-error.ts'
 import { readHostEnvironment } from '../host-environment.ts'
 import { findJava } from './find-java.ts'
@@ -125,14 +126,14 @@ async function addKafkaJars(
       throw new ConnectError(
         `The download of ${coordinates} has another checksum than the published jar, so Loupe does not run it. Check your Maven mirror and ~/.m2.`,
       )
-    await fs.rename(path.join(downloads, name), path.join(checkedFolder, name))
+    await rename(path.join(downloads, name), path.join(checkedFolder, name))
   }
   await publish(checkedFolder, folder.findKafkaJars())
 }
 
 /** A target that exists has the same content. */
 async function publish(prepared: string, target: string): Promise<void> {
-  await fs.rename(prepared, target).catch((error: unknown) => existsSync(target) || Promise.reject(error))
+  await rename(prepared, target).catch((error: unknown) => existsSync(target) || Promise.reject(error))
 }
 
 async function hashFiles(files: readonly string[]): Promise<string> {

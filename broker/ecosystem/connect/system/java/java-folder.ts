@@ -6,6 +6,7 @@ import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
+import { renameSync } from '../../../../files/held-files.ts'
 import { ConnectError } from '../../../../serde/model/data-error.ts'
 import { KAFKA_JARS_BYTES, KAFKA_VERSION } from './kafka-jars.ts'
 
@@ -135,5 +136,5 @@ function readJson<Value>(schema: z.ZodType<Value>, file: string): Value | undefi
 function writeJson(file: string, value: object): void {
   const partFile = `${file}.${randomUUID()}`
   fs.writeFileSync(partFile, JSON.stringify(value), { flush: true })
-  fs.renameSync(partFile, file)
+  renameSync(partFile, file)
 }

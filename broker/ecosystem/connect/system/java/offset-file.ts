@@ -5,6 +5,7 @@
  */
 import fs from 'node:fs'
 import path from 'node:path'
+import { renameSync } from '../../../../files/held-files.ts'
 
 type Offsets = ReadonlyMap<string, string | null>
 
@@ -79,7 +80,7 @@ function writeOffsets(file: string, offsets: Offsets): void {
     `${file}.tmp`,
     Buffer.concat([MAP_START, MAP_SIZES, int(offsets.size), ...arrays, Buffer.of(END_TAG)]),
   )
-  fs.renameSync(`${file}.tmp`, file)
+  renameSync(`${file}.tmp`, file)
 }
 
 function readOffsets(file: string): Offsets | null {
