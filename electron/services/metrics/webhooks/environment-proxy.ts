@@ -3,7 +3,7 @@ import net from 'node:net'
 import { unescape } from 'node:querystring'
 import type { ProxyServer } from '#broker/base/network'
 import { AppError } from '#contract/errors'
-import { SHELL_PROXY_PREFIX } from '../../../platform/login-shell-path.ts'
+import { SHELL_PROXY_PREFIX } from '../../../platform/login-shell.ts'
 
 const PROXY_KINDS: Readonly<Record<string, Pick<ProxyServer, 'type' | 'port'>>> = {
   'http:': { type: 'http', port: 80 },
