@@ -76,7 +76,7 @@ jobs:
     needs: [test, release-tests]
     strategy:
       matrix:
-        os: [ubuntu-24.04, macos-15, windows-2025]
+        os: [ubuntu-24.04, macos-15, macos-15-intel, windows-2025]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
@@ -132,9 +132,12 @@ jobs:
         run: npx --no-install playwright test --project packaged start.spec.ts
       - run: npm pack --pack-destination out/installers
         if: runner.os == 'Linux'
+      - name: Keep the update files of the two Macs apart
+        if: matrix.os == 'macos-15-intel'
+        run: '[ ! -f out/installers/latest-mac.yml ] || mv out/installers/latest-{mac,intel}.yml'
       - uses: actions/upload-artifact@v4
         with:
-          name: ${{ runner.os }}
+          name: ${{ matrix.os }}
           if-no-files-found: error
           path: |
             out/installers/[Ll]oupe-*
@@ -168,6 +171,12 @@ jobs:
         with:
           path: files
           merge-multiple: true
+      - name: List both Macs in one update file
+        working-directory: files
+        run: |
+          [ -f latest-intel.yml ] || exit 0
+          yq -i '.files += load("latest-intel.yml").files' latest-mac.yml
+          rm latest-intel.yml
       - name: Attach the files to the release
         env:
           GH_TOKEN: ${{ github.token }}
