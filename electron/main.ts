@@ -22,7 +22,7 @@ import { createElectronPlatform } from './platform/electron/electron-platform.ts
 import { restoreExtraCertificates } from './platform/extra-certificates.ts'
 import { onParentExit } from './platform/lifetime.ts'
 import { openAppLogger } from './platform/log-file.ts'
-import { addLoginShellPath } from './platform/login-shell-path.ts'
+import { adoptLoginShell } from './platform/login-shell.ts'
 import { updateOwnCommand } from './platform/own-command.ts'
 import { readVersion } from './platform/version.ts'
 import { CloseGuard } from './window/close-guard.ts'
@@ -31,6 +31,7 @@ import { openMainWindow } from './window/main-window.ts'
 import { setMenuBar } from './window/menu-bar.ts'
 import { collectOpenRequests, toInstanceData } from './window/open-requests.ts'
 import { isPageUrl, servePageFiles } from './window/page-files.ts'
+import { stayAwakeForWork } from './window/stay-awake.ts'
 import { startUpdateChecks } from './window/updates.ts'
 import type { App } from './wiring/create-app.ts'
 
@@ -101,13 +102,13 @@ function run(flags: AppFlags, releaseDataDirectory: () => void): void {
     })
   })
   onParentExit(() => app.quit())
-  const whenPathIsSet = restoreExtraCertificates(process.env).then(() => addLoginShellPath(process.env))
+  const whenShellIsRead = restoreExtraCertificates(process.env).then(() => adoptLoginShell(process.env))
   void app.whenReady().then(async () => {
     if (!app.isPackaged) app.dock?.setIcon(ICON_PATH)
     app.setAboutPanelOptions({ applicationName: 'Loupe', applicationVersion: readVersion() })
     // The window does not wait for the services: its process starts while their code loads, and the keychain may ask the user.
     const whenLoaded = import('./wiring/create-app.ts')
-    const whenCreated = Promise.all([whenLoaded, whenPathIsSet]).then(([{ createApp }]) =>
+    const whenCreated = Promise.all([whenLoaded, whenShellIsRead]).then(([{ createApp }]) =>
       createApp({
         platform: createElectronPlatform(dataDirectory, openRequests),
         logger,
@@ -140,6 +141,15 @@ function run(flags: AppFlags, releaseDataDirectory: () => void): void {
       logger.warn('the command cannot be updated', { error: describeError(error) }),
     )
     void loupe.startLocalCluster({ hasWindow: true })
+    if (process.platform === 'darwin') stayAwakeForWork(loupe.listRunningWork)
+    const shellProblem = await whenShellIsRead
+    if (shellProblem === null) return
+    logger.warn('the login shell was not read', { reason: shellProblem })
+    await dialog.showMessageBox(showWindow(), {
+      type: 'warning',
+      message: 'Loupe lacks the settings of your shell',
+      detail: `${shellProblem} So Loupe does not know your PATH, AWS profile, SSH agent or kubeconfig, and can log in with other ones. To use them, start it with the command loupe in a terminal.`,
+    })
   })
 }
 

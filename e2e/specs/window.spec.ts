@@ -231,6 +231,12 @@ test('asks before it stops a connected client, and goes on in the tray @desktop'
     await desktop.startAgain('--no-demo')
     await expect.poll(desktop.readPageText).toContain('from-the-tray')
     await desktop.closeWindow()
+    await desktop.answer(/e2e/, 'Keep Running in the Tray')
+    await expect.poll(desktop.countWindows).toBe(0)
+    // On macOS, the menu bar stays without a window.
+    await loupe.clickMenuItem?.('Settings…')
+    await expect.poll(desktop.readPageText).toContain('Theme')
+    await desktop.closeWindow()
     await Promise.all([desktop.electron.waitForExit(), desktop.answer(/e2e/, 'Quit')])
   })
   const unused = await loupe.restart()

@@ -29,7 +29,13 @@ export function setMenuBar({
     // A key without a modifier would not reach text fields on macOS.
     ...(keys.startsWith('mod+') ? { accelerator: keys.replace('mod', 'CmdOrCtrl') } : {}),
     registerAccelerator: false,
-    click: () => showWindow().webContents.send(SHORTCUT_CHANNEL, keys),
+    click: () => {
+      const { webContents } = showWindow()
+      const send = () => webContents.send(SHORTCUT_CHANNEL, keys)
+      // On macOS, the click may have opened the window.
+      if (webContents.isLoading()) webContents.once('did-finish-load', send)
+      else send()
+    },
   })
   const settings = item('Settings…', 'mod+,')
   const about: MenuItemConstructorOptions[] = [
@@ -59,7 +65,9 @@ export function setMenuBar({
         SEPARATOR,
         item('Close Tab', 'mod+w'),
         item('Reopen Closed Tab', 'mod+shift+t'),
-        ...(isMac ? [] : [SEPARATOR, settings, ...roles('separator', 'quit')]),
+        ...(isMac
+          ? [{ role: 'close', accelerator: 'Shift+Cmd+W' } as const]
+          : [SEPARATOR, settings, ...roles('separator', 'quit')]),
       ],
     },
     { role: 'editMenu', label: '&Edit' },

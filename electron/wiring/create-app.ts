@@ -27,7 +27,7 @@ export interface App {
    */
   startLocalCluster(options?: { readonly hasWindow?: boolean }): Promise<void>
   /** Returns one line for each thing of the user that stops with the app. Never rejects. */
-  listRunningWork(): Promise<string[]>
+  readonly listRunningWork: () => Promise<string[]>
   /** Calls the listener at once, and after each change of the settings. */
   watchTheme(listener: (theme: Settings['theme']) => void): void
   dispose(): Promise<void>

@@ -1,5 +1,5 @@
 import { useRouter } from '@tanstack/react-router'
-import { useLayoutEffect, useRef } from 'react'
+import { useEffect, useLayoutEffect, useRef } from 'react'
 import { openConnectionDialog } from '../../domain/connection/connection-dialog-store.ts'
 import { isTyping } from '../../lib/keys.ts'
 import { useOpenPage } from '../../navigation/navigation.tsx'
@@ -84,6 +84,8 @@ export function useShellKeys(handlers: ShellKeyHandlers): void {
       window.removeEventListener('keydown', onKeyDown)
     }
   }, [router, openPage])
+  // Electron's preload script holds a shortcut of the menu bar until this message.
+  useEffect(() => window.postMessage({ type: 'loupe-listens' }, '*'), [])
 }
 
 /** Returns the action for a shortcut without Ctrl, Alt or Cmd. Returns null if a text field has focus. */
