@@ -50,6 +50,11 @@ export const system = {
     input: z.object({}),
     output: SystemInfo,
   }),
+  logins: query({
+    doc: 'Whether a new password goes to the keychain instead of a key file, and whether this installation can use Kerberos.',
+    input: z.object({}),
+    output: z.object({ hasKeychain: z.boolean(), hasKerberos: z.boolean() }),
+  }),
   watchStorage: stream({
     doc: 'The files in the data directory that were set aside, and the reason why the database cannot be opened.',
     input: z.object({}),

@@ -48,7 +48,9 @@ export async function* kerberosExchange({
   if (kerberos === null)
     throw new KafkaError(
       'SASL_AUTHENTICATION_FAILED',
-      'Kerberos needs a native package. Run “npm install --no-save kerberos” in the Loupe folder, and restart Loupe',
+      import.meta.url.includes('app.asar')
+        ? 'The installed app has no Kerberos. Use another mechanism, or Loupe from npm with the package kerberos'
+        : 'Kerberos needs a native package. Run “npm install --no-save kerberos” in the Loupe folder, and restart Loupe',
     )
   try {
     const service = [serviceName, host].join(process.platform === 'win32' ? '/' : '@')

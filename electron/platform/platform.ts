@@ -11,6 +11,8 @@ export interface OpenRequests {
 
 /** Encrypts the passwords of connections. */
 export interface SecretCipher {
+  /** Missing if the key is always in a file. */
+  hasKeychain?(): Promise<boolean>
   /** Returns text that `decrypt` can read on this machine. */
   encrypt(secret: string): Promise<string>
   /** Rejects if the text was encrypted with another key. Calls `onOutdated` if the secret should be encrypted again. */

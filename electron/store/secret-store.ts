@@ -123,7 +123,14 @@ export class SecretStore {
       name,
       await this.#cipher.encrypt(secret ?? ''),
     ])
-    const encryptedSecrets: unknown = Object.fromEntries(await Promise.all(entries))
+    // A secret that a locked keychain did not decrypt stays for the next start.
+    const unreadableEntries = Object.entries(this.#store.value[id] ?? {}).filter(
+      ([name]) => !(name in this.get(id) || name in changes),
+    )
+    const encryptedSecrets: unknown = Object.fromEntries([
+      ...unreadableEntries,
+      ...(await Promise.all(entries)),
+    ])
     this.#store.save(EncryptedSecrets.parse({ ...this.#store.value, [id]: encryptedSecrets }))
     this.#secrets.set(id, secrets)
   }

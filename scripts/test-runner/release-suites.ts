@@ -55,8 +55,14 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     ],
   },
   'linux-desktop': {
-    files: ['e2e/packaged/linux-desktop.spec.ts'],
-    guards: ['electron/flags/app-flags.ts', 'electron/launcher/', 'electron/window/', 'scripts/packaging/'],
+    files: ['e2e/packaged/linux-desktop.spec.ts', 'e2e/packaged/keychain.spec.ts'],
+    guards: [
+      'electron/platform/electron/',
+      'electron/flags/app-flags.ts',
+      'electron/launcher/',
+      'electron/window/',
+      'scripts/packaging/',
+    ],
   },
   kits: {
     files: wire('commands', 'test-kits', 'long-lived-clients'),

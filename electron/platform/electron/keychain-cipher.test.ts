@@ -77,3 +77,17 @@ it.each([
     )
   },
 )
+
+it('keeps a secret that it cannot decrypt when another one of the connection changes', async () => {
+  const dataDirectory = createTemporaryFolder()
+  const open = async (decrypt: SecretCipher['decrypt']) => {
+    const cipher = { encrypt: async (text: string) => text, decrypt }
+    const store = new SecretStore({ dataDirectory, cipher, logger: silentLogger })
+    await store.load()
+    return store
+  }
+  const read = async (text: string) => text
+  await (await open(read)).put('a', { password: 'first' })
+  await (await open(() => Promise.reject(new TypeError('locked')))).put('a', { keyStorePassword: 'second' })
+  expect((await open(read)).get('a')).toEqual({ password: 'first', keyStorePassword: 'second' })
+})

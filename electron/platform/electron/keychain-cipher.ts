@@ -9,22 +9,40 @@ import type { SecretCipher } from '../platform.ts'
 /** Marks text that the keychain has encrypted. */
 const KEYCHAIN_PREFIX = 'keychain:'
 
+/** ELECTRON_OVERRIDE_DIST_PATH can select an older Electron, which has only the blocking functions. The results are the same. */
+const keychain =
+  typeof safeStorage.isAsyncEncryptionAvailable === 'function'
+    ? safeStorage
+    : {
+        isAsyncEncryptionAvailable: async () => safeStorage.isEncryptionAvailable(),
+        encryptStringAsync: async (text: string) => safeStorage.encryptString(text),
+        decryptStringAsync: async (bytes: Buffer) => ({
+          result: safeStorage.decryptString(bytes),
+          shouldReEncrypt: false,
+        }),
+      }
+
 export function createKeychainCipher(dataDirectory: string): SecretCipher {
   const fileCipher = createFileCipher(dataDirectory)
   return {
-    async encrypt(secret) {
-      if (!(await hasKeychain())) return fileCipher.encrypt(secret)
-      const bytes = await safeStorage.encryptStringAsync(secret).catch(explainRefusal)
-      return hasPublicKey(bytes) ? fileCipher.encrypt(secret) : KEYCHAIN_PREFIX + bytes.toString('base64')
-    },
+    hasKeychain: async () => (await encryptWithKeychain('test')) !== null,
+    encrypt: async (secret) => (await encryptWithKeychain(secret)) ?? fileCipher.encrypt(secret),
     async decrypt(text, onOutdated) {
       if (!text.startsWith(KEYCHAIN_PREFIX)) return fileCipher.decrypt(text)
       const bytes = Buffer.from(text.slice(KEYCHAIN_PREFIX.length), 'base64')
-      const { result, shouldReEncrypt } = await safeStorage.decryptStringAsync(bytes).catch(explainRefusal)
+      const { result, shouldReEncrypt } = await keychain.decryptStringAsync(bytes).catch(explainRefusal)
       if (shouldReEncrypt || hasPublicKey(bytes)) onOutdated?.()
       return result
     },
   }
+}
+
+/** Returns null on Linux without a keyring, because Electron would then encrypt with a publicly known password. */
+async function encryptWithKeychain(secret: string): Promise<string | null> {
+  if (!(await keychain.isAsyncEncryptionAvailable())) return null
+  if (process.platform === 'linux' && safeStorage.getSelectedStorageBackend() === 'basic_text') return null
+  const bytes = await keychain.encryptStringAsync(secret).catch(explainRefusal)
+  return hasPublicKey(bytes) ? null : KEYCHAIN_PREFIX + bytes.toString('base64')
 }
 
 /** On macOS the keychain always counts as available. After Deny, Electron's error does not name it, and it asks only once in each run. */
@@ -44,15 +62,4 @@ function explainRefusal(cause: unknown): never {
  */
 function hasPublicKey(encrypted: Buffer): boolean {
   return process.platform === 'linux' && encrypted.toString('latin1', 0, 3) === 'v10'
-}
-
-/**
- * Returns whether a secure keychain is available. Returns false on Linux without a keyring, because Electron would then
- * encrypt with a publicly known password.
- */
-async function hasKeychain(): Promise<boolean> {
-  // ELECTRON_OVERRIDE_DIST_PATH can select an older Electron version that lacks the asynchronous `safeStorage` API.
-  if (typeof safeStorage.isAsyncEncryptionAvailable !== 'function') return false
-  if (!(await safeStorage.isAsyncEncryptionAvailable())) return false
-  return process.platform !== 'linux' || safeStorage.getSelectedStorageBackend() !== 'basic_text'
 }

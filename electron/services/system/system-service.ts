@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs'
 
 import type { LoginPrompts } from '#broker/http/login-prompts'
+import { loadKerberos } from '#broker/net/kerberos'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { defaultDataDirectory } from '../../platform/data-directory.ts'
@@ -37,6 +38,10 @@ export function createSystemService(options: {
       dataDirectory: platform.dataDirectory,
       memoryBytes: process.memoryUsage().rss,
       notice: platform.notice,
+    }),
+    logins: async () => ({
+      hasKeychain: (await platform.secretCipher.hasKeychain?.()) ?? false,
+      hasKerberos: loadKerberos() !== null,
     }),
     watchStorage: (_, { signal }) =>
       watchValue(

@@ -1,4 +1,7 @@
+import { useQuery } from '@tanstack/react-query'
 import type { ConnectionSecrets, ConnectionSecurity, SecretName } from '#contract/connections'
+import { useClient } from '../../bridge/client-context.tsx'
+import { contractQuery } from '../../bridge/contract-requests.ts'
 import { TextField } from '../../ui/text-field.tsx'
 import type { ConnectionDraft, DraftProblems } from './connection-form.ts'
 
@@ -23,6 +26,7 @@ export function SecretField({
   label,
 }: SecurityFieldsProps & { readonly name: SecretName; readonly label: string }) {
   const { [name]: value = '', ...otherSecrets } = draft.secrets
+  const { data: logins } = useQuery(contractQuery(useClient(), 'system.logins', {}))
   return (
     <TextField
       label={label}
@@ -32,6 +36,9 @@ export function SecretField({
         onChange({ secrets })
       }}
       placeholder={savedSecrets.includes(name) ? 'Saved' : ''}
+      help={
+        value !== '' && logins?.hasKeychain === false ? 'No keychain: a key file protects it.' : undefined
+      }
       isData
       isSecret
     />

@@ -1,4 +1,7 @@
+import { useQuery } from '@tanstack/react-query'
 import { type ConnectionSecurity, LOGIN_LABELS, SaslMechanism, SecurityProtocol } from '#contract/connections'
+import { useClient } from '../../bridge/client-context.tsx'
+import { contractQuery } from '../../bridge/contract-requests.ts'
 import { SelectField } from '../../ui/select-field.tsx'
 import { Switch, TextField } from '../../ui/text-field.tsx'
 import { AwsFields } from './aws-fields.tsx'
@@ -41,12 +44,16 @@ export function SecurityFields(props: SecurityFieldsProps) {
 function SaslFields(props: FieldGroupProps) {
   const { draft, problems, onSecurityChange } = props
   const { mechanism, username } = draft.security
+  const { data: logins } = useQuery(contractQuery(useClient(), 'system.logins', {}))
+  const mechanisms = SaslMechanism.options.filter(
+    (value) => value !== 'GSSAPI' || value === mechanism || logins?.hasKerberos !== false,
+  )
   return (
     <>
       <SelectField<SaslMechanism>
         label="SASL mechanism"
         value={mechanism}
-        options={SaslMechanism.options.map((value) => ({ value, label: value }))}
+        options={mechanisms.map((value) => ({ value, label: value }))}
         onChange={(next) => onSecurityChange({ mechanism: next })}
       />
       {mechanism === 'OAUTHBEARER' && <OauthFields {...props} />}
@@ -54,7 +61,11 @@ function SaslFields(props: FieldGroupProps) {
       {mechanism === 'GSSAPI' && (
         <TextField
           label="Kerberos service name"
-          help="Loupe uses your current Kerberos ticket. To get a ticket, run kinit."
+          help={
+            logins?.hasKerberos === false
+              ? 'This installation of Loupe has no Kerberos.'
+              : 'Loupe uses your current Kerberos ticket. To get a ticket, run kinit.'
+          }
           placeholder="kafka"
           value={draft.security.serviceName ?? ''}
           onChange={(value) => onSecurityChange({ serviceName: value.trim() })}
