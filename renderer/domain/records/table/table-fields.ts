@@ -20,6 +20,8 @@ export interface TableField extends Omit<DeclaredField, 'path'> {
   readonly isDigits: boolean
   /** False if neither a loaded record nor its schema has the field. */
   readonly isKnown: boolean
+  /** True if only some records have a list here, as with an XML element that may repeat. */
+  readonly isSometimesList?: boolean
 }
 
 /** The values that fit each declared kind. */
@@ -71,6 +73,7 @@ export function listTableFields(
       textLength: seen?.textLength ?? 0,
       isDigits: declared === null && inferred.kind === 'number' && kinds.includes('digits'),
       isKnown: seen !== undefined || declarations.has(id),
+      isSometimesList: kinds.includes('array') && kinds.length > 1,
     }
   })
 }

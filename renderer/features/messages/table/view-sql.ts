@@ -3,7 +3,7 @@
 import { ANY_CHILD, isIndex } from '#broker/base/paths/value-view'
 import { findEnvelope } from '#broker/base/paths/wrappers'
 import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
-import { targetText } from '#contract/logic/filter/condition'
+import { pathText, targetText } from '#contract/logic/filter/condition'
 import { NUMBER_START } from '#contract/logic/filter/text-predicate'
 import { fieldColumnId, pathOfColumn } from '#contract/logic/records/cells'
 import { listByteTexts, parseHexBytes } from '#contract/logic/records/hex-text'
@@ -36,7 +36,7 @@ const UNREACHABLE_FIELD = /^(_(bytes|key_size|value_size|schema_id))?$/i
 type Fields = ReadonlyMap<
   string,
   Pick<TableField, 'path' | 'kind' | 'type' | 'isDigits' | 'isKnown'> &
-    Partial<Pick<TableField, 'storedPath'>>
+    Partial<Pick<TableField, 'storedPath' | 'isSometimesList'>>
 >
 type Question = { readonly sort: RecordSort } | { readonly countBy: string }
 
@@ -60,6 +60,7 @@ export function toViewSql(
     ...(input.predicate === '' ? [] : ['the JavaScript condition']),
     ...(input.from.type === 'group' ? ['the start at the offsets of a group'] : []),
     ...(input.isolation === 'readUncommitted' ? ['uncommitted records'] : []),
+    ...listUnreadLists(path, input.filters, fields).map((list) => `records with a list of ${list}`),
   ]
   const conditions = listRangeConditions(input)
   // A filter sees the number in a binary key and the payload of an envelope, and `_key` does not.
@@ -108,6 +109,25 @@ export function toViewSql(
   ]
   const statement = 'sort' in question ? lines : countLines(lines, omissions.length)
   return { text: `${statement.join('\n')}\nLIMIT ${RESULT_ROWS};`, isComplete: omissions.length === 0 }
+}
+
+/** A path in SQL finds nothing in a record that has a list where others have an object. A filter and a column do. */
+function listUnreadLists(
+  column: readonly string[] | null,
+  filters: ScanInput['filters'],
+  fields: Fields,
+): string[] {
+  const paths = filters
+    .flatMap((filter) => [filter, ...(filter.or ?? [])])
+    .flatMap(({ target }) => (target.type === 'field' ? [target.path] : []))
+  const parents = [column ?? [], ...paths].flatMap((path) => path.map((_, length) => path.slice(0, length)))
+  return [
+    ...new Set(
+      parents
+        .filter((path) => fields.get(fieldColumnId(path))?.isSometimesList)
+        .map((path) => pathText(path.slice(-1))),
+    ),
+  ]
 }
 
 /** A list cannot be taken apart and grouped in one SELECT. */
