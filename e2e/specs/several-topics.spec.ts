@@ -98,3 +98,19 @@ test('reads the selected topics in one list', async ({ loupe: { page } }) => {
   await expect(page.getByRole('heading', { name: TOPICS[1] ?? '' })).toBeVisible()
   await expect(page.getByRole('button', { name: 'Produce', pressed: true })).toBeVisible()
 })
+
+test('reads each topic that looks like XML as XML', async ({ loupe: { page } }) => {
+  await waitForLocalCluster(page)
+  await withKafkaClient(await readBrokerAddress(page), async (client) => {
+    await createTopic(client, { name: 'label-request', values: [Buffer.from('<Label><Id>7</Id></Label>')] })
+    await createTopic(client, { name: 'label-log', values: [Buffer.from('printed 7')] })
+  })
+  await goTo(page, 'Topics')
+  await page.getByLabel('Filter topics').fill('label-')
+  await expect(page.getByRole('row', { name: /label-/ })).toHaveCount(2)
+  await page.getByRole('checkbox', { name: /Select all/ }).click()
+  await page.getByRole('button', { name: 'Read together' }).click()
+  await page.getByRole('button', { name: 'Read as XML' }).click()
+  await expect(page.getByRole('gridcell', { name: /"Id": ?"7"/ })).toBeVisible()
+  await expect(page.getByRole('gridcell', { name: 'printed 7' })).toBeVisible()
+})

@@ -2,10 +2,8 @@
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react'
 import { plural } from '#contract/logic/text/format-number'
 import type { RecordDetail } from '#contract/messages'
-import { getFormatsStorageKey } from '#contract/payload-formats'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
-import { readTopicFormats } from '../../domain/records/topic-formats.ts'
-import { writeStored } from '../../lib/local-store.ts'
+import { readTopicFormats, writeTopicFormats } from '../../domain/records/topic-formats.ts'
 import { useCurrentPage, useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { keepTabOpen } from '../../navigation/tab-store.ts'
@@ -30,7 +28,7 @@ export function OwnTopicActions(props: {
       ...actions,
       formats: readTopicFormats(connectionId, topic),
       setFormats: (formats) => {
-        writeStored(getFormatsStorageKey(connectionId, topic), formats)
+        writeTopicFormats(connectionId, topic, formats)
         onFormatsChange()
       },
       select: (row) => actions.select({ ...row, topic }),
