@@ -1,7 +1,9 @@
 /** Turns the results of a trace into the rows of its table and the marks on the map. */
+
 import { listMessages } from '#contract/caveat'
 import { type FlowNodeKind, type TracedRecord, type TracedTopic, toNodeId } from '#contract/flow'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
+import { shortenPath } from '../../domain/records/table/columns.tsx'
 import { createWalker, edgeKey, type FlowGraph } from './flow-graph.ts'
 
 type TraceState = 'passed' | 'pending'
@@ -19,7 +21,7 @@ export interface TraceStep {
   /** The time since the previous hop: the latest match in an upstream topic, or else in any other topic. */
   readonly delay: { readonly ms: number; readonly topic: string } | null
   readonly text: string
-  /** Replaces the text of a reader in the table, which has no room for the name of the topic. */
+  /** Replaces the text in the table, which has no room for the name of a topic or for a long path. */
   readonly shortText?: string
 }
 
@@ -112,6 +114,7 @@ function listRecordSteps(topics: readonly TracedTopic[], graph: FlowGraph): Omit
       record,
       delay: previous === undefined ? null : { ms: timeMs - previous.timeMs, topic: previous.record.topic },
       text: place,
+      ...(record.path !== null && { shortText: `In the field ${shortenPath(record.path.split('.'))}` }),
     }
   })
 }

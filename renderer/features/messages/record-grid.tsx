@@ -75,7 +75,7 @@ export function RecordGrid(props: RecordGridProps) {
     props,
   )
   const storedKey = usePersistedSelection(rows, props)
-  const { namedPaths } = table
+  const { namedPaths, shownPaths } = table
   const { addedFields } = table.layout
   const columns = useJsonColumns(table.isTable ? NO_ROWS : rows, {
     fields: useMemo(
@@ -88,12 +88,19 @@ export function RecordGrid(props: RecordGridProps) {
   })
   const sheetProps = useSheetProps(props, justSent)
   const isSeveral = scan.input?.topics !== undefined
-  const jsonColumns = useMemo(() => (isSeveral ? [TOPIC_COLUMN, ...columns] : columns), [isSeveral, columns])
+  const jsonColumns = useMemo(
+    // The time is what orders the records of several topics, so the key gives way before it.
+    () =>
+      isSeveral
+        ? [TOPIC_COLUMN, ...columns.map((each) => (each.id === 'key' ? { ...each, priority: 0.5 } : each))]
+        : columns,
+    [isSeveral, columns],
+  )
   const ownColumns = table.isTable ? table.columns : jsonColumns
   const showsKey = ownColumns.some(({ id }) => id === 'key')
   const matchLength = useMemo(
-    () => (props.isFiltered ? measureMatches(visibleRows, namedPaths, showsKey) : 0),
-    [props.isFiltered, visibleRows, namedPaths, showsKey],
+    () => (props.isFiltered ? measureMatches(visibleRows, shownPaths, showsKey) : 0),
+    [props.isFiltered, visibleRows, shownPaths, showsKey],
   )
   const shownColumns = useMemo(() => withMatchColumn(ownColumns, matchLength), [ownColumns, matchLength])
   const { selectionEntries, selectionProps } = useRecordSelection(topic, rows)

@@ -186,12 +186,26 @@ export function recordColumns(options: RecordColumnOptions): readonly Column<Rec
   ]
 }
 
+/** Of a longer path, a header shows the end. */
+const MAX_PATH_LENGTH = 22
+
+export function shortenPath(path: FieldPath): string {
+  const ends = path.map((_, index) => `${index > 0 ? '…' : ''}${path.slice(index).join('.')}`)
+  return ends.find((text) => text.length <= MAX_PATH_LENGTH) ?? ends.at(-1) ?? ''
+}
+
 function fieldColumn(path: FieldPath, { highlight, timeZone }: RecordColumnOptions): Column<RecordPreview> {
+  const name = pathText(path)
+  const header = name.length > MAX_PATH_LENGTH ? shortenPath(path) : name
   return {
     id: fieldColumnId(path),
-    header: pathText(path),
+    header,
+    plainHeader: name,
     hint: 'A field of the JSON value. Right-click a cell to remove this column.',
-    width: 110,
+    width: Math.max(
+      110,
+      Math.ceil(Math.min(header.length, MAX_PATH_LENGTH) * CHARACTER_WIDTH) + CELL_PADDING,
+    ),
     // The user has asked for this column, so the others give way first.
     priority: 3,
     cell: ({ value }) => (

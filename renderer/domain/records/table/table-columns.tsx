@@ -10,7 +10,7 @@ import type { Column } from '../../../ui/data-table/columns.ts'
 import { Timestamp } from '../../values/values.tsx'
 import { AbortedMark } from '../payload-text.tsx'
 import { toPlainValue } from './cell-text.ts'
-import { type RecordColumnOptions, recordColumns } from './columns.tsx'
+import { type RecordColumnOptions, recordColumns, shortenPath } from './columns.tsx'
 import { FieldCell } from './field-cell.tsx'
 import type { TableField } from './table-fields.ts'
 
@@ -25,8 +25,8 @@ const MIN_FIELD_WIDTH = 76
 const UNKNOWN_TEXT_LENGTH = 10
 const HEX_ID_LENGTH = 32
 const MAX_NAME_WIDTH = 560
-/** Of a longer path to a field, the header shows the end. */
-const MAX_PARENT_LENGTH = 22
+/** In a filter, these names mean a part of the record. The column of such a nested field has its parent's name too. */
+const RESERVED_NAME = /^(key|value|header|partition|offset|time)$/i
 /** Fits the header `partition, offset`. */
 const MIN_RECORD_WIDTH = 108
 /** Fits `2023-11-14 22:13:20`. */
@@ -51,11 +51,6 @@ export function widthOfText(length: number): number {
 
 function widthOfDetail(detail: string): number {
   return Math.ceil(detail.length * DETAIL_CHARACTER_WIDTH) + CELL_PADDING / 2
-}
-
-function describeParent(parent: readonly string[]): string {
-  const ends = parent.map((_, index) => `${index > 0 ? '…' : ''}${parent.slice(index).join('.')}`)
-  return `in ${ends.find((text) => text.length <= MAX_PARENT_LENGTH) ?? ends.at(-1)}`
 }
 
 export function tableColumns(options: TableColumnOptions): readonly Column<RecordPreview>[] {
@@ -137,7 +132,8 @@ function fieldColumn(
 ): Column<RecordPreview> {
   const { id, path, kind } = field
   // The whole path of a nested field would make its column much wider than its values.
-  const header = path.length > 1 ? (path.at(-1) ?? '') : pathText(path)
+  const parent = path.slice(0, RESERVED_NAME.test(path.at(-1) ?? '') ? -2 : -1)
+  const header = path.length > 1 ? path.slice(parent.length).join('.') : pathText(path)
   const isOperation = pathText(path) === 'op' && fields.some((other) => pathText(other.path) === 'after')
   const isFirstItem = field.storedPath.includes('0') && !path.includes('0')
   // OpenTelemetry's ids are bytes.
@@ -145,7 +141,7 @@ function fieldColumn(
   const type = kind === 'time' ? `${field.type}, ${zone}` : field.type
   const ownDetail = isFirstItem ? `${isBytes ? 'bytes' : type}, first item` : type
   const detail =
-    path.length > 1 ? `${describeParent(path.slice(0, -1))}${kind === 'time' ? `, ${zone}` : ''}` : ownDetail
+    parent.length > 0 ? `in ${shortenPath(parent)}${kind === 'time' ? `, ${zone}` : ''}` : ownDetail
   return {
     id,
     header,

@@ -310,3 +310,9 @@ it('leads with only one status of each name', () => {
   }))
   expect(listColumns(values)).toEqual(['state', 'action', 'milestone.state'])
 })
+
+it('names the parent in the header of a field whose own name means the record in a filter', () => {
+  const rows = toRows([1, 2].map((index) => ({ Tx: { Amt: { Ccy: `c${index}`, value: `${index}.50` } } })))
+  const headers = chooseColumns(rows).map(({ header, detail }) => `${header} ${detail}`)
+  expect(headers).toEqual(expect.arrayContaining(['Amt.value in Tx', 'Ccy in Tx.Amt']))
+})

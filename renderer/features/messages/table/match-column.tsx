@@ -76,7 +76,8 @@ export function withMatchColumn(
           )}
           {match.before !== '' && (
             <span className="match-before">
-              <bdi>{match.before.replace(/\s/g, ' ')}</bdi>
+              {/* A plain space at the end would move to the start of this right-to-left box. */}
+              <bdi>{match.before.replace(/\s/g, '\u00a0')}</bdi>
             </span>
           )}
           <mark>{match.text.replace(/\s/g, ' ')}</mark>

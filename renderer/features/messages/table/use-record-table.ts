@@ -2,7 +2,7 @@
 
 import { useCallback, useMemo } from 'react'
 import { alternativesOf, type Condition } from '#contract/logic/filter/condition'
-import { fieldColumnId } from '#contract/logic/records/cells'
+import { fieldColumnId, pathOfColumn } from '#contract/logic/records/cells'
 import { createRecordSorter } from '#contract/logic/records/sort-records'
 import type { DeclaredField, RecordPreview } from '#contract/messages'
 import type { RecordLayout, RecordSort } from '#contract/views'
@@ -30,6 +30,8 @@ export interface RecordTable {
   readonly fields: ReadonlyMap<string, TableField>
   /** The fields that the filter keeps in view. */
   readonly namedPaths: readonly FieldPath[]
+  /** Those, and the fields of a saved filter that have a column. */
+  readonly shownPaths: readonly FieldPath[]
   readonly schemas: readonly (readonly DeclaredField[])[]
   readonly hasOmittedFields: boolean
   readonly layout: RecordLayout
@@ -96,6 +98,12 @@ export function useRecordTable(messages: MessageBrowserState, highlight: Highlig
       : ['record', 'timestamp', 'key', ...addedFields.map(fieldColumnId), 'value'],
     fields: useMemo(() => new Map(fields.map((field) => [field.id, field])), [fields]),
     namedPaths,
+    shownPaths: useMemo(() => {
+      const saved = columns.filter(
+        (column) => isTable && savedIds.includes(column.id) && isColumnVisible(column, layout),
+      )
+      return [...namedPaths, ...saved.map(({ id }) => pathOfColumn(id) ?? [])]
+    }, [columns, isTable, savedIds, layout, namedPaths]),
     schemas,
     hasOmittedFields: found.hasOmittedFields,
     layout,
