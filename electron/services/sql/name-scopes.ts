@@ -17,7 +17,14 @@ import {
   selectOutput,
   UNKNOWN_OUTPUT,
 } from './relations.ts'
-import { allNodes, childrenOf, columnPathOf, findColumnLambda, type SyntaxNode } from './syntax-tree.ts'
+import {
+  allNodes,
+  argumentsOf,
+  childrenOf,
+  columnPathOf,
+  findColumnLambda,
+  type SyntaxNode,
+} from './syntax-tree.ts'
 
 /** A place in the statement that can mean a short name. */
 export interface NameUse {
@@ -208,7 +215,12 @@ class ScopeWalk {
     if (relations.length === 0 && node.relation_name) this.#resolve(null, [node.relation_name], scope)
     const star: Star = { node, relations, passedNames: new Set() }
     this.found.stars.push(star)
-    const ownNames = [...(node.exclude_list ?? []), ...(node.replace_list ?? []).map(({ key }) => key)]
+    const listed = node.expr?.function_name === 'list_value' ? argumentsOf(node.expr) : [] // COLUMNS(['a', 'b'])
+    const ownNames = [
+      ...(node.exclude_list ?? []),
+      ...(node.replace_list ?? []).map(({ key }) => key),
+      ...listed.flatMap(({ literal }) => literal?.text ?? []),
+    ]
     for (const name of ownNames) this.#resolve(null, [name], { relations, items: [], outer: null })
   }
 

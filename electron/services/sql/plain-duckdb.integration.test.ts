@@ -101,6 +101,8 @@ it.each([
   'SELECT u.id, address.city, kind FROM customers_envelope UNPIVOT (text FOR kind IN (name, country)) u WHERE total > 1',
   'SELECT id, kind FROM (UNPIVOT customers_changes ON name, country INTO NAME kind VALUE text)',
   "SELECT id, a, FR FROM customers_changes PIVOT (sum(total) FOR country IN ('a', 'FR'))",
+  "SELECT max(COLUMNS(['id', 'total'])) FROM customers_changes",
+  "SELECT name FROM (SELECT COLUMNS(['name', 'country']) FROM (FROM customers_changes)) WHERE country = 'FR'",
   "SELECT COLUMNS('^id$') FROM customers_changes WHERE id = 2",
   "SELECT COLUMNS(lambda c: c = 'id') FROM customers_changes WHERE id = 2",
   "SELECT 'é' || address.city FROM customers_string UNION SELECT address.city FROM payments_string",
