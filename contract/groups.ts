@@ -220,7 +220,11 @@ export const groups = {
       confirmation: Confirmation,
     }),
     label: ({ groupId }) => ({ action: 'commit offsets', objectName: groupId }),
-    output: z.object({ isCommitted: z.boolean() }),
+    output: z.object({
+      isCommitted: z.boolean(),
+      /** The topics that the login may not read. Their offsets are left out. */
+      deniedTopics: z.array(z.string()),
+    }),
   }),
   delete: mutation({
     doc: 'Deletes a group and its committed offsets, or a share group and its state. Kafka rejects the deletion while the group has members.',

@@ -15,8 +15,8 @@ const toArguments = (line: string) => ['consume', ...line.split(' '), '-b', clus
 const consume = (line: string) => loupe.run(toArguments(line))
 
 /** Each value is a number, which is also its time. */
-async function write(topic: string, values: readonly number[]) {
-  await client.admin.createTopics([{ name: topic, partitionCount: 2, replicationFactor: 1 }])
+async function write(topic: string, values: readonly number[], partitionCount = 2) {
+  await client.admin.createTopics([{ name: topic, partitionCount, replicationFactor: 1 }])
   const producer = client.producer()
   await producer.sendBatch(
     topic,
@@ -31,7 +31,13 @@ async function write(topic: string, values: readonly number[]) {
 }
 
 beforeAll(async () => {
-  cluster = await startTestCluster({ brokers: 1 })
+  cluster = await startTestCluster({
+    brokers: 1,
+    configs: {
+      'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
+      'allow.everyone.if.no.acl.found': 'true',
+    },
+  })
   client = createTestClient(cluster.bootstrap)
   await Promise.all([write('app.a', [1, 4]), write('app.b', [2, 3]), write('other.app.c', [0])])
 })
@@ -53,6 +59,28 @@ it('merges by time, names the topic in each record, and names one that it cannot
   expect(json).toEqual({ ...one, stdout: one.stdout.replace('{', '{"topic":"app.a",') })
   expect(one.stdout).toMatch(/^\{"partition":0,"offset":1,/)
   expect(csv.stdout).toMatch(/^topic,partition,.*\r\napp\.a,0,0,/)
+})
+
+it('goes on beside a topic that it may see but not read, and says so once', async () => {
+  await Promise.all([write('team.own', [1]), write('team.secret', [2], 1)])
+  const acl = 'acls add --principal User:ANONYMOUS --operation Describe --topic team.secret --yes -b'
+  await loupe.run([...acl.split(' '), cluster.bootstrap])
+  const line = 'team.own team.secret --print %s, --follow --limit 2'
+  const runs = [line, `${line} --group team --yes`].map((each) => loupe.start(toArguments(each)))
+  for (const { child } of runs) onTestFinished(() => void child.kill())
+  for (const { output } of runs) {
+    await expect.poll(() => output.stdout, POLL).toBe('1,')
+    await expect.poll(() => output.stderr, POLL).toContain('team.secret: Partition 0 was not read')
+  }
+  await expect.poll(() => runs[1]?.output.stderr, POLL).toContain('team.secret: Nothing is committed')
+  await write('team.own', [3])
+  for (const { child, output } of runs) {
+    await expect.poll(() => child.exitCode, POLL).toBe(1)
+    expect(output.stdout).toBe('1,3,')
+    expect(output.stderr.match(/team\.secret: Partition 0 was not read/g)).toHaveLength(1)
+  }
+  expect((await consume('team.own --print %s, --group team --yes')).stdout).toBe('')
+  expect((await consume('team.secret --follow --group team --yes')).status).toBe(1)
 })
 
 it.for(['--from latest', '--group followers --yes'])(

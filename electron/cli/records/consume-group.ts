@@ -88,9 +88,13 @@ async function readAsMember(call: ConsumeCall, member: Member): Promise<number> 
   const stream = client.groups.assignments({ connectionId, memberKey }, membership)[Symbol.asyncIterator]()
   const whenStopped = once(stop, 'abort').then(() => null)
   let current: { readonly assignmentId: number; readonly reader: AssignmentReader } | undefined
-  const commit = (next: 'keep' | 'release' | 'leave') => {
+  const commit = async (next: 'keep' | 'release' | 'leave') => {
     const [assignmentId, offsets] = [current?.assignmentId ?? 0, current?.reader.arrivedOffsets ?? []]
-    return client.groups.commit({ ...group, memberKey, assignmentId, offsets, next })
+    const result = await client.groups.commit({ ...group, memberKey, assignmentId, offsets, next })
+    const denials = result.deniedTopics.map((topic) =>
+      incomplete('unreadable', `${topic}: Nothing is committed, because you may not read this topic.`),
+    )
+    return { isCommitted: result.isCommitted, deniedCode: reportCaveats(call, denials) }
   }
   const readAssignments = async () => {
     for (let next = stream.next(); limit.remainingCount > 0 && !stop.aborted; ) {
@@ -116,7 +120,8 @@ async function readAsMember(call: ConsumeCall, member: Member): Promise<number> 
       )
       current = { assignmentId, reader }
       await reader.run(() => commit('keep'))
-      if (!flags.follow && !revocation.signal.aborted) return
+      // A tail of some partitions ends by itself only if it can read none of them.
+      if ((!flags.follow || starts.length > 0) && !revocation.signal.aborted) return
     }
   }
   const leave = async () => {
@@ -127,8 +132,8 @@ async function readAsMember(call: ConsumeCall, member: Member): Promise<number> 
     await leave().catch(() => {}) // the first error is the cause
     throw error
   })
-  const { isCommitted } = await leave()
-  const exitCode = reportCaveats(call, current?.reader.caveats ?? [])
+  const { isCommitted, deniedCode } = await leave()
+  const exitCode = reportCaveats(call, current?.reader.caveats ?? []) || deniedCode
   if (isCommitted) return exitCode
   terminal.note(
     `The group ${groupId} has rebalanced before the last commit, so it will read some records again.`,

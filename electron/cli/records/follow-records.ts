@@ -38,6 +38,10 @@ export async function followRecords(call: ClusterCall<Flags>, tail: Tail, scanne
   )
   let topicId = scanned?.topicId
   let reportedCaveats: string[] = []
+  // The tail meets the failures of the scan again, which were reported.
+  const scanFailures = new Set(
+    scanned?.caveats.flatMap(({ code, message }) => (code === 'unreadable' ? message : [])),
+  )
   // A topic that has failed was reported, and has no offsets at which a tail could start.
   let names = choice?.names.filter((name) => ranges.some(({ topic }) => topic === name))
   let retryCount = 0
@@ -71,7 +75,8 @@ export async function followRecords(call: ClusterCall<Flags>, tail: Tail, scanne
       const toKey = ({ code, message }: Caveat) =>
         code === 'unreadable' || code === 'replaced' ? message : code
       for (const caveat of event.caveats)
-        if (!reportedCaveats.includes(toKey(caveat))) terminal.note(describeCaveat(caveat))
+        if (!scanFailures.delete(caveat.message) && !reportedCaveats.includes(toKey(caveat)))
+          terminal.note(describeCaveat(caveat))
       reportedCaveats = event.caveats.map(toKey)
       const topics = (await choice?.findNew()) ?? []
       if (topics.length === 0) continue

@@ -6,6 +6,7 @@ import { randomUUID } from 'node:crypto'
 import { type Consumer, KafkaError, type TopicPartition } from '#broker'
 import { ChangeNotifier } from '#broker/base/change-notifier'
 import type { CancelTimer, Clock } from '#broker/base/clock'
+import { groupBy } from '#broker/base/group-by'
 import { partitionKey, partitionName } from '#broker/base/partition-key'
 import type { AppServices } from '#contract'
 import { advice, approximate, type Caveat } from '#contract/caveat'
@@ -38,6 +39,7 @@ interface Member {
   readonly groupOffsets: Map<string, number | null>
   /** By partition: what the commits of the member have changed. */
   readonly moves: Map<string, MemberOffset & { readonly before: number | null }>
+  readonly deniedTopics: Set<string>
 }
 
 export function createGroupMembers(access: ClusterAccess, clock: Clock): Service {
@@ -72,6 +74,7 @@ export function createGroupMembers(access: ClusterAccess, clock: Clock): Service
           assignmentId: 0,
           groupOffsets: new Map(),
           moves: new Map(),
+          deniedTopics: new Set(),
         }
         members.set(member.key, member)
         return { memberKey: member.key }
@@ -129,27 +132,45 @@ export function createGroupMembers(access: ClusterAccess, clock: Clock): Service
       const member = find(connectionId, memberKey)
       if (member.input.groupId !== groupId)
         throw new AppError('invalid-input', 'The member is in another group.')
-      const moved = offsets.filter((row) => member.groupOffsets.get(partitionKey(row)) !== row.offset)
+      const moved = offsets.filter(
+        (row) =>
+          !member.deniedTopics.has(row.topic) && member.groupOffsets.get(partitionKey(row)) !== row.offset,
+      )
+      const toResult = (isCommitted: boolean) => ({ isCommitted, deniedTopics: [...member.deniedTopics] })
       try {
-        if (moved.length === 0) return { isCommitted: true }
-        if (assignmentId !== member.assignmentId) return { isCommitted: false }
-        await member.consumer.commit(moved)
-        for (const row of moved) {
-          const key = partitionKey(row)
-          const { before = null } = member.moves.get(key) ?? { before: member.groupOffsets.get(key) }
-          member.moves.set(key, { ...row, before })
-          member.groupOffsets.set(key, row.offset)
-        }
-        return { isCommitted: true }
+        if (moved.length === 0) return toResult(true)
+        if (assignmentId !== member.assignmentId) return toResult(false)
+        await commitReadableTopics(member, moved)
+        return toResult(true)
       } catch (error) {
-        if (error instanceof KafkaError && REBALANCE_ERRORS.has(error.errorName))
-          return { isCommitted: false }
+        if (error instanceof KafkaError && REBALANCE_ERRORS.has(error.errorName)) return toResult(false)
         throw toAppError(error, `Committing the offsets of ${groupId}`)
       } finally {
         if (next === 'release') member.release()
         if (next === 'leave') await leave(member)
       }
     },
+  }
+}
+
+/** A topic that the login may not read does not stop the others. @throws KafkaError if no other is left. */
+async function commitReadableTopics(member: Member, rows: readonly MemberOffset[]): Promise<void> {
+  try {
+    await member.consumer.commit(rows)
+  } catch (error) {
+    if (!(error instanceof KafkaError) || error.errorName !== 'TOPIC_AUTHORIZATION_FAILED') throw error
+    const topics = groupBy(rows, ({ topic }) => topic)
+    for (const [topic, topicRows] of topics)
+      if (topics.size > 1) await commitReadableTopics(member, topicRows)
+      else member.deniedTopics.add(topic)
+    if (member.input.topics.every((topic) => member.deniedTopics.has(topic))) throw error
+    return
+  }
+  for (const row of rows) {
+    const key = partitionKey(row)
+    const { before = null } = member.moves.get(key) ?? { before: member.groupOffsets.get(key) }
+    member.moves.set(key, { ...row, before })
+    member.groupOffsets.set(key, row.offset)
   }
 }
 
