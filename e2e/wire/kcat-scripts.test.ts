@@ -224,9 +224,8 @@ describe('consume --group', REQUIRES_KCAT, () => {
     onTestFinished(() => void child.kill('SIGKILL'))
     await run('produce shared --yes', 'first')
     await expect.poll(() => output.stdout).toBe('first\n')
-    await expect
-      .poll(async () => JSON.parse((await run('groups describe both --format json')).stdout).lag)
-      .toBe(0)
+    const readLag = async () => JSON.parse((await run('groups describe both --format json')).stdout).lag
+    await expect.poll(readLag).toBe(0)
     const other = startKcatConsumer(['-b', cluster.bootstrap, '-u', '-G', 'both', 'shared'])
     await expect.poll(other.log).toContain('assigned: shared')
     expect((await run('consume shared -G both --dry-run')).stderr).toContain('has 2 members')
@@ -237,6 +236,7 @@ describe('consume --group', REQUIRES_KCAT, () => {
       .toEqual([...lines, 'first'].sort())
     expect(other.lines.length).toBeGreaterThan(0)
     await other.stop()
+    await expect.poll(readLag).toBe(0) // Ctrl-C can leave the last records of a pipe uncommitted
     child.kill('SIGINT')
     expect(await result).toMatchObject({ status: 130 })
     expect(JSON.parse((await run('groups describe both --format json')).stdout)).toMatchObject({
