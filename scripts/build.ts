@@ -4,25 +4,25 @@
  */
 import fs from 'node:fs'
 import path from 'node:path'
-import { build } from 'vite'
+import { build, type PluginOption } from 'vite'
 import { preloadEntry } from './entries.ts'
+import { listBundledPackages, writeSbom } from './packaging/sbom.ts'
 import { pruneTypes } from './prune-types.ts'
 import { root, runCommand } from './steps.ts'
 
-if (process.argv.includes('--back-end')) await buildBackEnd()
+if (process.argv.includes('--back-end')) for (const name of ['main', 'command']) await bundle(name)
 else await buildAll()
 
-async function buildBackEnd(): Promise<void> {
-  await build({ configFile: 'vite.main.config.ts', logLevel: 'warn' })
-  await build({ configFile: 'vite.command.config.ts', logLevel: 'warn' })
+function bundle(name: string, plugins: PluginOption[] = []): Promise<unknown> {
+  return build({ configFile: `vite.${name}.config.ts`, logLevel: 'warn', plugins })
 }
 
 async function buildAll(): Promise<void> {
   const typesFolder = path.join(root, 'dist', 'types')
   fs.rmSync(typesFolder, { recursive: true, force: true })
   const typesBuild = runCommand(['tsc', '-p', 'broker/tsconfig.library.json'])
-  await build({ configFile: 'vite.renderer.config.ts', logLevel: 'warn' })
-  await buildBackEnd()
+  for (const name of ['renderer', 'main', 'command']) await bundle(name, [listBundledPackages(name)])
+  writeSbom()
   await build({
     configFile: false,
     logLevel: 'warn',
