@@ -78,7 +78,7 @@ export const COMMAND_FLAGS = {
     ...LOGIN,
     ...FORMAT,
     ...CHANGE,
-    ...words('cause= record= to= again keep-timestamps'),
+    ...words('cause= record= to= again keep-timestamps skip-outdated'),
   ],
   copy: [
     ...CLUSTER,
@@ -126,7 +126,7 @@ export const COMMAND_FLAGS = {
   'groups list': [...CLUSTER, ...LOGIN, ...FORMAT],
   'groups describe': [...CLUSTER, ...LOGIN, ...FORMAT],
   'groups reset': [...CLUSTER, ...LOGIN, ...FORMAT, ...CHANGE, ...words('to= shift-by= from-file= topic=')],
-  'groups delete': [...CLUSTER, ...LOGIN, ...FORMAT, ...CHANGE],
+  'groups delete': [...CLUSTER, ...LOGIN, ...FORMAT, ...CHANGE, 'topic='],
   'clients list': [...CLUSTER, ...LOGIN, ...FORMAT, ...words('control-port= check fail-on= accept=')],
   'clients assign': [...CLUSTER, ...LOGIN, ...words('control-port= part= to= undo')],
   'clients describe': [...CLUSTER, ...LOGIN, ...FORMAT, ...words('control-port=')],

@@ -214,9 +214,15 @@ describe.each([
     entryCount: 22,
     queryIds: ['CSAS_LOCATED_6', 'CTAS_PER_PAGE_3', 'CTAS_SPENT_1'],
   },
+  {
+    commit: '8f889777',
+    clusterId: 'CoUeRsekSrCiwcKRU3TI1Q',
+    entryCount: 22,
+    queryIds: ['CSAS_LOCATED_6', 'CTAS_PER_PAGE_3', 'CTAS_SPENT_1'],
+  },
 ])('the data of release $commit', ({ commit, clusterId, entryCount, queryIds }) => {
   const dataDirectory = useReleasedData(commit)
-  const hasExactCopy = ['5259485f', '1289d5d8', '1a961a41', '86963be9'].includes(commit)
+  const hasExactCopy = ['5259485f', '1289d5d8', '1a961a41', '86963be9', '8f889777'].includes(commit)
   let app: App
   let client: KafkaClient
   const readStatus = () => app.services.localCluster.status({}, CALL_CONTEXT)
@@ -235,7 +241,7 @@ describe.each([
     await app.dispose()
   })
 
-  if (commit === '86963be9')
+  if (['86963be9', '8f889777'].includes(commit))
     it('has the rule for a stuck group, and a webhook that gets the same alerts as before', async () => {
       const listing = await app.services.metrics.listAlerts(
         { connectionId: LOCAL_CONNECTION_ID },
@@ -252,7 +258,7 @@ describe.each([
       })
     })
 
-  if (['1a961a41', '86963be9'].includes(commit))
+  if (['1a961a41', '86963be9', '8f889777'].includes(commit))
     it("has the user's alert rule", async () => {
       const { rules } = await app.services.metrics.listAlerts(
         { connectionId: LOCAL_CONNECTION_ID },
