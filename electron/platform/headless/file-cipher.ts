@@ -29,7 +29,7 @@ export function createFileCipher(dataDirectory: string): SecretCipher {
     },
     async decrypt(text) {
       const bytes = Buffer.from(text, 'base64')
-      const decipher = createDecipheriv(ALGORITHM, readOrCreateKey(), bytes.subarray(0, NONCE_BYTES))
+      const decipher = createDecipheriv(ALGORITHM, fs.readFileSync(keyFile), bytes.subarray(0, NONCE_BYTES))
       decipher.setAuthTag(bytes.subarray(NONCE_BYTES, NONCE_BYTES + TAG_BYTES))
       const ciphertext = bytes.subarray(NONCE_BYTES + TAG_BYTES)
       return Buffer.concat([decipher.update(ciphertext), decipher.final()]).toString('utf8')
