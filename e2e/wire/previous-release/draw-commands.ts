@@ -212,7 +212,7 @@ export function drawCommands(random: Random): string[][] {
         valuesOf(name)?.length !== 0 && !choices.some(([first]) => first?.split('=')[0] === `--${name}`),
     )
     const [usualCount, usual] = USUAL_FLAGS[command] ?? [0, []]
-    const flagSets = [...Array.from({ length: usualCount }, () => [...new Set([pick(usual), pick(usual)])])]
+    const flagSets = Array.from({ length: usualCount }, () => [...new Set([pick(usual), pick(usual)])])
     const size = deck.length > MAX_SINGLE_FLAGS ? 2 : 1
     while (deck.length > 0)
       flagSets.push(Array.from({ length: size }, () => deck.splice(random.below(deck.length || 1), 1)).flat())
