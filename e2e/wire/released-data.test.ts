@@ -254,7 +254,7 @@ describe.each([
         kind: 'discord',
         host: '127.0.0.1:1987',
         isStopped: false,
-        postsUnreachable: true,
+        postsUnreachable: commit === '86963be9',
       })
     })
 

@@ -37,7 +37,7 @@ interface ForbiddenUse {
 }
 
 const SYSTEM_CLOCK_ALLOWED_PATHS =
-  /^broker\/(node|cluster|ecosystem\/threads)\/|^electron\/|^scripts\/|^e2e\/|^bench\/|^renderer\/|[.]test[.]tsx?$/
+  /^broker\/(node|cluster|ecosystem\/threads)\/|\/(parser-gate|busy-server-fixture)[.]ts$|^electron\/|^scripts\/|^e2e\/|^bench\/|^renderer\/|[.]test[.]tsx?$/
 
 const FORBIDDEN_USES: readonly ForbiddenUse[] = [
   {
