@@ -45,7 +45,7 @@ async function renderInspector(
   readValue: AppClient['messages']['readValue'] | null = null,
 ) {
   const address = { topicId: null, partition: 2, offset }
-  const row = { ...address, timestampMs: 0 } as RecordPreview // the inspector uses only these fields
+  const row = { ...address, timestampMs: 0, key: {}, value: {} } as RecordPreview // the inspector uses only these fields
   const client: ClientOverrides = {
     messages: {
       get: async () => ({ ...RECORD, offset, ...overrides }),
