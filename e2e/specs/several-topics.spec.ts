@@ -102,8 +102,12 @@ test('reads the selected topics in one list', async ({ loupe: { page } }) => {
 test('reads each topic that looks like XML as XML', async ({ loupe: { page } }) => {
   await waitForLocalCluster(page)
   await withKafkaClient(await readBrokerAddress(page), async (client) => {
-    await createTopic(client, { name: 'label-request', values: [Buffer.from('<Label><Id>7</Id></Label>')] })
-    await createTopic(client, { name: 'label-log', values: [Buffer.from('printed 7')] })
+    // The list keeps the filter of the test before.
+    await createTopic(client, {
+      name: 'customer-account-label-request',
+      values: [Buffer.from('<Label><Id>7</Id></Label>')],
+    })
+    await createTopic(client, { name: 'customer-account-label-log', values: [Buffer.from('printed 7')] })
   })
   await goTo(page, 'Topics')
   await page.getByLabel('Filter topics').fill('label-')
