@@ -41,7 +41,7 @@ export const COMMAND_WAYS: readonly Way[] = [
     refuses: Object.fromEntries(
       ['odd JSON', 'text', 'binary', 'JSON null', 'empty objects'].map((name) => [
         name,
-        /cannot be restored/,
+        /cannot restore those/,
       ]),
     ),
     move: consumeAndProduce,
