@@ -8,7 +8,7 @@ import { expect, test } from '../fixtures.ts'
 import { withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'
 import { saveScreenshotVariants } from '../screens/screenshot.ts'
-import { goTo, waitForLocalCluster } from '../screens/shell.ts'
+import { goTo, openView, waitForLocalCluster } from '../screens/shell.ts'
 
 const BROKER = { broker: 1 }
 
@@ -74,7 +74,11 @@ test('says why a Streams group waits, and then shows its topology and tasks', as
       BROKER,
     )
     await expect(page.getByText('8 partitions of 3 topics')).toBeVisible()
-    await page.getByRole('tab', { name: 'Topology' }).click()
+    await page.getByRole('button', { name: 'Group actions' }).click()
+    await expect(page.getByRole('menuitem', { name: /Read together/ })).toContainText('4 topics')
+    await saveScreenshotVariants(page, 'streams-group-menu')
+    await page.keyboard.press('Escape')
+    await openView(page, 'Topology')
     await expect(page.getByRole('table', { name: 'Subtopologies' }).getByRole('link')).toHaveText([
       'orders',
       'clicks',

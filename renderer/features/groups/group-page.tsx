@@ -20,7 +20,7 @@ import { UnsavedSamplesBanner } from '../../domain/groups/unsaved-samples.tsx'
 import { ReproduceDialog } from '../../domain/reproduce/reproduce-dialog.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { groupQueries } from '../../domain/requests/queries.ts'
-import { ReadTogetherButton } from '../../domain/topics/read-together-button.tsx'
+import { useReadTogether } from '../../domain/topics/read-together.tsx'
 import { Age } from '../../domain/values/age.tsx'
 import { StarButton } from '../../domain/views/star-button.tsx'
 import { PageLink, useCurrentPage, useOpenPage, useSearchState } from '../../navigation/navigation.tsx'
@@ -110,6 +110,11 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
   const pointInTimeMenu = usePointInTimeMenu(groupId)
   const inspector = useInspector()
   const actions = useGroupActions(() => openPage(routes.groups(connectionId), { replaces: true }))
+  // It is in the menu, because a third button would push tabs under "More".
+  const readTogether = useReadTogether([
+    ...(detail?.partitions.map(({ topic }) => topic) ?? []),
+    ...(detail?.topology?.subtopologies.flatMap(({ sinkTopics }) => sinkTopics ?? []) ?? []),
+  ])
   const [search, setSearch] = useSearchState(SearchParams)
   const tabs = TABS.filter(({ value }) => value !== 'topology' || detail?.topology)
   const tab = tabs.find(({ value }) => value === search.tab)?.value ?? 'lag'
@@ -134,12 +139,6 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
         detail !== undefined &&
         !isUnavailable && (
           <>
-            <ReadTogetherButton
-              topics={[
-                ...detail.partitions.map(({ topic }) => topic),
-                ...(detail.topology?.subtopologies.flatMap(({ sinkTopics }) => sinkTopics ?? []) ?? []),
-              ]}
-            />
             <Button onClick={() => setSearch({ dialog: 'reproduce' })}>Reproduce locally…</Button>
             <PageLink
               className="button button--default"
@@ -150,11 +149,14 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
             <MenuButton
               position="bottom-end"
               label="Group actions"
-              entries={actions.menuEntriesForPage({
-                ...detail,
-                memberCount: detail.members.length,
-                topics: [...new Set(detail.partitions.map(({ topic }) => topic))],
-              })}
+              entries={[
+                ...(readTogether ? [readTogether] : []),
+                ...actions.menuEntriesForPage({
+                  ...detail,
+                  memberCount: detail.members.length,
+                  topics: [...new Set(detail.partitions.map(({ topic }) => topic))],
+                }),
+              ]}
             >
               <IconButton label="Group actions" icon={<Ellipsis size={16} />} />
             </MenuButton>
