@@ -4,11 +4,13 @@ import { once } from 'node:events'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { expect, test } from '@playwright/test'
+import { Client } from '@modelcontextprotocol/client'
+import { StdioClientTransport } from '@modelcontextprotocol/client/stdio'
+import { expect, type Page, test } from '@playwright/test'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { openPackagedLauncher, PACKAGED_APP } from '../launch-app.ts'
-import { waitForLocalCluster } from '../screens/shell.ts'
+import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 
 const COMMAND = path.join(import.meta.dirname, '../../dist/main/loupe.js')
 
@@ -42,10 +44,12 @@ test('keeps a password in the keychain, and never in a file', async () => {
   const cluster = await startTestCluster({ brokers: 1, security: 'sasl_plaintext' })
   resources.defer(() => cluster.stop())
   const launcher = resources.adopt(await openPackagedLauncher(PACKAGED_APP, session), (each) => each.close())
-  const withApp = async (use: () => Promise<void>) => {
+  const withApp = async (use: (page: Page) => Promise<void>) => {
     const flags = ['--data-dir', dataDirectory, '--brokers=1', '--cluster-port=0', '--no-demo']
     const app = await launcher.launch({ flags, onPageError: () => {} })
-    await waitForLocalCluster(app.page).then(use).finally(app.close)
+    await waitForLocalCluster(app.page)
+      .then(() => use(app.page))
+      .finally(app.close)
   }
   const loupe = (...args: string[]) =>
     new Promise<string>((resolve) =>
@@ -55,13 +59,29 @@ test('keeps a password in the keychain, and never in a file', async () => {
     )
   const listBrokers = () => loupe('brokers', 'list', '--connection', 'Shop')
 
-  await withApp(async () => {
+  const askAssistant = async () => {
+    const assistant = new Client({ name: 'test', version: '1' })
+    const server = {
+      command: process.execPath,
+      args: [COMMAND, 'mcp'],
+      env: { ...session, LOUPE_HOME: dataDirectory },
+    }
+    await assistant.connect(new StdioClientTransport(server))
+    const answer = assistant.callTool({ name: 'list_topics', arguments: { connection: 'Shop' } })
+    return JSON.stringify(await answer.finally(() => assistant.close()))
+  }
+
+  await withApp(async (page) => {
     await loupe('connections', 'add', 'Shop', '--command-config', cluster.client?.propertiesFile ?? '')
     expect(await listBrokers()).toContain('127.0.0.1')
+    await goTo(page, 'Settings')
+    await page.getByRole('radiogroup', { name: 'Access of assistants to Shop' }).getByText('Read').click()
+    await expect.poll(askAssistant).toContain('topics')
   })
   // "djEx" is the tag v11 in Base64, which stands for a key of the keyring.
   expect(fs.readFileSync(path.join(dataDirectory, 'secrets.json'), 'utf8')).toContain('keychain:djEx')
   expect(await listBrokers()).toMatch(/keychain.*open the app/)
+  expect(await askAssistant()).toMatch(/keychain.*open the Loupe app/)
   await withApp(async () => expect(await listBrokers()).toContain('127.0.0.1'))
   expect(fs.readdirSync(dataDirectory)).not.toContain('secrets.key')
 })
