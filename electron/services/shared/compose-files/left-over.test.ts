@@ -77,6 +77,18 @@ it('takes the settings of the one worker that it replaces, as its image reads th
   expect(debezium.leftOut.join()).toContain('VALUE_CONVERTER_SCHEMAS_ENABLE, CONNECT_KEY_CONVERTER')
 })
 
+it('takes the converters of the worker inside ksqlDB, unless the file has a worker of its own', async () => {
+  const environment = {
+    KSQL_CONNECT_VALUE_CONVERTER: AVRO,
+    KSQL_CONNECT_VALUE_CONVERTER_SCHEMA_REGISTRY_URL: 'http://registry:8081',
+  }
+  const ksql = { image: 'confluentinc/ksqldb-server:0.29.0', environment }
+  expect((await read({ ksql })).connect).toEqual({ properties: { 'value.converter': AVRO } })
+  const { connect, leftOut } = await read({ ksql, worker: { image: WORKER } })
+  expect(connect).toEqual({ properties: {} })
+  expect(leftOut.join()).toMatch(/ksql: .*KSQL_CONNECT_VALUE_CONVERTER\b/)
+})
+
 it('serves no http on a port that has https in Docker', async () => {
   const environment = { SCHEMA_REGISTRY_LISTENERS: 'https://0.0.0.0:8081,http://0.0.0.0:8085' }
   const { servicePorts, leftOut } = await read({ registry: { environment } })

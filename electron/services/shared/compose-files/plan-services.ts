@@ -22,6 +22,8 @@ const TAKEN: Readonly<Record<ServiceName, RegExp>> = {
   ksql: /^ksql\.service\.id$/,
   restProxy: /(?!)/,
 }
+/** The converters of the Connect worker inside ksqlDB. Its group and topics stay Loupe's, where kept data has its connectors. */
+const EMBEDDED_CONVERTER = /^connect\.(key|value|header)\.converter(?!.*\.schema\.registry\.url)/
 /** Debezium's image reads these without a prefix. */
 const DEBEZIUM_VARIABLE = /^(GROUP_ID|(CONFIG|OFFSET|STATUS)_STORAGE_TOPIC|(KEY|VALUE)_CONVERTER|REST_PORT)$/
 
@@ -71,14 +73,20 @@ export function addServicePort(
   plan.ports[kind] = (service.usesHostNetwork ? containerPorts[0] : service.ports.use(key ?? '')?.host) ?? 0
 }
 
-/** `calls` are the programs of the service's script. */
+/** `calls` are the programs of the service's script. `hasWorker` says that the file has a service for Connect. */
 export function addService(
   plan: ServicePlan,
   {
     kind,
     service,
     calls,
-  }: { readonly kind: ServiceName; readonly service: ComposeService; readonly calls: readonly Call[] },
+    hasWorker,
+  }: {
+    readonly kind: ServiceName
+    readonly service: ComposeService
+    readonly calls: readonly Call[]
+    readonly hasWorker: boolean
+  },
   notes: Notes,
 ): void {
   const prefix = PREFIXES[kind]
@@ -124,6 +132,12 @@ export function addService(
       notes.leaveOutOf(service.name, `It has two compatibility levels. Loupe takes ${plan.compatibility}.`)
   }
   if (kind === 'ksql') plan.ksql = { serviceId: Object.values(taken)[0] }
+  if (kind === 'ksql' && !hasWorker) {
+    const converters = Object.entries(use(EMBEDDED_CONVERTER)).map(
+      ([name, value]) => [name.slice('connect.'.length), value] as const,
+    )
+    if (converters.length > 0) plan.connect = { properties: Object.fromEntries(converters) }
+  }
   if (kind === 'connect') {
     plan.connect = { properties: taken }
     notes.leaveOutOf(

@@ -98,6 +98,7 @@ export function readCompose(
       candidates.find(({ service }) => service.ports.all.size > 0 || service.usesHostNetwork) ?? candidates[0]
     )
   })
+  const hasWorker = servers.some((part) => part?.kind === 'connect')
   for (const controller of controllers) reportController(controller, first, notes)
   const plan: ServicePlan = { ports: {} }
   const targets = new Map<string, AddressUse['target']>()
@@ -115,7 +116,7 @@ export function readCompose(
     const setup = new ServiceSetup(service, cluster)
     const isMember = members.includes(part)
     const isServer = serviceKind !== undefined && servers.includes(part) && !plan.ports[serviceKind]
-    if (isServer) addService(plan, { kind: serviceKind, service, calls: setup.calls }, notes)
+    if (isServer) addService(plan, { kind: serviceKind, service, calls: setup.calls, hasWorker }, notes)
     else if (serviceKind) notes.leaveOutOf(service.name, `Loupe runs one ${SERVICES[serviceKind].name}.`)
     if (kind === 'ui' || (broker !== null && !isMember) || (kind === 'zookeeper' && strangers.length === 0))
       roles.set(part, 'unneeded')
