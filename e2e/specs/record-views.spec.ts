@@ -154,6 +154,21 @@ test('shows each masked value of a copy whole, and steps through the sample', as
   await expect(preview.locator('[data-change="changed"]').first()).toContainText('payer28@example.org')
 })
 
+releaseTest('opens the preview of a source that writes Avro on its fields', async ({ loupe: { page } }) => {
+  const config = {
+    name: 'sample-users',
+    'connector.class': 'DatagenConnector',
+    'kafka.topic': 'sample-users',
+    quickstart: 'users',
+    'value.converter': 'AvroConverter',
+  }
+  await goToRoute(page, '#/c/local/new-connector')
+  await page.getByLabel('Config to paste').fill(JSON.stringify(config))
+  await click(page, 'Use this config')
+  await expect(previewOf(page)).toContainText('regionid')
+  await click(page, 'Start over')
+})
+
 releaseTest('follows a change event through two transforms', async ({ loupe: { page } }) => {
   const config = {
     name: 'prod-eu-west-1-crm-customer-accounts-to-datalake-sink',

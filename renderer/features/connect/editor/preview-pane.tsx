@@ -33,8 +33,12 @@ export function PreviewPane({ query, draft, onEdit }: PreviewPaneProps) {
   const failedCount = records.filter((each) => each.at(-1)?.outcome === 'failed').length
   // The last transform, unless the record ends at another step.
   const lastTransform = steps.findLastIndex((each) => aliasOf(each) !== undefined)
+  // Without one, a source that writes Avro or Protobuf has only bytes in its last step.
+  const writesBytes =
+    steps[0]?.label === 'the source' && records.some((each) => each.at(-1)?.value?.startsWith('0x'))
+  const lastReadable = writesBytes ? Math.max(lastTransform, 0) : lastTransform
   const usualPosition =
-    steps.at(-1)?.outcome === 'passed' && lastTransform >= 0 ? lastTransform : steps.length - 1
+    steps.at(-1)?.outcome === 'passed' && lastReadable >= 0 ? lastReadable : steps.length - 1
   const [chosenPosition, setPosition] = useState<number | null>(null)
   const position = Math.min(chosenPosition ?? usualPosition, steps.length - 1)
   const step = steps[position]
