@@ -88,7 +88,12 @@ export function QueryOverview({ report, actions, period, onPeriodChange }: Query
           onTypeChange={setDropType}
         />
         {query.sink !== null && (
-          <LiveOutput key={maskingKey} sink={query.sink} topic={stages.at(-1)?.detail ?? ''} />
+          <LiveOutput
+            key={maskingKey}
+            sink={query.sink}
+            warnings={query.warnings}
+            topic={stages.at(-1)?.detail ?? ''}
+          />
         )}
         <StatePanel subject={{ queryId: query.id }} stores={stores} stageId={stageId} />
       </div>
@@ -105,7 +110,15 @@ function findStageAt(stages: readonly Stage[], offset: number): Stage | undefine
     .sort((left, right) => length(left) - length(right))[0]
 }
 
-function LiveOutput({ sink, topic }: { readonly sink: string; readonly topic: string }) {
+function LiveOutput({
+  sink,
+  topic,
+  warnings,
+}: {
+  readonly sink: string
+  readonly topic: string
+  readonly warnings: readonly string[]
+}) {
   const connectionId = useConnectionId()
   const { run, start } = useStreamingRun(undefined)
   const client = useClient()
@@ -124,5 +137,5 @@ function LiveOutput({ sink, topic }: { readonly sink: string; readonly topic: st
   })
   useEffect(() => void (isReady && follow()), [isReady, follow])
   if (run?.problem) return <EmptyState title="The result cannot be read">{run.problem.message}</EmptyState>
-  return run === null ? <div /> : <StreamingResults title="Result" run={run} />
+  return run === null ? <div /> : <StreamingResults title="Result" run={run} shownWarnings={warnings} />
 }

@@ -24,8 +24,13 @@ const VIEWS = ['Table', 'Changes', 'Chart'].map((label) => ({ value: label, labe
 export const StreamingResults = memo(function StreamingResults({
   run,
   title,
-}: Pick<RowsProps, 'run' | 'title'>) {
+  shownWarnings = [],
+}: Pick<RowsProps, 'run' | 'title'> & {
+  /** The warnings that the page has at its top. */
+  readonly shownWarnings?: readonly string[]
+}) {
   const { result, progress } = run
+  const warning = shownWarnings.reduce((text, each) => text.replace(each, ''), progress?.warning ?? '').trim()
   return (
     <section className="sql-results sql-column" aria-label="Results">
       {result === null ? (
@@ -38,7 +43,7 @@ export const StreamingResults = memo(function StreamingResults({
           waitingText={title && 'Rows appear here as the query writes them.'}
         />
       )}
-      {progress?.warning !== undefined && <Notice role="status">{progress.warning}</Notice>}
+      {warning !== '' && <Notice role="status">{warning}</Notice>}
       {progress !== null && <RecordErrors {...progress} />}
     </section>
   )
