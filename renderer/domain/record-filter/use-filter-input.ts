@@ -2,7 +2,7 @@
  * Handles keyboard input in the record filter field and manages its state: the input text, the condition that is being
  * edited, and the selected suggestion.
  */
-import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react'
+import { type KeyboardEvent, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { z } from 'zod'
 import { type Condition, conditionText, parseCondition } from '#contract/logic/filter/condition'
 import { type FieldSamples, NO_SAMPLES } from '#contract/logic/records/field-samples'
@@ -86,7 +86,8 @@ export function useFilterInput({
   const suggestions = groups.flatMap((group) => group.suggestions)
 
   const isTyping = text !== ''
-  useEffect(() => {
+  // Enter can come right after a paste, and must find the samples.
+  useLayoutEffect(() => {
     if (isTyping) setSamples((current) => (current.texts.length === 0 ? getSamples() : current))
     else setSamples(NO_SAMPLES)
   }, [isTyping, getSamples])
