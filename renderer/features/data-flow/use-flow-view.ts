@@ -39,7 +39,10 @@ export function useFlowView() {
   const control = useTrace()
   const all: FlowGraph = query.data ?? EMPTY_GRAPH
   const tracedTopics = control.trace?.topics
-  const { steps, marks } = useMemo(() => listTraceSteps(tracedTopics ?? [], all), [tracedTopics, all])
+  const { steps, marks } = useMemo(
+    () => listTraceSteps(tracedTopics ?? [], query.data ?? EMPTY_GRAPH),
+    [tracedTopics, query.data],
+  )
   const scope = useMemo(
     () => filterGraph(all, { showsInternal: params.internal, focusId: params.focus, searchText }),
     [all, params.internal, params.focus, searchText],
