@@ -81,6 +81,8 @@ export const FlowMap = z.object({
   edges: z.array(FlowEdge),
   /** One sentence for each part that is missing or out of date. */
   gaps: z.array(z.string()),
+  /** The period of the rates. After a pause of the sampling, it includes the pause. */
+  periodSeconds: z.number(),
   /** True while a slow source, such as a Connect worker, has not given its first answer. */
   isLoading: z.boolean(),
 })

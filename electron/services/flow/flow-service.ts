@@ -116,6 +116,7 @@ export function createFlowService(dependencies: FlowDependencies): AppServices['
       nodes,
       edges,
       gaps: [...traffic.gaps, ...readings.flatMap((reading) => reading?.gap ?? [])],
+      periodSeconds: traffic.periodSeconds ?? 0,
       isLoading: readings.some((reading) => reading?.isLoading),
     }
   }

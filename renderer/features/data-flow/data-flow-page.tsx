@@ -180,7 +180,7 @@ export function DataFlowPage() {
       />
       <StatusBarText>
         {[
-          'Rates in records per second, over 1 min',
+          `Rates in records per second, over ${Math.max(1, Math.round((query.data?.periodSeconds ?? 0) / 60))} min`,
           !params.internal && 'Internal topics hidden',
           query.data?.isLoading && 'Waiting for connectors, queries or producers',
         ]
