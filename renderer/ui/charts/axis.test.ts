@@ -12,7 +12,8 @@ describe('timeTicks', () => {
     expect(tickLabels(30 * 60_000)).toEqual(['00:05', '00:10', '00:15', '00:20', '00:25'])
   })
 
-  it('returns dates for a range of several weeks', () => {
+  it('returns dates for a range of several days or weeks', () => {
+    expect(tickLabels(3 * 24 * 3_600_000)).toEqual(['1970-01-02', '1970-01-03'])
     expect(tickLabels(20 * 24 * 3_600_000)).toEqual(['1970-01-05', '1970-01-09', '1970-01-13', '1970-01-17'])
   })
 })

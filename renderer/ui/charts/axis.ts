@@ -21,6 +21,8 @@ const TIME_STEPS_MS = [
 ]
 
 const MAX_TIME_TICKS = 6
+/** On a longer axis, times of day would only repeat. */
+const MAX_UNDATED_SPAN_MS = 2 * DAY_MS
 /**
  * Minimum distance between a label and the end of the axis, as a fraction of the axis length. A label closer to the end
  * would be clipped.
@@ -35,7 +37,7 @@ export interface TimeTicks {
 export function timeTicks({ fromMs, toMs }: TimeRange, timeZone: TimeZone): TimeTicks {
   const spanMs = toMs - fromMs
   const stepMs =
-    TIME_STEPS_MS.find((step) => spanMs / step <= MAX_TIME_TICKS) ??
+    TIME_STEPS_MS.find((step) => spanMs / step <= MAX_TIME_TICKS && spanMs <= MAX_UNDATED_SPAN_MS) ??
     Math.ceil(spanMs / MAX_TIME_TICKS / DAY_MS) * DAY_MS
   const ticksMs: number[] = []
   const firstMs = fromMs + spanMs * TICK_MARGIN_RATIO
