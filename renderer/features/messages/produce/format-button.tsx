@@ -86,7 +86,10 @@ function describeEncoding({ topic, part, draft, encoding }: FormatButtonProps): 
   if (schema !== null) {
     if (!('id' in schema)) return describeDirect(schema).name ?? describeDirect(schema).option
     if (schema.types) return `One of ${schema.types.length} types`
-    return `${schema.subject === defaultSubject(topic, part) ? 'Schema' : schema.subject} v${schema.version}`
+    if (schema.subject === defaultSubject(topic, part)) return `Schema v${schema.version}`
+    // A long topic at the start of the subject would leave no room for the name of the type.
+    const typeName = schema.subject.startsWith(`${topic}-`) ? schema.subject.slice(topic.length + 1) : ''
+    return `${typeName.includes('.') ? typeName : schema.subject} v${schema.version}`
   }
   if (habit !== undefined) return habit
   if (format !== 'text' && format !== 'auto') return formatLabel(format)
