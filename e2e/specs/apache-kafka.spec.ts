@@ -147,7 +147,7 @@ test('changes the config of a topic, and undoes that', async ({ loupe: { page } 
   // A shorter retention can delete records.
   await page.getByRole('textbox', { name: `Type ${TOPIC} to confirm` }).fill(TOPIC)
   await page.getByRole('dialog').getByRole('button', { name: 'Undo', exact: true }).click()
-  await expect(entry.filter({ hasText: 'Undone at' })).toBeVisible()
+  await expect(entry.filter({ hasText: 'Undone' })).toBeVisible()
   expect(await readConfigs()).toContain(' retention.ms=86400000 ')
 })
 

@@ -29,5 +29,5 @@ test('lets an assistant create a topic once it is allowed, and undoes that on th
   const row = page.getByRole('row').filter({ hasText: 'Create topic' })
   await expect(row).toContainText('Local cluster')
   await row.getByRole('button', { name: 'Undo' }).click()
-  await expect(row).toContainText('Undone at')
+  await expect(row).toContainText('Undone')
 })

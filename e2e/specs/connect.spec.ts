@@ -111,7 +111,7 @@ test('rewinds the offsets, and undoes that in the activity log', async ({ loupe:
   const entry = page.getByRole('row', { name: /Change connector offsets/ }).last()
   await entry.click()
   await entry.getByRole('button', { name: 'Undo' }).click()
-  await expect(entry).toContainText('Undone at')
+  await expect(entry).toContainText('Undone')
   await goToRoute(page, '/c/local/connect/payments-out?tab=offsets')
   await expect(offset).toHaveValue('{"kafka_offset":2}')
 })

@@ -71,7 +71,7 @@ test('undoes a config change in the activity log', async ({ loupe: { page } }) =
   const inspector = page.getByRole('complementary', { name: 'Inspector' })
   await inspector.getByRole('button', { name: 'Undo' }).click()
   await expect(activityLog.getByRole('row', { name: /Reset config payments/ })).toBeVisible()
-  await expect(activityLog.getByRole('row', { name: /Change config payments/ })).toContainText('Undone at')
+  await expect(activityLog.getByRole('row', { name: /Change config payments/ })).toContainText('Undone')
   await inspector.getByRole('button', { name: 'Show the undo entry' }).click()
   await expect(inspector).toContainText('Reset config payments')
   await saveScreenshotVariants(page, 'activity')
@@ -82,7 +82,7 @@ test('undoes a config change in the activity log', async ({ loupe: { page } }) =
   )
   await page.getByRole('dialog').getByRole('textbox').fill('payments')
   await page.keyboard.press('Enter')
-  await expect(resetRow).toContainText('Undone at')
+  await expect(resetRow).toContainText('Undone')
 })
 
 test('changes a broker config twice, and shows both values before it undoes the first change', async ({
@@ -108,5 +108,5 @@ test('changes a broker config twice, and shows both values before it undoes the 
   await rows.nth(1).click()
   await page.getByRole('button', { name: 'Go back 2 changes' }).click()
   await dialog.getByRole('button', { name: 'Undo', exact: true }).click()
-  await expect(rows.filter({ hasText: 'Undone at' })).toHaveCount(2)
+  await expect(rows.filter({ hasText: 'Undone' })).toHaveCount(2)
 })

@@ -70,16 +70,14 @@ function ConnectionCell({ entry: { connectionId } }: { readonly entry: ActivityE
 }
 
 function ResultCell({ entry: { error, undoneBy, doubt } }: { readonly entry: ActivityEntry }) {
-  if (undoneBy !== null)
-    return (
-      <span className="muted">
-        Undone at <Timestamp ms={undoneBy.timeMs} />
-      </span>
-    )
+  if (undoneBy !== null) return <span className="muted">Undone</span>
   return (
     <span className="truncate" title={error ?? undefined}>
       {doubt === undefined ? (
-        <StateDot tone={error === null ? 'good' : 'bad'} label={error ?? 'Done'} />
+        <StateDot
+          tone={error === null ? 'good' : 'bad'}
+          label={error === null ? 'Done' : `Failed: ${error}`}
+        />
       ) : (
         <StateDot tone="notice" label="Outcome unknown" />
       )}
