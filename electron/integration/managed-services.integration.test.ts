@@ -17,6 +17,8 @@ const EXPECTED_DIFFERENCES = [
   /\.(documentation|type) is "",|\.leaderEpoch is -1,|\.state is "Unknown",|\.text is "Size unknown",/,
   // Without DescribeQuorum, the controller is the broker that the metadata names.
   / brokers\.summary .*\.(controllerId|isController) is /,
+  // Event Hubs does not list a stopped group, so Loupe has no sample of it.
+  /^Event Hubs loupe groups describe .*\.verdict is "unknown", but really "stopped"/,
   // Aiven's list of ACLs is empty.
   /^Aiven (loupe )?acls/,
   // These services do not have what they do not list.
