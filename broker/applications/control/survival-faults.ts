@@ -142,7 +142,8 @@ export function findGroup(tallies: Tallies): string | undefined {
     .map(({ subject }) => subject)
   const [last] = groups
   const main = last?.replace(/-(?:retry(?:-\d+)?|dlt)$/, '')
-  return groups.find((each) => each === main) ?? last
+  // A reset clears the tallies, and the next heartbeat of the main group can come seconds after its commits.
+  return [...groups, ...tallies.subjects('commit')].find((each) => each === main) ?? last
 }
 
 function skip(reason: string): never {
