@@ -118,7 +118,9 @@ test('starts the cluster of a Compose file, says what it left out, and hands its
   await saveScreenshot(page, 'local-clusters-stopped')
   await expect(page.getByRole('button', { name: 'Experiments' })).toBeInViewport({ ratio: 1 })
   await click(page, 'Start cluster')
-  await expect(page.getByText(`The port ${port} belongs to ${name}.`)).toHaveCount(1)
+  // The system can also have given the new cluster a free port of the stopped one.
+  const refusal = page.getByRole('alert').filter({ hasText: ` to ${name}.` })
+  await expect(refusal).toHaveText(new RegExp(`^The ports? .*\\b${port}\\b`))
   await saveScreenshot(page, 'local-clusters-refused')
   await goTo(page, 'Overview')
   await expect(page.getByRole('button', { name: 'Stop it, and start this cluster' })).toBeVisible()
