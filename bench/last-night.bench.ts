@@ -57,7 +57,8 @@ export async function run(): Promise<Metric[] | null> {
   }
   const metrics: Metric[] = []
   const groupId = GROUP_ID
-  for (const args of [['health'], ['groups', 'list'], ['groups', 'describe', groupId]]) {
+  // In a pipe, only the JSON of `groups describe` has the verdict.
+  for (const args of [['health'], ['groups', 'list'], ['groups', 'describe', groupId, '--format=json']]) {
     const name = `loupe ${args.slice(0, 2).join(' ')}, until the verdict Stuck`
     const { stdout } = await measure(name, 10_000, () => loupe.run([...args, '-b', link.bootstrap]))
     assert(stdout.includes('stuck'), 'the command has the verdict', { stdout })
