@@ -6,7 +6,7 @@
 
 import { setMaxListeners } from 'node:events'
 import { NO_BROKER } from '../base/fixed-phrases.ts'
-import { type Logger, silentLogger } from '../base/logger.ts'
+import { describeError, type Logger, silentLogger } from '../base/logger.ts'
 import type { ApiCodec } from '../wire/codec.ts'
 import { type FindCoordinatorRequestInput, findCoordinator } from '../wire/generated/find-coordinator.ts'
 import { type MetadataResponse, metadata as metadataApi } from '../wire/generated/metadata.ts'
@@ -22,16 +22,25 @@ import type {
   LinkPace,
   TopicMetadata,
 } from './client-types.ts'
-import { ConnectionPool, type Endpoint, SHARED_CONNECTION } from './connection-pool.ts'
+import { type BrokerConnection, ConnectionPool, type Endpoint, SHARED_CONNECTION } from './connection-pool.ts'
 import { COORDINATOR_KEY, Coordinators } from './coordinators.ts'
 import { isKafkaError, throwIfError, UnreachableError } from './failures.ts'
-import { MetadataCache, type MetadataQuery } from './metadata-cache.ts'
-import type { OpenConnection } from './version-negotiation.ts'
+import { FollowerRoutes } from './followers/follower-routes.ts'
+import { addressOf, BrokerMonitor } from './health/broker-monitor.ts'
+import type { BrokerStates } from './health/broker-states.ts'
+import { raceStaggered } from './health/race-staggered.ts'
+import { METADATA_MAX_AGE_MS, MetadataCache, type MetadataQuery } from './metadata-cache.ts'
+import { isForwarded, isRead } from './request-kinds.ts'
 
 /** Default time limit to open a connection. */
 const DEFAULT_CONNECT_TIMEOUT_MS = 5_000
 /** Default timeout for a request. */
 const DEFAULT_REQUEST_TIMEOUT_MS = 15_000
+
+/** A broker holds a forwarded request until the controller answers, and all later requests of its connection with it. */
+const FORWARDED_CONNECTION = 'forwarded'
+/** A read that any broker can answer is sent to at most this many, if one after another turns out to be silent. */
+const MAX_BROKERS_PER_READ = 4
 
 /** The destination and time limits of a request. */
 export interface RequestOptions {
@@ -52,6 +61,10 @@ export class ClientCore {
   readonly requestTimeoutMs: number
   readonly includesAuthorizedOperations: boolean
   readonly linkPace: LinkPace | null
+  readonly allowsFollowers: boolean
+  /** Null without the option `brokerStates`. */
+  readonly monitor: BrokerMonitor | null
+  readonly followers = new FollowerRoutes(this)
   readonly pool: ConnectionPool
   readonly coordinators: Coordinators
   /** The transaction coordinators. `coordinators` contains the group coordinators. */
@@ -68,13 +81,16 @@ export class ClientCore {
     this.requestTimeoutMs = options.requestTimeoutMs ?? DEFAULT_REQUEST_TIMEOUT_MS
     this.includesAuthorizedOperations = options.includesAuthorizedOperations ?? false
     this.linkPace = options.linkPace ?? null
+    this.allowsFollowers = options.allowsFollowers ?? false
     this.#bootstrapEndpoints = parseBootstrapServers(options.bootstrapServers)
+    this.monitor = options.brokerStates ? this.#createMonitor(options.brokerStates) : null
     this.pool = new ConnectionPool({
       clientId: options.clientId,
       runtime: options.runtime,
       connectTimeoutMs: options.connectTimeoutMs ?? DEFAULT_CONNECT_TIMEOUT_MS,
       requestTimeoutMs: this.requestTimeoutMs,
       linkPace: this.linkPace,
+      monitor: this.monitor,
     })
     const coordinatorOptions = {
       runtime: this.runtime,
@@ -89,9 +105,31 @@ export class ClientCore {
     })
     this.#metadata = new MetadataCache(
       options.runtime.clock,
-      (query) => this.#requestMetadata(query),
+      {
+        send: (query) => this.#requestMetadata(query),
+        onRefresh: () => this.monitor?.forgetUnlistedBrokers(),
+      },
       options.clusterId,
     )
+  }
+
+  #createMonitor(states: BrokerStates): BrokerMonitor {
+    const { signal } = this.#closeController
+    const monitor = new BrokerMonitor({
+      states,
+      runtime: this.runtime,
+      listBrokers: () => this.#metadata.brokers,
+      probe: (broker) => this.pool.probe(broker),
+      signal,
+    })
+    const stopListening = states.onChange((change) => {
+      if ('trouble' in change && change.trouble?.kind === 'silent')
+        this.pool.abandon(change.address, new UnreachableError(monitor.toError(change.trouble).message))
+    })
+    // Each connection that is being opened, and each probe, listens too.
+    setMaxListeners(0, signal)
+    signal.addEventListener('abort', stopListening, { once: true })
+    return monitor
   }
 
   /** Creates the `CallScope` (deadline and abort signal) for one client call. */
@@ -124,13 +162,15 @@ export class ClientCore {
     query: {
       readonly topics?: readonly string[]
       readonly fresh?: boolean
+      readonly maxAgeMs?: number
       readonly allowAutoTopicCreation?: boolean
     },
     scope: CallScope,
   ): Promise<ClusterMetadata> {
-    const { topics, fresh = false, allowAutoTopicCreation = false } = query
+    const { topics, fresh = false, maxAgeMs = METADATA_MAX_AGE_MS, allowAutoTopicCreation = false } = query
     const metadataQuery = { allowAutoTopicCreation, ...(topics === undefined ? {} : { topics }) }
-    return scope.race(this.#metadata.get(metadataQuery, fresh), 'Reading the metadata')
+    const whenRead = this.#metadata.get(metadataQuery, fresh ? 0 : maxAgeMs)
+    return scope.race(whenRead, 'Reading the metadata')
   }
 
   /** Returns the cached metadata of a topic. Never sends a request. */
@@ -154,26 +194,50 @@ export class ClientCore {
     createRequest: (version: number) => ReqInput,
     options: RequestOptions,
   ): Promise<Res> {
+    const mayAskAnother = this.monitor !== null && typeof options.broker !== 'number' && isRead(api)
+    for (let attempt = 1; ; attempt += 1) {
+      try {
+        return await this.#requestOnce(api, createRequest, options)
+      } catch (error) {
+        if (!(mayAskAnother && error instanceof UnreachableError) || attempt >= MAX_BROKERS_PER_READ)
+          throw error
+      }
+    }
+  }
+
+  async #requestOnce<Req, ReqInput, Res, ResInput>(
+    api: ApiCodec<Req, ReqInput, Res, ResInput>,
+    createRequest: (version: number) => ReqInput,
+    options: RequestOptions,
+  ): Promise<Res> {
     const { scope } = options
     scope.throwIfAbortedOrExpired(api.name)
-    const openConnection = await this.open(options.broker, options.connectionName ?? SHARED_CONNECTION, scope)
+    const usualName = this.monitor !== null && isForwarded(api) ? FORWARDED_CONNECTION : SHARED_CONNECTION
+    const connectionName = options.connectionName ?? usualName
+    const openConnection = await this.open(options.broker, connectionName, scope)
     const version = openConnection.versions.selectVersion(api, options.maxVersion)
     const fullTimeoutMs = this.requestTimeoutMs + (options.waitMs ?? 0)
     const requestScope = this.linkPace === null ? null : this.scope({ timeoutMs: fullTimeoutMs })
+    const endWatch = this.monitor?.watch(openConnection.address, options.waitMs)
     try {
       return await openConnection.connection.send(api, createRequest(version), {
         version,
         timeoutMs: Math.min(fullTimeoutMs, scope.remainingMs),
         signal: scope.signal,
+        isRead: isRead(api),
         ...(requestScope && { getExtensionMs: () => Math.min(requestScope.remainingMs, scope.remainingMs) }),
       })
     } catch (error) {
+      const isTimeout = error instanceof KafkaError && error.errorName === 'REQUEST_TIMED_OUT'
+      if (connectionName === FORWARDED_CONNECTION && (isTimeout || scope.signal.aborted))
+        this.pool.retire(openConnection)
       scope.signal.throwIfAborted()
       // An unanswered request blocks all later requests on its connection. Close the connection if the request timeout
       // expired. Keep it open if the request failed because the call reached its deadline.
-      const isTimeout = error instanceof KafkaError && error.errorName === 'REQUEST_TIMED_OUT'
       if (isTimeout && scope.remainingMs > 0) openConnection.connection.close()
       throw error
+    } finally {
+      endWatch?.()
     }
   }
 
@@ -185,9 +249,12 @@ export class ClientCore {
     broker: number | 'any' | 'controller',
     connectionName: string,
     scope: CallScope,
-  ): Promise<OpenConnection> {
+  ): Promise<BrokerConnection> {
     if (broker === 'any') return this.#openAny(connectionName, scope)
     const endpoint = await this.#resolveEndpoint(broker, scope)
+    // With KRaft, the metadata names a random broker as the controller. With ZooKeeper, another one answers NOT_CONTROLLER.
+    if (broker === 'controller' && this.monitor?.states.troubleOf(addressOf(endpoint)))
+      return this.#openAny(connectionName, scope)
     return this.pool.acquire(endpoint, connectionName, scope)
   }
 
@@ -212,24 +279,30 @@ export class ClientCore {
     throw new UnreachableError(
       broker === 'controller'
         ? 'The cluster reports no controller'
-        : `Broker ${broker} is not part of the cluster`,
+        : `Broker ${broker} is down or is not part of the cluster`,
     )
   }
 
-  async #openAny(connectionName: string, scope: CallScope): Promise<OpenConnection> {
-    const errorMessages: string[] = []
-    for (const endpoint of this.#candidateEndpoints(connectionName)) {
-      try {
-        return await this.pool.acquire(endpoint, connectionName, scope)
-      } catch (error) {
-        if (!(error instanceof UnreachableError)) throw error
-        errorMessages.push(error.message)
-      }
+  async #openAny(connectionName: string, scope: CallScope): Promise<BrokerConnection> {
+    const attempts = this.#candidateEndpoints(connectionName).map(
+      (endpoint) => () => this.pool.acquire(endpoint, connectionName, scope),
+    )
+    try {
+      return await raceStaggered(attempts, {
+        clock: this.runtime.clock,
+        staggerMs: this.monitor?.staggerMs ?? Number.POSITIVE_INFINITY,
+        isFatal: (error) => !(error instanceof UnreachableError),
+      })
+    } catch (error) {
+      if (!(error instanceof AggregateError)) throw error
+      throw new KafkaError('BROKER_NOT_AVAILABLE', NO_BROKER + error.errors.map(describeError).join('; '))
     }
-    throw new KafkaError('BROKER_NOT_AVAILABLE', NO_BROKER + errorMessages.join('; '))
   }
 
-  /** Returns the brokers to try. Brokers with an open connection come first, and the bootstrap servers come last. */
+  /**
+   * Returns the brokers to try. Those that have answered recently come first, and among them those with an open connection.
+   * The bootstrap servers follow the brokers.
+   */
   #candidateEndpoints(connectionName: string): Endpoint[] {
     const brokers = [...this.#metadata.brokers]
     const startIndex = brokers.length === 0 ? 0 : this.runtime.random.below(brokers.length)
@@ -240,10 +313,8 @@ export class ClientCore {
       ...rotatedBrokers.filter((endpoint) => !isOpen(endpoint)),
       ...this.#bootstrapEndpoints,
     ]
-    const endpointByAddress = new Map(
-      candidates.map((endpoint) => [`${endpoint.host}:${endpoint.port}`, endpoint]),
-    )
-    return [...endpointByAddress.values()]
+    const endpoints = [...new Map(candidates.map((endpoint) => [addressOf(endpoint), endpoint])).values()]
+    return this.monitor?.rank(endpoints) ?? endpoints
   }
 
   /** Sends a Metadata request. Tries another broker after a network error or a timeout. */

@@ -3,6 +3,7 @@ import type { Int64 } from '../base/int64.ts'
 import type { Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
 import type { KafkaError } from '../wire/kafka-error.ts'
+import type { BrokerStates } from './health/broker-states.ts'
 
 /** How to connect to a cluster. */
 export interface KafkaClientOptions {
@@ -22,6 +23,13 @@ export interface KafkaClientOptions {
   readonly includesAuthorizedOperations?: boolean
   /** Adapts all time limits of the client to its network. By default, they are fixed. */
   readonly linkPace?: LinkPace | null
+  /**
+   * Makes the client track which brokers answer, together with the other clients that have this object. It then avoids a
+   * broker that does not answer, and fetches from in-sync followers in its place. By default, each call finds a failure itself.
+   */
+  readonly brokerStates?: BrokerStates | null | undefined
+  /** The default of the option `allowsFollowers` of `listOffsets`; false by default. */
+  readonly allowsFollowers?: boolean | undefined
 }
 
 /** What has been measured on the network between a client and its cluster. */

@@ -3,6 +3,7 @@
  * group membership) use separate connections. A connection is identified by its broker and a name. The pool opens
  * connections on demand and removes closed connections.
  */
+import { deferred } from '../base/deferred.ts'
 import { describeError } from '../base/logger.ts'
 import { NetworkError } from '../base/network.ts'
 import type { Runtime } from '../base/runtime.ts'
@@ -10,7 +11,8 @@ import { ClientConnection } from '../net/client-connection.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { CallScope } from './call-scope.ts'
 import type { LinkPace } from './client-types.ts'
-import { UnreachableError } from './failures.ts'
+import { LoginRefusedError, UnreachableError } from './failures.ts'
+import { addressOf, type BrokerMonitor } from './health/broker-monitor.ts'
 import { negotiateVersions, type OpenConnection } from './version-negotiation.ts'
 
 /** Maximum number of connections of one client. */
@@ -25,23 +27,33 @@ export interface Endpoint {
   readonly port: number
 }
 
+/** An open connection, and the address of its broker. */
+export interface BrokerConnection extends OpenConnection {
+  readonly address: string
+}
+
 interface PoolOptions {
   readonly clientId: string
   readonly runtime: Pick<Runtime, 'clock' | 'network'>
   readonly connectTimeoutMs: number
   readonly requestTimeoutMs: number
   readonly linkPace?: LinkPace | null
+  readonly monitor?: BrokerMonitor | null
 }
 
 interface PooledConnection {
-  readonly openPromise: Promise<OpenConnection>
-  open: OpenConnection | null
+  readonly openPromise: Promise<BrokerConnection>
+  open: BrokerConnection | null
+  /** Ends the wait of all callers, while the connection is being opened. */
+  readonly abandon: (reason: KafkaError) => void
 }
 
 /** The connections of one client, by broker and connection name. */
 export class ConnectionPool {
   readonly #options: PoolOptions
   readonly #connections = new Map<string, PooledConnection>()
+  /** Connections that have left the pool, and close after their last response. */
+  readonly #retiredConnections = new Set<BrokerConnection>()
   readonly #closeController = new AbortController()
 
   constructor(options: PoolOptions) {
@@ -57,8 +69,9 @@ export class ConnectionPool {
    * Returns the connection with this name, and opens it if necessary. Rejects with UnreachableError if the broker is
    * unreachable, or with REQUEST_TIMED_OUT if the call times out first.
    */
-  async acquire(endpoint: Endpoint, connectionName: string, scope: CallScope): Promise<OpenConnection> {
+  async acquire(endpoint: Endpoint, connectionName: string, scope: CallScope): Promise<BrokerConnection> {
     this.#closeController.signal.throwIfAborted()
+    this.#options.monitor?.admit(addressOf(endpoint))
     const key = connectionKey(endpoint, connectionName)
     const existingConnection = this.#connections.get(key)
     const openConnection =
@@ -72,6 +85,23 @@ export class ConnectionPool {
     return scope.race(pooledConnection.openPromise, `Connecting to ${endpoint.host}:${endpoint.port}`)
   }
 
+  /** Opens a connection outside the pool, and closes it. Rejects like `acquire`. */
+  async probe(endpoint: Endpoint): Promise<void> {
+    const { connection } = await this.#open(endpoint)
+    connection.close()
+  }
+
+  /** Gives up the connections to a silent broker. A write that is under way can still get its response. */
+  abandon(address: string, reason: KafkaError): void {
+    for (const [key, connection] of this.#connections) {
+      if (!key.startsWith(`${address}/`)) continue
+      this.#connections.delete(key)
+      connection.abandon(reason)
+      connection.open?.connection.failReads(reason)
+      if (connection.open !== null) this.retire(connection.open)
+    }
+  }
+
   /** Closes every connection that has this name, regardless of the broker. */
   closeByName(connectionName: string): void {
     for (const [key, connection] of this.#connections) {
@@ -83,45 +113,87 @@ export class ConnectionPool {
   close(reason: KafkaError): void {
     this.#closeController.abort(reason)
     for (const [key, connection] of this.#connections) this.#closeAndRemove(key, connection)
+    for (const { connection } of this.#retiredConnections) connection.close()
+  }
+
+  /** Closes a connection after its last response. The next request opens another connection. */
+  retire(open: BrokerConnection): void {
+    for (const [key, pooled] of this.#connections) if (pooled.open === open) this.#connections.delete(key)
+    this.#retiredConnections.add(open)
+    open.connection.onClose(() => this.#retiredConnections.delete(open))
+    open.connection.closeWhenIdle()
   }
 
   #addConnection(key: string, endpoint: Endpoint): PooledConnection {
     if (this.#connections.size >= MAX_CONNECTIONS) {
       throw new KafkaError('NETWORK_EXCEPTION', `The client already has ${MAX_CONNECTIONS} connections`)
     }
-    const connection: PooledConnection = { openPromise: this.#open(endpoint), open: null }
+    this.#options.monitor?.admitLogin()
+    const { promise: openPromise, resolve, reject } = deferred<BrokerConnection>()
+    openPromise.catch(() => {}) // each caller of `acquire` gets the error
+    const connection: PooledConnection = { openPromise, open: null, abandon: reject }
     this.#connections.set(key, connection)
     const removeFromPool = () => {
       if (this.#connections.get(key) === connection) this.#connections.delete(key)
     }
-    connection.openPromise.then((openConnection) => {
-      connection.open = openConnection
-      if (this.#connections.get(key) !== connection) openConnection.connection.close()
-      else openConnection.connection.onClose(removeFromPool)
-    }, removeFromPool)
+    this.#openWatched(endpoint).then(
+      (openConnection) => {
+        connection.open = openConnection
+        if (this.#connections.get(key) !== connection) openConnection.connection.close()
+        else openConnection.connection.onClose(removeFromPool)
+        resolve(openConnection)
+      },
+      (error: unknown) => {
+        removeFromPool()
+        reject(error)
+      },
+    )
     return connection
   }
 
-  async #open(endpoint: Endpoint): Promise<OpenConnection> {
+  #openWatched(endpoint: Endpoint): Promise<BrokerConnection> {
+    const { monitor, runtime } = this.#options
+    const whenOpen = this.#open(endpoint)
+    if (!monitor) return whenOpen
+    const sinceMs = runtime.clock.monotonicMs()
+    const endWatch = monitor.watch(addressOf(endpoint))
+    whenOpen.then(endWatch, (error: unknown) => {
+      endWatch()
+      monitor.noteFailure(addressOf(endpoint), { error, sinceMs })
+    })
+    return whenOpen
+  }
+
+  async #open(endpoint: Endpoint): Promise<BrokerConnection> {
     const { runtime, clientId, linkPace } = this.#options
     const adapt = (timeoutMs: number) => linkPace?.adaptLimitMs(timeoutMs) ?? timeoutMs
     const connectTimeoutMs = adapt(this.#options.connectTimeoutMs)
     const { signal } = this.#closeController
+    const address = addressOf(endpoint)
+    const contact = this.#options.monitor?.states.contactOf(address)
+    const onData = contact && (() => void (contact.answeredAtMs = runtime.clock.monotonicMs()))
+    const startedAtMs = runtime.clock.monotonicMs()
     try {
-      return await negotiateVersions({
-        open: () => ClientConnection.open(runtime, { ...endpoint, clientId, connectTimeoutMs, signal }),
+      const openConnection = await negotiateVersions({
+        open: () =>
+          ClientConnection.open(runtime, { ...endpoint, clientId, connectTimeoutMs, signal, onData }),
         timeoutMs: Math.min(connectTimeoutMs, adapt(this.#options.requestTimeoutMs)),
         signal,
       })
+      if (contact) contact.connectMs = runtime.clock.monotonicMs() - startedAtMs
+      return { ...openConnection, address }
     } catch (error) {
       signal.throwIfAborted()
       if (error instanceof KafkaError && !error.isRetriable) throw error
       if (error instanceof NetworkError && error.cause instanceof KafkaError && !error.cause.isRetriable) {
         // Do not retry an authentication failure. Another attempt with the same credentials would fail, and could lock
         // the user's account.
-        throw new KafkaError(error.cause.errorName, error.message, { cause: error })
+        const { errorName, cause } = error.cause
+        // With a cause, the client could not get its credentials, and the broker has not seen them.
+        throw errorName === 'SASL_AUTHENTICATION_FAILED' && cause === undefined
+          ? new LoginRefusedError(error.message, { cause: error })
+          : new KafkaError(errorName, error.message, { cause: error })
       }
-      const address = `${endpoint.host}:${endpoint.port}`
       const message = describeError(error)
       throw new UnreachableError(message.includes(address) ? message : `${address}: ${message}`, {
         cause: error,
@@ -136,5 +208,5 @@ export class ConnectionPool {
 }
 
 function connectionKey(endpoint: Endpoint, connectionName: string): string {
-  return `${endpoint.host}:${endpoint.port}/${connectionName}`
+  return `${addressOf(endpoint)}/${connectionName}`
 }

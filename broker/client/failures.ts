@@ -10,6 +10,16 @@ export class UnreachableError extends KafkaError {
   }
 }
 
+/** The broker is known not to answer, so the client has not tried to connect. See `BrokerMonitor`. */
+export class SilentBrokerError extends UnreachableError {}
+
+/** A broker has rejected the credentials. Another attempt with them could lock the user's account. */
+export class LoginRefusedError extends KafkaError {
+  constructor(message: string, options?: ErrorOptions) {
+    super('SASL_AUTHENTICATION_FAILED', message, options)
+  }
+}
+
 /** An ACL operation, spelled as in kafka-acls.sh. */
 type AclOperationName =
   | 'Read'
@@ -75,6 +85,11 @@ export const STALE_METADATA_ERRORS: ReadonlySet<ErrorName> = new Set<ErrorName>(
   'NETWORK_EXCEPTION',
   'NOT_CONTROLLER',
 ])
+
+/** True if the next call must refresh the metadata. The routing itself refreshes it while a broker is known to be silent. */
+export function showsStaleMetadata(error: unknown): boolean {
+  return isKafkaError(error, STALE_METADATA_ERRORS) && !(error instanceof SilentBrokerError)
+}
 
 /** Errors that mean that the cached coordinator is outdated. */
 export const COORDINATOR_ERRORS: ReadonlySet<ErrorName> = new Set<ErrorName>([

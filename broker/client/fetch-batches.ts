@@ -124,7 +124,8 @@ export class FetchConnections {
   }
 }
 
-async function sendFetch(
+/** Sends one fetch on the connection with this name. */
+export async function sendFetch(
   core: ClientCore,
   query: FetchQuery,
   options: { readonly scope: CallScope; readonly connectionName: string },

@@ -6,6 +6,8 @@
  * partition that failed. Temporary errors are retried within the time limit of the call. Every call can be cancelled
  * with an abort signal.
  */
+
+import { raceAbort } from '../base/race-abort.ts'
 import type { ApiCodec } from '../wire/codec.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { Admin } from './admin/admin.ts'
@@ -22,8 +24,10 @@ import type {
 import { type CompactedTopicOptions, CompactedTopicReader } from './consumer/compacted-topic-reader.ts'
 import type { Consumer, ConsumerOptions } from './consumer/consumer-types.ts'
 import { KafkaConsumer } from './consumer/kafka-consumer.ts'
-import { isKafkaError, STALE_METADATA_ERRORS } from './failures.ts'
+import { showsStaleMetadata } from './failures.ts'
 import { FetchConnections, type FetchQuery } from './fetch-batches.ts'
+import { fetchFromFollowers } from './followers/fetch-from-followers.ts'
+import type { Bypass } from './followers/follower-routes.ts'
 import type { RunGroupMemberOptions } from './group/group-types.ts'
 import { runGroupMember } from './group/run-group-member.ts'
 import { KafkaProducer } from './producer/kafka-producer.ts'
@@ -147,17 +151,23 @@ export class KafkaClient {
 
   /**
    * Sends one fetch to one leader, without retries. Returns raw batches; the last one may be incomplete. Partition
-   * errors are returned in the result.
+   * errors are returned in the result. With `brokerStates`, in-sync followers answer for a leader that does not.
    */
   async fetchBatches(options: CallOptions & FetchQuery): Promise<readonly FetchedPartition[]> {
     const scope = this.#core.scope(options)
     const topics = [...new Set(options.partitions.map(({ topic }) => topic))]
     await this.#core.metadata({ topics }, scope)
-    const fetchedPartitions = await this.#fetchConnections.fetch(options, scope)
-    // These errors mean that the cached metadata is outdated, so the next call must refresh it.
-    if (fetchedPartitions.some(({ error }) => isKafkaError(error, STALE_METADATA_ERRORS)))
-      this.#core.invalidateMetadata()
+    const core = this.#core
+    const fetchedPartitions = await (core.monitor?.troubleOf(options.broker)
+      ? fetchFromFollowers(options, { core, connections: this.#fetchConnections, scope })
+      : this.#fetchConnections.fetch(options, scope))
+    if (fetchedPartitions.some(({ error }) => showsStaleMetadata(error))) core.invalidateMetadata()
     return fetchedPartitions
+  }
+
+  /** Returns the leaders for which a follower has answered about these topics since `sinceMs` (milliseconds since 1970). */
+  findBypass(topics: readonly string[], sinceMs: number): Bypass {
+    return this.#core.followers.findBypass(topics, sinceMs)
   }
 
   /**
@@ -170,6 +180,11 @@ export class KafkaClient {
     const reason = new KafkaError('NETWORK_EXCEPTION', 'The client was closed')
     for (const abortable of this.#openProducersAndConsumers) abortable.abort(reason)
     this.#core.close()
+  }
+
+  /** Resolves when the checks of brokers that are under way have ended. */
+  async waitForBrokerChecks(signal: AbortSignal): Promise<void> {
+    await raceAbort(Promise.all(this.#core.monitor?.pendingChecks ?? []), signal)
   }
 
   /** Marks the cached metadata as outdated. */

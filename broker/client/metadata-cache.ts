@@ -28,6 +28,13 @@ export interface MetadataQuery {
   readonly allowAutoTopicCreation: boolean
 }
 
+interface MetadataSource {
+  /** Sends one request. Several callers can share it, so it has its own timeout and cannot be cancelled. */
+  readonly send: (query: MetadataQuery) => Promise<MetadataResponse>
+  /** Called when `brokers` has the brokers of a new response. */
+  readonly onRefresh?: () => void
+}
+
 interface CachedTopic {
   readonly metadata: TopicMetadata
   readonly cachedAtMs: number
@@ -38,7 +45,8 @@ interface CachedTopic {
 export class MetadataCache {
   readonly #clock: Clock
   readonly #expectedClusterId: string | undefined
-  readonly #send: (query: MetadataQuery) => Promise<MetadataResponse>
+  readonly #send: MetadataSource['send']
+  readonly #onRefresh: MetadataSource['onRefresh']
   readonly #pendingRequests = new Map<string, Promise<ClusterMetadata>>()
   #topics = new Map<string, CachedTopic>()
   #cluster: Omit<ClusterMetadata, 'topics'> = {
@@ -50,18 +58,11 @@ export class MetadataCache {
   /** Increases with every `invalidate`. The response to a request from an earlier generation is treated as outdated. */
   #generation = 0
 
-  /**
-   * `send` sends one metadata request. Several callers can share one request, so the request has its own timeout and
-   * cannot be cancelled.
-   */
-  constructor(
-    clock: Clock,
-    send: (query: MetadataQuery) => Promise<MetadataResponse>,
-    expectedClusterId?: string,
-  ) {
+  constructor(clock: Clock, { send, onRefresh }: MetadataSource, expectedClusterId?: string) {
     this.#expectedClusterId = expectedClusterId
     this.#clock = clock
     this.#send = send
+    this.#onRefresh = onRefresh
   }
 
   /** The brokers of the last response; empty before the first response. */
@@ -79,9 +80,9 @@ export class MetadataCache {
   }
 
   /** Returns the cached entries if they are recent enough. Otherwise, requests new metadata. */
-  async get(query: MetadataQuery, skipCache: boolean): Promise<ClusterMetadata> {
-    if (!skipCache) {
-      const metadata = this.#readCache(query)
+  async get(query: MetadataQuery, maxAgeMs: number): Promise<ClusterMetadata> {
+    if (maxAgeMs > 0) {
+      const metadata = this.#readCache(query, maxAgeMs)
       if (metadata !== null) return metadata
     }
     const key = JSON.stringify([query.topics ?? null, query.allowAutoTopicCreation, this.#generation])
@@ -108,8 +109,8 @@ export class MetadataCache {
     this.#cluster = { ...this.#cluster, brokers: [...this.#cluster.brokers, broker] }
   }
 
-  #readCache(query: MetadataQuery): ClusterMetadata | null {
-    const expiryCutoffMs = this.#clock.monotonicMs() - METADATA_MAX_AGE_MS
+  #readCache(query: MetadataQuery, maxAgeMs: number): ClusterMetadata | null {
+    const expiryCutoffMs = this.#clock.monotonicMs() - maxAgeMs
     const topics = new Map<string, TopicMetadata>()
     if (query.topics === undefined) {
       if (this.#allTopicsCachedAtMs === null || this.#allTopicsCachedAtMs <= expiryCutoffMs) return null
@@ -141,6 +142,7 @@ export class MetadataCache {
     this.#checkClusterId(clusterMetadata)
     const { topics, ...cluster } = clusterMetadata
     this.#cluster = cluster
+    this.#onRefresh?.()
     const cachedAtMs = this.#clock.monotonicMs()
     if (query.topics === undefined) {
       this.#topics = new Map()

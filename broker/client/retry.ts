@@ -3,7 +3,13 @@ import { type Clock, delay } from '../base/clock.ts'
 import type { Random } from '../base/random.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { CallScope } from './call-scope.ts'
-import { INCONCLUSIVE_ERRORS, isKafkaError, MISSING_TOPIC_ERRORS, UnreachableError } from './failures.ts'
+import {
+  INCONCLUSIVE_ERRORS,
+  isKafkaError,
+  MISSING_TOPIC_ERRORS,
+  SilentBrokerError,
+  UnreachableError,
+} from './failures.ts'
 
 /** Backoff before the first retry. */
 const FIRST_BACKOFF_MS = 50
@@ -18,6 +24,8 @@ export const MAX_MISSING_TOPIC_ATTEMPTS = 4
  * result.
  */
 export const MAX_UNREACHABLE_ATTEMPTS = 5
+/** The second attempt finds a leader or a coordinator that has moved to another broker. */
+const MAX_SILENT_BROKER_ATTEMPTS = 2
 
 /** Milliseconds to wait before attempt `attempt + 1`: exponential backoff with a limit and +-20 % jitter. */
 export function backoffMs(attempt: number, random: Random): number {
@@ -26,6 +34,7 @@ export function backoffMs(attempt: number, random: Random): number {
 
 /** Returns the maximum number of attempts for a call that fails with `error`; 1 if the error is not retriable. */
 export function maxAttemptsForError(error: unknown): number {
+  if (error instanceof SilentBrokerError) return MAX_SILENT_BROKER_ATTEMPTS
   if (error instanceof UnreachableError) return MAX_UNREACHABLE_ATTEMPTS
   if (isKafkaError(error, MISSING_TOPIC_ERRORS)) return MAX_MISSING_TOPIC_ATTEMPTS
   return error instanceof KafkaError && error.isRetriable ? MAX_ATTEMPTS : 1

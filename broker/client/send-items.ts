@@ -3,8 +3,14 @@ import { partitionKey } from '../base/partition-key.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { CallScope } from './call-scope.ts'
 import type { ClientCore } from './client-core.ts'
-import { COORDINATOR_ERRORS, isKafkaError, STALE_METADATA_ERRORS } from './failures.ts'
+import { COORDINATOR_ERRORS, isKafkaError, showsStaleMetadata } from './failures.ts'
 import { maxAttemptsForError, mayRepeat, waitBeforeRetry } from './retry.ts'
+
+/**
+ * The maximum age of metadata that names a leader that does not answer. The cluster can elect another leader at any time, and a
+ * follower that has left the ISR would give an end offset that is too low.
+ */
+export const MAX_TROUBLED_AGE_MS = 1_000
 
 /** How to route and send a list of items, such as partitions or group ids. */
 export interface ItemHandlers<Item, Value> {
@@ -90,7 +96,11 @@ export function leaderHandlers<Item extends { readonly topic: string; readonly p
   return {
     async route(items) {
       const topicNames = [...new Set(items.map(({ topic }) => topic))]
-      const { topics } = await core.metadata({ topics: topicNames }, scope)
+      const hasTroubledLeader = ({ topic, partition }: Item) =>
+        core.monitor?.troubleOf(core.peekTopic(topic)?.partitions[partition]?.leaderId ?? -1) !== undefined
+      const mayHaveMoved = core.monitor?.states.troubles.length && items.some(hasTroubledLeader)
+      const query = { topics: topicNames, ...(mayHaveMoved && { maxAgeMs: MAX_TROUBLED_AGE_MS }) }
+      const { topics } = await core.metadata(query, scope)
       return new Map<Item, number | KafkaError>(
         items.map((item) => {
           const topic = topics.get(item.topic)
@@ -104,7 +114,7 @@ export function leaderHandlers<Item extends { readonly topic: string; readonly p
     },
     sendRequest,
     onFailure: (_item, error) => {
-      if (isKafkaError(error, STALE_METADATA_ERRORS)) core.invalidateMetadata()
+      if (showsStaleMetadata(error)) core.invalidateMetadata()
     },
   }
 }

@@ -47,6 +47,7 @@ interface PendingRequest {
   readonly decode: (reader: Reader) => unknown
   readonly api: ApiHeaderInfo
   readonly version: number
+  readonly isRead: boolean
   readonly resolve: (response: unknown) => void
   readonly reject: (error: unknown) => void
 }
@@ -59,6 +60,8 @@ export interface SendOptions {
   /** Called whenever the time is up. The request waits that much longer, unless the result is 0. */
   readonly getExtensionMs?: () => number
   readonly signal?: AbortSignal
+  /** True if the request changes nothing, so that `failReads` may end it. */
+  readonly isRead?: boolean
 }
 
 /** A connection to a broker. */
@@ -91,6 +94,8 @@ export class ClientConnection {
        * request is sent.
        */
       readonly buffers?: BufferPool
+      /** Called whenever bytes arrive. */
+      readonly onData?: (() => void) | undefined
     },
   ): Promise<ClientConnection> {
     const connection = await runtime.network.connect({
@@ -106,7 +111,7 @@ export class ClientConnection {
   private constructor(
     runtime: Pick<Runtime, 'clock'>,
     connection: NetworkConnection,
-    { clientId, buffers }: { readonly clientId: string; readonly buffers?: BufferPool },
+    { clientId, buffers, onData }: Parameters<typeof ClientConnection.open>[1],
   ) {
     this.#runtime = runtime
     this.#connection = connection
@@ -122,7 +127,10 @@ export class ClientConnection {
       copiesFrames: buffers === undefined,
     })
     connection.setHandler({
-      onData: (chunk) => this.#receive(chunk),
+      onData: (chunk) => {
+        onData?.()
+        this.#receive(chunk)
+      },
       getReadBuffer: () => this.#assembler.freeSpace,
       onDrain: () => {},
       onClose: (error) => this.#markClosed(error?.message ?? this.#explainClose()),
@@ -218,6 +226,7 @@ export class ClientConnection {
       this.#pendingRequests.set(correlationId, {
         api,
         version: options.version,
+        isRead: options.isRead === true,
         decode: (reader) => api.response.decode(reader, options.version),
         resolve: (response) => {
           settle()
@@ -243,6 +252,11 @@ export class ClientConnection {
   close(): void {
     this.#markClosed('The connection was closed')
     this.#connection.destroy()
+  }
+
+  /** Rejects the pending requests that change nothing. */
+  failReads(reason: KafkaError): void {
+    for (const request of this.#pendingRequests.values()) if (request.isRead) request.reject(reason)
   }
 
   /** Closes the connection when all pending requests have completed. */

@@ -8,7 +8,7 @@ import { incrementalAlterConfigs } from '../../wire/generated/incremental-alter-
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
-import { errorFromCode, throwIfError } from '../failures.ts'
+import { errorFromCode, SilentBrokerError, throwIfError } from '../failures.ts'
 import { withRetries } from '../retry.ts'
 import { sendItems } from '../send-items.ts'
 import type {
@@ -65,7 +65,7 @@ export async function describeConfigs(
         )
         return configsByQuery(response, items)
       },
-      onFailure: () => core.invalidateMetadata(),
+      onFailure: (_item, error) => error instanceof SilentBrokerError || core.invalidateMetadata(),
     },
   })
   return [...outcomes].map(([{ type, name }, outcome]) =>

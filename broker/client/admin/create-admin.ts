@@ -1,4 +1,5 @@
 import type { ClientCore } from '../client-core.ts'
+import { FollowerOffsets } from '../followers/follower-offsets.ts'
 import { createAcls, deleteAcls, describeAcls } from './acls-admin.ts'
 import type { Admin } from './admin.ts'
 import { describeCluster } from './cluster-admin.ts'
@@ -29,6 +30,7 @@ import {
 
 /** Creates an admin client that uses the connections of `core`. */
 export function createAdmin(core: ClientCore): Admin {
+  const followers = new FollowerOffsets(core)
   return {
     describeCluster: (options) => describeCluster(core, core.scope(options)),
     describePlacement: ({ broker, ...options }) => describePlacement(core, broker, core.scope(options)),
@@ -80,6 +82,7 @@ export function createAdmin(core: ClientCore): Admin {
       listOffsets(core, queries, {
         scope: core.scope(options),
         isolation: options?.isolation ?? 'readUncommitted',
+        followers: (options?.allowsFollowers ?? core.allowsFollowers) ? followers : null,
       }),
     describeLogDirs: (brokerIds, options) =>
       describeLogDirs(core, { brokerIds, partitions: options?.partitions ?? null }, core.scope(options)),

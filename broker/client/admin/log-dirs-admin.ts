@@ -8,7 +8,7 @@ import { errorCode, KafkaError } from '../../wire/kafka-error.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { TopicPartition } from '../client-types.ts'
-import { errorFromCode } from '../failures.ts'
+import { errorFromCode, SilentBrokerError } from '../failures.ts'
 import { groupByTopic, sendItems } from '../send-items.ts'
 import type { PartitionOutcome } from './admin.ts'
 import type { BrokerLogDirs, LogDirMove } from './storage-types.ts'
@@ -56,7 +56,7 @@ export async function describeLogDirs(
           [brokerId, errorFromCode(code, null, 'Describe') ?? combineLogDirs(brokerId, response)],
         ])
       },
-      onFailure: () => core.invalidateMetadata(),
+      onFailure: (_item, error) => error instanceof SilentBrokerError || core.invalidateMetadata(),
     },
   })
   return [...outcomes].map(([brokerId, outcome]) =>

@@ -14,7 +14,7 @@ import { tryReadBatchHeader } from '../../wire/record-batch.ts'
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '../admin/offsets-admin.ts'
 import type { FetchedPartition, Isolation, TopicMetadata, TopicPartition } from '../client-types.ts'
 import { isKafkaError, MISSING_TOPIC_ERRORS, STALE_METADATA_ERRORS, UnreachableError } from '../failures.ts'
-import { backoffMs } from '../retry.ts'
+import { backoffMs, MAX_BACKOFF_MS } from '../retry.ts'
 import { FetchedBatches } from './fetched-batches.ts'
 import { PartitionReader, type ReadPosition } from './partition-reader.ts'
 import type { RecordReaderOptions, RecordSource } from './reader-options.ts'
@@ -393,8 +393,10 @@ export class RecordReader {
     const { clock, random } = this.#options.runtime
     const nowMs = clock.monotonicMs()
     partition.failingSinceMs ??= failure.sentAtMs
-    partition.notBeforeMs = nowMs + backoffMs(this.#failedFetchCount + 1, random)
     const failingForMs = nowMs - partition.failingSinceMs
+    // The other leaders reset the count of failures, so the time slows down a partition that keeps failing.
+    const minPauseMs = Math.min(failingForMs / 2, MAX_BACKOFF_MS)
+    partition.notBeforeMs = nowMs + Math.max(minPauseMs, backoffMs(this.#failedFetchCount + 1, random))
     const { error } = failure
     this.#options.onFailure(partition, {
       error,

@@ -1,0 +1,35 @@
+/** Sorts requests by how the client must treat them when a broker or the controller does not answer. */
+import type { AnyApiCodec } from '../wire/codec.ts'
+
+type Api = Pick<AnyApiCodec, 'name'>
+
+const READ_NAME = /^(?:Describe|List)|Describe$|^(?:ApiVersions|Fetch|FindCoordinator|Metadata|OffsetFetch)$/
+
+/** With KRaft, a broker passes these requests to the controller (KIP-590). */
+const FORWARDED_NAMES: ReadonlySet<string> = new Set([
+  'AlterClientQuotas',
+  'AlterConfigs',
+  'AlterPartitionReassignments',
+  'AlterUserScramCredentials',
+  'CreateAcls',
+  'CreatePartitions',
+  'CreateTopics',
+  'DeleteAcls',
+  'DeleteTopics',
+  'DescribeQuorum',
+  'ElectLeaders',
+  'IncrementalAlterConfigs',
+  'ListPartitionReassignments',
+  'UnregisterBroker',
+  'UpdateFeatures',
+])
+
+/** True if the request changes nothing, so the client can give it up and send it again. */
+export function isRead({ name }: Api): boolean {
+  return READ_NAME.test(name)
+}
+
+/** True if the response has to wait for the controller. */
+export function isForwarded({ name }: Api): boolean {
+  return FORWARDED_NAMES.has(name)
+}
