@@ -5,7 +5,19 @@ import { ClusterEvent, ClusterMap, ElectionResult } from './cluster-map.ts'
 import { mutation, query, stream } from './define.ts'
 import { Gaps } from './gaps.ts'
 import { Quorum } from './quorum.ts'
-import { BrokerId, Confirmation, ConnectionId, SizeBytes } from './values.ts'
+import { BrokerId, Confirmation, ConnectionId, SizeBytes, TimestampMs } from './values.ts'
+
+/** A broker that the cluster reports as up, but that does not answer this computer while other brokers do. */
+export const SilentBroker = z.object({
+  brokerId: BrokerId,
+  /** A `slow` broker answers after several seconds. A `refusing` one rejects a login that the others accept. */
+  kind: z.enum(['silent', 'slow', 'refusing']),
+  /** When Loupe first missed an answer. The failure can be older. */
+  sinceMs: TimestampMs,
+  /** The last error as a phrase, such as `connection timed out`. */
+  reason: z.string(),
+})
+export type SilentBroker = z.infer<typeof SilentBroker>
 
 /** A broker and statistics about its replicas. */
 export const Broker = z.object({
@@ -29,6 +41,9 @@ export const Broker = z.object({
   /** Only for a broker with several log directories. The two sizes above are then their sums. */
   fullestDisk: z.object({ path: z.string(), totalBytes: SizeBytes, usableBytes: SizeBytes }).optional(),
   logDirError: z.string().nullable(),
+  /** The paths of the log directories that the broker reports as failed. */
+  failedLogDirs: z.array(z.string()).optional(),
+  silence: SilentBroker.optional(),
 })
 export type Broker = z.infer<typeof Broker>
 
@@ -43,6 +58,8 @@ export const ClusterSummary = z.object({
   topicCount: z.number().int(),
   partitionCount: z.number().int(),
   leaderlessCount: z.number().int(),
+  /** The first partitions without a leader, such as `orders-2`. */
+  leaderlessNames: z.array(z.string()).optional(),
   underReplicatedCount: z.number().int(),
   /** With a gap in `topics`, all counts of topics, partitions and replicas are lower bounds. */
   gaps: Gaps,

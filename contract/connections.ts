@@ -2,6 +2,7 @@
 
 import { z } from 'zod'
 import { OAUTH_GRANTS } from '#broker/base/oauth-settings'
+import { SilentBroker } from './brokers.ts'
 import { PinnedCertificates } from './certificates.ts'
 import { BrokerDiagnosis, SuppliedSetting, TestStep } from './connection-checks.ts'
 import { mutation, query, stream } from './define.ts'
@@ -398,6 +399,7 @@ export const ConnectionState = z.object({
   nextCheckMs: TimestampMs.nullable(),
   /** The time between two reads of a large remote cluster (`computeRoundMs`). */
   roundMs: z.number().int().optional(),
+  silentBrokers: z.array(SilentBroker).optional(),
 })
 export type ConnectionState = z.infer<typeof ConnectionState>
 

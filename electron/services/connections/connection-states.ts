@@ -1,3 +1,4 @@
+import type { SilentBroker } from '#contract/brokers'
 import type { ConnectionState } from '#contract/connections'
 import type { ConnectionId } from '#contract/values'
 import { watchEvents } from '../shared/runtime/watch.ts'
@@ -6,6 +7,7 @@ import { createIdleState } from './open-client.ts'
 interface StateSources {
   /** The time between two reads of the whole cluster, or 0 if it has no limit. */
   readonly roundMsOf: (id: ConnectionId) => number
+  readonly listSilentBrokers: (id: ConnectionId) => readonly SilentBroker[]
   /** The UI does not learn of a connection that a command has attached. */
   readonly isTemporary: (id: ConnectionId) => boolean
 }
@@ -29,6 +31,9 @@ export class ConnectionStates {
     const roundMs = this.#sources.roundMsOf(state.id)
     if (roundMs > 0) state.roundMs = roundMs
     else delete state.roundMs
+    const silentBrokers = state.state === 'connected' ? this.#sources.listSilentBrokers(state.id) : []
+    if (silentBrokers.length > 0) state.silentBrokers = [...silentBrokers]
+    else delete state.silentBrokers
     if (JSON.stringify(this.#states.get(state.id)) === JSON.stringify(state)) return
     this.#states.set(state.id, state)
     if (this.#sources.isTemporary(state.id)) return

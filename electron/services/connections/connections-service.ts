@@ -80,6 +80,7 @@ export class Connections implements ClusterAccess {
   readonly #openClients = new Map<ConnectionId, OpenClient>()
   readonly #states: ConnectionStates = new ConnectionStates({
     roundMsOf: (id) => this.peek(id)?.roundMs ?? 0,
+    listSilentBrokers: (id) => this.peek(id)?.silentBrokers ?? [],
     isTemporary: (id) => this.#temporaryConnections.get(id) !== undefined,
   })
   readonly #editListeners: ((connectionId: ConnectionId) => void)[] = []
@@ -155,6 +156,7 @@ export class Connections implements ClusterAccess {
         forgetAccessTokens()
         if (this.isDisconnected(connectionId)) this.#states.set(createIdleState(connectionId))
         this.#traffic.get(connectionId)?.order('connect')
+        this.#traffic.get(connectionId)?.link.brokers.clear()
         await this.#writer.renewCredentials(connectionId)
         const openClient = this.#openClients.get(connectionId)
         if (openClient !== undefined) openClient.areCredentialsRejected = false
@@ -207,6 +209,7 @@ export class Connections implements ClusterAccess {
     }
     this.#closeClient(connectionId)
     const access = this.#buildAccess(connectionId)
+    this.#traffic.get(connectionId)?.renewLogin()
     const client = new ClusterView({
       link: isLocalId(connectionId) ? null : this.trafficOf(connectionId).link,
       onAclChange: () => {
@@ -271,7 +274,10 @@ export class Connections implements ClusterAccess {
   }
 
   trafficOf(id: ConnectionId): RemoteTraffic {
-    const traffic = this.#traffic.get(id) ?? new RemoteTraffic(this.#options.runtime.clock)
+    const known = this.#traffic.get(id)
+    if (known !== undefined) return known
+    const traffic = new RemoteTraffic(this.#options.runtime.clock)
+    traffic.link.brokers.onChange(() => this.#health.noteBrokerChange(id))
     this.#traffic.set(id, traffic)
     return traffic
   }
@@ -333,6 +339,7 @@ export class Connections implements ClusterAccess {
       bootstrapServers: hasOnlyRegistry ? [] : splitBootstrapServers(profile),
       access: this.#openClients.get(connectionId)?.access ?? null,
       linkId: isLocalId(connectionId) ? undefined : this.trafficOf(connectionId).linkId,
+      loginId: isLocalId(connectionId) ? undefined : this.trafficOf(connectionId).loginId,
       store: isLocalId(connectionId) ? undefined : this.#options.keptBatches?.addressOf(connectionId),
       schemaRegistry: this.#getRegistryEndpoint(profile),
       restoreId: this.#findLocal(withoutVariant(connectionId))?.host.restoreId,

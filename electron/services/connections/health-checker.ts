@@ -1,5 +1,6 @@
 import type { CancelTimer, Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
+import { LoginRefusedError } from '#broker/client/failures'
 import type { ConnectionId } from '#contract/values'
 import type { LocalConnection } from '../shared/cluster/local-connection.ts'
 import type { ConnectionStates } from './connection-states.ts'
@@ -51,27 +52,43 @@ export class HealthChecker {
     return openClient.pendingHealthCheck
   }
 
+  /** Call it when any thread has found a silent broker, a recovery or a refused login. */
+  noteBrokerChange(id: ConnectionId): void {
+    const openClient = this.#parts.openClients.get(id)
+    const refusal = openClient?.client.link?.brokers.loginRefusal ?? null
+    if (openClient === undefined) return
+    if (refusal === null) this.#parts.states.set(this.#parts.states.get(id))
+    else this.#setFailed(id, openClient, new LoginRefusedError(refusal))
+  }
+
   async #checkHealth(id: ConnectionId, openClient: OpenClient): Promise<void> {
     try {
       const cluster = await openClient.client.admin.describeCluster({ timeoutMs: HEALTH_CHECK_TIMEOUT_MS })
       if (this.#parts.openClients.get(id) !== openClient) return
+      // A socket from before the change of a password still works.
+      const refusal = openClient.client.link?.brokers.loginRefusal ?? null
+      if (refusal !== null) throw new LoginRefusedError(refusal)
       openClient.areCredentialsRejected = false
       openClient.brokers = listBrokerAddresses(cluster)
       this.#parts.states.set(createConnectedState(id, cluster, this.#parts.findLocal(id)))
     } catch (error) {
       if (this.#parts.openClients.get(id) !== openClient) return
-      openClient.areCredentialsRejected = isLoginRejected(error)
-      const previousState = this.#parts.states.get(id)
-      const failingSinceMs =
-        previousState.state === 'connected' ? this.#parts.clock.nowMs() : previousState.failingSinceMs
-      this.#parts.states.set({
-        ...createIdleState(id),
-        state: 'failed',
-        error: describeError(error),
-        failingSinceMs,
-        nextCheckMs: openClient.areCredentialsRejected ? null : this.#computeNextCheckTimeMs(),
-      })
+      this.#setFailed(id, openClient, error)
     }
+  }
+
+  #setFailed(id: ConnectionId, openClient: OpenClient, error: unknown): void {
+    openClient.areCredentialsRejected = isLoginRejected(error)
+    const previousState = this.#parts.states.get(id)
+    const failingSinceMs =
+      previousState.state === 'connected' ? this.#parts.clock.nowMs() : previousState.failingSinceMs
+    this.#parts.states.set({
+      ...createIdleState(id),
+      state: 'failed',
+      error: describeError(error),
+      failingSinceMs,
+      nextCheckMs: openClient.areCredentialsRejected ? null : this.#computeNextCheckTimeMs(),
+    })
   }
 
   #computeNextCheckTimeMs(): number {

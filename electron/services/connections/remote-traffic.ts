@@ -10,6 +10,8 @@ const NONE: TrafficCount = { requestCount: 0, sizeBytes: 0 }
 
 export class RemoteTraffic {
   readonly linkId = randomUUID()
+  /** See `ClusterAddress`. */
+  loginId = randomUUID()
   /** The link of the main thread. */
   readonly link: Link
   readonly #clock: Clock
@@ -25,11 +27,26 @@ export class RemoteTraffic {
   constructor(clock: Clock) {
     this.#clock = clock
     this.#sinceMs = Math.round(clock.nowMs())
-    this.link = new Link(clock, (purpose, count) => this.#count(purpose, count))
+    this.link = new Link(
+      clock,
+      (purpose, count) => this.#count(purpose, count),
+      (change) => this.#channel.post({ changes: [change], loginId: this.loginId }),
+    )
     this.#channel = openLinkChannel(this.linkId, (message) => {
       if ('traffic' in message) for (const [purpose, count] of message.traffic) this.#count(purpose, count)
-      else if ('isNew' in message) this.#channel.post({ silenceMs: this.link.silenceMs })
+      else if ('changes' in message && message.loginId === this.loginId)
+        for (const change of message.changes) this.link.brokers.apply(change)
+      else if ('isNew' in message) {
+        this.#channel.post({ silenceMs: this.link.silenceMs })
+        this.#channel.post({ changes: this.link.brokers.listChanges(), loginId: this.loginId })
+      }
     })
+  }
+
+  /** Starts afresh with other settings. A thread whose password was refused keeps that refusal. */
+  renewLogin(): void {
+    this.loginId = randomUUID()
+    this.link.brokers.clear()
   }
 
   get isShown(): boolean {

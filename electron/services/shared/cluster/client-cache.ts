@@ -15,10 +15,11 @@ export class ThreadClient extends KafkaClient {
 
   constructor(
     address: Omit<ClusterAddress, 'schemaRegistry'>,
-    options: Pick<KafkaClientOptions, 'clientId' | 'clusterId'>,
+    options: Pick<KafkaClientOptions, 'clientId' | 'clusterId' | 'allowsFollowers'>,
   ) {
     const { runtime, link, close } = openThreadRuntime(address)
-    super({ ...options, bootstrapServers: address.bootstrapServers, runtime, linkPace: link })
+    const { bootstrapServers } = address
+    super({ ...options, bootstrapServers, runtime, linkPace: link, brokerStates: link?.brokers })
     this.rights = new Rights(this, runtime.clock)
     this.#closeRuntime = close
   }
@@ -30,17 +31,18 @@ export class ThreadClient extends KafkaClient {
 }
 
 export class ClientCache {
-  readonly #clientId: string
+  readonly #options: Pick<KafkaClientOptions, 'clientId' | 'allowsFollowers'>
   readonly #clients = new Map<string, ThreadClient>()
 
-  constructor(clientId: string) {
-    this.#clientId = clientId
+  /** With `allowsFollowers`, offsets can come from followers, so no change may be based on them. */
+  constructor(clientId: string, { allowsFollowers = false } = {}) {
+    this.#options = { clientId, allowsFollowers }
   }
 
   /** Returns the cached client for these bootstrap servers and access settings, or creates a new client. */
   clientFor(address: Omit<ClusterAddress, 'schemaRegistry'>): ThreadClient {
-    const key = JSON.stringify([address.bootstrapServers, address.access, address.linkId])
-    const client = this.#clients.get(key) ?? new ThreadClient(address, { clientId: this.#clientId })
+    const key = JSON.stringify([address.bootstrapServers, address.access, address.linkId, address.loginId])
+    const client = this.#clients.get(key) ?? new ThreadClient(address, this.#options)
     this.#clients.delete(key)
     this.#clients.set(key, client)
     const [leastRecentlyUsedEntry] = this.#clients

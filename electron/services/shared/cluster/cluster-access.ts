@@ -25,6 +25,8 @@ export interface ClusterAddress {
   readonly access: ClientAccess | null
   /** Set for a remote cluster, whose traffic is counted (`openThreadRuntime`). */
   readonly linkId?: string | undefined
+  /** Changes with the settings of a remote connection. Only clients with the same value share what they know of brokers. */
+  readonly loginId?: string | undefined
   /** Where long reads keep their batches. Set for a remote cluster in the app, unless the user keeps none. */
   readonly store?: StoreAddress | undefined
   /** Null if the connection has no schema registry. */

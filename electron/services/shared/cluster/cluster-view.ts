@@ -6,6 +6,7 @@
  *
  * A change through the view makes it forget what it has read. A local cluster is always read afresh.
  */
+
 import {
   type Admin,
   type BrokerLogDirs,
@@ -17,6 +18,9 @@ import {
   type TopicMetadata,
 } from '#broker'
 import type { Clock } from '#broker/base/clock'
+import { addressOf } from '#broker/client/health/broker-monitor'
+import { metadata as metadataApi } from '#broker/wire/generated/metadata'
+import type { SilentBroker } from '#contract/brokers'
 import type { Gap, ListSubject } from '#contract/gaps'
 import { type ClusterSize, computeRoundMs, nextRoundAtMs } from '#contract/logic/connections/refresh-pace'
 import { avoidRefusals, noteTopicRights, topicKey } from '../rights/avoid-refusals.ts'
@@ -34,6 +38,9 @@ const MAX_NAMED_AGE_MS = 2_000
 const ROUNDS_PER_SIZE_READ = 4
 /** Brokers apply an ACL a moment after the controller has answered, so what they say at once can be outdated. */
 const ACL_DELAYS_MS = [1_000, 5_000]
+
+/** A broker that has answered within this time counts as reachable. */
+const MAX_UNHEARD_MS = 15_000
 
 type MetadataOptions = NonNullable<Parameters<KafkaClient['metadata']>[0]>
 
@@ -82,6 +89,7 @@ export class ClusterView extends KafkaClient {
       runtime: link === null ? runtime : { ...runtime, network: link.attach(runtime.network) },
       includesAuthorizedOperations: link !== null,
       linkPace: link,
+      brokerStates: link?.brokers,
     })
     const { clock } = runtime
     this.link = link
@@ -99,6 +107,16 @@ export class ClusterView extends KafkaClient {
   /** The time between two reads of the whole cluster. It is 0 for a local or a small cluster. */
   get roundMs(): number {
     return computeRoundMs(this.#size)
+  }
+
+  /** The brokers that do not answer this computer, although others do. The supervisor knows that of a local cluster. */
+  get silentBrokers(): SilentBroker[] {
+    return (this.link?.brokers.troubles ?? []).map(({ brokerId, kind, sinceMs, reason }) => ({
+      brokerId,
+      kind,
+      sinceMs,
+      reason,
+    }))
   }
 
   /** Changes with each round. Undefined without rounds. */
@@ -125,6 +143,20 @@ export class ClusterView extends KafkaClient {
     return this.#allTopics.get({ sinceMs, signal }, async () =>
       this.#noteAllTopics(await super.metadata({ ...query, fresh: true })),
     )
+  }
+
+  /** Sends a small request to each broker that has not answered lately, so that `silentBrokers` covers all brokers. */
+  async greetBrokers(signal: AbortSignal): Promise<void> {
+    const states = this.link?.brokers
+    if (states === undefined) return
+    const { brokers } = await this.metadata({ topics: [], signal })
+    const sinceMs = this.#clock.monotonicMs() - Math.max(MAX_UNHEARD_MS, this.roundMs)
+    const greetings = brokers
+      .filter((broker) => states.contactOf(addressOf(broker)).answeredAtMs < sinceMs)
+      .map(({ brokerId }) => this.send(metadataApi, { topics: [] }, { broker: brokerId, signal }))
+    // A failure is in `silentBrokers`, or is that of the whole connection.
+    await Promise.allSettled(greetings)
+    await this.waitForBrokerChecks(signal)
   }
 
   /** Forgets the rights, the refusals and all reads, because the user asks again. */

@@ -13,6 +13,7 @@ import {
   type NetworkConnection,
   NetworkError,
 } from '#broker/base/network'
+import { BrokerStates, type StateChange } from '#broker/client/health/broker-states'
 import type { TrafficCount, TrafficPurpose } from '#contract/traffic'
 
 /** The length of a frame, and the correlation id of a response. */
@@ -50,6 +51,8 @@ const PURPOSE_BY_API_KEY = new Map(
 export type CountTraffic = (purpose: TrafficPurpose, count: TrafficCount) => void
 
 export class Link {
+  /** Which brokers do not answer. The links of all threads exchange their findings. */
+  readonly brokers: BrokerStates
   readonly #clock: Clock
   readonly #count: CountTraffic
   readonly #sockets = new Set<MeteredSocket>()
@@ -59,7 +62,8 @@ export class Link {
   #transferMs = 0
   #transferEndMs = Number.NEGATIVE_INFINITY
 
-  constructor(clock: Clock, count: CountTraffic) {
+  constructor(clock: Clock, count: CountTraffic, publish?: (change: StateChange) => void) {
+    this.brokers = new BrokerStates(clock, publish)
     this.#clock = clock
     this.#count = count
   }

@@ -1,18 +1,20 @@
-/** Joins the links of worker threads to the connections of the main thread: traffic goes up, and orders come down. */
+/** Joins the links of worker threads to the connections of the main thread: traffic goes up, orders come down, and the states of brokers go both ways. */
 import { BroadcastChannel } from 'node:worker_threads'
 import { createClientRuntime, type KafkaClientOptions } from '#broker'
+import type { StateChange } from '#broker/client/health/broker-states'
 import type { TrafficCount, TrafficPurpose } from '#contract/traffic'
 import type { ClusterAddress } from './cluster-access.ts'
-import { Link, type LinkOrder } from './link.ts'
+import { type CountTraffic, Link, type LinkOrder } from './link.ts'
 
 const REPORT_INTERVAL_MS = 500
 
 /** A `BroadcastChannel` reaches only the threads of this process. */
 export type LinkMessage =
   | { readonly order: LinkOrder }
-  /** A new link asks how long the cluster has been silent, and the main thread answers. */
+  /** A new link asks how long the cluster has been silent and which brokers are, and the main thread answers. */
   | { readonly isNew: true }
   | { readonly silenceMs: number }
+  | { readonly changes: readonly StateChange[]; readonly loginId: string | undefined }
   | { readonly traffic: readonly (readonly [TrafficPurpose, TrafficCount])[] }
 
 type LinkListener = (message: LinkMessage) => void
@@ -54,7 +56,11 @@ function createChannel(linkId: string) {
 }
 
 /** Returns the runtime for a client of a worker thread. Call `close` when the client is closed. */
-export function openThreadRuntime({ access, linkId }: Pick<ClusterAddress, 'access' | 'linkId'>): {
+export function openThreadRuntime({
+  access,
+  linkId,
+  loginId,
+}: Pick<ClusterAddress, 'access' | 'linkId' | 'loginId'>): {
   readonly runtime: KafkaClientOptions['runtime']
   readonly link: Link | null
   readonly close: () => void
@@ -68,13 +74,16 @@ export function openThreadRuntime({ access, linkId }: Pick<ClusterAddress, 'acce
     channel.post({ traffic: [...unreported] })
     unreported.clear()
   }
-  const link = new Link(runtime.clock, (purpose, count) => {
+  const countTraffic: CountTraffic = (purpose, count) => {
     if (unreported.size === 0) cancelReport = runtime.clock.after(REPORT_INTERVAL_MS, report)
     unreported.set(purpose, addTraffic(unreported.get(purpose), count))
-  })
+  }
+  const link = new Link(runtime.clock, countTraffic, (change) => channel.post({ changes: [change], loginId }))
   const channel = openLinkChannel(linkId, (message) => {
     if ('order' in message) link.apply(message.order)
     else if ('silenceMs' in message) link.noteAnswer(message.silenceMs)
+    else if ('changes' in message && message.loginId === loginId)
+      for (const change of message.changes) link.brokers.apply(change)
   })
   channel.post({ isNew: true })
   return {
