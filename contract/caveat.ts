@@ -43,6 +43,8 @@ export const CaveatCode = z.enum([
   'risk',
   /** A server has sent this warning, or an earlier release has stored it. */
   'reported',
+  /** A leader did not answer, so its in-sync followers were read. */
+  'bypassed',
   /** A fact that explains the result, or the next step. */
   'hint',
 ])

@@ -20,6 +20,7 @@ import {
   PreviewStep,
 } from '#contract/connect'
 import { AppError } from '#contract/errors'
+import { withFollowers } from '../shared/cluster/followers.ts'
 import type { ConnectClient } from '../shared/connect/connect-client.ts'
 import { readStartAndEndOffsets } from '../shared/offsets/read-offsets.ts'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
@@ -206,7 +207,7 @@ async function readSamples(call: ConnectCall, config: ConnectorConfig) {
     .filter(({ name, isInternal }) => !isInternal && isSelected(name))
     .flatMap(({ name, partitions: list }) => list.map(({ partition }) => ({ topic: name, partition })))
     .slice(0, MAX_SAMPLE_PARTITIONS)
-  const ranges = (await readStartAndEndOffsets(client, partitions, signal))
+  const ranges = (await readStartAndEndOffsets(withFollowers(client), partitions, signal))
     .flatMap(({ start, end }) =>
       start?.error === null && end?.error === null && start.offset < end.offset
         ? {

@@ -11,6 +11,7 @@ import type { GroupDetail, GroupListing, GroupMember, GroupPartition } from '#co
 import { sumPartitionLags } from '#contract/logic/health/lag'
 import { formatItemError } from '../shared/cluster/cluster-access.ts'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
+import { withFollowers } from '../shared/cluster/followers.ts'
 import { COORDINATOR_TIMEOUT_MS, computeLag, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { findLagParts } from '../shared/offsets/lag-parts.ts'
 import { readStartAndEndOffsets } from '../shared/offsets/read-offsets.ts'
@@ -62,7 +63,7 @@ export async function readGroup(
   const groupPartitions = [
     ...new Map([...offsets, ...uncommitted].map((row) => [partitionKey(row), row])),
   ].map(([key, { topic, partition }]) => ({ key, topic, partition }))
-  const offsetRanges = await readStartAndEndOffsets(client, groupPartitions, signal)
+  const offsetRanges = await readStartAndEndOffsets(withFollowers(client), groupPartitions, signal)
   const subscribedTopics = findSubscribedTopics(group)
   const partitions = groupPartitions
     .map(({ key, topic, partition }, index): GroupPartition => {

@@ -1,15 +1,17 @@
 /** Tells how old the next record of a group is at least. It needs only the right to describe the topic. */
+
 import type { TopicPartition } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
 import { MINUTE_MS } from '#broker/base/units'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
+import { withFollowers } from '../shared/cluster/followers.ts'
 
 /** Each costs one request to each leader. */
 const AGES_MS = [1, 5, 15, 30, 60, 120, 240, 480, 1_440, 10_080].map((minutes) => minutes * MINUTE_MS)
 
 /** A record is older than a time if the first record since that time comes after it. Returns 0 if no age is proven. */
 export async function boundAges(
-  { admin }: Pick<ClusterView, 'admin'>,
+  client: ClusterView,
   positions: readonly (TopicPartition & { readonly offset: number })[],
   { nowMs, signal }: { readonly nowMs: number; readonly signal: AbortSignal },
 ): Promise<number[]> {
@@ -19,7 +21,10 @@ export async function boundAges(
     AGES_MS.map(async (ageMs) => {
       const timestampMs = Math.floor(nowMs - ageMs)
       const queries = partitions.map(({ topic, partition }) => ({ topic, partition, timestampMs }))
-      const rows = await admin.listOffsets(queries, { signal, isolation: 'readUncommitted' })
+      const rows = await withFollowers(client).admin.listOffsets(queries, {
+        signal,
+        isolation: 'readUncommitted',
+      })
       const found = rows.filter(({ error }) => error === null)
       return new Map(found.map((row) => [partitionKey(row), row.offset < 0 ? Infinity : row.offset]))
     }),

@@ -2,7 +2,9 @@
  * Finds out whether a peak of the hourly bars comes from timestamps that are out of order. Kafka finds the first record at or after a
  * time, so all records after the highest timestamp of a log fall into its hour. In an ordered log, next to none follow it.
  */
+
 import { KafkaError, type TopicPartition } from '#broker'
+import { withFollowers } from '../shared/cluster/followers.ts'
 import type { OffsetSource } from '../shared/cluster/outage.ts'
 import { LOOKUP_TIMEOUT_MS } from '../shared/offsets/offsets-at-times.ts'
 
@@ -36,8 +38,8 @@ export async function findDisorderedLogs<Log extends CountedLog>(
   })
   if (suspects.length === 0) return []
   const queries = suspects.map(({ topic, partition }) => ({ topic, partition, timestampMs: MAX_TIMESTAMP }))
-  const results = await client.admin
-    .listOffsets(queries, { signal, isolation: 'readUncommitted', timeoutMs: LOOKUP_TIMEOUT_MS })
+  const results = await withFollowers(client)
+    .admin.listOffsets(queries, { signal, isolation: 'readUncommitted', timeoutMs: LOOKUP_TIMEOUT_MS })
     .catch((error: unknown) => {
       if (error instanceof KafkaError) return [] // the bars stay without a mark
       throw error

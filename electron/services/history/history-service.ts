@@ -266,11 +266,10 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
       // No sample is stored for an idle topic. If the cluster has a sample in a bucket but the topic has none, the
       // topic's rate is therefore 0.
       return topics.map((topic) =>
-        clusterPoints.map(({ bucket }) =>
-          bucket === null || bucket.producedPerSecond === null
-            ? null
-            : (rates.get(topic)?.get(bucket.index) ?? 0),
-        ),
+        clusterPoints.map(({ bucket }) => {
+          const rate = bucket?.hasInterval ? rates.get(topic)?.get(bucket.index) : null
+          return rate === undefined ? 0 : rate
+        }),
       )
     },
   }

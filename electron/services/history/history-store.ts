@@ -49,6 +49,8 @@ export interface Bucket {
   readonly lag: number | null
   readonly consumedPerSecond: number | null
   readonly producedPerSecond: number | null
+  /** False if the bucket has only a first sample, which counts nothing. */
+  readonly hasInterval: boolean
 }
 
 export interface BucketRange {
@@ -151,25 +153,19 @@ export class HistoryStore {
     if (id === undefined) return []
     const rows = await this.#database.run(
       `SELECT ((time - $1::INTEGER) // $2::INTEGER)::DOUBLE AS bucket, arg_max(lag, time)::DOUBLE AS lag,
-         sum(consumed)::DOUBLE AS consumed, sum(produced)::DOUBLE AS produced,
-         (sum(seconds) FILTER (produced IS NOT NULL))::DOUBLE AS seconds
+         sum(consumed) / nullif(sum(seconds) FILTER (consumed IS NOT NULL), 0) AS consumed,
+         sum(produced) / nullif(sum(seconds) FILTER (produced IS NOT NULL), 0) AS produced, sum(seconds)::DOUBLE AS seconds
        FROM ${series.partition < 0 ? TOTALS_TABLE : PARTITIONS_TABLE}
        WHERE series = $3::INTEGER AND time >= $1::INTEGER AND time < $4::INTEGER GROUP BY 1 ORDER BY 1`,
       [fromSeconds, bucketSeconds, id, toSeconds],
     )
-    return rows.map((row) => {
-      const seconds = readNumber(row, 'seconds') ?? 0
-      const readRate = (name: string) => {
-        const count = readNumber(row, name)
-        return count === null || seconds === 0 ? null : count / seconds
-      }
-      return {
-        index: Number(row['bucket']),
-        lag: readNumber(row, 'lag'),
-        consumedPerSecond: readRate('consumed'),
-        producedPerSecond: readRate('produced'),
-      }
-    })
+    return rows.map((row) => ({
+      index: Number(row['bucket']),
+      lag: readNumber(row, 'lag'),
+      consumedPerSecond: readNumber(row, 'consumed'),
+      producedPerSecond: readNumber(row, 'produced'),
+      hasInterval: Number(row['seconds']) > 0,
+    }))
   }
 
   /**
@@ -250,7 +246,7 @@ export class HistoryStore {
     const ids = await this.#loadSeriesIds()
     const rows = await this.#database.run(
       `SELECT series::DOUBLE AS series, sum(consumed)::DOUBLE AS consumed, sum(produced)::DOUBLE AS produced,
-         sum(seconds)::DOUBLE AS seconds
+         sum(seconds)::DOUBLE AS seconds, count(produced) < count(*) AS has_gap
        FROM (FROM ${TOTALS_TABLE} UNION ALL FROM ${PARTITIONS_TABLE})
        WHERE time >= $1::INTEGER AND seconds > 0 GROUP BY series`,
       [sinceSeconds],
@@ -263,6 +259,7 @@ export class HistoryStore {
           consumedCount: readNumber(row, 'consumed'),
           producedCount: readNumber(row, 'produced'),
           seconds: Number(row['seconds']),
+          hasGap: row['has_gap'] === true,
         }
       )
     }
@@ -293,27 +290,28 @@ export class HistoryStore {
     return samplesByName
   }
 
-  /** Records produced per second by topic and bucket. Buckets without records are omitted. */
+  /** Records produced per second by topic and bucket. Buckets without records are omitted, and null marks a gap. */
   async readTopicRates(
     connectionId: ConnectionId,
     topics: readonly string[],
     { fromSeconds, toSeconds, bucketSeconds }: BucketRange,
-  ): Promise<ReadonlyMap<string, ReadonlyMap<number, number>>> {
+  ): Promise<ReadonlyMap<string, ReadonlyMap<number, number | null>>> {
     const names = topics.map((topic) => ({ groupId: '', topic, partition: -1 }))
     const nameById = await this.#namesById(connectionId, names)
     const rows = await this.#database.run(
       `SELECT series::DOUBLE AS series, ((time - $1::INTEGER) // $2::INTEGER)::DOUBLE AS bucket,
-         sum(produced)::DOUBLE AS produced, sum(seconds)::DOUBLE AS seconds
+         if(count(produced) = count(*), sum(produced), NULL)::DOUBLE AS produced, sum(seconds)::DOUBLE AS seconds
        FROM ${TOTALS_TABLE} WHERE time >= $1::INTEGER AND time < $3::INTEGER AND ${seriesIdFilter('$4')} GROUP BY 1, 2`,
       [fromSeconds, bucketSeconds, toSeconds, [...nameById.keys()].join(',')],
     )
-    const rates = new Map<string, Map<number, number>>()
+    const rates = new Map<string, Map<number, number | null>>()
     for (const row of rows) {
       const topic = nameById.get(Number(row['series']))?.topic ?? ''
-      const ratesByBucket = rates.get(topic) ?? new Map<number, number>()
+      const ratesByBucket = rates.get(topic) ?? new Map<number, number | null>()
       // A sample of a large cluster can cover more time than its bucket.
       const seconds = Math.max(bucketSeconds, readNumber(row, 'seconds') ?? 0)
-      ratesByBucket.set(Number(row['bucket']), (readNumber(row, 'produced') ?? 0) / seconds)
+      const count = readNumber(row, 'produced')
+      ratesByBucket.set(Number(row['bucket']), count === null ? null : count / seconds)
       rates.set(topic, ratesByBucket)
     }
     return rates

@@ -1,8 +1,10 @@
 /** Fetches the next committed record of many positions together. */
+
 import { KafkaError, type RecordSource, type TopicPartition } from '#broker'
 import { groupBy } from '#broker/base/group-by'
 import { partitionKey } from '#broker/base/partition-key'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
+import { withFollowers } from '../shared/cluster/followers.ts'
 import { EARLIEST, readOffsets } from '../shared/offsets/read-offsets.ts'
 import { countRecords } from '../shared/records/count-records.ts'
 
@@ -81,7 +83,7 @@ export async function readNextRecords<Row extends Position>(
     if (missing.length === 0 || shouldStop()) return found
     // Retention can have deleted a record since the start of its log was read.
     const queries = missing.map(({ topic, partition }) => ({ topic, partition, timestampMs: EARLIEST }))
-    const starts = await readOffsets(client, queries, signal)
+    const starts = await readOffsets(withFollowers(client), queries, signal)
     const moved = missing.map((row, index) => [row, starts[index]?.offset ?? -1] as const)
     await readFrom(moved.filter(([row, start]) => start > row.offset))
   } catch (error) {

@@ -4,6 +4,7 @@ import type { KafkaClient, TopicPartition } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
 import type { Figure } from '#contract/figure'
 import { sumLags } from '#contract/logic/health/lag'
+import { withFollowers } from '../shared/cluster/followers.ts'
 import { listUnreadGroups } from '../shared/cluster/result-gaps.ts'
 import { computeLag, type GroupWithOffsets, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { LATEST, readEndOffsetsWith, STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
@@ -53,6 +54,8 @@ export interface OffsetsSnapshot {
   readonly groups: readonly GroupSample[]
   /** True if a coordinator has not answered. */
   readonly isIncomplete?: boolean
+  /** True if groups are missing because of a failure. A login that may not read them is no failure. */
+  readonly lacksGroups?: boolean
   /** One sentence for each reason why groups are missing. */
   readonly gaps?: readonly string[]
   /** Set by the sampler. The stored counts have a hole before this time, so older ones cannot tell the age of a lag. */
@@ -88,6 +91,7 @@ export async function readOffsetsSnapshot(
   return {
     gaps: listUnreadGroups(listing, groups).map(({ reason }) => reason),
     isIncomplete: listing.failedBrokers.length > 0 || groups.some(({ error }) => error !== null),
+    lacksGroups: listing.failedBrokers.length > 0 || groups.some(({ error }) => error?.isRetriable),
     timeMs,
     stableOffsets,
     ...toOffsets(groups, partitions, { endOffsets, uncommitted }),
@@ -173,7 +177,7 @@ async function readStableOffsets(
       { topic, partition, timestampMs: LATEST },
     ]),
   )
-  const rows = await client.admin.listOffsets([...queries.values()], {
+  const rows = await withFollowers(client).admin.listOffsets([...queries.values()], {
     signal,
     isolation: 'readCommitted',
     timeoutMs: STATS_TIMEOUT_MS,

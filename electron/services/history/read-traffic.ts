@@ -2,6 +2,7 @@
 
 import { groupBy } from '#broker/base/group-by'
 import { describeError } from '#broker/base/logger'
+import { partitionKey } from '#broker/base/partition-key'
 import type { AppServices } from '#contract'
 import type { GroupStats } from '#contract/history'
 import { createRowRule } from '#contract/logic/health/group-rows'
@@ -51,9 +52,12 @@ export function createTrafficReader(sources: TrafficSources) {
     const topics = new Map<string, { recordsPerSec: number | null; hasRecords: boolean }>()
     for (const [key, endOffset] of snapshot.endOffsets) {
       const topic = key.slice(0, key.lastIndexOf('/'))
-      const producedCount = countsOf({ ...CLUSTER_SERIES, topic })?.producedCount ?? 0
+      const { producedCount = 0, hasGap = false } = countsOf({ ...CLUSTER_SERIES, topic }) ?? {}
       const hasRecords = endOffset !== 0 || topics.get(topic)?.hasRecords === true
-      topics.set(topic, { recordsPerSec: seconds === 0 ? null : producedCount / seconds, hasRecords })
+      topics.set(topic, {
+        recordsPerSec: seconds === 0 || hasGap ? null : (producedCount ?? 0) / seconds,
+        hasRecords,
+      })
     }
     const statsById = new Map(stats.map((entry) => [entry.groupId, entry]))
     const problems = new Map(
@@ -68,7 +72,10 @@ export function createTrafficReader(sources: TrafficSources) {
             const counts = countsOf({ groupId, topic, partition })
             return typeof counts?.consumedCount === 'number' ? [counts.consumedCount / counts.seconds] : []
           })
-          const recordsPerSec = rates.length === 0 ? null : rates.reduce((sum, rate) => sum + rate)
+          const recordsPerSec =
+            rates.length === 0 || rows.some((row) => snapshot.endOffsets.get(partitionKey(row)) === null)
+              ? null
+              : rates.reduce((sum, rate) => sum + rate)
           const part = { partitions: rows, uncommitted: uncommitted.filter((row) => row.topic === topic) }
           return { topic, recordsPerSec, lag: sumSampledLags(part, snapshot) }
         }

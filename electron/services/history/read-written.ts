@@ -4,6 +4,7 @@
  * requests, however many topics it has, and a later one costs two, and one more for each new hour. A peak costs
  * one more with each new hour (`find-disorder.ts`).
  */
+
 import type { KafkaClient, TopicPartition } from '#broker'
 import { BoundedCache } from '#broker/base/bounded-cache'
 import { groupBy } from '#broker/base/group-by'
@@ -11,6 +12,7 @@ import { partitionKey } from '#broker/base/partition-key'
 import { HOUR_MS, MINUTE_MS } from '#broker/base/units'
 import type { Written, WrittenTopic } from '#contract/written'
 import { formatItemError } from '../shared/cluster/cluster-access.ts'
+import { withFollowers } from '../shared/cluster/followers.ts'
 import type { OffsetSource } from '../shared/cluster/outage.ts'
 import {
   findOffsetsAtTimes,
@@ -141,7 +143,7 @@ async function readLogs(client: Client, names: readonly string[], signal: AbortS
       key: `${topicId} ${partitionKey({ topic, partition })}`,
     }))
   })
-  const ranges = await readStartAndEndOffsets(client, partitions, signal)
+  const ranges = await readStartAndEndOffsets(withFollowers(client), partitions, signal)
   const logs = partitions.flatMap((row, index): Log[] => {
     const { start, end } = ranges[index] ?? {}
     if (start?.error === null && end?.error === null)

@@ -19,7 +19,7 @@ export interface SeriesName {
 export const CLUSTER_SERIES: SeriesName = { groupId: '', topic: '', partition: -1 }
 
 export interface Sample extends SeriesName {
-  /** Null for topics, and when no partition has a known lag. */
+  /** Null for topics, when no partition has a known lag, and when a partition could not be read. */
   readonly lagRecords: number | null
   /**
    * The numbers of records consumed and produced in the interval; null if unknown, for example without a previous
@@ -27,6 +27,8 @@ export interface Sample extends SeriesName {
    */
   readonly consumedCount: number | null
   readonly producedCount: number | null
+  /** What is known of a group's lag or a topic's count that lacks a partition. Alerts can use it, but no chart does. */
+  readonly lowerBound?: number
   /** Set for a group whose offsets have moved forward through either a reset or a consumer that is no member. */
   readonly hasUnexplainedAdvance?: boolean
 }
@@ -41,9 +43,15 @@ export function computeSamples(
 ): readonly Sample[] {
   const producedByPartition = new Map<string, number>()
   const producedByTopic = new Map<string, number>()
+  const uncountedTopics = new Set<string>()
   for (const [key, endOffset] of current.endOffsets) {
     const previousEndOffset = previous?.endOffsets.get(key)
-    if (endOffset === null || previousEndOffset === null) continue
+    const topic = key.slice(0, key.lastIndexOf('/'))
+    if (endOffset === null || previousEndOffset === null) {
+      uncountedTopics.add(topic)
+      producedByTopic.set(topic, producedByTopic.get(topic) ?? 0)
+      continue
+    }
     // Count from 0 if the partition is new, or if its end offset has decreased because the topic was re-created.
     const producedCount =
       previous === null
@@ -55,7 +63,6 @@ export function computeSamples(
               : endOffset - previousEndOffset,
           )
     producedByPartition.set(key, producedCount)
-    const topic = key.slice(0, key.lastIndexOf('/'))
     producedByTopic.set(topic, (producedByTopic.get(topic) ?? 0) + producedCount)
   }
   const previousGroups = new Map(previous?.groups.map((group) => [group.groupId, group]))
@@ -65,34 +72,42 @@ export function computeSamples(
       previousGroup: previousGroups.get(group.groupId),
       producedByPartition,
       isFirstSnapshot,
+      lacksPartition: group.partitions.some((row) => current.endOffsets.get(partitionKey(row)) === null),
       hasJumped: group.progress?.jumpedAtMs === current.timeMs,
     }),
   )
   const topicSamples = [...producedByTopic]
-    .filter(([, producedCount]) => producedCount > 0)
+    .filter(([topic, producedCount]) => producedCount > 0 || uncountedTopics.has(topic))
     .map(([topic, producedCount]) => ({
       groupId: '',
       topic,
       partition: -1,
       lagRecords: null,
       consumedCount: null,
-      producedCount,
+      ...(uncountedTopics.has(topic)
+        ? { producedCount: null, lowerBound: producedCount }
+        : { producedCount }),
     }))
   // Commits and transactions write to Kafka's own topics, which nobody counts as traffic.
-  const producedCount =
-    sum([...producedByTopic].map(([topic, count]) => (topic.startsWith('__') ? 0 : count))) ??
-    (current.endOffsets.size > 0 ? null : 0)
-  // Idle partitions that were read say nothing about those that were not.
-  const isIdleUnproven = producedCount === 0 && producedByPartition.size < current.endOffsets.size
+  const producedCounts = topicSamples
+    .filter(({ topic }) => !topic.startsWith('__'))
+    .map((each) => each.producedCount)
+  const isUncounted = (row: GroupPartitionSample) => !producedByPartition.has(partitionKey(row))
+  const missesConsumption =
+    missesGroups(previous, current) ||
+    previous?.lacksGroups === true ||
+    groupSamples.some(({ total }) => total.hasUnexplainedAdvance) ||
+    (uncountedTopics.size > 0 && current.groups.some(({ partitions }) => partitions.some(isUncounted)))
+  const missesLag = missesGroups(previous, current) || groupSamples.some(({ total }) => 'lowerBound' in total)
   const clusterSample: Sample = {
     ...CLUSTER_SERIES,
-    lagRecords: missesLag(previous, current) ? null : sum(groupSamples.map(({ total }) => total.lagRecords)),
+    lagRecords: missesLag ? null : sum(groupSamples.map(({ total }) => total.lagRecords)),
     // Without a single known count, the sum is 0 only if there is nothing to count.
     consumedCount:
-      isFirstSnapshot || groupSamples.some(({ total }) => total.hasUnexplainedAdvance)
+      isFirstSnapshot || missesConsumption
         ? null
         : (sum(groupSamples.map(({ total }) => total.consumedCount)) ?? (current.gaps?.length ? null : 0)),
-    producedCount: isFirstSnapshot || isIdleUnproven ? null : producedCount,
+    producedCount: isFirstSnapshot || producedCounts.includes(null) ? null : (sum(producedCounts) ?? 0),
   }
   return [
     clusterSample,
@@ -102,13 +117,11 @@ export function computeSamples(
 }
 
 /**
- * True if a consumed partition could not be read, or a group of the previous snapshot. The sum of the rest would look
- * like a fall of the lag. What a login may never see is in no snapshot, and the pages mark such a sum with "at least".
+ * True if a coordinator has not answered, or if a group of the previous snapshot could not be read. The sum of the rest would
+ * look like a fall. What a login may never see is in no snapshot, and the pages mark such a sum with "at least".
  */
-function missesLag(previous: OffsetsSnapshot | null, current: OffsetsSnapshot): boolean {
-  const isUnread = (partition: GroupPartitionSample) =>
-    current.endOffsets.get(partitionKey(partition)) === null
-  if (current.groups.some(({ partitions }) => partitions.some(isUnread))) return true
+function missesGroups(previous: OffsetsSnapshot | null, current: OffsetsSnapshot): boolean {
+  if (current.lacksGroups) return true
   const groupIds = new Set(current.groups.map(({ groupId }) => groupId))
   return (
     Boolean(current.gaps?.length) && (previous?.groups ?? []).some(({ groupId }) => !groupIds.has(groupId))
@@ -141,11 +154,12 @@ function computeGroupSamples(
     readonly previousGroup: GroupSample | undefined
     readonly producedByPartition: ReadonlyMap<string, number>
     readonly isFirstSnapshot: boolean
+    readonly lacksPartition: boolean
     /** True if a reset has moved the offsets, or a commit has overwritten one. Such a move is not consumption. */
     readonly hasJumped: boolean
   },
 ): { readonly total: Sample; readonly partitions: readonly Sample[] } {
-  const { previousGroup, producedByPartition, isFirstSnapshot, hasJumped } = context
+  const { previousGroup, producedByPartition, isFirstSnapshot, lacksPartition, hasJumped } = context
   const previousLagByPartition = new Map(
     previousGroup?.partitions.map((partition) => [partitionKey(partition), partition.lagRecords]),
   )
@@ -182,11 +196,12 @@ function computeGroupSamples(
   )
   // The partitions that were read would pass for the whole group, too.
   const isPartial = isFirstSnapshot || producedCounts.includes(null)
+  const lagRecords = sum(samples.map((sample) => sample.lagRecords))
   const groupTotal: Sample = {
     groupId,
     topic: '',
     partition: -1,
-    lagRecords: sum(samples.map((sample) => sample.lagRecords)),
+    ...(lacksPartition ? { lagRecords: null, lowerBound: lagRecords ?? 0 } : { lagRecords }),
     consumedCount:
       hasUnexplainedAdvance || hasFirstCommit || isPartial
         ? null

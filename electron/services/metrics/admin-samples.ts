@@ -31,6 +31,7 @@ export interface HistorySample {
     readonly lagRecords: number | null
     readonly consumedCount: number | null
     readonly producedCount: number | null
+    readonly lowerBound?: number
     readonly hasUnexplainedAdvance?: boolean
   }[]
   /** By `partitionKey`; null for a partition that could not be read. */
@@ -38,6 +39,8 @@ export interface HistorySample {
   readonly previousEndOffsets?: HistorySample['endOffsets']
   /** True if a coordinator has not answered, so that groups can be missing. */
   readonly isIncomplete?: boolean
+  /** True if the cause is a failure, and not a missing permission. */
+  readonly lacksGroups?: boolean
   /** Groups whose members have changed. */
   readonly rebalancedGroupIds: readonly string[]
 }
@@ -125,7 +128,7 @@ export function sizeSamples(
 }
 
 export function historySamples(
-  { seconds, groups, samples, endOffsets, previousEndOffsets }: HistorySample,
+  { seconds, groups, samples, endOffsets, previousEndOffsets, lacksGroups = false }: HistorySample,
   topicNames: readonly string[],
 ): Sample[] {
   const groupCountByState = new Map([
@@ -154,18 +157,19 @@ export function historySamples(
     lagRecords,
     consumedCount,
     producedCount,
+    lowerBound,
     hasUnexplainedAdvance,
   } of samples) {
     if (partition >= 0) continue
     // The commits of groups and the markers of transactions are no records that an application has produced.
-    if (topic !== '' && !topic.startsWith('__')) producedByTopic.set(topic, producedCount ?? 0)
+    if (topic !== '' && !topic.startsWith('__')) producedByTopic.set(topic, producedCount ?? lowerBound ?? 0)
     if (item === '') continue
     const counts = (uncommittedById.get(item) ?? []).map(countLogOffsets)
     const isLowerBound = unreadGroupIds.has(item) || counts.includes(null)
     const uncommittedCount = counts.reduce((sum: number, count) => sum + (count ?? 0), 0)
     if (lagRecords !== null || isLowerBound || uncommittedCount > 0)
       metricSamples.push({
-        ...createSample('group_lag', lagRecords ?? 0, {
+        ...createSample('group_lag', lagRecords ?? lowerBound ?? 0, {
           item,
           isLowerBound: isLowerBound || lagRecords === null,
         }),
@@ -182,7 +186,7 @@ export function historySamples(
       )
   }
   for (const [item, count] of groupCountByState)
-    metricSamples.push(createSample('group_states', count, { item }))
+    metricSamples.push(createSample('group_states', count, { item, isLowerBound: lacksGroups }))
   const uncountedTopics = new Set([...uncountedKeys].map((key) => key.slice(0, key.lastIndexOf('/'))))
   if (seconds > 0)
     for (const [item, count] of producedByTopic)

@@ -3,9 +3,11 @@
  * at or after a timestamp, so the difference between the offsets for two timestamps is the number of records in that
  * interval.
  */
+
 import type { KafkaClient } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
 import { RATE_POINTS, type TopicRates } from '#contract/topics'
+import { withFollowers } from '../shared/cluster/followers.ts'
 import { LATEST, STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
 
 const HOUR_MS = 3_600_000
@@ -38,7 +40,7 @@ export async function readTopicRates(
     return { name, sampledPartitions, scaleFactor: partitions.length / Math.max(1, sampledPartitions.length) }
   })
   const listOffsetsAt = async (timestampMs: number, partitions: readonly SampledPartition[]) => {
-    const listedOffsets = await client.admin.listOffsets(
+    const listedOffsets = await withFollowers(client).admin.listOffsets(
       partitions.map((topicPartition) => ({ ...topicPartition, timestampMs })),
       { signal, timeoutMs: STATS_TIMEOUT_MS },
     )
@@ -84,7 +86,10 @@ export async function readTopicRates(
     })
     return {
       name,
-      recordsPerSec: partitionOffsets.length === 0 ? null : computeRates(partitionOffsets, scaleFactor),
+      recordsPerSec:
+        partitionOffsets.length < Math.max(1, sampledPartitions.length)
+          ? null
+          : computeRates(partitionOffsets, scaleFactor),
     }
   })
 }

@@ -8,6 +8,7 @@ import { exactFigure, unknownFigure, withDoubt } from '#contract/figure'
 import type { TopicStats } from '#contract/topics'
 import type { ConnectionId } from '#contract/values'
 import { formatItemError } from '../shared/cluster/cluster-access.ts'
+import { withFollowers } from '../shared/cluster/followers.ts'
 import { EARLIEST, LATEST, STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
 
 const MAX_TIMESTAMP = -3
@@ -105,9 +106,9 @@ export async function readTopicStats(
   const requestOptions = { signal, timeoutMs: STATS_TIMEOUT_MS }
   const [startOffsetResults, endOffsetResults, maxTimestampOffsets, configs, logDirs, producers] =
     await Promise.all([
-      client.admin.listOffsets(offsetQueries(EARLIEST), requestOptions),
-      client.admin.listOffsets(offsetQueries(LATEST), requestOptions),
-      client.admin.listOffsets(offsetQueries(MAX_TIMESTAMP), requestOptions),
+      withFollowers(client).admin.listOffsets(offsetQueries(EARLIEST), requestOptions),
+      withFollowers(client).admin.listOffsets(offsetQueries(LATEST), requestOptions),
+      withFollowers(client).admin.listOffsets(offsetQueries(MAX_TIMESTAMP), requestOptions),
       client.admin.describeConfigs(
         existingTopics.map(({ name }) => ({
           type: 'topic' as const,
@@ -152,13 +153,20 @@ export async function readTopicStats(
     const gapReason = explainOffsetGaps(cleanupPolicy, transactionalTopics.has(name))
     return {
       name,
-      records: withDoubt(withDoubt(offsets, 'atMost', gapReason), 'atLeast', unreadReason),
+      // A count that lacks partitions and includes gaps is no estimate, because it can be wrong by any factor.
+      records:
+        unreadReason !== null && gapReason !== null && readCount > 0
+          ? unknownFigure(`${unreadReason} ${gapReason}`, readAtMs)
+          : withDoubt(withDoubt(offsets, 'atMost', gapReason), 'atLeast', unreadReason),
       size: withDoubt(size, 'atLeast', unreadReason),
       cleanupPolicy,
       retentionMs: numericConfigValue(configResult?.configs, 'retention.ms'),
       minInSyncReplicas: numericConfigValue(configResult?.configs, 'min.insync.replicas'),
-      recordsPerSec: options.rateTracker.updateRate(options.connectionId, name, recordTotals.ends),
-      lastWriteMs: lastWriteMs >= 0 ? int64ToJson(lastWriteMs) : null,
+      recordsPerSec:
+        unreadReason === null
+          ? options.rateTracker.updateRate(options.connectionId, name, recordTotals.ends)
+          : null,
+      lastWriteMs: lastWriteMs >= 0 && unreadReason === null ? int64ToJson(lastWriteMs) : null,
       error: formatItemError(configResult?.error ?? null),
     }
   })
@@ -217,16 +225,17 @@ function countRecords(
  * Returns the topics with transactions. In these topics, some offsets are transaction markers instead of records.
  * Only recent transactions are detected, because leaders keep producer state for one day by default
  * (`producer.id.expiration.ms`). To be safe, the result also includes topics for which DescribeProducers fails, for
- * example on brokers older than Kafka 2.8.
+ * example on brokers older than Kafka 2.8. If a leader cannot be reached, the other partitions of its topic decide.
  */
 function topicsWithTransactions(
   partitions: Awaited<ReturnType<KafkaClient['admin']['describeProducers']>>,
 ): ReadonlySet<string> {
+  const answeredTopics = new Set(partitions.filter(({ error }) => error === null).map(({ topic }) => topic))
   return new Set(
     partitions
       .filter(
-        ({ error, producers }) =>
-          error !== null ||
+        ({ topic, error, producers }) =>
+          (error !== null && !(error.isRetriable && answeredTopics.has(topic))) ||
           producers.some(
             ({ coordinatorEpoch, transactionStartOffset }) =>
               coordinatorEpoch >= 0 || transactionStartOffset >= 0,

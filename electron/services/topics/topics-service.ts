@@ -10,6 +10,7 @@ import { AppError } from '#contract/errors'
 import type { PartitionDetail, TopicDetail, TopicSummary } from '#contract/topics'
 import { type ClusterAccess, formatItemError, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { toConfigEntries } from '../shared/cluster/config-entries.ts'
+import { withFollowers } from '../shared/cluster/followers.ts'
 import { toSizeGaps } from '../shared/cluster/result-gaps.ts'
 import { EARLIEST, LATEST, STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
 import { deleteRecords } from './delete-records.ts'
@@ -116,8 +117,8 @@ async function readTopic(
   // Only the metadata is required. Offsets, sizes and the cleanup policy are null if their requests time out.
   const options = { signal, timeoutMs: STATS_TIMEOUT_MS }
   const [startOffsets, endOffsets, logDirs, configs] = await Promise.all([
-    client.admin.listOffsets(offsetQueries(EARLIEST), options),
-    client.admin.listOffsets(offsetQueries(LATEST), options),
+    withFollowers(client).admin.listOffsets(offsetQueries(EARLIEST), options),
+    withFollowers(client).admin.listOffsets(offsetQueries(LATEST), options),
     client.admin.describeLogDirs([...new Set(partitionsWithLeader.map(({ leaderId }) => leaderId))], {
       ...options,
       partitions: topic.partitions.map(({ partition }) => ({ topic: name, partition })),

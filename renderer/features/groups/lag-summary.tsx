@@ -87,7 +87,9 @@ function unknownLagText({ kind, partitions }: GroupDetail, count: number): strin
     ? 'that you may not see'
     : kind === 'share'
       ? 'without a reported lag'
-      : 'without a leader'
+      : partitions.some(({ error }) => error?.includes('LEADER_NOT_AVAILABLE'))
+        ? 'without a leader'
+        : 'could not be read'
   return `${plural(count, 'partition')} ${reason}: ${count === 1 ? 'its' : 'their'} lag is unknown`
 }
 

@@ -3,10 +3,12 @@
  * that retention has deleted, and the marker that ends a transaction. Only a group that stands still can have such a
  * lag for long, so the others are not examined.
  */
+
 import { BoundedCache } from '#broker/base/bounded-cache'
 import { partitionKey } from '#broker/base/partition-key'
 import { MIB, MINUTE_MS } from '#broker/base/units'
 import type { ClusterView } from '../cluster/cluster-view.ts'
+import { withFollowers } from '../cluster/followers.ts'
 import { countRecords } from '../records/count-records.ts'
 import { EARLIEST, readOffsets } from './read-offsets.ts'
 
@@ -80,7 +82,9 @@ export async function findLagParts(
     partition,
     timestampMs: EARLIEST,
   }))
-  for (const [index, { offset, error }] of (await readOffsets(client, requests, signal)).entries())
+  for (const [index, { offset, error }] of (
+    await readOffsets(withFollowers(client), requests, signal)
+  ).entries())
     if (error === null) memory.logStarts.set(uniqueLookups[index]?.[0] ?? '', { offset, readAtMs: nowMs })
 
   const rows = positions.map((position) => {

@@ -1,6 +1,8 @@
 /** Reads offsets for the UI. A partition without a leader does not delay the results of the other partitions. */
+
 import { type ClusterMetadata, type KafkaClient, KafkaError } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
+import { withFollowers } from '../cluster/followers.ts'
 import type { OffsetSource } from '../cluster/outage.ts'
 
 /** Timeout of a ListOffsets request to a leader. If it expires, each partition of that leader gets an error. */
@@ -85,7 +87,7 @@ export async function readEndOffsets(
   return toEndOffsets(ends)
 }
 
-/** Like `readEndOffsets`, for a caller that has just read the metadata of these partitions. */
+/** Like `readEndOffsets`, for a lag whose caller has just read the metadata of these partitions. Followers can answer. */
 export const readEndOffsetsWith = createReader(LATEST)
 /** Like `readEndOffsetsWith`, for the log start offsets. */
 export const readStartOffsetsWith = createReader(EARLIEST)
@@ -98,7 +100,10 @@ function createReader(timestampMs: number) {
   ): Promise<ReadonlyMap<string, number>> => {
     const requests = partitions.map(({ topic, partition }) => ({ topic, partition, timestampMs }))
     return toEndOffsets(
-      await requestOffsets(client, requests, { leaderErrors: toLeaderErrors(metadata, partitions), signal }),
+      await requestOffsets(withFollowers(client), requests, {
+        leaderErrors: toLeaderErrors(metadata, partitions),
+        signal,
+      }),
     )
   }
 }

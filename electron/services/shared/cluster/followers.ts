@@ -1,0 +1,49 @@
+/** Reads from in-sync followers while a leader does not answer. Only what is shown may use them, and no change. */
+import { type KafkaClient, KafkaError } from '#broker'
+import { advice, type Caveat, incomplete } from '#contract/caveat'
+import { joinNames } from '#contract/logic/text/join-names'
+import type { OffsetSource } from './outage.ts'
+
+const UNCONFIRMED_TEXT =
+  'The leader does not answer, and has not confirmed the newest records to its follower'
+
+/**
+ * Returns a source whose offsets can come from followers. An end offset that may be too low is an error, so that no count or
+ * lag takes it for exact. Do not base a reset or a deletion on this source.
+ */
+export function withFollowers(client: OffsetSource): OffsetSource {
+  const { admin } = client
+  return {
+    metadata: (query) => client.metadata(query),
+    get linkPace() {
+      return client.linkPace ?? null
+    },
+    admin: {
+      listOffsets: async (queries, options) =>
+        (await admin.listOffsets(queries, { ...options, allowsFollowers: true })).map((result) =>
+          result.mayBeLow
+            ? { ...result, offset: -1, error: new KafkaError('OFFSET_NOT_AVAILABLE', UNCONFIRMED_TEXT) }
+            : result,
+        ),
+      listGroupOffsets: (...args) => admin.listGroupOffsets(...args),
+    },
+  }
+}
+
+/** Returns one note if followers have answered for these topics since `sinceMs`, in milliseconds since 1970. */
+export function describeBypass(
+  client: Partial<Pick<KafkaClient, 'findBypass'>>,
+  topics: readonly string[],
+  sinceMs: number,
+): Caveat[] {
+  const { brokerIds = [], mayLackRecords } = client.findBypass?.(topics, sinceMs) ?? {}
+  if (brokerIds.length === 0) return []
+  const subject =
+    brokerIds.length === 1
+      ? `Broker ${brokerIds[0]} did not answer, so its`
+      : `Brokers ${joinNames(brokerIds)} did not answer, so their`
+  const text = `${subject} partitions were read from in-sync followers.`
+  return mayLackRecords
+    ? [incomplete('bypassed', `${text} The newest records there were not confirmed yet, and were not read.`)]
+    : [advice(text, 'bypassed')]
+}
