@@ -10,6 +10,7 @@ import type { Gap, ListSubject } from '#contract/gaps'
 import { MAX_SUMMARY_GROUPS } from '#contract/groups'
 import type { GroupStats } from '#contract/history'
 import { foldFieldChanges } from '#contract/logic/changes/fold-field-changes'
+import { SILENCE_ID_PREFIX } from '#contract/logic/health/broker-problems'
 import { UNKNOWN_LAG_REASON } from '#contract/logic/health/lag'
 import { listLeftOverTopics } from '#contract/logic/health/left-over-offsets'
 import type { ResetStrategy } from '#contract/offsets'
@@ -374,12 +375,19 @@ async function inBatches<Item, Result>(
   return results
 }
 
+/** Returns the local time of day, with the date if it is not today's. */
+function formatSince(timeMs: number): string {
+  const [date = '', time = ''] = new Date(timeMs).toLocaleString('sv').split(' ')
+  return `${date === new Date().toLocaleDateString('sv') ? '' : `${date} `}${time.slice(0, 5)}`
+}
+
 export async function checkHealth({ client, connectionId, options }: ClusterContext) {
   const { items, caveats } = await client.health.check({ connectionId }, options)
   const problems = [
-    ...items.map(({ tone, title, reason }) => ({
+    ...items.map(({ id, tone, title, reason, since }) => ({
       level: tone === 'bad' ? 'broken' : 'notice',
-      problem: title,
+      problem:
+        id.startsWith(SILENCE_ID_PREFIX) && since ? `${title} since ${formatSince(since.timeMs)}` : title,
       reason,
     })),
     ...caveats

@@ -4,12 +4,12 @@ import type { ClusterMap } from '#contract/cluster-map'
 import { exactFigure, withDoubt } from '#contract/figure'
 import type { GroupStats } from '#contract/history'
 import { fakeLocalNode } from '../../../renderer/testing/fake-local-node.ts'
+import { joinNames } from '../text/join-names.ts'
 import {
   type ClusterFacts,
   describePartitionHealth,
   findAttentionItems,
   findUnknownDelays,
-  joinNames,
 } from './attention.ts'
 
 const delayOf = (seconds: number, kind: 'estimate' | 'atLeast' = 'estimate') =>

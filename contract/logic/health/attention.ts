@@ -12,15 +12,14 @@ import type { AttentionItem } from '../../health.ts'
 import { formatBytes } from '../text/format-bytes.ts'
 import { formatDuration } from '../text/format-duration.ts'
 import { formatInteger, formatPercent, plural } from '../text/format-number.ts'
+import { joinNames } from '../text/join-names.ts'
+import { findFailedLogDirs, findSilentBrokers } from './broker-problems.ts'
 import { capitalize, formatRoughDuration } from './forecast-text.ts'
 import type { Absence, Since } from './lag-history.ts'
 import { formatExactValue, formatValue } from './metric-value.ts'
 
 const DISK_NOTICE_RATIO = 0.85
 const DISK_CRITICAL_RATIO = 0.95
-
-/** Maximum number of names in a sentence. */
-const MAX_NAMES = 3
 
 /** When a lagging group started to lag, and the latest period in which it had fewer members than usual. */
 export interface LagHistory {
@@ -60,12 +59,18 @@ export interface ClusterFacts extends HealthFacts {
   readonly lagHistories?: ReadonlyMap<string, LagHistory>
   /** The earliest time at which a replica that is still out of sync left the ISR. Null if unknown. */
   readonly outOfSyncSinceMs?: number | null
+  /** When Loupe saw the controller fence a broker, by its id. */
+  readonly fencedSinceMs?: ReadonlyMap<number, number>
 }
 
 /** Returns the problems of a cluster, the most serious problem first. */
 export function findAttentionItems(facts: ClusterFacts): readonly AttentionItem[] {
   const leaderless = leaderlessItems(facts)
-  const underReplicated = [...brokerItems(facts), ...outOfSyncItems(facts)]
+  const underReplicated = [
+    ...brokerItems(facts),
+    ...findFailedLogDirs(facts.summary.brokers),
+    ...outOfSyncItems(facts),
+  ]
   const groups = groupItems(facts)
   const disks = diskItems(facts.summary.brokers)
   const services = [...(facts.services?.items ?? [])]
@@ -88,6 +93,7 @@ export function findAttentionItems(facts: ClusterFacts): readonly AttentionItem[
   const items = [
     ...controllerItems(facts),
     ...leaderless,
+    ...findSilentBrokers(facts.summary.brokers),
     ...underReplicated,
     ...services,
     ...ruleItems(otherRules),
@@ -168,7 +174,7 @@ export function countLeaderless({ summary, map }: Pick<ClusterFacts, 'summary' |
 }
 
 function leaderlessItems({ summary, map }: ClusterFacts): AttentionItem[] {
-  const names = leaderlessPartitionNames(map)
+  const names = map === undefined ? (summary.leaderlessNames ?? []) : leaderlessPartitionNames(map)
   const count = countLeaderless({ summary, map })
   if (count === 0) return []
   const unavailableSinceMs =
@@ -178,14 +184,15 @@ function leaderlessItems({ summary, map }: ClusterFacts): AttentionItem[] {
       id: 'leaders',
       tone: 'bad',
       title: `${plural(count, 'partition has', 'partitions have')} no leader`,
-      reason: names.length === 0 ? 'Reads and writes fail' : `Reads and writes fail: ${joinNames(names)}`,
+      reason:
+        names.length === 0 ? 'Reads and writes fail' : `Reads and writes fail: ${joinNames(names, count)}`,
       since: toSince(unavailableSinceMs ?? null),
       destination: { page: 'partitions' },
     },
   ]
 }
 
-function brokerItems({ summary, nodes, map }: ClusterFacts): AttentionItem[] {
+function brokerItems({ summary, nodes, map, fencedSinceMs }: ClusterFacts): AttentionItem[] {
   const fencedBrokers = summary.brokers.filter(({ isFenced }) => isFenced)
   // A partition whose only replica is on the broker is not under-replicated: it has no leader.
   const mayBeLeaderless =
@@ -204,14 +211,18 @@ function brokerItems({ summary, nodes, map }: ClusterFacts): AttentionItem[] {
           : mayBeLeaderless
             ? `${plural(partitionCount, 'replica is', 'replicas are')} offline`
             : `${plural(partitionCount, 'partition is', 'partitions are')} under-replicated`,
-      since: toSince(isRunning ? null : (node?.sinceMs ?? null)),
+      since: toSince(isRunning ? null : (node?.sinceMs ?? fencedSinceMs?.get(id) ?? null)),
       destination: node === undefined ? { page: 'broker', brokerId: id } : { page: 'localCluster' },
     }
   })
 }
 
+/** The id of the problem that a service reports if a reassignment explains all replicas that are out of sync. */
+export const REASSIGNMENT_ID = 'reassignment'
+
 /** Reports replicas that are out of sync although their broker is up. */
-function outOfSyncItems({ summary, map, outOfSyncSinceMs }: ClusterFacts): AttentionItem[] {
+function outOfSyncItems({ summary, map, outOfSyncSinceMs, services }: ClusterFacts): AttentionItem[] {
+  if (services?.items.some(({ id }) => id === REASSIGNMENT_ID)) return []
   const laggingBrokers = summary.brokers.filter(
     ({ isFenced, outOfSyncCount }) => !isFenced && outOfSyncCount > 0,
   )
@@ -364,14 +375,6 @@ export function describePartitionHealth({
   return underReplicatedCount > 0
     ? `${subjectText} a leader`
     : `${subjectText} a leader, all replicas in sync`
-}
-
-/** Joins names: `a, b and c`, or `a, b and 4 more`. */
-export function joinNames(names: readonly (string | number)[]): string {
-  if (names.length <= 1) return names.join('')
-  const isTruncated = names.length > MAX_NAMES
-  const leadingNames = isTruncated ? names.slice(0, MAX_NAMES - 1) : names.slice(0, -1)
-  return `${leadingNames.join(', ')} and ${isTruncated ? `${names.length - leadingNames.length} more` : names.at(-1)}`
 }
 
 function toSince(timeMs: number | null): Since | null {

@@ -5,14 +5,15 @@ import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import type { Broker, ClusterSummary } from '#contract/brokers'
 import { AppError } from '#contract/errors'
+import { MAX_NAMES } from '#contract/logic/text/join-names'
 import { type ClusterAccess, formatItemError, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { toConfigEntries } from '../shared/cluster/config-entries.ts'
 import { findFullestDisk } from '../shared/cluster/fullest-disk.ts'
+import { readController } from '../shared/cluster/read-controller.ts'
 import { toSizeGaps } from '../shared/cluster/result-gaps.ts'
 import type { ClusterWatches } from './cluster-watches.ts'
 import { electLeaders } from './elect-leaders.ts'
 import { toQuorum, toQuorumError } from './quorum.ts'
-import { readController } from './read-controller.ts'
 import { readPlacement } from './read-placement.ts'
 
 export function createBrokersService(
@@ -34,7 +35,7 @@ export function createBrokersService(
         const nodes = watches.getNodes(connectionId)
         const cluster = await readPlacement(admin, { nodes, signal })
         const gaps = await client.findGaps(['topics'], signal)
-        const whenController = readController(admin, signal)
+        const whenController = readController(client, { clock, signal })
         const frozenIds = new Set(nodes.filter(({ state }) => state === 'frozen').map(({ id }) => id))
         const logDirs = await admin.describeLogDirs(
           cluster.brokers
@@ -42,6 +43,8 @@ export function createBrokersService(
             .map(({ brokerId }) => brokerId),
           { timeoutMs: LOG_DIRS_TIMEOUT_MS, signal },
         )
+        // Without the permission, no request has gone to the brokers. After a failure, the check of the broker may be running.
+        if (logDirs.some(({ error }) => error !== null)) await client.greetBrokers(signal)
         const dirsByBroker = new Map(logDirs.map((dirs) => [dirs.brokerId, dirs]))
         const counts = countReplicas(
           cluster,
@@ -55,6 +58,7 @@ export function createBrokersService(
             reason: `The controller is unknown. ${refusal.message}`,
           })
         gaps.push(...toSizeGaps(logDirs))
+        const { silentBrokers } = client
         return {
           clusterId: cluster.clusterId,
           controllerId,
@@ -62,6 +66,10 @@ export function createBrokersService(
             const dirs = dirsByBroker.get(broker.brokerId)
             const hasLogDirs = dirs !== undefined && dirs.error === null
             const fullestDisk = dirs && dirs.directories.length > 1 && findFullestDisk(dirs.directories)
+            const failedLogDirs = (dirs?.directories ?? [])
+              .filter(({ error }) => error !== null)
+              .map(({ path }) => path)
+            const silence = silentBrokers.find(({ brokerId }) => brokerId === broker.brokerId)
             return {
               id: broker.brokerId,
               host: broker.host,
@@ -76,12 +84,15 @@ export function createBrokersService(
               diskTotalBytes: hasLogDirs && dirs.totalBytes >= 0 ? dirs.totalBytes : null,
               diskUsableBytes: hasLogDirs && dirs.usableBytes >= 0 ? dirs.usableBytes : null,
               ...(fullestDisk && { fullestDisk }),
+              ...(failedLogDirs.length > 0 && { failedLogDirs }),
+              ...(silence && { silence }),
               logDirError: frozenIds.has(broker.brokerId)
                 ? 'The broker is frozen and does not respond.'
                 : formatItemError(dirs?.error ?? null),
             }
           }),
           ...counts.totals,
+          ...(counts.leaderlessNames.length > 0 && { leaderlessNames: counts.leaderlessNames }),
           gaps,
         }
       }),
@@ -127,10 +138,13 @@ export function countReplicas(
     ClusterSummary,
     'topicCount' | 'partitionCount' | 'leaderlessCount' | 'underReplicatedCount'
   > = { topicCount: metadata.topics.size, partitionCount: 0, leaderlessCount: 0, underReplicatedCount: 0 }
+  const leaderlessNames: string[] = []
   for (const topic of metadata.topics.values()) {
     for (const partition of topic.partitions) {
       totals.partitionCount += 1
       if (partition.leaderId < 0) totals.leaderlessCount += 1
+      if (partition.leaderId < 0 && leaderlessNames.length < MAX_NAMES)
+        leaderlessNames.push(`${topic.name}-${partition.partition}`)
       if (partition.inSyncReplicas.length < partition.replicas.length) totals.underReplicatedCount += 1
       for (const brokerId of partition.replicas) {
         const counts = byBroker.get(brokerId) ?? { ...NO_REPLICAS }
@@ -142,5 +156,5 @@ export function countReplicas(
       }
     }
   }
-  return { byBroker, totals }
+  return { byBroker, totals, leaderlessNames }
 }

@@ -27,7 +27,7 @@ it('finds a partition that refuses writes, and a dead controller, while all brok
       configs: new Map([['min.insync.replicas', count]]),
     })),
   )
-  expect(await findMissingController(client, signal)).toEqual([])
+  expect(await findMissingController(client, { clock: systemRuntime.clock, signal })).toEqual([])
   expect(await findUnwritablePartitions(client, signal)).toEqual({ items: [] })
 
   await vi.waitFor(async () => {
@@ -48,5 +48,7 @@ it('finds a partition that refuses writes, and a dead controller, while all brok
   }, WAIT_TIMEOUT_MS)
 
   await cluster.supervisor.act(101, 'kill')
-  expect(await findMissingController(client, signal)).toMatchObject([{ tone: 'bad', id: 'controllers' }])
+  expect(await findMissingController(client, { clock: systemRuntime.clock, signal })).toMatchObject([
+    { tone: 'bad', id: 'controllers' },
+  ])
 })

@@ -1,16 +1,21 @@
 /** Failures that leave every broker up and every partition with a leader. */
 
 import { KafkaError } from '#broker'
+import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import type { AttentionItem } from '#contract/health'
-import { joinNames } from '#contract/logic/health/attention'
+import { REASSIGNMENT_ID } from '#contract/logic/health/attention'
 import { plural } from '#contract/logic/text/format-number'
+import { joinNames } from '#contract/logic/text/join-names'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
-import { isRefusal } from '../shared/rights/refusals.ts'
+import { readController } from '../shared/cluster/read-controller.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
 
-/** Longer than an election. */
-const CONTROLLER_TIMEOUT_MS = 5_000
+/** The first request finds a healthy controller. Both together last longer than an election. */
+const CONTROLLER_TIMEOUTS_MS = [1_000, 2_000] as const
+
+/** The request waits for the controller. */
+const REASSIGNMENTS_TIMEOUT_MS = 2_000
 
 type Problem = Omit<AttentionItem, 'since'>
 
@@ -19,18 +24,29 @@ export interface Findings {
   readonly gaps?: readonly string[]
 }
 
-/** A cluster that lacks the question, as managed ones do, has no such problem. Rejects if the login may not ask. */
-export async function findMissingController(client: ClusterView, signal: AbortSignal): Promise<Problem[]> {
-  const options = { timeoutMs: CONTROLLER_TIMEOUT_MS, signal }
-  try {
-    await client.admin.findController(options)
-    return []
-  } catch (error) {
-    if (!(error instanceof KafkaError) || isRefusal(error)) throw error
-    if (!error.isRetriable) return []
+/**
+ * A timeout alone proves nothing. The controller is missing only if two connections get no answer from it, while the brokers
+ * answer other requests before and after the second wait. A cluster that lacks the request, as managed ones do, has no such
+ * problem. Rejects if the login may not ask.
+ */
+export async function findMissingController(
+  client: ClusterView,
+  { clock, signal }: { readonly clock: Clock; readonly signal: AbortSignal },
+): Promise<Problem[]> {
+  let isProven = false
+  for (const timeoutMs of CONTROLLER_TIMEOUTS_MS) {
+    const silentCount = client.silentBrokers.length
+    const { refusal, isUnanswered } = await readController(client, { clock, signal, timeoutMs })
+    if (refusal) throw refusal
+    if (!isUnanswered) return []
+    const startedAtMs = clock.monotonicMs()
+    // The check of the brokers reports a cluster that does not answer at all.
+    if ((await client.metadata({ signal, topics: [], fresh: true }).catch(() => null)) === null) return []
+    const isLinkFine = clock.monotonicMs() - startedAtMs < timeoutMs / 2 + 2 * (client.link?.roundTripMs ?? 0)
+    await client.waitForBrokerChecks(signal)
+    isProven = isLinkFine && client.silentBrokers.length === silentCount
   }
-  // The check of the brokers reports a cluster that does not answer at all.
-  if ((await client.metadata({ ...options, topics: [], fresh: true }).catch(() => null)) === null) return []
+  if (!isProven) throw new KafkaError('REQUEST_TIMED_OUT', 'A broker or the network failed during the check')
   return [
     {
       id: 'controllers',
@@ -42,16 +58,14 @@ export async function findMissingController(client: ClusterView, signal: AbortSi
   ]
 }
 
-/** Leaves out the partitions of a broker that is down, which is reported itself. */
+/** Leaves out the partitions without a leader, which are reported themselves. */
 export async function findUnwritablePartitions(client: ClusterView, signal: AbortSignal): Promise<Findings> {
   // The check of the brokers reports this failure.
   const metadata = await client.metadata({ signal }).catch(() => null)
-  const liveIds = new Set(metadata?.brokers.map(({ brokerId }) => brokerId))
   const shrunkPartitions = [...(metadata?.topics ?? [])].flatMap(([topic, { partitions }]) =>
     partitions
       .filter(
-        ({ replicas, inSyncReplicas }) =>
-          inSyncReplicas.length < replicas.length && replicas.every((id) => liveIds.has(id)),
+        ({ leaderId, replicas, inSyncReplicas }) => leaderId >= 0 && inSyncReplicas.length < replicas.length,
       )
       .map(({ partition, inSyncReplicas }) => ({ topic, partition, inSyncCount: inSyncReplicas.length })),
   )
@@ -81,6 +95,33 @@ export async function findUnwritablePartitions(client: ClusterView, signal: Abor
   const title = `${plural(names.length, 'partition is', 'partitions are')} below min.insync.replicas`
   const reason = `Writes with acks=all fail: ${joinNames(names)}`
   return { items: [{ id: 'min-isr', tone: 'bad', title, reason, destination: { page: 'partitions' } }], gaps }
+}
+
+/** Returns a problem only if each replica that is out of sync on a running broker is one that a reassignment adds. */
+export async function findReassignments(client: ClusterView, signal: AbortSignal): Promise<Findings> {
+  // The check of the brokers reports this failure.
+  const metadata = await client.metadata({ signal }).catch(() => null)
+  const liveIds = new Set(metadata?.brokers.map(({ brokerId }) => brokerId))
+  const replicas = [...(metadata?.topics ?? [])].flatMap(([topic, { partitions }]) =>
+    partitions.flatMap(({ partition, replicas, inSyncReplicas }) =>
+      replicas
+        .filter((id) => liveIds.has(id) && !inSyncReplicas.includes(id))
+        .map((id) => ({ name: `${topic}-${partition}`, id })),
+    ),
+  )
+  if (replicas.length === 0) return { items: [] }
+  // Without the answer, the replicas are still reported as out of sync.
+  const moves = await client.admin
+    .listReassignments({ signal: AbortSignal.any([signal, AbortSignal.timeout(REASSIGNMENTS_TIMEOUT_MS)]) })
+    .catch(() => [])
+  const addedIds = new Map(moves.map((move) => [`${move.topic}-${move.partition}`, move.addingReplicas]))
+  if (!replicas.every(({ name, id }) => addedIds.get(name)?.includes(id))) return { items: [] }
+  const names = [...new Set(replicas.map(({ name }) => name))]
+  const title = `${plural(names.length, 'partition is', 'partitions are')} being reassigned`
+  const reason = `The new replicas are not in sync yet: ${joinNames(replicas.map(({ name, id }) => `${name} on broker ${id}`))}`
+  return {
+    items: [{ id: REASSIGNMENT_ID, tone: 'notice', title, reason, destination: { page: 'partitions' } }],
+  }
 }
 
 /** Names what the checks of brokers, partitions and groups miss, because Kafka hides it from the login. */

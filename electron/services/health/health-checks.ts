@@ -1,6 +1,7 @@
 /** What each feature contributes to the health of a cluster. A new feature adds a check to `HEALTH_CHECKS`. */
 
 import type { ApplicationLab } from '#broker/applications/model/application-lab'
+import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { HOUR_MS } from '#broker/base/units'
 import type { AppServices } from '#contract'
@@ -20,10 +21,16 @@ import type { Traffic } from '../shared/cluster/traffic.ts'
 import { listWorkloads } from '../shared/connect/list-workloads.ts'
 import { findRunningServices, type ServiceSources } from '../shared/owners/running-services.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
-import { findMissingController, findUnchecked, findUnwritablePartitions } from './cluster-checks.ts'
+import {
+  findMissingController,
+  findReassignments,
+  findUnchecked,
+  findUnwritablePartitions,
+} from './cluster-checks.ts'
 import { findGroupProblems } from './group-checks.ts'
 
 export interface HealthSources extends ServiceSources {
+  readonly clock: Clock
   readonly services: () => Pick<AppServices, 'brokers' | 'connect' | 'ksql' | 'metrics' | 'mirror'>
   /** False in a command that runs without the app. */
   readonly hasSamples: boolean
@@ -68,6 +75,7 @@ export const HEALTH_CHECKS: Readonly<
   Alerts: ({ connectionId, listAlertGaps }) => ({ items: [], gaps: listAlertGaps(connectionId) }),
   Controllers: checkControllers,
   'In-sync replicas': askCluster(findUnwritablePartitions),
+  Reassignments: askCluster(findReassignments),
   'Streams and share groups': askCluster(findGroupProblems),
   Connectors: checkConnectors,
   Queries: checkQueries,
@@ -83,6 +91,7 @@ export const BROKER_CHECKS: ReadonlySet<string> = new Set([
   'Rights',
   'Controllers',
   'In-sync replicas',
+  'Reassignments',
   'Streams and share groups',
   'Dead letters',
 ])
@@ -99,9 +108,11 @@ function askCluster(find: typeof findUnchecked) {
 }
 
 /** The app knows the controllers of its own clusters without a request. */
-async function checkControllers({ access, connectionId, signal }: CheckCall): Promise<CheckResult> {
+async function checkControllers({ access, connectionId, clock, signal }: CheckCall): Promise<CheckResult> {
   return {
-    items: isLocalId(connectionId) ? [] : await findMissingController(access.client(connectionId), signal),
+    items: isLocalId(connectionId)
+      ? []
+      : await findMissingController(access.client(connectionId), { clock, signal }),
   }
 }
 

@@ -1,6 +1,5 @@
 /** The `health` service. It reads only while a page, a command or an alert rule asks. */
 
-import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import { advice, incomplete } from '#contract/caveat'
 import type { Gap } from '#contract/gaps'
@@ -24,7 +23,6 @@ const NO_SAMPLES_NOTE =
   'Alerts, dead letters and remote tiers were not checked, because only the running app samples them, for the connections that it shows or keeps a history of.'
 
 interface HealthDependencies extends HealthSources {
-  readonly clock: Clock
   /** Aborts when the app stops. */
   readonly signal: AbortSignal
   /** Takes a sample of a local cluster, which has none right after a rest. */

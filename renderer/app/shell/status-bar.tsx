@@ -1,3 +1,5 @@
+import type { SilentBroker } from '#contract/brokers'
+import { findSilentBrokers, summarizeSilence } from '#contract/logic/health/broker-problems'
 import { plural } from '#contract/logic/text/format-number'
 import { countFiringAlerts } from '#contract/metrics'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
@@ -7,6 +9,7 @@ import { useBrokerCount } from '../../domain/cluster/use-cluster-summary.ts'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { connectionIndicator, GUARD_EXPLANATIONS, GUARD_STATES } from '../../domain/connection/environment.ts'
 import { useAlerts } from '../../domain/health/use-cluster-health.ts'
+import { useProblemTitle } from '../../domain/health/use-problem-title.ts'
 import { zoneCity, zoneLabel } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import { PageLink } from '../../navigation/navigation.tsx'
@@ -37,6 +40,7 @@ export function StatusBar({ summaryRef }: { readonly summaryRef: (element: HTMLE
           )}
           {typeof state?.kafkaVersion === 'string' && <span>Kafka {state.kafkaVersion}</span>}
           {brokerCounts.count > 0 && <span>{brokerCountText(brokerCounts.upCount, brokerCounts.count)}</span>}
+          <SilentBrokers connectionId={profile.id} brokers={state?.silentBrokers ?? []} />
           <span title={GUARD_EXPLANATIONS[guard]}>{GUARD_STATES[guard]}</span>
           {profile.kind === 'remote' && <TrafficButton key={profile.id} profile={profile} />}
           <span title={state?.error ?? undefined}>
@@ -45,6 +49,17 @@ export function StatusBar({ summaryRef }: { readonly summaryRef: (element: HTMLE
         </>
       )}
     </footer>
+  )
+}
+
+function SilentBrokers(props: { readonly connectionId: string; readonly brokers: readonly SilentBroker[] }) {
+  const formatTitle = useProblemTitle()
+  const [item] = findSilentBrokers(props.brokers.map((silence) => ({ silence })))
+  if (item === undefined) return null
+  return (
+    <PageLink to={routes.brokers(props.connectionId)} title={`${formatTitle(item)}. ${item.reason}.`}>
+      <StateDot tone={item.tone} label={summarizeSilence(props.brokers)} />
+    </PageLink>
   )
 }
 

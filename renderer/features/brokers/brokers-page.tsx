@@ -27,6 +27,7 @@ import { StatusBarText } from '../../ui/slots.tsx'
 import { SplitPane } from '../../ui/split-pane.tsx'
 import { TabPanel } from '../../ui/tabs.tsx'
 import { BalancerView } from './balancer/balancer-view.tsx'
+import { BrokerProblems } from './broker-problems.tsx'
 import { brokerColumns } from './columns.tsx'
 import { QuorumView } from './quorum-view.tsx'
 import { ReplicaMapView } from './replica-map-view.tsx'
@@ -97,6 +98,7 @@ export function BrokersPage() {
     >
       {actions.bannersAndDialogs}
       {search.view === 'brokers' && <IdleBrokersNotice connectionId={connectionId} />}
+      {search.view === 'brokers' && <BrokerProblems brokers={brokers} />}
       <TabPanel id="brokers" value={search.view}>
         {search.view === 'map' && <ReplicaMapView map={clusterMap} />}
         {search.view === 'balancer' && <BalancerView />}

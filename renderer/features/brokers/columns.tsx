@@ -2,12 +2,12 @@ import type { Broker } from '#contract/brokers'
 import type { LocalNode } from '#contract/local-cluster'
 import { formatPercent } from '#contract/logic/text/format-number'
 import { BrokerChip } from '../../domain/cluster/broker-chip.tsx'
+import { brokerStatus } from '../../domain/cluster/broker-state.ts'
 import { Bytes, Count } from '../../domain/values/values.tsx'
 import { Badge, StateDot } from '../../ui/badge.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { numberColumn } from '../../ui/data-table/number-column.tsx'
 import { Name } from '../../ui/name/name.tsx'
-import { brokerStatus } from './broker-state.ts'
 
 /**
  * Returns the columns of the table of brokers. `nodes` are the nodes of the local cluster; empty for other clusters.
@@ -39,9 +39,9 @@ export const brokerColumns = (nodes: readonly LocalNode[]): readonly Column<Brok
   {
     id: 'state',
     header: 'State',
-    width: 90,
+    width: 124,
     priority: 2,
-    sortBy: ({ isFenced }) => Number(isFenced),
+    sortBy: (broker) => Number(brokerStatus(broker).tone !== 'good'),
     cell: (broker) => {
       const { tone, label } = brokerStatus(
         broker,

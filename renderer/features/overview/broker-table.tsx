@@ -2,6 +2,7 @@ import type { Broker } from '#contract/brokers'
 import { formatBytes } from '#contract/logic/text/format-bytes'
 import { formatPercent } from '#contract/logic/text/format-number'
 import { BrokerChip } from '../../domain/cluster/broker-chip.tsx'
+import { brokerStatus } from '../../domain/cluster/broker-state.ts'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { Bytes, Count, MissingValue } from '../../domain/values/values.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'
@@ -47,6 +48,7 @@ export function BrokerTable({ brokers }: { readonly brokers: readonly Broker[] |
 function BrokerRow({ broker }: { readonly broker: Broker }) {
   const connectionId = useConnectionId()
   const { id, host, port, isFenced, leaderCount, outOfSyncCount, sizeBytes } = broker
+  const { tone, label } = brokerStatus(broker)
   return (
     <tr>
       <td>
@@ -59,7 +61,7 @@ function BrokerRow({ broker }: { readonly broker: Broker }) {
           >
             <Name text={`${host}:${port}`} />
           </PageLink>
-          {isFenced && <span className="overview-bad">down</span>}
+          {tone !== 'good' && <span className="overview-bad nowrap">{label.toLowerCase()}</span>}
         </span>
       </td>
       <td>

@@ -168,6 +168,7 @@ export function OverviewPage() {
 function useReplicaProblems(summary: ClusterSummary | undefined): {
   readonly map: ClusterMap | undefined
   readonly outOfSyncSinceMs: number | null
+  readonly fencedSinceMs: ReadonlyMap<number, number>
 } {
   const { id: connectionId } = useConnection()
   const hasProblem =
@@ -183,5 +184,15 @@ function useReplicaProblems(summary: ClusterSummary | undefined): {
     shouldReopen: true,
   })
   const map = hasProblem ? latest : undefined
-  return { map, outOfSyncSinceMs: map === undefined ? null : findOutOfSyncStartMs(map, clusterEvents) }
+  const fencedSinceMs = new Map<number, number>()
+  for (const { timeMs, what } of clusterEvents) {
+    // After a gap, an event can be that of an earlier failure, or can be late.
+    if (what.kind === 'gap') fencedSinceMs.clear()
+    else if (what.kind === 'broker' && what.change === 'fenced') fencedSinceMs.set(what.brokerId, timeMs)
+  }
+  return {
+    map,
+    fencedSinceMs,
+    outOfSyncSinceMs: map === undefined ? null : findOutOfSyncStartMs(map, clusterEvents),
+  }
 }

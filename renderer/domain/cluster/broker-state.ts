@@ -2,13 +2,15 @@
  * The displayed state of a broker. `Frozen` and `Fenced` are reported only for the local cluster, where Loupe monitors
  * each broker process.
  */
+
 import type { Broker } from '#contract/brokers'
 import type { LocalNode } from '#contract/local-cluster'
+import { labelSilence } from '#contract/logic/health/broker-problems'
 import type { StateTone } from '../../ui/badge.tsx'
 
 export interface BrokerStatus {
   readonly tone: StateTone
-  readonly label: 'Up' | 'Down' | 'Frozen' | 'Fenced'
+  readonly label: string
 }
 
 /**
@@ -16,10 +18,12 @@ export interface BrokerStatus {
  * clusters, `node` is undefined.
  */
 export function brokerStatus(
-  { isFenced }: Pick<Broker, 'isFenced'>,
+  { isFenced, silence, failedLogDirs }: Pick<Broker, 'isFenced' | 'silence' | 'failedLogDirs'>,
   node?: Pick<LocalNode, 'state' | 'isFenced'>,
 ): BrokerStatus {
   if (node?.state === 'frozen') return { tone: 'notice', label: 'Frozen' }
   if (node?.state === 'running' && node.isFenced) return { tone: 'notice', label: 'Fenced' }
-  return isFenced ? { tone: 'bad', label: 'Down' } : { tone: 'good', label: 'Up' }
+  if (isFenced) return { tone: 'bad', label: 'Down' }
+  if (silence) return labelSilence(silence)
+  return failedLogDirs ? { tone: 'bad', label: 'Disk failed' } : { tone: 'good', label: 'Up' }
 }

@@ -1,12 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import { KafkaError } from '#broker'
+import { ManualClock } from '#broker/base/clock'
 import { readController } from './read-controller.ts'
 
-const { signal } = new AbortController()
+const options = { clock: new ManualClock(), signal: new AbortController().signal }
 
 describe('readController', () => {
   it('returns the id of a controller that is not a broker', async () => {
-    await expect(readController({ findController: async () => 101 }, signal)).resolves.toEqual({
+    await expect(
+      readController({ admin: { findController: async () => 101 }, link: null }, options),
+    ).resolves.toEqual({
       controllerId: 101,
     })
   })
@@ -15,7 +18,10 @@ describe('readController', () => {
     'returns null instead of an error for %s',
     async (errorName) => {
       const findController = () => Promise.reject(new KafkaError(errorName))
-      const { controllerId, refusal } = await readController({ findController }, signal)
+      const { controllerId, refusal } = await readController(
+        { admin: { findController }, link: null },
+        options,
+      )
       expect([controllerId, refusal !== undefined]).toEqual([
         null,
         errorName === 'CLUSTER_AUTHORIZATION_FAILED',
