@@ -1,11 +1,12 @@
 /** User settings. The back end stores them, so they are the same in Electron and in a browser. */
 import { z } from 'zod'
+import { DEFAULT_MASKING_RULES } from './default-masking.ts'
 import { mutation, query, stream } from './define.ts'
 import { Racks } from './local-cluster.ts'
 import { DEFAULT_REMOTE_TIER, RemoteTier } from './remote-tier.ts'
 
 /** Maximum number of entries in each list of `MaskingRules`. */
-const MAX_MASKING_RULES = 100
+const MAX_MASKING_RULES = 200
 
 /** The highest value of `keptRecordsMib`. */
 export const MAX_KEPT_RECORDS_MIB = 4_096
@@ -14,9 +15,9 @@ const RuleList = z.array(z.string().min(1).max(500)).max(MAX_MASKING_RULES)
 
 /** Rules that select the sensitive parts of records. These parts are hidden while masking is on. */
 export const MaskingRules = z.object({
-  /** Names of headers, and names or paths of JSON fields at any depth. `*` matches any sequence of characters, and `!` at the start exempts a field. Case is ignored. */
+  /** Names of headers, and names or paths of JSON fields at any depth. `*` matches any text, `~` any whole words, and `(a|b)` either word. `!` at the start exempts a field. Case is ignored. */
   fields: RuleList,
-  /** Regular expressions in RE2 syntax. Every match is hidden. */
+  /** Regular expressions in RE2 syntax, or checks such as `{iban}`. Every match is hidden. */
   patterns: RuleList,
 })
 export type MaskingRules = z.infer<typeof MaskingRules>
@@ -82,21 +83,7 @@ export const DEFAULT_SETTINGS: Settings = {
   isLocalClusterSecured: false,
   containerBindHost: null,
   isMasking: false,
-  maskingRules: {
-    fields: [
-      '*password*',
-      '*secret*',
-      '*token*',
-      'authorization',
-      '*email*',
-      '*phone*',
-      '*address*',
-      '*name',
-      'iban',
-      'card*',
-    ],
-    patterns: ['[\\w.+-]+@[\\w-]+\\.[\\w.-]+'],
-  },
+  maskingRules: DEFAULT_MASKING_RULES,
   assistantAccess: {},
   masksForAssistants: true,
   scanLimit: 500,

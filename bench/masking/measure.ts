@@ -24,10 +24,14 @@ const masker = new Masker(DEFAULT_SETTINGS.maskingRules)
 const rows = SOURCES.map(measure)
 const total = (name: Exclude<keyof (typeof rows)[number], 'source'>) =>
   rows.reduce((sum, row) => sum + row[name], 0)
-console.table(rows)
-console.log(`Credentials: ${total('readableCredentials')} of ${total('credentials')} are readable.`)
-console.log(`Personal data: ${total('readablePersonal')} of ${total('personal')} fields are readable.`)
-console.log(`Hidden although harmless: ${total('hiddenHarmless')} of ${total('fields')} fields.`)
+for (const row of rows) print(JSON.stringify(row))
+print(`Credentials: ${total('readableCredentials')} of ${total('credentials')} are readable.`)
+print(`Personal data: ${total('readablePersonal')} of ${total('personal')} fields are readable.`)
+print(`Hidden although harmless: ${total('hiddenHarmless')} of ${total('fields')} fields.`)
+
+function print(line: string): void {
+  process.stdout.write(`${line}\n`)
+}
 
 function measure(source: PayloadSource) {
   const fields = readPayloads(path.join(folder, source.name)).flatMap((payload) =>
@@ -46,7 +50,9 @@ function measure(source: PayloadSource) {
   }
   for (const [kind, wrong] of flag === '--list' ? Object.entries(mistakes) : []) {
     const groups = groupBy(wrong, (field) => field.path.split('.').slice(-2).join('.'))
-    console.log(source.name, kind, [...groups].map(([name, { length }]) => `${name} ${length}`).join(', '))
+    print(
+      `${source.name} ${kind}: ${[...groups].map(([name, { length }]) => `${name} ${length}`).join(', ')}`,
+    )
   }
   return {
     source: source.isUnseen ? `${source.name} (unseen)` : source.name,

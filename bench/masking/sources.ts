@@ -10,7 +10,7 @@ export interface PayloadSource {
   readonly repository: string
   readonly commit: string
   readonly paths: readonly string[]
-  /** True if the default rules were finished before anybody looked at this source. */
+  /** True if this source was first read after the default rules had been tuned on the others. */
   readonly isUnseen?: boolean
   readonly credentials: readonly string[]
   readonly personal: readonly string[]
@@ -95,5 +95,31 @@ export const SOURCES: readonly PayloadSource[] = [
     paths: ['input/elasticapm/internal/modeldecoder/v2/testdata'],
     credentials: words(String.raw`cookie cookies.\w+`),
     personal: words('username email remote_address ip'),
+  },
+  {
+    name: 'gitlab',
+    repository: 'go-playground/webhooks',
+    commit: '02d182ac4769',
+    paths: ['testdata/gitlab'],
+    isUnseen: true,
+    credentials: [],
+    personal: words(
+      String.raw`\w*email \w*username (user|author|owner)_name (user|author|assignees?|reviewers|owners).name`,
+    ),
+  },
+  {
+    name: 'adyen',
+    repository: 'Adyen/adyen-java-api-library',
+    commit: 'bca8a14bd8bf',
+    paths: ['notification', 'balancePlatform-webhooks', 'checkout'].map(
+      (name) => `src/test/resources/mocks/${name}`,
+    ),
+    isUnseen: true,
+    credentials: words(
+      'sessionData paymentSession authorisationToken token authenticationValue encryptedSecurityCode',
+    ),
+    personal: words(String.raw`
+      \w*email phone.number fullName holderName ownerName accountNumber sortCode iban \w*address.\w+ cardSummary lastFour
+      (encrypted)?expiry(Month|Year|Date) encryptedCardNumber`),
   },
 ]

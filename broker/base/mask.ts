@@ -3,3 +3,8 @@ export const MASK = '••••'
 
 /** Replaces a quote in a message. */
 export const HIDDEN_QUOTE = '[hidden by masking]'
+
+/** True if masking has replaced a part of the text. */
+export function showsMask(text: string): boolean {
+  return text.includes(MASK) || text.includes(HIDDEN_QUOTE)
+}

@@ -10,13 +10,14 @@ import { describeError } from '../base/logger.ts'
 import { HIDDEN_QUOTE, MASK } from '../base/mask.ts'
 import { type Entered, FieldRules, ROOT_PLACE, type RulePlace } from '../base/paths/field-rules.ts'
 import { findJsonRoot } from '../base/paths/json-outline.ts'
-import { VALUE_NAME } from '../base/paths/labels.ts'
+import { type Label, listValuesWithoutKey } from '../base/paths/labels.ts'
 import { findLabelledValues, replaceRanges, type TextRange } from '../base/paths/text-labels.ts'
 import { type DeclaredNames, ValueView } from '../base/paths/value-view.ts'
 import { quoteJavaTrace, replaceQuotes } from '../base/quoted-text.ts'
 import { DataError } from './model/data-error.ts'
+import { VALUE_CHECKS, type ValueFinder } from './value-checks.ts'
 
-/** Names or paths of fields, in which `*` stands for any text and `!` at the start exempts a field, and RE2 patterns of values. */
+/** Names or paths of fields (`field-rules.ts`), and RE2 patterns of values or the names of checks (`value-checks.ts`). */
 export interface MaskerRules {
   readonly fields: readonly string[]
   readonly patterns: readonly string[]
@@ -34,7 +35,7 @@ type Replacements = Readonly<Record<'text' | 'json', (source: string) => string>
 
 const FIXED_MASKS: Replacements = { text: () => MASK, json: () => `"${MASK}"` }
 
-/** The default rule `*name` is for people. These headers of a dead letter name Java classes and a connector. */
+/** The rule `*name`, a default up to version 0.8.0, is for people. These headers of a dead letter name Java classes and a connector. */
 const CONNECT_NAME_HEADERS = /^__connect\.errors\.(exception\.class|class|connector)\.name$/
 
 /** The message of an exception in a dead letter, from Connect, Streams, Spring or Quarkus. It can quote any field. */
@@ -72,6 +73,8 @@ interface Walk {
   readonly isConfig?: boolean
   /** True for a sentence of Loupe, in which only the quotes and JSON are data. */
   readonly isMessage?: boolean
+  /** True for an object in other text, which can be a part of broken JSON. The last name of a path is enough there. */
+  readonly lacksParents?: boolean
 }
 
 /** A range, with its replacement if that is already known. */
@@ -79,10 +82,12 @@ type Edit = TextRange & { readonly text?: string }
 
 /** Applies masking rules. */
 export class Masker {
+  /** Gets each field of JSON that is hidden only because of a guess about the text beside it. */
+  onGuess: ((field: ValueView) => void) | null = null
   readonly #rules: FieldRules
-  readonly #rulesWithoutNames: FieldRules
+  readonly #rulesWithoutNames: FieldRules | null
   readonly #hasFields: boolean
-  readonly #valuePatterns: readonly RE2JS[]
+  readonly #valueFinders: readonly ValueFinder[]
   readonly #replacements: Replacements
   /** Patterns are the slowest step, and names repeat. */
   readonly #visibleNames = new Set<string>()
@@ -91,9 +96,11 @@ export class Masker {
   constructor({ fields, patterns }: MaskerRules, replacements = FIXED_MASKS) {
     this.#replacements = replacements
     this.#rules = new FieldRules(fields)
-    this.#rulesWithoutNames = new FieldRules(fields.filter((field) => field !== '*name'))
+    this.#rulesWithoutNames = fields.includes('*name')
+      ? new FieldRules(fields.filter((field) => field !== '*name'))
+      : null
     this.#hasFields = this.#rules.hidingRules.length > 0
-    this.#valuePatterns = patterns.map(compilePattern)
+    this.#valueFinders = patterns.map((pattern) => VALUE_CHECKS.get(pattern) ?? compilePattern(pattern))
   }
 
   /** Returns true if the whole value of a field with this name is hidden. "a.b" is hidden if `b` inside `a` would be. */
@@ -114,15 +121,34 @@ export class Masker {
   /** Like `enter`, for a property or an item of JSON. */
   enterValue(value: ValueView, { place = ROOT_PLACE, declaredNames }: MaskContext): Entered {
     if (!this.#hasFields) return { isHidden: false, place }
-    const names = value.listNames(declaredNames)
+    const ownNames = value.listNames(declaredNames)
+    const { labels } = value
+    const names = labels.length === 0 ? ownNames : [...ownNames, ...this.listLabelNames(labels)]
     const canPass = value.parent?.type === 'array' || (place.length > 0 && value.mayBeBranch(declaredNames))
-    return names.length === 0 ? { isHidden: false, place } : this.#rules.enter(place, names, canPass)
+    const entered = names.length === 0 ? { isHidden: false, place } : this.#rules.enter(place, names, canPass)
+    if (entered.isHidden && this.onGuess !== null && labels.length > 0) {
+      const pairNames = this.listLabelNames(labels.filter(({ basis }) => basis === 'pair'))
+      if (!this.#rules.enter(place, [...ownNames, ...pairNames]).isHidden) this.onGuess(value)
+    }
+    return entered
+  }
+
+  /** Returns the labels that count as names of their value. */
+  listLabelNames(labels: readonly Label[]): string[] {
+    return labels.filter((label) => this.#counts(label)).map(({ name }) => name)
+  }
+
+  #counts({ name, basis }: Label): boolean {
+    return basis !== 'neighbour' || this.#rules.equalsRule(name)
   }
 
   /** Returns true if the whole value of a header with this name is hidden. */
   hidesHeader(name: string): boolean {
     if (!this.hidesField(name)) return this.#hasFields && ERROR_MESSAGE_HEADER.test(name)
-    return !CONNECT_NAME_HEADERS.test(name) || this.#rulesWithoutNames.enter(ROOT_PLACE, [name]).isHidden
+    return (
+      !CONNECT_NAME_HEADERS.test(name) ||
+      (this.#rulesWithoutNames?.enter(ROOT_PLACE, [name]).isHidden ?? true)
+    )
   }
 
   /** Masks JSON or other text of a record. */
@@ -165,12 +191,14 @@ export class Masker {
     // In JSON, each string is a message of its own.
     if (json !== null && !/\S/.test(source.slice(json.end))) return this.#apply(source, [json])
     const text = this.maskQuotes(source)
-    const objects = this.#findObjects(text, walk)
+    const objects = this.#findObjects(text, { ...walk, lacksParents: true })
     // A label before an object hides it, and one inside it has been applied.
     const rest = replaceRanges(text, objects, ({ length }) => '\0'.repeat(length))
     const hasLabels = this.#hasFields && walk.isMessage !== true
     return this.#apply(text, [
-      ...(hasLabels ? findLabelledValues(rest, (name) => this.#rules.mayHide(name)) : []),
+      ...(hasLabels
+        ? findLabelledValues(rest, (label) => this.#counts(label) && this.#rules.mayHide(label.name))
+        : []),
       ...this.#findMatches(rest),
       ...objects,
     ])
@@ -182,13 +210,7 @@ export class Masker {
   }
 
   #findMatches(text: string): TextRange[] {
-    const ranges: TextRange[] = []
-    for (const pattern of this.#valuePatterns) {
-      const matcher = pattern.test(text) ? pattern.matcher(text) : null
-      while (matcher?.find())
-        if (matcher.start() < matcher.end()) ranges.push({ start: matcher.start(), end: matcher.end() })
-    }
-    return ranges
+    return this.#valueFinders.flatMap((find) => find(text))
   }
 
   /** Returns the JSON objects in a text, such as a line of a log. */
@@ -235,6 +257,9 @@ export class Masker {
     if (isCut && !(end === document.length && CUT_MEMBER.test(tail))) return false
     for (const match of isCut ? this.#findMatches(tail) : [])
       edits.push({ start: tailStart + match.start, end: tailStart + match.end })
+    const valuesWithoutKey = new Set(
+      isCut && this.#hasFields && !walk.isSchema ? findValuesWithoutKey(value) : [],
+    )
     return value.children.every((child, index) => {
       if (type === 'object') this.#maskName(child, value.children[index - 1]?.end ?? start, { walk, edits })
       const startsSchema = value.parent === null && child.name === 'schema' && isConnectSchema(child)
@@ -244,10 +269,15 @@ export class Masker {
         ? this.enter(walk.place, [child.name])
         : this.enterValue(child, walk)
       const isSecret = walk.isConfig === true && type === 'object' && isSecretSetting(child.name)
-      if (isHidden || isSecret || (isCut && this.#hasFields && !walk.isSchema && canLackLabel(child)))
+      if (isHidden || isSecret || valuesWithoutKey.has(child) || (walk.lacksParents && this.#endsPath(child)))
         return this.#hide(child, edits)
       return this.#visit(child, place === inner.place ? inner : { ...inner, place }, edits)
     })
+  }
+
+  #endsPath(value: ValueView): boolean {
+    const names = [...value.listNames(undefined), ...this.listLabelNames(value.labels)]
+    return names.some((name) => this.#rules.endsPath(name))
   }
 
   #hide({ type, start, end, document, source }: ValueView, edits: Edit[]): boolean {
@@ -286,12 +316,13 @@ function isConnectSchema({ document, start, parent }: ValueView): boolean {
   return /^(?:schema|payload)$/.test(parent?.children[0]?.name ?? '') && CONNECT_SCHEMA.test(document)
 }
 
-/** For a property of an object that is cut. The cut can have taken the label of a pair in a list. */
-function canLackLabel({ parent, name, labels, end, document }: ValueView): boolean {
-  if (parent?.type !== 'object' || parent.parent?.type !== 'array') return false
-  const last = parent.children.at(-1)
-  const isLabelCut = last !== undefined && last.end === document.length && last.end !== end
-  return VALUE_NAME.test(name) && (labels.length === 0 || isLabelCut)
+/** For an object that is cut. The cut can have taken the key of a pair in a list. */
+function findValuesWithoutKey({ type, parent, children, document }: ValueView): readonly ValueView[] {
+  if (type !== 'object' || parent?.type !== 'array') return []
+  const last = children.at(-1)
+  return last?.end === document.length
+    ? listValuesWithoutKey(children.slice(0, -1), last)
+    : listValuesWithoutKey(children)
 }
 
 const ESCAPES: Readonly<Record<string, string>> = { b: '\b', f: '\f', n: '\n', r: '\r', t: '\t' }
@@ -305,9 +336,16 @@ function decodeJsonString(token: string): string {
   )
 }
 
-function compilePattern(pattern: string): RE2JS {
+function compilePattern(pattern: string): ValueFinder {
   try {
-    return RE2JS.compile(pattern)
+    const compiled = RE2JS.compile(pattern)
+    return (text) => {
+      const ranges: TextRange[] = []
+      const matcher = compiled.test(text) ? compiled.matcher(text) : null
+      while (matcher?.find())
+        if (matcher.start() < matcher.end()) ranges.push({ start: matcher.start(), end: matcher.end() })
+      return ranges
+    }
   } catch (error) {
     throw new DataError(`The pattern ${pattern} is invalid: ${describeError(error)}`, {
       cause: error,

@@ -1,6 +1,9 @@
 /** Stores the user's settings on disk. */
 import path from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
 import type { Logger } from '#broker/base/logger'
+import { fieldsOf } from '#broker/base/objects'
+import { EARLIER_MASKING_RULES } from '#contract/default-masking'
 import { DEFAULT_SETTINGS, Settings } from '#contract/settings'
 import { JsonStore } from './json-store.ts'
 
@@ -16,7 +19,7 @@ export class SettingsStore {
         (storedSettings) => ({ ...DEFAULT_SETTINGS, ...storedSettings }) as Settings,
       ),
       initialValue: DEFAULT_SETTINGS,
-      migrations: [],
+      migrations: [upgradeMaskingRules],
       logger,
     })
   }
@@ -35,6 +38,12 @@ export class SettingsStore {
     this.#listeners.add(listener)
     return () => void this.#listeners.delete(listener)
   }
+}
+
+/** Rules that the user has edited stay as they are. */
+function upgradeMaskingRules(data: unknown): unknown {
+  const { maskingRules, ...otherSettings } = fieldsOf(data)
+  return isDeepStrictEqual(maskingRules, EARLIER_MASKING_RULES) ? otherSettings : data
 }
 
 function withoutUndefined(change: object): object {

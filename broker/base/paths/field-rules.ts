@@ -2,6 +2,8 @@
  * Matches the names and paths of masking rules, which apply at any depth. A walk through a value passes each field to `enter`,
  * with all names that the field has, and gives the resulting place to the fields inside it.
  */
+import { BoundedCache } from '../bounded-cache.ts'
+import { compileWordPattern, isWordPattern, splitWords, type Words } from './word-pattern.ts'
 
 /** The steps of rules that a walk has reached. */
 export type RulePlace = readonly number[]
@@ -18,8 +20,15 @@ export interface Entered {
 /** A rule with this mark exempts a field from the other rules. */
 const EXEMPTION_MARK = '!'
 const MAX_CACHED_NAMES = 10_000
+const MAX_CACHED_CHARACTERS = 500
 
-type Matcher = (lowerCaseName: string) => boolean
+/** The forms of a name that the rules compare. */
+interface Name {
+  readonly spellings: readonly string[]
+  readonly words: Words
+}
+
+type Matcher = (name: Name) => boolean
 
 /** One name of a rule. The next step of the rule has the next index. */
 interface Step {
@@ -33,8 +42,18 @@ interface Step {
 
 /** Returns a test for a whole name. `*` stands for any text, and letter case is ignored. */
 export function compileName(pattern: string): (name: string) => boolean {
-  const matches = compileMatcher(pattern)
+  const matches = compileWildcards(pattern)
   return (name) => matches(name.toLowerCase())
+}
+
+/** What the rules say about a name, wherever it stands. */
+interface Matches {
+  /** The indexes of the steps that match it. */
+  readonly steps: readonly number[]
+  /** True if it is the last name of a rule that hides. */
+  readonly endsRule: boolean
+  /** True if a rule that hides matches it with its dots. */
+  readonly isWholeRule: boolean
 }
 
 /** The rules for fields. */
@@ -43,18 +62,20 @@ export class FieldRules {
   readonly hidingRules: readonly string[]
   readonly #wholeNames: readonly Matcher[]
   readonly #lastNames: readonly Matcher[]
+  readonly #bareNames: readonly Matcher[]
   readonly #steps: readonly Step[]
-  readonly #firstSteps: RulePlace
+  readonly #matches = new BoundedCache<string, Matches>(MAX_CACHED_NAMES)
   readonly #resultsAtRoot = new Map<string, Entered>()
 
   constructor(rules: readonly string[]) {
     this.hidingRules = rules.filter((rule) => !rule.startsWith(EXEMPTION_MARK))
     this.#wholeNames = this.hidingRules.map(compileMatcher)
-    this.#lastNames = this.hidingRules.map((rule) =>
-      compileMatcher(splitRule(rule).findLast((name) => name !== '*') ?? rule),
-    )
+    const lastNameOf = (rule: string) => splitRule(rule).findLast((name) => name !== '*') ?? rule
+    this.#lastNames = this.hidingRules
+      .filter((rule) => splitRule(rule).length > 1)
+      .map((rule) => compileMatcher(lastNameOf(rule)))
+    this.#bareNames = this.hidingRules.map((rule) => compileMatcher(lastNameOf(rule).replace(/[*~]/g, '')))
     this.#steps = rules.flatMap(compileSteps)
-    this.#firstSteps = this.#steps.flatMap(({ isFirst }, index) => (isFirst ? index : []))
   }
 
   /** With `canPass`, a rule need not name the field, which can be the branch of a union. */
@@ -68,13 +89,20 @@ export class FieldRules {
 
   /** For a field whose parents are unknown. It is hidden if a rule can end with it. */
   mayHide(name: string): boolean {
-    if (this.enter(ROOT_PLACE, [name]).isHidden) return true
-    if (this.#steps.length === this.#firstSteps.length) return false
-    const names = listSpellings(name.slice(name.lastIndexOf('.') + 1))
-    return (
-      names.some((each) => this.#lastNames.some((matches) => matches(each))) &&
-      !this.#advance(ROOT_PLACE, names).isExempt
-    )
+    return this.enter(ROOT_PLACE, [name]).isHidden || this.endsPath(name)
+  }
+
+  /** True if the name is the last one of a rule with a path. */
+  endsPath(name: string): boolean {
+    if (this.#lastNames.length === 0) return false
+    const lastName = name.slice(name.lastIndexOf('.') + 1)
+    return this.#match(lastName).endsRule && !this.#advance(ROOT_PLACE, lastName).isExempt
+  }
+
+  /** True if the text is the name in a rule, with nothing in the place of its wildcards. */
+  equalsRule(text: string): boolean {
+    const name = readName(text)
+    return this.#bareNames.some((matches) => matches(name))
   }
 
   /** "a.b" counts as `b` inside `a`. */
@@ -85,10 +113,9 @@ export class FieldRules {
       let result = { place: start, isNamed: false, isExempt: false }
       for (const part of name.split('.')) {
         isInHidden ||= result.isNamed && !result.isExempt
-        result = this.#advance(result.place, listSpellings(part))
+        result = this.#advance(result.place, part)
       }
-      const spellings = listSpellings(name)
-      isNamed ||= result.isNamed || this.#wholeNames.some((matches) => spellings.some(matches))
+      isNamed ||= result.isNamed || this.#match(name).isWholeRule
       isExempt ||= result.isExempt
       for (const index of result.place) places.add(index)
     }
@@ -98,19 +125,34 @@ export class FieldRules {
     }
   }
 
-  #advance(start: RulePlace, spellings: readonly string[]) {
-    const places = new Set<number>()
+  #advance(start: RulePlace, name: string) {
+    const places = start.filter((index) => this.#steps[index]?.canWait)
     let [isNamed, isExempt] = [false, false]
-    for (const index of start.length === 0 ? this.#firstSteps : [...this.#firstSteps, ...start]) {
+    for (const index of this.#match(name).steps) {
       const step = this.#steps[index]
-      if (step?.canWait) places.add(index)
-      if (step === undefined || !spellings.some(step.matches)) continue
-      if (!step.isLast) places.add(index + 1)
-      else if (step.isExemption) isExempt = true
-      else isNamed = true
+      if (step === undefined || !(step.isFirst || start.includes(index))) continue
+      if (step.isLast && step.isExemption) isExempt = true
+      else if (step.isLast) isNamed = true
+      else if (!places.includes(index + 1)) places.push(index + 1)
     }
-    return { place: places.size === 0 ? ROOT_PLACE : [...places], isNamed, isExempt }
+    return { place: places.length === 0 ? ROOT_PLACE : places, isNamed, isExempt }
   }
+
+  #match(text: string): Matches {
+    const match = () => {
+      const name = readName(text)
+      return {
+        steps: this.#steps.flatMap(({ matches }, index) => (matches(name) ? index : [])),
+        endsRule: this.#lastNames.some((matches) => matches(name)),
+        isWholeRule: this.#wholeNames.some((matches) => matches(name)),
+      }
+    }
+    return text.length > MAX_CACHED_CHARACTERS ? match() : this.#matches.getOrCreate(text, match)
+  }
+}
+
+function readName(text: string): Name {
+  return { spellings: listSpellings(text), words: splitWords(text) }
 }
 
 /** JSON that was made from Protobuf has `cardNumber` for `card_number`, also where no schema says so. */
@@ -120,7 +162,14 @@ function listSpellings(name: string): string[] {
   return [lowerCaseName, name.replace(/(?<=[^.])[A-Z]/g, '_$&').toLowerCase()]
 }
 
+/** The marks of a word pattern can also be a part of a name, so such a pattern still matches that name. */
 function compileMatcher(pattern: string): Matcher {
+  const matchesText = compileWildcards(pattern)
+  const matchesWords = isWordPattern(pattern) ? compileWordPattern(pattern) : null
+  return ({ spellings, words }) => spellings.some(matchesText) || matchesWords?.(words) === true
+}
+
+function compileWildcards(pattern: string): (lowerCaseName: string) => boolean {
   const [first = '', ...middle] = pattern.toLowerCase().split('*')
   const last = middle.pop()
   if (last === undefined) return (name) => name === first

@@ -1,7 +1,10 @@
 /**
- * Finds the values that are named by a text beside them, as in `{"key": "pin", "value": 1}` or `["pin", 1]`. Only masks ask for
- * these names. No shape proves that a text is such a label, so a text counts wherever a pair can be meant.
+ * Finds the values that are named by a text beside them, as in `{"key": "pin", "value": 1}` or `["pin", 1]`. This is the only
+ * place that decides what a pair is: JSON, XML, other text and Connect's structs all pass their members to `findLabels`.
+ * It knows the names that pairs are built from, and no words of any business.
  */
+import { BoundedCache } from '../bounded-cache.ts'
+import { isSecretSetting } from '../config-secrets.ts'
 import type { JsonType } from './json-outline.ts'
 
 /** A property of an object, or an item of a list. */
@@ -12,55 +15,67 @@ export interface Member {
   readonly labelText: string | null
 }
 
-/** `item` is an object in a list. */
-export type Container = 'list' | 'item' | 'object'
+/** A name that a value gets from a text beside it. */
+export interface Label {
+  readonly name: string
+  /**
+   * `pair`: the structure says that the text names the value. `guess`: it only suggests that. `neighbour`: the text is the name of a
+   * credential in an ordinary field, and counts only if it equals a rule.
+   */
+  readonly basis: 'pair' | 'guess' | 'neighbour'
+}
 
 /** A longer text is no name. */
 export const MAX_LABEL_CHARACTERS = 500
 
-/** An object with more properties that are not null is a row. There, only a property such as `key` or `field` is a label. */
-const MAX_PAIR_MEMBERS = 8
-/** In an item with more properties beside the label, a text such as "card" is a category. */
-const MAX_UNNAMED_OTHERS = 3
+/** Of one kind in one object. Without a limit, an object of labels and values would take quadratic time. */
+const MAX_LABELS = 32
+const MAX_CACHED_NAMES = 10_000
 
-const FIELD_WORDS = 'key|field|path|attr|attribute|prop|property|param|parameter|header|column|col'
-const FIELD_LABEL = new RegExp(`^(?:k|(?:${FIELD_WORDS})(?:_?name)?)$`, 'i')
+/** In an object with more members beside it, a text such as "password" is a category. */
+const MAX_NEIGHBOURS = 3
 
-/** The name of a property whose text can be a label. */
-export const LABEL_NAME = new RegExp(`^[kn]$|(?:${FIELD_WORDS}|name|label|tag|variable|setting|option)$`, 'i')
+/** Credentials that can be numbers. No setting has such a name, so `isSecretSetting` lacks them. */
+const CODE_NAME = /^(?:pin|otp|cv[cv])$/i
 
-/** The name of a property that has a labelled value: `value`, `values`, `oldValue`, `v`, and Jaeger's `vStr`. */
-export const VALUE_NAME = /[vV]al(?:ue)?s?(?![a-z])|VAL(?:UE)?S?(?![A-Z])|^[vV]$|^v[A-Z_](?!t?ype$)/
+const KEY_WORDS = 'key|field|attr|attribute|prop|property|param|parameter|header|column|col'
+/** A member that makes its object a pair, whatever the other members are called. */
+const KEY_NAME = new RegExp(`^(?:k|(?:${KEY_WORDS})[_-]?(?:name)?)$`, 'i')
+/** A member that is a key if its object has a value. */
+const LABEL_NAME = new RegExp(
+  `^[kn]$|(?:${KEY_WORDS}|path|name|label|tag|variable|setting|option)_?\\d*$`,
+  'i',
+)
+/** A member that is a key if its object has only one other text. */
+const OWN_NAME = /^(?:n|name|label)$/i
+/** These describe a pair, as in JSON Patch. A type can also be its key, as in `{"type": "phone", "value": …}`. */
+const TYPE_NAME = /^op$|(?:type|kind)$/i
+
+/** A member that makes its object a pair: `value`, `oldValue`, OpenTelemetry's `stringValue`, FHIR's `valueString`, Jaeger's `vStr`. */
+const VALUE_NAME =
+  /^(?:old|new|previous|current|default|raw|string|str|text|int|long|double|number|bytes|binary)?_?val(?:ue)?s?$|^v(?:alue)?(?:_?(?:str|string|text|int|int64|integer|long|double|float64|binary))?$/i
+/** A member that is a value if its object has a key, such as `rejectedValue`. */
+const VALUE_WORD = /[vV]al(?:ue)?s?(?![a-z])|VAL(?:UE)?S?(?![A-Z])|^v[A-Z_](?!t?ype$)/
+/** The same for a member that is no object. An object under such a name is the body of an event. */
+const CONTENT_NAME = /^(?:content|data|text|string|number|integer)$/i
+/** The two sides of a changed field, as in an audit log. */
+const SIDE_NAME = /^(?:old|new|before|after|from|to|previous|current)$/i
+
+/** Most objects have none of these, and their names repeat. */
+const PAIR_NAMES = [KEY_NAME, OWN_NAME, VALUE_NAME, VALUE_WORD, CONTENT_NAME, SIDE_NAME]
+const pairNames = new BoundedCache<string, boolean>(MAX_CACHED_NAMES)
 
 /** The name of a list that names the items of the lists beside it, as `columnnames` does in wal2json's events. */
 export const COLUMNS_NAME = /(?:columns|cols|fields|headers?|keys?|names?)$/i
 
-/** The two sides of a changed field, as in an audit log. */
-const SIDE_NAME = /^(?:old|new|before|after|from|to|previous|current)$/i
-/** These describe a pair, as in JSON Patch. */
-const DESCRIPTION_NAME = /^op$|type$/i
-
-/** These say what they hold, so they are not the value of a pair. */
-const FACT_NAME =
-  /^(?:status|state|outcome|provider|currency|price|qty|quantity|sku|country|version|timestamp)$/i
-/** An amount can be the value of `"type": "salary"`, but not that of `"method": "card"`. */
-const AMOUNT_NAME = /^(?:amount|total)$/i
-/** As in `AddressChanged`, `EMAIL_SENT` and `card.created`. */
-const EVENT_TEXT = /(?:[^e]ed|sent|event)$/i
-
-/** False if the names show that a neighbour is a field of its own, as the status in `{"channel": "email", "status": "sent"}`. */
-export function canLabel(
-  label: { readonly name: string; readonly text: string },
-  neighbourName: string,
-): boolean {
-  if (LABEL_NAME.test(label.name) || VALUE_NAME.test(neighbourName)) return true
-  if (/(?:type|event)$/i.test(label.name) && EVENT_TEXT.test(label.text)) return false
-  return !FACT_NAME.test(neighbourName) && !(/method$/i.test(label.name) && AMOUNT_NAME.test(neighbourName))
+/** True for the name of a member that can be the key of a pair. */
+export function isKeyName(name: string): boolean {
+  return LABEL_NAME.test(name)
 }
 
-/** True for a text with the form of a name, a path, a JSON pointer or a flag. */
-export function isLabelText(text: string): boolean {
-  return /^[\p{L}\d_.:/$[\]-]+$/u.test(text) && /\p{L}/u.test(text) && !text.includes('://')
+/** True for the name of a member that can be the value of a pair. */
+export function isValueName(name: string): boolean {
+  return VALUE_NAME.test(name) || VALUE_WORD.test(name)
 }
 
 /** Returns the label, and its form with dots: `/user/pin`, `user[pin]` and `user:pin` mean `user.pin`, and `--pin` means `pin`. */
@@ -74,52 +89,114 @@ export function listLabelNames(label: string): string[] {
   return path === label || path === '' ? [label] : [label, path]
 }
 
-/** Returns the names that its neighbours give to each member. */
+/** Returns the labels of each member that has any. */
 export function findLabels<Each extends Member>(
   members: readonly Each[],
-  container: Container,
-): ReadonlyMap<Each, readonly string[]> {
-  const namesByMember = new Map<Each, readonly string[]>()
-  const present = container === 'list' ? members : members.filter(({ type }) => type !== 'null')
-  const add = (text: string, values: readonly Each[]) => {
+  container: 'list' | 'object',
+): ReadonlyMap<Each, readonly Label[]> {
+  const labelsByMember = new Map<Each, readonly Label[]>()
+  for (const { key, values, basis } of container === 'list' ? findInList(members) : findInObject(members)) {
+    const labels = listLabelNames(key.labelText ?? '').map((name) => ({ name, basis }))
     for (const value of values)
-      namesByMember.set(value, [...(namesByMember.get(value) ?? []), ...listLabelNames(text)])
+      if (value !== key) labelsByMember.set(value, [...(labelsByMember.get(value) ?? []), ...labels])
   }
-  const seenNames = new Set<string>()
-  for (const [index, label] of present.entries()) {
-    const isRow = container !== 'list' && present.length > MAX_PAIR_MEMBERS
-    if (isRow && !FIELD_LABEL.test(label.name) && label.name.toLowerCase() !== 'name') continue
-    // A name that is repeated without end would take quadratic time.
-    if (isRow && (seenNames.has(label.name) || seenNames.size >= MAX_PAIR_MEMBERS)) continue
-    if (isRow) seenNames.add(label.name)
-    const text = label.labelText
-    if (text === null || text.length > MAX_LABEL_CHARACTERS) continue
-    if (container !== 'list') {
-      const values = findValues(present, { label, text, isItem: container === 'item' })
-      add(
-        text,
-        values.filter(({ name }) => canLabel({ name: label.name, text }, name)),
-      )
-    } else if (isLabelText(text)) add(text, present.slice(index + 1, index + 2))
-  }
-  return namesByMember
+  return labelsByMember
 }
 
-function findValues<Each extends Member>(
+/** Returns the members of a cut object whose key the cut can have taken. `members` lacks a member that is cut itself. */
+export function listValuesWithoutKey<Each extends Member>(
   members: readonly Each[],
-  { label, text, isItem }: { readonly label: Each; readonly text: string; readonly isItem: boolean },
-): readonly Each[] {
-  const isNamed = LABEL_NAME.test(label.name)
-  if (!isNamed && (!isLabelText(text) || VALUE_NAME.test(label.name))) return []
-  const isField = isNamed && FIELD_LABEL.test(label.name)
-  const rest = members.filter((each) => each !== label)
-  const values = rest.filter(({ name }) => VALUE_NAME.test(name) || (isField && SIDE_NAME.test(name)))
-  const others = rest.filter(({ name, type }) => type !== 'boolean' && !DESCRIPTION_NAME.test(name))
-  if (values.length > 0 && (isNamed || isItem || others.length === 1)) return values
-  if (isItem && (isField || others.length === 1)) return others
-  const next = others.find((each) => members.indexOf(each) > members.indexOf(label))
-  if (isItem) return next && next.type !== 'number' && others.length <= MAX_UNNAMED_OTHERS ? [next] : []
-  // An object has names of its own, as in `{"type": "AddressChanged", "data": {…}}`.
-  if (others.length !== 1 || (others[0]?.type === 'object' && !isField)) return []
-  return isNamed || (next !== undefined && next.type !== 'number') ? others : []
+  cutMember?: Each,
+): Each[] {
+  if (members.some((member) => isKeyName(member.name) && hasText(member))) return []
+  const labelled = cutMember === undefined ? null : findLabels([...members, cutMember], 'object')
+  const isCutValue = cutMember !== undefined && isValueName(cutMember.name) && !labelled?.has(cutMember)
+  return [...members.filter(({ name }) => isValueName(name)), ...(isCutValue ? [cutMember] : [])]
+}
+
+interface Pair<Each> {
+  readonly key: Each
+  readonly values: readonly Each[]
+  readonly basis: Label['basis']
+}
+
+/** In a longer list, only a flag of a command line or the name of a credential labels the next item. */
+function findInList<Each extends Member>(items: readonly Each[]): Pair<Each>[] {
+  return items.flatMap((key, index): Pair<Each> | [] => {
+    const [text, value] = [key.labelText ?? '', items[index + 1]]
+    if (value === undefined || !hasNameText(key)) return []
+    if (items.length === 2 || text.startsWith('-')) return { key, values: [value], basis: 'pair' }
+    return namesCredential(text) ? { key, values: [value], basis: 'guess' } : []
+  })
+}
+
+function findInObject<Each extends Member>(all: readonly Each[]): Pair<Each>[] {
+  const members = all.filter(({ type }) => type !== 'null')
+  const texts = members.filter(hasText)
+  if (texts.length === 0 || members.length === 1) return []
+  const isSmall = members.filter(({ type }) => type !== 'boolean').length <= 2 * MAX_NEIGHBOURS
+  const mayBePair = members.some(
+    ({ name }) =>
+      name.length <= MAX_LABEL_CHARACTERS &&
+      pairNames.getOrCreate(name, () => PAIR_NAMES.some((each) => each.test(name))),
+  )
+  if (!mayBePair && !(isSmall && texts.some(({ labelText }) => namesCredential(labelText ?? '')))) return []
+  const keys = texts.filter(({ name }) => isKeyName(name))
+  const otherTexts = texts.filter((each) => !isKeyName(each.name) && !isValueName(each.name))
+  const plainValues = members.filter(({ name }) => VALUE_NAME.test(name))
+  const values = members.filter(({ name }) => isValueName(name))
+  const contents = members.filter(({ name, type }) => type !== 'object' && CONTENT_NAME.test(name))
+  const data = members.filter(({ name, type }) => type !== 'boolean' && !TYPE_NAME.test(name))
+
+  const pairOfKey = (key: Each): Pair<Each> => {
+    const isKey = KEY_NAME.test(key.name)
+    const sides = members.filter(({ name }) => SIDE_NAME.test(name))
+    const named = [...values.filter((each) => each !== key), ...(isKey ? sides : [])]
+    if (named.length > 0) return { key, values: named, basis: 'pair' }
+    if (sides.length > 0) return { key, values: sides, basis: 'guess' }
+    if (contents.length > 0) return { key, values: contents, basis: isKey ? 'pair' : 'guess' }
+    if (isKey) return { key, values: data, basis: data.length === 2 ? 'pair' : 'guess' }
+    const isAlone = data.length === 2 && OWN_NAME.test(key.name)
+    return { key, values: isAlone ? data.filter(({ type }) => type === 'string') : [], basis: 'guess' }
+  }
+  const hasOwnKey = keys.some(({ name }) => KEY_NAME.test(name))
+  const pairOfText = (key: Each): Pair<Each> => {
+    const isType = TYPE_NAME.test(key.name)
+    if (plainValues.length > 0 && (isType || !hasOwnKey))
+      return { key, values: plainValues, basis: isType || data.length === 2 ? 'pair' : 'guess' }
+    const isLabel = contents.length > 0 && (isType || namesCredential(key.labelText ?? ''))
+    return { key, values: isLabel ? contents : [], basis: 'guess' }
+  }
+  const pairOfCredential = (key: Each): Pair<Each> => {
+    const others = data.filter((each) => each !== key)
+    const later = new Set(members.slice(members.indexOf(key)))
+    const next = others.length === 1 ? others[0] : others.find((each) => later.has(each))
+    const canBeValue = next?.type !== 'number' || CODE_NAME.test(key.labelText ?? '')
+    const neighbours = next !== undefined && canBeValue && others.length <= MAX_NEIGHBOURS ? [next] : []
+    return { key, values: values.length > 0 ? values : neighbours, basis: 'neighbour' }
+  }
+  const hasValues = plainValues.length + contents.length > 0
+  const credentials = texts.filter((each) => !isValueName(each.name) && namesCredential(each.labelText ?? ''))
+  const pairs = [
+    ...keys.slice(0, MAX_LABELS).map(pairOfKey),
+    ...(hasValues ? otherTexts.filter(hasNameText).slice(0, MAX_LABELS).map(pairOfText) : []),
+  ].filter((pair) => pair.values.some((value) => value !== pair.key))
+  const unpaired = credentials.slice(0, MAX_LABELS).filter((each) => !pairs.some(({ key }) => key === each))
+  return [...pairs, ...unpaired.map(pairOfCredential)]
+}
+
+function hasText({ labelText }: Member): boolean {
+  return labelText !== null && labelText.length <= MAX_LABEL_CHARACTERS
+}
+
+/** True for a text with the form of a name, a path, a JSON pointer or a flag. */
+function hasNameText(member: Member): boolean {
+  const text = member.labelText ?? ''
+  return (
+    hasText(member) && /^[\p{L}\d_.:/$[\]-]+$/u.test(text) && /\p{L}/u.test(text) && !text.includes('://')
+  )
+}
+
+function namesCredential(text: string): boolean {
+  return /^[A-Za-z][A-Za-z_.-]{1,40}$/.test(text) && (CODE_NAME.test(text) || isSecretSetting(text))
 }

@@ -4,13 +4,14 @@
  */
 import { HIDDEN_QUOTE } from '../mask.ts'
 import {
-  canLabel,
-  isLabelText,
-  LABEL_NAME,
+  findLabels,
+  isKeyName,
+  type Label,
   listLabelNames,
   MAX_LABEL_CHARACTERS,
-  VALUE_NAME,
+  type Member,
 } from './labels.ts'
+import { findTagEnd, findXmlValues } from './xml-labels.ts'
 
 /** A part of a text. `start` is inclusive, and `end` is exclusive. */
 export interface TextRange {
@@ -20,7 +21,10 @@ export interface TextRange {
   readonly isInXml?: boolean
 }
 
-type IsWanted = (name: string) => boolean
+/** Says whether a value with this name is sought. A field's own name has the basis `pair`. */
+export type IsWanted = (label: Label) => boolean
+
+type IsLabel = (name: string) => boolean
 
 const WORD = /[\p{L}\d_$@](?:[\p{L}\d_.$@]|-(?!>))*/gu
 /** What can close a name, and what stands between it and its value: in PHP's `serialize` a `;`. Both can be escaped for JSON, a URL or XML. */
@@ -31,7 +35,13 @@ const QUOTED = /[bru]?(?:"((?:[^"\\]|\\[^])*)"|'((?:[^'\\]|\\[^])*)')/dy
 const AFTER_VALUE =
   /\s{0,200}(?:$|[)\]}>]|[/?]>|[,;&\s]\s{0,200}(?:[([{]|[bu]?["']|[\w.:-]{1,200}\s{0,8}[=:]))/y
 const NEXT_PARAMETER = /&[\w.%[\]-]{1,200}=|$/g
-const NEXT_NAME = /["']?([\w.-]{1,200})["']?\s{0,8}[=:]/y
+const NEXT_NAME = /[bu]?\\{0,8}["']?[\w.-]{1,200}\\{0,8}["']?\s{0,8}[=:]/y
+/** A value that can be the key of a pair. Its quotation marks can be escaped. */
+const KEY_TEXT = /[bu]?(?:\\{0,8}["']|&quot;)?([\p{L}\d_.:/$@-]{1,500})(?:\[[\w.-]{0,100}\])?/uy
+/** A value without quotation marks can contain a bracket, so only one before a separator closes an object. */
+const BRACKET = /[([{]|[)\]}](?=[\s,;)\]}]|$)/g
+/** Texts in quotation marks inside each other. */
+const MAX_QUOTE_DEPTH = 4
 const SOURCE_FILE = /\.(?:java|kt|scala|groovy|clj|py|[cm]?[jt]sx?|go|cs|rb|php|rs)$/
 const LINE_NUMBER = /:\d|:line \d|", line \d/y
 /** Before an `@`, the same text is a user and a password. */
@@ -43,12 +53,14 @@ const COLUMNS = /\(([^()]{1,5000})\)\s{0,8}(?:values\s{0,8}|=)(?=\()/gi
 /** Returns the values that `isWanted` names. The ranges can overlap, and are in no order. */
 export function findLabelledValues(text: string, isWanted: IsWanted): TextRange[] {
   if (!/[=:,<{%&("']|->|--/.test(text)) return []
-  const isLabel: IsWanted = (label) =>
-    label.length <= MAX_LABEL_CHARACTERS && listLabelNames(label).some(isWanted)
+  const isLabel: IsLabel = (label) =>
+    label.length <= MAX_LABEL_CHARACTERS &&
+    listLabelNames(label).some((name) => isWanted({ name, basis: 'pair' }))
   const ranges = [
     ...findAssignedValues(text, isLabel),
+    ...findPairValues(text, isWanted),
     ...findColumnValues(text, isLabel),
-    ...(text.includes('<') ? findXmlValues(text, isLabel) : []),
+    ...(text.includes('<') ? findXmlValues(text, { isLabel, isWanted }) : []),
   ]
   return ranges.filter(({ start, end }) => start < end)
 }
@@ -80,7 +92,7 @@ function matchAt(pattern: RegExp, text: string, start: number): RegExpExecArray 
   return pattern.exec(text)
 }
 
-function findColumnValues(text: string, isLabel: IsWanted): TextRange[] {
+function findColumnValues(text: string, isLabel: IsLabel): TextRange[] {
   for (const { 0: all, 1: columns = '', index } of text.includes('(') ? text.matchAll(COLUMNS) : [])
     if (columns.match(WORD)?.some(isLabel)) return [{ start: index + all.length, end: text.length }]
   return []
@@ -96,39 +108,93 @@ interface Word {
   readonly valueStart: number
 }
 
-function findAssignedValues(text: string, isLabel: IsWanted): TextRange[] {
+function findAssignedValues(text: string, isLabel: IsLabel): TextRange[] {
   const ranges: TextRange[] = []
   let previous: Word | null = null
-  /** The start of a `value=…` whose pair can have its name last. */
-  let openValueStart: number | null = null
-  /** Without a field such as `value`, only the next field can be the value of a pair. */
-  let hasValueName: boolean | undefined
-  const isOwnField = (word: Word, label: Word | null) =>
-    label !== null &&
-    isValueOf(text, word, label) &&
-    !canLabelNext(text, word, label) &&
-    !(hasValueName ??= (text.match(/\w+/g) ?? []).some((name) => VALUE_NAME.test(name)))
   for (let match = matchAt(WORD, text, 0); match !== null; ) {
     const word = readWord(text, match)
     let position = match.index + match[0].length
-    const isPairName = previous !== null && namesPair(text, word, previous)
-    const isNamed = (isPairName || isAssigned(text, word)) && listNames(text, word, previous).some(isLabel)
-    if (isNamed && !isOwnField(word, previous)) {
-      if (isPairName && previous !== null && openValueStart !== null)
-        ranges.push({ start: openValueStart, end: previous.start })
+    const isName = isAssigned(text, word) && (previous === null || !isValueOf(text, word, previous))
+    if (isName && listNames(text, word, previous).some(isLabel)) {
       const isLast = /[)\]}]/.test(text.charAt(word.valueStart)) && word.separator === ' '
       const value = isLast ? null : findValue(text, word)
       if (value !== null) ranges.push(value)
-      // The value of `name` can be the label of a pair too.
-      if (value !== null && (value.end === text.length || !LABEL_NAME.test(word.name))) position = value.end
+      // The value of `name` can be a label too.
+      if (value !== null && (value.end === text.length || !isKeyName(word.name))) position = value.end
     }
-    const end = match.index + match[0].length
     match = matchAt(WORD, text, position)
-    if (VALUE_NAME.test(word.name) && /[=:]/.test(word.separator)) openValueStart = word.valueStart
-    else if (/[)\]}][\s,]{0,8}[([{]/.test(text.slice(end, match?.index))) openValueStart = null
     previous = word
   }
   return ranges
+}
+
+type Assignment = Member & { readonly word: Word }
+
+/** Returns the values of pairs such as `key=pin, value=1`. */
+function findPairValues(text: string, isWanted: IsWanted, depth = 0): TextRange[] {
+  if (!/=|->|%3|:(?!\/\/)/.test(text)) return []
+  const { objects, quotes } = readObjects(text)
+  const words = objects
+    .flatMap((members) => [...findLabels(members, 'object')])
+    .flatMap(([{ word }, labels]) => (labels.some(isWanted) ? word : []))
+  const ranges: TextRange[] = []
+  for (const word of words.sort((a, b) => a.start - b.start)) {
+    const value = word.start < (ranges.at(-1)?.end ?? 0) ? null : findValue(text, word)
+    if (value !== null) ranges.push(value)
+  }
+  // In `key=pin 1234`, the value has no name.
+  for (const { name, labelText, word } of objects.flatMap((members) =>
+    members.length === 1 ? members : [],
+  )) {
+    const start = word.valueStart + (labelText?.length ?? 0) + 1
+    const hasRest = labelText !== null && /^[ ,][^)\]}]/.test(text.slice(start - 1, start + 1))
+    if (hasRest && isKeyName(name) && isWanted({ name: labelText, basis: 'guess' }))
+      ranges.push({ start, end: text.length })
+  }
+  const innerRanges = (depth < MAX_QUOTE_DEPTH ? quotes : []).flatMap(({ start, end }) =>
+    findPairValues(text.slice(start, end), isWanted, depth + 1).map((range) => ({
+      start: start + range.start,
+      end: start + range.end,
+    })),
+  )
+  return [...ranges, ...innerRanges]
+}
+
+/** Groups the assignments by their brackets. Where a name is repeated, as in a list of YAML, the next object begins. */
+function readObjects(text: string): { objects: Assignment[][]; quotes: TextRange[] } {
+  const objects: Map<string, Assignment>[] = []
+  const quotes: TextRange[] = []
+  const outer: (Map<string, Assignment> | null)[] = []
+  let members: Map<string, Assignment> | null = null
+  let position = 0
+  for (let match = matchAt(WORD, text, 0); match !== null; match = matchAt(WORD, text, position)) {
+    for (const [bracket] of text.slice(position, match.index + 1).matchAll(BRACKET)) {
+      const opens = '([{'.includes(bracket)
+      if (opens) outer.push(members)
+      members = opens ? null : (outer.pop() ?? null)
+    }
+    const word = readWord(text, match)
+    position = Math.max(match.index + match[0].length, findTagEnd(text, match.index - 1))
+    // The attributes of a whole tag are read as XML.
+    if (position > match.index + match[0].length) continue
+    if (!/[=:>{]|%3/.test(word.separator) || !isAssigned(text, word)) continue
+    if (members === null || members.has(word.name)) {
+      members = new Map()
+      objects.push(members)
+    }
+    const quote = findQuote(text, word.valueStart)
+    const content = quote && text.slice(quote.start, quote.end)
+    const labelText = content ?? matchAt(KEY_TEXT, text, word.valueStart)?.[1] ?? null
+    members.set(word.name, {
+      name: word.name,
+      type: labelText === null ? 'object' : 'string',
+      labelText,
+      word,
+    })
+    if (quote !== null) position = quote.end + 1
+    if (quote !== null && /[=:]/.test(content ?? '')) quotes.push(quote)
+  }
+  return { objects: objects.map((each) => [...each.values()]), quotes }
 }
 
 function readWord(text: string, { 0: name, index: start }: RegExpExecArray): Word {
@@ -143,8 +209,7 @@ function isAssigned(text: string, { name, start, isQuoted, separator, valueStart
   const before = text.slice(Math.max(0, start - 2), start)
   // An XML tag that is escaped, or that is cut or broken after its name.
   const tag = /(?:&lt;|<)(?:\w{1,20}:)?$/.exec(text.slice(Math.max(0, start - 25), start))?.[0]
-  if (tag !== undefined && separator !== ':' && matchAt(WHOLE_MARKUP, text, start - tag.length) === null)
-    return true
+  if (tag !== undefined && separator !== ':' && findTagEnd(text, start - tag.length) < 0) return true
   const end = start + name.length
   // A flag, or `PASSWORD 'x'`.
   if (separator === ' ')
@@ -161,25 +226,11 @@ function isAssigned(text: string, { name, start, isQuoted, separator, valueStart
   return !(isXmlPrefix || isJar || isHost || isLogger)
 }
 
-/** True for `card` in `method='card', …`. */
+/** True for `card` in `method='card', id=…`. Only `findLabels` can make it a label. */
 function isValueOf(text: string, word: Word, previous: Word): boolean {
+  if (matchAt(NEXT_NAME, text, word.valueStart) === null) return false
   if (!/[=:]/.test(previous.separator) || !/[, ]/.test(word.separator)) return false
   return /^\/?$/.test(text.slice(previous.valueStart, word.start).replace(/^[bu]?\\{0,8}["']/, ''))
-}
-
-function canLabelNext(text: string, word: Word, previous: Word): boolean {
-  const nextName = word.separator === ',' ? matchAt(NEXT_NAME, text, word.valueStart)?.[1] : undefined
-  return nextName === undefined || canLabel({ name: previous.name, text: word.name }, nextName)
-}
-
-/** True for `pin` in `key=pin, value=1`. */
-function namesPair(text: string, word: Word, previous: Word): boolean {
-  if (!isValueOf(text, word, previous)) return false
-  // An XML element has its own rules.
-  if (/[/>]/.test(text.charAt(word.valueStart))) return false
-  return (
-    LABEL_NAME.test(previous.name) || VALUE_NAME.test(matchAt(NEXT_NAME, text, word.valueStart)?.[1] ?? '')
-  )
 }
 
 /** A name can begin with the rest of an escape, as in `\npin`, `%26pin` or Java's `-Dpin`, and it can have two words. */
@@ -195,82 +246,17 @@ function listNames(text: string, { name, start }: Word, previous: Word | null): 
 
 function findValue(text: string, { start: nameStart, separator, valueStart: start }: Word): TextRange | null {
   if (text.startsWith(HIDDEN_QUOTE, start)) return null
-  const quoted = separator === '{' ? null : matchAt(QUOTED, text, start)
-  const [from, to] = quoted?.indices?.[1] ?? quoted?.indices?.[2] ?? []
-  if (from !== undefined && to !== undefined && matchAt(AFTER_VALUE, text, to + 1) !== null)
-    return { start: from, end: to, isInXml: /^\s{0,8}</.test(text) }
+  const quote = separator === '{' ? null : findQuote(text, start)
+  if (quote !== null) return { ...quote, isInXml: /^\s{0,8}</.test(text) }
   // A URL escapes the `&` in a value.
   const isInUrl = separator === '=' && /[?&]/.test(text.charAt(nameStart - 1))
   return { start, end: (isInUrl ? matchAt(NEXT_PARAMETER, text, start)?.index : null) ?? text.length }
 }
 
-// A quotation mark ends at the next one of its kind, so only the last of each kind is read to the end of the text.
-const MARKUP = /<!\[CDATA\[|<!--|<(\/?)([\p{L}_][\p{L}\d_.:-]*)(\s(?:[^<>"']|"[^"]*"|'[^']*')*|\/)?>/gu
-const WHOLE_MARKUP = new RegExp(MARKUP.source, 'uy')
-const ATTRIBUTE = /(?<![\w.:-])([\w.:-]{1,200})\s{0,8}=\s{0,8}(?:"([^"]*)"|'([^']*)'|([^\s"'>]+))/dg
-
-/** Returns the texts and attributes inside the elements that are named. The tags stay, so that the text is still XML. */
-function findXmlValues(text: string, isLabel: IsWanted): TextRange[] {
-  const ranges: TextRange[] = []
-  const add = (start: number, end: number) => {
-    if (/\S/.test(text.slice(start, end))) ranges.push({ start, end, isInXml: true })
-  }
-  const isLabelValue = (value: string) => isLabelText(value) && isLabel(value)
-  let open: { readonly name: string; depth: number } | null = null
-  /** The element before, if its text is a label. */
-  let lastLabel: { readonly name: string; readonly text: string } | null = null
-  let position = 0
-  for (let match = matchAt(MARKUP, text, 0); match !== null; match = matchAt(MARKUP, text, position)) {
-    const { 0: markup, 1: slash, 2: name, index } = match
-    const content = text.slice(position, index)
-    if (open !== null) add(position, index)
-    position = index + markup.length
-    if (name === undefined) {
-      // Outside a named element, the content can be XML too.
-      if (open === null) continue
-      const mark = markup === '<!--' ? '-->' : ']]>'
-      const end = text.indexOf(mark, position)
-      add(position, end < 0 ? text.length : end)
-      position = end < 0 ? text.length : end + mark.length
-    } else if (slash === '/') {
-      lastLabel = isLabelValue(content.trim()) ? { name: removePrefix(name), text: content.trim() } : null
-      if (open?.name === name) open.depth -= 1
-      if (open?.depth === 0) open = null
-    } else {
-      const isEmpty = markup.endsWith('/>')
-      const isLeaf = isEmpty || text.startsWith('</', text.indexOf('<', position))
-      const attributes = listAttributes(markup, index)
-      const hasValue = (label: (typeof attributes)[number]) =>
-        !isEmpty ||
-        attributes.some(
-          (each) => each !== label && canLabel({ name: label.name, text: label.value }, each.name),
-        )
-      const label = attributes.find(
-        (each) => (isLeaf || LABEL_NAME.test(each.name)) && isLabelValue(each.value) && hasValue(each),
-      )
-      const isNextNamed = lastLabel !== null && canLabel(lastLabel, removePrefix(name))
-      if (open === null && (isNextNamed || label !== undefined || isLabel(name))) open = { name, depth: 0 }
-      lastLabel = null
-      if (open === null) continue
-      for (const each of attributes)
-        if (each !== label || open.depth > 0 || isLabel(name)) add(each.start, each.end)
-      if (open.name === name && !isEmpty) open.depth += 1
-      if (open.depth === 0) open = null
-    }
-  }
-  if (open !== null) add(position, text.length)
-  return ranges
-}
-
-function removePrefix(name: string): string {
-  return name.slice(name.indexOf(':') + 1)
-}
-
-/** Leaves out the namespaces. `offset` is the place of the tag in its text. */
-function listAttributes(tag: string, offset: number): (TextRange & { name: string; value: string })[] {
-  return [...tag.matchAll(ATTRIBUTE)].flatMap(({ 1: name = '', indices }) => {
-    const [start = 0, end = 0] = indices?.[2] ?? indices?.[3] ?? indices?.[4] ?? []
-    const value = tag.slice(start, end)
-    return /^xmlns\b/.test(name) ? [] : { name, value, start: offset + start, end: offset + end }
-  })
+/** Returns the content of the quotation marks at `start`, if its end is certain. */
+function findQuote(text: string, start: number): TextRange | null {
+  const quoted = matchAt(QUOTED, text, start)
+  const [from, to] = quoted?.indices?.[1] ?? quoted?.indices?.[2] ?? []
+  if (from === undefined || to === undefined) return null
+  return matchAt(AFTER_VALUE, text, to + 1) === null ? null : { start: from, end: to }
 }

@@ -7,7 +7,7 @@
  */
 
 import { findJsonRoot, type JsonChild, type JsonSpan, type JsonType, readJsonScalar } from './json-outline.ts'
-import { COLUMNS_NAME, findLabels, MAX_LABEL_CHARACTERS, type Member } from './labels.ts'
+import { COLUMNS_NAME, findLabels, type Label, MAX_LABEL_CHARACTERS, type Member } from './labels.ts'
 import { type NameOptions, selectNamed } from './select-named.ts'
 import {
   EVENT_FIELD,
@@ -48,6 +48,8 @@ export interface PathOptions extends DeclaredNames, NameOptions {
   readonly findsCopies?: boolean
   /** If true, `a.b` also leads to the name "a.b.c", and to a value with that label, as in `{"key": "a.b", "value": 1}`. */
   readonly findsSecrets?: boolean
+  /** If true, `findsSecrets` also follows a label that is only a guess. A write must not. */
+  readonly followsGuesses?: boolean
 }
 
 /** A JSON value, and its place in a key or value. */
@@ -64,7 +66,7 @@ export class ValueView implements JsonChild, Member {
   #children: readonly ValueView[] | undefined
   #embedded: ValueView | null | undefined
   #columnLists: readonly ValueView[] | undefined
-  #labelsByChild: ReadonlyMap<ValueView, readonly string[]> | undefined
+  #labelsByChild: ReadonlyMap<ValueView, readonly Label[]> | undefined
 
   private constructor(document: string, span: JsonSpan & { name?: string }, parent: ValueView | null) {
     this.type = span.type
@@ -206,20 +208,20 @@ export class ValueView implements JsonChild, Member {
     }
     for (const child of this.children) {
       if (child.name.includes('.') && child !== this.unionValue) follow(child.name, child)
-      for (const label of child.labels) follow(label, child)
+      for (const { name, basis } of child.labels)
+        if (basis === 'pair' || options.followsGuesses) follow(name, child)
     }
   }
 
   /** The texts beside this value that can name it (`labels.ts`). */
-  get labels(): readonly string[] {
+  get labels(): readonly Label[] {
     const { parent } = this
-    if (parent === null || parent.type === 'string') return NO_NAMES
-    const holder = parent.parent?.unionValue === parent ? parent.parent : parent
-    const container = parent.type === 'array' ? 'list' : holder.parent?.type === 'array' ? 'item' : 'object'
-    parent.#labelsByChild ??= findLabels(parent.children, container)
-    const labels = parent.#labelsByChild.get(this) ?? NO_NAMES
+    if (parent === null || parent.type === 'string') return NO_LABELS
+    parent.#labelsByChild ??= findLabels(parent.children, parent.type === 'array' ? 'list' : 'object')
+    const labels = parent.#labelsByChild.get(this) ?? NO_LABELS
     const columns = parent.type === 'array' ? parent.#findColumnNames(Number(this.name)) : NO_NAMES
-    return columns.length === 0 ? labels : [...labels, ...columns]
+    if (columns.length === 0) return labels
+    return [...labels, ...columns.map((name): Label => ({ name, basis: 'pair' }))]
   }
 
   /** For a list of values, or a row in a list of rows. Returns the names at `index` in the lists of columns beside it. */
@@ -232,7 +234,7 @@ export class ValueView implements JsonChild, Member {
     const isCut = this.end === this.document.length
     return table.#columnLists.flatMap(({ children }) =>
       children !== this.children && (isCut || children.length === this.children.length)
-        ? (children[index]?.labelText ?? [])
+        ? (children[index]?.labelText ?? children[index]?.find(['name'], ANY_CASE)[0]?.labelText ?? [])
         : [],
     )
   }
@@ -245,10 +247,10 @@ export class ValueView implements JsonChild, Member {
     return value?.type === 'string' && value.end - value.start <= MAX_LABEL_CHARACTERS ? value.text : null
   }
 
-  /** Returns all names by which a rule can hide this value. */
+  /** Returns the name of a property, and the other names that its schema has for it. */
   listNames(declared: DeclaredNames | undefined): readonly string[] {
-    if (this.parent?.type !== 'object') return this.labels
-    return [this.name, ...(declared?.otherNames?.get(this.name) ?? NO_NAMES), ...this.labels]
+    if (this.parent?.type !== 'object') return NO_NAMES
+    return [this.name, ...(declared?.otherNames?.get(this.name) ?? NO_NAMES)]
   }
 
   /** True if this can be the branch of a union. Without a schema, any name with a namespace can be that of a type. */
@@ -305,5 +307,7 @@ interface Search {
 }
 
 const WRAPPED_STRING = /^\{\s*"string"/
+const ANY_CASE: PathOptions = { isCaseSensitive: false }
 const NO_NAMES: readonly string[] = []
+const NO_LABELS: readonly Label[] = []
 const NO_VALUES: readonly ValueView[] = []

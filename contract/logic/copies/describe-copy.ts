@@ -91,8 +91,21 @@ export function splitField(field: string): { readonly topic: string; readonly pa
   return { topic: field.slice(0, index), path: field.slice(index + 1) }
 }
 
+/**
+ * Arranges fields for a list that a person reads. A header that contains the key comes first. Debezium's headers about its
+ * connector count as one field, and come last.
+ */
+export function arrangeFields(fields: Iterable<string>): string[] {
+  const merged = new Set(
+    [...fields].map((field) => field.replace(/(?<=:header __debezium\.context\.).+/s, '*')),
+  )
+  const rankOf = (field: string) =>
+    field.endsWith('.context.*') ? 2 : Number(!(field.includes(':header ') && /key$/i.test(field)))
+  return [...merged].sort((a, b) => rankOf(a) - rankOf(b))
+}
+
 function listFields(fields: readonly string[]): string {
-  return [...groupBy(fields.map(splitField), ({ topic }) => topic)]
+  return [...groupBy(arrangeFields(fields).map(splitField), ({ topic }) => topic)]
     .map(([topic, group]) => `${group.map(({ path }) => path).join(', ')} in ${topic}`)
     .join('; ')
 }

@@ -1,10 +1,10 @@
 /** `loupe compare`, `loupe promote` and `loupe local-copy` */
 
-import { countOf } from '#broker/base/count-of'
 import { advice, incomplete } from '#contract/caveat'
 import { describeProperty, MAX_LOCAL_COPY_RECORDS } from '#contract/config-files'
 import { BootstrapServers, type ConnectionProfile } from '#contract/connections'
 import { AppError } from '#contract/errors'
+import { describeMaskingRules } from '#contract/logic/copies/describe-masking-rules'
 import { UsageError } from '../../flags/options.ts'
 import type { BackendCall } from '../call.ts'
 import { confirmPlan } from '../changes/confirm-plan.ts'
@@ -144,7 +144,7 @@ export const localCopy = backendCommand({
     }
     const { input, source, connection } = await selectSides(call)
     const recordCount = call.flags.records ?? 0
-    const { fields, patterns } = (await client.settings.get({})).maskingRules
+    const { maskingRules } = await client.settings.get({})
     const confirmation = await confirmPlan(
       { ...call, connection },
       {
@@ -152,9 +152,7 @@ export const localCopy = backendCommand({
         notes:
           recordCount === 0
             ? []
-            : [
-                `Only the masking rules hide data: ${[...fields, countOf(patterns.length, 'pattern')].join(', ')}.`,
-              ],
+            : [`Only the masking rules hide data: ${describeMaskingRules(maskingRules)}.`],
         objectName: connection.name,
       },
     )

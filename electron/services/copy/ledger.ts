@@ -108,7 +108,7 @@ export class Ledger<Output> {
     const { reader, writer, refusals, call } = this.#parts
     const previous = this.#committed
     const { partitions, rowCount } = reader.position()
-    const { undecodedReason, unreadableTime } = this.pipeline
+    const { undecodedReason, unreadableTime, unknownTypes, ruleWarnings, keyWarning } = this.pipeline
     const isRepeated = refusals.size > 0 && !call.decisions.hasTransactions
     const schemas = [...writer.mappings(), ...previous.progress.schemas]
     const progress = {
@@ -129,7 +129,11 @@ export class Ledger<Output> {
         ...(unreadableTime === null
           ? []
           : [incomplete('unreadable-time', describeUnreadableTime(unreadableTime))]),
-        ...describeUnknownTypes(this.pipeline.unknownTypes).map((note) => approximate('risk', note)),
+        ...[
+          ...describeUnknownTypes(unknownTypes),
+          ...ruleWarnings,
+          ...(keyWarning === null ? [] : [keyWarning]),
+        ].map((note) => approximate('risk', note)),
         ...(isRepeated ? [approximate('risk', REPEATED_NOTE)] : []),
       ]),
     }

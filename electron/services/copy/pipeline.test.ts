@@ -6,7 +6,7 @@ import { parseRuleTarget } from '#contract/logic/copies/rule-target'
 import type { PayloadFormats } from '#contract/payload-formats'
 import { PayloadReader } from './payload-reader.ts'
 import { Pipeline } from './pipeline.ts'
-import { changesKey, hasMergedKeys } from './plan-target.ts'
+import { changesKey } from './plan-target.ts'
 import { BadRecordError, SourceRecord } from './source-record.ts'
 import { Hasher } from './transform/hasher.ts'
 
@@ -176,13 +176,52 @@ it.each([
   expect(changesKey({ action: 'script', source })).toBe(isChanged)
 })
 
-it('finds keys that any rule has made equal', () => {
-  const withKey = (key: string) =>
-    SourceRecord.create(
-      { key: Buffer.from(key), value: null, headers: [], timestampMs: 1 },
-      { partition: 0, offset: 0, details: null },
+async function listWarnings(
+  records: readonly (readonly [key: Buffer | string, value: string])[],
+  rules: CopyRule[],
+) {
+  const pipeline = new Pipeline(
+    { filters: [], predicate: '', rules },
+    {
+      payloads: new PayloadReader(null, { topic: 't' }),
+      convert: (record) => record,
+      hashSecret: 'test',
+      maskingRules: { fields: ['pin'], patterns: [] },
+    },
+  )
+  await pipeline.process(
+    records.map(([key, value], offset) =>
+      SourceRecord.create(
+        { key: Buffer.from(key), value: Buffer.from(value), headers: [], timestampMs: 1 },
+        { partition: 0, offset, details: null },
+      ),
+    ),
+  )
+  return [...pipeline.ruleWarnings, ...(pipeline.keyWarning === null ? [] : [pipeline.keyWarning])]
+}
+
+it('warns if the rules give different keys the same value', async () => {
+  const mask = (pins: number[]) =>
+    listWarnings(
+      pins.map((pin) => [`{"pin":${pin}}`, '{}']),
+      [{ action: 'maskingRules' }],
     )
-  const masked = (key: string) => ({ before: withKey(key), after: withKey('x') })
-  expect(hasMergedKeys([{ action: 'maskingRules' }], ['a', 'b'].map(masked))).toBe(true)
-  expect(hasMergedKeys([{ action: 'maskingRules' }], ['a', 'a'].map(masked))).toBe(false)
+  expect(await mask([1, 2])).toEqual([expect.stringContaining('Different keys get the same value')])
+  expect(await mask([1, 1])).toEqual([])
+})
+
+it('names the join that a hash breaks', async () => {
+  const hash = (key: Buffer | string, type: string) => {
+    const schema = { type: 'struct', fields: [{ field: 'id', type }] }
+    const rules: CopyRule[] = [
+      { action: 'hash', target: { type: 'key' } },
+      { action: 'hash', target: { type: 'field', path: ['id'] } },
+    ]
+    return listWarnings([[key, JSON.stringify({ schema, payload: { id: 7 } })]], rules)
+  }
+  expect(await hash('7', 'int32')).toEqual([])
+  expect(await hash('7', 'int16')).toEqual([expect.stringMatching(/id \(int16\).*A join of id/)])
+  expect(await hash(Buffer.from([0, 0, 0, 7]), 'int32')).toEqual([
+    expect.stringContaining('--key-format int32'),
+  ])
 })

@@ -5,6 +5,7 @@ import type { CopySpec } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import { RecordMatcher } from '../shared/records/record-matcher.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
+import { describeMergedKeys, KeyMerges } from './key-merges.ts'
 import type { PayloadReader } from './payload-reader.ts'
 import { BadRecordError, LoadNeeded, PARTS, type SourceRecord } from './source-record.ts'
 import { compileRule, type RuleSettings, type RuleStep } from './transform/compile-rule.ts'
@@ -19,6 +20,7 @@ const MAX_LOADS_PER_RECORD = 20
 
 /** A warning with so many names needs no further ones. */
 const MAX_UNKNOWN_TYPES = 20
+const MAX_RULE_WARNINGS = 20
 
 /** What became of a record: its form in the target, null if a filter dropped it, or the reason to skip it. */
 export type Outcome<Output> = Output | null | BadRecordError
@@ -32,6 +34,10 @@ export class Pipeline<Output> {
   readonly unknownTypes = new Set<string>()
   /** Set if a filter has seen the raw bytes of a payload that could not be decoded. */
   undecodedReason: string | null = null
+  /** What the rules have done to single fields. */
+  readonly ruleWarnings = new Set<string>()
+  readonly #keyMerges = new KeyMerges()
+  readonly #targetName: string
   readonly #payloads: PayloadReader
   readonly #matcher: RecordMatcher
   readonly #steps: readonly RuleStep[]
@@ -48,6 +54,7 @@ export class Pipeline<Output> {
   ) {
     this.#payloads = options.payloads
     this.#convert = options.convert
+    this.#targetName = spec.target?.type === 'topic' ? spec.target.topic : 'the file'
     this.#matcher = new RecordMatcher(spec)
     const keepsRequiredFields = spec.target?.type === 'topic'
     this.#steps = spec.rules.map((rule) => compileRule(rule, { ...options, keepsRequiredFields }))
@@ -56,6 +63,11 @@ export class Pipeline<Output> {
 
   get unreadableTime(): RecordMatcher['unreadableTime'] {
     return this.#matcher.unreadableTime
+  }
+
+  /** Null unless the rules have given different keys the same value. */
+  get keyWarning(): string | null {
+    return this.#keyMerges.hasMerged ? describeMergedKeys(this.#targetName) : null
   }
 
   /** Returns one outcome for each record. @throws AppError if a registry or a user's code does not answer. */
@@ -108,7 +120,12 @@ export class Pipeline<Output> {
       }
       for (const name of draft.unknownTypes)
         if (this.unknownTypes.size < MAX_UNKNOWN_TYPES) this.unknownTypes.add(name)
-      return this.#convert(draft.toRecord(), record)
+      for (const warning of draft.warnings)
+        if (this.ruleWarnings.size < MAX_RULE_WARNINGS) this.ruleWarnings.add(warning)
+      const result = draft.toRecord()
+      const output = this.#convert(result, record)
+      this.#keyMerges.add(record.key(), result.key())
+      return output
     } catch (error) {
       if (error instanceof BadRecordError) return error
       if (error instanceof KafkaError) return new BadRecordError(asSentence(error.message)) // damaged headers

@@ -28,7 +28,7 @@ import { maskBeforeScripts } from './mask-before-scripts.ts'
 import { type Clients, describeRegistries, openSource } from './open-source.ts'
 import type { PayloadReader } from './payload-reader.ts'
 import { Pipeline } from './pipeline.ts'
-import { hasMergedKeys, planTopicTarget } from './plan-target.ts'
+import { mergesKeys, planTopicTarget } from './plan-target.ts'
 import { RecordConverter, sizeOf } from './record-converter.ts'
 import { toSkippedRecord } from './skipped-record.ts'
 import { BadRecordError, PARTS, type SourceRecord } from './source-record.ts'
@@ -104,7 +104,7 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
     const converted = converter?.convert(after)
     return { after, converted, sizeBytes: converted ? sizeOf(converted) : (toLine?.(after).length ?? 0) }
   }
-  const pipeline = new Pipeline(spec, { ...call, payloads, convert })
+  const pipeline = new Pipeline(spec, { ...call, payloads, convert, findsSuspects: true })
   const outcomes = await pipeline.process(sample)
   const results = sample.map((before, index) => ({ before, outcome: outcomes[index] ?? null }))
   const written = results.flatMap(({ before, outcome }) =>
@@ -165,9 +165,11 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
         ? 'The file contains no records.'
         : 'The range contains no records. Check its start and its end.'),
     target.type === 'topic' &&
-      topicPlan?.topic.configs['cleanup.policy']?.includes('compact') === true &&
-      hasMergedKeys(spec.rules, written) &&
-      `A rule makes different keys equal, and ${target.topic} is compacted, so it keeps only the last of their records. Hash the key instead.`,
+    topicPlan?.topic.configs['cleanup.policy']?.includes('compact') === true &&
+    (pipeline.keyWarning !== null || spec.rules.some(mergesKeys))
+      ? `A rule makes different keys equal, and ${target.topic} is compacted, so it keeps only the last of their records. Hash the key instead.`
+      : pipeline.keyWarning !== null && pipeline.keyWarning,
+    ...pipeline.ruleWarnings,
     ...((await converter?.listRuleWarnings()) ?? []),
     ...unusedRules.map((rule) => describeUnusedRule(rule, namedRecords)),
     ...describeUnknownTypes(pipeline.unknownTypes),

@@ -128,18 +128,8 @@ function chooseConfigs(sourceTopic: TopicFacts | null, ageMs: number): TopicConf
   return { ...Object.fromEntries(configs), ...(ageMs > retentionMs ? { 'retention.ms': '-1' } : {}) }
 }
 
-/** True if a rule always makes keys equal, or if the rules do so for these records. */
-export function hasMergedKeys(
-  rules: readonly CopyRule[],
-  records: readonly Record<'before' | 'after', SourceRecord>[],
-): boolean {
-  const keyedRecords = records.filter(({ before }) => before.key() !== null)
-  const countKeys = (side: 'before' | 'after') =>
-    new Set(keyedRecords.map((pair) => pair[side].key()?.toString('latin1'))).size
-  return rules.some(mergesKeys) || countKeys('after') < countKeys('before')
-}
-
-function mergesKeys(rule: CopyRule): boolean {
+/** True if the rule always makes keys equal. */
+export function mergesKeys(rule: CopyRule): boolean {
   if (rule.action === 'set') return rule.target.type === 'key'
   return rule.action === 'mask' && changesKey(rule)
 }

@@ -6,6 +6,15 @@ import { Masker } from '#broker/serde/masker'
 import { caseCount, pickSeed } from '#broker/testing/case-counts'
 import type { CopyRule } from '#contract/copy'
 import { DEFAULT_SETTINGS } from '#contract/settings'
+import {
+  GUESSED_LISTS,
+  GUESSED_TEXTS,
+  LISTS,
+  OPEN,
+  SECRETS,
+  TEXTS,
+  XML,
+} from '../../testing/secret-syntaxes.ts'
 import { Pseudonyms } from './exact/pseudonyms.ts'
 import { TextMasker } from './exact/text-masker.ts'
 import { PayloadReader } from './payload-reader.ts'
@@ -14,87 +23,18 @@ import { BadRecordError, SourceRecord } from './source-record.ts'
 
 const random = new SeededRandom(pickSeed())
 const pick = <Item>(items: readonly Item[]) => items[random.below(items.length)] ?? expect.fail('no items')
-const OPEN = 'readable'
 const PARTS = /Qhead|Qtail/
 const json = JSON.stringify
-const xml = (text: string) => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;')
-const python = (text: string) => `'${json(text).slice(1, -1).replaceAll("'", "\\'")}'`
+const drawSecret = () => pick(SECRETS)
 
-/** Between its two parts, a secret has a character that could be taken for its end. */
-const drawSecret = () =>
-  `Qhead${pick(['', ' ', ',', ', x=', ';', '}', ')', ']', '"', "'", "', ", '\\', '\n', '&', '<', '>', ':', '</a>'])}Qtail`
-
-type Syntax = (name: string, secret: string) => string
-
-const XML: Syntax[] = [
-  (n, s) => `<Doc><Id>${OPEN}</Id><${n}>${xml(s)}</${n}></Doc>`,
-  (n, s) =>
-    `<?xml version="1.0"?>\n<a:Doc xmlns:a="urn:a" id="${OPEN}">\n <a:${n} lang="de">${xml(s)}</a:${n}>\n</a:Doc>`,
-  (n, s) => `<Doc id="${OPEN}"><${n}><${n}>1</${n}><Part>${xml(s)}</Part></${n}></Doc>`,
-  (n, s) => `<Doc id="${OPEN}"><${n}><![CDATA[</${n}>${s}]]></${n}></Doc>`,
-  (n, s) => `<Doc id="${OPEN}"><${n} value="${xml(s)}"/></Doc>`,
-  (n, s) => `<Doc id="${OPEN}"><entry key="${n}">${xml(s)}</entry></Doc>`,
-  (n, s) => `<Doc id="${OPEN}"><p value="${xml(s)}" name="${n}"/></Doc>`,
-  (n, s) => `<dict id="${OPEN}"><key>${n}</key><string>${xml(s)}</string></dict>`,
-]
-
-const TEXTS: Syntax[] = [
-  ...XML,
-  (n, s) => `<Doc id="${OPEN}" ${n}="${xml(s)}"/>`,
-  (n, s) => `<Body id="${OPEN}">${xml(`<${n}>${xml(s)}</${n}>`)}</Body>`,
-  (n, s) => `Call ${OPEN} failed with <Doc><${n}>${xml(s)}</${n}></Doc>`,
-  (n, s) => `Struct{id=${OPEN},after=Struct{${n}=${s}},op=c}`,
-  (n, s) => `User(id=${OPEN}, ${n}=${s}, age=3)`,
-  (n, s) => `User{id='${OPEN}', ${n}='${s}'}`,
-  (n, s) => `{'id': '${OPEN}', '${n}': ${pick(['', 'b'])}${python(s)}, 'ok': True}`,
-  (n, s) => `[('id', '${OPEN}'), ('${n}', ${python(s)})]`,
-  (n, s) => `{'id': '${OPEN}', 'all': [{'k': '${n}', 'v': ${python(s)}}]}`,
-  (n, s) => `{'id': '${OPEN}', 'all': [{'value': ${python(s)}, 'name': '${n}'}]}`,
-  (n, s) => `${OPEN} RecordHeader(key = ${n}, value = ${s})`,
-  (n, s) => `level=${OPEN} ${n}=${json(s)} took=3ms`,
-  (n, s) => `id=${OPEN};${n}=${s};timeout=3`,
-  (n, s) =>
-    `GET /login?id=${OPEN}&${pick([n, `user[${n}]`, `user%5B${n}%5D`])}=${encodeURIComponent(s)}&page=2`,
-  (n, s) => `id: ${OPEN}\n${n}: ${s}\nage: 3`,
-  (n, s) => `id: "${OPEN}" ${n} { part: ${json(s)} }`,
-  (n, s) => `{:id=>"${OPEN}", :${n}=>${json(s)}}`,
-  (n, s) => `Map(id -> ${OPEN}, ${n} -> ${s})`,
-  (n, s) => `{:id "${OPEN}", :${n} ${json(s)}}`,
-  (n, s) => `a:2:{s:2:"id";s:8:"${OPEN}";s:${n.length}:"${n}";s:${s.length}:"${s}";}`,
-  (n, s) => `${OPEN} Detail: Key (shop, ${n})=(7, ${s}) already exists.`,
-  (n, s) => `INSERT INTO ${OPEN} ("id","${n}") VALUES (7,'${s}')`,
-  (n, s) => `${OPEN} {'type': '${n}', 'status': 'new', 'value': ${python(s)}}`,
-  (n, s) => `${OPEN} {'what': '${n}', 'content': ${python(s)}}`,
-  (n, s) => `${OPEN} https://${n}:80${encodeURIComponent(s)}@host/`,
-  (n, s) => `java -Did=${OPEN} -D${n}=${s}`,
-  (n, s) => `run --id ${OPEN} --${n} ${s}`,
-  (n, s) => `{"id": "${OPEN}", ${n}: ${json(s)},}`,
-  (n, s) => `{"id": "${OPEN}" "${n}": ${json(s)}}`,
-  (n, s) => `{"id": "${OPEN}", "${n}": ${s.replace(/[,}\]]/, ' ')}}`,
-  (n, s) => `[INFO] ${OPEN} ${n}=${json({ part: s })}`,
-  (n, s) => `[INFO] ${OPEN} body=${json(json({ [n]: s }))}`,
-]
-
-const LISTS: ((name: string, secret: string) => unknown)[] = [
-  (n, s) => [[n, s]],
-  (n, s) => ['--id', '1', `--${n}`, s],
-  (n, s) => [{ name: n, values: [s] }],
-  (n, s) => [{ key: n, vType: 'STRING', vStr: s, vLong: null }],
-  (n, s) => [{ op: 'replace', path: `/${n}`, value: s }],
-  (n, s) => [{ field: n, old: s, new: s, by: 7 }],
-  (n, s) => [{ [pick(['a', 'what', 'Feld'])]: n, [pick(['b', 'content', 'Wert'])]: s }],
-  (n, s) => [{ content: s, what: n }],
-  (n, s) => [{ type: n, number: s, isPrimary: true }],
-  (n, s) => ({ what: n, content: s }),
-]
-
-async function copy(text: string, rule: CopyRule) {
+async function copy(text: string, rule: CopyRule, warnings: string[] = []) {
   const pipeline = new Pipeline(
     { filters: [], predicate: '', rules: [rule] },
     {
       payloads: new PayloadReader(null, { topic: 't' }),
       convert: (record) => ({ text: String(record.value()) }),
       hashSecret: 'test',
+      findsSuspects: true,
       maskingRules: DEFAULT_SETTINGS.maskingRules,
     },
   )
@@ -102,6 +42,7 @@ async function copy(text: string, rule: CopyRule) {
   const [outcome] = await pipeline.process([
     SourceRecord.create(content, { partition: 0, offset: 0, details: null }),
   ])
+  warnings.push(...pipeline.ruleWarnings)
   return outcome instanceof BadRecordError ? expect.fail(outcome.message) : (outcome?.text ?? '')
 }
 
@@ -142,8 +83,23 @@ it('hides a secret in each syntax, alone and inside JSON', async () => {
   }
 })
 
+it('hides the neighbour of a credential on the screen, and a copy names that field', async () => {
+  for (const syntax of [...GUESSED_LISTS, ...GUESSED_TEXTS]) {
+    const text = json({ body: syntax('password', 'Qhead') })
+    for (const result of Object.values(await maskEverywhere(text))) expect(result, text).not.toMatch(PARTS)
+    const warnings: string[] = []
+    const target = { type: 'field' as const, path: ['body', 'password'] }
+    expect(await copy(text, { action: 'hash', target }, warnings)).toBe(text)
+    expect(warnings, text).toEqual([expect.stringMatching(/^The field body\S* is not changed/)])
+  }
+  const warnings: string[] = []
+  await copy(json({ grant: 'password', client: 'web' }), { action: 'maskingRules' }, warnings)
+  expect(warnings).toEqual([expect.stringContaining('The field client is masked')])
+})
+
 it.each([
   json({ columnnames: ['iban', 'id'], columnvalues: ['Qhead', OPEN] }),
+  json({ columns: [{ name: 'id' }, { name: 'iban' }], rows: [[OPEN, 'Qhead']] }),
   `{"columns":["id","db.password"],"rows":[[6,null],[7,"Qhead"],["${OPEN}","Qtail"]]}`,
 ])('hides only the column that another list names in %s', async (text) => {
   for (const result of Object.values(await maskEverywhere(text))) {
@@ -170,7 +126,10 @@ it.each([
   '\tat shop.TokenService.getName(TokenService.java:12)\n\tat shop.Main.run(Main.java:3)',
   '<Order id="7"><Total currency="EUR">12.50</Total></Order>',
   'CardPayment{id=7, total=12.50}',
-  json({ channel: 'email', status: 'sent' }),
+  json({ channel: 'email', orderId: 'A-1', steps: ['email', 'sms', 'push'] }),
+  json({ items: [{ category: 'phone', productId: 'P-1' }], event: 'reset_password', userId: 'u-1' }),
+  "{'channel': 'email', 'orderId': 'A-1'}",
+  '<Note><Channel>email</Channel><OrderId>A-1</OrderId></Note>',
   json({ payments: [{ method: 'card', amount: 5 }], items: [{ product: 'iPhone', price: 999 }] }),
   json({ events: [{ type: 'AddressChanged', data: { id: 7 } }] }),
   "{'method': 'card', 'amount': 12.5, 'id': 7}",

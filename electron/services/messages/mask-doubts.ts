@@ -2,7 +2,7 @@
  * Says whether masking can have changed the answer of an assistant's search. It looks only at where a record has masks, never at
  * what they hide, or a search could guess the hidden values.
  */
-import { HIDDEN_QUOTE, MASK } from '#broker/base/mask'
+import { MASK, showsMask } from '#broker/base/mask'
 import { ValueView } from '#broker/base/paths/value-view'
 import { WRAPPER_NAMES } from '#broker/base/paths/wrappers'
 import { listTypedTextFilters } from '#contract/logic/filter/typed-text'
@@ -70,8 +70,4 @@ function compileFieldReadsMask(
       parents.some(({ children }) => children.some(({ name }) => showsMask(name)))
     )
   }
-}
-
-function showsMask(text: string): boolean {
-  return text.includes(MASK) || text.includes(HIDDEN_QUOTE)
 }

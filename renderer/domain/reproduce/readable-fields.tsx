@@ -1,7 +1,7 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { type MaskingPreview, NO_FIELD_LABELS } from '#contract/exact-copy'
-import { splitField } from '#contract/logic/copies/describe-copy'
+import { arrangeFields, splitField } from '#contract/logic/copies/describe-copy'
 import { plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { StateDot } from '../../ui/badge.tsx'
@@ -140,8 +140,9 @@ function listRows(
   { unmaskedFields, partlyMaskedFields, keptNames, maskedFields }: MaskingPreview,
   { mask, keep }: Partial<Record<'mask' | 'keep', (path: string) => void>>,
 ): FieldRow[] {
-  const [readable, partly, names] = [new Set(unmaskedFields), new Set(partlyMaskedFields), new Set(keptNames)]
-  const masked = new Set(keep === undefined ? [] : maskedFields)
+  const toSet = (fields: readonly string[]) => new Set(arrangeFields(fields))
+  const [readable, partly, names] = [toSet(unmaskedFields), toSet(partlyMaskedFields), toSet(keptNames)]
+  const masked = toSet(keep === undefined ? [] : maskedFields)
   return [...new Set([...partly, ...readable, ...masked, ...names])].map((field) => {
     const { path } = splitField(field)
     const isField = !Object.values(NO_FIELD_LABELS).some((label) => path.endsWith(label))

@@ -1,5 +1,7 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
+import { addDefaultRules, DEFAULT_MASKING_RULES } from '#contract/default-masking'
+import type { MaskingRules } from '#contract/settings'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useMasking } from '../../domain/records/use-masking.ts'
@@ -25,38 +27,52 @@ export function MaskingControls() {
 function RulesDialog({ onClose }: { readonly onClose: () => void }) {
   const client = useClient()
   const { maskingRules } = useSettings().settings
-  const [fields, setFields] = useState(maskingRules.fields.join(', '))
+  const [fields, setFields] = useState(maskingRules.fields.join('\n'))
   const [patterns, setPatterns] = useState(maskingRules.patterns.join('\n'))
+  const rules = { fields: parseRules(fields, /[,\n]/), patterns: parseRules(patterns, /\n/) }
+  const missingCount = (['fields', 'patterns'] as const).flatMap((list) =>
+    DEFAULT_MASKING_RULES[list].filter((rule) => !rules[list].includes(rule)),
+  ).length
+  const show = (next: MaskingRules) => {
+    setFields(next.fields.join('\n'))
+    setPatterns(next.patterns.join('\n'))
+  }
   const saveMutation = useMutation({
-    mutationFn: () =>
-      client.settings.update({
-        maskingRules: { fields: parseRules(fields, /[,\n]/), patterns: parseRules(patterns, /\n/) },
-      }),
+    mutationFn: () => client.settings.update({ maskingRules: rules }),
     onSuccess: onClose,
   })
   return (
     <ConfirmDialog
       title="Masking rules"
       confirmLabel="Save"
+      width={720}
       isBusy={saveMutation.isPending}
       problem={saveMutation.isError ? errorMessage(saveMutation.error) : null}
       onCancel={onClose}
       onConfirm={() => saveMutation.mutate()}
     >
+      {missingCount > 0 && (
+        <div className="row">
+          <span className="fill secondary">Your rules lack {missingCount} of the default rules.</span>
+          <Button isSmall onClick={() => show(addDefaultRules(rules))}>
+            Use the defaults, and keep my own rules
+          </Button>
+        </div>
+      )}
       <TextArea
         label="Fields and headers"
-        help="Comma-separated names or paths, such as email or card.number. Each matches at any nesting level. Use * as a wildcard, and ! to exempt a field, as in !event_name."
+        help="Names or paths, such as email or card.number, on separate lines or with commas. Each matches at any nesting level. * stands for any text, ~ for whole words, and (a|b) for either word. ! exempts a field, as in !event_name."
         isData
         autoFocus
-        rows={4}
+        rows={10}
         value={fields}
         onChange={setFields}
       />
       <TextArea
         label="Patterns"
-        help="One regular expression per line. Every match in a key, value or header is hidden."
+        help="One regular expression per line, or one of the checks {email}, {card-number}, {iban}, {jwt}, {private-key} and {url-password}. Every match in a key, value or header is hidden."
         isData
-        rows={4}
+        rows={6}
         value={patterns}
         onChange={setPatterns}
       />

@@ -2,7 +2,7 @@
 
 import { MASK } from '../../../base/mask.ts'
 import { ROOT_PLACE, type RulePlace } from '../../../base/paths/field-rules.ts'
-import { type Container, findLabels, type Member } from '../../../base/paths/labels.ts'
+import { findLabels, type Member } from '../../../base/paths/labels.ts'
 import type { Masker } from '../../../serde/masker.ts'
 import {
   type Data,
@@ -54,20 +54,26 @@ function maskStructSchema(schema: StructSchema, masker: Masker): StructSchema {
   return maskedSchema
 }
 
-function maskValue({ schema, value }: Data, masker: Masker, { place, isItem }: Position = ROOT): Value {
+function maskValue({ schema, value }: Data, masker: Masker, place: RulePlace = ROOT_PLACE): Value {
   if (value === null || typeof value === 'boolean') return value
   if (typeof value === 'string') return masker.mask(value, { place })
   if (Buffer.isBuffer(value)) return masker.maskBytes(value)
   if (!(value instanceof Struct || isMap(value) || isArray(value)))
     return masker.mask(String(value)) === String(value) ? value : toMask(schema)
-  const maskMembers = (fields: readonly (Data & { readonly key?: Value })[], container: Container) => {
+  const maskMembers = (
+    fields: readonly (Data & { readonly key?: Value })[],
+    container: 'list' | 'object',
+  ) => {
     const members = fields.map(toMember)
     const labels = findLabels(members, container)
     return members.map((member) => {
-      const names = [...(typeof member.key === 'string' ? [member.key] : []), ...(labels.get(member) ?? [])]
+      const names = [
+        ...(typeof member.key === 'string' ? [member.key] : []),
+        ...masker.listLabelNames(labels.get(member) ?? []),
+      ]
       const entered = masker.enter(place, names, typeof member.key !== 'string')
       if (entered.isHidden) return toMask(member.schema)
-      return maskValue(member, masker, { place: entered.place, isItem: container === 'list' })
+      return maskValue(member, masker, entered.place)
     })
   }
   if (isArray(value)) {
@@ -77,14 +83,13 @@ function maskValue({ schema, value }: Data, masker: Masker, { place, isItem }: P
       'list',
     )
   }
-  const container = isItem ? 'item' : 'object'
   if (value instanceof Struct) {
     const fields = value.schema.fields.map(({ name, schema: type }, index) => ({
       key: name,
       schema: type,
       value: value.values[index] ?? null,
     }))
-    const masked = maskMembers(fields, container)
+    const masked = maskMembers(fields, 'object')
     return new Struct(
       maskStructSchema(value.schema, masker),
       fields.map(({ key }, index) => (masker.hidesField(key) ? MASK : (masked[index] ?? null))),
@@ -92,19 +97,11 @@ function maskValue({ schema, value }: Data, masker: Masker, { place, isItem }: P
   }
   const { keys = null, values = null } = schema?.type === 'map' ? schema : {}
   const entries = [...value].map(([key, item]) => ({ key, schema: values, value: item }))
-  const masked = maskMembers(entries, container)
+  const masked = maskMembers(entries, 'object')
   return new Map(
     entries.map(({ key }, index) => [maskValue({ schema: keys, value: key }, masker), masked[index] ?? null]),
   )
 }
-
-interface Position {
-  readonly place: RulePlace
-  /** True for a value in a list. */
-  readonly isItem: boolean
-}
-
-const ROOT: Position = { place: ROOT_PLACE, isItem: false }
 
 function toMember<Field extends Data & { readonly key?: Value }>(field: Field): Field & Member {
   const { key, value } = field

@@ -234,3 +234,20 @@ it('keeps a violation of a JSON Schema', () => {
   })
   expect(change?.value?.subarray(5).toString()).toMatch(/^\{"phone":"(?!unknown)[a-z]{7}"\}$/)
 })
+
+it('keeps the operation of a change event and the sign of a decimal if everything is masked', () => {
+  const { maskText } = open({ exceptFields: [] })
+  const total = {
+    field: 'total',
+    type: 'bytes',
+    name: 'org.apache.kafka.connect.data.Decimal',
+    parameters: { scale: '2' },
+  }
+  const schema = { type: 'struct', fields: [{ field: 'after', type: 'struct', fields: [total] }] }
+  for (let cents = 1; cents < 40; cents += 1) {
+    const payload = { after: { total: Buffer.from([1, cents]).toString('base64') }, source: {}, op: 'u' }
+    const masked = JSON.parse(maskText(JSON.stringify({ schema, payload })) ?? '').payload
+    expect(masked.op).toBe('u')
+    expect(Buffer.from(masked.after.total, 'base64').readInt16BE()).toBeGreaterThanOrEqual(0)
+  }
+})

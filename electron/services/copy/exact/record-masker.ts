@@ -23,6 +23,7 @@ import { STREAMS_TOPIC } from '../../shared/owners/owners.ts'
 import { tryEncodeText } from '../../shared/payloads/encode-text.ts'
 import { parseOrNull } from '../embedded-json.ts'
 import { FieldLists, rootPathOf } from '../field-lists.ts'
+import { describeMergedKeys, KeyMerges } from '../key-merges.ts'
 import type { PayloadReader } from '../payload-reader.ts'
 import { PARTS } from '../source-record.ts'
 import {
@@ -68,12 +69,14 @@ export class RecordMasker {
   readonly #undecodable: MaskingReport['undecodable'] = []
   readonly #notes = new Set<string>()
   readonly #unknownTypes = new Set<string>()
+  readonly #keyMerges = new Map<string, KeyMerges>()
   readonly #substitutes: Substitutes
 
   /** @throws DataError for an invalid pattern. */
   constructor(rules: MaskingRules, options: MaskingChoices & { readonly pseudonyms: Pseudonyms }) {
     this.#pseudonyms = options.pseudonyms
-    this.#substitutes = createHashSubstitutes(options.pseudonyms.bytes(SUBSTITUTES_SEED).toString('base64'))
+    const substitutes = createHashSubstitutes(options.pseudonyms.bytes(SUBSTITUTES_SEED).toString('base64'))
+    this.#substitutes = { ...substitutes, bytes: (bytes) => keepSign(bytes, substitutes.bytes(bytes)) }
     this.#keepsUndecodable = options.keepsUndecodable
     this.#named = options.exceptFields && new NamedFields(options.exceptFields)
     this.#texts = new TextMasker(rules, { ...options, named: this.#named })
@@ -110,6 +113,10 @@ export class RecordMasker {
       ...(value?.bytes && { value: value.bytes }),
       ...(headers.some(({ bytes }) => bytes) && { headers: headers.map(({ header }) => header) }),
     }
+    const keyMerges = this.#keyMerges.get(topic) ?? new KeyMerges()
+    this.#keyMerges.set(topic, keyMerges)
+    keyMerges.add(record.key(), key?.bytes ?? null)
+    if (keyMerges.hasMerged) this.#notes.add(describeMergedKeys(topic))
     const isChanged = Object.keys(change).length > 0
     const pieces = parts.flatMap((part) => part.pieces)
     const problem = parts.find((part) => part.problem)?.problem
@@ -314,6 +321,12 @@ export class RecordMasker {
     const frameBytes = hasId ? Math.max(0, bytes.length - schema.payload.bytes.length) : 0
     return Buffer.concat([bytes.subarray(0, frameBytes), this.#pseudonyms.bytes(bytes.subarray(frameBytes))])
   }
+}
+
+/** The first bit of a decimal is its sign. An application can refuse a negative amount. */
+function keepSign(source: Buffer, replacement: Buffer): Buffer {
+  if (source.length > 0) replacement[0] = (source.readUInt8() & 0x80) | (replacement.readUInt8() & 0x7f)
+  return replacement
 }
 
 function kept(path: string, source: string): Piece {

@@ -9,6 +9,7 @@ import { MASK } from '#broker/base/mask'
 import { ROOT_PLACE, type RulePlace } from '#broker/base/paths/field-rules'
 import { isEnvelope } from '#broker/base/paths/is-envelope'
 import { ValueView } from '#broker/base/paths/value-view'
+import { readOperation } from '#broker/base/paths/wrappers'
 import { getJsonProperty, type JsonNode, listJsonProperties } from '#broker/serde/json-text/json-node'
 import { CONNECT_SCHEMA_KEYS, CONNECTOR_CONFIG, Masker } from '#broker/serde/masker'
 import { NO_FIELD_LABELS } from '#contract/exact-copy'
@@ -161,7 +162,9 @@ export class TextMasker {
         const child = this.#openField(field.view, scope)
         if (child.name !== key)
           edits.push({ start, end: start + keyText.length, json: JSON.stringify(child.name), node: null })
-        visit(field, child.scope, isTypeName || namesType({ key, value }, scope))
+        const isOperation =
+          key === 'op' && child.scope.access === 'unnamed' && readOperation(text, view.children) !== undefined
+        visit(field, child.scope, isTypeName || isOperation || namesType({ key, value }, scope))
       }
     }
     visit({ node: root, view: ValueView.open(text) }, top, false)

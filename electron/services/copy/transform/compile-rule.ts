@@ -2,9 +2,10 @@
 
 import { MASK } from '#broker/base/mask'
 import { compileName, ROOT_PLACE } from '#broker/base/paths/field-rules'
-import { findLabelledValues, replaceRanges } from '#broker/base/paths/text-labels'
+import { findLabelledValues, type IsWanted, replaceRanges } from '#broker/base/paths/text-labels'
 import { isIndex, type PathOptions, ValueView } from '#broker/base/paths/value-view'
 import { findEnvelope } from '#broker/base/paths/wrappers'
+import { LONG_BYTES } from '#broker/base/units'
 import { type JsonNode, MAX_JSON_DEPTH, parseJsonNode } from '#broker/serde/json-text/json-node'
 import { Masker } from '#broker/serde/masker'
 import { PayloadError } from '#broker/serde/payload-error'
@@ -22,6 +23,7 @@ import { JsonEdit, mapScalars } from './edit-json.ts'
 import { findField } from './find-field.ts'
 import { createHashSubstitutes, fitTypes, MASK_SUBSTITUTES, type Substitutes } from './fit-types.ts'
 import { Hasher } from './hasher.ts'
+import { describeBinaryHash, describeGuessedField, describeSuspectedField } from './rule-warnings.ts'
 import { compileScriptRule } from './script-rule.ts'
 
 export interface RuleSettings {
@@ -29,6 +31,8 @@ export interface RuleSettings {
   readonly maskingRules: MaskingRules
   /** If true, a field that the schema of its envelope requires is masked instead of removed. */
   readonly keepsRequiredFields?: boolean
+  /** If true, a mask or a hash warns of the fields that only a guess would give its name. That reads each record twice. */
+  readonly findsSuspects?: boolean
 }
 
 /** `absent`: the record lacks the part that the rule names. `masked`: it could not remove a field. @throws BadRecordError. */
@@ -62,7 +66,13 @@ export function compileRule(rule: CopyRule, settings: RuleSettings): RuleStep {
   if (action === 'mask' || action === 'hash') {
     const substitutes = action === 'mask' ? MASK_SUBSTITUTES : createHashSubstitutes(settings.hashSecret)
     const path = 'path' in target ? target.path : null
-    return (draft) => hideFields(draft, { part, path, replacer, substitutes })
+    return (draft) => {
+      if (path !== null && settings.findsSuspects) warnOfSuspects(draft, part, path)
+      const whole = action === 'hash' && path === null ? draft.read(part) : null
+      if (Buffer.isBuffer(whole) && (whole.length === 4 || whole.length === LONG_BYTES))
+        draft.warnings.add(describeBinaryHash(part, whole.length))
+      return hideFields(draft, { part, path, replacer, substitutes })
+    }
   }
   if (!('path' in target)) return (draft) => replacePart(draft, part, { replacer, isSet: action === 'set' })
   return (draft) => {
@@ -108,6 +118,24 @@ function hideFields(draft: Draft, { part, path, replacer, substitutes }: Hiding)
   return fields.length + texts.length > 0 ? 'applied' : 'absent'
 }
 
+/** A write changes only what its rule names, although the screen also hides what a text beside a field suggests. */
+function warnOfSuspects(draft: Draft, part: PayloadPart, path: readonly string[]): void {
+  const root = openJson(draft.readJson(part) ?? 'null')
+  const options = { ...draft.pathOptionsOf(part), findsSecrets: true }
+  const guessing = { ...options, followsGuesses: true }
+  const named = new Set(root.find(path, options))
+  const namedTexts = new Map(
+    findLabelledTexts(root, { path, options }).map(({ value, ranges }) => [value, ranges]),
+  )
+  const suspects = [
+    ...root.find(path, guessing).filter((field) => !named.has(field)),
+    ...findLabelledTexts(root, { path, options: guessing }).flatMap(({ value, ranges }) =>
+      ranges.length > (namedTexts.get(value)?.length ?? 0) ? value : [],
+    ),
+  ]
+  for (const field of suspects) draft.warnings.add(describeSuspectedField(field, part, path))
+}
+
 /** A path can lead into a text that is not JSON, such as XML. There, its last name counts as a label at any depth. */
 function findLabelledTexts(
   root: ValueView,
@@ -115,7 +143,8 @@ function findLabelledTexts(
 ) {
   const name = path.findLast((each) => !isIndex(each)) ?? ''
   const matches = compileName(name)
-  const isWanted = (label: string) => label.split('.').some(matches)
+  const isWanted: IsWanted = (label) =>
+    (label.basis === 'pair' || options.followsGuesses === true) && label.name.split('.').some(matches)
   const outerValues = path.flatMap((_, length) =>
     length === 0 ? findData(root) : root.find(path.slice(0, length), options),
   )
@@ -218,6 +247,7 @@ function compileMasking(masker: Masker): RuleStep {
     const fit = (after: string) =>
       fitTypes({ source: ValueView.open(text), after }, { draft, part, substitutes: MASK_SUBSTITUTES })
     const declaredNames = draft.pathOptionsOf(part)
+    masker.onGuess = (field) => draft.warnings.add(describeGuessedField(field, part))
     if (findEnvelope(text) === null || !isJson(text)) {
       const masked = masker.mask(text, { declaredNames })
       if (masked === text || !isJson(text)) return masked
@@ -241,6 +271,7 @@ function compileMasking(masker: Masker): RuleStep {
       if (content !== null && !isNumber)
         draft.write(part, typeof content === 'string' ? maskText(draft, part, content) : hidden)
     }
+    masker.onGuess = null
     draft.headers = draft.headers.map(({ key, value }) => {
       if (value === null || /^__(key|value)_schema_id$/.test(key)) return { key: masker.mask(key), value }
       const text = readText(value)

@@ -15,6 +15,8 @@ export class Draft {
   timestampMs: Int64
   /** The named types of changed values that Loupe could not check. */
   readonly unknownTypes = new Set<string>()
+  /** The sentences of `rule-warnings.ts`. */
+  readonly warnings = new Set<string>()
   readonly #payloads: PayloadReader
   /** A string is text that is not encoded yet. */
   readonly #changes: Partial<Record<PayloadPart, string | Buffer | null>> = {}

@@ -15,6 +15,7 @@ import type { Draft } from './draft.ts'
 import { JsonEdit } from './edit-json.ts'
 import { findField } from './find-field.ts'
 import { Hasher } from './hasher.ts'
+import { describeNarrowHash } from './rule-warnings.ts'
 
 /** Each is another try for a range or a pattern of a JSON Schema. */
 const MAX_VARIANTS = 8
@@ -39,6 +40,8 @@ const BLANK_TEXTS = [
 
 /** Where the substitutes of a rule come from. Those of a mask do not depend on the value, apart from its length. */
 export interface Substitutes {
+  /** True if equal values must get equal replacements. */
+  readonly isHash?: boolean
   readonly bytes: (bytes: Buffer) => Buffer
   /** Returns an integer below `limit`, for one below `limit`. */
   readonly below: (value: number, limit: number) => number
@@ -56,6 +59,7 @@ export function createHashSubstitutes(secret: string): Substitutes {
   const hasher = new Hasher(secret)
   const pseudonyms = new Pseudonyms(hasher.hashBytes('pseudonyms').toString('base64'))
   return {
+    isHash: true,
     bytes: (bytes) => Buffer.alloc(bytes.length, hasher.hashBytes(bytes)),
     below: (value, limit) => hasher.hashBelow(value, limit),
     *texts(source) {
@@ -92,8 +96,18 @@ export function fitTypes(
   const fitting = { codec: draft.codecOf(part), substitutes, unknownTypes: draft.unknownTypes }
   const unfitted = ValueView.open(changed)
   const fitted = new JsonEdit(unfitted)
-  for (const change of listChanges(source, unfitted, fitting.codec))
-    fitted.replace(change.result, fitValue(change.source, change.result, fitting))
+  const warnOfSubstitute = (value: ValueView) => {
+    const field = substitutes.isHash ? findField(value, fitting.codec) : null
+    if (substitutes.isHash && canBeId(value, field, fitting.codec))
+      draft.warnings.add(
+        describeNarrowHash(value, part, field?.decimal ? 'decimal' : field?.type || value.type),
+      )
+  }
+  for (const change of listChanges(source, unfitted, fitting.codec)) {
+    const json = fitValue(change.source, change.result, fitting)
+    if (json !== change.result.source) warnOfSubstitute(change.source)
+    fitted.replace(change.result, json)
+  }
   const after = fitted.text
   if (!draft.isEncodedJson(part) || draft.accepts(part, after) || !draft.accepts(part, before)) return after
   const result = ValueView.open(after)
@@ -111,6 +125,7 @@ export function fitTypes(
       repair(group.slice(0, group.length >> 1))
       return repair(group.slice(group.length >> 1))
     }
+    warnOfSubstitute(first.source)
     const field = findField(first.source, fitting.codec)
     for (const json of listEncodedSubstitutes(first.source, fitting))
       if (field?.allows(ValueView.open(json)) !== false && accepts([[first.source, json]]))
@@ -152,6 +167,14 @@ export function describeUnknownTypes(names: ReadonlySet<string>): string[] {
   return [
     `Loupe does not know which values are valid for ${[...names].sort().join(', ')}, so a reader can refuse a changed one.`,
   ]
+}
+
+/** A time, a symbol or binary data has the same type wherever it occurs, but an id can be a narrow integer, a decimal or a text. */
+function canBeId(value: ValueView, field: ConnectField | null, codec: SchemaCodec | null): boolean {
+  if (isMarker(value, codec) || value.type === 'boolean') return false
+  if (field?.decimal) return field.decimal.scale === 0
+  if (field !== null && (field.name !== '' || field.type === 'bytes')) return false
+  return value.type === 'number' ? /^-?\d+$/.test(value.text) : /^\w*\d$/.test(value.text)
 }
 
 function listChanges(source: ValueView, result: ValueView, codec: SchemaCodec | null): Change[] {

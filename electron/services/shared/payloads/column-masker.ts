@@ -111,7 +111,8 @@ export class ColumnMasker {
   }
 
   #hides(name: string): boolean {
-    return this.#spellings(name).some(
+    // Only the name as it is written shows where its words begin.
+    return [name, ...this.#spellings(name)].some(
       (spelling) => this.#hidden.has(spelling) || this.#masker.mayHideField(spelling),
     )
   }

@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { MAX_LOCAL_COPY_RECORDS } from '#contract/config-files'
 import { AppError } from '#contract/errors'
 import { KafkaVersion, MAX_LOCAL_NAME_CHARACTERS } from '#contract/local-cluster'
-import { plural } from '#contract/logic/text/format-number'
+import { describeMaskingRules } from '#contract/logic/copies/describe-masking-rules'
 import { type ConnectionId, isLocalId } from '#contract/values'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useJobs } from '../../../domain/app-state/jobs-context.tsx'
@@ -29,7 +29,7 @@ export function LocalCopyDialog({ onClose }: { readonly onClose: () => void }) {
   const queryClient = useQueryClient()
   const openPage = useOpenPage()
   const { profiles, currentId } = useConnections()
-  const { fields, patterns } = useSettings().settings.maskingRules
+  const { maskingRules } = useSettings().settings
   const [sourceId, setSourceId] = useState(
     (isLocalId(currentId) && profiles.find(({ id }) => !isLocalId(id))?.id) || currentId,
   )
@@ -121,7 +121,7 @@ export function LocalCopyDialog({ onClose }: { readonly onClose: () => void }) {
           max={MAX_LOCAL_COPY_RECORDS}
           value={recordCount}
           onChange={setRecordCount}
-          help={`Only the masking rules in Settings hide data: ${[...fields, plural(patterns.length, 'pattern')].join(', ')}.`}
+          help={`Only the masking rules in Settings hide data: ${describeMaskingRules(maskingRules)}.`}
         />
       )}
     </ConfirmDialog>

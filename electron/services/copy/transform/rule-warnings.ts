@@ -1,0 +1,36 @@
+/** The sentences about what a rule does to one field. A plan and a result show each of them once. */
+import type { ValueView } from '#broker/base/paths/value-view'
+import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
+
+const MAX_PATH_CHARACTERS = 200
+
+/** For a field that a rule leaves as it is. */
+export function describeSuspectedField(
+  field: ValueView,
+  part: PayloadPart,
+  rulePath: readonly string[],
+): string {
+  return `The field ${formatPath(field, part)} is not changed, although the text beside it suggests that it contains ${rulePath.join('.')}. To change it, add a rule for it.`
+}
+
+/** For a field that the masking rules of Settings hide. */
+export function describeGuessedField(field: ValueView, part: PayloadPart): string {
+  return `The field ${formatPath(field, part)} is masked where the text beside it matches a masking rule. To keep it, exempt it in Settings.`
+}
+
+/** For a value whose type refuses the hash that an equal value gets elsewhere. */
+export function describeNarrowHash(field: ValueView, part: PayloadPart, type: string): string {
+  const name = formatPath(field, part)
+  return `The usual hash does not fit the type of ${name} (${type}), so this field gets another hash. A join of ${name} with a field or a key of another type will break.`
+}
+
+/** For a key or value that can be an Integer or a Long. */
+export function describeBinaryHash(part: PayloadPart, sizeBytes: number): string {
+  return `The ${part} is hashed as bytes, so a join of the ${part} with a hashed field will break. If the ${part} is a number, select its format, as with --${part}-format int${8 * sizeBytes}.`
+}
+
+/** The old and the new row of a change event have the same columns. */
+function formatPath({ storedPath }: ValueView, part: PayloadPart): string {
+  const path = storedPath.join('.').replace(/^(?:payload(?:\.|$))?(?:(?:before|after)\.)?/, '')
+  return (path === '' ? `the ${part}` : part === 'key' ? `key.${path}` : path).slice(0, MAX_PATH_CHARACTERS)
+}

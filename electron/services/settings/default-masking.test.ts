@@ -1,0 +1,73 @@
+import { expect, it } from 'vitest'
+import { Masker } from '#broker/serde/masker'
+import { addDefaultRules, DEFAULT_MASKING_RULES, EARLIER_MASKING_RULES } from '#contract/default-masking'
+import { MaskingRules } from '#contract/settings'
+
+const masker = new Masker(MaskingRules.parse(DEFAULT_MASKING_RULES))
+
+/** Writes a name such as `api key` in each case style. */
+function listStyles(name: string): string[] {
+  const camelCase = name.replace(/ (.)/g, (_, letter: string) => letter.toUpperCase())
+  return [camelCase, name.replaceAll(' ', '-'), name.replaceAll(' ', '_').toUpperCase()]
+}
+
+const nest = (path: string) =>
+  JSON.stringify(path.split('.').reduceRight<unknown>((value, name) => ({ [name]: value }), 'Q'))
+
+it('hides sensitive names in each case style', () => {
+  const names = `x api key, proxy authorization, set cookie, db password, aws secret access key, refresh tokens, debtor iban,
+    credit card.number, card cvv, account number, first name, name, after.name, next of kin.name, account holder name, address 2`
+  for (const name of names.split(/,\s+/).flatMap(listStyles))
+    expect(masker.mask(nest(name)), name).not.toContain('Q')
+})
+
+it('shows harmless names in each case style', () => {
+  const names = `cardiff, cardinality, prompt tokens, token type, headphones, event name, logger name, file name, service.name,
+    repository.full name, address id, author, partition key, secretary, passenger count, shipping`
+  for (const name of names.split(/,\s+/).flatMap(listStyles))
+    expect(masker.mask(nest(name)), name).toContain('Q')
+})
+
+it.each([
+  '4242424242424242',
+  '5555 5555 5555 4444',
+  '3782-822463-10005',
+  'DE02120300000000202051',
+  'GB82 WEST 1234 5698 7654 32',
+  'eyJhbGciOiJub25lIn0.eyJzdWIiOiIxIn0.c2ln',
+  '-----BEGIN RSA PRIVATE KEY-----\nMII\n-----END RSA PRIVATE KEY-----',
+  'jürgen@müller.de',
+  'иван@пример.рф',
+  '用户@例子.广告',
+  "o'neil@example.org",
+  'ann%40example.org',
+  'Bearer abcdefghijklmnopqrst',
+])('hides %s under any name', (text) => {
+  expect(masker.mask(JSON.stringify({ note: `see ${text} now` }))).toBe('{"note":"see •••• now"}')
+})
+
+it('hides the password of a URL', () => {
+  expect(masker.mask('postgres://app:a/b@db:5432/shop')).toBe('postgres://app:••••@db:5432/shop')
+})
+
+it.each([
+  '4242424242424241',
+  '0.4242424242424242',
+  '1700000000000004',
+  'DE03120300000000202051',
+  'git@github.com',
+  'org-7@github.com:shop/cart.git',
+  'lodash@4.17.21',
+  'logo@2x.png',
+  'https://example.org:8080/@ann',
+])('shows %s', (text) => {
+  expect(masker.mask(text)).toBe(text)
+})
+
+it('replaces the earlier defaults, and keeps the rules that a user has added', () => {
+  const rules = addDefaultRules({
+    ...EARLIER_MASKING_RULES,
+    fields: [...EARLIER_MASKING_RULES.fields, 'salary'],
+  })
+  expect(rules).toEqual({ ...DEFAULT_MASKING_RULES, fields: [...DEFAULT_MASKING_RULES.fields, 'salary'] })
+})
