@@ -5,6 +5,7 @@
 
 import { type OffsetRange, systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
+import { MASK } from '#broker/base/mask'
 import type { Shape } from '#broker/serde/json-text/shape'
 import type { Masker } from '#broker/serde/masker'
 import { advice, approximate, type Caveat, incomplete, listMessages } from '#contract/caveat'
@@ -19,6 +20,7 @@ import { countOffsets } from '../shared/records/scan-ranges.ts'
 import { formatNames } from '../shared/runtime/sentence.ts'
 import type { DuckDbSession } from './duckdb-session.ts'
 import type { SqlLimits, TopicSource } from './engine-contract.ts'
+import { readsMaskedPath } from './masked-paths.ts'
 import { ParquetWriter } from './parquet-writer.ts'
 import type { ScanRequirements } from './parse-statement.ts'
 import { planScan, type ScanPlan, type TopicReadContext } from './plan-scan.ts'
@@ -38,7 +40,6 @@ import {
   type ReadPaths,
   type TopicContent,
 } from './topic-content.ts'
-import { addWrapperNames } from './wrapped-columns.ts'
 
 const SAMPLE_RECORD_COUNT = 200
 /** Number of places in each partition that are sampled if the newest records lack a field of the statement. */
@@ -137,21 +138,23 @@ function describeKeyEnvelope({ topic, statementText }: LoadTopicOptions, content
   return [approximate('assumed', message)]
 }
 
-/** Names the masked columns that the statement uses. */
+/** Names the masked fields that the statement reads. A statement that reads none has an exact result. */
 function describeMasks(
   { masker, topic, source, statementText }: LoadTopicOptions,
   columnNames: readonly string[],
-  { shape, maskedColumns = [...columnNames] }: TopicContent,
+  { shape, maskedPaths = [] }: TopicContent,
 ): Caveat[] {
-  const fields = source.requirements.fields && addWrapperNames(shape, source.requirements.fields)
-  // `fields` has only the fields of the value.
-  const isUsed = (name: string) =>
-    fields?.includes(name) !== false || (name.startsWith('_') && statementText.toLowerCase().includes(name))
-  const names = columnNames.filter(
-    (name) => maskedColumns.includes(name.replace(/^value\./, '')) && isUsed(name.toLowerCase()),
-  )
-  if (masker === null || names.length === 0) return []
-  const message = `Masking hides values in ${formatNames(names)} of ${topic}. Conditions, joins and GROUP BY used the masked records.`
+  if (masker === null) return []
+  const { fields, paths = [] } = source.requirements
+  const isRead = (path: readonly string[]) => {
+    const [column = ''] = path
+    if (!/^_(?:key|value|headers|bytes)$/.test(column) || path.length > 1)
+      return fields === null || readsMaskedPath(path, paths, shape)
+    return columnNames.includes(column) && (fields === null || statementText.toLowerCase().includes(column))
+  }
+  const names = maskedPaths.filter(isRead).map((path) => path.join('.'))
+  if (names.length === 0) return []
+  const message = `Masking hides values in ${formatNames(names)} of ${topic}. The statement has read ${MASK} in their place, so its conditions, joins, groups and counts can be wrong.`
   return [approximate('masked', message)]
 }
 

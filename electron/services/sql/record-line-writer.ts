@@ -2,8 +2,7 @@
 
 import { isUtf8 } from 'node:buffer'
 import type { RecordView } from '#broker'
-import { MASK } from '#broker/base/mask'
-import { fieldsOf } from '#broker/base/objects'
+import { MASK, showsMask } from '#broker/base/mask'
 import { findEnvelope } from '#broker/base/paths/wrappers'
 import type { Masker } from '#broker/serde/masker'
 import type { ConnectType } from '#broker/serde/model/connect-envelope'
@@ -19,6 +18,7 @@ import type { SchemaLoader } from '../shared/payloads/waiting-schemas.ts'
 import { FieldReader } from '../shared/records/field-reader.ts'
 import { showsNumberKey } from '../shared/records/masked-view.ts'
 import { JsonScanner } from './json-scanner.ts'
+import { listMaskedPaths } from './masked-paths.ts'
 import { namesColumn, selectFields } from './read-paths.ts'
 import { AvroTypes, addConnectFields, addProtoFileFields, addSchemaFields } from './schema-fields.ts'
 import type { TopicContent } from './topic-content.ts'
@@ -34,6 +34,7 @@ const NO_REGISTRY_FAILURE = { reason: 'The value is binary, and the connection h
 const MAX_OPEN_SCHEMAS = 1_000
 /** More than a table can have. */
 const MAX_MASKED_COLUMNS = 2_000
+const MAX_MASKED_PATHS = 1_000
 
 export interface RecordLineWriterOptions {
   /** Collects the inferred types of the values. */
@@ -62,6 +63,7 @@ export class RecordLineWriter {
   readonly #connectTypes = new Set<ConnectType>()
   /** By the id of a schema, or by a schema without an id. */
   readonly #avroTypes = new Map<number | string | AvroSchema, AvroTypes>()
+  readonly #maskedPathIds: Set<string>
   #buffer = Buffer.allocUnsafe(BUFFER_BYTES)
   #bufferedBytes = 0
   #lineCount = 0
@@ -70,6 +72,7 @@ export class RecordLineWriter {
 
   constructor(options: RecordLineWriterOptions) {
     this.#options = options
+    this.#maskedPathIds = new Set(options.content.maskedPaths?.map((path) => JSON.stringify(path)))
     this.#scanner = new JsonScanner(options.content.shape)
     this.#decoder = new RecordDecoder({ ...options.formats, topic: options.topic }, options.schemas)
     const { readPaths } = options.content
@@ -109,6 +112,7 @@ export class RecordLineWriter {
     if (value === null) this.#append(linePrefix, null)
     else if ('reason' in value) {
       const hex = toHex(record.value(), masker)
+      if (masker !== null) for (const column of ['_value', '_bytes']) this.#noteMasked(column, hex)
       const integer = this.#decoder.decode('value') === null ? this.#readInteger('value', hex) : null
       if (integer === null)
         this.#countFailure('value', `Partition ${partition}, offset ${record.offset}: ${value.reason}`)
@@ -137,17 +141,22 @@ export class RecordLineWriter {
 
   #maskValue(value: Buffer, masker: Masker): Buffer {
     const text = masker.mask(value.toString(), this.#decoder.decode('value'))
-    if (text.includes(MASK)) {
-      this.#noteMasked('_value', text)
-      for (const [name, field] of listFields(text)) this.#noteMasked(name, JSON.stringify(field))
-    }
+    if (showsMask(text)) for (const path of [['_value'], ...listMaskedPaths(text)]) this.#notePath(path)
     return Buffer.from(text)
   }
 
   #noteMasked(column: string, text: string | null): void {
-    const columns = this.#options.content.maskedColumns
-    const isNew = text?.includes(MASK) === true && columns?.includes(column) === false
-    if (isNew && columns.length < MAX_MASKED_COLUMNS) columns.push(column)
+    if (text !== null && showsMask(text)) this.#notePath([column])
+  }
+
+  #notePath(path: readonly string[]): void {
+    const paths = this.#options.content.maskedPaths ?? []
+    // The keys of a map can give each record new paths. Beyond the limit, only columns are added.
+    const listed = paths.length < MAX_MASKED_PATHS ? path : path.slice(0, 1)
+    const id = JSON.stringify(listed)
+    if (this.#maskedPathIds.has(id) || paths.length >= MAX_MASKED_PATHS + MAX_MASKED_COLUMNS) return
+    this.#maskedPathIds.add(id)
+    paths.push(listed)
   }
 
   #sizesJson({ keyStart, keyEnd, valueStart, valueEnd }: RecordView): string {
@@ -286,14 +295,6 @@ export class RecordLineWriter {
 }
 
 /** A MAP has each key once. If a header name repeats, the last header has the name, and the others are `name#1`, … */
-function listFields(text: string): [string, unknown][] {
-  try {
-    return Object.entries(fieldsOf(JSON.parse(text)))
-  } catch {
-    return [] // other text goes to the column `_value`
-  }
-}
-
 function headersJson(record: RecordView, masker: Masker | null): string {
   const values = new Map<string, string | null>()
   const repeatCounts = new Map<string, number>()

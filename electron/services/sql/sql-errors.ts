@@ -167,10 +167,15 @@ export function statementError(
   const textCaveat =
     (needsStruct || /VARCHAR|Could not convert string/.test(message)) &&
     caveats.find(({ data }) => (needsStruct ? data?.hasObjects : isAboutOperand(data?.textColumn)))
-  if (textCaveat || isTextAsNumber)
+  // Masking turns a number or a struct into text, which no cast can undo.
+  const maskCaveat =
+    (isTextAsNumber || needsStruct || /VARCHAR|Could not convert string/.test(message)) &&
+    caveats.find(({ code }) => code === 'masked')
+  if (textCaveat || isTextAsNumber || maskCaveat)
     message = asSentence(message.replace(/ You might need to add.*| - an explicit cast is required/, ''))
-  if (textCaveat) message += ` ${textCaveat.message}${needsStruct ? ' Read its fields with ->>.' : ''}`
-  if (isTextAsNumber && (!textCaveat || textCaveat.code === 'converted'))
+  if (maskCaveat) message += ` ${maskCaveat.message}`
+  else if (textCaveat) message += ` ${textCaveat.message}${needsStruct ? ' Read its fields with ->>.' : ''}`
+  if (isTextAsNumber && !maskCaveat && (!textCaveat || textCaveat.code === 'converted'))
     message += ` The value is text. If it holds numbers, cast it, as in TRY_CAST(${textPath?.map(quoteIfNeeded).join('.') ?? '…'} AS DECIMAL(18, 2)).`
   const detail = {
     ...(offset !== null && { offset }),

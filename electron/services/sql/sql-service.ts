@@ -271,7 +271,8 @@ export class SqlService {
         connectionId,
         topic,
         topicId,
-        address.masking,
+        // A snapshot of version 0.8.0 was masked differently, and lacks its masked paths.
+        address.masking && { version: 2, ...address.masking },
         formats,
         ...(address.restoreId ? [address.restoreId] : []),
       ]),

@@ -251,6 +251,28 @@ describe('results', () => {
     expect(await queryRows(text)).toEqual(rows)
   })
 
+  it('says whether masking has changed this result', async () => {
+    const row = {
+      data: { email: 'a@example.com', amount: 4, pin: 7 },
+      service: { name: 'shop' },
+      user: { name: 'Ann' },
+    }
+    const value = Buffer.from(JSON.stringify({ before: null, after: row, source: {}, op: 'c' }))
+    await app.fillTopic('accounts', [{ key: null, value, headers: [] }])
+    await app.services.settings.update({ isMasking: true }, CALL_CONTEXT)
+    const findCaveat = async (columns: string) =>
+      (await app.run(`SELECT ${columns} FROM accounts a`)).caveats.find(({ code }) => code === 'masked')
+        ?.message
+    for (const columns of ['sum(data.amount)', 'count(*)', 'a.after.data.amount', 'service.name'])
+      expect(await findCaveat(columns), columns).toBeUndefined()
+    for (const columns of ['count(DISTINCT data.email)', 'a.data.email', 'after', "data['email']", '*'])
+      expect(await findCaveat(columns), columns).toContain('after.data.email')
+    await expect(findCaveat('sum(data.pin)')).rejects.toThrow(
+      /^(?!.*TRY_CAST).*Masking hides values in after.data.pin/s,
+    )
+    await app.services.settings.update({ isMasking: false }, CALL_CONTEXT)
+  })
+
   it('prints only the result rows to stdout for a command-line query', async () => {
     const args = [
       commandScript('loupe'),

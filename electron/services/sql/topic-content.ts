@@ -35,8 +35,8 @@ export interface TopicContent {
   readonly readPaths?: ReadPaths | undefined
   /** The number of values by the id of their Avro or Protobuf schema. Absent up to version 0.6.0, which also missed some declared types. */
   readonly schemaCounts?: { readonly key: number | string; recordCount: number }[]
-  /** The columns in which masking has hidden a value. Absent in a snapshot of version 0.4.0. */
-  readonly maskedColumns?: string[]
+  /** The columns, or the fields in them, in which masking has hidden a value. Absent up to version 0.8.0. */
+  readonly maskedPaths?: (readonly string[])[]
 }
 
 /** The lower-case paths in a statement, also those of `_key` and `_headers`. */
@@ -76,7 +76,7 @@ export function emptyContent(): TopicContent {
     shape: emptyShape(),
     textCount: 0,
     integerCounts: { key: 0, value: 0 },
-    maskedColumns: [],
+    maskedPaths: [],
     schemaCounts: [],
     undecoded: { key: { count: 0, first: null }, value: { count: 0, first: null } },
     wasRegistryFailing: false,

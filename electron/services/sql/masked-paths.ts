@@ -1,0 +1,56 @@
+/** Says which masked fields a statement has read, so that only a result that masking can have changed gets a caveat. */
+import { showsMask } from '#broker/base/mask'
+import { ValueView } from '#broker/base/paths/value-view'
+import type { Shape } from '#broker/serde/json-text/shape'
+import type { ReadPaths } from './topic-content.ts'
+
+/** A deeper field counts as its parent. */
+const MAX_PATH_NAMES = 8
+
+/** Returns the paths of the masked fields in a value. For a masked name, it returns the path of its object. */
+export function listMaskedPaths(text: string): (readonly string[])[] {
+  const visit = (value: ValueView, path: readonly string[], depth: number): (readonly string[])[] => {
+    if (!showsMask(value.source)) return []
+    const { type, children } = value
+    if (children.length === 0 || depth >= MAX_PATH_NAMES || children.some(({ name }) => showsMask(name)))
+      return [path]
+    return children.flatMap((child) =>
+      visit(child, type === 'array' ? path : [...path, child.name], depth + 1),
+    )
+  }
+  const root = ValueView.open(text)
+  const fields = root.type === 'object' ? root.children : []
+  return fields.flatMap((field) => (showsMask(field.name) ? [[field.name]] : visit(field, [field.name], 1)))
+}
+
+/**
+ * True if a path of the statement leads to the masked field, to a struct around it, or into it. Such a path can start with an alias,
+ * and can leave out wrappers, so only a parent that the table really has tells two fields with one name apart.
+ */
+export function readsMaskedPath(maskedPath: readonly string[], paths: ReadPaths, shape: Shape): boolean {
+  const masked = maskedPath.flatMap((name) => [fold(name), ...name.split('.').map(fold)])
+  const maskedName = fold(maskedPath.at(-1)?.split('.').at(-1) ?? '')
+  return paths.some((path) => {
+    const names = path.map(fold)
+    return names.some((name, index) => {
+      const isEnd =
+        index === names.length - 1 || name === maskedName || name === fold(maskedPath.at(-1) ?? '')
+      const parent = names[index - 1]
+      const isOtherField = parent !== undefined && !masked.includes(parent) && hasChild(shape, parent, name)
+      return masked.includes(name) && isEnd && !isOtherField
+    })
+  })
+}
+
+function hasChild(shape: Shape, parent: string, name: string): boolean {
+  return [...shape.fields, ...(shape.items === null ? [] : [shape.items])].some(
+    (field) =>
+      (fold(field.name) === parent && field.fields.some((child) => fold(child.name) === name)) ||
+      hasChild(field, parent, name),
+  )
+}
+
+/** A statement can name Protobuf's `routeId` as `route_id`. */
+function fold(name: string): string {
+  return name.replaceAll('_', '').toLowerCase()
+}
