@@ -3,6 +3,7 @@
  * the matches that are chance: `order-104` is not in `order-1042`, and the order 5 is not every quantity of 5.
  */
 
+import { showsMask } from '#broker/base/mask'
 import { ValueView } from '#broker/base/paths/value-view'
 import { openEnvelope } from '#broker/base/paths/wrappers'
 import type { TracedRecord } from '#contract/flow'
@@ -74,7 +75,9 @@ export class TracedValue {
       (this.#isWhole(value) && 'As the value') ||
       (fields[0]?.path && `In the field ${shorten(fields[0].path)}`) ||
       this.#describeText({ key, value, headers }) ||
-      (fields.length > 0 ? 'In the value' : 'In a masked or binary part')
+      (fields.length > 0
+        ? 'In the value'
+        : describeHiddenPart([key, value, ...headers.map((each) => each.value)]))
     const path = isKey || keyField || header ? undefined : (field ?? fields[0])?.path
     const keyText = key.kind === 'null' ? null : showPayload(key, 'key')
     const hasOtherCase = keyText !== this.#value && this.#fold(keyText ?? '') === this.#forms[0]
@@ -183,4 +186,10 @@ function shorten(text: string): string {
 function showPayload({ kind, text }: Payload, part: 'key' | 'value'): string {
   if (kind !== 'binary') return shorten(openEnvelope(text))
   return readInteger(Buffer.from(shorten(text), 'base64').toString('hex')) ?? `binary ${part}`
+}
+
+/** For a record that has matched, although its texts do not show the value. */
+function describeHiddenPart(payloads: readonly Payload[]): string {
+  if (payloads.some(({ text }) => showsMask(text))) return 'In a masked or binary part'
+  return payloads.some(({ kind }) => kind === 'binary') ? 'In a binary part' : 'In the record'
 }
