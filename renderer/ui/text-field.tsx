@@ -67,6 +67,8 @@ export interface TextAreaProps extends FieldProps {
   readonly placeholder?: string
   readonly rows?: number
   readonly isData?: boolean
+  /** If true, a long line scrolls instead of wrapping, because each line is one entry. */
+  readonly keepsLines?: boolean
 }
 
 export function TextArea(props: TextAreaProps) {
@@ -76,6 +78,7 @@ export function TextArea(props: TextAreaProps) {
       value={props.value}
       placeholder={props.placeholder ?? ''}
       rows={props.rows ?? 3}
+      wrap={props.keepsLines ? 'off' : 'soft'}
       spellCheck={props.isData !== true}
       classNames={{ input: cx(props.isData === true && 'field-data') }}
       onChange={(event) => props.onChange(event.currentTarget.value)}

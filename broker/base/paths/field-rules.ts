@@ -38,7 +38,12 @@ interface Step {
   /** True if a `*` lets further names stand before it. */
   readonly canWait: boolean
   readonly isExemption: boolean
+  /** A field is hidden if a rule that hides it has a higher rank than all that exempt it. */
+  readonly rank: number
 }
+
+/** The rank if no rule matches. */
+const NO_RANK = -1
 
 /** Returns a test for a whole name. `*` stands for any text, and letter case is ignored. */
 export function compileName(pattern: string): (name: string) => boolean {
@@ -50,18 +55,19 @@ export function compileName(pattern: string): (name: string) => boolean {
 interface Matches {
   /** The indexes of the steps that match it. */
   readonly steps: readonly number[]
-  /** True if it is the last name of a rule that hides. */
-  readonly endsRule: boolean
-  /** True if a rule that hides matches it with its dots. */
-  readonly isWholeRule: boolean
+  /** The highest rank of the hiding paths that end with it. */
+  readonly lastNameRank: number
+  /** The highest rank of the hiding rules that match it with its dots. */
+  readonly wholeNameRank: number
 }
 
 /** The rules for fields. */
 export class FieldRules {
   /** The rules that hide something. */
   readonly hidingRules: readonly string[]
-  readonly #wholeNames: readonly Matcher[]
-  readonly #lastNames: readonly Matcher[]
+  /** In both lists, the index of a rule is its rank. */
+  readonly #wholeNames: readonly (Matcher | null)[]
+  readonly #lastNames: readonly (Matcher | null)[]
   readonly #bareNames: readonly Matcher[]
   readonly #steps: readonly Step[]
   readonly #matches = new BoundedCache<string, Matches>(MAX_CACHED_NAMES)
@@ -69,11 +75,12 @@ export class FieldRules {
 
   constructor(rules: readonly string[]) {
     this.hidingRules = rules.filter((rule) => !rule.startsWith(EXEMPTION_MARK))
-    this.#wholeNames = this.hidingRules.map(compileMatcher)
     const lastNameOf = (rule: string) => splitRule(rule).findLast((name) => name !== '*') ?? rule
-    this.#lastNames = this.hidingRules
-      .filter((rule) => splitRule(rule).length > 1)
-      .map((rule) => compileMatcher(lastNameOf(rule)))
+    const hides = (rule: string) => !rule.startsWith(EXEMPTION_MARK)
+    this.#wholeNames = rules.map((rule) => (hides(rule) ? compileMatcher(rule) : null))
+    this.#lastNames = rules.map((rule) =>
+      hides(rule) && splitRule(rule).length > 1 ? compileMatcher(lastNameOf(rule)) : null,
+    )
     this.#bareNames = this.hidingRules.map((rule) => compileMatcher(lastNameOf(rule).replace(/[*~]/g, '')))
     this.#steps = rules.flatMap(compileSteps)
   }
@@ -94,9 +101,8 @@ export class FieldRules {
 
   /** True if the name is the last one of a rule with a path. */
   endsPath(name: string): boolean {
-    if (this.#lastNames.length === 0) return false
     const lastName = name.slice(name.lastIndexOf('.') + 1)
-    return this.#match(lastName).endsRule && !this.#advance(ROOT_PLACE, lastName).isExempt
+    return this.#match(lastName).lastNameRank > this.#advance(ROOT_PLACE, lastName).exemptRank
   }
 
   /** True if the text is the name in a rule, with nothing in the place of its wildcards. */
@@ -110,13 +116,14 @@ export class FieldRules {
     const places = new Set(canPass ? start : ROOT_PLACE)
     let [isNamed, isExempt, isInHidden] = [false, false, false]
     for (const name of names) {
-      let result = { place: start, isNamed: false, isExempt: false }
+      let result = { place: start, namedRank: NO_RANK, exemptRank: NO_RANK }
       for (const part of name.split('.')) {
-        isInHidden ||= result.isNamed && !result.isExempt
+        isInHidden ||= result.namedRank > result.exemptRank
         result = this.#advance(result.place, part)
       }
-      isNamed ||= result.isNamed || this.#match(name).isWholeRule
-      isExempt ||= result.isExempt
+      isNamed ||= Math.max(result.namedRank, this.#match(name).wholeNameRank) > result.exemptRank
+      // Only an exemption of the highest rank also covers the other names of the field.
+      isExempt ||= result.exemptRank === Number.POSITIVE_INFINITY
       for (const index of result.place) places.add(index)
     }
     return {
@@ -127,15 +134,15 @@ export class FieldRules {
 
   #advance(start: RulePlace, name: string) {
     const places = start.filter((index) => this.#steps[index]?.canWait)
-    let [isNamed, isExempt] = [false, false]
+    let [namedRank, exemptRank] = [NO_RANK, NO_RANK]
     for (const index of this.#match(name).steps) {
       const step = this.#steps[index]
       if (step === undefined || !(step.isFirst || start.includes(index))) continue
-      if (step.isLast && step.isExemption) isExempt = true
-      else if (step.isLast) isNamed = true
+      if (step.isLast && step.isExemption) exemptRank = Math.max(exemptRank, step.rank)
+      else if (step.isLast) namedRank = Math.max(namedRank, step.rank)
       else if (!places.includes(index + 1)) places.push(index + 1)
     }
-    return { place: places.length === 0 ? ROOT_PLACE : places, isNamed, isExempt }
+    return { place: places.length === 0 ? ROOT_PLACE : places, namedRank, exemptRank }
   }
 
   #match(text: string): Matches {
@@ -143,8 +150,8 @@ export class FieldRules {
       const name = readName(text)
       return {
         steps: this.#steps.flatMap(({ matches }, index) => (matches(name) ? index : [])),
-        endsRule: this.#lastNames.some((matches) => matches(name)),
-        isWholeRule: this.#wholeNames.some((matches) => matches(name)),
+        lastNameRank: this.#lastNames.findLastIndex((matches) => matches?.(name)),
+        wholeNameRank: this.#wholeNames.findLastIndex((matches) => matches?.(name)),
       }
     }
     return text.length > MAX_CACHED_CHARACTERS ? match() : this.#matches.getOrCreate(text, match)
@@ -186,14 +193,16 @@ function compileWildcards(pattern: string): (lowerCaseName: string) => boolean {
 }
 
 /** A `*` between two names can also stand for the items of an array, which have no name. */
-function compileSteps(rule: string): Step[] {
+function compileSteps(rule: string, ruleIndex: number): Step[] {
   const isExemption = rule.startsWith(EXEMPTION_MARK)
+  // The defaults exempt many words. They must not override a rule that a user adds after them.
+  const rank = isExemption && !isWordPattern(rule) ? Number.POSITIVE_INFINITY : ruleIndex
   const names = splitRule(isExemption ? rule.slice(EXEMPTION_MARK.length) : rule)
   return names.flatMap((name, index) => {
     const [isFirst, isLast] = [index === 0, index === names.length - 1]
     if (name === '*' && !isFirst && !isLast) return []
     const canWait = !isFirst && (name.startsWith('*') || names[index - 1]?.endsWith('*') === true)
-    return { matches: compileMatcher(name), isFirst, isLast, canWait, isExemption }
+    return { matches: compileMatcher(name), isFirst, isLast, canWait, isExemption, rank }
   })
 }
 

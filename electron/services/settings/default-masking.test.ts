@@ -64,6 +64,24 @@ it.each([
   expect(masker.mask(text)).toBe(text)
 })
 
+it('lets a rule that a user adds override a default exemption, and the reverse', () => {
+  const own = new Masker({
+    fields: [...DEFAULT_MASKING_RULES.fields, 'items.name', 'address_id', '!city.name'],
+    patterns: [],
+  })
+  const isHidden = (path: string) => !own.mask(nest(path)).includes('Q')
+  expect(['items.name', 'address_id', 'city.name', 'service.name'].map(isHidden)).toEqual([
+    true,
+    true,
+    false,
+    false,
+  ])
+})
+
+it('hides a credential beside a label that is exempt', () => {
+  expect(masker.mask('{"key":"address_id","password":"Q"}')).not.toContain('Q')
+})
+
 it('replaces the earlier defaults, and keeps the rules that a user has added', () => {
   const rules = addDefaultRules({
     ...EARLIER_MASKING_RULES,

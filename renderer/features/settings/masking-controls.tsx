@@ -61,10 +61,11 @@ function RulesDialog({ onClose }: { readonly onClose: () => void }) {
       )}
       <TextArea
         label="Fields and headers"
-        help="Names or paths, such as email or card.number, on separate lines or with commas. Each matches at any nesting level. * stands for any text, ~ for whole words, and (a|b) for either word. ! exempts a field, as in !event_name."
+        help="Names or paths, such as email or card.number, on separate lines or with commas. Each matches at any nesting level. * stands for any text, ~ for whole words, and (a|b) for either word. ! exempts a field, as in !event_name. Add your own rules at the end."
         isData
         autoFocus
         rows={10}
+        keepsLines
         value={fields}
         onChange={setFields}
       />
@@ -73,6 +74,7 @@ function RulesDialog({ onClose }: { readonly onClose: () => void }) {
         help="One regular expression per line, or one of the checks {email}, {card-number}, {iban}, {jwt}, {private-key} and {url-password}. Every match in a key, value or header is hidden."
         isData
         rows={6}
+        keepsLines
         value={patterns}
         onChange={setPatterns}
       />
