@@ -123,9 +123,10 @@ it.for(
       }),
     )
     const spec = toSpec(topic, target, rules)
-    expect(
-      (await copies.plan(spec)).warnings.filter((text) => !/^(No rule masks|These fields show)/.test(text)),
-    ).toEqual([])
+    // A narrow integer gets a hash of its own, which the plan must say.
+    const expected =
+      /^(No rule masks|These fields show|The usual hash does not fit the type of \w+ \((int16|decimal)\))/
+    expect((await copies.plan(spec)).warnings.filter((text) => !expected.test(text))).toEqual([])
     expect(await copies.run(spec)).toMatchObject({ state: 'done', skipped: [] })
     await postgres.query(`create table ${target} ${definition}`)
     await connect.put(target, {
