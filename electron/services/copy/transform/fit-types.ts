@@ -172,6 +172,11 @@ export function describeUnknownTypes(names: ReadonlySet<string>): string[] {
 /** A time, a symbol or binary data has the same type wherever it occurs, but an id can be a narrow integer, a decimal or a text. */
 function canBeId(value: ValueView, field: ConnectField | null, codec: SchemaCodec | null): boolean {
   if (isMarker(value, codec) || value.type === 'boolean') return false
+  const { parent } = value
+  if (parent !== null && findField(parent, codec)?.name === VARIABLE_DECIMAL_NAME)
+    return (
+      value.name === 'value' && (parent.children.find(({ name }) => name === 'scale')?.text ?? '0') === '0'
+    )
   if (field?.decimal) return field.decimal.scale === 0
   if (field !== null && (field.name !== '' || field.type === 'bytes')) return false
   return value.type === 'number' ? /^-?\d+$/.test(value.text) : /^\w*\d$/.test(value.text)
