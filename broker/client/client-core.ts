@@ -18,6 +18,7 @@ import type {
   BrokerAddress,
   CallOptions,
   ClusterMetadata,
+  FollowerUse,
   KafkaClientOptions,
   LinkPace,
   TopicMetadata,
@@ -30,7 +31,7 @@ import { addressOf, BrokerMonitor } from './health/broker-monitor.ts'
 import type { BrokerStates } from './health/broker-states.ts'
 import { raceStaggered } from './health/race-staggered.ts'
 import { METADATA_MAX_AGE_MS, MetadataCache, type MetadataQuery } from './metadata-cache.ts'
-import { isForwarded, isRead } from './request-kinds.ts'
+import { isDetail, isForwarded, isRead } from './request-kinds.ts'
 
 /** Default time limit to open a connection. */
 const DEFAULT_CONNECT_TIMEOUT_MS = 5_000
@@ -61,7 +62,7 @@ export class ClientCore {
   readonly requestTimeoutMs: number
   readonly includesAuthorizedOperations: boolean
   readonly linkPace: LinkPace | null
-  readonly allowsFollowers: boolean
+  readonly followerUse: FollowerUse
   /** Null without the option `brokerStates`. */
   readonly monitor: BrokerMonitor | null
   readonly followers = new FollowerRoutes(this)
@@ -81,7 +82,7 @@ export class ClientCore {
     this.requestTimeoutMs = options.requestTimeoutMs ?? DEFAULT_REQUEST_TIMEOUT_MS
     this.includesAuthorizedOperations = options.includesAuthorizedOperations ?? false
     this.linkPace = options.linkPace ?? null
-    this.allowsFollowers = options.allowsFollowers ?? false
+    this.followerUse = options.followerUse ?? 'none'
     this.#bootstrapEndpoints = parseBootstrapServers(options.bootstrapServers)
     this.monitor = options.brokerStates ? this.#createMonitor(options.brokerStates) : null
     this.pool = new ConnectionPool({
@@ -122,8 +123,10 @@ export class ClientCore {
       probe: (broker) => this.pool.probe(broker),
       signal,
     })
-    const stopListening = states.onChange((change) => {
-      if ('trouble' in change && change.trouble?.kind === 'silent')
+    const stopListening = states.onChange((change, isNew) => {
+      if (!('trouble' in change) || change.trouble === null) return
+      // The reads are sent again: to a follower, or to a slow broker that has none.
+      if (change.trouble.kind === 'silent' || (change.trouble.kind === 'slow' && isNew))
         this.pool.abandon(change.address, new UnreachableError(monitor.toError(change.trouble).message))
     })
     // Each connection that is being opened, and each probe, listens too.
@@ -212,6 +215,7 @@ export class ClientCore {
   ): Promise<Res> {
     const { scope } = options
     scope.throwIfAbortedOrExpired(api.name)
+    if (typeof options.broker === 'number' && isDetail(api)) this.monitor?.admitDetail(options.broker)
     const usualName = this.monitor !== null && isForwarded(api) ? FORWARDED_CONNECTION : SHARED_CONNECTION
     const connectionName = options.connectionName ?? usualName
     const openConnection = await this.open(options.broker, connectionName, scope)

@@ -28,9 +28,15 @@ export interface KafkaClientOptions {
    * broker that does not answer, and fetches from in-sync followers in its place. By default, each call finds a failure itself.
    */
   readonly brokerStates?: BrokerStates | null | undefined
-  /** The default of the option `allowsFollowers` of `listOffsets`; false by default. */
-  readonly allowsFollowers?: boolean | undefined
+  /** The default of the option `followerUse` of `listOffsets`. */
+  readonly followerUse?: FollowerUse | undefined
 }
+
+/**
+ * Which offsets a follower may give for a leader that does not answer. With `confirmed`, an end offset that can be too low is
+ * an error. With `any`, it is returned, and `KafkaClient.findBypass` reports it. The default is `none`.
+ */
+export type FollowerUse = 'none' | 'confirmed' | 'any'
 
 /** What has been measured on the network between a client and its cluster. */
 export interface LinkPace {

@@ -24,6 +24,18 @@ const FORWARDED_NAMES: ReadonlySet<string> = new Set([
   'UpdateFeatures',
 ])
 
+/** These add sizes and the names of transactions to a result, which reports it if they are missing. */
+const DETAIL_NAMES: ReadonlySet<string> = new Set([
+  'DescribeLogDirs',
+  'DescribeProducers',
+  'ListTransactions',
+])
+
+/** True if the response is not worth a wait for a slow broker. */
+export function isDetail({ name }: Api): boolean {
+  return DETAIL_NAMES.has(name)
+}
+
 /** True if the request changes nothing, so the client can give it up and send it again. */
 export function isRead({ name }: Api): boolean {
   return READ_NAME.test(name)

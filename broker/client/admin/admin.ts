@@ -13,6 +13,7 @@ import type {
   BrokerAddress,
   CallOptions,
   ClusterMetadata,
+  FollowerUse,
   Isolation,
   TopicPartition,
 } from '../client-types.ts'
@@ -159,12 +160,12 @@ export interface Admin {
     options?: CallOptions & { readonly validateOnly?: boolean },
   ): Promise<void>
   /**
-   * Looks up offsets by timestamp. Returns one result per query, in the same order. With `allowsFollowers`, a client that has
+   * Looks up offsets by timestamp. Returns one result per query, in the same order. With `followerUse`, a client that has
    * `brokerStates` asks an in-sync follower if the leader does not answer. Do not base a reset or a deletion on such an offset.
    */
   listOffsets(
     queries: readonly OffsetQuery[],
-    options?: CallOptions & { readonly isolation?: Isolation; readonly allowsFollowers?: boolean },
+    options?: CallOptions & { readonly isolation?: Isolation; readonly followerUse?: FollowerUse },
   ): Promise<readonly OffsetResult[]>
   /** Returns the replica sizes on each broker. `partitions` defaults to all partitions. */
   describeLogDirs(
@@ -407,8 +408,6 @@ export interface OffsetResult extends TopicPartition {
   readonly timestampMs: Int64
   readonly leaderEpoch: number
   readonly error: KafkaError | null
-  /** Set if a follower has answered that has records beyond its high watermark. The leader may have committed them. */
-  readonly mayBeLow?: true
 }
 
 /** The groups from all brokers that responded. `failedBrokers` lists the brokers whose request failed. */

@@ -82,7 +82,8 @@ export function createAdmin(core: ClientCore): Admin {
       listOffsets(core, queries, {
         scope: core.scope(options),
         isolation: options?.isolation ?? 'readUncommitted',
-        followers: (options?.allowsFollowers ?? core.allowsFollowers) ? followers : null,
+        followers,
+        followerUse: options?.followerUse ?? core.followerUse,
       }),
     describeLogDirs: (brokerIds, options) =>
       describeLogDirs(core, { brokerIds, partitions: options?.partitions ?? null }, core.scope(options)),

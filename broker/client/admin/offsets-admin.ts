@@ -2,7 +2,7 @@ import { partitionKey } from '../../base/partition-key.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
-import type { Isolation } from '../client-types.ts'
+import type { FollowerUse, Isolation } from '../client-types.ts'
 import type { FollowerOffsets } from '../followers/follower-offsets.ts'
 import { leaderHandlers, sendItems } from '../send-items.ts'
 import type { OffsetQuery, OffsetResult } from './admin.ts'
@@ -23,13 +23,14 @@ export async function listOffsets(
   options: {
     readonly scope: CallScope
     readonly isolation: Isolation
-    readonly followers?: FollowerOffsets | null
+    readonly followers?: FollowerOffsets
+    readonly followerUse?: FollowerUse
   },
 ): Promise<OffsetResult[]> {
-  const { scope, isolation, followers } = options
+  const { scope, isolation, followers, followerUse = 'none' } = options
   const handlers = leaderHandlers<OffsetQuery, FoundOffset>(core, scope, (broker, items) =>
-    followers && core.monitor?.troubleOf(broker)
-      ? followers.request(items, { leaderId: broker, scope, isolation })
+    followers && followerUse !== 'none' && core.monitor?.troubleOf(broker)
+      ? followers.request(items, { leaderId: broker, scope, isolation, followerUse })
       : requestOffsets(core, items, { broker, scope, isolation }),
   )
   // One request cannot contain a partition twice, so several queries for the same partition need separate requests.

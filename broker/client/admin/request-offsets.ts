@@ -28,7 +28,6 @@ export interface FoundOffset {
   readonly offset: number
   readonly timestampMs: Int64
   readonly leaderEpoch: number
-  readonly mayBeLow?: true
 }
 
 /** A query that the broker has left out of its response has no entry. */

@@ -7,6 +7,7 @@
  * A follower learns the high watermark only with its next response from the leader. But while it is in sync, its log has every
  * acknowledged record. So once its high watermark has reached what was the end of its log, nothing older can be missing.
  */
+import { BoundedCache } from '../../base/bounded-cache.ts'
 import { delay } from '../../base/clock.ts'
 import { partitionKey } from '../../base/partition-key.ts'
 import { OPERATION } from '../../security/acl.ts'
@@ -16,15 +17,16 @@ import { LATEST_TIMESTAMP } from '../admin/offsets-admin.ts'
 import { type FoundOffset, type OffsetOutcomes, requestOffsets } from '../admin/request-offsets.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
-import type { FetchedPartition, Isolation, TopicPartition } from '../client-types.ts'
+import type { FetchedPartition, FollowerUse, Isolation, TopicPartition } from '../client-types.ts'
 import { SHARED_CONNECTION } from '../connection-pool.ts'
-import { UnreachableError } from '../failures.ts'
+import { SilentBrokerError, UnreachableError } from '../failures.ts'
 import { sendFetch } from '../fetch-batches.ts'
 import { MAX_TROUBLED_AGE_MS } from '../send-items.ts'
 
 /** A leader holds a follower's fetch for `replica.fetch.wait.max.ms`, which is 500 ms by default. */
 const CONFIRMATION_PAUSE_MS = 250
 const MAX_FETCH_COUNT = 4
+const MAX_UNCONFIRMED_PARTITIONS = 20_000
 /** Lookups that start within this time share their requests. */
 const SHARED_LOOKUP_MS = 20
 
@@ -37,6 +39,7 @@ interface LookupOptions {
   readonly leaderId: number
   readonly scope: CallScope
   readonly isolation: Isolation
+  readonly followerUse: FollowerUse
 }
 
 /** The lookups of one client. */
@@ -44,6 +47,8 @@ export class FollowerOffsets {
   readonly #core: ClientCore
   /** A plan asks for both ends and for times at once. These lookups share their Fetch. */
   readonly #pendingEnds = new Map<string, { startedAtMs: number; ends: Promise<LogEnds> }>()
+  /** The high watermarks that have not moved during a wait, by follower and partition. They get no second wait. */
+  readonly #unconfirmedOffsets = new BoundedCache<string, number>(MAX_UNCONFIRMED_PARTITIONS)
 
   constructor(core: ClientCore) {
     this.#core = core
@@ -85,14 +90,14 @@ export class FollowerOffsets {
   async #askFollower(
     broker: number,
     queries: readonly OffsetQuery[],
-    { leaderId, scope, isolation }: LookupOptions,
+    { leaderId, scope, isolation, followerUse }: LookupOptions,
   ): Promise<OffsetOutcomes> {
     const lookups = queries.filter(({ timestampMs }) => timestampMs !== LATEST_TIMESTAMP)
     const [found, ends] = await Promise.all([
       lookups.length === 0 ? null : requestOffsets(this.#core, lookups, { broker, scope, isolation: null }),
       scope.race(this.#readEnds(broker, queries.filter(needsEnd)), 'Reading the end offsets'),
     ])
-    const toOutcome = (query: OffsetQuery): FoundOffset | KafkaError => {
+    const toOutcome = (query: OffsetQuery): (FoundOffset & { mayBeLow?: true }) | KafkaError => {
       const match = found?.get(query)
       if (match instanceof KafkaError) return match
       if (!needsEnd(query) && match !== undefined) return match
@@ -113,8 +118,10 @@ export class FollowerOffsets {
       queries.map((query): [OffsetQuery, FoundOffset | KafkaError] => {
         const outcome = toOutcome(query)
         if (!(outcome instanceof KafkaError)) {
-          followers.noteBypass(leaderId, query.topic, outcome.mayBeLow)
-          return [query, outcome]
+          const { mayBeLow, ...offset } = outcome
+          if (mayBeLow && followerUse === 'confirmed') return [query, createUnconfirmedError(leaderId)]
+          followers.noteBypass(leaderId, query.topic, mayBeLow)
+          return [query, offset]
         }
         // The next attempt asks another follower, or reports the leader.
         followers.noteRefusal(broker, query.topic)
@@ -166,7 +173,11 @@ export class FollowerOffsets {
         const { error, highWatermark, lastStableOffset } = fetched
         const isConfirmed = highWatermark >= target.fetchOffset
         ends.set(partitionKey(target), error ?? { highWatermark, lastStableOffset, isConfirmed })
-        return error === null && !isConfirmed
+        if (error !== null || isConfirmed) return false
+        const key = `${broker} ${partitionKey(target)}`
+        if (this.#unconfirmedOffsets.get(key) === highWatermark) return false
+        if (fetchCount + 1 === MAX_FETCH_COUNT) this.#unconfirmedOffsets.set(key, highWatermark)
+        return true
       })
     }
     return ends
@@ -174,6 +185,12 @@ export class FollowerOffsets {
 }
 
 type FetchTarget = Parameters<typeof sendFetch>[1]['partitions'][number]
+
+function createUnconfirmedError(leaderId: number): KafkaError {
+  return new SilentBrokerError(
+    `Broker ${leaderId} does not answer, and has not confirmed its newest records to its follower`,
+  )
+}
 
 /** The latest offset and the first offset at a time depend on how far a consumer may read. */
 function needsEnd({ timestampMs }: OffsetQuery): boolean {

@@ -24,7 +24,7 @@ interface FollowerUse {
 export interface Bypass {
   /** In ascending order. */
   readonly brokerIds: readonly number[]
-  /** True if one of the end offsets had `mayBeLow`. */
+  /** True if one of the end offsets can be too low. */
   readonly mayLackRecords: boolean
 }
 

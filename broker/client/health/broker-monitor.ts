@@ -37,6 +37,7 @@ const PROBE_BACKOFF = { firstMs: 250, maxMs: 4_000 }
 /** Probes end when the client has sent nothing for this long. */
 const MAX_IDLE_MS = 15_000
 
+const PROBLEMS = { silent: 'does not answer', slow: 'is slow', refusing: 'cannot be used' }
 const TIMED_OUT = 'connection timed out'
 const REASONS: Partial<Record<NetworkErrorCode, string>> = {
   REFUSED: 'connection refused',
@@ -112,6 +113,12 @@ export class BrokerMonitor {
     if (trouble !== undefined && trouble.kind !== 'slow') throw this.toError(trouble)
   }
 
+  /** Call it before a request that is not worth a wait. @throws UnreachableError if the broker is known to be slow. */
+  admitDetail(brokerId: number): void {
+    const trouble = this.troubleOf(brokerId)
+    if (trouble?.kind === 'slow') throw this.toError(trouble)
+  }
+
   /** Call it before each new connection. @throws LoginRefusedError if the cluster has refused the login. */
   admitLogin(): void {
     const refusal = this.states.loginRefusal ?? this.#unconfirmedRefusal
@@ -119,7 +126,7 @@ export class BrokerMonitor {
   }
 
   toError({ brokerId, address, kind, reason, sinceMs }: BrokerTrouble): UnreachableError {
-    const message = `Broker ${brokerId} at ${address} ${kind === 'refusing' ? 'cannot be used' : 'does not answer'} (${reason})`
+    const message = `Broker ${brokerId} at ${address} ${PROBLEMS[kind]} (${reason})`
     return this.#options.runtime.clock.nowMs() - sinceMs < MIN_CERTAIN_SILENCE_MS
       ? new UnreachableError(message)
       : new SilentBrokerError(message)
@@ -196,21 +203,28 @@ export class BrokerMonitor {
     const address = addressOf(broker)
     const startedAtMs = clock.monotonicMs()
     const hasAnswered = () => this.states.contactOf(address).answeredAtMs >= startedAtMs
-    const probe: { error?: unknown } = {}
-    const whenProbed = this.#probe(broker).catch((error: unknown) => void (probe.error = error))
+    const usualMs = this.states.slowestConnectMs
+    const probe: { durationMs?: number; error?: unknown } = {}
+    const whenProbed = this.#probe(broker).then(
+      (durationMs) => void (probe.durationMs = durationMs),
+      (error: unknown) => void (probe.error = error),
+    )
     const witnessMs = await this.#askWitness(address)
     if (witnessMs === null) return
-    const patienceMs =
-      Math.max(MIN_PATIENCE_MS, PATIENCE_FACTOR * Math.max(witnessMs, this.states.slowestConnectMs)) -
-      (clock.monotonicMs() - startedAtMs)
-    for (let waitedMs = 0; waitedMs < patienceMs && !hasAnswered() && !probe.error; waitedMs += STEP_MS)
+    const { patienceMs, slowMs } = computeLimits(Math.max(witnessMs, usualMs))
+    const isWaiting = () => probe.durationMs === undefined && probe.error === undefined
+    let waitedMs = clock.monotonicMs() - startedAtMs
+    for (; isWaiting() && waitedMs < (hasAnswered() ? slowMs : patienceMs); waitedMs += STEP_MS)
       await Promise.race([whenProbed, delay(clock, STEP_MS, signal)])
-    if (hasAnswered() || probe.error instanceof LoginRefusedError) return
+    if (probe.durationMs !== undefined || probe.error instanceof LoginRefusedError) return
+    // A broker can refuse new connections, and still serve the open ones.
+    if (hasAnswered() && !isWaiting()) return
     if (this.#findBroker(address) === undefined || this.#listWitnesses(address).length === 0) return
     this.#report(broker, {
-      kind: 'silent',
       sinceMs: Math.round(clock.nowMs() - (clock.monotonicMs() - sinceMs)),
-      reason: describeReason(probe.error),
+      ...(hasAnswered()
+        ? { kind: 'slow', reason: `a connection takes more than ${formatSeconds(slowMs)}` }
+        : { kind: 'silent', reason: describeReason(probe.error) }),
     })
     void this.#probeUntilRecovered(address)
   }
@@ -294,11 +308,9 @@ export class BrokerMonitor {
     if (sinceMs === undefined || kind === 'refusing' || this.#options.signal.aborted) return
     if (typeof outcome !== 'number')
       return this.#report(broker, { kind: 'silent', sinceMs, reason: describeReason(outcome.error) })
-    const usualMs = this.states.slowestConnectMs
-    if (outcome <= Math.max(MIN_SUSPICION_MS, usualMs) + Math.max(MIN_PATIENCE_MS, PATIENCE_FACTOR * usualMs))
+    if (outcome <= computeLimits(this.states.slowestConnectMs).slowMs)
       return this.states.report({ address, trouble: null })
-    const reason = `a connection takes ${(outcome / 1_000).toFixed(1)} s`
-    this.#report(broker, { kind: 'slow', sinceMs, reason })
+    this.#report(broker, { kind: 'slow', sinceMs, reason: `a connection takes ${formatSeconds(outcome)}` })
   }
 
   #report(broker: BrokerAddress, finding: Pick<BrokerTrouble, 'kind' | 'sinceMs' | 'reason'>): void {
@@ -311,6 +323,14 @@ export class BrokerMonitor {
     if (!this.#options.signal.aborted) throw error
   }
 }
+
+/** Returns how long a probe may take if other brokers need `usualMs`: without any answer, and before it counts as slow. */
+function computeLimits(usualMs: number): { readonly patienceMs: number; readonly slowMs: number } {
+  const patienceMs = Math.max(MIN_PATIENCE_MS, PATIENCE_FACTOR * usualMs)
+  return { patienceMs, slowMs: Math.max(MIN_SUSPICION_MS, usualMs) + patienceMs }
+}
+
+const formatSeconds = (durationMs: number) => `${(durationMs / 1_000).toFixed(1)} s`
 
 /** Without an error, the probe is still waiting. */
 function describeReason(error: unknown): string {

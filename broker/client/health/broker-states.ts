@@ -33,6 +33,9 @@ export type StateChange =
   | { readonly address: string; readonly trouble: BrokerTrouble | null }
   | { readonly loginRefusal: string | null }
 
+/** `isNew` is true if the broker had no finding before. */
+type Listener = (change: StateChange, isNew: boolean) => void
+
 /** How a broker has answered the clients of this thread. */
 interface Contact {
   /** Monotonic time. */
@@ -47,7 +50,7 @@ export class BrokerStates {
   readonly #publish: (change: StateChange) => void
   readonly #troubles = new BoundedCache<string, BrokerTrouble>(MAX_ADDRESSES)
   readonly #contacts = new BoundedCache<string, Contact>(MAX_ADDRESSES)
-  readonly #listeners = new Set<(change: StateChange) => void>()
+  readonly #listeners = new Set<Listener>()
   #loginRefusal: string | null = null
 
   /** `publish` receives the changes that this thread has found. */
@@ -98,10 +101,11 @@ export class BrokerStates {
 
   /** Applies a change that another thread has found. */
   apply(change: StateChange): void {
+    const isNew = 'address' in change && this.troubleOf(change.address) === undefined
     if ('loginRefusal' in change) this.#loginRefusal = change.loginRefusal
     else if (change.trouble === null) this.#troubles.delete(change.address)
     else this.#troubles.set(change.address, change.trouble)
-    for (const listener of [...this.#listeners]) listener(change)
+    for (const listener of [...this.#listeners]) listener(change, isNew)
   }
 
   /** Returns the changes that give an empty copy this state. */
@@ -119,7 +123,7 @@ export class BrokerStates {
   }
 
   /** Calls `listener` after each change, until the returned function is called. */
-  onChange(listener: (change: StateChange) => void): () => void {
+  onChange(listener: Listener): () => void {
     this.#listeners.add(listener)
     return () => void this.#listeners.delete(listener)
   }

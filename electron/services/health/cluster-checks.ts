@@ -12,7 +12,7 @@ import { readController } from '../shared/cluster/read-controller.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
 
 /** The first request finds a healthy controller. Both together last longer than an election. */
-const CONTROLLER_TIMEOUTS_MS = [1_000, 2_000] as const
+const CONTROLLER_TIMEOUTS_MS = [1_500, 2_500] as const
 
 /** The request waits for the controller. */
 const REASSIGNMENTS_TIMEOUT_MS = 2_000

@@ -11,7 +11,7 @@ export interface Reader {
 }
 
 export function openReader(): Reader {
-  const clients = new ClientCache('loupe-reader', { allowsFollowers: true })
+  const clients = new ClientCache('loupe-reader', { followerUse: 'any' })
   const records = createRecordsService({
     ...systemRuntime,
     clientFor: (address) => clients.clientFor(address),

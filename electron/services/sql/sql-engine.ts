@@ -34,7 +34,7 @@ const LIST_FUNCTIONS_SQL = `SELECT function_name, function_name || '(' || array_
   AND function_name NOT SIMILAR TO '(icu|collate|duckdb|pg|pragma)_.*' GROUP BY 1 ORDER BY 1`
 
 export class SqlEngine {
-  readonly #clients = new ClientCache('loupe-sql', { allowsFollowers: true })
+  readonly #clients = new ClientCache('loupe-sql', { followerUse: 'any' })
   readonly #schemasFor = createSchemaCache(systemRuntime.clock)
   readonly #closeController = new AbortController()
   /** `close` waits for these calls, because terminating the thread during a DuckDB call would crash the process. */

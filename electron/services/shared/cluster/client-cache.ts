@@ -15,7 +15,7 @@ export class ThreadClient extends KafkaClient {
 
   constructor(
     address: Omit<ClusterAddress, 'schemaRegistry'>,
-    options: Pick<KafkaClientOptions, 'clientId' | 'clusterId' | 'allowsFollowers'>,
+    options: Pick<KafkaClientOptions, 'clientId' | 'clusterId' | 'followerUse'>,
   ) {
     const { runtime, link, close } = openThreadRuntime(address)
     const { bootstrapServers } = address
@@ -31,12 +31,12 @@ export class ThreadClient extends KafkaClient {
 }
 
 export class ClientCache {
-  readonly #options: Pick<KafkaClientOptions, 'clientId' | 'allowsFollowers'>
+  readonly #options: Pick<KafkaClientOptions, 'clientId' | 'followerUse'>
   readonly #clients = new Map<string, ThreadClient>()
 
-  /** With `allowsFollowers`, offsets can come from followers, so no change may be based on them. */
-  constructor(clientId: string, { allowsFollowers = false } = {}) {
-    this.#options = { clientId, allowsFollowers }
+  /** With `followerUse`, offsets can come from followers, so no change may be based on them. */
+  constructor(clientId: string, { followerUse }: Pick<KafkaClientOptions, 'followerUse'> = {}) {
+    this.#options = { clientId, followerUse }
   }
 
   /** Returns the cached client for these bootstrap servers and access settings, or creates a new client. */

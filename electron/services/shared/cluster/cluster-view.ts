@@ -18,6 +18,7 @@ import {
   type TopicMetadata,
 } from '#broker'
 import type { Clock } from '#broker/base/clock'
+import { SilentBrokerError } from '#broker/client/failures'
 import { addressOf } from '#broker/client/health/broker-monitor'
 import { metadata as metadataApi } from '#broker/wire/generated/metadata'
 import type { SilentBroker } from '#contract/brokers'
@@ -273,8 +274,11 @@ export class ClusterView extends KafkaClient {
       listGroups: ({ signal, ...options } = {}) =>
         this.#groups.get({ sinceMs: this.#freshSinceMs(), signal }, async () => {
           const listing = await admin.listGroups(options)
-          if (listing.failedBrokers.length > 0) this.#groups.forget()
-          else this.#size = { ...this.#size, groupCount: listing.groups.length }
+          // Asking all brokers again would not bring the groups of one that is known to be silent.
+          if (listing.failedBrokers.some(({ error }) => !(error instanceof SilentBrokerError)))
+            this.#groups.forget()
+          else if (listing.failedBrokers.length === 0)
+            this.#size = { ...this.#size, groupCount: listing.groups.length }
           return listing
         }),
       describeLogDirs: (brokerIds, options = {}) =>

@@ -1,11 +1,8 @@
 /** Reads from in-sync followers while a leader does not answer. Only what is shown may use them, and no change. */
-import { type KafkaClient, KafkaError } from '#broker'
+import type { KafkaClient } from '#broker'
 import { advice, type Caveat, incomplete } from '#contract/caveat'
 import { joinNames } from '#contract/logic/text/join-names'
 import type { OffsetSource } from './outage.ts'
-
-const UNCONFIRMED_TEXT =
-  'The leader does not answer, and has not confirmed the newest records to its follower'
 
 /**
  * Returns a source whose offsets can come from followers. An end offset that may be too low is an error, so that no count or
@@ -19,12 +16,7 @@ export function withFollowers(client: OffsetSource): OffsetSource {
       return client.linkPace ?? null
     },
     admin: {
-      listOffsets: async (queries, options) =>
-        (await admin.listOffsets(queries, { ...options, allowsFollowers: true })).map((result) =>
-          result.mayBeLow
-            ? { ...result, offset: -1, error: new KafkaError('OFFSET_NOT_AVAILABLE', UNCONFIRMED_TEXT) }
-            : result,
-        ),
+      listOffsets: (queries, options) => admin.listOffsets(queries, { ...options, followerUse: 'confirmed' }),
       listGroupOffsets: (...args) => admin.listGroupOffsets(...args),
     },
   }

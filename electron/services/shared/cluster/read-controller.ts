@@ -5,9 +5,11 @@ import type { Clock } from '#broker/base/clock'
 import { isRefusal } from '../rights/refusals.ts'
 import type { ClusterView } from './cluster-view.ts'
 
-/** If the quorum has no leader, the cluster summary is delayed by this time and the allowance for the link. */
+/** If the quorum has no leader, the cluster summary is delayed by this time, or on a slow link by more. */
 const CONTROLLER_TIMEOUT_MS = 1_000
-/** The check of the permission and the request. The allowance also has the time of two new connections. */
+/** What is left for the broker and the controller, however slow the link is. */
+const MIN_FORWARDING_MS = 500
+/** The check of the permission and the request. The link also gets the time of two new connections. */
 const ROUND_TRIP_COUNT = 4
 
 interface ControllerAnswer {
@@ -29,8 +31,8 @@ export async function readController(
   // The client's own limit is at least five seconds on a remote link.
   const deadline = new AbortController()
   const { link } = client
-  const limitMs =
-    timeoutMs + ROUND_TRIP_COUNT * (link?.roundTripMs ?? 0) + 2 * (link?.brokers.slowestConnectMs ?? 0)
+  const linkMs = ROUND_TRIP_COUNT * (link?.roundTripMs ?? 0) + 2 * (link?.brokers.slowestConnectMs ?? 0)
+  const limitMs = Math.max(timeoutMs, MIN_FORWARDING_MS + linkMs)
   const cancelTimer = clock.after(limitMs, () => deadline.abort(new KafkaError('REQUEST_TIMED_OUT')))
   try {
     const options = { timeoutMs: limitMs, signal: AbortSignal.any([signal, deadline.signal]) }
