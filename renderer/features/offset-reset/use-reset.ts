@@ -92,6 +92,8 @@ export function useReset(input: ResetInput): Reset {
     // Only an immediate reset checks whether the committed offsets have changed. While a scheduled reset waits, the
     // members keep committing, so the plan is computed again when the reset runs.
     if (when === 'now') assertCommittedOffsetsUnchanged(query.plan.partitions, plan.partitions)
+    const unreadText = describeUnreadPartitions(plan.partitions)
+    if (unreadText !== null) throw new AppError('broker-error', unreadText)
     const changes = plan.partitions.flatMap(({ topic, partition, committedOffset, newOffset }) =>
       newOffset === null || newOffset === committedOffset
         ? []
@@ -200,7 +202,16 @@ function planProblem({ draft, query, fieldProblem }: ResetInput): string | null 
   if (fieldProblem !== null) return fieldProblem
   if (draft.isUntouched === true) return 'First choose where the group starts.'
   if (query.input === null) return missingValueText(draft)
-  return query.isOutdated ? 'The plan is loading. Review it before you apply it.' : null
+  if (query.isOutdated) return 'The plan is loading. Review it before you apply it.'
+  return describeUnreadPartitions(query.plan?.partitions ?? [])
+}
+
+/** A reset of the other partitions alone would leave the group at two different times. */
+function describeUnreadPartitions(partitions: readonly PlannedOffset[]): string | null {
+  const count = partitions.filter(({ isSelected, error }) => isSelected && error !== null).length
+  return count === 0
+    ? null
+    : `${plural(count, 'selected partition')} cannot be read. Deselect ${count === 1 ? 'it' : 'them'} to reset only the others.`
 }
 
 /** @throws AppError with code `invalid-input` if the committed offsets have changed since the page showed its plan. */
