@@ -3,7 +3,7 @@ import { MAX_RETAINED_EVENTS } from '#contract/cluster-map'
 import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useStream } from '../../bridge/use-stream.ts'
 import { useClusterMap } from '../../domain/cluster/use-cluster-map.ts'
-import { useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
+import { useLocalCluster, useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { latestFailure, leaderCounts, leaderCountsBeforeFailure } from './failure.ts'
 
 /**
@@ -18,7 +18,16 @@ export function useLatestFailure(isRunning: boolean) {
     shouldReopen: true,
   })
   const { latest } = useClusterMap(connectionId)
-  const map = isRunning ? latest : undefined // `latest` is stale after the cluster stops
+  const nodes = useLocalCluster()?.nodes ?? []
+  const hasNoBroker =
+    nodes.length > 0 && nodes.every(({ role, state }) => role === 'controller' || state === 'stopped')
+  const map = useMemo(() => {
+    if (!isRunning || latest === undefined) return undefined // `latest` is stale after the cluster stops
+    // After the last broker has stopped, none can report that.
+    return hasNoBroker
+      ? { ...latest, brokers: latest.brokers.map((each) => ({ ...each, isDown: true })) }
+      : latest
+  }, [isRunning, latest, hasNoBroker])
   const failure = useMemo(() => latestFailure(events, map), [events, map])
   const leaders = useMemo(() => {
     if (map === undefined || map.brokers.length === 0) return null
