@@ -96,8 +96,10 @@ async function readSummaries(
     signal,
     timeoutMs: COORDINATOR_TIMEOUT_MS,
   })
-  const gaps = await client.findGaps(['topics'], signal)
-  const results = await readLags(client, groupsWithOffsets, { nowMs: () => clock.nowMs(), signal })
+  const [gaps, results] = await Promise.all([
+    client.findGaps(['topics'], signal),
+    readLags(client, groupsWithOffsets, { nowMs: () => clock.nowMs(), signal }),
+  ])
   return results.map(({ group, error, lag, partitions }): GroupSummary => {
     const assignments = group.members.flatMap(({ assignment }) => assignment)
     const subscribedTopics = findSubscribedTopics(group)

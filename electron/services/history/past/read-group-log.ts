@@ -2,10 +2,12 @@
  * Reads one partition of `__consumer_offsets` within a budget. Its end comes first, without a gap, because the verdict needs
  * it. Of a log that is too large, it then reads stretches at regular times, and more where a group has stopped or started.
  */
+
 import { KafkaError, type TopicMetadata } from '#broker'
 import { KIB } from '#broker/base/units'
 import { OFFSETS_TOPIC } from '#broker/group/offsets-topic'
 import type { ClusterView } from '../../shared/cluster/cluster-view.ts'
+import { withFollowers } from '../../shared/cluster/followers.ts'
 import { findOffsetsAtTimes } from '../../shared/offsets/offsets-at-times.ts'
 import { EARLIEST, LATEST } from '../../shared/offsets/read-offsets.ts'
 import { joinStretches, parseStretch, type Stretch } from './log-stretch.ts'
@@ -51,7 +53,7 @@ export async function readGroupLog(client: ClusterView, query: LogQuery): Promis
   const [startOffset = 0, endOffset = 0, timeOffset = 0] = await Promise.all(
     [EARLIEST, LATEST, fromMs].map(async (timestampMs) => {
       const options = { signal, isolation: 'readUncommitted' } as const
-      const [row] = await client.admin.listOffsets([{ ...place, timestampMs }], options)
+      const [row] = await withFollowers(client).admin.listOffsets([{ ...place, timestampMs }], options)
       if (row?.error) throw row.error
       return row?.offset
     }),
@@ -193,7 +195,8 @@ class RangeReader {
         maxBytes,
         // An open transaction of any group would hide all that follows it.
         isolation: 'readUncommitted',
-        isPipelined: true,
+        // The small read for a verdict is not worth the round trips of a new connection.
+        ...(this.#query.neededFromMs === undefined ? { isPipelined: true } : { sharesConnection: true }),
         signal,
       })
       if (response === undefined || response.error)

@@ -2,7 +2,7 @@
 import { KafkaError, type PartitionRange, type PartitionReader, pollRanges, systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
 import { partitionKey } from '#broker/base/partition-key'
-import { MIB } from '#broker/base/units'
+import { KIB, MIB } from '#broker/base/units'
 
 /** A count is an extra, so it does not wait long for a broker. */
 const TIMEOUT_MS = 3_000
@@ -13,6 +13,8 @@ const MAX_RESPONSE_BYTES = MIB
  * partition of a fetch, so each further fetch of a partition asks for twice as much.
  */
 const SEEK_FETCH_BYTES = 1_024
+/** Up to this size, a batch tells what the other partitions of its topic need. Larger ones could overrun the caller's budget. */
+const MAX_USUAL_BATCH_BYTES = 32 * KIB
 
 /** What a range contains from its start up to `endOffset`. */
 export interface RangeCount {
@@ -53,10 +55,11 @@ export async function countRecords(
   )
   assert(counts.size === ranges.length, 'a partition has one range')
   const fetchCounts = new Map<PartitionReader, number>()
+  const usualBytesByTopic = new Map<string, number>()
   const sizeFetch = (partition: PartitionReader) => {
     const fetchCount = fetchCounts.get(partition) ?? 0
     fetchCounts.set(partition, fetchCount + 1)
-    return SEEK_FETCH_BYTES * 2 ** fetchCount
+    return Math.max(SEEK_FETCH_BYTES * 2 ** fetchCount, usualBytesByTopic.get(partition.topic) ?? 0)
   }
   const polls = pollRanges(client, ranges, {
     runtime: systemRuntime,
@@ -80,6 +83,8 @@ export async function countRecords(
       reader.read((record, batch, isAborted) => {
         if (batch !== lastBatch) sizeBytes += batch.sizeBytes
         lastBatch = batch
+        if (batch.sizeBytes <= MAX_USUAL_BATCH_BYTES)
+          usualBytesByTopic.set(reader.topic, Math.ceil(batch.sizeBytes * 1.25))
         const isUndecided = batch.isTransactional && !isAborted && reader.isBeyondStableOffset
         count.isAtRecord = stopsAtRecord && !isAborted && !isUndecided
         if (isUndecided || count.isAtRecord) {
