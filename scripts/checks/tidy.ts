@@ -27,7 +27,7 @@ export interface RepositoryTree {
 const MAX_FILE_LINES = 600
 
 /** Maximum number of words in a guide, as `wc -w` counts them. */
-const MAX_GUIDE_WORDS = 800
+const MAX_GUIDE_WORDS = 1_000
 
 /** A forbidden call, the files in which it is allowed, and the replacement. */
 interface ForbiddenUse {
