@@ -79,7 +79,7 @@ const FollowedLetter = z.object({
   /** True if a sink can need the letter all the same, as for a large value that the newer record lacks. A caveat says why. */
   mayBeNeeded: z.boolean(),
 })
-/** A dead letter whose key has a newer record in its target. */
+/** A dead letter whose key has a newer record in its target, or in the topic that it came from. */
 export type FollowedLetter = z.infer<typeof FollowedLetter>
 
 const SendBackPlan = z.object({
@@ -89,10 +89,23 @@ const SendBackPlan = z.object({
   followed: z.array(FollowedLetter),
   /** The letters with a key for which Loupe could not rule out a newer record. */
   unchecked: z.array(z.object(PositionFields)),
+  /** Where Loupe has looked for newer records, and when it began. Null if it has searched no topic. */
+  search: z.object({ topics: z.array(z.string()), atMs: TimestampMs }).nullable(),
+  /** Set if the plan was made for sending. `sendBack` takes it. */
+  id: z.string().optional(),
   caveats: Caveats,
 })
-/** What sending letters back would do. A letter is in at most one list. */
+/** What a search for newer records has found. A letter is in at most one list. */
 export type SendBackPlan = z.infer<typeof SendBackPlan>
+
+/** What happens if the key of a letter has got a newer record since the plan. `stop` writes no letter of the call. */
+const NewerRecordChoices = z.object({
+  outdated: z.enum(['stop', 'skip']),
+  /** For all other letters. `stop` also applies if the records since the plan cannot be read. */
+  followed: z.enum(['stop', 'skip', 'send']),
+})
+/** See the schema of the same name. */
+export type NewerRecordChoices = z.infer<typeof NewerRecordChoices>
 
 const LetterPageRequest = z.object({
   ...TopicFields,
@@ -141,12 +154,16 @@ export const recovery = {
     }),
   }),
   planSendBack: query({
-    doc: 'Finds the dead letters whose key has a newer record. It checks every letter with a key, or says that it could not.',
+    doc: 'Searches the target and the original topic of each dead letter for a newer record of its key, or says that it could not.',
     input: z.object({
       ...TopicFields,
       topicId: z.string().nullable(),
       headerNames: DeadLetterHeaders.nullable(),
       records: z.array(SendBackRecord).min(1).max(MAX_PLANNED_LETTERS),
+      /** If true, the service remembers the search, so that `sendBack` can continue it. */
+      isForSending: z.boolean().optional(),
+      /** The letters that the caller will not send. No caveat warns of sending them. */
+      leavesOut: z.array(z.enum(['outdated', 'followed'])).optional(),
     }),
     output: SendBackPlan,
   }),
@@ -161,12 +178,20 @@ export const recovery = {
       keepsTimestamps: z.boolean(),
       /** Replaces the value of a single record. Refused while masking is on. */
       editedValue: PayloadInput.optional(),
+      /** Continues the search of this plan immediately before and after the write. */
+      plan: NewerRecordChoices.extend({ id: z.string() }).optional(),
       confirmation: Confirmation,
     }),
     label: ({ topic }) => ({ action: 'send dead letters back', objectName: topic }),
     output: z.object({
       sentCount: z.number().int(),
-      /** One entry for each requested record that was not sent. */
+      /** Why the plan no longer holds, or null. The call has then written nothing, and needs a new plan. */
+      planChange: z.string().nullable(),
+      /** The letters that were left out, because their key has got a newer record since the plan. */
+      skipped: z.array(z.object(PositionFields)),
+      /** They name the records with the key of a letter that have arrived since the plan. */
+      caveats: Caveats,
+      /** One entry for each other requested record that was not sent. */
       failures: z.array(z.object({ ...PositionFields, message: z.string() })),
       /** Why the sent records could not be remembered, or null. */
       storageProblem: z.string().nullable(),

@@ -165,6 +165,7 @@ it.for(listSeeds(IS_FULL_RUN ? 14 : 3))(
         outdated: [],
         followed: [],
         unchecked: [],
+        search: expect.anything(),
         caveats: [],
       })
 
@@ -192,8 +193,8 @@ it.for(listSeeds(IS_FULL_RUN ? 14 : 3))(
     })
     const planOf = ({ targetTopic }: (typeof letters)[number]) =>
       (tableOf(targetTopic) + seed) % 2 === 0 ? smallPlan : plan
-    const listFollowed = ({ outdated, followed }: SendBackPlan) => [...outdated, ...followed]
-    const listDoubts = (each: SendBackPlan) => [
+    const listFollowed = ({ outdated, followed }: Omit<SendBackPlan, 'search'>) => [...outdated, ...followed]
+    const listDoubts = (each: Omit<SendBackPlan, 'search'>) => [
       ...each.unchecked,
       ...listFollowed(each).filter(({ mayBeNeeded }) => mayBeNeeded),
     ]

@@ -218,7 +218,7 @@ describe('dead letters', () => {
     }
     await expect(sendAll('a.dlq', edit)).rejects.toThrow('Turn masking off')
 
-    expect(await sendAll('a.dlq')).toEqual({ sentCount: 3, failures: [], storageProblem: null })
+    expect(await sendAll('a.dlq')).toMatchObject({ sentCount: 3, failures: [], storageProblem: null })
     expect(await Promise.all([1, 2, 3].map((partition) => read('a', partition, 0)))).toEqual(originals)
     expect((await list('a.dlq')).map(({ sent }) => sent?.topic)).toEqual(['a', 'a', 'a'])
   })

@@ -1,12 +1,14 @@
 /** `loupe dead-letters` */
 
 import { countOf } from '#broker/base/count-of'
+import { groupBy } from '#broker/base/group-by'
 import { advice, type Caveat, mergeCaveats } from '#contract/caveat'
 import { AppError } from '#contract/errors'
+import { describeSearch } from '#contract/logic/records/describe-search'
 import { PREVIEW_CHARACTERS, type ScanRange } from '#contract/messages'
-import { type DeadLetter, MAX_SEND_BACK_RECORDS } from '#contract/recovery'
-import type { ClusterCall } from '../call.ts'
-import { confirmPlan } from '../changes/confirm-plan.ts'
+import { type DeadLetter, MAX_SEND_BACK_RECORDS, type NewerRecordChoices } from '#contract/recovery'
+import type { ChangeCall, ClusterCall } from '../call.ts'
+import { confirmPlan, formatPlan } from '../changes/confirm-plan.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { listFlag, switchFlag, textFlag } from '../flags.ts'
 import { printObject, printRows, reportCaveats, reportWarnings } from '../terminal/output.ts'
@@ -18,6 +20,18 @@ const SELECTION_FLAGS = {
   cause: textFlag('TEXT', 'only letters whose cause or message contains this text'),
   record: listFlag('PARTITION:OFFSET', 'only this letter'),
 }
+
+const SEND_FLAGS = {
+  ...SELECTION_FLAGS,
+  to: textFlag('TOPIC', 'send to this topic instead'),
+  again: switchFlag('include letters that were sent back before'),
+  'skip-outdated': switchFlag('leave out change events and compacted records whose key has a newer record'),
+  'only-newest': switchFlag('leave out every letter whose key has a newer record, also ordinary events'),
+  'keep-timestamps': switchFlag('keep the timestamps of the letters'),
+}
+
+type SendCall = ChangeCall<typeof SEND_FLAGS>
+type Request = Parameters<ClusterCall['client']['recovery']['planSendBack']>[0]
 
 export const deadLetters: CommandGroup = {
   usage: 'dead-letters',
@@ -46,20 +60,9 @@ export const deadLetters: CommandGroup = {
       usage: 'send-back <topic>',
       summary: 'produce dead letters to their original topics, each only once',
       examples: ['dead-letters send-back orders-dlt --cause Timeout --dry-run'],
-      flags: {
-        ...SELECTION_FLAGS,
-        to: textFlag('TOPIC', 'send to this topic instead'),
-        again: switchFlag('include letters that were sent back before'),
-        'skip-outdated': switchFlag(
-          'leave out change events and compacted records whose key has a newer record',
-        ),
-        'only-newest': switchFlag(
-          'leave out every letter whose key has a newer record, also ordinary events',
-        ),
-        'keep-timestamps': switchFlag('keep the timestamps of the letters'),
-      },
+      flags: SEND_FLAGS,
       run: async (call) => {
-        const { client, connectionId, flags, terminal } = call
+        const { connectionId, flags, terminal } = call
         const [topic = ''] = call.args
         const { letters, gaps, caveats } = await readLetters(call)
         const waiting = letters
@@ -74,69 +77,111 @@ export const deadLetters: CommandGroup = {
             )
           })
         const source = { connectionId, topic, topicId: letters[0]?.topicId ?? null, headerNames: null }
-        const plan =
-          waiting.length === 0
-            ? { outdated: [], followed: [], caveats: [] }
-            : await client.recovery.planSendBack({ ...source, records: waiting }, call.options)
-        const skipsOutdated = flags['skip-outdated'] || flags['only-newest']
-        const leftOut = new Set(
-          [...(skipsOutdated ? plan.outdated : []), ...(flags['only-newest'] ? plan.followed : [])].map(
-            placeOf,
-          ),
-        )
-        const records = waiting.filter((record) => !leftOut.has(placeOf(record)))
-        const rows = [...new Set(records.map(({ targetTopic }) => targetTopic))].map((target) => ({
-          action: 'Send back',
-          target,
-          letters: records.filter(({ targetTopic }) => targetTopic === target).length,
-        }))
         if (letters.length > waiting.length)
           terminal.note(
             `Left out, because sent back before: ${letters.length - waiting.length}. --again includes them.`,
           )
-        if (leftOut.size > 0)
-          terminal.note(`Left out, because their key has a newer record: ${leftOut.size}.`)
-        const hints = [
-          plan.outdated.length > 0 && !skipsOutdated && '--skip-outdated leaves out the outdated letters.',
-          plan.followed.length > 0 &&
-            !flags['only-newest'] &&
-            '--only-newest leaves out every letter whose key has a newer record.',
-        ].flatMap((hint) => (hint === false ? [] : advice(hint)))
-        const confirmation =
-          rows.length === 0
-            ? ''
-            : await confirmPlan(call, {
-                rows,
-                caveats: [...caveats, ...plan.caveats, ...hints],
-                notes: gaps,
-                objectName: topic,
-              })
-        if (confirmation === null) return 0
+        let records = waiting
         let sentCount = 0
-        for (
-          let start = 0;
-          start < records.length && !terminal.signal.aborted;
-          start += MAX_SEND_BACK_RECORDS
-        ) {
-          const result = await terminal.withoutInterruption(() =>
-            client.recovery.sendBack({
-              ...source,
-              records: records.slice(start, start + MAX_SEND_BACK_RECORDS),
-              keepsTimestamps: flags['keep-timestamps'],
-              confirmation,
-            }),
-          )
+        for (let isFirstPlan = true; records.length > 0; isFirstPlan = false) {
+          const { id = '', kept, ...plan } = await planSend(call, { ...source, records })
+          if (!isFirstPlan && !isAsked(call)) {
+            terminal.printToStderr(`The plan is now:\n${formatPlan(call, plan)}`)
+            terminal.report(plan.caveats)
+            gaps.push(`Not sent, because the plan has changed: ${records.length}. Run the command again.`)
+            break
+          }
+          if (kept.length === 0) {
+            terminal.report(plan.caveats)
+            break
+          }
+          const confirmation = await confirmPlan(call, {
+            rows: plan.rows,
+            caveats: [...caveats, ...plan.caveats],
+            notes: gaps,
+            objectName: topic,
+          })
+          if (confirmation === null) return 0
+          const choices = { id, ...chooseForNewerRecords(call, isFirstPlan) }
+          const result = await sendLetters(call, { ...source, records: kept, plan: choices, confirmation })
           sentCount += result.sentCount
-          gaps.push(
-            ...result.failures.map(({ partition, offset, message }) => `${partition}:${offset}: ${message}`),
-          )
-          if (result.storageProblem !== null) gaps.push(result.storageProblem)
+          gaps.push(...result.problems)
+          records = result.unsent
         }
         await printObject(call, { sentCount }, {})
         return Math.max(reportCaveats(call, caveats), reportWarnings(call, gaps))
       },
     }),
   ],
+}
+
+/** Returns the plan, and the letters that the flags keep. */
+async function planSend({ client, flags, terminal, options }: SendCall, request: Request) {
+  const leavesOut = [
+    ...(flags['skip-outdated'] || flags['only-newest'] ? (['outdated'] as const) : []),
+    ...(flags['only-newest'] ? (['followed'] as const) : []),
+  ]
+  const plan = await client.recovery.planSendBack({ ...request, leavesOut, isForSending: true }, options)
+  const leftOut = new Set(leavesOut.flatMap((kind) => plan[kind].map(placeOf)))
+  const kept = request.records.filter((record) => !leftOut.has(placeOf(record)))
+  const rows = [...groupBy(kept, ({ targetTopic }) => targetTopic)].map(([target, { length }]) => ({
+    action: 'Send back',
+    target,
+    letters: length,
+  }))
+  if (leftOut.size > 0) terminal.note(`Left out, because their key has a newer record: ${leftOut.size}.`)
+  const hints = [
+    plan.outdated.length > 0 && leavesOut.length === 0 && '--skip-outdated leaves out the outdated letters.',
+    plan.followed.length > 0 &&
+      !flags['only-newest'] &&
+      '--only-newest leaves out every letter whose key has a newer record.',
+    plan.search !== null && describeSearch(plan.search, (timeMs) => new Date(timeMs).toISOString()),
+  ].flatMap((hint) => (hint === false ? [] : advice(hint)))
+  return { id: plan.id, kept, rows, caveats: [...plan.caveats, ...hints] }
+}
+
+/** True if a person reads the plan and confirms it. */
+function isAsked({ flags, terminal, connection }: SendCall): boolean {
+  return terminal.canAsk && flags.confirm === undefined && (!flags.yes || connection.guard === 'typed')
+}
+
+/** The keys of a busy topic get newer events all the time, so these stop only the first plan that a person has read. */
+function chooseForNewerRecords(call: SendCall, isFirstPlan: boolean): NewerRecordChoices {
+  if (call.flags['only-newest']) return { outdated: 'skip', followed: 'skip' }
+  return {
+    outdated: call.flags['skip-outdated'] ? 'skip' : 'stop',
+    followed: isFirstPlan && isAsked(call) ? 'stop' : 'send',
+  }
+}
+
+/** Sends the letters in calls of limited size. `unsent` are those that need a new plan. */
+async function sendLetters(
+  { client, flags, terminal }: SendCall,
+  input: Omit<Parameters<SendCall['client']['recovery']['sendBack']>[0], 'keepsTimestamps'>,
+) {
+  const { records } = input
+  const problems: string[] = []
+  let sentCount = 0
+  for (let start = 0; start < records.length && !terminal.signal.aborted; start += MAX_SEND_BACK_RECORDS) {
+    const result = await terminal.withoutInterruption(() =>
+      client.recovery.sendBack({
+        ...input,
+        records: records.slice(start, start + MAX_SEND_BACK_RECORDS),
+        keepsTimestamps: flags['keep-timestamps'],
+      }),
+    )
+    if (result.planChange !== null) {
+      const written =
+        sentCount === 0 ? 'Nothing was written' : `Loupe stopped after ${countOf(sentCount, 'letter')}`
+      terminal.note(`${result.planChange} ${written}.`)
+      return { sentCount, problems, unsent: records.slice(start) }
+    }
+    sentCount += result.sentCount
+    terminal.report(result.caveats)
+    problems.push(...result.failures.map((failure) => `${placeOf(failure)}: ${failure.message}`))
+    if (result.storageProblem !== null) problems.push(result.storageProblem)
+  }
+  return { sentCount, problems, unsent: [] }
 }
 
 function placeOf({ partition, offset }: Pick<DeadLetter, 'partition' | 'offset'>): string {

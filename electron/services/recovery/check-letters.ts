@@ -1,6 +1,7 @@
 /**
- * Looks for a newer record of every dead letter that has a key. Where a record is the state of its key, as in a compacted topic
- * and with change events, such a letter is outdated. Elsewhere newer records can be normal, so it is only named.
+ * Looks for a newer record of every dead letter that has a key, in its target and in the topic that it came from. Where a record
+ * is the state of its key, as in a compacted topic and with change events, such a letter is outdated. Elsewhere newer records can
+ * be normal, so the letter is only named.
  */
 import { type KafkaClient, KafkaError } from '#broker'
 import { countOf } from '#broker/base/count-of'
@@ -11,6 +12,7 @@ import { readSchemaFrame } from '#broker/serde/schema-frame'
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { DeadLetterHeaders, FollowedLetter, SendBackPlan } from '#contract/recovery'
+import { TopicName } from '#contract/values'
 import { KeyIdentities } from '../shared/payloads/key-identity.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import { digestValue, SEARCH_LIMITS, type SearchLimits, StoredKeys } from '../shared/payloads/stored-keys.ts'
@@ -19,9 +21,8 @@ import { asSentence, formatNames } from '../shared/runtime/sentence.ts'
 import { hasPlaceholder, readChange } from './change-event.ts'
 import { restoreOriginal } from './dead-letter-headers.ts'
 import { type JudgedLetter, type Judgement, judgeLetter } from './judge-letter.ts'
-
-/** Each search keeps the keys that it has read in memory. */
-const MAX_PARALLEL_TOPICS = 3
+import { MAX_PARALLEL_TOPICS, type WatchedTopic } from './key-watch.ts'
+import { positionKey } from './sent-store.ts'
 
 /** A letter with its place in the dead letter topic. */
 export interface RawLetter {
@@ -42,37 +43,58 @@ interface Check {
   readonly readIsCompacted: (topic: string) => Promise<boolean | null>
   readonly signal: AbortSignal
   readonly limits?: Partial<SearchLimits>
+  /** The letters that will not be sent. */
+  readonly leavesOut?: readonly ('outdated' | 'followed')[] | undefined
 }
 
 /** Whether a letter is the state of its key. */
 type Meaning = 'state' | 'event' | 'unknown'
 
-interface Letter extends JudgedLetter, Pick<RawLetter, 'partition' | 'offset' | 'targetTopic' | 'key'> {
+/** A letter, as one of the searched topics sees it. */
+interface Letter extends JudgedLetter, Pick<RawLetter, 'partition' | 'offset' | 'key'> {
+  readonly topic: string
   readonly meaning: Meaning
 }
 
-type Finding = Pick<Letter, 'partition' | 'offset' | 'targetTopic' | 'meaning'> & Judgement
+type Finding = Letter & { readonly key: Buffer } & Judgement
+
+/** The lists of a plan, and what a `KeyWatch` needs to continue its search. */
+type Findings = Omit<SendBackPlan, 'search'> & { readonly watched: readonly WatchedTopic[] }
 
 export async function checkLetters(
   rawLetters: AsyncIterable<RawLetter> | Iterable<RawLetter>,
   check: Check,
-): Promise<SendBackPlan> {
+): Promise<Findings> {
   const { maxSchemas } = { ...SEARCH_LIMITS, ...check.limits }
   const [keys, values] = [
     new KeyIdentities(check.schemas, maxSchemas),
     new KeyIdentities(check.schemas, maxSchemas),
   ]
-  const letters: Letter[] = []
-  for await (const raw of rawLetters) letters.push(await readLetter(raw, { ...check, keys, values }))
-  const keyed = letters.flatMap(({ key, ...letter }) => (key === null ? [] : { ...letter, key }))
-  const topics = [...groupBy(keyed, ({ targetTopic }) => targetTopic)]
-  const findings = (
-    await inParallel(topics, MAX_PARALLEL_TOPICS, (topic) => checkTopic(...topic, check))
-  ).flat()
+  const views: Letter[][] = []
+  for await (const raw of rawLetters) views.push(await readLetter(raw, { ...check, keys, values }))
+  const keyed = views.flat().flatMap(({ key, ...letter }) => (key === null ? [] : { ...letter, key }))
+  const topics = [...groupBy(keyed, ({ topic }) => topic)]
+  const searches = await inParallel(topics, MAX_PARALLEL_TOPICS, (topic) => checkTopic(...topic, check))
+  const findingsByLetter = groupBy(
+    searches.flatMap((search) => search.findings),
+    positionKey,
+  )
+  const findings = [...findingsByLetter.values()].flatMap((group) =>
+    group.toSorted((left, right) => rank(right) - rank(left)).slice(0, 1),
+  )
+  const planned = new Map(findings.map((finding) => [positionKey(finding), classify(finding)]))
+  const watched = searches.flatMap(({ topic, ends, findings: ofTopic }) => {
+    const letters = ofTopic.map(({ partition, offset, key, valueDigest, isDeletion, meaning }) => ({
+      ...{ partition, offset, key, valueDigest, isDeletion },
+      isState: meaning === 'state',
+      planned: planned.get(positionKey({ partition, offset })) ?? null,
+    }))
+    return ends === null ? [] : { topic, ends, letters }
+  })
   const listFollowed = (isOutdated: boolean) =>
     findings.flatMap((finding): FollowedLetter[] => {
       if (finding.type !== 'followed' || (finding.meaning === 'state') !== isOutdated) return []
-      const { partition, offset, targetTopic: topic, newer: record, doubt } = finding
+      const { partition, offset, topic, newer: record, doubt } = finding
       const newer = {
         topic,
         partition: record.partition,
@@ -81,22 +103,40 @@ export async function checkLetters(
       }
       return [{ partition, offset, newer, mayBeNeeded: doubt !== null }]
     })
-  const keylessCount = letters.filter(({ key, meaning }) => key === null && meaning === 'state').length
+  const keylessCount = views.filter(([letter]) => letter?.key === null && letter.meaning === 'state').length
   const keyless = `Without a key, ${countOf(keylessCount, 'change event')} cannot be checked for a newer state of the row.`
   return {
     outdated: listFollowed(true),
     followed: listFollowed(false),
     unchecked: findings.filter(isUnchecked).map(({ partition, offset }) => ({ partition, offset })),
-    caveats: [...describeFindings(findings), ...(keylessCount > 0 ? [advice(keyless, 'unknown')] : [])],
+    watched,
+    caveats: [
+      ...describeFindings(findings, check.leavesOut ?? []),
+      ...(keylessCount > 0 ? [advice(keyless, 'unknown')] : []),
+    ],
   }
 }
 
+function classify({ type, meaning }: Finding): 'outdated' | 'followed' | null {
+  if (type !== 'followed') return null
+  return meaning === 'state' ? 'outdated' : 'followed'
+}
+
+/** Of the findings in two topics, the plan shows the one with the higher rank. */
+function rank(finding: Finding): number {
+  const kind = classify(finding)
+  return kind === null ? Number(isUnchecked(finding)) : kind === 'outdated' ? 3 : 2
+}
+
+/** Returns the letter once for each topic to search. */
 async function readLetter(
-  { value, headers, ...raw }: RawLetter,
+  { value, headers, targetTopic, ...raw }: RawLetter,
   { headerNames, schemas, keys, values }: Check & Readonly<Record<'keys' | 'values', KeyIdentities>>,
-): Promise<Letter> {
+): Promise<Letter[]> {
   const original = restoreOriginal(headers, headerNames)
-  const { topic, partition, namedOffset } = original
+  const { partition, namedOffset } = original
+  const ownName = headers.find((header) => headerNames?.topic && header.key === headerNames.topic)
+  const sourceTopic = ownName?.value?.toString() ?? original.topic
   const key = original.isKeyless ? null : raw.key
   let isDecoded = true
   const decode = async (bytes: Buffer | null, identities: KeyIdentities) => {
@@ -111,28 +151,34 @@ async function readLetter(
   const change = readChange({ key: await decode(key, keys), valueText, headers })
   // A tombstone deletes a row in a sink.
   const isState = change !== null || (key !== null && value === null)
-  const hasOrigin = topic === raw.targetTopic && partition !== null && namedOffset !== null
-  return {
+  const hasOrigin = partition !== null && namedOffset !== null
+  const valueDigest = digestValue(value)
+  return [...new Set([targetTopic, TopicName.safeParse(sourceTopic).data ?? targetTopic])].map((topic) => ({
     ...raw,
+    topic,
     key,
-    valueDigest: digestValue(value),
+    valueDigest,
     timestampMs: Number(original.timestampMs ?? raw.timestampMs),
     meaning: isState ? 'state' : isDecoded && isValueDecoded ? 'event' : 'unknown',
     // On Java, a flattened deletion can be Connect's envelope around null.
     isDeletion:
       change === 'deletion' || openEnvelope(valueText) === 'null' || (isValueDecoded ? false : null),
-    isForeign: topic !== null && topic !== raw.targetTopic,
-    origin: hasOrigin ? { partition: Number(partition), offset: Number(namedOffset) } : null,
-  }
+    isForeign: sourceTopic !== null && sourceTopic !== topic,
+    origin:
+      hasOrigin && topic === original.topic
+        ? { partition: Number(partition), offset: Number(namedOffset) }
+        : null,
+  }))
 }
 
 async function checkTopic(
   topic: string,
   letters: readonly (Letter & { readonly key: Buffer })[],
   { client, schemas, limits, signal, readIsCompacted }: Check,
-): Promise<Finding[]> {
+) {
   const isCompacted = await readIsCompacted(topic)
-  const judge = await new StoredKeys({ client, topic, schemas, limits, isPartial: hasPlaceholder })
+  const storedKeys = new StoredKeys({ client, topic, schemas, limits, isPartial: hasPlaceholder })
+  const judge = await storedKeys
     .find(
       letters.map(({ key }) => key),
       { signal, goal: 'newest' },
@@ -144,17 +190,12 @@ async function checkTopic(
         return (): Judgement => ({ type: 'unknown', gap: asSentence(describeError(error)) })
       },
     )
-  return letters.map((letter) => {
-    const { partition, offset, meaning } = letter
+  const findings = letters.map((letter): Finding => {
+    const { meaning } = letter
     const ofTopic = isCompacted === null ? 'unknown' : isCompacted ? 'state' : meaning
-    return {
-      partition,
-      offset,
-      targetTopic: topic,
-      meaning: meaning === 'state' ? meaning : ofTopic,
-      ...judge(letter),
-    }
+    return { ...letter, meaning: meaning === 'state' ? meaning : ofTopic, ...judge(letter) }
   })
+  return { topic, findings, ends: storedKeys.ends }
 }
 
 /** Retention deletes the originals of events, and that is no news. */
@@ -163,18 +204,23 @@ function isUnchecked({ type, meaning }: Finding): boolean {
 }
 
 /** Returns one caveat for each kind of finding, however many topics have it. */
-function describeFindings(findings: readonly Finding[]): Caveat[] {
+function describeFindings(
+  findings: readonly Finding[],
+  leavesOut: NonNullable<Check['leavesOut']>,
+): Caveat[] {
   const describe = (select: (finding: Finding) => boolean, toCaveat: (names: Names) => Caveat) => {
     const selected = findings.filter(select)
     return selected.length === 0 ? [] : [toCaveat(nameLetters(selected))]
   }
+  const isLeftOut = (finding: Finding) => leavesOut.some((kind) => kind === classify(finding))
   const isFollowed = (meaning: Meaning) => (finding: Finding) =>
-    finding.type === 'followed' && finding.meaning === meaning
+    finding.type === 'followed' && finding.meaning === meaning && !isLeftOut(finding)
   const hasNewer = ({ count, topics, places }: Names) =>
     `The key of ${count} has a newer record in ${topics} (${places}).`
   const unchecked = ({ count, topics, places, gap }: Names) =>
     `Loupe could not check whether the key of ${count} has a newer record in ${topics} (${places}). ${gap}`
   return [
+    ...describe(isLeftOut, (names) => advice(hasNewer(names))),
     ...describe(isFollowed('state'), (names) =>
       approximate(
         'risk',
@@ -226,7 +272,7 @@ function nameLetters(findings: readonly Finding[]) {
   const places = formatNames(findings.map(({ partition, offset }) => `${partition}:${offset}`))
   return {
     count: countOf(findings.length, 'letter'),
-    topics: formatNames(findings.map(({ targetTopic }) => targetTopic)),
+    topics: formatNames(findings.map(({ topic }) => topic)),
     places: `${findings.length === 1 ? 'letter' : 'letters'} ${places}`,
     gap: first?.type === 'unknown' ? first.gap : 'The topic no longer has the original.',
   }

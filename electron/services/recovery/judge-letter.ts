@@ -8,9 +8,9 @@ export interface JudgedLetter {
   readonly timestampMs: number
   /** Null if its value cannot be decoded. */
   readonly isDeletion: boolean | null
-  /** True if the headers name another topic than the target. */
+  /** True if the headers name another topic than the searched one. */
   readonly isForeign: boolean
-  /** Its place in the target, if the headers name it. */
+  /** Its place in the searched topic, if the headers name it. */
   readonly origin: { readonly partition: number; readonly offset: number } | null
 }
 

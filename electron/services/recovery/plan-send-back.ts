@@ -5,6 +5,7 @@ import { AppError } from '#contract/errors'
 import type { SendBackPlan } from '#contract/recovery'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import { checkLetters, type RawLetter } from './check-letters.ts'
+import { KeyWatch } from './key-watch.ts'
 import { readSources, withSource } from './read-sources.ts'
 import { type InputOf, type RecoveryContext, scanLetters, toBytes } from './recovery-context.ts'
 import { positionKey } from './sent-store.ts'
@@ -15,8 +16,9 @@ export async function planSendBack(
   context: RecoveryContext,
   input: Input,
   { signal, schemas }: { readonly signal: AbortSignal; readonly schemas: SchemaDecoders | null },
-): Promise<SendBackPlan> {
-  const { connectionId, headerNames } = input
+): Promise<{ readonly plan: SendBackPlan; readonly watch: KeyWatch }> {
+  const { connectionId, headerNames, leavesOut } = input
+  let atMs = 0
   const unread = new Map(input.records.map((request) => [positionKey(request), request]))
   async function* readLetters(): AsyncGenerator<RawLetter> {
     for await (const event of scanLetters(context, input, signal)) {
@@ -40,17 +42,20 @@ export async function planSendBack(
       }
     }
     signal.throwIfAborted()
+    atMs = context.clock.nowMs()
   }
-  const plan = await checkLetters(readLetters(), {
+  const { watched, ...found } = await checkLetters(readLetters(), {
     client: context.access.client(connectionId),
     schemas,
     headerNames,
+    leavesOut,
     signal,
     readIsCompacted: (name) => readIsCompacted(context, { connectionId, name }, signal),
   })
-  if (unread.size === 0) return plan
   const message = `Loupe could not read ${countOf(unread.size, 'letter')}, so it could not check them for newer records.`
-  return { ...plan, caveats: [...plan.caveats, approximate('unknown', message)] }
+  const caveats = [...found.caveats, ...(unread.size === 0 ? [] : [approximate('unknown', message)])]
+  const search = watched.length === 0 ? null : { topics: watched.map(({ topic }) => topic), atMs }
+  return { plan: { ...found, search, caveats }, watch: new KeyWatch(watched) }
 }
 
 /** Returns null if the configs cannot be read. */

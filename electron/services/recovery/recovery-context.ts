@@ -55,7 +55,7 @@ export function scanRows(
 /** Reads the bytes of some dead letters, and of the records between them. */
 export function scanLetters(
   context: RecoveryContext,
-  { connectionId, topic, records }: InputOf<'planSendBack'>,
+  { connectionId, topic, records }: Pick<InputOf<'planSendBack'>, 'connectionId' | 'topic' | 'records'>,
   signal: AbortSignal,
 ) {
   const ranges = [...groupBy(records, ({ partition }) => partition)].map(([partition, requests]) => {

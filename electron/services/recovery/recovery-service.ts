@@ -1,5 +1,7 @@
 /** The `recovery` service: dead letters, and the record at which a group is stuck. */
 
+import { randomUUID } from 'node:crypto'
+import { BoundedCache } from '#broker/base/bounded-cache'
 import { describeError } from '#broker/base/logger'
 import { MASK } from '#broker/base/mask'
 import { openEnvelope } from '#broker/base/paths/wrappers'
@@ -16,6 +18,7 @@ import { describeDeadLetter } from './dead-letter-headers.ts'
 import { chooseDeadLetterTopic } from './dead-letter-topic.ts'
 import { explainPosition } from './explain-position.ts'
 import { findOrigin } from './find-origin.ts'
+import type { KeyWatch } from './key-watch.ts'
 import { planSendBack } from './plan-send-back.ts'
 import { type InputOf, type RecoveryContext, scanRows, summarizeRows } from './recovery-context.ts'
 import { sendBack } from './send-back.ts'
@@ -25,17 +28,23 @@ import { toPreview } from './to-preview.ts'
 
 /** Maximum length of a key, value or error message in the list of dead letters. */
 const LIST_CHARACTERS = 300
+/** A remembered plan holds the keys of its letters. Sending with a forgotten plan asks for a new one. */
+const MAX_REMEMBERED_PLANS = 8
 
 export function createRecoveryService(context: RecoveryContext): AppServices['recovery'] {
   const schemaCache = createSchemaCache(context.clock)
+  const schemasOf = ({ connectionId }: Pick<InputOf<'sendBack'>, 'connectionId'>) =>
+    schemaCache(context.access.address(connectionId))
+  const watches = new BoundedCache<string, KeyWatch>(MAX_REMEMBERED_PLANS)
   return {
     planSendBack: (input, { signal }) =>
-      withAppErrors('Checking the dead letters', () =>
-        planSendBack(context, input, {
-          signal,
-          schemas: schemaCache(context.access.address(input.connectionId)),
-        }),
-      ),
+      withAppErrors('Checking the dead letters', async () => {
+        const { plan, watch } = await planSendBack(context, input, { signal, schemas: schemasOf(input) })
+        if (input.isForSending !== true) return plan
+        const id = randomUUID()
+        watches.set(id, watch)
+        return { ...plan, id }
+      }),
     async deadLetters(input, { signal }) {
       const steps = readDeadLetters(context, input, signal)
       for (;;) {
@@ -47,7 +56,14 @@ export function createRecoveryService(context: RecoveryContext): AppServices['re
       yield { type: 'page', ...(yield* readDeadLetters(context, input, signal)) }
     },
     findOrigin: (input, { signal }) => findOrigin(context, input, signal),
-    sendBack: (input, { signal }) => withAppErrors('Sending back', () => sendBack(context, input, signal)),
+    sendBack: (input, { signal }) =>
+      withAppErrors('Sending back', () =>
+        sendBack(context, input, {
+          signal,
+          schemas: schemasOf(input),
+          watch: watches.get(input.plan?.id ?? ''),
+        }),
+      ),
     explainPosition: (input, { signal }) => explainPosition(context, input, signal),
     findDeadLetterTopic: (input, { signal }) =>
       withAppErrors('Listing topics', async () => {

@@ -1,4 +1,7 @@
-/** Sends dead letters back. Each requested record is either sent and remembered, or listed as a failure. */
+/**
+ * Sends dead letters back. Unless the plan has changed, each requested record is sent and remembered, or listed as skipped or as
+ * a failure.
+ */
 
 import { KafkaError } from '#broker'
 import { int64FromJson, int64ToJson } from '#broker/base/int64'
@@ -12,10 +15,13 @@ import {
 } from '../shared/changes/logged-change.ts'
 import { findDoubt } from '../shared/changes/outcome.ts'
 import { withAppErrors } from '../shared/cluster/cluster-access.ts'
+import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import type { HeaderRow } from '../shared/records/header-rows.ts'
 import { fetchTopicMetadata } from '../shared/records/scan-ranges.ts'
 import { restoreOriginal } from './dead-letter-headers.ts'
+import type { KeyWatch } from './key-watch.ts'
 import { readSources, type SourceRows, withSource } from './read-sources.ts'
+import { describeRace, recheckPlan } from './recheck-plan.ts'
 import {
   type InputOf,
   listProblems,
@@ -33,8 +39,21 @@ const DELIVERY_TIMEOUT_MS = 15_000
 /** A larger value is sent alone, so that it keeps its place if the target takes it only at the second attempt. */
 const MAX_PIPELINED_BYTES = 32 * KIB
 
-export async function sendBack(context: RecoveryContext, input: Input, signal: AbortSignal) {
-  const { connectionId, topic, records, editedValue } = input
+interface SendOptions {
+  readonly signal: AbortSignal
+  readonly schemas: SchemaDecoders | null
+  /** That of the plan, if the service still has it. */
+  readonly watch: KeyWatch | undefined
+}
+
+const NOTHING_SENT = { sentCount: 0, failures: [], storageProblem: null }
+
+export async function sendBack(
+  context: RecoveryContext,
+  input: Input,
+  { signal, schemas, watch }: SendOptions,
+) {
+  const { connectionId, topic, records, editedValue, plan } = input
   if (editedValue !== undefined && records.length > 1)
     throw new AppError('invalid-input', 'Only one record can be edited at a time.')
   if (editedValue !== undefined && context.access.address(connectionId).masking !== undefined)
@@ -54,22 +73,46 @@ export async function sendBack(context: RecoveryContext, input: Input, signal: A
     )
     partitionCounts.set(target, metadata.partitions.length)
   }
-  const outcome = ({ sentCount, failures }: Awaited<ReturnType<typeof sendRecords>>) => ({
-    after: `${sentCount} of ${records.length} to ${[...partitionCounts.keys()].join(', ')}`,
+  if (plan !== undefined && watch === undefined)
+    return { ...NOTHING_SENT, planChange: 'The plan has expired.', skipped: [], caveats: [] }
+  const source = { client: context.access.client(connectionId), schemas }
+  const { gaps } = (await watch?.readArrivals(source, signal)) ?? { gaps: [] }
+  const check =
+    plan && watch
+      ? recheckPlan({ changes: watch.changes, gaps, places: new Set(records.map(positionKey)) }, plan)
+      : { planChange: null, skipped: [], caveats: [] }
+  if (check.planChange !== null)
+    return { ...NOTHING_SENT, planChange: check.planChange, skipped: [], caveats: [] }
+  watch?.finish(check.skipped)
+  const skippedPlaces = new Set(check.skipped.map(positionKey))
+  const wanted = records.filter((record) => !skippedPlaces.has(positionKey(record)))
+  if (wanted.length === 0) return { ...NOTHING_SENT, ...check }
+  const outcome = ({ sent, failures }: Awaited<ReturnType<typeof sendRecords>>) => ({
+    after: `${sent.length} of ${records.length} to ${[...partitionCounts.keys()].join(', ')}`,
     ...toBatchOutcomeFields(failures.find(({ mayBeWritten }) => mayBeWritten) ?? failures[0]),
   })
-  return runLoggedChange(
+  const { sent, ...result } = await runLoggedChange(
     context.access,
     { connectionId, objectName: topic, log: { action: 'Send back dead letters', outcome } },
-    () => sendRecords(context, input, partitionCounts),
+    () => sendRecords(context, { ...input, records: wanted }, { partitionCounts, watch }),
   )
+  // Like the write, this search cannot be cancelled, because the caller must get the result.
+  const race = await watch?.readArrivals(source, new AbortController().signal)
+  watch?.finish(wanted)
+  const sentPlaces = new Set(sent.map(positionKey))
+  const arrivals = race?.arrivals.filter(({ letter }) => sentPlaces.has(positionKey(letter))) ?? []
+  const caveats = [...check.caveats, ...describeRace(arrivals, race?.gaps ?? [])]
+  return { ...result, ...check, sentCount: sent.length, caveats }
 }
 
 /** Cannot be cancelled, because the caller would not know which records were written. */
 async function sendRecords(
   context: RecoveryContext,
   input: Input,
-  partitionCounts: ReadonlyMap<string, number>,
+  {
+    partitionCounts,
+    watch,
+  }: Pick<SendOptions, 'watch'> & { readonly partitionCounts: ReadonlyMap<string, number> },
 ) {
   const { connectionId, topic, topicId, editedValue } = input
   const { signal } = new AbortController()
@@ -92,12 +135,14 @@ async function sendRecords(
         partitionCount: partitionCounts.get(targetTopic) ?? 0,
       })
       const options = { onWriteStateChange: (isPossible: boolean) => (mayBeWritten = isPossible) }
-      if (editedValue === undefined)
-        await producer.send(record, options).catch((error: unknown) => {
-          if (!(error instanceof KafkaError && error.errorName === 'MESSAGE_TOO_LARGE')) throw error
-          return compressor.send(record, options)
-        })
-      else await sendEdited(context, record, { ...input, editedValue })
+      const written =
+        editedValue === undefined
+          ? await producer.send(record, options).catch((error: unknown) => {
+              if (!(error instanceof KafkaError && error.errorName === 'MESSAGE_TOO_LARGE')) throw error
+              return compressor.send(record, options)
+            })
+          : await sendEdited(context, record, { ...input, editedValue })
+      watch?.noteWrite(targetTopic, written)
       sent.push(request)
     } catch (error) {
       if (editedValue !== undefined)
@@ -130,7 +175,7 @@ async function sendRecords(
     { ...input, atMs: context.clock.nowMs() },
     sent,
   ).then(() => null, describeError)
-  return { sentCount: sent.length, failures, storageProblem }
+  return { sent, failures, storageProblem }
 }
 
 async function sendInOrder(rows: readonly HeaderRow[], send: (row: HeaderRow) => Promise<void>) {

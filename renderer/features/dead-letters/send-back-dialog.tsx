@@ -1,13 +1,22 @@
 import { useEffect, useRef, useState } from 'react'
 import { groupBy } from '#broker/base/group-by'
+import { type Caveat, mergeCaveats } from '#contract/caveat'
+import { describeSearch } from '#contract/logic/records/describe-search'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { PayloadInput } from '#contract/producing'
-import { type DeadLetter, type DeadLetterHeaders, MAX_SEND_BACK_RECORDS } from '#contract/recovery'
+import {
+  type DeadLetter,
+  type DeadLetterHeaders,
+  MAX_SEND_BACK_RECORDS,
+  type NewerRecordChoices,
+} from '#contract/recovery'
 import { TopicName } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
+import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useConnection, useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { formatDateTime } from '../../lib/format-time.ts'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { Button } from '../../ui/button.tsx'
@@ -42,10 +51,17 @@ export function SendBackDialog(props: SendBackDialogProps) {
   const [text, setText] = useState(edit?.text ?? '')
   const [keepsTimestamps, setKeepsTimestamps] = useState(true)
   const [formProblem, setFormProblem] = useState<string | null>(null)
-  const { run, start, stop } = useSendBack(props)
+  const { timeZone } = useSettings().settings
+  const { run, changeCount, start, stop } = useSendBack(props)
   const targetOf = ({ originalTopic }: DeadLetter) => otherTopic.trim() || (originalTopic ?? '')
   const hasTargets = props.letters.every((letter) => TopicName.safeParse(targetOf(letter)).success)
-  const plan = useSendBackPlan({ ...props, otherTopic: otherTopic.trim(), isEnabled: hasTargets })
+  const plan = useSendBackPlan({
+    ...props,
+    otherTopic: otherTopic.trim(),
+    isEnabled: hasTargets,
+    revision: changeCount,
+    isForSending: true,
+  })
   const [includesOutdated, setIncludesOutdated] = useState(false)
   const [omitsFollowed, setOmitsFollowed] = useState(false)
   const letters = props.letters.filter((letter) => {
@@ -58,36 +74,14 @@ export function SendBackDialog(props: SendBackDialogProps) {
       return setFormProblem('Nothing is left to send. Include the records that are left out, or cancel.')
     setFormProblem(hasTargets ? null : 'Not every record has a valid target. Enter the name of a topic.')
     const editedValue = edit === undefined || text === edit.text ? undefined : { ...edit, text }
-    if (hasTargets) void start({ letters, targetOf, keepsTimestamps, editedValue })
+    // The keys of a busy topic get newer events all the time, so these stop only the first plan.
+    const followed = changeCount === 0 ? 'stop' : omitsFollowed ? 'skip' : 'send'
+    const choices = plan.id === undefined ? undefined : ({ id: plan.id, outdated: 'stop', followed } as const)
+    if (hasTargets) void start({ letters, targetOf, keepsTimestamps, editedValue, plan: choices })
   }
   // If nothing was sent, the form returns, so that the edit is not lost.
   if (run !== null && (run.isRunning || run.sentCount > 0))
-    return (
-      <Dialog
-        isOpen
-        title={run.isRunning ? 'Sending back' : 'Sent back'}
-        onClose={run.isRunning ? stop : onClose}
-        footer={
-          <>
-            <div className="fill" />
-            <Button autoFocus onClick={run.isRunning ? stop : onClose}>
-              {run.isRunning ? 'Stop' : 'Done'}
-            </Button>
-          </>
-        }
-      >
-        <p role="status">
-          Sent {formatInteger(run.sentCount)} of {plural(run.totalCount, 'record')}.
-        </p>
-        {run.isRunning && <Progress label="Sent records" ratio={run.sentCount / run.totalCount} />}
-        {run.problems.slice(0, MAX_LISTED_PROBLEMS).map((problem, index) => (
-          <DialogProblem key={index}>{problem}</DialogProblem>
-        ))}
-        {run.problems.length > MAX_LISTED_PROBLEMS && (
-          <p>{plural(run.problems.length - MAX_LISTED_PROBLEMS, 'more problem')}.</p>
-        )}
-      </Dialog>
-    )
+    return <RunDialog run={run} onClose={run.isRunning ? stop : onClose} />
   const againCount = letters.filter(({ sent }) => sent !== null).length
   return (
     <ConfirmDialog
@@ -95,7 +89,7 @@ export function SendBackDialog(props: SendBackDialogProps) {
       confirmLabel="Send back"
       {...(guard === 'typed' ? { nameToType: topic } : {})}
       isBusy={hasTargets && plan.isPending}
-      problem={formProblem ?? run?.problems[0] ?? null}
+      problem={formProblem ?? run?.problems[0] ?? run?.caveats[0]?.message ?? null}
       onCancel={onClose}
       onConfirm={submit}
     >
@@ -116,6 +110,9 @@ export function SendBackDialog(props: SendBackDialogProps) {
         </p>
       )}
       <CaveatNotes caveats={plan.caveats} />
+      {plan.search !== null && (
+        <p className="muted">{describeSearch(plan.search, (timeMs) => formatDateTime(timeMs, timeZone))}</p>
+      )}
       {plan.outdatedCount > 0 && (
         <Checkbox
           label={`Also send the ${plural(plan.outdatedCount, 'outdated record')}`}
@@ -184,11 +181,42 @@ export function SendBackDialog(props: SendBackDialogProps) {
   )
 }
 
+function RunDialog({ run, onClose }: { readonly run: Run; readonly onClose: () => void }) {
+  return (
+    <Dialog
+      isOpen
+      title={run.isRunning ? 'Sending back' : 'Sent back'}
+      onClose={onClose}
+      footer={
+        <>
+          <div className="fill" />
+          <Button autoFocus onClick={onClose}>
+            {run.isRunning ? 'Stop' : 'Done'}
+          </Button>
+        </>
+      }
+    >
+      <p role="status">
+        Sent {formatInteger(run.sentCount)} of {plural(run.totalCount, 'record')}.
+      </p>
+      {run.isRunning && <Progress label="Sent records" ratio={run.sentCount / run.totalCount} />}
+      <CaveatNotes caveats={run.caveats} />
+      {run.problems.slice(0, MAX_LISTED_PROBLEMS).map((problem, index) => (
+        <DialogProblem key={index}>{problem}</DialogProblem>
+      ))}
+      {run.problems.length > MAX_LISTED_PROBLEMS && (
+        <p>{plural(run.problems.length - MAX_LISTED_PROBLEMS, 'more problem')}.</p>
+      )}
+    </Dialog>
+  )
+}
+
 interface Run {
   readonly isRunning: boolean
   readonly sentCount: number
   readonly totalCount: number
   readonly problems: readonly string[]
+  readonly caveats: readonly Caveat[]
 }
 
 interface Choices {
@@ -196,6 +224,7 @@ interface Choices {
   readonly targetOf: (letter: DeadLetter) => string
   readonly keepsTimestamps: boolean
   readonly editedValue: EditedValue | undefined
+  readonly plan: (NewerRecordChoices & { readonly id: string }) | undefined
 }
 
 /** Sends the records oldest first, in calls of limited size. Stopping takes effect between two calls. */
@@ -203,9 +232,11 @@ function useSendBack({ topic, headerNames, onSent, onClose }: SendBackDialogProp
   const client = useClient()
   const connectionId = useConnectionId()
   const [run, setRun] = useState<Run | null>(null)
+  /** How often a newer record has made the plan invalid. */
+  const [changeCount, setChangeCount] = useState(0)
   const isStopped = useRef(false)
   useEffect(() => () => void (isStopped.current = true), [])
-  const start = async ({ letters, targetOf, editedValue, keepsTimestamps }: Choices) => {
+  const start = async ({ letters, targetOf, editedValue, keepsTimestamps, plan }: Choices) => {
     isStopped.current = false
     const records = letters.toReversed().map((letter) => ({
       partition: letter.partition,
@@ -218,19 +249,29 @@ function useSendBack({ topic, headerNames, onSent, onClose }: SendBackDialogProp
       topicId: letters[0]?.topicId ?? null,
       headerNames,
       keepsTimestamps,
+      plan,
       confirmation: topic,
     }
     let sentCount = 0
     const problems: string[] = []
+    let caveats: Caveat[] = []
     try {
       for (let index = 0; index < records.length && !isStopped.current; index += MAX_SEND_BACK_RECORDS) {
-        setRun({ isRunning: true, sentCount, totalCount: letters.length, problems: [...problems] })
+        setRun({ isRunning: true, sentCount, totalCount: letters.length, problems: [...problems], caveats })
         const result = await client.recovery.sendBack({
           ...input,
           records: records.slice(index, index + MAX_SEND_BACK_RECORDS),
           ...(editedValue === undefined ? {} : { editedValue }),
         })
+        if (result.planChange !== null) {
+          const next =
+            sentCount === 0 ? 'Nothing was written. Check the new plan.' : 'The other records were not sent.'
+          problems.unshift(`${result.planChange} ${next}`)
+          if (sentCount === 0) setChangeCount((count) => count + 1)
+          break
+        }
         sentCount += result.sentCount
+        caveats = mergeCaveats([...caveats, ...result.caveats])
         if (result.storageProblem !== null)
           problems.unshift(`The sent records could not be marked. ${result.storageProblem}`)
         problems.push(
@@ -242,9 +283,9 @@ function useSendBack({ topic, headerNames, onSent, onClose }: SendBackDialogProp
     } catch (error) {
       problems.unshift(errorMessage(error))
     }
-    setRun({ isRunning: false, sentCount, totalCount: letters.length, problems })
+    setRun({ isRunning: false, sentCount, totalCount: letters.length, problems, caveats })
     if (sentCount > 0) onSent(sentCount)
-    if (sentCount === letters.length && problems.length === 0) onClose()
+    if (sentCount === letters.length && problems.length + caveats.length === 0) onClose()
   }
-  return { run, start, stop: () => void (isStopped.current = true) }
+  return { run, changeCount, start, stop: () => void (isStopped.current = true) }
 }

@@ -17,8 +17,9 @@ interface PlanRequest {
   /** Empty for the original topic of each letter. */
   readonly otherTopic: string
   readonly isEnabled: boolean
-  /** When the letters were read. Another time asks again. */
-  readonly readAtMs?: number
+  /** Another number asks again. */
+  readonly revision: number
+  readonly isForSending: boolean
 }
 
 /** The newer record of a letter's key. */
@@ -44,24 +45,26 @@ export function useListPlan({
     headerNames,
     otherTopic: '',
     isEnabled: waiting.length > 0,
-    readAtMs,
+    revision: readAtMs,
+    isForSending: false,
   })
 }
 
-/** Asks once for each dialog and target, so that the answer does not change under the user. */
+/** Asks once for each dialog, target and revision, so that the answer does not change under the user. */
 export function useSendBackPlan({
   topic,
   letters,
   headerNames,
   otherTopic,
   isEnabled,
-  readAtMs,
+  revision,
+  isForSending,
 }: PlanRequest) {
   const client = useClient()
   const connectionId = useConnectionId()
   const [target] = useDebouncedValue(otherTopic, TYPING_PAUSE_MS)
   const { data, error, isPending } = useQuery({
-    queryKey: ['planSendBack', useId(), otherTopic, readAtMs],
+    queryKey: ['planSendBack', useId(), otherTopic, revision],
     queryFn: ({ signal }) => {
       const records = letters.map(({ partition, offset, originalTopic }) => ({
         partition,
@@ -69,7 +72,10 @@ export function useSendBackPlan({
         targetTopic: otherTopic || (originalTopic ?? ''),
       }))
       const topicId = letters[0]?.topicId ?? null
-      return client.recovery.planSendBack({ connectionId, topic, topicId, headerNames, records }, { signal })
+      return client.recovery.planSendBack(
+        { connectionId, topic, topicId, headerNames, records, isForSending },
+        { signal },
+      )
     },
     enabled: isEnabled && target === otherTopic,
     staleTime: Number.POSITIVE_INFINITY,
@@ -88,6 +94,8 @@ export function useSendBackPlan({
   const unchecked = useMemo(() => new Set(data?.unchecked.map(placeOf)), [data])
   return {
     isPending,
+    id: data?.id,
+    search: data?.search ?? null,
     isUnchecked: (letter: DeadLetter) => unchecked.has(placeOf(letter)),
     outdatedCount: data?.outdated.length ?? 0,
     followedCount: data?.followed.length ?? 0,

@@ -53,6 +53,10 @@ interface KeySource {
   readonly limits?: Partial<SearchLimits> | undefined
   /** Sets `isPartial` of the records. */
   readonly isPartial?: ((value: Buffer) => boolean) | undefined
+  /** The `ends` of an earlier search. The records before them are not read. */
+  readonly starts?: ReadonlyMap<number, number> | undefined
+  /** Selects records that do not count, such as the caller's own. */
+  readonly isIgnored?: ((partition: number, offset: number) => boolean) | undefined
 }
 
 export function digestValue(value: Buffer | null): string | null {
@@ -67,6 +71,7 @@ export class StoredKeys {
   #fronts: ReadonlyMap<number, Front> | null = null
   /** True if a step was refused, or did not end in time. */
   #hasFailed = false
+  #ends: ReadonlyMap<number, number> | null = null
   #hasForgottenWrites = false
   #stepCount = 0
   #readCount = 0
@@ -77,6 +82,11 @@ export class StoredKeys {
     this.#source = source
     this.#limits = { ...SEARCH_LIMITS, ...source.limits }
     this.#index = new KeyIndex(new KeyIdentities(source.schemas, this.#limits.maxSchemas))
+  }
+
+  /** The offset at which each partition with records ended when the search began. Null if the topic could not be read. */
+  get ends(): ReadonlyMap<number, number> | null {
+    return this.#ends
   }
 
   /**
@@ -172,7 +182,7 @@ export class StoredKeys {
   }
 
   async #readStep(signal: AbortSignal): Promise<void> {
-    const { client, topic, isPartial } = this.#source
+    const { client, topic, isPartial, starts, isIgnored } = this.#source
     const { firstStepRecords, maxRecords, timeoutMs } = this.#limits
     const startMs = systemRuntime.clock.monotonicMs()
     const stepRecords = Math.min(
@@ -182,6 +192,7 @@ export class StoredKeys {
     const earlierFronts = this.#fronts
     const fronts = new Map<number, Front>()
     const startedPartitions = new Set<number>()
+    const ends = new Map<number, number>()
     const { hasFailed } = await readNewest(client, topic, {
       signal,
       timeoutMs: Math.ceil(timeoutMs - this.#elapsedMs),
@@ -192,7 +203,11 @@ export class StoredKeys {
         const ranges = allRanges.flatMap((range) => {
           const to =
             earlierFronts === null ? range.to : (earlierFronts.get(range.partition)?.offset ?? range.from)
-          return to > range.from ? { ...range, to } : []
+          const start = starts?.get(range.partition) ?? 0
+          // A partition that ends before the start belongs to a topic that was created again.
+          const from = start > range.to ? range.from : Math.max(range.from, start)
+          ends.set(range.partition, range.to)
+          return to > from ? { ...range, from, to } : []
         })
         const fits = ranges.reduce((sum, { from, to }) => sum + to - from, 0) <= stepRecords
         return ranges.map((range) => {
@@ -212,7 +227,7 @@ export class StoredKeys {
         startedPartitions.add(partition)
         this.#readCount += 1
         const key = record.key()?.toString('latin1')
-        if (key === undefined) return
+        if (key === undefined || isIgnored?.(partition, record.offset)) return
         const value = record.value()
         this.#index.add({
           key,
@@ -227,6 +242,7 @@ export class StoredKeys {
     this.#hasFailed = hasFailed
     // After a failure, only what the earlier steps have proven holds.
     if (!hasFailed) this.#fronts = fronts
+    if (!hasFailed) this.#ends ??= ends
     this.#elapsedMs += systemRuntime.clock.monotonicMs() - startMs
   }
 }

@@ -1,0 +1,133 @@
+/** Send back searches again before and after it writes. The truth is a full read of the topics. */
+import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { KafkaClient, type RunningCluster } from '#broker'
+import { SeededRandom } from '#broker/base/random'
+import { listSeeds } from '#broker/testing/case-counts'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
+import type { NewerRecordChoices } from '#contract/recovery'
+import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../testing/sql-fixture.ts'
+
+let cluster: RunningCluster
+let app: SqlFixture
+
+beforeAll(async () => {
+  cluster = await startTestCluster({ brokers: 1 })
+  app = await openSqlFixture(cluster)
+})
+afterAll(async () => {
+  await app.close()
+  await cluster.stop()
+})
+
+const toRow = (id: number, state: string) => ({
+  key: Buffer.from(`{"id":${id}}`),
+  value: Buffer.from(`{"id":${id},"state":"${state}","__op":"u"}`),
+})
+
+/** The letter at offset N is the row N of the topic `name`. */
+async function createLetters(name: string, { count, target }: { count: number; target: string }) {
+  await Promise.all([...new Set([name, target, `${name}.dlq`])].map((topic) => app.createTopic(topic)))
+  const rows = Array.from({ length: count }, (_, id) => toRow(id, 'failed'))
+  await app.produce(name, rows)
+  const headersOf = (offset: number) =>
+    Object.entries({ topic: name, partition: 0, offset }).map(([key, value]) => ({
+      key: `__connect.errors.${key}`,
+      value: Buffer.from(String(value)),
+    }))
+  await app.produce(
+    `${name}.dlq`,
+    rows.map((row, offset) => ({ ...row, headers: headersOf(offset) })),
+  )
+  const { recovery } = app.services
+  const address = { connectionId: app.connectionId, topic: `${name}.dlq`, headerNames: null }
+  const topicId = (await recovery.deadLetters(address, CALL_CONTEXT)).letters[0]?.topicId ?? null
+  const records = rows.map((_, offset) => ({ partition: 0, offset, targetTopic: target }))
+  return {
+    records,
+    plan: () => recovery.planSendBack({ ...address, topicId, records, isForSending: true }, CALL_CONTEXT),
+    send: (id: string | undefined, outdated: NewerRecordChoices['outdated'], chosen = records) =>
+      recovery.sendBack(
+        {
+          ...address,
+          topicId,
+          records: chosen,
+          keepsTimestamps: false,
+          plan: { id: id ?? '', outdated, followed: 'stop' },
+        },
+        CALL_CONTEXT,
+      ),
+  }
+}
+
+it.each(listSeeds(4))('never writes a letter over a row that has changed, with seed %i', async (seed) => {
+  const random = new SeededRandom(seed)
+  const name = `rows-${seed}`
+  const target = seed % 2 === 0 ? name : `${name}.retry`
+  const { records, plan, send } = await createLetters(name, { count: 12, target })
+  const changedIds = new Set<number>()
+  const changeRow = async () => {
+    const id = random.below(16)
+    changedIds.add(id)
+    const row = toRow(id, 'corrected')
+    // Another producer can write the same key with other white space, or delete the row.
+    const key = random.below(2) === 0 ? row.key : Buffer.from(`{ "id": ${id} }`)
+    await app.produce(random.below(2) === 0 ? name : target, [
+      { key, value: random.below(4) ? row.value : null },
+    ])
+  }
+  await changeRow()
+  const { id, outdated, search } = await plan()
+  expect(search?.topics.toSorted()).toEqual([...new Set([name, target])])
+  const waiting = records.filter(({ offset }) => outdated.every((letter) => letter.offset !== offset))
+  const expectedIds: number[] = []
+  for (let start = 0; start < waiting.length; start += 4) {
+    await changeRow()
+    await changeRow()
+    const batch = waiting.slice(start, start + 4).map(({ offset }) => offset)
+    expectedIds.push(...batch.filter((offset) => !changedIds.has(offset)))
+    const result = await send(id, 'skip', waiting.slice(start, start + 4))
+    expect(result.skipped.map(({ offset }) => offset).toSorted()).toEqual(
+      batch.filter((offset) => changedIds.has(offset)).toSorted(),
+    )
+    expect(result.caveats.filter(({ effect }) => effect !== 'advice')).toEqual([])
+  }
+  const firstOffset = target === name ? records.length : 0
+  const { rows } = await app.run(
+    `SELECT id FROM "${target}" WHERE state = 'failed' AND _offset >= ${firstOffset} ORDER BY _offset`,
+  )
+  expect(rows.map(Number)).toEqual(expectedIds)
+})
+
+it('writes nothing if the plan has changed, even for a letter of a later call', async () => {
+  const { records, plan, send } = await createLetters('stopped', { count: 2, target: 'stopped' })
+  const first = await plan()
+  await app.produce('stopped', [toRow(1, 'corrected')])
+  expect(await send(first.id, 'stop', records.slice(0, 1))).toMatchObject({
+    sentCount: 0,
+    planChange: expect.stringContaining('stopped 0:2 for the letter 0:1'),
+  })
+  expect((await send('forgotten', 'stop')).planChange).toBe('The plan has expired.')
+  const second = await plan()
+  expect(second.outdated).toMatchObject([{ offset: 1 }])
+  expect(await send(second.id, 'stop')).toMatchObject({ sentCount: 2, planChange: null, caveats: [] })
+})
+
+it('reports a record that arrives between its last search and the end of its write', async () => {
+  const { plan, send } = await createLetters('raced', { count: 1, target: 'raced' })
+  const { id } = await plan()
+  const { producer } = KafkaClient.prototype
+  let race: Promise<unknown> | undefined
+  // The service creates its producer after the search. This one lets another write go first.
+  vi.spyOn(KafkaClient.prototype, 'producer').mockImplementationOnce(function (this: KafkaClient, options) {
+    race = app.produce('raced', [toRow(0, 'corrected')])
+    const created = producer.call(this, options)
+    const sendNow = created.send.bind(created)
+    return Object.assign(created, {
+      send: (...args: Parameters<typeof sendNow>) => race?.then(() => sendNow(...args)),
+    })
+  })
+  expect(await send(id, 'stop')).toMatchObject({
+    sentCount: 1,
+    caveats: [{ code: 'risk', message: expect.stringContaining('raced 0:1 for the letter 0:0') }],
+  })
+})

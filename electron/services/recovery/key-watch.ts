@@ -1,0 +1,123 @@
+/**
+ * Continues the search of a plan to send dead letters back. Kafka cannot lock a topic, so a record can always arrive between a
+ * search and a write. Each call of `readArrivals` reads only what the topics have received since the search before it.
+ */
+import { KafkaError } from '#broker'
+import { describeError } from '#broker/base/logger'
+import { AppError } from '#contract/errors'
+import type { StoredKey } from '../shared/payloads/key-index.ts'
+import { StoredKeys } from '../shared/payloads/stored-keys.ts'
+import { inParallel } from '../shared/runtime/in-parallel.ts'
+import { asSentence } from '../shared/runtime/sentence.ts'
+import { positionKey } from './sent-store.ts'
+
+/** Each search keeps the keys that it has read in memory. */
+export const MAX_PARALLEL_TOPICS = 3
+
+export interface WatchedLetter {
+  readonly partition: number
+  readonly offset: number
+  readonly key: Buffer
+  readonly valueDigest: string | null
+  readonly isDeletion: boolean | null
+  /** True if the letter is the state of its key, so that a newer record makes it outdated. */
+  readonly isState: boolean
+  /** What the plan has said about the letter. */
+  readonly planned: 'outdated' | 'followed' | null
+}
+
+export interface WatchedTopic {
+  readonly topic: string
+  readonly letters: readonly WatchedLetter[]
+  /** See `StoredKeys.ends`. */
+  ends: ReadonlyMap<number, number>
+}
+
+/** A record with the key of a letter. */
+export interface Arrival {
+  readonly letter: WatchedLetter
+  readonly topic: string
+  readonly record: StoredKey
+}
+
+type Source = Pick<ConstructorParameters<typeof StoredKeys>[0], 'client' | 'schemas'>
+type Place = Pick<WatchedLetter, 'partition' | 'offset'>
+
+export class KeyWatch {
+  readonly #topics: readonly WatchedTopic[]
+  /** The first arrival that changes what the plan has said about a letter, by the place of the letter. */
+  readonly #changes = new Map<string, Arrival>()
+  readonly #finishedLetters = new Set<string>()
+  readonly #ownRecords = new Set<string>()
+
+  constructor(topics: readonly WatchedTopic[]) {
+    this.#topics = topics
+  }
+
+  /** The letters that wait to be sent, and whose key has got a newer record that the plan has not shown. */
+  get changes(): Arrival[] {
+    return [...this.#changes].flatMap(([place, arrival]) => (this.#finishedLetters.has(place) ? [] : arrival))
+  }
+
+  /** A record that Loupe has written for a letter is no arrival. */
+  noteWrite(topic: string, record: Place): void {
+    this.#ownRecords.add(`${topic} ${positionKey(record)}`)
+  }
+
+  /** Stops watching letters that were sent or left out. */
+  finish(letters: readonly Place[]): void {
+    for (const letter of letters) this.#finishedLetters.add(positionKey(letter))
+  }
+
+  /** `gaps` say for each topic why arrivals can be missing. */
+  async readArrivals(source: Source, signal: AbortSignal) {
+    const results = await inParallel(this.#topics, MAX_PARALLEL_TOPICS, (watched) =>
+      this.#readTopic(watched, source, signal).catch((error: unknown) => {
+        if (signal.aborted || !(error instanceof AppError || error instanceof KafkaError)) throw error
+        return { arrivals: [], gap: asSentence(describeError(error)) }
+      }),
+    )
+    const arrivals = results.flatMap((result) => result.arrivals)
+    for (const arrival of arrivals.filter(changesPlan)) {
+      const place = positionKey(arrival.letter)
+      if (this.#changes.get(place)?.letter.isState !== true) this.#changes.set(place, arrival)
+    }
+    const gaps = results.flatMap(({ gap }, index) => (gap ? `${this.#topics[index]?.topic}: ${gap}` : []))
+    return { arrivals, gaps }
+  }
+
+  async #readTopic(watched: WatchedTopic, source: Source, signal: AbortSignal) {
+    const { topic } = watched
+    const letters = watched.letters.filter((letter) => !this.#finishedLetters.has(positionKey(letter)))
+    const arrivals: Arrival[] = []
+    let gap: string | null = null
+    if (letters.length === 0) return { arrivals, gap }
+    const keys = new StoredKeys({
+      ...source,
+      topic,
+      starts: watched.ends,
+      isIgnored: (partition, offset) =>
+        this.#ownRecords.has(`${topic} ${positionKey({ partition, offset })}`),
+    })
+    const lookUp = await keys.find(
+      letters.map(({ key }) => key),
+      { signal, goal: 'all' },
+    )
+    watched.ends = keys.ends ?? watched.ends
+    for (const letter of letters) {
+      const history = lookUp(letter.key)
+      if (!history.isComplete) gap ??= history.gap
+      const [record] = history.isComplete ? history.value : history.partial
+      if (record !== undefined) arrivals.push({ letter, topic, record })
+    }
+    return { arrivals, gap }
+  }
+}
+
+/** As in the plan, neither a record with the letter's own value nor the tombstone of a deletion is newer. */
+function changesPlan({ letter, record }: Arrival): boolean {
+  const isOwnTombstone =
+    letter.isDeletion === true && record.valueDigest === null && record.lastValue === undefined
+  if (record.valueDigest === letter.valueDigest || isOwnTombstone) return false
+  return letter.planned === null || (letter.planned === 'followed' && letter.isState)
+}
