@@ -6,6 +6,7 @@ import { mutation, query, stream } from './define.ts'
 import { Figure } from './figure.ts'
 import { CsvForm } from './logic/text/csv-text.ts'
 import { ExportFormat, RangeInput, ScanInput, SchemaKey } from './messages.ts'
+import { PayloadFormats } from './payload-formats.ts'
 import { FieldPath } from './record-filter.ts'
 import {
   Confirmation,
@@ -147,8 +148,12 @@ export const TopicTarget = z.object({
   partitioning: z.enum(['auto', 'same', 'key']).default('auto'),
   /** Places the records that go by key. Without it, an import follows the topic's records, and a copy uses murmur2. */
   partitioner: Partitioner.optional(),
-  /** The parts of a file's rows that are written as they are, whatever the topic's records and schemas are. */
+  /** The same as the format `text` in `formats`. A copy that 0.8.0 or an earlier release has started can have it. */
   textParts: z.array(z.enum(['key', 'value'])).optional(),
+  /** Encodes the text of a file's rows. A record of an export keeps its original format. */
+  formats: PayloadFormats.partial().optional(),
+  /** The formats that the user has selected for the topic. The service sets them; `formats` and `textParts` take precedence. */
+  topicFormats: PayloadFormats.optional(),
   /** For a new topic. The default is the number of partitions in the source. */
   partitionCount: z.number().int().min(1).max(10_000).optional(),
   timestamps: z.enum(['keep', 'now']).default('keep'),

@@ -97,6 +97,15 @@ export type CodecFormat = {
 export const PayloadFormat = z.union([FormatName, ProtoSchema, AvroSchema, DecoderPlugin])
 export type PayloadFormat = z.infer<typeof PayloadFormat>
 
+/** Returns the words for a format after "as" in a sentence. */
+export function describeFormat(format: PayloadFormat): string {
+  if (typeof format === 'string') return FORMATS[format].phrase ?? format.toUpperCase()
+  if ('source' in format) return `the decoder ${format.name}`
+  if ('files' in format) return `Protobuf ${format.message ?? 'message'} of the .proto files`
+  const name = format.message ?? format.avroFiles[0]?.name
+  return `Avro ${name}, ${format.container === undefined ? 'without a schema id' : 'in a container'}`
+}
+
 /** The formats in which keys and values are decoded. */
 export const PayloadFormats = z.object({ key: PayloadFormat, value: PayloadFormat })
 export type PayloadFormats = z.infer<typeof PayloadFormats>

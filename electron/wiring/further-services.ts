@@ -93,6 +93,7 @@ export function createFurtherServices(
   const copies = new CopyService({
     access: connections,
     dataDirectory: platform.dataDirectory,
+    workspace,
     masking: () => settings.value,
     isCommand: context.isCommand === true,
     exportSql: sql.service.export,

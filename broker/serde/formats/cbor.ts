@@ -1,12 +1,14 @@
 /** Converts CBOR (RFC 8949) to JSON text and back. Decoding works on tokens, so that it accepts any tag and any key. */
 import { encode, Token, Tokenizer, Type } from 'cborg'
 import { describeError } from '../../base/logger.ts'
+import { parseLogicalTime } from '../avro/logical-time.ts'
 import { type JsonNode, parseJsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import { Decimal, parseBigInteger } from '../values/decimal.ts'
 import { FIXED_SIZE_CODECS } from './fixed-size.ts'
 import type { FormatCodec } from './format-codec.ts'
 import { formatFloat, isFloat, MAX_VALUE_DEPTH, parseNumber, toJsonText } from './json-values.ts'
+import { type BinaryFormat, readBase64, rewriteValue } from './rewrite-value.ts'
 
 const Tag = { epochTime: 1, bigInteger: 2, negativeBigInteger: 3, decimal: 4, uuid: 37 } as const
 
@@ -14,7 +16,7 @@ const Tag = { epochTime: 1, bigInteger: 2, negativeBigInteger: 3, decimal: 4, uu
 export const cborCodec: FormatCodec = {
   decode: (bytes) => {
     try {
-      const tokens = new Tokenizer(bytes, { allowIndefinite: true, allowUndefined: true, allowBigInt: true })
+      const tokens = tokenize(bytes)
       const text = readValue(tokens, tokens.next(), 0)
       if (tokens.done()) return text
     } catch (error) {
@@ -23,13 +25,78 @@ export const cborCodec: FormatCodec = {
     }
     throw new PayloadError('There are extra bytes after the CBOR value.')
   },
-  encode: (text) =>
-    Buffer.from(
-      encode(toValue(parseJsonNode(text)), {
-        mapSorter: () => 0, // the keys keep their order
-        typeEncoders: { Object: (value: unknown) => (value instanceof Token ? value : null) },
-      }),
-    ),
+  encode: (text) => encodeValue(toValue(parseJsonNode(text))),
+  rewrite: (bytes, text) => rewriteValue(bytes, text, FORMAT),
+}
+
+/** The first three bits of a value. */
+const Major = { list: 4, map: 5, tag: 6 } as const
+const UUID_TEXT = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i
+
+const FORMAT: BinaryFormat = {
+  read(bytes) {
+    const tokens = tokenize(bytes)
+    return { text: readValue(tokens, tokens.next(), 0), sizeBytes: tokens.pos() }
+  },
+  countTagBytes(bytes) {
+    const tokens = tokenize(bytes)
+    for (let start = 0; ; start = tokens.pos()) {
+      const token = tokens.next()
+      if (token.type !== Type.tag || Object.values(Tag).some((tag) => tag === token.value)) return start
+    }
+  },
+  open(bytes) {
+    const { type, encodedLength = 1 } = tokenize(bytes).next()
+    return type === Type.map || type === Type.array
+      ? { isMap: type === Type.map, headBytes: encodedLength }
+      : null
+  },
+  encodeHead: (isMap, count) => encodeHead(isMap ? Major.map : Major.list, count),
+  encode: cborCodec.encode,
+  encodeLike(bytes, node) {
+    const { type, value } = tokenize(bytes).next()
+    if (type === Type.bytes) return readBase64(node) && encodeValue(readBase64(node))
+    if (type === Type.float && node.kind === 'number' && Number.isSafeInteger(Number(node.text)))
+      return encodeValue(new Token(Type.float, Number(node.text)))
+    const content = type === Type.tag ? toTagContent(Number(value), node) : null
+    return content === null
+      ? null
+      : Buffer.concat([encodeHead(Major.tag, Number(value)), encodeValue(content)])
+  },
+}
+
+/** The reverse of `readTagged`. Returns null if the tag cannot hold the value. */
+function toTagContent(tag: number, node: JsonNode): unknown {
+  if (tag === Tag.decimal && node.kind === 'number') {
+    const { scale, unscaled } = Decimal.parse(node.text)
+    return BigInt.asIntN(64, unscaled) === unscaled ? [0 - scale, unscaled] : null
+  }
+  if (tag === Tag.epochTime && node.kind === 'number') return toValue(node)
+  if (node.kind !== 'string') return null
+  if (tag === Tag.uuid) return UUID_TEXT.test(node.value) ? FIXED_SIZE_CODECS.uuid.encode(node.value) : null
+  const timeMs =
+    tag === Tag.epochTime ? parseLogicalTime(node.value, { kind: 'timestamp', fractionDigits: 3 }) : null
+  return timeMs === null ? null : Number(timeMs) / 1_000
+}
+
+function tokenize(bytes: Buffer): Tokenizer {
+  return new Tokenizer(bytes, { allowIndefinite: true, allowUndefined: true, allowBigInt: true })
+}
+
+function encodeValue(value: unknown): Buffer {
+  return Buffer.from(
+    encode(value, {
+      mapSorter: () => 0, // the keys keep their order
+      typeEncoders: { Object: (item: unknown) => (item instanceof Token ? item : null) },
+    }),
+  )
+}
+
+/** A length or a tag is written like an unsigned integer, with another major type. */
+function encodeHead(major: number, count: number): Buffer {
+  const bytes = encodeValue(count)
+  bytes.writeUInt8(bytes.readUInt8(0) | (major << 5))
+  return bytes
 }
 
 /** A float becomes a token, because the library would write the number 1.0 as an integer. */

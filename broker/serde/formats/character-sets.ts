@@ -12,6 +12,10 @@ export const CHARACTER_SET_CODECS = {
   'utf-16': {
     decode: (bytes) => decodeUtf16(bytes, bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-16be'),
     encode: (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16(),
+    rewrite(bytes, text) {
+      const littleEndian = Buffer.from(`\ufeff${text}`, 'utf16le')
+      return bytes[0] === 0xff && bytes[1] === 0xfe ? littleEndian : littleEndian.swap16()
+    },
   },
   'utf-16le': {
     decode: (bytes) => decodeUtf16(bytes, 'utf-16le'),

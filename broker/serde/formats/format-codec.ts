@@ -4,4 +4,9 @@ export interface FormatCodec {
   decode(bytes: Buffer): string
   /** Returns the payload for a text. @throws PayloadError. */
   encode(text: string): Buffer
+  /**
+   * Like `encode`, for the changed text of the payload `bytes`. It keeps what the text does not show. A format whose text shows
+   * everything lacks it. @throws PayloadError.
+   */
+  rewrite?(bytes: Buffer, text: string): Buffer
 }

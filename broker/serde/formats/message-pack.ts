@@ -2,12 +2,22 @@
  * Converts MessagePack to JSON text and back. The library converts only scalars. In its JavaScript values, the float 1.0
  * would become an integer and numeric keys would be sorted. It also allocates an array before it reads the items.
  */
-import { Decoder, decodeTimestampToTimeSpec, Encoder, EXT_TIMESTAMP, ExtensionCodec } from '@msgpack/msgpack'
+import {
+  Decoder,
+  decodeTimestampToTimeSpec,
+  Encoder,
+  EXT_TIMESTAMP,
+  ExtData,
+  ExtensionCodec,
+  encodeTimeSpecToTimestamp,
+} from '@msgpack/msgpack'
 import { describeError } from '../../base/logger.ts'
+import { parseLogicalTime } from '../avro/logical-time.ts'
 import { type JsonNode, parseJsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import type { FormatCodec } from './format-codec.ts'
 import { formatFloat, isFloat, MAX_VALUE_DEPTH, parseNumber, toJsonText } from './json-values.ts'
+import { type BinaryFormat, readBase64, rewriteValue } from './rewrite-value.ts'
 
 /** The codec of MessagePack. */
 export const messagePackCodec: FormatCodec = {
@@ -18,7 +28,44 @@ export const messagePackCodec: FormatCodec = {
     throw incompleteError()
   },
   encode: (text) => Buffer.concat(encodeValue(parseJsonNode(text), 0)),
+  rewrite: (bytes, text) => rewriteValue(bytes, text, FORMAT),
 }
+
+const NANOS_PER_SECOND = 1_000_000_000n
+
+const FORMAT: BinaryFormat = {
+  read(bytes) {
+    const cursor = { bytes, position: 0 }
+    return { text: readValue(cursor, 0), sizeBytes: cursor.position }
+  },
+  countTagBytes: () => 0,
+  open: ([type = 0]) =>
+    isMapType(type) || isListType(type)
+      ? { isMap: isMapType(type), headBytes: 1 + (LENGTH_BYTES[type - 0xc0] ?? 0) }
+      : null,
+  encodeHead: (isMap, count) => (isMap ? encodeLength(count, 0x80, 0xde) : encodeLength(count, 0x90, 0xdc)),
+  encode: messagePackCodec.encode,
+  encodeLike(bytes, node) {
+    const [type = 0] = bytes
+    if (type >= 0xc4 && type <= 0xc6) return readBase64(node) && encoder.encode(readBase64(node))
+    if (type === 0xca || type === 0xcb)
+      return node.kind === 'number' && !isFloat(node) && Number.isSafeInteger(Number(node.text))
+        ? floatEncoder.encode(Number(node.text))
+        : null
+    const isTime = (type === 0xd6 || type === 0xd7 || type === 0xc7) && readScalar(bytes).startsWith('"')
+    const time =
+      isTime && node.kind === 'string'
+        ? parseLogicalTime(node.value, { kind: 'timestamp', fractionDigits: 9 })
+        : null
+    if (time === null) return null
+    const nanos = ((BigInt(time) % NANOS_PER_SECOND) + NANOS_PER_SECOND) % NANOS_PER_SECOND
+    const spec = { sec: Number((BigInt(time) - nanos) / NANOS_PER_SECOND), nsec: Number(nanos) }
+    return encoder.encode(new ExtData(EXT_TIMESTAMP, encodeTimeSpecToTimestamp(spec)))
+  },
+}
+
+const isMapType = (type: number) => type >> 4 === 0x8 || type === 0xde || type === 0xdf
+const isListType = (type: number) => type >> 4 === 0x9 || type === 0xdc || type === 0xdd
 
 /** The library converts a timestamp to a `Date`, which would lose the nanoseconds. */
 const extensionCodec = new ExtensionCodec()
@@ -52,8 +99,8 @@ function readValue(cursor: { readonly bytes: Buffer; position: number }, depth: 
   if (cursor.position > bytes.length) throw incompleteError()
   const shortLength = type < 0x80 || type >= 0xc0 ? 0 : type & (type < 0xa0 ? 0x0f : 0x1f)
   const length = lengthBytes > 0 ? bytes.readUIntBE(start + 1, lengthBytes) : shortLength
-  const isMap = type >> 4 === 0x8 || type === 0xde || type === 0xdf
-  if (!isMap && type >> 4 !== 0x9 && type !== 0xdc && type !== 0xdd) {
+  const isMap = isMapType(type)
+  if (!isMap && !isListType(type)) {
     cursor.position += length + (FIXED_BYTES[type - 0xc0] ?? 0)
     if (cursor.position > bytes.length) throw incompleteError()
     return readScalar(bytes.subarray(start, cursor.position))

@@ -49,10 +49,20 @@ export function parseXml(text: string): XmlField[] {
     if (fieldCount > MAX_XML_FIELDS) refuse(`it has more than ${MAX_XML_FIELDS} fields`)
     fields.push(field)
   }
+  const readRun = (start: number, end: number) =>
+    run.includes('\r') ? resolveText(normalizeLineEnds(text.slice(start, end))) : run
   const endRun = () => {
     const [start, end] = [position, parser.startTagPosition - 1]
     if (/[^ \t\r\n]/.test(run))
-      add({ kind: 'text', name: TEXT_NAME, start, end, content: run, textStart: start, textEnd: end })
+      add({
+        kind: 'text',
+        name: TEXT_NAME,
+        start,
+        end,
+        content: readRun(start, end),
+        textStart: start,
+        textEnd: end,
+      })
     run = ''
   }
   const addRemark = (kind: 'comment' | 'instruction', name: string, content: string) => {
@@ -60,7 +70,15 @@ export function parseXml(text: string): XmlField[] {
     // The event of a comment comes before its last character.
     const [end, markLength] = kind === 'comment' ? [parser.position + 1, 3] : [parser.position, 2]
     const [start, textEnd] = [parser.startTagPosition - 1, end - markLength]
-    add({ kind, name, start, end, content, textStart: textEnd - content.length, textEnd })
+    add({
+      kind,
+      name,
+      start,
+      end,
+      content: normalizeLineEnds(content),
+      textStart: textEnd - content.length,
+      textEnd,
+    })
     position = end
   }
   /** `sax` drops a repeated attribute without an event. */
@@ -89,8 +107,12 @@ export function parseXml(text: string): XmlField[] {
     const textStart = text.lastIndexOf(text.charAt(end - 1), end - 2) + 1
     checkGap(text.lastIndexOf(name, textStart - 1 - name.length))
     const place = { start: position, end, textStart, textEnd: end - 1 }
+    // XML 1.0, 3.3.3: a line end or a tab is a space, unless it is written as a reference.
+    const content = /[\t\n\r]/.test(value)
+      ? resolveText(text.slice(textStart, end - 1).replaceAll(/\r\n|[\t\n\r]/g, ' '))
+      : value
     if (!/^xmlns(?::|$)/.test(name))
-      add({ kind: 'attribute', name: removePrefix(name), content: value, ...place }, attributes)
+      add({ kind: 'attribute', name: removePrefix(name), content, ...place }, attributes)
     position = end
   }
   parser.onopentag = ({ name: tag }) => {
@@ -111,7 +133,7 @@ export function parseXml(text: string): XmlField[] {
   }
   parser.onclosetag = () => {
     const { element, fields } = open.at(-1) ?? refuse('unexpected close tag')
-    if (fields.length === 0) element.content = run
+    if (fields.length === 0) element.content = readRun(element.textStart, parser.startTagPosition - 1)
     else {
       endRun()
       const isNil = fields.length === 1 && /:nil\s*=\s*.(?:true|1).$/.test(sourceOf(fields[0], text))
@@ -128,6 +150,20 @@ export function parseXml(text: string): XmlField[] {
   if (run.trim() !== '') refuse('text data outside of root node')
   parser.close()
   return top
+}
+
+/** XML 1.0, 2.11. `sax` keeps the line ends, and its text does not tell them from references such as `&#13;`. */
+function normalizeLineEnds(source: string): string {
+  return source.replaceAll(/\r\n?/g, '\n')
+}
+
+/** Resolves the CDATA sections and the references of a text that the parser has accepted. */
+function resolveText(source: string): string {
+  return source.replaceAll(/<!\[CDATA\[([^]*?)(?:\]\]>|$)|&(#?\w+);/g, (whole, data?: string, name = '') => {
+    if (data !== undefined) return data
+    if (!name.startsWith('#')) return ENTITIES[name.toLowerCase()] ?? whole
+    return String.fromCodePoint(Number(`0${name.slice(1)}`))
+  })
 }
 
 function sourceOf(field: XmlField | undefined, text: string): string {

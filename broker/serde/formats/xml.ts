@@ -14,6 +14,10 @@ import { parseXml, type XmlField } from './xml-tree.ts'
 const MAX_XML_MIB = 16
 const MAX_DECLARATION_CHARACTERS = 200
 
+/** The character sets that Loupe has no codec for, but in which a text of ASCII characters has the same bytes. */
+const EXTENDS_ASCII =
+  /^(?:(?:us-)?ascii|iso[-_]?8859|latin|windows-?\d|cp-?125|koi8|euc|gb|big5|shift|sjis|tis)/
+
 const UTF8: FormatCodec = { decode: (bytes) => bytes.toString(), encode: (text) => Buffer.from(text) }
 const CHARACTER_SETS: ReadonlyMap<string, FormatCodec> = new Map([
   ...Object.entries(CHARACTER_SET_CODECS),
@@ -30,9 +34,27 @@ export const xmlCodec: FormatCodec = {
         'The format XML takes XML text. Loupe does not make XML from the JSON of its fields.',
       )
     parseXml(text)
-    const codec = CHARACTER_SETS.get(findDeclaredSet(text))
-    return codec === undefined ? UTF8.encode(text) : codec.encode(text.replace(/^\ufeff/, ''))
+    const name = findDeclaredSet(text)
+    const codec = CHARACTER_SETS.get(name)
+    if (codec !== undefined) return codec.encode(text.replace(/^\ufeff/, ''))
+    if (/^utf-?8$/.test(name)) return UTF8.encode(text)
+    const content = text.replace(/^\ufeff/, '')
+    const start = content.search(/\P{ASCII}/u)
+    if (start < 0 && EXTENDS_ASCII.test(name)) return UTF8.encode(content)
+    const reference =
+      start < 0 || !EXTENDS_ASCII.test(name)
+        ? ''
+        : `, or write the character as &#${content.codePointAt(start)};`
+    throw new PayloadError(
+      `Loupe cannot write this text in the character set ${name.toUpperCase()}, which the XML declares. Declare UTF-8${reference}.`,
+    )
   },
+  rewrite: rewriteXml,
+}
+
+/** Returns the XML of a payload as it is written. @throws PayloadError. */
+export function readXmlText(bytes: Buffer): string {
+  return readDocument(bytes).text
 }
 
 /**
@@ -122,12 +144,12 @@ function escapeText(text: string, kind: XmlField['kind'], isUnicode: boolean): s
   if (/[^\P{Cc}\t\n\r\x7f-\x9f]/u.test(text)) throw new PayloadError('XML cannot have control characters.')
   const toReference = (character: string) => `&#${character.codePointAt(0)};`
   const marks = { comment: /-(?=-|$)/g, instruction: /(?<=\?)>/g, attribute: /[&<"'\t\r\n]/g }
-  const escaped = text.replace(kind === 'element' || kind === 'text' ? /[&<>]/g : marks[kind], toReference)
+  const escaped = text.replace(kind === 'element' || kind === 'text' ? /[&<>\r]/g : marks[kind], toReference)
   return isUnicode ? escaped : escaped.replace(/\P{ASCII}/gu, toReference)
 }
 
 function refuseChange(): never {
   throw new PayloadError(
-    'In XML, a rule can replace a text or remove a field. It cannot add a field or change a structure.',
+    'In XML, Loupe can replace a text or remove a field. It cannot add a field or change a structure.',
   )
 }

@@ -35,6 +35,8 @@ export interface Envelope {
 interface Writer extends Pick<Envelope, 'hasNumericDecimals'> {
   /** The text that the nodes refer to. */
   readonly text: string
+  /** What the model has in the place of the node. */
+  readonly stored: JsonNode | undefined
 }
 
 /**
@@ -47,8 +49,21 @@ export function writeEnvelope({ model, hasNumericDecimals }: Envelope, payloadTe
   const isBareString =
     fieldsOf(schema)['type'] === 'string' && !(payloadText.startsWith('"') && isJson(payloadText))
   const text = isBareString ? JSON.stringify(payloadText) : payloadText
-  const written = write(parseJsonNode(text), schema, { text, hasNumericDecimals })
+  const written = write(parseJsonNode(text), schema, { text, hasNumericDecimals, stored: payload })
   return model.slice(0, payload.start) + written + model.slice(payload.end)
+}
+
+/**
+ * Returns the envelope for `text`, which is the readable form of the envelope `stored` after a change. The change can include the
+ * schema. @throws like `writeEnvelope`.
+ */
+export function rewriteEnvelope(stored: string, text: string): string {
+  const [from, to] = [parseEnvelope(stored).payload, parseEnvelope(text).payload]
+  const model = text.slice(0, to.start) + stored.slice(from.start, from.end) + text.slice(to.end)
+  return writeEnvelope(
+    { model, hasNumericDecimals: hasNumericDecimals(stored) },
+    text.slice(to.start, to.end),
+  )
 }
 
 /** Returns true if the payload of an envelope has a decimal that is written as a number. */
@@ -84,13 +99,17 @@ function write(node: JsonNode, schema: unknown, writer: Writer): string {
   if (typeof type !== 'string')
     return node.kind === 'object' || node.kind === 'array' ? compact(node, writer) : source
   if (node.kind === 'null' && optional === true) return 'null'
+  // The converter writes such a number as a string. It would read a new one as 0, so only an unchanged one passes.
+  const isStored = writer.stored?.kind === 'string' && writer.stored.text === source
+  if (isStored && /^(?:float|double)/.test(type) && /^"(?:NaN|-?Infinity)"$/.test(source)) return source
   try {
     const logicalText = writeLogical(node, schema, writer)
     if (logicalText !== null) return logicalText
     if (type === 'map') return writeMap(node, schema, writer)
     if (node.kind !== (JSON_KINDS[type] ?? 'number'))
       throw new PayloadError(`The schema asks for the type ${type}.`, node)
-    if (node.kind === 'array') return `[${node.items.map((item) => write(item, items, writer)).join()}]`
+    if (node.kind === 'array')
+      return `[${node.items.map((item, index) => write(item, items, enter(writer, index))).join()}]`
     if (node.kind === 'object') return writeStruct(node, schema, writer)
     if (node.kind === 'number') return writeNumber(source, schema)
     if (type === 'bytes' && node.kind === 'string' && !isBase64(node.value))
@@ -99,6 +118,11 @@ function write(node: JsonNode, schema: unknown, writer: Writer): string {
   } catch (error) {
     throw error instanceof DataError ? new PayloadError(error.message, node) : error
   }
+}
+
+function enter({ stored, ...writer }: Writer, step: string | number): Writer {
+  if (stored?.kind === 'array') return { ...writer, stored: stored.items[Number(step)] }
+  return { ...writer, stored: stored && getJsonProperty(stored, String(step)) }
 }
 
 /** Without a schema, any JSON fits. */
@@ -121,7 +145,7 @@ function writeStruct(node: JsonNode & { kind: 'object' }, schema: unknown, write
     if (child === undefined && optional !== true && fallback === undefined)
       throw new PayloadError(`The field ${name} is missing.`, node)
     // The converter reads null as the field's default.
-    return `${JSON.stringify(name)}:${child ? write(child, fieldSchema, writer) : 'null'}`
+    return `${JSON.stringify(name)}:${child ? write(child, fieldSchema, enter(writer, name)) : 'null'}`
   })
   return `{${members.join()}}`
 }
@@ -131,7 +155,7 @@ function writeMap(node: JsonNode, schema: unknown, writer: Writer): string {
   const { keys, values } = fieldsOf(schema)
   const hasTextKeys = (fieldsOf(keys)['type'] ?? 'string') === 'string'
   if (node.kind === 'object' && hasTextKeys)
-    return `{${node.entries.map(({ key, value }) => `${JSON.stringify(key)}:${write(value, values, writer)}`).join()}}`
+    return `{${node.entries.map(({ key, value }) => `${JSON.stringify(key)}:${write(value, values, enter(writer, key))}`).join()}}`
   const writeName = (name: string, value: JsonNode) => {
     const text = isJson(name) && fieldsOf(keys)['type'] !== 'bytes' ? name : JSON.stringify(name)
     try {
@@ -145,11 +169,11 @@ function writeMap(node: JsonNode, schema: unknown, writer: Writer): string {
   if (node.kind === 'object')
     return `[${node.entries.map(({ key, value }) => `[${writeName(key, value)},${write(value, values, writer)}]`).join()}]`
   if (node.kind !== 'array' || hasTextKeys) throw new PayloadError('The schema asks for the type map.', node)
-  const pairs = node.items.map((pair) => {
+  const pairs = node.items.map((pair, index) => {
     const [key, value, more] = pair.kind === 'array' ? pair.items : []
     if (!key || !value || more)
       throw new PayloadError('An entry of this map is a pair of a key and a value.', pair)
-    return `[${write(key, keys, writer)},${write(value, values, writer)}]`
+    return `[${write(key, keys, writer)},${write(value, values, enter(enter(writer, index), 1))}]`
   })
   return `[${pairs.join()}]`
 }

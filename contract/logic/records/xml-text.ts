@@ -11,6 +11,23 @@ export function looksLikeXml(text: string): boolean {
   return /^\s*<(?:\?xml\s|!--|!DOCTYPE\s|[\p{L}_][\p{L}\d_.:-]*(?:\/?>|\s))/u.test(text)
 }
 
+/** Removes the line breaks between two pieces of markup, and the indentation after them. */
+export function unindentXml(text: string): string {
+  const tokens = text.match(TOKEN) ?? []
+  const isMarkup = (token = '') => /^<(?!!\[CDATA\[)/.test(token)
+  return tokens
+    .filter(
+      (token, index) =>
+        !(/^\r?\n\s*$/.test(token) && isMarkup(tokens[index - 1]) && isMarkup(tokens[index + 1])),
+    )
+    .join('')
+}
+
+/** True for XML on one line that an editor can indent, because `unindentXml` gives the same text again. */
+export function canIndentXml(text: string): boolean {
+  return looksLikeXml(text) && !/[\r\n]/.test(text) && unindentXml(indentXml(text)) === text
+}
+
 /** Puts each element on its own line. It changes only the white space between two pieces of markup, and never a text. */
 export function indentXml(text: string): string {
   const tokens = text.match(TOKEN) ?? []

@@ -18,6 +18,7 @@ import { describeLayout } from '#contract/logic/copies/file-layout'
 import { parseRuleTarget } from '#contract/logic/copies/rule-target'
 import { describeUnknownFields } from '#contract/logic/records/unknown-fields'
 import { ExportFormat } from '#contract/messages'
+import { FormatName } from '#contract/payload-formats'
 import { TopicName } from '#contract/values'
 import { UsageError } from '../../flags/options.ts'
 import type { ChangeCall, ClusterCall } from '../call.ts'
@@ -41,6 +42,7 @@ import {
   textFlag,
 } from '../flags.ts'
 import { PARTITIONER_FLAG } from '../records/encode-records.ts'
+import { OWN_FORMAT_FLAGS, readFormatFlags } from '../records/format-flags.ts'
 import { parseFilters, withTopicSuggestion } from '../records/read-records.ts'
 import { toScanInput } from './consume.ts'
 import { CONSUME_FLAGS } from './consume-flags.ts'
@@ -158,12 +160,17 @@ export const importRecords = changeCommand({
     'headers-column': textFlag('NAME', 'the same for the headers'),
     'timestamp-column': textFlag('NAME', 'the same for the timestamp'),
     'partition-column': textFlag('NAME', 'the same for the partition'),
-    'key-format': choiceFlag("text ignores the topic's schema and its records", ['auto', 'text'], 'auto'),
-    'value-format': choiceFlag('the same for values', ['auto', 'text'], 'auto'),
+    'key-format': choiceFlag(
+      "how to encode keys, where text ignores the topic's schema and its records",
+      FormatName.options,
+      undefined,
+    ),
+    'value-format': { ...choiceFlag('', FormatName.options, undefined), description: 'the same for values' },
+    ...OWN_FORMAT_FLAGS,
     ...PIPELINE_FLAGS,
     ...TARGET_FLAGS,
   },
-  run: (call) => {
+  run: async (call) => {
     const { flags, connection } = call
     const [file = '', topic = ''] = call.args
     const keySeparator = flags['key-separator']
@@ -192,9 +199,9 @@ export const importRecords = changeCommand({
         type: parseChoice(type, ColumnType.options, `The type of ${name}`),
       })),
     }
-    const textParts = (['key', 'value'] as const).filter((part) => flags[`${part}-format`] === 'text')
+    const formats = await readFormatFlags(call)
     return withInputFile(call, { file, isResumed: flags.resume !== undefined }, (filePath) =>
-      copyToTopic(call, { source: { ...source, path: filePath }, connection, topic, textParts }),
+      copyToTopic(call, { source: { ...source, path: filePath }, connection, topic, formats }),
     )
   },
 })
@@ -275,9 +282,9 @@ async function copyToTopic(
     source,
     connection,
     topic,
-    textParts = [],
+    formats,
   }: {
-    readonly textParts?: TopicTarget['textParts']
+    readonly formats?: TopicTarget['formats']
     readonly source: CopySpecInput['source']
     readonly connection: ConnectionProfile
     readonly topic: string
@@ -294,7 +301,7 @@ async function copyToTopic(
     topic,
     partitioning,
     ...(flags.partitioner !== 'auto' && { partitioner: flags.partitioner }),
-    ...(textParts.length > 0 && { textParts }),
+    ...(formats && { formats }),
     partitionCount: flags.partitions,
     timestamps,
     schemas,
@@ -331,7 +338,7 @@ async function copyToTopic(
         }),
   ]
   const notes = [
-    ...(plan?.file ? describeFile(plan.file) : []),
+    ...(plan?.file ? [describeFile(plan.file)] : []),
     ...(plan?.topic?.encodingSubjects.map(
       (name) => `The text is encoded with the latest schema of ${name}.`,
     ) ?? []),
@@ -358,14 +365,16 @@ async function copyToTopic(
 }
 
 /** Says how the file was understood, with the flags that change it. */
-function describeFile(layout: FileLayout): string[] {
+function describeFile(layout: FileLayout): string {
   const { format, header, parts, types } = describeLayout(layout)
   return [
     `${format} (--file-format${layout.separator ? ', --separator' : ''}${layout.sheet ? ', --sheet' : ''}).`,
     header && `${header} (--first-row).`,
     `${parts} (${layout.format === 'lines' ? '--key-separator' : '--key-column, --value-column, …'}).`,
     types && `${types} (--column-type).`,
-  ].filter((line) => line !== null)
+  ]
+    .filter((sentence) => sentence !== null)
+    .join(' ')
 }
 
 function toPipeline(flags: FlagValues<typeof PIPELINE_FLAGS>): Omit<CopySpec, 'source' | 'target'> {

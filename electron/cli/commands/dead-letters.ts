@@ -98,7 +98,7 @@ export const deadLetters: CommandGroup = {
           const confirmation = await confirmPlan(call, {
             rows: plan.rows,
             caveats: [...caveats, ...plan.caveats],
-            notes: gaps,
+            notes: [...describeTombstones(kept, letters), ...gaps],
             objectName: topic,
           })
           if (confirmation === null) return 0
@@ -138,6 +138,14 @@ async function planSend({ client, flags, terminal, options }: SendCall, request:
     plan.search !== null && describeSearch(plan.search, (timeMs) => new Date(timeMs).toISOString()),
   ].flatMap((hint) => (hint === false ? [] : advice(hint)))
   return { id: plan.id, kept, rows, caveats: [...plan.caveats, ...hints] }
+}
+
+function describeTombstones(records: Request['records'], letters: readonly DeadLetter[]): string[] {
+  const places = new Set(records.map(placeOf))
+  const { length } = letters.filter(
+    (letter) => letter.value.kind === 'null' && letter.key.kind !== 'null' && places.has(placeOf(letter)),
+  )
+  return length === 0 ? [] : [`Tombstones, which delete their key: ${length}.`]
 }
 
 /** True if a person reads the plan and confirms it. */

@@ -1,6 +1,7 @@
 /** `loupe produce` */
 
 import { randomUUID } from 'node:crypto'
+import fs from 'node:fs'
 import { countOf } from '#broker/base/count-of'
 import { describeError } from '#broker/base/logger'
 import { advice } from '#contract/caveat'
@@ -64,6 +65,9 @@ const FLAGS = {
 /** The start of a line of `loupe consume --format json` or `kcat -J`. */
 const RECORD_LINE = /^\{("topic":"[^"]*",)?"partition":\d+,"offset":\d+,/
 
+/** A first line that ends with an opening bracket, with or without a key before it. */
+const INDENTED_JSON = /^[^\n{[]*[{[]{1,2}\r?(?:\n|$)/
+
 /** For a user who may not read the configs of the topic. */
 const DEFAULT_MAX_MESSAGE_BYTES = 1_048_588
 
@@ -115,11 +119,27 @@ export const produce = changeCommand({
       }),
     }
     const caveats = encoding.caveats ?? []
-    const confirmation = await confirmPlan(call, { rows: [row], caveats, objectName: topic, isRoutine: true })
+    const input = { topic, files, isExact, encoding, headers, timestampMs }
+    // Nobody should confirm files that cannot be encoded. A pipe cannot be read twice, but is never asked about.
+    if (terminal.canAsk && !flags['dry-run'] && !isExact && files.length > 0 && files.every(isRegularFile)) {
+      const { problem } = await feedRecords(call, { ...input, confirmation: null })
+      if (problem !== null) throw new AppError('invalid-input', `${problem} Nothing was written.`)
+    }
+    const notes = flags.tombstones
+      ? [
+          `${files.length > 0 ? 'An empty file' : 'A line with a key and no value'} becomes a tombstone, which deletes its key.`,
+        ]
+      : []
+    const confirmation = await confirmPlan(call, {
+      rows: [row],
+      notes,
+      caveats,
+      objectName: topic,
+      isRoutine: true,
+    })
     if (process.stdin.isTTY && files.length === 0)
       terminal.note('Type one record per line. End with Ctrl-D (on Windows, Ctrl-C).')
-    const feed = { topic, files, isExact, encoding, headers, timestampMs, confirmation }
-    const { recordCount, problem } = await feedRecords(call, feed)
+    const { recordCount, problem } = await feedRecords(call, { ...input, confirmation })
     const recordsText = countOf(recordCount, 'record')
     if (confirmation !== null) await printRows(call, ['topic', 'written'], [{ topic, written: recordCount }])
     const outcome =
@@ -129,6 +149,10 @@ export const produce = changeCommand({
     return problem === null ? 0 : EXIT_CODES.failed
   },
 })
+
+function isRegularFile(file: string): boolean {
+  return fs.statSync(file, { throwIfNoEntry: false })?.isFile() === true
+}
 
 function parseHeader(text: string): Feed['headers'][number] {
   const [, key, value] = /^([^=]+)(?:=(.*))?$/s.exec(text) ?? []
@@ -255,6 +279,10 @@ async function* readLines(
     if (lineNumbers[0] === 1 && RECORD_LINE.test(bytes.toString('latin1', 0, 400)))
       terminal.note(
         'Line 1 describes a whole record, but produce writes each line as a value. To restore keys and headers, use loupe import.',
+      )
+    if (lineNumbers[0] === 1 && INDENTED_JSON.test(bytes.toString('utf8', 0, 400)))
+      terminal.note(
+        'The input looks like indented JSON, but produce writes each line as a record. To send it as one record, pass it as a file, or pipe it through jq -c.',
       )
     yield {
       records: { ...sharedFields, bytes: sendBytes(bytes) },

@@ -78,7 +78,9 @@ async function readFormat(call: FormatCall, part: Part): Promise<PayloadFormat |
     : { files, message }
   // This also refuses an invalid schema before any record is read.
   const { messages } = await client.producing.describeSchema({ connectionId, schema }, options)
-  if (message !== null || messages.length <= 1) return { ...schema, message: message ?? messages[0] ?? null }
+  const outerMessages = messages.filter((name) => !messages.some((other) => name.startsWith(`${other}.`)))
+  if (message !== null || outerMessages.length <= 1)
+    return { ...schema, message: message ?? outerMessages[0] ?? null }
   const names =
     messages.slice(0, MAX_LISTED_TYPES).join(', ') + (messages.length > MAX_LISTED_TYPES ? ', …' : '')
   throw invalid(`The schema has several types. Choose one with --${part}-type: ${names}`)

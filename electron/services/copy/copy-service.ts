@@ -14,7 +14,9 @@ import { settleTypedTexts } from '#contract/logic/filter/typed-text'
 import type { ScanInput } from '#contract/messages'
 import type { MaskingRules } from '#contract/settings'
 import { type ConnectionId, withoutVariant } from '#contract/values'
+import type { WorkspaceStore } from '../../store/workspace-store.ts'
 import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
+import { readTopicFormats } from '../shared/payloads/topic-formats.ts'
 import { APP_WORKERS } from '../shared/runtime/app-workers.ts'
 import { buildExportFilePath } from '../shared/runtime/export-file.ts'
 import { toFileError } from '../shared/runtime/file-error.ts'
@@ -34,6 +36,8 @@ const MAX_OPEN_COPIES = 100
 interface CopyServiceOptions {
   readonly access: Pick<ClusterAccess, 'address'> & { profileOf(id: ConnectionId): ConnectionProfile }
   readonly dataDirectory: string
+  /** Stores the formats that the user has selected for a topic. */
+  readonly workspace: Pick<WorkspaceStore, 'read'>
   readonly jobs: JobRunner
   /** True in the process of a command. */
   readonly isCommand?: boolean
@@ -255,11 +259,12 @@ export class CopyService {
         ? { type: 'file' as const, path: await this.#stageResult(source.runId), columns: source.columns }
         : source
     const name = resolvedSource.type === 'topic' ? resolvedSource.topic : path.parse(resolvedSource.path).name
-    return {
-      ...rest,
-      source: resolvedSource,
-      target: target.type === 'file' ? { ...target, path: this.#chooseFilePath(target, name) } : target,
-    }
+    const resolved = { ...rest, source: resolvedSource }
+    if (target.type === 'file')
+      return { ...resolved, target: { ...target, path: this.#chooseFilePath(target, name) } }
+    if (resolvedSource.type === 'topic') return { ...resolved, target }
+    const topicFormats = await readTopicFormats(this.#options.workspace, target)
+    return { ...resolved, target: { ...target, topicFormats } }
   }
 
   #stageResult(runId: string): Promise<string> {

@@ -9,7 +9,7 @@ import type { SkippedRecord } from '#contract/copy'
 import { describeUnreadableTime } from '#contract/logic/filter/time-value'
 import { toFileError } from '../shared/runtime/file-error.ts'
 import type { Checkpoint, CheckpointStore } from './checkpoint.ts'
-import type { Pipeline } from './pipeline.ts'
+import { DROPPED_TOMBSTONES_NOTE, type Pipeline } from './pipeline.ts'
 import { describePlace, toSkippedRecord } from './skipped-record.ts'
 import { BadRecordError, type Source, type SourceRecord } from './source-record.ts'
 import { describeUnknownTypes } from './transform/fit-types.ts'
@@ -134,6 +134,9 @@ export class Ledger<Output> {
           ...ruleWarnings,
           ...(keyWarning === null ? [] : [keyWarning]),
         ].map((note) => approximate('risk', note)),
+        ...(call.spec.target.type === 'topic' && this.pipeline.hasDroppedTombstones
+          ? [approximate('risk', DROPPED_TOMBSTONES_NOTE)]
+          : []),
         ...(isRepeated ? [approximate('risk', REPEATED_NOTE)] : []),
       ]),
     }

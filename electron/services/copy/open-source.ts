@@ -5,6 +5,7 @@ import { assert } from '#broker/base/assert'
 import { ThreadClient } from '../shared/cluster/client-cache.ts'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import { type FileReader, openFileReader } from './files/file-source.ts'
+import { chooseImportFormat } from './files/import-format.ts'
 import { PayloadReader } from './payload-reader.ts'
 import type { SourcePosition } from './source-record.ts'
 import { openRegistrySchemas } from './source-schemas.ts'
@@ -66,7 +67,11 @@ export async function openSource(
     const scriptUsesTimestamp = rules.some(
       (rule) => rule.action === 'script' && /\btimestamp\b/.test(rule.source),
     )
-    const reader = await openFileReader(source, { ...options, scriptUsesTimestamp })
+    const formats =
+      target.type === 'topic'
+        ? { key: chooseImportFormat(target, 'key'), value: chooseImportFormat(target, 'value') }
+        : {}
+    const reader = await openFileReader(source, { ...options, scriptUsesTimestamp, formats })
     reader.schemas.ignoreRules = ignoreRules
     return {
       reader,

@@ -2,8 +2,6 @@
 
 import type { RecordView } from '#broker'
 import type { PathOptions } from '#broker/base/paths/value-view'
-import { rewriteXml } from '#broker/serde/formats/xml'
-import { PayloadError } from '#broker/serde/payload-error'
 import { readText } from '#broker/serde/text-decoder'
 import { isVendorKey } from '#broker/serde/vendor-frame'
 import { AppError } from '#contract/errors'
@@ -112,21 +110,13 @@ export class PayloadReader {
       if (decoded.format === undefined) return encodeLike(schema, text, this.#ignoreRules)
       throw new BadRecordError('A rule cannot change a windowed key that has a schema.')
     }
-    const bytes = this.#record?.[part]()
-    try {
-      if (decoded.format === 'xml' && bytes) return rewriteXml(bytes, text)
-    } catch (error) {
-      if (!(error instanceof PayloadError)) throw error
-      throw new BadRecordError(`The changed ${part} does not match its format. ${error.message}`)
-    }
     const format = this.ownFormatOf(part)
     const result = tryEncodeText(text, {
       format: decoded.format,
       schema: format === null ? undefined : { codec: openOwnCodec(format), id: null },
+      original: this.#record?.[part]() ?? undefined,
     })
-    // UTF-16 is written big-endian. The byte order mark of the original can say otherwise.
-    const isLittleEndian = decoded.format === 'utf-16' && bytes?.indexOf('fffe', 0, 'hex') === 0
-    if (Buffer.isBuffer(result)) return isLittleEndian ? result.swap16() : result
+    if (Buffer.isBuffer(result)) return result
     throw new BadRecordError(`The changed ${part} does not match its format. ${result.message}`)
   }
 }

@@ -25,6 +25,9 @@ const MAX_RULE_WARNINGS = 20
 /** What became of a record: its form in the target, null if a filter dropped it, or the reason to skip it. */
 export type Outcome<Output> = Output | null | BadRecordError
 
+export const DROPPED_TOMBSTONES_NOTE =
+  'A tombstone has no value, so the filter leaves out the deletions. A row that was deleted in the source can stay in the target.'
+
 export class Pipeline<Output> {
   /** The indexes of the rules that have found the part that they name. */
   readonly appliedRules = new Set<number>()
@@ -32,6 +35,8 @@ export class Pipeline<Output> {
   hasMaskedRemoval = false
   /** The named types of changed values that Loupe could not check. */
   readonly unknownTypes = new Set<string>()
+  /** True if a condition on the value has dropped a tombstone, which has no value. */
+  hasDroppedTombstones = false
   /** Set if a filter has seen the raw bytes of a payload that could not be decoded. */
   undecodedReason: string | null = null
   /** What the rules have done to single fields. */
@@ -40,6 +45,7 @@ export class Pipeline<Output> {
   readonly #targetName: string
   readonly #payloads: PayloadReader
   readonly #matcher: RecordMatcher
+  readonly #readsValues: boolean
   readonly #steps: readonly RuleStep[]
   readonly #convert: (record: SourceRecord, original: SourceRecord) => Output
   readonly #timeLimiter: TimeLimiter | null
@@ -56,6 +62,11 @@ export class Pipeline<Output> {
     this.#convert = options.convert
     this.#targetName = spec.target?.type === 'topic' ? spec.target.topic : 'the file'
     this.#matcher = new RecordMatcher(spec)
+    this.#readsValues =
+      /\bvalue\b/.test(spec.predicate) ||
+      spec.filters.some(
+        ({ target, isNegated }) => !isNegated && (target.type === 'field' || target.type === 'value'),
+      )
     const keepsRequiredFields = spec.target?.type === 'topic'
     this.#steps = spec.rules.map((rule) => compileRule(rule, { ...options, keepsRequiredFields }))
     this.#timeLimiter = spec.rules.some(({ action }) => action === 'script') ? new TimeLimiter() : null
@@ -108,7 +119,10 @@ export class Pipeline<Output> {
     const { details } = record
     if (details?.problem !== undefined) return new BadRecordError(details.problem)
     try {
-      if (this.#matcher.isFiltering && !this.#matches(record)) return null
+      if (this.#matcher.isFiltering && !this.#matches(record)) {
+        this.hasDroppedTombstones ||= this.#readsValues && record.valueStart < 0 && record.keyStart >= 0
+        return null
+      }
       if (this.#steps.length === 0 && details?.editedValue === undefined) return this.#convert(record, record)
       const draft = new Draft(record, this.#payloads)
       if (details?.editedValue !== undefined) draft.write('value', details.editedValue)

@@ -27,7 +27,7 @@ import { listReadableFields } from './list-readable-fields.ts'
 import { maskBeforeScripts } from './mask-before-scripts.ts'
 import { type Clients, describeRegistries, openSource } from './open-source.ts'
 import type { PayloadReader } from './payload-reader.ts'
-import { Pipeline } from './pipeline.ts'
+import { DROPPED_TOMBSTONES_NOTE, Pipeline } from './pipeline.ts'
 import { mergesKeys, planTopicTarget } from './plan-target.ts'
 import { RecordConverter, sizeOf } from './record-converter.ts'
 import { toSkippedRecord } from './skipped-record.ts'
@@ -173,6 +173,7 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
     ...((await converter?.listRuleWarnings()) ?? []),
     ...unusedRules.map((rule) => describeUnusedRule(rule, namedRecords)),
     ...describeUnknownTypes(pipeline.unknownTypes),
+    target.type === 'topic' && pipeline.hasDroppedTombstones && DROPPED_TOMBSTONES_NOTE,
     pipeline.hasMaskedRemoval &&
       "A field that the schema in Connect's envelope requires is masked instead of removed, because JsonConverter would refuse the record.",
     converter?.hasVendorIds === true &&

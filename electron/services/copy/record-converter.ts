@@ -3,21 +3,26 @@
 import { type BatchRecord, type KafkaClient, systemRuntime } from '#broker'
 import type { RegistryEndpoint } from '#broker/registry-client/registry-client'
 import { listWriteRules } from '#broker/registry-client/write-rules'
+import { isInternalFormat } from '#broker/serde/formats/internal-records'
+import { isWindowFormat } from '#broker/serde/formats/windowed-key'
 import { readSchemaFrame, SCHEMA_HEADERS, withSchemaFrame } from '#broker/serde/schema-frame'
 import { isVendorKey } from '#broker/serde/vendor-frame'
 import type { CompressionName } from '#broker/wire/compression/codec'
 import type { RecordHeader } from '#broker/wire/record'
 import { encodeBatch } from '#broker/wire/record-batch-records'
-import { approximate, type Caveat } from '#contract/caveat'
+import { advice, approximate, type Caveat } from '#contract/caveat'
 import type { SchemaMapping, TopicTarget } from '#contract/copy'
+import { describeFormat } from '#contract/payload-formats'
 import { PARTITIONERS } from '../shared/cluster/key-partition.ts'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
+import { decodeAs, isUtf8 } from '../shared/payloads/payload-format.ts'
 import { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
 import type { TopicFitter } from '../shared/payloads/topic-fitter.ts'
 import type { Cell } from './files/file-rows.ts'
 import { BINARY_VALUES_NOTE } from './files/file-source.ts'
 import { fitSchema } from './files/fit-schema.ts'
+import { chooseImportFormat, encodeInFormat, type ImportFormat, isPayload } from './files/import-format.ts'
 import { type Encoding, loadEncodings } from './files/load-encodings.ts'
 import type { PayloadReader } from './payload-reader.ts'
 import { RowPlacer, type TargetRecord } from './row-placer.ts'
@@ -69,6 +74,9 @@ export class RecordConverter {
   readonly #encodings = new Map<PayloadPart, readonly Encoding[]>()
   /** Only in a dry run. */
   readonly #encodedTexts = new WeakMap<Uint8Array, () => string>()
+  readonly #formats: Readonly<Record<PayloadPart, ImportFormat | null>>
+  /** The parts whose text was encoded in the format of the topic, which the user may have selected long ago. */
+  readonly #formatCaveats = new Map<PayloadPart, Caveat>()
   readonly #limits
   readonly #notes = new Set<string>()
   #hasExpiredRecords = false
@@ -78,6 +86,7 @@ export class RecordConverter {
     const registry = options.registry && target.schemas === 'map' ? openRegistry(options.registry) : null
     const source = payloads.schemas
     this.#options = options
+    this.#formats = { key: chooseImportFormat(target, 'key'), value: chooseImportFormat(target, 'value') }
     this.#targetSchemas = registry && new SchemaDecoders(registry, systemRuntime.clock)
     this.#mapper =
       registry && source && !isSameRegistry
@@ -126,7 +135,7 @@ export class RecordConverter {
     const caveats = [...(this.#mapper?.notes ?? []), ...this.#notes].map((note) =>
       approximate('converted', note),
     )
-    caveats.push(...(this.#options.fitter?.caveats ?? []))
+    caveats.push(...this.#formatCaveats.values(), ...(this.#options.fitter?.caveats ?? []))
     if (this.#hasExpiredRecords)
       caveats.push(
         approximate(
@@ -207,8 +216,8 @@ export class RecordConverter {
     { details, partition }: SourceRecord,
     key: Buffer | null,
   ): Pick<TargetRecord, 'keyInput'> | null {
-    const { schemas, textParts } = this.#options.target
-    if (key === null || details?.isText?.key !== true || schemas !== 'map' || textParts?.includes('key'))
+    const { schemas } = this.#options.target
+    if (key === null || details?.isText?.key !== true || schemas !== 'map' || this.#formats.key !== null)
       return null
     const schema = readSchemaFrame(key)?.key
     return { keyInput: { type: 'text', format: partition === null ? 'auto' : 'text', schema } }
@@ -231,12 +240,19 @@ export class RecordConverter {
     const bytes = content[part]
     if (bytes === null) return
     if (record.details?.isText?.[part] === true) {
-      const encoded = this.#encodeText(bytes, part, record.details.cells?.[part] ?? null)
+      const cell = record.details.cells?.[part] ?? null
+      const chosen = this.#formats[part]
+      if (chosen !== null) {
+        const keepsBytes = bytes.length === 0 || (record.partition !== null && isPayload(bytes, chosen))
+        if (!keepsBytes) content[part] = this.#encodeInFormat(bytes, chosen, { part, cell })
+        return
+      }
+      const encoded = this.#encodeText(bytes, part, cell)
       content[part] = encoded
       const { fitter } = this.#options
       if (fitter === null || record.partition !== null || encoded !== bytes || target.schemas !== 'map')
         return
-      if (fitter.isPlain || target.textParts?.includes(part)) return
+      if (fitter.isPlain) return
       const text = bytes.toString()
       content.headers = fitter.completeHeaders(text, part, content.headers)
       const fitted = fitter.encodeText(text, part)
@@ -277,16 +293,38 @@ export class RecordConverter {
       }))
   }
 
+  #encodeInFormat(
+    bytes: Buffer,
+    chosen: ImportFormat,
+    row: { readonly part: PayloadPart; readonly cell: Cell },
+  ): Buffer {
+    const { format, isOfTopic } = chosen
+    const { part } = row
+    const [schema] = isWindowFormat(format) ? this.#requireEncodings(part) : []
+    const encoded = format === 'text' ? bytes : encodeInFormat(bytes.toString(), chosen, { ...row, schema })
+    if (isOfTopic && !this.#formatCaveats.has(part)) {
+      const message = `The ${part}s are written as ${describeFormat(format)}, the format that is selected for ${this.#options.target.topic}.`
+      this.#formatCaveats.set(part, advice(message))
+    }
+    if (this.#options.isDryRun && !isUtf8(format) && format !== 'hex' && !isInternalFormat(format) && !schema)
+      this.#encodedTexts.set(encoded, () => {
+        const decoded = decodeAs(encoded, format)
+        return 'text' in decoded ? decoded.text : bytes.toString()
+      })
+    return encoded
+  }
+
+  /** @throws LoadNeeded. */
+  #requireEncodings(part: PayloadPart): readonly Encoding[] {
+    if (this.#targetSchemas === null || this.#options.plainParts?.includes(part)) return []
+    const encodings = this.#encodings.get(part)
+    if (encodings !== undefined) return encodings
+    throw new LoadNeeded(async () => this.#encodings.set(part, await this.#loadEncodings(part)))
+  }
+
   /** Encodes the text of a file with the first type of the target that fits, if it has a schema. */
   #encodeText(bytes: Buffer, part: PayloadPart, cell: Cell): Buffer {
-    const encodings =
-      this.#targetSchemas === null ||
-      this.#options.plainParts?.includes(part) ||
-      this.#options.target.textParts?.includes(part)
-        ? []
-        : this.#encodings.get(part)
-    if (encodings === undefined)
-      throw new LoadNeeded(async () => this.#encodings.set(part, await this.#loadEncodings(part)))
+    const encodings = this.#requireEncodings(part)
     if (encodings.length === 0) {
       const { subject, schemas } = this.#options.target
       if (part === 'value' && subject !== undefined && schemas === 'map')

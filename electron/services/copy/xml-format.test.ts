@@ -178,3 +178,16 @@ it('applies the rules of a copy to fields, and refuses to add one', async () => 
   expect(await copy(xml, { action: 'set', target: at('Doc.M'), value: '1.10' })).toContain('<M>1.10</M>')
   expect(await copy(xml, { action: 'set', target: at('Doc.O'), value: '1' })).toContain('cannot add a field')
 })
+
+it('reads line ends as XML 1.0 does, and writes only the character set that a document declares', () => {
+  const xml = '<a n="1\r\n2\t3&#10;"><b>x\r\ny\rz&#13;<![CDATA[\r\n&amp;]]>&lt;</b></a>'
+  expect(JSON.parse(xmlCodec.decode(Buffer.from(xml)))).toEqual({
+    a: { n: '1 2 3\n', b: 'x\ny\nz\r\n&amp;<' },
+  })
+  const declare = (name: string, text: string) => `<?xml version="1.0" encoding="${name}"?><a>${text}</a>`
+  for (const name of ['ISO-8859-9', 'US-ASCII']) {
+    expect(() => xmlCodec.encode(declare(name, 'ş'))).toThrow('&#351;')
+    expect(String(xmlCodec.encode(declare(name, '&#351;')))).toBe(declare(name, '&#351;'))
+  }
+  expect(() => xmlCodec.encode(declare('UTF-32', 'a'))).toThrow('Declare UTF-8.')
+})

@@ -27,7 +27,7 @@ export class PartEncoder {
   readonly #part: PayloadPart
   /** Set if the encoding is only a guess, which never refuses a text. */
   readonly #onMisfit: ((reason: string) => void) | null
-  readonly #encoding: TextEncoding
+  readonly #encoding: Pick<TextEncoding, 'schema'> & Pick<PartEncoding, 'format'>
   /** One for each type of the topic. The first that fits is used. */
   readonly #encoders: readonly Encode[]
 
@@ -69,13 +69,13 @@ export class PartEncoder {
 
   /** True if the topic takes any bytes, because it has neither a schema nor a binary format. */
   get takesAnyBytes(): boolean {
-    const { schema, format = 'auto' } = this.#encoding
+    const { schema, format } = this.#encoding
     return schema === undefined && (isUtf8(format) || format === 'hex')
   }
 
   /** True if bytes that SQL did not decode can be written as they are, without breaking the consumers of the topic. */
   acceptsBytes(bytes: Buffer): boolean {
-    const { schema, format = 'auto' } = this.#encoding
+    const { schema, format } = this.#encoding
     if (schema !== undefined || isInternalFormat(format)) return false
     return isUtf8(format) || format === 'hex' || 'text' in decodeAs(bytes, format)
   }

@@ -8,6 +8,7 @@ import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useMasking } from '../../domain/records/use-masking.ts'
 import { formatLocation, type RecordLocation, useRecord } from '../../domain/records/use-record.ts'
 import { FailureSummary } from '../../domain/records/view/failure-summary.tsx'
+import { readXml } from '../../domain/records/view/record-texts.ts'
 import { RecordTitle, RecordView } from '../../domain/records/view/record-view.tsx'
 import { linkToRecord } from '../../domain/records/view/stored-record.tsx'
 import { openReproduce } from '../../domain/reproduce/reproduce-host.tsx'
@@ -105,24 +106,21 @@ export function LetterInspector({ location, newer, onSend }: LetterInspectorProp
 }
 
 /** Returns the text of a value with its encoding, or null if the text cannot be encoded in the same way again. */
-function toEditedValue({
-  kind,
-  text,
-  base64,
-  schema,
-  directSchema,
-  format,
-  isReversible,
-  isPartial,
-}: Payload): EditedValue | null {
+function toEditedValue(payload: Payload): EditedValue | null {
+  const { kind, text, base64, schema, directSchema, format, isReversible, isPartial } = payload
   if (kind === 'binary' || isPartial === true) return null
   const edit = { type: 'text', text: text ?? '' } as const
-  if (directSchema !== undefined) return { ...edit, schema: directSchema }
+  // The layout of the text is no part of Avro or Protobuf.
+  const json = parseJson(edit.text)
+  const indented = json.isOk ? { ...edit, text: formatJson(json.root) } : edit
+  if (directSchema !== undefined)
+    return { ...('source' in directSchema ? edit : indented), schema: directSchema }
   if (schema !== undefined)
     return typeof schema.key === 'number' && !schema.isInHeader
-      ? { ...edit, schema: { id: schema.key, message: schema.message } }
+      ? { ...(schema.type === 'JSON' ? edit : indented), schema: { id: schema.key, message: schema.message } }
       : null
   if (format === undefined) return edit
+  if (format === 'xml') return readXml(payload) === null ? null : { ...edit, text: readXml(payload) ?? '' }
   if (format === 'connect') return openForEditing(edit.text, base64 ?? '')
   return isReversible === true ? { ...edit, format } : null
 }

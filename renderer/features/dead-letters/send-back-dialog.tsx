@@ -1,3 +1,5 @@
+import { useDebouncedValue } from '@mantine/hooks'
+import { useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
 import { groupBy } from '#broker/base/group-by'
 import { type Caveat, mergeCaveats } from '#contract/caveat'
@@ -12,6 +14,7 @@ import {
 } from '#contract/recovery'
 import { TopicName } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
+import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useConnection, useConnectionId } from '../../domain/connection/connection-context.tsx'
@@ -25,7 +28,7 @@ import { Dialog, DialogProblem } from '../../ui/dialog.tsx'
 import { Progress } from '../../ui/progress.tsx'
 import { Checkbox, TextArea, TextField } from '../../ui/text-field.tsx'
 import { keepLineEndings } from './keep-line-endings.ts'
-import { useSendBackPlan } from './use-send-back-plan.ts'
+import { TYPING_PAUSE_MS, useSendBackPlan } from './use-send-back-plan.ts'
 
 const MAX_LISTED_PROBLEMS = 20
 
@@ -68,6 +71,7 @@ export function SendBackDialog(props: SendBackDialogProps) {
     const newer = plan.newerOf(letter)
     return newer === undefined || (newer.isOutdated ? includesOutdated : !omitsFollowed)
   })
+  const textProblem = useTextProblem(edit, text)
   const submit = () => {
     if (hasTargets && plan.isPending) return
     if (letters.length === 0)
@@ -89,7 +93,7 @@ export function SendBackDialog(props: SendBackDialogProps) {
       confirmLabel="Send back"
       {...(guard === 'typed' ? { nameToType: topic } : {})}
       isBusy={hasTargets && plan.isPending}
-      problem={formProblem ?? run?.problems[0] ?? run?.caveats[0]?.message ?? null}
+      problem={formProblem ?? textProblem ?? run?.problems[0] ?? run?.caveats[0]?.message ?? null}
       onCancel={onClose}
       onConfirm={submit}
     >
@@ -179,6 +183,24 @@ export function SendBackDialog(props: SendBackDialogProps) {
       />
     </ConfirmDialog>
   )
+}
+
+/** Returns why the edited text does not fit its schema or format, so that the user learns it before confirming. */
+function useTextProblem(edit: EditedValue | undefined, typedText: string): string | null {
+  const client = useClient()
+  const connectionId = useConnectionId()
+  const [text] = useDebouncedValue(typedText, TYPING_PAUSE_MS)
+  const { data } = useQuery({
+    ...contractQuery(client, 'producing.checkText', {
+      connectionId,
+      text,
+      schema: edit?.schema,
+      format: edit?.format,
+    }),
+    enabled: edit !== undefined && text !== edit.text && (edit.schema ?? edit.format) !== undefined,
+    gcTime: 0,
+  })
+  return text === typedText ? (data?.problem?.message ?? null) : null
 }
 
 function RunDialog({ run, onClose }: { readonly run: Run; readonly onClose: () => void }) {

@@ -8,7 +8,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 
-const TYPING_PAUSE_MS = 400
+export const TYPING_PAUSE_MS = 400
 
 interface PlanRequest {
   readonly topic: string

@@ -33,6 +33,8 @@ export function createLineConverter(
       return {
         bytes: record[part](),
         schemaId: decoded !== null && 'text' in decoded ? decoded.key : undefined,
+        format:
+          decoded !== null && 'text' in decoded && decoded.format !== 'connect' ? decoded.format : undefined,
       }
     }
     const headers = record.headers().map(({ value }) => value)

@@ -12,8 +12,10 @@ import { FileSchemas } from '../source-schemas.ts'
 import { ColumnTracker, MAX_COLUMNS, MAX_NAMED_COLUMNS } from './column-tracker.ts'
 import { applyTypes, detectType } from './column-types.ts'
 import type { FileRow, FileRows, GoodRow } from './file-rows.ts'
+import type { ImportFormat } from './import-format.ts'
 import { openInputFile } from './input-file.ts'
 import { openRows } from './open-rows.ts'
+import { PartBytes } from './part-bytes.ts'
 import { reverseRows } from './reverse-rows.ts'
 import { detectColumns, findCell, findUnusedSqlColumns, toSourceRecord } from './row-record.ts'
 import { describeSqlLosses } from './sql-result-notes.ts'
@@ -34,6 +36,8 @@ interface FileReaderOptions {
   readonly layoutVersion?: number | undefined
   /** Such a script may convert the unit itself, as in `timestamp *= 1000`, so it gets the number as it is. */
   readonly scriptUsesTimestamp?: boolean
+  /** Those of the target. They help to find the format of an exported record that was edited. */
+  readonly formats?: Readonly<Partial<Record<'key' | 'value', ImportFormat | null>>>
   readonly signal: AbortSignal
 }
 
@@ -89,6 +93,7 @@ export async function openFileReader(source: FileSource, options: FileReaderOpti
   const rows =
     isReversed && temporaryPath !== null ? reverseRows(rowsInFile, temporaryPath, signal) : rowsInFile
   const schemas = new FileSchemas()
+  const parts = new PartBytes(schemas, options.formats)
   let { rowCount } = options
   /** The rows of the current chunk, and the fractions of the file before and after it. */
   let span = { firstRow: 0, endRow: 0, from: 0, to: 0 }
@@ -124,11 +129,15 @@ export async function openFileReader(source: FileSource, options: FileReaderOpti
             to: rows.fraction(),
           }
         const records = chunk.map((row) =>
-          toSourceRecord(applyTypes(row, chosenTypes), tracker.follow(row), { schemas, isMilliseconds }),
+          toSourceRecord(applyTypes(row, chosenTypes), tracker.follow(row), {
+            schemas,
+            parts,
+            isMilliseconds,
+          }),
         )
         for (const note of [...rawRows.notes, ...(tool === undefined ? [] : describeBinaryData(records))])
           notes.add(note)
-        for (const note of describeSqlLosses(chunk, columns)) notes.add(note)
+        for (const note of [...describeSqlLosses(chunk, columns), ...parts.notes]) notes.add(note)
         if (schemas.hasUsedText)
           notes.add(
             'The line that carries a schema is missing, so the records with this schema are read from their text.',

@@ -15,7 +15,8 @@ import { type Cell, toCellJson } from './file-rows.ts'
 const MAX_READINGS = 1_000
 
 export interface TargetSchema {
-  readonly id: number
+  /** Null for a schema that the user provides. */
+  readonly id: number | null
   readonly codec: SchemaCodec
   /** Null for another type of schema. */
   readonly avroType: AvroType | null

@@ -18,6 +18,8 @@ const OriginalPart = z.object({
   spacedCrc: z.number().optional(),
   base64: z.string(),
   schemaId: z.union([z.number(), z.string()]).optional(),
+  /** The name of the format that has shown the text. `consume` does not write it, nor did versions up to 0.8.0. */
+  format: z.string().optional(),
 })
 export type OriginalPart = z.infer<typeof OriginalPart>
 
@@ -52,6 +54,7 @@ function spacedChecksumOf(text: string | null): number {
 interface PartSource {
   readonly bytes: Buffer | null
   readonly schemaId: SchemaIdOrGuid | undefined
+  readonly format?: string | undefined
 }
 
 /** Returns null if an import gets the same bytes from the texts. The caller adds the schemas. */
@@ -62,12 +65,13 @@ export function findOriginal(
 ): Original | null {
   const original: Original = { v: 1 }
   for (const part of ['key', 'value'] as const) {
-    const { bytes, schemaId } = source[part]
-    const differing = findDifference(texts[part], bytes, target)
+    const { bytes, schemaId, format } = source[part]
+    // An ASCII text equals its bytes in most character sets, but an edited one needs the right one.
+    const differing = findDifference(texts[part], bytes, { ...target, isNeeded: format !== undefined })
     // A payload with a JSON schema in a header equals its text, but still needs the schema.
     if (schemaId !== undefined)
       original[part] = { ...(differing ?? describeBytes(texts[part].text, bytes)), schemaId }
-    else if (differing !== null) original[part] = differing
+    else if (differing !== null) original[part] = { ...differing, ...(format && { format }) }
   }
   for (const [index, { value }] of texts.headers.entries()) {
     const differing = findDifference(value, source.headers[index] ?? null, { ...target, format: 'json' })
@@ -84,7 +88,7 @@ export function listSchemaIds({ key, value }: Original): SchemaIdOrGuid[] {
 function findDifference(
   { kind, text }: TextPayload,
   bytes: Buffer | null,
-  { format, csvForm }: Pick<FileTarget, 'format' | 'csvForm'>,
+  { format, csvForm, isNeeded }: Pick<FileTarget, 'format' | 'csvForm'> & { readonly isNeeded?: boolean },
 ): OriginalPart | null {
   if (bytes === null || kind === 'binary') return null
   let importedText: string | null = text
@@ -94,7 +98,7 @@ function findDifference(
     if (importedText === 'null' || importedText.startsWith('"'))
       importedText = JSON.parse(importedText) as string | null // the cast is safe for these two forms
   }
-  return importedText !== null && bytes.equals(Buffer.from(importedText))
+  return !isNeeded && importedText !== null && bytes.equals(Buffer.from(importedText))
     ? null
     : describeBytes(importedText, bytes)
 }

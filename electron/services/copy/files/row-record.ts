@@ -11,11 +11,11 @@ import { NANOS_PER_MS, parseEpoch, parseIsoTimeMs } from '#contract/logic/time/r
 import { Int64 } from '#contract/values'
 import { BadRecordError, SourceRecord } from '../source-record.ts'
 import type { FileSchemas } from '../source-schemas.ts'
-import { CONVERTERS, isBase64 } from './column-types.ts'
-import { encodeWithEscapes } from './escaped-bytes.ts'
-import { type Cell, type Cells, type FileRow, INVALID_TEXT_PROBLEM, toJsonObject } from './file-rows.ts'
+import { CONVERTERS } from './column-types.ts'
+import { type Cell, type Cells, type FileRow, toJsonObject } from './file-rows.ts'
 import { readJsonCells, readJsonEntries } from './json-rows.ts'
-import { isEdited, Original, type OriginalPart } from './original.ts'
+import { Original, type OriginalPart } from './original.ts'
+import type { PartBytes } from './part-bytes.ts'
 
 /** The columns in the exports of Loupe, kcat and other tools. A file with any other column is a table of values. */
 const RECORD_COLUMN =
@@ -77,10 +77,16 @@ export function findDroppedColumns(names: readonly string[], columns: ColumnMapp
   )
 }
 
+interface RowContext {
+  readonly schemas: FileSchemas
+  readonly parts: PartBytes
+  readonly isMilliseconds: boolean
+}
+
 export function toSourceRecord(
   row: FileRow,
   columns: ColumnMapping,
-  { schemas, isMilliseconds }: { readonly schemas: FileSchemas; readonly isMilliseconds: boolean },
+  { schemas, parts, isMilliseconds }: RowContext,
 ): SourceRecord {
   try {
     if ('problem' in row) throw new BadRecordError(row.problem)
@@ -101,13 +107,13 @@ export function toSourceRecord(
         : withExactText(encodedCell(columns[part]), cells.get(`${columns[part]}Text`))
     const keyCell = exactCell('key')
     const valueCell = columns.value === null ? toWholeValue(row.text, cells) : exactCell('value')
-    const key = toBytes(keyCell, original?.key, schemas)
-    const value = toBytes(valueCell, original?.value, schemas)
+    const key = parts.read('key', keyCell, original?.key)
+    const value = parts.read('value', valueCell, original?.value)
     const timestampMs = readTimestamp(cellOf(columns.timestamp), isMilliseconds)
     const headers = readHeaders(cellOf(columns.headers)).map(
       ({ name, cell }, index): RecordHeader => ({
         key: name,
-        value: toBytes(cell, original?.headers?.[index], schemas),
+        value: parts.read('header', cell, original?.headers?.[index]),
       }),
     )
     if (!headers.every((header) => header.key.isWellFormed()))
@@ -162,7 +168,10 @@ function toWholeValue(text: string | null, cells: Cells): Cell {
 function isTextPart(cell: Cell, original: OriginalPart | undefined, bytes: Buffer | null): boolean {
   if (original === undefined)
     return cell?.isBase64 !== true && (bytes === null || (bytes[0] !== 0 && isUtf8(bytes)))
-  return original.schemaId === undefined && isJson(bytes?.toString() ?? '')
+  const hasFormat = (original.schemaId ?? original.format) !== undefined
+  const text = !hasFormat && bytes !== null && isUtf8(bytes) ? bytes.toString() : ''
+  // A Protobuf message with a string of digits is a line break, a tab and a number.
+  return isJson(text) && (/^\s*[[{"]/.test(text) || text.trim() === (cell?.text.trim() ?? 'null'))
 }
 
 /** A field such as `keyText` tells the text `null` from null, and keeps quotes. It is ignored after an edit. */
@@ -176,21 +185,6 @@ function withEncoding(cell: Cell, encoding: Cell): Cell {
   if (cell === null || cell.isBase64 || (name !== 'base64' && name !== 'hex')) return cell
   const bytes = name === 'hex' ? CONVERTERS.hex(cell) : { text: cell.text, isBase64: true }
   if (bytes === undefined) throw new BadRecordError('A payload is marked as hex, but is not valid hex.')
-  return bytes
-}
-
-function toBytes(cell: Cell, original: OriginalPart | undefined, schemas: FileSchemas): Buffer | null {
-  const originalBytes = original && Buffer.from(original.base64, 'base64')
-  if (original && originalBytes && !isEdited(original, cell?.text ?? null)) return originalBytes
-  if (cell === null) return null
-  if (cell.isBase64 === true) {
-    if (isBase64(cell.text)) return Buffer.from(cell.text, 'base64')
-    throw new BadRecordError('A payload is marked as base64, but is not valid base64.')
-  }
-  if (original?.schemaId !== undefined && originalBytes !== undefined)
-    return schemas.encodeEdited(cell.text, { id: original.schemaId, originalBytes })
-  const bytes = encodeWithEscapes(cell.text)
-  if (bytes === null) throw new BadRecordError(INVALID_TEXT_PROBLEM)
   return bytes
 }
 

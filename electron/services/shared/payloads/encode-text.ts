@@ -1,11 +1,16 @@
-/** Encodes the text that a user has entered as a key or value. */
+/**
+ * Turns text into the bytes of a key or value. Every write of text ends here: Produce, Edit as new, Send back, imports, the rules of
+ * a copy, and the rows of a query.
+ */
 
 import { TimeLimitError, TimeLimiter } from '#broker/ecosystem/time-limit'
+import { keepLayout } from '#broker/serde/json-text/keep-layout'
+import { type Envelope, rewriteEnvelope, writeEnvelope } from '#broker/serde/model/write-envelope'
 import { PayloadError } from '#broker/serde/payload-error'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
 import { InvalidSchemaError } from '#broker/serde/schema-source'
-import type { FormatName } from '#contract/payload-formats'
+import type { DecodedFormat } from '#contract/payload-formats'
 import { encodeAs } from './payload-format.ts'
 
 /** Time limit for the validation of one payload. */
@@ -13,9 +18,14 @@ const VALIDATION_TIMEOUT_MS = 2_000
 
 /** Without a schema and a format, the text is encoded as UTF-8. */
 export interface TextEncoding {
-  readonly format?: FormatName | undefined
+  /** `connect` needs `original`, and takes the text of a whole envelope with readable decimals and times. */
+  readonly format?: DecodedFormat | undefined
   /** `id` is null for a schema that the user provides. */
   readonly schema?: { readonly codec: SchemaCodec; readonly id: number | null } | undefined
+  /** The text becomes the payload of this envelope of Connect. */
+  readonly envelope?: Envelope | undefined
+  /** The payload from which the text was decoded before its change. What the text does not show stays as it is there. */
+  readonly original?: Buffer | undefined
 }
 
 /** Why a text cannot be encoded, and the range of the error in the text. */
@@ -27,10 +37,17 @@ export interface EncodingProblem {
 
 export function tryEncodeText(
   text: string,
-  { format = 'text', schema }: TextEncoding,
+  { format = 'text', schema, envelope, original }: TextEncoding,
 ): Buffer | EncodingProblem {
   try {
-    return encodeAs(text, format, schema === undefined ? null : (json) => encodeValueOrText(json, schema))
+    if (envelope !== undefined) return Buffer.from(writeEnvelope(envelope, text))
+    if (format === 'connect') {
+      const stored = original?.toString() ?? ''
+      const written = rewriteEnvelope(stored, text)
+      return Buffer.from(keepLayout(stored, written)?.text ?? written)
+    }
+    const encodeWithSchema = schema === undefined ? null : (json: string) => encodeValueOrText(json, schema)
+    return encodeAs(text, format, { encodeWithSchema, original })
   } catch (error) {
     if (!(error instanceof InvalidSchemaError || error instanceof PayloadError)) throw error
     const range = error instanceof PayloadError ? error.range : null

@@ -2,7 +2,7 @@
 
 import { jsonPathAtRange, parseJsonNode } from '#broker/serde/json-text/json-node'
 import { keepLayout } from '#broker/serde/json-text/keep-layout'
-import { type Envelope, hasNumericDecimals, writeEnvelope } from '#broker/serde/model/write-envelope'
+import { hasNumericDecimals } from '#broker/serde/model/write-envelope'
 import { PayloadError } from '#broker/serde/payload-error'
 import { approximate, type Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
@@ -80,10 +80,9 @@ export function encodeText(
   report?: (caveat: Caveat) => void,
 ): Buffer | EncodingProblem {
   if (envelope !== undefined && types[0]?.schema === undefined) {
-    const result = encodeInEnvelope(
-      { model: envelope, hasNumericDecimals: hasNumericDecimals(envelope) },
-      text,
-    )
+    const result = tryEncodeText(text, {
+      envelope: { model: envelope, hasNumericDecimals: hasNumericDecimals(envelope) },
+    })
     if (Buffer.isBuffer(result))
       return Buffer.from(keepLayout(envelope, result.toString())?.text ?? result.toString())
     return {
@@ -105,15 +104,6 @@ export function encodeText(
     Buffer.isBuffer(result) ? [] : `${name}: ${result.message}`,
   )
   return first?.result ?? { message: reasons.join(' '), start: 0, end: text.length }
-}
-
-export function encodeInEnvelope(envelope: Envelope, text: string): Buffer | EncodingProblem {
-  try {
-    return Buffer.from(writeEnvelope(envelope, text))
-  } catch (error) {
-    if (!(error instanceof PayloadError)) throw error
-    return { message: error.message, start: 0, end: text.length, ...error.range }
-  }
 }
 
 /** Maximum length of a text that an error message quotes, so that the user sees whether the key or the value failed. */

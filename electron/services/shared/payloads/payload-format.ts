@@ -135,14 +135,18 @@ function ifDecoded(result: DecodedPayload): DecodedPayload | null {
   return 'text' in result ? result : null
 }
 
-/**
- * Returns the bytes that `format` shows as `text`. `encodeWithSchema` encodes the whole text, or the inner key of a
- * windowed key. @throws PayloadError.
- */
+interface EncodeOptions {
+  /** Encodes the whole text, or the inner key of a windowed key. */
+  readonly encodeWithSchema?: ((json: string) => Buffer) | null
+  /** See `FormatCodec.rewrite`. */
+  readonly original?: Buffer | undefined
+}
+
+/** Returns the bytes that `format` shows as `text`. @throws PayloadError. */
 export function encodeAs(
   text: string,
   format: FormatName,
-  encodeWithSchema: ((json: string) => Buffer) | null = null,
+  { encodeWithSchema = null, original }: EncodeOptions = {},
 ): Buffer {
   if (isWindowFormat(format)) return encodeWindowedKey(text, format, encodeWithSchema)
   if (encodeWithSchema !== null) return encodeWithSchema(text)
@@ -151,9 +155,10 @@ export function encodeAs(
     throw new PayloadError('Loupe reads this format but does not write it. Enter the bytes as hex digits.')
   if (format === 'avro-container')
     throw new PayloadError(
-      'An Avro container needs a schema, and no recent record of the topic has one. Choose an .avsc file for the topic.',
+      'An Avro container needs a schema, and Loupe has none for these records. Choose an .avsc file for the topic.',
     )
-  if (format !== 'hex') return CODECS[format].encode(text)
+  if (format !== 'hex')
+    return (original && CODECS[format].rewrite?.(original, text)) ?? CODECS[format].encode(text)
   const digits = text.replace(/^0x|\s+/g, '')
   if (digits.length % 2 === 0 && /^[\da-f]*$/i.test(digits)) return Buffer.from(digits, 'hex')
   throw new PayloadError('Hex needs two digits, 0 to 9 or a to f, for each byte.')

@@ -7,7 +7,7 @@ import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { HEADER_ID_REFUSAL } from '#contract/direct-schema'
 import { AppError } from '#contract/errors'
-import { FORMATS, type PayloadFormat, type PayloadFormats } from '#contract/payload-formats'
+import { describeFormat, type PayloadFormats } from '#contract/payload-formats'
 import { MAX_RECORD_TYPES, type PartEncoding, type PlannedTopic } from '#contract/producing'
 import type { ConnectionId } from '#contract/values'
 import { withPartitioner } from '#contract/write-plan'
@@ -130,7 +130,7 @@ async function findEncoding(
   const { services, schemas, connectionId, topic, formats, ignoreRules } = context
   const selectedFormat = formats[part]
   if (typeof selectedFormat === 'object')
-    return { format: 'auto', schema: selectedFormat, description: describeOwnFormat(selectedFormat) }
+    return { format: 'auto', schema: selectedFormat, description: describeFormat(selectedFormat) }
   const payloads: SampledPayload[] = []
   for await (const payload of readSampledPayloads(sample, part, { format: selectedFormat, schemas })) {
     payloads.push(payload)
@@ -144,7 +144,7 @@ async function findEncoding(
   const withoutSchema = {
     format,
     schema: null,
-    description: FORMATS[format].phrase ?? format.toUpperCase(),
+    description: describeFormat(format),
     isGuess,
   }
   const avroSchema = payloads.find((each) => each.avroSchema)?.avroSchema
@@ -237,13 +237,6 @@ async function listTypes(
 
 function keepFirsts<Item>(items: readonly Item[], nameOf: (item: Item) => string): Item[] {
   return [...groupBy(items, nameOf).values()].flatMap((group) => group.slice(0, 1))
-}
-
-function describeOwnFormat(format: Exclude<PayloadFormat, string>): string {
-  if ('source' in format) return `the decoder ${format.name}`
-  if ('files' in format) return `Protobuf ${format.message ?? 'message'} of the .proto files`
-  const name = format.message ?? format.avroFiles[0]?.name
-  return `Avro ${name}, ${format.container === undefined ? 'without a schema id' : 'in a container'}`
 }
 
 /** Returns an error handler that replaces errors with these codes by `fallback`. */

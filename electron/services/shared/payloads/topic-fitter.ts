@@ -10,9 +10,9 @@ import { advice, approximate, type Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { PayloadInput } from '#contract/producing'
 import type { PartPlan, WritePlan } from '#contract/write-plan'
-import type { EncodingProblem } from './encode-text.ts'
+import { type EncodingProblem, tryEncodeText } from './encode-text.ts'
 import { describePlacement, KeyPlacer } from './key-placer.ts'
-import { encodeInEnvelope, encodeText, type PayloadEncoder } from './payload-encoder.ts'
+import { encodeText, type PayloadEncoder } from './payload-encoder.ts'
 import { EVENT_HEADER, findJsonKind, SPRING_HEADERS } from './plan-write.ts'
 import type { PayloadPart } from './schema-payload.ts'
 
@@ -152,7 +152,7 @@ export class TopicFitter {
     if (lacksEnvelope && doubt === 'few-envelopes') this.report(describeDoubt(doubt, part))
     const result = isInteger
       ? encodeText({ text: input.text, format: integerFormat })
-      : lacksEnvelope && envelope !== null && encodeInEnvelope(envelope, input.text)
+      : lacksEnvelope && envelope !== null && tryEncodeText(input.text, { envelope })
     if (result === false) return input
     if (!Buffer.isBuffer(result)) return result
     this.report(describeEncodingGuess(plan, part))

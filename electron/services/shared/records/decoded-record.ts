@@ -65,6 +65,11 @@ export class DecodedRecord extends RecordView {
     return null
   }
 
+  /** Returns the key or value as the topic has it. */
+  storedBytes(part: PayloadPart): Buffer | null {
+    return part === 'key' ? super.key() : super.value()
+  }
+
   override key(): Buffer | null {
     return this.#getDecodedBytes('key', super.key())
   }

@@ -20,6 +20,7 @@ import { type ByteClue, compileComparisonClue, compileSearchClue } from './byte-
 import { compileByteSearch } from './byte-search.ts'
 import { DecodedRecord } from './decoded-record.ts'
 import { FieldReader } from './field-reader.ts'
+import { containsInOriginal } from './original-text.ts'
 import { selectPaths } from './select-path.ts'
 
 const MAX_REMEMBERED_TEXTS = 10_000
@@ -78,10 +79,12 @@ function compileTextSearch({ target, value, isCaseSensitive }: RecordFilter): Re
     canMatch: compileCanMatch(clue, target),
     matches: (record) => {
       const containsTerm = (part: Buffer | null) => part !== null && contains(part)
-      if (target.type === 'key') return canContain(record, 'key') && containsTerm(record.key())
-      if (canContain(record, 'value') && containsTerm(record.value())) return true
+      const isIn = (part: PayloadPart) =>
+        canContain(record, part) && (containsTerm(record[part]()) || containsInOriginal(record, part, search))
+      if (target.type === 'key') return isIn('key')
+      if (isIn('value')) return true
       if (target.type === 'value') return false
-      if (canContain(record, 'key') && containsTerm(record.key())) return true
+      if (isIn('key')) return true
       if (record.headerCount === 0) return false
       return record
         .headers()

@@ -98,7 +98,7 @@ function toText(payload: Payload, view: PayloadView | null, number: string | nul
 }
 
 /** Returns the XML of a payload, or null. In the format XML, `text` has the fields as JSON. */
-function readXml({ format, text, base64 }: Payload): string | null {
+export function readXml({ format, text, base64 }: Payload): string | null {
   const source = format === 'xml' ? decodeUtf8(decodeBase64(base64 ?? '')) : text
   return source !== null && looksLikeXml(source) ? source : null
 }

@@ -4,7 +4,7 @@ import { findEnvelope, openEnvelope } from '#broker/base/paths/wrappers'
 import type { DirectSchema } from '#contract/direct-schema'
 import { hasTemplateExpression } from '#contract/logic/producing/template'
 import { readInteger } from '#contract/logic/records/hex-text'
-import { looksLikeXml } from '#contract/logic/records/xml-text'
+import { canIndentXml, indentXml, looksLikeXml } from '#contract/logic/records/xml-text'
 import type { Payload, RecordDetail } from '#contract/messages'
 import type { FormatName } from '#contract/payload-formats'
 import type { Compression, EncodingSchema, RunKeys } from '#contract/producing'
@@ -333,7 +333,7 @@ function withSource(draft: PayloadDraft, payload: Payload): PayloadDraft {
 function indent(draft: PayloadDraft): PayloadDraft {
   const text = withoutMark(draft.text)
   const json = looksLikeJson(text) ? parseJson(text) : null
-  const indentedText = json?.isOk ? formatJson(json.root) : text
+  const indentedText = json?.isOk ? formatJson(json.root) : canIndentXml(text) ? indentXml(text) : text
   return { ...draft, text: indentedText.length <= MAX_COPIED_CHARACTERS ? indentedText : text }
 }
 

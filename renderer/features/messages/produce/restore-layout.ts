@@ -1,5 +1,6 @@
 import { type JsonEdit, keepLayout } from '#broker/serde/json-text/keep-layout'
 import { parseTemplate } from '#contract/logic/producing/template'
+import { canIndentXml, unindentXml } from '#contract/logic/records/xml-text'
 import { BYTE_ORDER_MARK, looksLikeJson, replaceTemplates, withoutMark } from './json-problem.ts'
 
 export interface RestoredText {
@@ -26,7 +27,10 @@ export function restoreLayout({ text, source }: EditedText): RestoredText {
     ? (keepLayout(original, text) ?? keepLayout(original, text, replaceTemplates(text, parseTemplate(text))))
     : null
   const mark = original === source.text || text === source.text ? '' : BYTE_ORDER_MARK
-  const restored = { text: mark + (kept?.text ?? text), edits: kept?.edits ?? null }
+  const restored = {
+    text: mark + (kept?.text ?? (canIndentXml(original) ? unindentXml(text) : text)),
+    edits: kept?.edits ?? null,
+  }
   lastResult = { source: source.text, text, restored }
   return restored
 }
