@@ -65,6 +65,8 @@ export const Caveat = z.object({
     .object({
       /** The path of an SQL column, or of a field in one, that is text although its values look like another type. */
       textColumn: z.array(z.string()).readonly(),
+      /** The same for a list that some records have as one value. */
+      listColumn: z.array(z.string()).readonly(),
       /** The values of `textColumn` include JSON objects. */
       hasObjects: z.boolean(),
       /** A snapshot of this table delivers what a connector has left out. */

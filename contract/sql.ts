@@ -6,6 +6,7 @@ import { z } from 'zod'
 import { Caveats } from './caveat.ts'
 import { mutation, query, stream } from './define.ts'
 import { CsvForm } from './logic/text/csv-text.ts'
+import { PayloadFormats } from './payload-formats.ts'
 import { PlannedTopic } from './producing.ts'
 import { Confirmation, ConnectionId, IgnoredRules, TimestampMs, TopicName } from './values.ts'
 
@@ -104,7 +105,7 @@ export const SqlProgress = z.object({
   doneRecords: z.number(),
   totalRecords: z.number(),
   recordsPerSec: z.number().optional(),
-  /** True if `step` says why the statement waits for the registry. */
+  /** True if `step` says why the statement waits for the registry or for another statement. */
   isWaiting: z.boolean().optional(),
 })
 export type SqlProgress = z.infer<typeof SqlProgress>
@@ -184,9 +185,11 @@ export const sql = {
     output: z.array(TopicScan),
   }),
   run: stream({
-    doc: 'Runs one SELECT statement and stores its result. Sends progress updates, and then the finished `SqlRun`. Only one statement runs at a time.',
+    doc: 'Runs one SELECT statement and stores its result. Sends progress updates, and then the finished `SqlRun`. Statements read different topics at the same time, and then run one after another.',
     input: SqlStatement.extend({
       scope: SqlScope,
+      /** Replace the formats that are selected for each topic of the statement. */
+      formats: PayloadFormats.partial().optional(),
       /** The folder whose files the statement can read. Default: `filesFolder` of `catalog`. */
       filesFolder: z.string().max(4_096).optional(),
       limits: z

@@ -166,25 +166,6 @@ it('does not mistake a field for one with a similar name, and sorts mixed types 
       expect((await scan('names', conditions ?? [])).rows, JSON.stringify(conditions)).toHaveLength(count)
 })
 
-it('does not call a query complete whose path leads through a list in some records', async () => {
-  await app.createTopic('repeats')
-  await app.produce('repeats', ['{"id":1,"tx":{"ccy":"EUR"}}', '{"id":2,"tx":[{"ccy":"EUR"},{"ccy":"CHF"}]}'])
-  const { rows, input } = await scan('repeats', [
-    { target: { type: 'field', path: ['tx', 'ccy'] }, operator: 'equals', value: 'EUR', isNegated: false },
-  ])
-  expect(rows).toHaveLength(2)
-  const seen = new FieldCatalog().observe(rows, { addedFields: [], maxCharacters: 1e9, canWiden: true })
-  const fields = new Map(listTableFields(seen, [], []).map((field) => [field.id, field]))
-  const count = (path: string[], filters = input.filters) =>
-    toViewSql({ ...input, filters }, fields, { countBy: fieldColumnId(path) })
-  expect(count(['id'])?.text).toContain('records with a list of tx')
-  expect([count(['id']), count(['tx', 'ccy'], []), count(['id'], [])].map((sql) => sql?.isComplete)).toEqual([
-    false,
-    false,
-    true,
-  ])
-})
-
 it('orders durations by their length, in the table and in SQL', async () => {
   await app.createTopic('durations')
   await app.produce(

@@ -52,6 +52,8 @@ export interface Shape {
   items: Shape | null
   /** True if the object has a field that a STRUCT cannot represent. */
   hasOtherFields: boolean
+  /** Only in the columns of SQL: true for a list that some records have as one value. */
+  wrapsSingleValues?: boolean
   /** Only in the shape of a whole value of Protobuf: the declared names of all its fields, by their names in JSON. */
   otherNames?: [name: string, declared: string[]][]
 }

@@ -15,8 +15,7 @@ const MIN_PRECISE_NUMBER = 1e-300
 
 /** Returns a negative number, 0 or a positive number, as `Array.sort` expects. */
 export function compareValues(left: string, right: string): number {
-  if (!JSON_NUMBER_PATTERN.test(left) || !JSON_NUMBER_PATTERN.test(right))
-    return comparePrimitives(left, right)
+  if (!JSON_NUMBER_PATTERN.test(left) || !JSON_NUMBER_PATTERN.test(right)) return compareTexts(left, right)
   const [leftNumber, rightNumber] = [Number(left), Number(right)]
   if (leftNumber !== rightNumber) return comparePrimitives(leftNumber, rightNumber)
   // A hex id such as `12e4567` has the form of a number, and rounds to infinity like many others.
@@ -26,6 +25,13 @@ export function compareValues(left: string, right: string): number {
   if (a.sign !== b.sign || a.sign === 0) return comparePrimitives(a.sign, b.sign)
   const order = comparePrimitives(a.exponent, b.exponent) || comparePrimitives(a.digits, b.digits)
   return order === 0 ? 0 : a.sign * order
+}
+
+/** Compares by code points, as SQL does. JavaScript alone puts an emoji before the letters from U+E000 on. */
+function compareTexts(left: string, right: string): number {
+  let index = 0
+  while (index < left.length && left.charCodeAt(index) === right.charCodeAt(index)) index += 1
+  return comparePrimitives(left.codePointAt(index) ?? -1, right.codePointAt(index) ?? -1)
 }
 
 function comparePrimitives<T extends string | number | bigint>(left: T, right: T): number {

@@ -34,6 +34,8 @@ export function compileFieldPredicate(
   // As text, `null` and `[1]` would be greater than every number, and every number less than `abc`.
   const fitsNumbers = JSON_NUMBER_PATTERN.test(filter.value) || filter.time !== undefined
   const comparesTime = filter.time !== undefined && !JSON_NUMBER_PATTERN.test(filter.value)
+  // A null is no text, so `name contains l` does not find it.
+  const fitsNull = !filter.isText && (filter.operator === 'exists' || /null/i.test(filter.value))
   const isComparable = ({ type }: ValueView) =>
     (!ORDERING_OPERATORS.has(filter.operator) && !(type === 'array' && comparesTime)) ||
     (type === 'number' && fitsNumbers) ||
@@ -47,8 +49,7 @@ export function compileFieldPredicate(
     const unionValue = canEnter ? value.unionValue : undefined
     if (unionValue !== undefined && testValue(unionValue, depth + 1)) return true
     if (type === 'array' && canEnter && value.children.some((item) => testValue(item, depth + 1))) return true
-    if (!isComparable(value) || (type === 'null' && filter.isText) || (unionValue && comparesTime))
-      return false
+    if (!isComparable(value) || (type === 'null' && !fitsNull) || (unionValue && comparesTime)) return false
     return (type === 'number' ? numberPredicate : predicate)(value.text)
   }
   const { isCaseSensitive } = filter

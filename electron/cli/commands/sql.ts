@@ -2,11 +2,13 @@
 
 import { MIB } from '#broker/base/units'
 import { classifySqlType, createCsvFormatter, formatRowAsJson } from '#contract/logic/sql/sql-text'
+import { FormatName } from '#contract/payload-formats'
 import type { SqlColumn, SqlRow } from '#contract/sql'
 import type { Call } from '../call.ts'
 import { readCommand } from '../command.ts'
 import { createWaitReporter } from '../connection/wait-for-registry.ts'
-import { type FORMAT_FLAGS, integerFlag, pairsFlag, switchFlag } from '../flags.ts'
+import { choiceFlag, type FORMAT_FLAGS, integerFlag, pairsFlag, switchFlag } from '../flags.ts'
+import { OWN_FORMAT_FLAGS, readFormatFlags } from '../records/format-flags.ts'
 import { runSql } from '../sql/run-sql.ts'
 import { createLineFormatter } from '../terminal/output.ts'
 import { readUserFile } from '../terminal/read-input.ts'
@@ -23,6 +25,13 @@ const FLAGS = {
     max: 86_400,
     placeholder: 'SECONDS',
   }),
+  'key-format': choiceFlag(
+    'how to decode the keys of all topics in the query',
+    FormatName.options,
+    undefined,
+  ),
+  'value-format': { ...choiceFlag('', FormatName.options, undefined), description: 'the same for values' },
+  ...OWN_FORMAT_FLAGS,
 }
 
 export const sql = readCommand({
@@ -41,6 +50,7 @@ export const sql = readCommand({
       text: text === '-' ? await readUserFile(text, terminal) : text,
       parameters: Object.fromEntries(flags.param.map(([name, value]) => [name.replace(/^:/, ''), value])),
       scope: flags.newest ? 'newest' : 'all',
+      formats: await readFormatFlags(call),
       filesFolder: process.cwd(),
       limits: {
         resultRows: MAX_ROWS,

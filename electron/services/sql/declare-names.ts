@@ -14,9 +14,16 @@ import type { LoadedTable } from './load-topic.ts'
 import { findNames, type NameUse } from './name-scopes.ts'
 import { NodeTokens } from './node-tokens.ts'
 import { hasColumn, type ItemAliases, listUnreachedNames, type Output } from './relations.ts'
+import { countBlockedRows, describeListPaths } from './shape-notes.ts'
 import { columnPathOf, type SyntaxNode } from './syntax-tree.ts'
 import { warnOfTextOrder } from './text-order.ts'
 import { findShortSource } from './wrapped-columns.ts'
+
+interface AddedColumn {
+  readonly path: readonly string[]
+  readonly sql: string
+  readonly isInList: boolean
+}
 
 interface DeclareOptions {
   /** It has a view for each of the `tables`. */
@@ -30,7 +37,7 @@ export async function declareShortNames(
   statement: EditedText,
   { connection, tables, tree }: DeclareOptions,
 ): Promise<{ readonly statement: EditedText; readonly caveats: readonly Caveat[] }> {
-  const views = [...tables].map(([view, table]) => ({ view, table, added: new Map<string, string>() }))
+  const views = [...tables].map(([view, table]) => ({ view, table, added: new Map<string, AddedColumn>() }))
   const found = findNames(
     tree,
     new Map(views.map(({ view, table, added }) => [view, tableOutput(table, added)])),
@@ -46,7 +53,7 @@ export async function declareShortNames(
   for (const { meanings } of uses) for (const meaning of meanings) meaning.declare(aliases)
   for (const { view, table, added } of views) {
     // In one order and at the end, because UNION and `AS t(a, b)` go by position.
-    const columns = [...added].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, column]) => `, ${column}`)
+    const columns = [...added].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, { sql }]) => `, ${sql}`)
     if (columns.length > 0)
       await connection.run(
         `CREATE OR REPLACE TEMP VIEW ${view} AS SELECT *${columns.join('')} ${table.select}`,
@@ -56,8 +63,16 @@ export async function declareShortNames(
   const edits = [...uses.flatMap((use) => joinPath(use, tokens, aliases)), ...hideAddedColumns(found, tokens)]
   // The parser copies some expressions, such as the operand of CASE.
   const uniqueEdits = new Map(edits.map((edit) => [`${edit.start} ${edit.text}`, edit]))
+  const columns = views.flatMap(({ table, added }) =>
+    [...added.values()].map((column) => ({ table, ...column })),
+  )
+  const listNames = new Set(columns.flatMap(({ path, isInList }) => (isInList ? path.join('.') : [])))
+  const blockedRows: Caveat[] = []
+  for (const column of columns) blockedRows.push(...(await countBlockedRows(connection, column)))
   const caveats = mergeCaveats([
     ...starCaveats,
+    ...blockedRows,
+    ...describeListPaths(tree, uses, listNames),
     ...uses.flatMap(describeShadowed),
     ...(await warnOfTextOrder(connection, { tree, uses, views })),
   ])
@@ -65,7 +80,7 @@ export async function declareShortNames(
 }
 
 /** `added` collects the definitions of the declared columns, by their lower-case names. */
-function tableOutput({ shape, columnNames: columns }: LoadedTable, added: Map<string, string>): Output {
+function tableOutput({ shape, columnNames: columns }: LoadedTable, added: Map<string, AddedColumn>): Output {
   return {
     columns,
     isOpen: columns.length === 0,
@@ -78,9 +93,13 @@ function tableOutput({ shape, columnNames: columns }: LoadedTable, added: Map<st
       if (source === null || (path.length === 1 && hasColumn({ columns }, name))) return null
       const declare = () => {
         if (!hasColumn({ columns }, name))
-          added.set(name.toLowerCase(), `${source.sql} AS ${quoteIdentifier(name)}`)
+          added.set(name.toLowerCase(), {
+            path,
+            sql: `${source.sql} AS ${quoteIdentifier(name)}`,
+            isInList: source.isInList === true,
+          })
       }
-      return { name, isInText: source.isInText, declare }
+      return { name, isInText: source.isInText && source.isInList !== true, declare }
     },
   }
 }

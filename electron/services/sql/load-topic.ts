@@ -20,6 +20,7 @@ import { countOffsets } from '../shared/records/scan-ranges.ts'
 import { formatNames } from '../shared/runtime/sentence.ts'
 import type { DuckDbSession } from './duckdb-session.ts'
 import type { SqlLimits, TopicSource } from './engine-contract.ts'
+import { withItemLists } from './item-lists.ts'
 import { readsMaskedPath } from './masked-paths.ts'
 import { ParquetWriter } from './parquet-writer.ts'
 import type { ScanRequirements } from './parse-statement.ts'
@@ -89,11 +90,12 @@ export async function loadTopic(options: LoadTopicOptions): Promise<LoadedTable>
   // DuckDB would report that the column does not exist.
   if (content.wasRegistryFailing && content.shape.fields.length === 0 && needsOtherColumns)
     throw new AppError('not-connected', listMessages(table.caveats).join(' '), { isRetriable: true })
+  const shape = withItemLists(content.shape)
   return {
     ...table,
-    shape: content.shape,
+    shape,
     caveats: [
-      ...describeTypeConflicts(options, content.shape, fields),
+      ...describeTypeConflicts(options, shape, fields),
       ...table.caveats,
       ...describeMasks(options, table.columnNames, content),
       ...describeIntegerKeys(options, content),

@@ -9,6 +9,7 @@ import type { FieldSelection } from '#broker/serde/field-selection'
 import type { Shape } from '#broker/serde/json-text/shape'
 import { selectPaths } from '../shared/records/select-path.ts'
 import type { TopicSource } from './engine-contract.ts'
+import { hasSingleValues } from './item-lists.ts'
 import type { Snapshot, SnapshotStore } from './snapshot-store.ts'
 import type { ReadPaths } from './topic-content.ts'
 
@@ -48,10 +49,19 @@ export function toPartialKey({ key }: TopicSource): string {
 
 /** Returns the whole snapshot of a topic, or else a partial one that has all that the statement names. */
 export function findSnapshot(snapshots: SnapshotStore, source: TopicSource): Snapshot | null {
-  const wholeSnapshot = snapshots.find(source.key)
+  const find = (key: string) => {
+    const snapshot = snapshots.find(key)
+    // Up to 0.8.0, such files have other columns than their shape now gives, and XML keeps its CR LF.
+    const isOutdated =
+      snapshot !== null &&
+      snapshot.content.hasItemLists !== true &&
+      (source.formats.value === 'xml' || hasSingleValues(snapshot.content.shape))
+    return isOutdated ? null : snapshot
+  }
+  const wholeSnapshot = find(source.key)
   const paths = findReadPaths(source)
   if (wholeSnapshot !== null || paths === null) return wholeSnapshot
-  const snapshot = snapshots.find(toPartialKey(source))
+  const snapshot = find(toPartialKey(source))
   const [stored, needed] = [snapshot?.content.readPaths ?? [], paths].map(selectFields)
   return stored && needed && stored.contains(needed) ? snapshot : null
 }

@@ -1,5 +1,6 @@
 /** Runs one statement in its own DuckDB instance. The result is stored in the database file of that instance. */
 
+import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -19,6 +20,7 @@ import { type LoadedTable, type LoadTopicOptions, loadTopic, type TopicReader } 
 import { NodeTokens } from './node-tokens.ts'
 import { warnOfNullInList } from './null-in-list.ts'
 import { bindParameters, parseToSyntaxTree } from './parse-statement.ts'
+import { withObjectCounts } from './shape-notes.ts'
 import { OVER_LIMIT_MESSAGE, statementError } from './sql-errors.ts'
 import { selectRows } from './stored-result.ts'
 import { concernsStatement } from './topic-content.ts'
@@ -27,18 +29,22 @@ import { listWrappedNames } from './wrapped-columns.ts'
 /** More threads could exceed the memory limit, because each DuckDB thread has its own buffers. */
 const MAX_THREADS = 4
 const SIZE_CHECK_INTERVAL_MS = 250
+/** Contains one folder of temporary files for each statement. */
+export const WORK_FOLDER = 'work'
 
 export interface RunDependencies extends Pick<LoadTopicOptions, 'snapshots' | 'signal' | 'report'> {
   readonly readerFor: (source: TopicSource) => TopicReader
   /** Called after all topics are loaded. Receives the number of records read and the loading time. */
   readonly onLoaded: (recordCount: number, elapsedMs: number) => void
+  /** Runs a task when DuckDB runs no other statement. */
+  readonly inTurn: <Result>(task: () => Promise<Result>) => Promise<Result>
   readonly onFirstRows: (rows: SqlRow[]) => void
 }
 
 export async function runStatement(call: RunCall, dependencies: RunDependencies): Promise<SqlResult> {
   const { limits } = call
   const { clock } = systemRuntime
-  const workFolder = path.join(call.folder, 'work')
+  const workFolder = path.join(call.folder, WORK_FOLDER, randomUUID())
   for (const folder of [call.folder, workFolder, path.dirname(call.resultFile)])
     fs.mkdirSync(folder, { recursive: true, mode: 0o700 })
   const session = await DuckDbSession.open({
@@ -75,25 +81,22 @@ export async function runStatement(call: RunCall, dependencies: RunDependencies)
       } else tables.set(view, await loadTopic({ ...sharedOptions, ...dependencies.readerFor(source) }))
     }
     dependencies.onLoaded(totals.readRecords, clock.monotonicMs() - startMs)
-    dependencies.report({ step: 'Running the query', doneRecords: 0, totalRecords: 0 })
     const snapshotTimesMs = [...tables.values()].flatMap(({ snapshotAtMs }) => snapshotAtMs ?? [])
-    const execution = await execute(call, tables, sharedOptions)
+    const execution = await dependencies.inTurn(() => {
+      dependencies.report({ step: 'Running the query', doneRecords: 0, totalRecords: 0 })
+      return execute(call, tables, sharedOptions)
+    })
     result = {
       ...execution,
       ...totals,
       snapshotAtMs: snapshotTimesMs.length === 0 ? null : Math.min(...snapshotTimesMs),
-      caveats: [
-        ...[...tables.values()].flatMap(({ caveats }) => caveats),
-        ...execution.caveats,
-        ...(await warnOfRoundedColumns(call.parquetFiles, sharedOptions)),
-      ],
+      caveats: [...execution.caveats, ...(await warnOfRoundedColumns(call.parquetFiles, sharedOptions))],
     }
     return result
   } finally {
     session.close()
     const unusedFiles = result === undefined ? [call.resultFile, `${call.resultFile}.wal`] : []
     for (const file of [workFolder, ...unusedFiles]) fs.rmSync(file, { recursive: true, force: true })
-    dependencies.snapshots.shrinkTo(limits.snapshotBytes)
   }
 }
 
@@ -202,7 +205,10 @@ async function execute(
         const query = `FROM (${text}\n) LIMIT ${resultRows}`
         const isTruncated = storedRowCount > resultRows
         const cut = incomplete('limited', `The result was truncated at the limit of ${rowCount} rows.`)
+        const tableCaveats: Caveat[] = []
+        for (const table of tables.values()) tableCaveats.push(...(await withObjectCounts(connection, table)))
         const caveats = [
+          ...tableCaveats,
           ...declared.caveats,
           ...(await warnOfIgnoredZones(connection, query)),
           ...(await warnOfNullInList(connection, text)),

@@ -8,7 +8,7 @@ import {
   type Shape,
   widenPrecision,
 } from '#broker/serde/json-text/shape'
-import { approximate, type Caveat } from '#contract/caveat'
+import { advice, approximate, type Caveat } from '#contract/caveat'
 import { quoteIdentifier } from '#contract/logic/sql/sql-text'
 
 const TEXT_KINDS = Kind.text | Kind.date | Kind.timestamp | Kind.nanoseconds | Kind.zoned
@@ -68,6 +68,7 @@ export function containsField({ fields, items }: Shape, name: string): boolean {
  * is VARCHAR for decimals, dates and timestamps, because `read_json` would round them.
  */
 export function sqlTypeOf(shape: Shape, purpose: 'column' | 'reading' = 'column'): string {
+  if (purpose === 'reading' && shape.wrapsSingleValues === true) return 'JSON'
   if (typeFamilyNames(shape).length !== 1) return 'VARCHAR'
   const itemType = () => (shape.items === null ? 'JSON' : sqlTypeOf(shape.items, purpose))
   if (shape.kinds === Kind.list) return `${itemType()}[]`
@@ -116,7 +117,9 @@ export function listTypeConflicts(shape: Shape, path: string, names: readonly st
         `${path} has too many fields, or names that differ only in case, so its type is JSON. Read its fields with ->>: after a dot, a text keeps its quotation marks, and comparisons with it fail.`,
       ),
     ]
+  const listNote = `${path} is one value in some records and a list in others, so it is a list in all of them.`
   return [
+    ...(shape.wrapsSingleValues ? [{ ...advice(listNote, 'converted'), data: { listColumn: names } }] : []),
     ...shape.fields.flatMap((field) =>
       listTypeConflicts(field, `${path}.${field.name}`, [...names, field.name]),
     ),

@@ -64,14 +64,17 @@ export class SnapshotStore {
 
   /**
    * Deletes snapshots so that the total size is at most `maxBytes`. Prefers to keep the most recently used snapshots.
+   * Those with `usedKeys` stay, because a statement reads them.
    */
-  shrinkTo(maxBytes: number): void {
+  shrinkTo(maxBytes: number, usedKeys: Iterable<string> = []): void {
+    const usedFolders = new Set([...usedKeys].map((key) => this.#snapshotFolder(key)))
     let totalBytes = 0
     for (const folder of listPaths(this.#folder).sort(
       (a, b) => fs.statSync(b).mtimeMs - fs.statSync(a).mtimeMs,
     )) {
       const sizeBytes = listPaths(folder).reduce((sum, file) => sum + fs.statSync(file).size, 0)
-      if (totalBytes + sizeBytes > maxBytes) fs.rmSync(folder, { recursive: true, force: true })
+      if (totalBytes + sizeBytes > maxBytes && !usedFolders.has(folder))
+        fs.rmSync(folder, { recursive: true, force: true })
       else totalBytes += sizeBytes
     }
   }

@@ -1,7 +1,9 @@
 /**
- * The SQL engine, which runs in its own thread. Statements run sequentially. As a result, the memory and disk limits
- * apply to the whole app, and a statement cannot delete a snapshot while another statement reads it.
+ * The SQL engine, which runs in its own thread. A statement has the snapshots of its topics to itself, so no other statement can
+ * replace or delete them. It reads these topics without waiting for statements on other topics, because a server can take minutes
+ * to answer. DuckDB then runs one statement at a time, so that its memory limit applies to the whole app.
  */
+import fs from 'node:fs'
 import path from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { systemRuntime } from '#broker'
@@ -19,16 +21,20 @@ import { chooseReadStrategy, rangesAfterSnapshot, sampleContent, type TopicReade
 import { bindParameters, parseStatement } from './parse-statement.ts'
 import { planScan } from './plan-scan.ts'
 import { planProduce, produceQueryRows } from './produce-query-rows.ts'
-import { findSnapshot } from './read-paths.ts'
+import { findSnapshot, toPartialKey } from './read-paths.ts'
 import { ReadSpeed } from './read-speed.ts'
-import { runStatement } from './run-statement.ts'
+import { runStatement, WORK_FOLDER } from './run-statement.ts'
 import { SnapshotStore } from './snapshot-store.ts'
 import { withSqlErrors } from './sql-errors.ts'
 import { exportResult, readRows } from './stored-result.ts'
 import { columnsOf } from './topic-content.ts'
+import { Turns } from './turns.ts'
 
 const PROGRESS_INTERVAL_MS = 100
-const MAX_QUEUED_TASKS = 32
+const MAX_OPEN_STATEMENTS = 32
+/** After this time, the progress marks a wait for another query, so that a command also prints it without a terminal. */
+const LONG_WAIT_MS = 5_000
+const WAITING: SqlProgress = { step: 'Waiting for another query', doneRecords: 0, totalRecords: 0 }
 const LIST_FUNCTIONS_SQL = `SELECT function_name, function_name || '(' || array_to_string(first(parameters), ', ') || ')', coalesce(any_value(description), '')
   FROM duckdb_functions() WHERE function_name SIMILAR TO '[a-z]\\w*' AND function_type <> 'pragma'
   AND function_name NOT SIMILAR TO '(icu|collate|duckdb|pg|pragma)_.*' GROUP BY 1 ORDER BY 1`
@@ -40,8 +46,11 @@ export class SqlEngine {
   /** `close` waits for these calls, because terminating the thread during a DuckDB call would crash the process. */
   readonly #runningCalls = new Set<Promise<unknown>>()
   #parserSession: Promise<DuckDbSession> | null = null
-  #queue: Promise<unknown> = Promise.resolve()
-  #queuedCount = 0
+  readonly #snapshotTurns = new Turns()
+  readonly #duckDbTurns = new Turns()
+  /** The snapshots of the statements whose turn has come. */
+  readonly #usedKeys = new Set<string>()
+  #openCount = 0
   /** Caches the first page of the last result, because opening the result file takes as long as a small query. */
   #firstPage: { readonly resultFile: string; readonly rows: SqlRow[] } | null = null
   readonly #speed = new ReadSpeed()
@@ -73,9 +82,9 @@ export class SqlEngine {
       const rows = await (await this.#getParserSession()).queryAsStrings(LIST_FUNCTIONS_SQL, signal)
       return rows.map(([name = '', signature = '', description = '']) => ({ name, signature, description }))
     }),
-    deleteSnapshots: this.#wrapMethod('Deleting the snapshots', ({ folder }) =>
-      this.#enqueue(async () => {
-        openSnapshotStore(folder).shrinkTo(0)
+    deleteSnapshots: this.#wrapMethod('Deleting the snapshots', ({ folder }, signal) =>
+      this.#snapshotTurns.take({ names: this.#snapshotTurns.names, signal }, async () => {
+        openSnapshotStore(folder).shrinkTo(0, this.#usedKeys)
         return null
       }),
     ),
@@ -100,31 +109,56 @@ export class SqlEngine {
     }
   }
 
-  #enqueue<T>(task: () => Promise<T>): Promise<T> {
-    if (this.#queuedCount >= MAX_QUEUED_TASKS)
+  /** Runs `task` when no other statement uses the snapshots of the call, and cleans up after it. */
+  async #withSnapshots<T>(
+    { sources, folder, limits }: RunCall,
+    { signal, onWait }: { readonly signal: AbortSignal; readonly onWait: () => void },
+    task: () => Promise<T>,
+  ): Promise<T> {
+    if (this.#openCount >= MAX_OPEN_STATEMENTS)
       throw new AppError('invalid-input', 'Too many queries are waiting. Stop the running query.')
-    this.#queuedCount += 1
-    const result = this.#queue.then(task).finally(() => {
-      this.#queuedCount -= 1
-    })
-    this.#queue = Promise.allSettled([result])
-    return result
+    const names = Object.values(sources).flatMap((source) =>
+      'key' in source ? [source.key, toPartialKey(source)] : [],
+    )
+    this.#openCount += 1
+    try {
+      return await this.#snapshotTurns.take({ names, signal, onWait }, async () => {
+        for (const name of names) this.#usedKeys.add(name)
+        try {
+          return await task()
+        } finally {
+          for (const name of names) this.#usedKeys.delete(name)
+          openSnapshotStore(folder).shrinkTo(limits.snapshotBytes, this.#usedKeys)
+        }
+      })
+    } finally {
+      this.#openCount -= 1
+      // This also removes what a process has left behind in a crash.
+      if (this.#openCount === 0) fs.rmSync(path.join(folder, WORK_FOLDER), { recursive: true, force: true })
+    }
   }
 
   async *#run(
     call: RunCall,
     context: { readonly signal: AbortSignal },
   ): AsyncGenerator<SqlProgress | SqlResult> {
-    let progress: SqlProgress = { step: 'Waiting for another query', doneRecords: 0, totalRecords: 0 }
+    const { clock } = systemRuntime
+    let progress: SqlProgress = { ...WAITING, step: 'Reading the offsets' }
+    let waitingSinceMs = 0
+    const onWait = () => {
+      progress = WAITING
+      waitingSinceMs = clock.monotonicMs()
+    }
     const startRun = (signal: AbortSignal) => {
       signal.throwIfAborted()
-      progress = { ...progress, step: 'Reading the offsets' }
+      progress = { ...WAITING, step: 'Reading the offsets' }
       const report = (newProgress: SqlProgress) => void (progress = newProgress)
       return runStatement(call, {
         signal,
         snapshots: openSnapshotStore(call.folder),
         readerFor: (source) => this.#readerFor(source, signal, report),
         report,
+        inTurn: (task) => this.#duckDbTurns.take({ names: ['DuckDB'], signal, onWait }, task),
         onFirstRows: (rows) => {
           this.#firstPage = { resultFile: call.resultFile, rows }
         },
@@ -137,11 +171,13 @@ export class SqlEngine {
       })
     }
     const pendingResult = this.#wrapMethod('The query', (_: null, signal) =>
-      this.#enqueue(() => startRun(signal)),
+      this.#withSnapshots(call, { signal, onWait }, () => startRun(signal)),
     )(null, context)
     let lastSentProgress: SqlProgress | null = null
     for (;;) {
       const result = await Promise.race([pendingResult, setTimeout(PROGRESS_INTERVAL_MS, null)])
+      if (progress === WAITING && clock.monotonicMs() - waitingSinceMs > LONG_WAIT_MS)
+        progress = { ...WAITING, isWaiting: true }
       if (result === null && lastSentProgress === progress) continue
       lastSentProgress = progress
       yield result ?? progress

@@ -109,6 +109,10 @@ const DuckDbError = z.object({
 const TEXT_AS_NUMBER =
   /^No function matches [^']*'(?:sum|avg|round|[-+*/])\([^)]*VARCHAR|^Cannot compare values of type (?:VARCHAR and type (?:INTEGER|BIGINT|DECIMAL|DOUBLE)|(?:INTEGER|BIGINT|DECIMAL|DOUBLE)\S* and type VARCHAR)/
 
+/** DuckDB's words for a cast, a comparison or a function that gets a list where it needs one value. */
+const LIST_AS_VALUE =
+  /^(?:Unimplemented type for cast \(\S*\[\] ->|No function matches [^']*'[^']*\[\][^']*'|Cannot compare values of type [^[]*\[\])|cast to the destination type \w+\[\]/
+
 /** Converts a DuckDB error that has the `errors_as_json` format to an `AppError`. Returns other errors unchanged. */
 export function statementError(
   error: unknown,
@@ -156,7 +160,7 @@ export function statementError(
     position === undefined
       ? null
       : statement.originalOffset(byteToCharOffset(statement.text, Number(position)))
-  const isTextAsNumber = TEXT_AS_NUMBER.test(message)
+  const isTextAsNumber = TEXT_AS_NUMBER.test(message) && !LIST_AS_VALUE.test(message)
   const textPath =
     isTextAsNumber && offset !== null ? findTextOperand(message, findOperands(offset)) : undefined
   // A failed query shows no caveats, but this one explains why a column is text.
@@ -177,6 +181,8 @@ export function statementError(
   else if (textCaveat) message += ` ${textCaveat.message}${needsStruct ? ' Read its fields with ->>.' : ''}`
   if (isTextAsNumber && !maskCaveat && (!textCaveat || textCaveat.code === 'converted'))
     message += ` The value is text. If it holds numbers, cast it, as in TRY_CAST(${textPath?.map(quoteIfNeeded).join('.') ?? '…'} AS DECIMAL(18, 2)).`
+  if (LIST_AS_VALUE.test(message))
+    message = `${asSentence(message.replace(/ You might need to add.*| - an explicit cast is required/, ''))} The value is a list. Take it apart with unnest in a subquery, or use a function such as list_contains or list_sum.`
   const detail = {
     ...(offset !== null && { offset }),
     ...(isInOtherTable && { table, missingColumn: column }),

@@ -84,7 +84,10 @@ export interface SqlOptions {
 interface RunOptions extends Pick<SqlOptions, 'limits'> {
   readonly scope: SqlScope
   readonly filesFolder: string
+  readonly formats?: ChosenFormats
 }
+
+type ChosenFormats = Parameters<AppServices['sql']['run']>[0]['formats']
 
 export interface SqlServiceDependencies extends SqlOptions {
   readonly dataDirectory: string
@@ -128,8 +131,8 @@ export class SqlService {
     const queriesFolder = path.join(folder, 'queries')
     return {
       explain: (statement, context) => this.#explain(statement, context),
-      run: ({ scope, limits = {}, filesFolder: folder = filesFolder, ...statement }, context) =>
-        this.#run(statement, { scope, filesFolder: folder, limits }, context),
+      run: ({ scope, formats, limits = {}, filesFolder: folder = filesFolder, ...statement }, context) =>
+        this.#run(statement, { scope, formats, filesFolder: folder, limits }, context),
       rows: async ({ runId, offset }, context) =>
         (await this.#getEngine()).rows({ ...this.#getVisibleResult(runId), offset }, context),
       export: async ({ runId, format, file, csvForm = 'spreadsheet' }, context) => {
@@ -263,8 +266,15 @@ export class SqlService {
     return readTopicFormats(this.#dependencies.workspace, { connectionId, topic })
   }
 
-  async #createTopicSource({ connectionId, topic, topicId, requirements }: TopicTable): Promise<TopicSource> {
-    const formats = await this.#readFormats(connectionId, topic)
+  async #createTopicSource({
+    connectionId,
+    topic,
+    topicId,
+    requirements,
+    chosen,
+  }: TopicTable & { readonly chosen?: ChosenFormats }): Promise<TopicSource> {
+    const saved = await this.#readFormats(connectionId, topic)
+    const formats = { key: chosen?.key ?? saved.key, value: chosen?.value ?? saved.value }
     const address = this.#dependencies.access.address(connectionId)
     return {
       key: JSON.stringify([
@@ -286,7 +296,10 @@ export class SqlService {
     }
   }
 
-  async #createTopicSourceWithStats(table: TopicTable, context: CallContext): Promise<TopicSource> {
+  async #createTopicSourceWithStats(
+    table: TopicTable & { readonly chosen?: ChosenFormats },
+    context: CallContext,
+  ): Promise<TopicSource> {
     const { connectionId, topic } = table
     const [stats] = await this.#createOutage(connectionId, context.signal).outlast(() =>
       this.#dependencies.services().topics.stats({ connectionId, names: [topic] }, context),
@@ -358,7 +371,14 @@ export class SqlService {
 
   async *#execute(
     statement: SqlStatement,
-    { scope, filesFolder, limits, id, maskingId }: RunOptions & Pick<SqlRun, 'id' | 'maskingId'>,
+    {
+      scope,
+      formats: chosen,
+      filesFolder,
+      limits,
+      id,
+      maskingId,
+    }: RunOptions & Pick<SqlRun, 'id' | 'maskingId'>,
     context: CallContext,
   ): AsyncGenerator<SqlProgress | SqlResult> {
     const { clock, services } = this.#dependencies
@@ -389,8 +409,8 @@ export class SqlService {
       } else
         sources[view] = withSizes(
           scope === 'snapshot'
-            ? await this.#createTopicSource(table)
-            : await this.#createTopicSourceWithStats(table, context),
+            ? await this.#createTopicSource({ ...table, chosen })
+            : await this.#createTopicSourceWithStats({ ...table, chosen }, context),
           statement,
         )
     }

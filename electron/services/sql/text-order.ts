@@ -16,7 +16,7 @@ interface TextOrderOptions {
   readonly tree: SyntaxNode
   readonly uses: readonly NameUse[]
   /** The views, with the lower-case short names that are declared in each. */
-  readonly views: readonly { readonly view: string; readonly added: ReadonlyMap<string, string> }[]
+  readonly views: readonly { readonly view: string; readonly added: ReadonlyMap<string, unknown> }[]
 }
 
 /** Warns of each path into a string that the statement orders without a cast, and that leads to numbers. */

@@ -10,6 +10,7 @@ import { approximate, type Caveat, incomplete } from '#contract/caveat'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import type { SqlColumn } from '#contract/sql'
 import { MAX_DATE_MS } from '#contract/values'
+import { withItemLists, wrapSingleValuesSql } from './item-lists.ts'
 import { listTypeConflicts, sqlTypeOf, structTypeOf } from './shape.ts'
 import { addWrapperNames } from './wrapped-columns.ts'
 
@@ -37,6 +38,8 @@ export interface TopicContent {
   readonly schemaCounts?: { readonly key: number | string; recordCount: number }[]
   /** The columns, or the fields in them, in which masking has hidden a value. Absent up to version 0.8.0. */
   readonly maskedPaths?: (readonly string[])[]
+  /** Absent in a snapshot up to version 0.8.0, which has text for a field that is only sometimes a list. */
+  readonly hasItemLists?: boolean
 }
 
 /** The lower-case paths in a statement, also those of `_key` and `_headers`. */
@@ -75,6 +78,7 @@ export function emptyContent(): TopicContent {
   return {
     shape: emptyShape(),
     textCount: 0,
+    hasItemLists: true,
     integerCounts: { key: 0, value: 0 },
     maskedPaths: [],
     schemaCounts: [],
@@ -95,10 +99,10 @@ export function columnsOf({
   const recordColumns = [...RECORD_COLUMNS, ...(hasSizes === true ? SIZE_COLUMNS : [])]
   const isReserved = (name: string) =>
     [...recordColumns, TEXT_COLUMN, ...bytesColumns].some((column) => column.name === name.toLowerCase())
-  const fields = shape.fields.map((field) => ({
+  const fields = withItemLists(shape).fields.map((field) => ({
     name: isReserved(field.name) ? `value.${field.name}` : field.name,
     type: sqlTypeOf(field),
-    source: `v.${quoteIdentifier(field.name)}`,
+    source: wrapSingleValuesSql(`v.${quoteIdentifier(field.name)}`, field),
   }))
   const hasText = textCount > 0 || shape.hasOtherFields
   const valueColumn = hasIntegers && !hasText ? { ...TEXT_COLUMN, type: 'BIGINT' } : TEXT_COLUMN
@@ -122,7 +126,7 @@ export function buildReadNdjsonSql(
   const columns = allColumns
     .filter(isUsed)
     .map(({ name, type, source }) => `CAST(${source} AS ${type}) AS ${quoteIdentifier(name)}`)
-  const shape = { ...content.shape, fields: content.shape.fields.filter(isUsed) }
+  const shape = { ...content.shape, fields: withItemLists(content.shape).fields.filter(isUsed) }
   const valueType = shape.fields.length === 0 ? 'JSON' : structTypeOf(shape, 'reading')
   // The JSON in this file has already been validated. `ignore_errors` is needed only for objects with duplicate keys.
   return `SELECT ${columns.join(', ')} FROM read_json(${quoteStringLiteral(file)}, format = 'newline_delimited', ignore_errors = true,
@@ -150,7 +154,7 @@ export function concernsStatement({ data }: Caveat, statementText: string): bool
   const text = statementText.toLowerCase()
   const selectsAll =
     /(?<!count\()\*|\b(columns|unnest|describe|summarize)\b/.test(text) || !text.includes('select')
-  const names = (data?.textColumn ?? ['']).map((name) => name.toLowerCase())
+  const names = (data?.textColumn ?? data?.listColumn ?? ['']).map((name) => name.toLowerCase())
   const isUsedWhole = (name: string) =>
     text.split(name).some((rest, index) => index > 0 && !/^"?\./.test(rest))
   return selectsAll || text.includes(names.at(-1) ?? '') || names.some(isUsedWhole)

@@ -1,7 +1,7 @@
 /**
  * Writes the expression for a path that passes Connect's envelope, the row of a change event, a union or JSON in a string, or that
  * has names with dots or Protobuf's declared names. Such a path is a short name. `broker/base/paths/` says what its names mean, as for
- * a filter. A list stays a list. `declare-names.ts` decides where a statement means a short name.
+ * a filter. A path through a list gives a list. `declare-names.ts` decides where a statement means a short name.
  */
 
 import { type NameOptions, selectNamed } from '#broker/base/paths/select-named'
@@ -23,12 +23,24 @@ interface Place {
 interface Source extends Place {
   /** True if the path leads into a string. */
   readonly isInText: boolean
+  /** True if the path passes a list, and has a value for each of its items. */
+  readonly isInList?: boolean
+}
+
+interface FollowOptions extends NameOptions {
+  /** Returns the expression for the rest of a path in a text. */
+  readonly readText: (textSql: string, path: readonly string[]) => string
 }
 
 /** Returns the expression of a short name over the stored columns. Returns null for a stored path, and for an unknown one. */
-export function findShortSource(shape: Shape, path: readonly string[]): Omit<Source, 'shape'> | null {
-  const source = follow({ shape, sql: '' }, path, nameOptionsOf(shape))
+export function findShortSource(shape: Shape, path: readonly string[]): Source | null {
+  const source = findSource(shape, path)
   return source?.sql.toLowerCase() === path.map(quoteIdentifier).join('.').toLowerCase() ? null : source
+}
+
+/** Returns the expression of any path, or null for an unknown one. */
+export function findSource(shape: Shape, path: readonly string[], readText = readJsonPathSql): Source | null {
+  return follow({ shape, sql: '' }, path, { ...nameOptionsOf(shape), readText })
 }
 
 /** Returns the names that the records table shows for the data inside the wrappers. */
@@ -55,7 +67,7 @@ export function addWrapperNames(shape: Shape, names: readonly string[]): readonl
 }
 
 /** Of two fields with one name, the outer one counts, as in a filter. */
-function follow(place: Place, path: readonly string[], options: NameOptions): Source | null {
+function follow(place: Place, path: readonly string[], options: FollowOptions): Source | null {
   const { shape, sql } = place
   const [name] = path
   if (name === undefined) return { ...place, isInText: false }
@@ -63,12 +75,13 @@ function follow(place: Place, path: readonly string[], options: NameOptions): So
   if (type === 'VARCHAR' || type === 'JSON')
     return {
       shape: shape.kinds === 0 ? shape : TEXT_SHAPE,
-      sql: readJsonPathSql(sql, path),
+      sql: options.readText(sql, path),
       isInText: type === 'VARCHAR',
     }
   if (type.startsWith('MAP') && shape.kinds === Kind.object && shape.items !== null)
     return follow({ shape: shape.items, sql: `${sql}[${quoteStringLiteral(name)}]` }, path.slice(1), options)
-  if (!type.startsWith('STRUCT') || shape.kinds === Kind.list) return null
+  if (shape.kinds === Kind.list) return followItems(place, path, options)
+  if (!type.startsWith('STRUCT')) return null
   const fields = listFields(place)
   for (let length = 1; length <= path.length; length += 1) {
     const [field] = selectNamed(fields, path.slice(0, length).join('.'), options)
@@ -86,6 +99,16 @@ function follow(place: Place, path: readonly string[], options: NameOptions): So
   })
   const op = fields.find((field) => field.name === 'op')
   return choose(inRows, (values) => `if(${op?.sql} = 'd', ${values.join(', ')})`)
+}
+
+/** Lists inside the items become one list, because a filter also tests all their values. */
+function followItems({ shape, sql }: Place, path: readonly string[], options: FollowOptions): Source | null {
+  const item = follow({ shape: shape.items ?? TEXT_SHAPE, sql: '_item' }, path, options)
+  if (item === null) return null
+  const list = `list_transform(${sql}, lambda _item: ${item.sql})`
+  return item.shape.kinds === Kind.list
+    ? { ...item, sql: `flatten(${list})`, isInList: true }
+    : { ...item, shape: { ...emptyShape(), kinds: Kind.list, items: item.shape }, sql: list, isInList: true }
 }
 
 /**
@@ -110,6 +133,7 @@ function choose(
     shape: common?.shape ?? first.shape,
     sql: toSql(values),
     isInText: found.every(({ isInText }) => isInText),
+    isInList: found.some(({ isInList }) => isInList),
   }
 }
 

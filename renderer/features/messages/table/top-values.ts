@@ -2,6 +2,7 @@
 
 import { MASK } from '#broker/base/mask'
 import { findJsonRoot, listJsonChildren, readJsonScalar } from '#broker/base/paths/json-outline'
+import { ValueView } from '#broker/base/paths/value-view'
 import { openEnvelope } from '#broker/base/paths/wrappers'
 import { compareValues, JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
 import type { Comparison, Condition } from '#contract/logic/filter/condition'
@@ -126,6 +127,13 @@ const readPartition = ({ partition }: RecordPreview): Cell => ({ type: 'number',
 /** As in a condition, a name that an object lacks stands for a name that differs only in letter case. */
 function readField({ value }: RecordPreview, path: readonly string[], isCaseSensitive: boolean): Cell {
   const cell = readFieldCell(value, path)
+  // A cell shows the first value of a path through a list, but a condition tests all of them.
+  if (path.length > 1 && cell.type !== 'missing' && cell.type !== 'unread' && value.text.includes('[')) {
+    const found = ValueView.open(value.textWithDefaults ?? value.text).find(path, { isCaseSensitive })
+    const items = found.flatMap((each) => (each.type === 'array' ? each.children : each))
+    if (found.length > 1 && !value.isTruncated)
+      return { type: 'array', text: `[${items.map(({ source }) => source).join()}]` }
+  }
   if (cell.type !== 'missing' || isCaseSensitive) return cell
   const listNames = (parentPath: readonly string[]) => {
     if (parentPath.length === 0)

@@ -29,7 +29,7 @@ export function useOpenSql({ scan: { input } }: MessageBrowserState, table: Reco
         (field) => [field.id, field] as const,
       )
       const sql = toViewSql(
-        { ...input, keys: table.rows.map(({ key }) => key) },
+        { ...input, keys: table.rows.map(({ key }) => key), values: table.rows.map(({ value }) => value) },
         new Map([...filterFields, ...table.fields]),
         question,
       )

@@ -3,21 +3,23 @@
 import { ANY_CHILD, isIndex } from '#broker/base/paths/value-view'
 import { findEnvelope } from '#broker/base/paths/wrappers'
 import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
-import { pathText, targetText } from '#contract/logic/filter/condition'
+import { targetText } from '#contract/logic/filter/condition'
 import { NUMBER_START } from '#contract/logic/filter/text-predicate'
 import { fieldColumnId, pathOfColumn } from '#contract/logic/records/cells'
 import { listByteTexts, parseHexBytes } from '#contract/logic/records/hex-text'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
-import { parseDurationValue } from '#contract/logic/time/parse-duration'
+import { parseDurationValue, SECONDS_PATTERN } from '#contract/logic/time/parse-duration'
 import type { PayloadPreview, ScanInput } from '#contract/messages'
 import type { RecordFilter } from '#contract/record-filter'
 import type { RecordSort } from '#contract/views'
 import type { TableField } from '../../../domain/records/table/table-fields.ts'
+import { findPathFacts, type PathFacts } from './path-facts.ts'
 
 const RESULT_ROWS = 1_000
 /** A DOUBLE keeps this many digits. */
 const MAX_DOUBLE_DIGITS = 15
 
+const DATE = /^\d{4}-\d\d-\d\d$/
 const SYMBOLS = { equals: '=', less: '<', atMost: '<=', greater: '>', atLeast: '>=' } as const
 const RECORD_COLUMNS: Readonly<Record<string, string>> = {
   record: '_partition',
@@ -38,6 +40,12 @@ type Fields = ReadonlyMap<
   Pick<TableField, 'path' | 'kind' | 'type' | 'isDigits' | 'isKnown'> &
     Partial<Pick<TableField, 'storedPath' | 'isSometimesList'>>
 >
+/** What is known about the topic. `values` are those of the loaded records. */
+interface Topic {
+  readonly fields: Fields
+  readonly values: readonly PayloadPreview[]
+}
+
 type Question = { readonly sort: RecordSort } | { readonly countBy: string }
 
 export interface ViewSql {
@@ -46,9 +54,9 @@ export interface ViewSql {
   readonly isComplete: boolean
 }
 
-/** Returns null for a column that SQL does not have. `keys` are some keys of the topic. */
+/** Returns null for a column that SQL does not have. `keys` and `values` are those of some records of the topic. */
 export function toViewSql(
-  input: ScanInput & { readonly keys?: readonly PayloadPreview[] },
+  input: ScanInput & Partial<Record<'keys' | 'values', readonly PayloadPreview[]>>,
   fields: Fields,
   question: Question,
 ): ViewSql | null {
@@ -56,11 +64,11 @@ export function toViewSql(
   const path = pathOfColumn(columnId)
   const column = path === null ? (RECORD_COLUMNS[columnId] ?? null) : toColumn(path, fields)
   if (column === null || input.topics !== undefined) return null
+  const topic = { fields, values: input.values ?? [] }
   const omissions = [
     ...(input.predicate === '' ? [] : ['the JavaScript condition']),
     ...(input.from.type === 'group' ? ['the start at the offsets of a group'] : []),
     ...(input.isolation === 'readUncommitted' ? ['uncommitted records'] : []),
-    ...listUnreadLists(path, input.filters, fields).map((list) => `records with a list of ${list}`),
   ]
   const conditions = listRangeConditions(input)
   // A filter sees the number in a binary key and the payload of an envelope, and `_key` does not.
@@ -79,7 +87,7 @@ export function toViewSql(
     const isWrapped = target.type === 'keyField' && hasEnvelope && target.path[0] !== 'payload'
     return toCondition(
       isWrapped ? { ...comparison, target: { ...target, path: ['payload', ...target.path] } } : comparison,
-      fields,
+      topic,
     )
   }
   for (const filter of input.filters) {
@@ -89,44 +97,83 @@ export function toViewSql(
     else conditions.push(alternatives.length > 1 ? `(${alternatives.join(' OR ')})` : alternatives.join(''))
   }
   const direction = 'sort' in question && question.sort.isDescending ? ' DESC' : ''
-  const field = fields.get(columnId)
-  const sortKeys = [
-    ...(field?.isDigits ? [`TRY_CAST(${column} AS DOUBLE)`] : []),
-    ...(field?.type.startsWith('duration') ? [`TRY_CAST(rtrim(${column}, 's') AS DOUBLE)`] : []),
-    // A field with mixed types is text in SQL, where 10 comes before 9.
-    ...(field?.kind === 'mixed' ? [`TRY_CAST(${column}::VARCHAR AS DOUBLE)`] : []),
-    ...(field?.kind === 'array' ? [`len(${column})`] : []),
-    column,
-    ...(columnId === 'record' ? ['_offset'] : []),
-  ]
-  const counted = field?.kind === 'array' ? `unnest(list_distinct(${column}))` : column
+  const operand = path === null ? null : toOperand(path, topic, true)
+  const counted = operand?.isList ? `unnest(list_distinct(${operand.sql}))` : column
+  const sortKeys =
+    operand === null
+      ? [column, ...(columnId === 'record' ? ['_offset'] : [])].map((key) => key + direction)
+      : listSortKeys(operand, direction)
   const lines = [
     ...omissions.map((omission) => `-- Left out, because SQL has no equal: ${omission.replace(/\s+/g, ' ')}`),
     `SELECT ${'sort' in question ? '*' : `${counted} AS value`}`,
     `FROM ${quoteIdentifier(input.topic)}`,
     ...conditions.map((condition, index) => `${index === 0 ? 'WHERE' : '  AND'} ${condition}`),
-    ...('sort' in question ? [`ORDER BY ${sortKeys.map((key) => key + direction).join(', ')}`] : []),
+    ...('sort' in question ? [`ORDER BY ${sortKeys.join(', ')}`] : []),
   ]
   const statement = 'sort' in question ? lines : countLines(lines, omissions.length)
   return { text: `${statement.join('\n')}\nLIMIT ${RESULT_ROWS};`, isComplete: omissions.length === 0 }
 }
 
-/** A path in SQL finds nothing in a record that has a list where others have an object. A filter and a column do. */
-function listUnreadLists(
-  column: readonly string[] | null,
-  filters: ScanInput['filters'],
-  fields: Fields,
-): string[] {
-  const paths = filters
-    .flatMap((filter) => [filter, ...(filter.or ?? [])])
-    .flatMap(({ target }) => (target.type === 'field' ? [target.path] : []))
-  const parents = [column ?? [], ...paths].flatMap((path) => path.map((_, length) => path.slice(0, length)))
+/** A field in SQL. */
+interface Operand {
+  readonly sql: string
+  readonly isList: boolean
+  /** True if the items of the list were cast to text. */
+  readonly isCast: boolean
+  readonly field: ReturnType<Fields['get']>
+  readonly facts: PathFacts
+}
+
+function toOperand(
+  typedPath: readonly string[],
+  { fields, values }: Topic,
+  isCaseSensitive: boolean,
+): Operand | null {
+  const facts = findPathFacts(values, typedPath, isCaseSensitive)
+  const path = facts.names
+  const column = path && toColumn(path, fields)
+  if (path === null || column === null) return null
+  const field = fields.get(fieldColumnId(path))
+  // A record that is not loaded can repeat any element of XML, or have a list in a field of mixed types. So both must fit.
+  if (values.some(({ format }) => format === 'xml') || (field?.kind === 'mixed' && field.type !== '')) {
+    const sql = `if(typeof(${column}) LIKE '%[]', TRY_CAST(${column} AS VARCHAR[]), [${column}::VARCHAR])`
+    return { sql, isList: true, isCast: true, field, facts }
+  }
+  const hasList = path.some((_, index) => {
+    const { kind, isSometimesList } = fields.get(fieldColumnId(path.slice(0, index + 1))) ?? {}
+    return kind === 'array' || isSometimesList
+  })
+  return { sql: column, isList: hasList || facts.passesList || facts.endsInList, isCast: false, field, facts }
+}
+
+/** Follows `sort-records.ts`. The cell of a path through a list shows its first value. */
+function listSortKeys({ sql, isList, isCast, field, facts }: Operand, direction: string): string[] {
+  if (isList && (facts.endsInList || field?.kind === 'array') && !facts.passesList)
+    return [`len(${sql})`, sql].map((key) => key + direction)
+  const value = !isList ? sql : facts.hasNull ? `${sql}[1]` : `list_any_value(${sql})`
+  const { kinds, texts } = facts
+  if (
+    field?.type.startsWith('duration') ||
+    (texts.length > 0 && texts.every((text) => SECONDS_PATTERN.test(text)))
+  )
+    return [`TRY_CAST(rtrim(${value}, 's') AS DOUBLE)`, value].map((key) => key + direction)
+  // The table sorts as a dictionary does, and puts `a9` before `a10`.
+  const hasNumbers = texts.some((text) => /\d/.test(text) && !/^\d{4}-\d\d-\d\d|^\d\d:\d\d/.test(text))
+  const padded = `regexp_replace(regexp_replace(${value}::VARCHAR, '\\d+', repeat('0', 20) || '\\0', 'g'), '\\d*(\\d{20})', '\\1', 'g')`
+  const textKey = `${hasNumbers ? padded : `${value}::VARCHAR`} COLLATE en${direction}`
+  // Numbers in strings are text in SQL, where 10 comes before 9. A DOUBLE cannot tell long ids apart.
+  const numberKeys = ['DOUBLE', 'DECIMAL(38, 10)'].map(
+    (type) => `TRY_CAST(${value}::VARCHAR AS ${type})${direction}`,
+  )
+  if (field?.isDigits || (isCast && field?.kind === 'number')) return numberKeys
+  const isText = field?.kind === 'text' || field?.kind === 'enum'
+  if (field?.kind !== 'mixed' && !(isText && kinds.has('digits')))
+    return [isText ? textKey : value + direction]
+  // Words follow the numbers, and a descending order reverses that.
   return [
-    ...new Set(
-      parents
-        .filter((path) => fields.get(fieldColumnId(path))?.isSometimesList)
-        .map((path) => pathText(path.slice(-1))),
-    ),
+    `${value} IS NULL`,
+    ...numberKeys.map((key) => (direction === '' ? key : `${key} NULLS FIRST`)),
+    textKey,
   ]
 }
 
@@ -181,13 +228,13 @@ function formatTimestamp(ms: number | string): string {
 }
 
 /** Returns null if SQL would select other records. */
-function toCondition(filter: RecordFilter, fields: Fields): string | null {
-  const condition = toPositiveCondition(filter, fields)
+function toCondition(filter: RecordFilter, topic: Topic): string | null {
+  const condition = toPositiveCondition(filter, topic)
   // A record without the field satisfies a negated condition.
   return condition !== null && filter.isNegated ? `(${condition}) IS NOT TRUE` : condition
 }
 
-function toPositiveCondition(filter: RecordFilter, fields: Fields): string | null {
+function toPositiveCondition(filter: RecordFilter, topic: Topic): string | null {
   const { target, operator, value } = filter
   const symbol =
     operator === 'contains' || operator === 'matches' || operator === 'exists' ? null : SYMBOLS[operator]
@@ -204,7 +251,7 @@ function toPositiveCondition(filter: RecordFilter, fields: Fields): string | nul
     case 'keyField':
       return compareInJson('_key', target.path, filter)
     case 'field':
-      return compareField(target.path, fields, filter)
+      return compareField(target.path, topic, filter)
     default:
       // A search of the text also sees the names of fields, and the punctuation of JSON.
       return null
@@ -225,36 +272,88 @@ function toHeader(name: string, { isCaseSensitive }: RecordFilter): string {
   return isCaseSensitive ? `_headers[${name}]` : inAnyCase
 }
 
-function compareField(typedPath: readonly string[], fields: Fields, filter: RecordFilter): string | null {
+function compareField(typedPath: readonly string[], topic: Topic, filter: RecordFilter): string | null {
+  const { fields } = topic
   const { operator, value } = filter
   // `log.level` is also the one name "log.level".
   const path = fields.get(fieldColumnId([typedPath.join('.')]))?.isKnown ? [typedPath.join('.')] : typedPath
   const textLength = path.findIndex(
     (_, length) => fields.get(fieldColumnId(path.slice(0, length)))?.kind === 'text',
   )
-  const textColumn = textLength < 0 ? null : toColumn(path.slice(0, textLength), fields)
-  if (textColumn !== null && operator !== 'exists' && value.toLowerCase() !== 'null')
-    return compareInJson(textColumn, path.slice(textLength), filter)
-  const field = fields.get(fieldColumnId(path))
-  const column = toColumn(path, fields)
-  if (field === undefined || column === null) return null
+  const operand = toOperand(path, topic, filter.isCaseSensitive)
+  // In SQL, a null and a missing field are the same.
+  const meansNull = operator === 'equals' ? value.toLowerCase() === 'null' : /null/i.test(value)
+  if (operand === null || operator === 'exists' || meansNull) return null
+  const { sql, isList, field, facts } = operand
+  // A path into a string finds nothing behind a list in that string.
+  if (facts.isInText && isList) return null
+  const textColumn = textLength < 0 || isList ? null : toColumn(path.slice(0, textLength), fields)
+  if (textColumn !== null) return compareInJson(textColumn, path.slice(textLength), filter)
+  if (field === undefined && facts.kinds.size === 0) return null
+  if (!isList) return compareValue(sql, operand, filter)
+  // A filter also tests the JSON of the whole list.
+  if (facts.endsInList && (operator === 'matches' || /^$|[[\]",\\]/.test(value))) return null
+  const condition = compareValue('item', operand, filter)
+  return condition && `list_bool_or([${condition} FOR item IN ${sql}])`
+}
+
+/** Returns the kind that decides how the values of a field, or the items of a list, are compared. */
+function findKind({ field, facts: { kinds }, isCast }: Operand): TableField['kind'] | 'digits' | null {
+  const hasOnly = (...allowed: string[]) =>
+    kinds.size > 0 && [...kinds].every((kind) => allowed.includes(kind))
+  if (
+    field !== undefined &&
+    field.kind !== 'array' &&
+    field.kind !== 'mixed' &&
+    !kinds.has('nested') &&
+    !kinds.has('union')
+  )
+    return field.isDigits || (isCast && field.kind === 'number') ? 'digits' : field.kind
+  if (field?.kind === 'mixed' && field.type !== '')
+    return hasOnly('number', 'digits', 'text', 'boolean') ? 'mixed' : null
+  if (hasOnly('number')) return isCast ? 'digits' : 'number'
+  if (hasOnly('time')) return 'time'
+  if (hasOnly('number', 'digits')) return 'digits'
+  return hasOnly('text', 'digits', 'time') || hasOnly('boolean') ? 'text' : null
+}
+
+function compareValue(column: string, operand: Operand, filter: RecordFilter): string | null {
+  const { operator, value } = filter
+  const { field, facts, isCast } = operand
   // The table shows ids of bytes in hex, and SQL does not.
-  if (/^(?:bytes|fixed)/.test(field.type) && parseHexBytes(value) !== null) {
+  if (/^(?:bytes|fixed)/.test(field?.type ?? '') && parseHexBytes(value) !== null) {
     const texts = operator === 'equals' ? listByteTexts(value) : []
     const toLiteral = (text: string) => `(${quoteStringLiteral(JSON.stringify(text))}::JSON ->> '$')`
     return texts.length === 0 ? null : `${column} IN (${texts.map(toLiteral).join(', ')})`
   }
-  // In SQL, a null and a missing field are the same.
-  if (operator === 'exists' || value.toLowerCase() === 'null') return null
-  const symbol = operator === 'contains' || operator === 'matches' ? null : SYMBOLS[operator]
-  switch (field.kind) {
+  const symbol =
+    operator === 'contains' || operator === 'matches' || operator === 'exists' ? null : SYMBOLS[operator]
+  switch (findKind(operand)) {
     case 'number':
-      if (!field.isDigits)
-        return symbol !== null && JSON_NUMBER_PATTERN.test(value) ? `${column} ${symbol} ${value}` : null
-      return compareText(column, filter)
-    case 'time':
-      return symbol && filter.time ? compareInstant(column, symbol, BigInt(filter.time.instantNs)) : null
+      return symbol !== null && JSON_NUMBER_PATTERN.test(value) ? `${column} ${symbol} ${value}` : null
+    case 'mixed': {
+      // A filter does not order a number against a word, but in this column both are text.
+      const isOrdering = symbol !== null && symbol !== '='
+      return isOrdering && !JSON_NUMBER_PATTERN.test(value) ? null : compareText(column, filter)
+    }
+    case 'digits':
+      return compareText(`${column}::VARCHAR`, filter)
+    case 'time': {
+      const time = isCast ? `TRY_CAST(${column} AS TIMESTAMPTZ)` : column
+      return symbol && filter.time ? compareInstant(time, symbol, BigInt(filter.time.instantNs)) : null
+    }
     case 'text':
+      // A date is the same text in SQL, but a timestamp without a zone is written differently.
+      if (facts.texts.length > 0 && facts.texts.every((text) => /^\d{4}-\d\d-\d\d[T ]\d\d:/.test(text)))
+        return null
+      if (
+        symbol &&
+        DATE.test(value) &&
+        facts.texts.length > 0 &&
+        facts.texts.every((text) => DATE.test(text))
+      )
+        return `TRY_CAST(${column} AS DATE) ${symbol} DATE '${value}'`
+      return compareText(`${column}::VARCHAR`, filter)
     case 'enum':
     case 'boolean':
       return compareText(`${column}::VARCHAR`, filter)
