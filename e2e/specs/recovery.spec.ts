@@ -106,8 +106,18 @@ test('leaves out a dead letter whose key has a newer record', async ({ loupe: { 
   await choice.check()
   await expect(dialog).toContainText('Send back 2 records')
   await choice.uncheck()
+  await expect(dialog).toContainText(`Loupe searched ${topic}`)
+  await withKafkaClient(address ?? '', async (client) => {
+    const producer = client.producer()
+    await producer.send({ topic, key: Buffer.from('b'), value: Buffer.from('{"balance":9}') })
+    await producer.close()
+  })
   await dialog.getByRole('button', { name: 'Send back' }).click()
-  await expect(page.getByText('Sent back 1 record.')).toBeVisible()
+  await expect(dialog).toContainText('Nothing was written. Check the new plan.')
+  await dialog.getByRole('checkbox', { name: 'Also send the 2 outdated records' }).check()
+  await saveScreenshotVariants(page, 'send-back-changed')
+  await dialog.getByRole('button', { name: 'Send back' }).click()
+  await expect(page.getByText('Sent back 2 records.')).toBeVisible()
 })
 
 test("edits a dead letter in Connect's envelope", async ({ loupe: { page } }) => {

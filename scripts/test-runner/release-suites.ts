@@ -107,14 +107,14 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     files: [
       ...app('apicurio', 'registry-clients', 'whole-schemas'),
       ...inFolder('broker/ecosystem/registry/formats/json', 'large-json-schemas'),
-      ...wire('format-round-trips'),
+      ...wire('format-round-trips', 'edited-exports'),
     ],
     fullFiles: specs('schema-payloads'),
     guards: [
       'broker/ecosystem/registry/',
       'broker/registry-client/',
       'broker/serde/',
-      ...services('shared/payloads'),
+      ...services('shared/payloads', 'copy/files'),
     ],
   },
   kubernetes: {

@@ -6,7 +6,10 @@ import { Masker } from '#broker/serde/masker'
 import { caseCount, pickSeed } from '#broker/testing/case-counts'
 import type { CopyRule } from '#contract/copy'
 import { indentXml } from '#contract/logic/records/xml-text'
+import { createSearchFilter } from '#contract/record-filter'
 import { DEFAULT_SETTINGS } from '#contract/settings'
+import { MaskedView } from '../shared/records/masked-view.ts'
+import { RecordMatcher } from '../shared/records/record-matcher.ts'
 import { Pseudonyms } from './exact/pseudonyms.ts'
 import { RecordMasker } from './exact/record-masker.ts'
 import { PayloadReader } from './payload-reader.ts'
@@ -190,4 +193,17 @@ it('reads line ends as XML 1.0 does, and writes only the character set that a do
     expect(String(xmlCodec.encode(declare(name, '&#351;')))).toBe(declare(name, '&#351;'))
   }
   expect(() => xmlCodec.encode(declare('UTF-32', 'a'))).toThrow('Declare UTF-8.')
+})
+
+it('finds a pasted element, but with masking only if the element is not hidden', () => {
+  const record = toRecord('<a><p:Ref c="1">R-42</p:Ref><password>Qsecret</password></a>')
+  const view = openReader().decodedView(record)
+  const views = [view, new MaskedView(view, new Masker({ fields: ['password'], patterns: [] }))]
+  const search = (text: string) =>
+    views.map((each) =>
+      new RecordMatcher({ filters: [createSearchFilter(text)], predicate: '' }).matches(each, 0),
+    )
+  expect(search('<p:Ref c="1">R-42</p:Ref>')).toEqual([true, true])
+  expect(search('<password>Qs')).toEqual([true, false])
+  expect(search('<p:Ref c="2">')).toEqual([false, false])
 })

@@ -2,11 +2,14 @@
  * The generator writes each text from pieces, and so knows the expected bytes without parsing anything: an edit
  * replaces one piece in the record, and the same piece in the editor.
  */
+
 import { expect, it } from 'vitest'
+import { indentXml } from '#contract/logic/records/xml-text'
 import type { Payload, RecordDetail } from '#contract/messages'
 import { draftFromRecord, type ProduceDraft } from './draft.ts'
 import { markEdits } from './mark-edits.ts'
 import { prepareRecord, toUnexpandedInput } from './prepare-record.ts'
+import { restoreLayout } from './restore-layout.ts'
 
 const SEED_COUNT = 400
 const SCALARS = [
@@ -214,4 +217,12 @@ it('sends the stored bytes of a value with a schema until its text or its schema
   // Masking puts the bytes of the masked text in place of the stored ones.
   for (const changed of [typed(draft, '{"n":2}'), otherSchema, copy('{"n":"••••"}', { schema })])
     expect(prepare(changed).record.value).not.toHaveProperty('sourceBase64')
+})
+
+it('sends XML on one line again after the editor has indented it', () => {
+  const source = { text: '<a><b>1</b><c><![CDATA[ ]]></c></a>' }
+  const text = indentXml(source.text)
+  expect(text).toContain('\n')
+  expect(restoreLayout({ text, source }).text).toBe(source.text)
+  expect(restoreLayout({ text: text.replace('1', '2\n'), source }).text).toBe(source.text.replace('1', '2\n'))
 })
