@@ -296,7 +296,7 @@ it.each(CASES)(
         check(JSON.parse(rows[0]?.[index] ?? '[]').map(Number))
     }
     // For these, the query names each condition in a comment.
-    expect(omittedPaths.filter((path) => !/^(clock|local|took|either)$/.test(path))).toEqual([])
+    expect(omittedPaths.filter((path) => path !== 'either')).toEqual([])
   },
 )
 

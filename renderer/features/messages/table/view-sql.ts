@@ -19,7 +19,9 @@ const RESULT_ROWS = 1_000
 /** A DOUBLE keeps this many digits. */
 const MAX_DOUBLE_DIGITS = 15
 
-const DATE = /^\d{4}-\d\d-\d\d$/
+/** A date or a timestamp without a zone, and a time of day. SQL keeps microseconds. */
+const LOCAL_TIME = /^\d{4}-\d\d-\d\d(?:[T ]\d\d:\d\d:\d\d(?:\.\d{1,6})?)?$/
+const TIME_OF_DAY = /^\d\d:\d\d(?::\d\d(?:\.\d{1,6})?)?$/
 const SYMBOLS = { equals: '=', less: '<', atMost: '<=', greater: '>', atLeast: '>=' } as const
 const RECORD_COLUMNS: Readonly<Record<string, string>> = {
   record: '_partition',
@@ -342,24 +344,35 @@ function compareValue(column: string, operand: Operand, filter: RecordFilter): s
       const time = isCast ? `TRY_CAST(${column} AS TIMESTAMPTZ)` : column
       return symbol && filter.time ? compareInstant(time, symbol, BigInt(filter.time.instantNs)) : null
     }
-    case 'text':
-      // A date is the same text in SQL, but a timestamp without a zone is written differently.
-      if (facts.texts.length > 0 && facts.texts.every((text) => /^\d{4}-\d\d-\d\d[T ]\d\d:/.test(text)))
-        return null
-      if (
-        symbol &&
-        DATE.test(value) &&
-        facts.texts.length > 0 &&
-        facts.texts.every((text) => DATE.test(text))
-      )
-        return `TRY_CAST(${column} AS DATE) ${symbol} DATE '${value}'`
-      return compareText(`${column}::VARCHAR`, filter)
+    case 'text': {
+      const condition = symbol && compareTimeText(column, { symbol, texts: facts.texts }, filter)
+      // SQL writes a timestamp in another way than the record does.
+      const hasTimestamps =
+        facts.texts.length > 0 && facts.texts.every((text) => /^\d{4}-\d\d-\d\d[T ]\d\d:/.test(text))
+      return condition ?? (hasTimestamps ? null : compareText(`${column}::VARCHAR`, filter))
+    }
     case 'enum':
     case 'boolean':
       return compareText(`${column}::VARCHAR`, filter)
     default:
       return null
   }
+}
+
+/** Compares a field whose `texts` are all dates, local timestamps, times of day or durations. Returns null for any other field. */
+function compareTimeText(
+  column: string,
+  { symbol, texts }: { readonly symbol: string; readonly texts: readonly string[] },
+  { value, time, isText }: RecordFilter,
+): string | null {
+  const areAll = (pattern: RegExp) => !isText && texts.length > 0 && texts.every((text) => pattern.test(text))
+  if (time !== undefined && areAll(LOCAL_TIME))
+    return compareInstant(`TRY_CAST(${column} AS TIMESTAMP)`, symbol, BigInt(time.wallClockNs))
+  if (time !== undefined && areAll(TIME_OF_DAY) && TIME_OF_DAY.test(value))
+    return `TRY_CAST(${column} AS TIME) ${symbol} TRY_CAST('${value}' AS TIME)`
+  const nanos = symbol === '=' && !SECONDS_PATTERN.test(value) ? null : parseDurationValue(value)
+  if (nanos === null || !areAll(SECONDS_PATTERN)) return null
+  return `TRY_CAST(rtrim(${column}, 's') AS DECIMAL(27, 9)) ${symbol} ${nanos} * 0.000000001`
 }
 
 /** Returns null for a time between two microseconds, which the timestamps of SQL cannot tell apart. */
