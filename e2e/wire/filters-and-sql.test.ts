@@ -267,7 +267,12 @@ it.each(CASES)(
       const checks: { readonly sql: string; readonly check: (offsets: number[]) => void }[] = []
       for (const operator of OPERATORS) {
         const text = texts[random.below(texts.length)] ?? expect.fail(pathText)
-        const value = operator === 'contains' ? [...text].slice(0, 1 + random.below(2)).join('') : text
+        const value =
+          operator === 'contains'
+            ? Array.from(text)
+                .slice(0, 1 + random.below(2))
+                .join('')
+            : text
         const found = await scan([
           { target: { type: 'field', path }, operator, value, isNegated: random.below(4) === 0 },
         ])

@@ -86,8 +86,8 @@ it.each(listSeeds(4))('never writes a letter over a row that has changed, with s
     const batch = waiting.slice(start, start + 4).map(({ offset }) => offset)
     expectedIds.push(...batch.filter((offset) => !changedIds.has(offset)))
     const result = await send(id, 'skip', waiting.slice(start, start + 4))
-    expect(result.skipped.map(({ offset }) => offset).toSorted()).toEqual(
-      batch.filter((offset) => changedIds.has(offset)).toSorted(),
+    expect(new Set(result.skipped.map(({ offset }) => offset))).toEqual(
+      new Set(batch.filter((offset) => changedIds.has(offset))),
     )
     expect(result.caveats.filter(({ effect }) => effect !== 'advice')).toEqual([])
   }
@@ -115,15 +115,13 @@ it('writes nothing if the plan has changed, even for a letter of a later call', 
 it('reports a record that arrives between its last search and the end of its write', async () => {
   const { plan, send } = await createLetters('raced', { count: 1, target: 'raced' })
   const { id } = await plan()
-  const { producer } = KafkaClient.prototype
-  let race: Promise<unknown> | undefined
   // The service creates its producer after the search. This one lets another write go first.
   vi.spyOn(KafkaClient.prototype, 'producer').mockImplementationOnce(function (this: KafkaClient, options) {
-    race = app.produce('raced', [toRow(0, 'corrected')])
-    const created = producer.call(this, options)
+    const race = app.produce('raced', [toRow(0, 'corrected')])
+    const created = this.producer(options)
     const sendNow = created.send.bind(created)
     return Object.assign(created, {
-      send: (...args: Parameters<typeof sendNow>) => race?.then(() => sendNow(...args)),
+      send: (...args: Parameters<typeof sendNow>) => race.then(() => sendNow(...args)),
     })
   })
   expect(await send(id, 'stop')).toMatchObject({

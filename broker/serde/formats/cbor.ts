@@ -52,7 +52,7 @@ const FORMAT: BinaryFormat = {
       : null
   },
   encodeHead: (isMap, count) => encodeHead(isMap ? Major.map : Major.list, count),
-  encode: cborCodec.encode,
+  encode: (text) => cborCodec.encode(text),
   encodeLike(bytes, node) {
     const { type, value } = tokenize(bytes).next()
     if (type === Type.bytes) return readBase64(node) && encodeValue(readBase64(node))

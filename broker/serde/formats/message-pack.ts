@@ -44,7 +44,7 @@ const FORMAT: BinaryFormat = {
       ? { isMap: isMapType(type), headBytes: 1 + (LENGTH_BYTES[type - 0xc0] ?? 0) }
       : null,
   encodeHead: (isMap, count) => (isMap ? encodeLength(count, 0x80, 0xde) : encodeLength(count, 0x90, 0xdc)),
-  encode: messagePackCodec.encode,
+  encode: (text) => messagePackCodec.encode(text),
   encodeLike(bytes, node) {
     const [type = 0] = bytes
     if (type >= 0xc4 && type <= 0xc6) return readBase64(node) && encoder.encode(readBase64(node))

@@ -85,7 +85,11 @@ export async function checkLetters(
   const planned = new Map(findings.map((finding) => [positionKey(finding), classify(finding)]))
   const watched = searches.flatMap(({ topic, ends, findings: ofTopic }) => {
     const letters = ofTopic.map(({ partition, offset, key, valueDigest, isDeletion, meaning }) => ({
-      ...{ partition, offset, key, valueDigest, isDeletion },
+      partition,
+      offset,
+      key,
+      valueDigest,
+      isDeletion,
       isState: meaning === 'state',
       planned: planned.get(positionKey({ partition, offset })) ?? null,
     }))
