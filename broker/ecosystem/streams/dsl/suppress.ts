@@ -1,8 +1,9 @@
 /** Holds back a table's updates. Only the last update of each key is emitted. */
+
+import { MinHeap } from '../../../base/min-heap.ts'
 import { storeRecord } from '../operators/table-writer.ts'
 import type { Windowed } from '../records.ts'
 import { tupleSerde } from '../serdes/tuple-serde.ts'
-import { MinHeap } from '../state/min-heap.ts'
 import { fromLatin1, type StoreSpec, toId } from '../state/state-store.ts'
 import type { Receiver, Step } from '../task/step.ts'
 import { internalSerde, invalidTopology, requireInteger } from './graph.ts'

@@ -1,7 +1,8 @@
 /** Joins two streams within a window of time, with the results and the order of Kafka Streams. */
+
+import { MinHeap } from '../../../base/min-heap.ts'
 import type { Joiner } from '../dsl/dsl-types.ts'
 import { type Entry, isEarlier } from '../state/entry.ts'
-import { MinHeap } from '../state/min-heap.ts'
 import { fromLatin1, type StateStore, type StoreSpec, toId } from '../state/state-store.ts'
 import { NO_INPUT } from '../task/input-record.ts'
 import type { Receiver, Step, StepRecord } from '../task/step.ts'

@@ -1,5 +1,5 @@
+import { MinHeap } from '../../../base/min-heap.ts'
 import { type Entry, isEarlier } from '../state/entry.ts'
-import { MinHeap } from '../state/min-heap.ts'
 import { fromLatin1, type StateStore } from '../state/state-store.ts'
 import { windowOf } from '../state/store-reader.ts'
 import type { Step, StepRecord } from '../task/step.ts'

@@ -4,7 +4,7 @@
  * those that have not left before it.
  */
 import { assert } from '../../../base/assert.ts'
-import { MinHeap } from '../state/min-heap.ts'
+import { MinHeap } from '../../../base/min-heap.ts'
 import type { OrderStamp } from './order-header.ts'
 
 /** Offset metadata has at most 4 KiB. Marks pile up only while ever older records come after idle times. */

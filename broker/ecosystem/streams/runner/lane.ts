@@ -1,8 +1,9 @@
 /** Takes the records of several inputs by their order time (`docs/internals/streams.md`). */
+
+import { MinHeap } from '../../../base/min-heap.ts'
 import type { TopicPartition } from '../../../client/index.ts'
 import { type Bound, findLimit, tighten } from '../order/bounds.ts'
 import type { Waiting } from '../order/order-plan.ts'
-import { MinHeap } from '../state/min-heap.ts'
 import type { AsyncCalls } from '../task/async-calls.ts'
 import type { Subtopology } from '../topology.ts'
 import type { ActiveInput, InputParts } from './active-input.ts'

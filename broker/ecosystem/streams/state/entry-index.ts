@@ -1,6 +1,7 @@
 /** The two ways to find the entries of a store: by key, and by key and time. */
+
+import { MinHeap } from '../../../base/min-heap.ts'
 import type { Entry } from './entry.ts'
-import { MinHeap } from './min-heap.ts'
 
 /** Finds entries. */
 export interface EntryIndex {

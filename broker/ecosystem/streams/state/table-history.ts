@@ -2,10 +2,11 @@
  * The older rows of a table that is looked up. An entry says: before this time, the key had that row. Its value is a
  * version byte, the row's timestamp as a double (-1 if the key had no row), and the row.
  */
+
+import { MinHeap } from '../../../base/min-heap.ts'
 import type { Entry } from './entry.ts'
 import { isEarlier } from './entry.ts'
 import { lowerBound } from './entry-index.ts'
-import { MinHeap } from './min-heap.ts'
 import type { StateStore } from './state-store.ts'
 
 /** A task reads this many updates ahead of the records that look them up, and keeps as many behind them. */
