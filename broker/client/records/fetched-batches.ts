@@ -102,6 +102,11 @@ export class FetchedBatches {
     return this.#batches.length
   }
 
+  /** The headers of the whole batches, without those in the formats v0 and v1. */
+  get headers(): readonly BatchHeader[] {
+    return this.#batches.filter((batch): batch is BatchHeader => !('isLegacy' in batch))
+  }
+
   /** Offset of the next record to read. */
   get nextOffset(): number {
     return this.#nextOffset

@@ -7,6 +7,7 @@ import type {
   RecordVisitor,
   UnreadableBatch,
 } from './fetched-batches.ts'
+import type { LogMarks } from './log-marks.ts'
 
 /**
  * Maximum number of buffered responses per partition. The caller reads one response while the next response is
@@ -50,6 +51,8 @@ export class PartitionReader implements TopicPartition {
   readableEndOffset: number | null = null
   /** The high watermark in the latest fetch response. Null before the first fetch. */
   highWatermark: number | null = null
+  /** Set if the `RecordReader` has the option `onDiverged`. */
+  marks: LogMarks | null = null
   #offset: number
   #endOffset: number
   #startOffset: number
@@ -115,6 +118,7 @@ export class PartitionReader implements TopicPartition {
    */
   seekInRecreatedTopic(position: ReadPosition): void {
     this.topicId = null
+    this.marks?.clear()
     this.readableEndOffset = null
     this.highWatermark = null
     this.seek(position)

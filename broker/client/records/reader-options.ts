@@ -11,6 +11,7 @@ import type {
   TopicMetadata,
 } from '../client-types.ts'
 import type { FetchQuery } from '../fetch-batches.ts'
+import type { Divergence } from './log-marks.ts'
 import type { PartitionReader } from './partition-reader.ts'
 
 /** The functions of the Kafka client that a reader needs. */
@@ -77,6 +78,11 @@ export interface RecordReaderOptions {
   readonly outOfRange: 'continue' | 'report'
   /** With `continue`: called with the number of offsets that the reader has skipped, because they were deleted. */
   readonly onDeleted?: ((offsetCount: number, topic: string) => void) | undefined
+  /**
+   * If set, the reader checks after each interruption that a log still has the fetched batches (`log-marks.ts`). It is called
+   * if the log was truncated or replaced. The partition is then not fetched until the caller calls `marks.forgetLost` and seeks.
+   */
+  readonly onDiverged?: ((partition: PartitionReader, divergence: Divergence) => void) | undefined
   /**
    * Called when records have arrived or a fetch is due. The callback must call `sendFetches`, and then read the
    * buffered records.

@@ -16,6 +16,8 @@ import type { FetchedPartition, Isolation, TopicMetadata, TopicPartition } from 
 import { isKafkaError, MISSING_TOPIC_ERRORS, STALE_METADATA_ERRORS, UnreachableError } from '../failures.ts'
 import { backoffMs, MAX_BACKOFF_MS } from '../retry.ts'
 import { FetchedBatches } from './fetched-batches.ts'
+import { LogMarks } from './log-marks.ts'
+import { applyProbe, BrokerContacts, findProbe, type Probe } from './log-probes.ts'
 import { PartitionReader, type ReadPosition } from './partition-reader.ts'
 import type { RecordReaderOptions, RecordSource } from './reader-options.ts'
 
@@ -69,12 +71,17 @@ interface SentFetch {
   readonly offset: number
   readonly seekCount: number
   readonly leaderId?: number
+  /** Set if the fetch looks for a known batch, and not for records. */
+  readonly probe?: Probe | null
+  /** True if the fetch starts one offset early, to get a first mark. */
+  readonly overlaps?: boolean
 }
 
 /** Fetches records from the partition leaders and buffers them until the caller reads them. */
 export class RecordReader {
   readonly #source: RecordSource
   readonly #options: RecordReaderOptions
+  /** In the order in which they are served. */
   readonly #partitions = new Set<PartitionReader>()
   readonly #topics = new Map<string, TopicMetadata>()
   readonly #leadersWithFetchInFlight = new Set<number>()
@@ -86,7 +93,7 @@ export class RecordReader {
   #needsMetadataRefresh = false
   #refreshedAtMs = Number.POSITIVE_INFINITY
   #failedFetchCount = 0
-  #rotationCount = 0
+  readonly #contacts = new BrokerContacts()
   #cancelTimer: CancelTimer = () => {}
 
   constructor(source: RecordSource, options: RecordReaderOptions) {
@@ -97,6 +104,7 @@ export class RecordReader {
   /** Adds a partition to the reader. */
   open(partition: TopicPartition, position: ReadPosition): PartitionReader {
     const reader = new PartitionReader(partition, position)
+    if (this.#options.onDiverged) reader.marks = new LogMarks(position.endOffset === undefined)
     this.#partitions.add(reader)
     return reader
   }
@@ -137,9 +145,15 @@ export class RecordReader {
         continue
       }
       const leader = this.#findLeaderId(partition)
+      const isCombined = this.#source.combinesFetches === true
       if (leader === null) this.#needsMetadataRefresh = true
-      else if (this.#source.combinesFetches === true) void this.#fetch(leader, [partition])
-      else if (!this.#leadersWithFetchInFlight.has(leader)) {
+      else if (isCombined || !this.#leadersWithFetchInFlight.has(leader)) {
+        const leaderEpoch = this.#findLeaderEpoch(partition)
+        partition.marks?.noteContact(this.#contacts.describe({ leaderId: leader, leaderEpoch }, nowMs))
+        if (isCombined) {
+          void this.#fetch(leader, [partition])
+          continue
+        }
         const leaderPartitions = partitionsByLeader.get(leader)
         if (leaderPartitions === undefined) partitionsByLeader.set(leader, [partition])
         else leaderPartitions.push(partition)
@@ -151,27 +165,21 @@ export class RecordReader {
     this.#scheduleWakeUp(nextRetryAtMs)
     for (const [leader, partitions] of partitionsByLeader)
       void this.#fetch(leader, this.#selectPartitionsForFetch(partitions))
-    this.#rotationCount += 1
   }
 
-  /**
-   * Selects the partitions for one fetch. Rotates their order between fetches, because the broker omits the last
-   * partitions when a response reaches its size limit.
-   */
+  /** Selects the partitions for one fetch. Probes do not wait for records, so they have a fetch of their own. */
   #selectPartitionsForFetch(partitions: readonly PartitionReader[]): readonly PartitionReader[] {
-    const startIndex = (this.#rotationCount * MAX_PARTITIONS_PER_FETCH) % partitions.length
-    const rotatedPartitions = [...partitions.slice(startIndex), ...partitions.slice(0, startIndex)]
+    const doubted = partitions.filter(({ marks }) => marks?.probe)
     // A fetch has one isolation level for all partitions.
-    return rotatedPartitions
-      .filter(
-        (partition) =>
-          this.#fetchIsolationFor(partition) === this.#fetchIsolationFor(rotatedPartitions[0] ?? partition),
-      )
-      .slice(0, MAX_PARTITIONS_PER_FETCH)
+    const isolation = partitions[0] && this.#fetchIsolationFor(partitions[0])
+    const selected =
+      doubted.length > 0 ? doubted : partitions.filter((each) => this.#fetchIsolationFor(each) === isolation)
+    return selected.slice(0, MAX_PARTITIONS_PER_FETCH)
   }
 
-  #fetchIsolationFor({ isBeyondStableOffset }: PartitionReader): Isolation {
+  #fetchIsolationFor({ isBeyondStableOffset, marks }: PartitionReader): Isolation {
     const { isolation, markAbortedRecords } = this.#options
+    if (marks?.probe) return 'readUncommitted'
     return markAbortedRecords === true && !isBeyondStableOffset ? 'readCommitted' : isolation
   }
 
@@ -179,6 +187,10 @@ export class RecordReader {
   #findLeaderId({ topic, partition }: PartitionReader): number | null {
     const leaderId = this.#topics.get(topic)?.partitions[partition]?.leaderId ?? -1
     return leaderId < 0 ? null : leaderId
+  }
+
+  #findLeaderEpoch({ topic, partition }: PartitionReader): number {
+    return this.#topics.get(topic)?.partitions[partition]?.leaderEpoch ?? -1
   }
 
   async #fetch(leader: number, partitions: readonly PartitionReader[]): Promise<void> {
@@ -194,14 +206,13 @@ export class RecordReader {
     const isolation =
       firstPartition === undefined ? this.#options.isolation : this.#fetchIsolationFor(firstPartition)
     const sentAtMs = runtime.clock.monotonicMs()
-    const fetches = partitions.map(
-      (partition): SentFetch => ({
-        partition,
-        offset: partition.fetchOffset ?? 0,
-        seekCount: partition.seekCount,
-        leaderId: leader,
-      }),
-    )
+    const fetches = partitions.map((partition): SentFetch => {
+      const { marks, seekCount } = partition
+      const probe = findProbe(marks)
+      const offset = probe?.offset ?? partition.fetchOffset ?? 0
+      const overlaps = marks?.wantsFirstMark === true && marks.newest === undefined && offset > 0
+      return { partition, offset, seekCount, leaderId: leader, probe, overlaps }
+    })
     const shareBytes =
       this.#source.combinesFetches === true
         ? Math.min(MAX_COMBINED_PARTITION_BYTES, MAX_COMBINED_BYTES / this.#partitions.size)
@@ -209,6 +220,8 @@ export class RecordReader {
     const partitionMaxBytes =
       this.#options.partitionMaxBytes ?? Math.max(MIN_PARTITION_BYTES, Math.floor(shareBytes))
     this.#leadersWithFetchInFlight.add(leader)
+    this.#contacts.noteSent(leader)
+    let hasFailed = false
     for (const partition of partitions) {
       partition.isFetching = true
       partition.topicId ??= this.#topics.get(partition.topic)?.topicId ?? null
@@ -216,22 +229,23 @@ export class RecordReader {
     try {
       const partitionResponses = await this.#source.fetchBatches({
         broker: leader,
-        maxWaitMs,
+        maxWaitMs: fetches[0]?.probe ? 0 : maxWaitMs,
         minBytes,
         maxBytes,
         isolation,
         ...(sizeFetch && { sharesConnection: true }),
-        partitions: fetches.map(({ partition, offset }) => ({
+        partitions: fetches.map(({ partition, offset, probe, overlaps }) => ({
           topic: partition.topic,
           topicId: partition.topicId,
           partition: partition.partition,
-          fetchOffset: offset,
-          endOffset: partition.endOffset,
+          fetchOffset: overlaps ? offset - 1 : offset,
+          endOffset: probe ? offset + 1 : partition.endOffset,
           maxBytes:
+            probe?.mark.sizeBytes ??
             this.#cutBatchBytes.get(partition) ??
             this.#maxBytesByPartition.get(partition) ??
             Math.min(partitionMaxBytes, sizeFetch?.(partition, offset) ?? partitionMaxBytes),
-          leaderEpoch: this.#topics.get(partition.topic)?.partitions[partition.partition]?.leaderEpoch ?? -1,
+          leaderEpoch: this.#findLeaderEpoch(partition),
         })),
         signal: this.#closeController.signal,
         timeoutMs: fetchTimeoutMs,
@@ -241,6 +255,7 @@ export class RecordReader {
     } catch (error) {
       if (this.#closeController.signal.aborted) return
       if (!(error instanceof KafkaError)) throw error
+      hasFailed = true
       this.#failedFetchCount += 1
       this.#needsMetadataRefresh = true
       // A response may have been arriving for minutes when its connection broke, and that time is no failure.
@@ -249,6 +264,7 @@ export class RecordReader {
       for (const fetch of fetches) this.#failFetch(fetch, failure)
     } finally {
       this.#leadersWithFetchInFlight.delete(leader)
+      this.#contacts.noteEnded(leader, { hasFailed, nowMs: runtime.clock.monotonicMs() })
       for (const partition of partitions) partition.isFetching = false
       if (!this.#closeController.signal.aborted) this.#options.onChange()
     }
@@ -265,10 +281,21 @@ export class RecordReader {
     for (const fetch of fetches) {
       const response = responseByPartition.get(partitionKey(fetch.partition))
       if (!this.#partitions.has(fetch.partition) || fetch.partition.seekCount !== fetch.seekCount) continue
+      const { marks } = fetch.partition
+      if (marks !== null && response !== undefined) marks.wantsFirstMark = false
+      // A broker omits the last partitions when a response is full. They keep their place, and the others go behind them.
+      const isOmitted =
+        response?.error === null &&
+        response.records.length === 0 &&
+        fetch.offset < this.#readableEndOffset(response)
+      if (!isOmitted || fetch === fetches[0]) {
+        this.#partitions.delete(fetch.partition)
+        this.#partitions.add(fetch.partition)
+      }
       if (partitionResponses.length === 0) {
         // A throttled response contains no partitions (KIP-219).
         fetch.partition.failingSinceMs = null
-        fetch.partition.notBeforeMs = this.#options.runtime.clock.monotonicMs() + THROTTLED_PAUSE_MS
+        this.#pause(fetch.partition, THROTTLED_PAUSE_MS)
       } else if (response === undefined) {
         const error = new KafkaError(
           'UNKNOWN_SERVER_ERROR',
@@ -276,19 +303,41 @@ export class RecordReader {
         )
         this.#failFetch(fetch, { error, sentAtMs })
       } else if (response.error !== null) {
-        if (isKafkaError(response.error, STALE_METADATA_ERRORS)) this.#needsMetadataRefresh = true
+        if (isKafkaError(response.error, STALE_METADATA_ERRORS)) {
+          this.#needsMetadataRefresh = true
+          marks?.doubt()
+        }
         const isOutOfRange = response.error.errorName === 'OFFSET_OUT_OF_RANGE'
         // A former leader that is cut off from the controller still applies retention, and refuses offsets that exist. The
         // next fetch must therefore go to the leader that the client knows by then, which also answers its ListOffsets.
+        if (isOutOfRange && fetch.overlaps) continue // the log starts at the position
         if (isOutOfRange) this.#topics.delete(fetch.partition.topic)
         if (isOutOfRange && this.#options.outOfRange === 'continue')
           void this.#seekToNearestOffset(fetch, sentAtMs)
         else this.#failFetch(fetch, { error: explainFetchError(response.error, fetch.offset), sentAtMs })
+      } else if (fetch.probe && marks !== null) {
+        const error = applyProbe(marks, fetch.probe, response)
+        if (error !== null) this.#failFetch(fetch, { error, sentAtMs })
+        else if (isOmitted && fetch === fetches[0]) this.#pause(fetch.partition, THROTTLED_PAUSE_MS)
+        this.#reportDivergence(fetch.partition)
       } else if (fetch === fetches[0] && this.#endsBeforeRequestedOffset(fetch, response)) {
         const message = `The partition ends before offset ${fetch.offset}`
         this.#failFetch(fetch, { error: new KafkaError('OFFSET_NOT_AVAILABLE', message), sentAtMs })
       } else this.#bufferResponse(fetch, response, sentAtMs)
     }
+  }
+
+  #pause(partition: PartitionReader, durationMs: number): void {
+    partition.notBeforeMs = this.#options.runtime.clock.monotonicMs() + durationMs
+  }
+
+  #reportDivergence(partition: PartitionReader): void {
+    const divergence = partition.marks?.divergence
+    if (!divergence) return
+    partition.notBeforeMs = Number.POSITIVE_INFINITY
+    partition.readableEndOffset = null
+    partition.highWatermark = null
+    this.#options.onDiverged?.(partition, divergence)
   }
 
   /**
@@ -312,9 +361,10 @@ export class RecordReader {
    * contains -1 for all offsets.
    */
   async #seekToNearestOffset(fetch: SentFetch, sentAtMs: number): Promise<void> {
-    const { topic, partition, seekCount } = fetch.partition
+    const { topic, partition, seekCount, marks } = fetch.partition
     fetch.partition.notBeforeMs = Number.POSITIVE_INFINITY
-    const { isolation, fetchTimeoutMs } = this.#options
+    const { fetchTimeoutMs } = this.#options
+    const isolation = marks === null ? this.#options.isolation : 'readUncommitted'
     const options = { isolation, signal: this.#closeController.signal, timeoutMs: fetchTimeoutMs }
     try {
       const timestamps = [EARLIEST_TIMESTAMP, LATEST_TIMESTAMP]
@@ -326,12 +376,20 @@ export class RecordReader {
       if (error !== null) throw error
       if (fetch.partition.seekCount !== seekCount) return
       const [earliestOffset = 0, latestOffset = 0] = results.map(({ offset }) => offset)
-      const { endOffset } = fetch.partition
-      const offset = Math.min(endOffset, Math.max(earliestOffset, Math.min(fetch.offset, latestOffset)))
-      // The seek also discards the buffered records.
-      if (offset > fetch.partition.offset) this.#options.onDeleted?.(offset - fetch.partition.offset, topic)
-      fetch.partition.seek({ offset, endOffset })
-      fetch.partition.notBeforeMs = this.#options.runtime.clock.monotonicMs() + OUT_OF_RANGE_PAUSE_MS
+      if (marks !== null && fetch.offset > latestOffset) marks.noteEnd(latestOffset)
+      else if (marks !== null && fetch.offset >= earliestOffset)
+        marks.doubt() // the log has grown back
+      else if (marks !== null && fetch.probe) marks.noteProbe(fetch.probe.mark, null)
+      else {
+        const { endOffset } = fetch.partition
+        const offset = Math.min(endOffset, Math.max(earliestOffset, Math.min(fetch.offset, latestOffset)))
+        // The seek also discards the buffered records.
+        if (offset > fetch.partition.offset) this.#options.onDeleted?.(offset - fetch.partition.offset, topic)
+        fetch.partition.seek({ offset, endOffset })
+      }
+      if (marks !== null) marks.asksForEnd = false
+      this.#pause(fetch.partition, OUT_OF_RANGE_PAUSE_MS)
+      this.#reportDivergence(fetch.partition)
       this.#options.onChange()
     } catch (error) {
       if (this.#closeController.signal.aborted) return
@@ -362,6 +420,7 @@ export class RecordReader {
       }
       if (!batches.isIncomplete) {
         partition.addFetchedBatches(batches)
+        partition.marks?.add(batches.headers)
         if (this.#options.decompressesAhead === true)
           void batches
             .decompressAhead(MAX_DECOMPRESSED_AHEAD_BYTES / this.#partitions.size)
@@ -475,6 +534,8 @@ export class RecordReader {
     failure: { readonly error: KafkaError; readonly sentAtMs: number },
   ): void {
     const { seekCount } = partition
+    partition.marks?.doubt()
+    if (partition.notBeforeMs === Number.POSITIVE_INFINITY) return // a lookup decides where it continues
     this.#failFetch({ partition, offset: partition.offset, seekCount }, failure)
   }
 
