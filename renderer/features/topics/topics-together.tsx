@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
+import { useLayoutEffect } from 'react'
 import { MAX_SCAN_TOPICS } from '#contract/messages'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
@@ -7,6 +8,7 @@ import { useMaskingKey } from '../../domain/records/use-masking.ts'
 import { topicQueries } from '../../domain/requests/queries.ts'
 import { TopicLink } from '../../domain/topics/topic-link.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
+import { addNeighbours } from '../../ui/name/shown-names.ts'
 import { Page } from '../../ui/page.tsx'
 import { PopoverButton } from '../../ui/popover-button.tsx'
 import './topics.css'
@@ -19,6 +21,7 @@ export function TopicsTogether({ names }: { readonly names: readonly string[] })
   const maskingKey = useMaskingKey()
   const { data, isPending } = useQuery(topicQueries.list(useClient(), useConnectionId()))
   const counts = data?.filter(({ name }) => names.includes(name)).map((topic) => topic.partitionCount)
+  useLayoutEffect(() => addNeighbours(names), [names])
   const title = `${names.length} topics`
   return (
     <Page

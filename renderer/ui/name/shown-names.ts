@@ -20,6 +20,8 @@ interface ShownName {
 }
 
 const names = new Map<Element, ShownName>()
+/** Names that are not rendered now, but that a shortened name must not be mistaken for. */
+const hiddenNeighbours = new Set<readonly string[]>()
 let observer: ResizeObserver | null = null
 
 /**
@@ -36,19 +38,35 @@ export function watchName(element: Element, text: string, onCut: ShownName['onCu
   }
 }
 
+/** Makes these names neighbours of all others, until the returned function is called. */
+export function addNeighbours(texts: readonly string[]): () => void {
+  hiddenNeighbours.add(texts)
+  return () => void hiddenNeighbours.delete(texts)
+}
+
 function updateCuts(entries: readonly ResizeObserverEntry[]): void {
   for (const { target } of entries) {
     const name = names.get(target)
     if (name !== undefined) name.room = measureRoom(target, name.text)
   }
   const rendered = [...names.values()].filter(({ room }) => room !== null)
-  const neighbours = [...new Set(rendered.map(({ text }) => text))]
+  const neighbours = [...new Set([...rendered.map(({ text }) => text), ...[...hiddenNeighbours].flat()])]
+  // A name that is shown several times in the same room has one cut.
+  const cuts = new Map(
+    rendered.flatMap(({ text, cut }) => (cut === null ? [] : [[`${cut.room} ${text}`, cut] as const])),
+  )
   const changed = rendered.filter((name) => {
     const { text, cut } = name
     const room = name.room ?? 0
     const doesFit = room >= countColumns(text)
     if (doesFit ? cut === null : cut?.room === room && !isAmbiguous(text, cut.parts, neighbours)) return false
-    name.cut = doesFit ? null : { room, parts: cutName(text, room, neighbours) }
+    const known = cuts.get(`${room} ${text}`)
+    if (doesFit) name.cut = null
+    else if (known !== undefined && !isAmbiguous(text, known.parts, neighbours)) name.cut = known
+    else {
+      name.cut = { room, parts: cutName(text, room, neighbours) }
+      cuts.set(`${room} ${text}`, name.cut)
+    }
     return true
   })
   if (changed.length === 0) return
