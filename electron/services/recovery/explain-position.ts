@@ -1,4 +1,5 @@
 /** Reads the records that wait from a commit on, and marks those that stand out. */
+import { type Bounded, bounded, unpack } from '#broker/base/bounded'
 import { MIB } from '#broker/base/units'
 import { type Caveat, incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
@@ -32,7 +33,7 @@ export async function explainPosition(
   const selection = { connectionId, topic, formats, partitions: [partition], content: 'whole' as const }
   const position = { type: 'offset', offset } as const
   const maxBytes = MAX_WAITING_BYTES * Math.ceil(limit / WAITING_PAGE_RECORDS)
-  const [processed, waiting] = await Promise.all([
+  const [processedRead, waitingRead] = await Promise.all([
     read(
       context,
       { ...selection, to: position, order: 'newest', limit: PROCESSED_RECORDS },
@@ -40,6 +41,9 @@ export async function explainPosition(
     ),
     read(context, { ...selection, from: position, limit, ignoresTransactions: false }, { maxBytes, signal }),
   ])
+  const cuts: Caveat[] = []
+  const processed = unpack(processedRead, () => {}) // they are only a sample to compare with
+  const waiting = unpack(waitingRead, (gap) => cuts.push(incomplete('unknown', gap)))
   if (waiting.problems[0] !== undefined && waiting.previews[0]?.offset !== offset)
     throw new AppError('broker-error', waiting.problems[0])
   const marks = markRecords(processed.outlines, waiting.outlines)
@@ -49,41 +53,51 @@ export async function explainPosition(
     differences: [],
     ...marks[index],
   }))
-  const hasMore = waiting.isCut || records.length === limit
-  const cut = `Only ${records.length} records were read, because they have ${formatBytes(maxBytes)}.`
+  const hasMore = cuts.length > 0 || records.length === limit
+  // The marks say which records do not decode, and a transaction matters only where the table ends at it.
+  const isShown = ({ code }: Caveat) =>
+    code === 'undecoded' ? !records.some(isMarked) : code !== 'held-back' || !hasMore
   return {
     records: isBrief ? [] : records,
     recordCount: records.length,
     markedCount: records.filter(isMarked).length,
     hasMore,
-    // The marks say which records do not decode, and a transaction matters only where the table ends at it.
-    caveats: [
-      ...waiting.caveats.filter(({ code }) => (code === 'undecoded' ? !records.some(isMarked) : !hasMore)),
-      ...(waiting.isCut ? [incomplete('unknown', cut)] : []),
-    ],
+    caveats: [...waiting.caveats.filter(isShown), ...cuts],
     previousOffset: processed.previews[0]?.offset ?? null,
     formats,
   }
+}
+
+interface ReadRecords {
+  readonly previews: readonly RecordPreview[]
+  readonly outlines: readonly Outline[]
+  readonly problems: readonly string[]
+  readonly caveats: readonly Caveat[]
 }
 
 async function read(
   context: RecoveryContext,
   selection: RowSelection,
   { maxBytes, signal }: { readonly maxBytes: number; readonly signal: AbortSignal },
-) {
+): Promise<Bounded<ReadRecords>> {
   const previews: RecordPreview[] = []
   const outlines: Outline[] = []
   let [sizeBytes, problems, caveats]: [number, string[], readonly Caveat[]] = [0, [], []]
+  let gap: string | null = null
   for await (const event of scanRows(context, selection, signal)) {
     if (event.type === 'progress') [problems, caveats] = [listProblems(event), event.caveats]
-    if (event.type !== 'records') continue
-    for (const row of event.records) {
-      if (sizeBytes >= maxBytes) return { previews, outlines, problems, caveats, isCut: true }
+    // Only a progress event tells what was skipped between the rows before it.
+    if (event.type === 'progress' && gap !== null) break
+    for (const row of event.type === 'records' ? event.records : []) {
+      if (sizeBytes >= maxBytes) {
+        gap = `Only ${previews.length} records were read, because they have ${formatBytes(maxBytes)}.`
+        break
+      }
       sizeBytes += row.sizeBytes
       previews.push(toPreview(row, PREVIEW_CHARACTERS))
       outlines.push(outlineRecord(row))
     }
   }
   signal.throwIfAborted()
-  return { previews, outlines, problems, caveats, isCut: false }
+  return bounded({ previews, outlines, problems, caveats }, gap)
 }
