@@ -242,7 +242,7 @@ export async function measureCommands({ link }: FarCluster, folder: string): Pro
   const delayCount = health.answer.match(/ h delay/g)?.length ?? 0
   const metric = 'VPN, 3,000 more topics of five records: `loupe trace`'
   return [
-    { metric, unit: 'ms', value: traced.elapsedMs, budget: 15_000 },
+    { metric, unit: 'ms', value: traced.elapsedMs, budget: 9_000 },
     { metric: `${metric}, bytes`, unit: 'MB', value: traced.sizeMb },
     {
       metric: 'VPN, 120 groups behind in 720 partitions: `loupe health`',

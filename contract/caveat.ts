@@ -23,6 +23,8 @@ export const CaveatCode = z.enum([
   'deleted',
   /** The topic was deleted and created again during the read. */
   'replaced',
+  /** A log was truncated or restored during the read, so other records can have the offsets of those that were read. */
+  'truncated',
   /** The result was cut at a limit. */
   'limited',
   /** A part is not known: the login may not see it, a server did not answer, or there are no samples yet. */
@@ -112,6 +114,6 @@ export function listMessages(caveats: readonly Caveat[]): string[] {
 
 /** Names the file, table or topic that a caveat is about, unless its sentence does. */
 export function withSubject(subject: string, caveat: Caveat): Caveat {
-  const isNamed = ['held-back', 'deleted', 'replaced', 'masked'].includes(caveat.code)
+  const isNamed = ['held-back', 'deleted', 'replaced', 'truncated', 'masked'].includes(caveat.code)
   return isNamed ? caveat : { ...caveat, message: `${subject}: ${caveat.message}` }
 }

@@ -130,7 +130,13 @@ export const TraceEvent = z.discriminatedUnion('type', [
     topics: z.array(z.string()),
   }),
   /** `endedTopics` are those whose search has ended since the last such event, completely or not. */
-  z.object({ type: z.literal('progress'), readCount: z.number(), endedTopics: z.array(z.string()) }),
+  z.object({
+    type: z.literal('progress'),
+    readCount: z.number(),
+    endedTopics: z.array(z.string()),
+    /** Set while the trace waits for a broker. */
+    waitingFor: z.string().optional(),
+  }),
   /** New matches, as soon as they are found. The event `topic` repeats them. */
   z.object({ type: z.literal('matches'), topic: z.string(), records: z.array(TracedRecord) }),
   /** The trace has spent its budget. The events `topic` that follow say what it has not read. */

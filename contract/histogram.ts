@@ -14,8 +14,10 @@ export const Histogram = z.object({
   toMs: z.number(),
   /** Number of records in each bar. All bars cover the same length of time. */
   counts: z.array(z.number().int()),
-  /** For some partitions, the offsets at which the bars begin, and the end of the last bar. */
-  edges: z.array(z.object({ partition: PartitionIndex, offsets: z.array(Offset) })).optional(),
+  /** For some partitions, the offsets at which the bars begin, and the end of the last bar. `topic` is set if there are several. */
+  edges: z
+    .array(z.object({ topic: z.string().optional(), partition: PartitionIndex, offsets: z.array(Offset) }))
+    .optional(),
   /** True if timestamps are out of order, so that the counts come from a few batches. */
   isSampled: z.boolean().optional(),
   /** Number of offsets in the whole range. Compacted and transactional topics have fewer records than offsets. */

@@ -46,7 +46,7 @@ export const MAX_SCAN_RECORDS = 100_000
 /** Maximum number of topics that one scan reads together. */
 export const MAX_SCAN_TOPICS = 200
 
-/** Set only in a scan of several topics. */
+/** Set only in a scan that names its topics; see `namesTopics`. */
 const ScannedTopic = z.string().optional()
 
 /**
@@ -247,20 +247,10 @@ export type LikelyFirst = z.infer<typeof LikelyFirst>
 
 const Filters = z.array(RecordFilter).max(32)
 
-/** Selects the records that a scan reads. */
+/** Selects the records of one topic. As the input of a scan, it is short for a `TopicsScan` with a list of one. */
 export const ScanInput = z.object({
   connectionId: ConnectionId,
   topic: z.string(),
-  /**
-   * If set, the scan merges these topics, and `topic` is only what messages call them. Each can have its own `formats` and
-   * `filters`. They share `limit`, `readLimit` and `budget`, and no places are guessed. A topic that cannot be read is
-   * in `failedTopics`, unless none can.
-   */
-  topics: z
-    .array(z.object({ topic: z.string(), formats: PayloadFormats.optional(), filters: Filters.optional() }))
-    .min(1)
-    .max(MAX_SCAN_TOPICS)
-    .optional(),
   from: SeekPosition,
   to: ScanEnd,
   /** Whether the scan returns the oldest or the newest records first. Not used for a live tail. */
@@ -274,7 +264,7 @@ export const ScanInput = z.object({
    * `ScanEvent`) and leave the other fields unchanged. A partition can have several.
    */
   ranges: z.array(ScanRange).max(100_000).optional(),
-  /** The topic or topics that `ranges` belong to, as the earlier scan has reported it. */
+  /** The topic that `ranges` belong to, as the earlier scan has reported it. */
   topicId: z.string().nullish(),
   /** Maximum number of matching records to return, in total for all partitions. Not used for a live tail. */
   limit: z.number().int().min(1).max(MAX_SCAN_RECORDS),
@@ -306,8 +296,55 @@ export const ScanInput = z.object({
   isRefresh: z.boolean().optional(),
   /** If true, the rows of `scan` contain more of each JSON value, so that a table can show all its fields. Those of `read` get what columns need. */
   readsWideValues: z.boolean().optional(),
+  /** If true, a live tail of a remote cluster that keeps falling behind jumps to the newest records, and reports how many it left out. */
+  skipsAhead: z.boolean().optional(),
 })
 export type ScanInput = z.infer<typeof ScanInput>
+
+/** The log that a scan has read under the name of a topic. A scan that continues must find the same log. */
+export const ScannedLog = z.object({
+  topic: z.string(),
+  topicId: z.string().nullish(),
+  /** The last fetched batch of each partition, by which a live tail recognizes a log that was restored or truncated. */
+  marks: z
+    .array(
+      z.object({
+        partition: PartitionIndex,
+        baseOffset: Offset,
+        lastOffset: Offset,
+        sizeBytes: SizeBytes,
+        crc: z.number(),
+        leaderEpoch: z.number(),
+        firstTimestampMs: z.number(),
+        maxTimestampMs: z.number(),
+      }),
+    )
+    .max(100_000)
+    .optional(),
+})
+export type ScannedLog = z.infer<typeof ScannedLog>
+
+/** A topic of a scan. Its `formats`, `filters` and `partitions` replace those of the scan. */
+export const ScanTopic = ScannedLog.extend({
+  formats: ScanInput.shape.formats,
+  filters: Filters.optional(),
+  partitions: ScanInput.shape.partitions.optional(),
+})
+export type ScanTopic = z.infer<typeof ScanTopic>
+
+/**
+ * Selects the records that a scan reads and merges. The topics share `limit`, `readLimit` and `budget`. A topic that cannot
+ * be read is in `failedTopics`, unless none can.
+ */
+export const TopicsScan = ScanInput.omit({ topic: true, topicId: true }).extend({
+  topics: z.array(ScanTopic).min(1).max(MAX_SCAN_TOPICS),
+  /** Whether rows, ranges and caveats name their topic. They always do if there are several topics. */
+  namesTopics: z.boolean().optional(),
+})
+export type TopicsScan = z.infer<typeof TopicsScan>
+
+const ANY_LIMIT = { limit: z.number().int().min(1) }
+const WHOLE_READ = { ...ANY_LIMIT, includesBytes: z.boolean().optional() }
 
 /** Batches that were skipped because they cannot be decoded. */
 export const SkippedBatches = z.object({
@@ -353,6 +390,11 @@ export const PartitionProgress = z.object({
    * not included, because the next scan reads them again.
    */
   skipped: SkippedBatches.nullable(),
+  /**
+   * Set in a live tail whose log was truncated or restored `count` times. The rows from `offset` on that came before the first event
+   * with this count may no longer exist. The tail continues at `offset`.
+   */
+  truncation: z.object({ count: z.number().int(), offset: Offset }).optional(),
 })
 export type PartitionProgress = z.infer<typeof PartitionProgress>
 
@@ -365,6 +407,9 @@ export const ScanEvent = z.discriminatedUnion('type', [
   z.object({ type: z.literal('records'), records: z.array(RecordPreview) }),
   z.object({
     type: z.literal('progress'),
+    /** Pass them to `continueScan`. */
+    logs: z.array(ScannedLog).optional(),
+    /** In a scan of one topic: the id in `logs`. */
     topicId: z.string().nullish(),
     partitions: z.array(PartitionProgress),
     /** Those of several topics of which nothing could be read. `caveats` has the same messages. */
@@ -381,7 +426,9 @@ export const ScanEvent = z.discriminatedUnion('type', [
     undecoded: UndecodedRecords.nullable(),
     /** The first record with a value that a condition could not read as a time. */
     unreadableTime: RecordPlace.optional(),
-    /** Why the scan is waiting for the registry. */
+    /** With `skipsAhead`: the number of offsets that the tail has left out, if any. */
+    skippedOffsets: z.number().int().optional(),
+    /** Why the scan is waiting for the registry or for a broker. */
     waitingFor: z.string().optional(),
     /** Set if this many offsets after the end of a time range are not read. They can hold records of the range. */
     unreadTailOffsets: z.number().int().optional(),
@@ -399,7 +446,13 @@ export const ScanEvent = z.discriminatedUnion('type', [
    * `limit` if it reached a limit first, or `budget` if it has spent `ScanInput.budget`. `rest` contains the ranges that
    * were not read, including the ranges of failed partitions.
    */
-  z.object({ type: z.literal('done'), reason: z.enum(['end', 'limit', 'budget']), rest: z.array(ScanRange) }),
+  z.object({
+    type: z.literal('done'),
+    reason: z.enum(['end', 'limit', 'budget']),
+    rest: z.array(ScanRange),
+    /** Set if matches in `rest` can belong between the rows: those that come after this time in the scan's order. Null for any time. */
+    gapsFromMs: z.number().nullable().optional(),
+  }),
 ])
 export type ScanEvent = z.infer<typeof ScanEvent>
 
@@ -460,6 +513,13 @@ export const RangeInput = ScanInput.pick({
 })
 export type RangeInput = z.infer<typeof RangeInput>
 
+/** The range of a histogram, which counts the records of all its topics together. */
+export const HistogramInput = RangeInput.omit({ topic: true }).extend({
+  topics: z.array(z.string()).min(1).max(MAX_SCAN_TOPICS),
+  bucketCount: z.number().int().min(1).max(MAX_HISTOGRAM_BUCKETS),
+})
+export type HistogramInput = z.infer<typeof HistogramInput>
+
 /** The hash function that selects the partition of a key: `murmur2` in Java clients, `crc32` in librdkafka. */
 export const KeyPartitioner = z.enum(['murmur2', 'crc32'])
 export type KeyPartitioner = z.infer<typeof KeyPartitioner>
@@ -475,6 +535,8 @@ const RecordInput = z.object({
   topicId: z.string().nullable(),
   partition: PartitionIndex,
   offset: Offset.min(0),
+  /** Expected timestamp. After a restore or a truncation, another record can have the offset. */
+  timestampMs: RecordTimestamp.optional(),
   formats: PayloadFormats.optional(),
 })
 
@@ -496,19 +558,19 @@ export type DeclaredField = z.infer<typeof DeclaredField>
 /** The `messages` service: reading records. */
 export const messages = {
   scan: stream({
-    doc: 'Reads the records of a topic between two positions, until `limit` records match. A normal scan ignores records that are written after it starts. A live tail keeps reading new records until it is cancelled.',
-    input: ScanInput,
+    doc: 'Reads the records of one or more topics between two positions, until `limit` records match. A normal scan ignores records that are written after it starts. A live tail keeps reading new records until it is cancelled.',
+    input: z.union([TopicsScan, ScanInput]),
     item: ScanEvent,
   }),
   read: stream({
     doc: 'Like `scan`, but sends whole records, and any number of them.',
-    input: ScanInput.extend({ limit: z.number().int().min(1), includesBytes: z.boolean().optional() }),
+    input: z.union([TopicsScan.extend(WHOLE_READ), ScanInput.extend(WHOLE_READ)]),
     item: ReadEvent,
     maxUnread: 2,
   }),
   readLines: stream({
     doc: 'Like `read`, but sends only the values, as lines in one block of bytes, which is several times as fast.',
-    input: ScanInput.omit({ topics: true }).extend({ limit: z.number().int().min(1) }),
+    input: z.union([TopicsScan.extend(ANY_LIMIT), ScanInput.extend(ANY_LIMIT)]),
     item: LinesEvent,
     maxUnread: 4,
   }),
@@ -516,7 +578,7 @@ export const messages = {
     doc: 'Writes all matches of a scan of several topics to a new file, oldest first. An empty `folder` is that of downloads.',
     effect: 'local-setting',
     input: z.object({
-      scan: ScanInput,
+      scan: TopicsScan,
       folder: z.string().max(4_096),
       format: z.enum(['ndjson', 'json', 'csv']),
       csvForm: CsvForm,
@@ -525,7 +587,7 @@ export const messages = {
   }),
   histogram: query({
     doc: 'Estimates the number of records over time. Reads offsets, and a few batches if timestamps can be out of order.',
-    input: RangeInput.extend({ bucketCount: z.number().int().min(1).max(MAX_HISTOGRAM_BUCKETS) }),
+    input: z.union([HistogramInput, RangeInput.extend({ bucketCount: HistogramInput.shape.bucketCount })]),
     output: Histogram,
   }),
   prepare: query({
@@ -543,7 +605,7 @@ export const messages = {
     output: z.array(DeclaredField),
   }),
   get: query({
-    doc: 'One record. A large value is truncated. Fails with `not-found` when the record was deleted, or when the topic was deleted and created again.',
+    doc: 'One record. A large value is truncated. Fails with `not-found` when the record was deleted or replaced, or when the topic was deleted and created again.',
     input: RecordInput,
     output: RecordDetail,
   }),

@@ -81,7 +81,7 @@ async function openBrowser(topic: string, random: SeededRandom) {
     const view = { ...DEFAULT_VIEW, ...change, conditions }
     const request = buildScanRequest(view, {
       connectionId: app.connectionId,
-      topic,
+      topics: [{ topic }],
       partitionCount: PARTITION_COUNT,
       rowLimit: 40,
       timeZone: 'utc',

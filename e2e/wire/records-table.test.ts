@@ -70,7 +70,7 @@ async function scan(topic: string, conditions: readonly Condition[] = []) {
     { ...DEFAULT_VIEW, order: 'oldest', conditions },
     {
       connectionId: app.connectionId,
-      topic,
+      topics: [{ topic }],
       partitionCount: 1,
       rowLimit: 1_000,
       timeZone: 'utc',
@@ -82,7 +82,7 @@ async function scan(topic: string, conditions: readonly Condition[] = []) {
   const rows: RecordPreview[] = []
   for await (const event of app.services.messages.scan(request.input, CALL_CONTEXT))
     if (event.type === 'records') rows.push(...event.records)
-  return { input: request.input, rows }
+  return { input: { ...request.input, topic }, rows }
 }
 
 const offsetsOf = (rows: readonly RecordPreview[]) => rows.map(({ offset }) => offset)

@@ -83,6 +83,29 @@ it('goes on beside a topic that it may see but not read, and says so once', asyn
   expect((await consume('team.secret --follow --group team --yes')).status).toBe(1)
 })
 
+it('reads a topic of a pattern that was deleted while the tail started again, and is then created again', async () => {
+  await write('back.a', [1])
+  const { child, output } = loupe.start(toArguments('--topic-pattern back.* --follow --print %s,'))
+  onTestFinished(() => void child.kill())
+  await expect.poll(() => output.stdout, POLL).toBe('1,')
+  await client.admin.deleteTopics(['back.a'])
+  await write('back.b', [2])
+  await expect.poll(() => output.stdout, POLL).toBe('1,2,')
+  await write('back.a', [3])
+  await expect.poll(() => output.stdout, POLL).toBe('1,2,3,')
+  await expect.poll(() => output.stderr, POLL).toContain('back.a was deleted and created again')
+})
+
+it('fails a search that could decode no record, but not a plain read of the same records', async () => {
+  await write('numbers', [1, 2])
+  const [search, plain] = await Promise.all([
+    consume('numbers --value-format float64 --filter total>1'),
+    consume('numbers --value-format float64'),
+  ])
+  expect(search).toMatchObject({ status: 1, stderr: expect.stringContaining('could not be decoded') })
+  expect(plain.status).toBe(0)
+})
+
 it.for(['--from latest', '--group followers --yes'])(
   'takes up the new topics of a pattern with %s',
   async (flags) => {

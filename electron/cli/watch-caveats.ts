@@ -68,5 +68,5 @@ export function describeCaveat({ code, message }: Caveat, readToEnd = '--read-to
 
 /** Only a read that has failed makes a command fail. Scripts expect that an open transaction or retention hides records. */
 export function hasFailedRead(caveats: readonly Caveat[]): boolean {
-  return caveats.some(({ code }) => code === 'unreadable' || code === 'damaged' || code === 'replaced')
+  return caveats.some(({ code }) => ['unreadable', 'damaged', 'replaced', 'truncated'].includes(code))
 }

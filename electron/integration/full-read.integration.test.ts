@@ -17,7 +17,7 @@ import { parseExpression } from '#contract/logic/filter/parse-expression'
 import { fieldColumnId } from '#contract/logic/records/cells'
 import { buildScanRequest } from '#contract/logic/records/scan-request'
 import { createRecordSorter } from '#contract/logic/records/sort-records'
-import type { RecordPreview, ScanInput } from '#contract/messages'
+import type { RecordPreview, TopicsScan } from '#contract/messages'
 import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
 import type { ConnectionId } from '#contract/values'
 import { DEFAULT_VIEW } from '#contract/views'
@@ -150,7 +150,7 @@ interface Answer {
   readonly isMarked: boolean
 }
 
-function toScan(topic: string, question: Question, readsToLogEnd = false): ScanInput {
+function toScan(topic: string, question: Question, readsToLogEnd = false): TopicsScan {
   const { from, to, shown, order, timeZone } = question
   const conditions = shown === undefined ? [] : parseExpression(shown)
   assert(conditions !== null && typeof conditions !== 'string', `${shown} is a condition`)
@@ -158,7 +158,7 @@ function toScan(topic: string, question: Question, readsToLogEnd = false): ScanI
     { ...DEFAULT_VIEW, conditions, order, range: { from: from?.shown ?? '', to: to?.shown ?? '' } },
     {
       connectionId,
-      topic,
+      topics: [{ topic }],
       partitionCount: 5,
       rowLimit: 20,
       timeZone,
@@ -177,10 +177,10 @@ function toScan(topic: string, question: Question, readsToLogEnd = false): ScanI
 }
 
 /** Reads as the table does, and presses "Read more" until nothing is left. */
-async function askTable(input: ScanInput) {
+async function askTable(input: TopicsScan) {
   const records: RecordPreview[] = []
   let isMarked = false
-  for (let next: ScanInput | null = input; next !== null; )
+  for (let next: TopicsScan | null = input; next !== null; )
     for await (const event of backend.client.messages.scan(next)) {
       if (event.type === 'records') records.push(...event.records)
       else if (event.type === 'progress') isMarked ||= event.unreadTailOffsets !== undefined

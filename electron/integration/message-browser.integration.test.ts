@@ -364,7 +364,11 @@ it('spreads the histogram of an import over the times of its records, although i
     await transaction.commit()
   }
   await producer.disconnect()
-  const input = { ...scanInput('imported', { isolation: 'readUncommitted' }), bucketCount: 8 }
+  const input = {
+    ...scanInput('imported', { isolation: 'readUncommitted' }),
+    topics: ['imported'],
+    bucketCount: 8,
+  }
   const { fromMs, toMs, counts } = await messagesService.histogram(input, context())
   expect([fromMs, toMs]).toEqual([startMs, startMs + 4 * 3_600_000 - 5_999])
   expect(counts.map((count) => Math.round(count / 100))).toEqual([3, 3, 3, 3, 0, 0, 3, 3])

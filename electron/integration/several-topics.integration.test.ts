@@ -1,4 +1,5 @@
 /** A scan of several topics returns what plain fetches of each topic return, merged by time. */
+
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
@@ -10,7 +11,8 @@ import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import type { ConnectionInput } from '#contract/connections'
 import { toScanOrder } from '#contract/logic/records/scan-order'
-import type { RecordPreview, ScanEvent, ScanInput } from '#contract/messages'
+import { continueScan } from '#contract/logic/records/scan-topics'
+import type { RecordPreview, ScanEvent, TopicsScan } from '#contract/messages'
 import { createSearchFilter } from '#contract/record-filter'
 import type { ConnectionId } from '#contract/values'
 import {
@@ -118,7 +120,7 @@ async function readPlainly(topics: readonly string[]): Promise<Row[][]> {
   return (await Promise.all(logs)).flat()
 }
 
-function merge(logs: readonly Row[][], order: ScanInput['order']): Row[] {
+function merge(logs: readonly Row[][], order: TopicsScan['order']): Row[] {
   const isOldest = order === 'oldest'
   const queues = isOldest ? logs.map((log) => [...log]) : logs.map((log) => log.toReversed()).reverse()
   const rank = ([head]: Row[]) => (head ? (isOldest ? 1 : -1) * head.timeMs : Number.POSITIVE_INFINITY)
@@ -136,12 +138,12 @@ const toRow = ({ topic, partition, offset, timestampMs, value }: RecordPreview):
 })
 const listRecords = (events: readonly ScanEvent[]) =>
   events.flatMap((event) => (event.type === 'records' ? event.records : []))
-const scan = (input: ScanInput) => collect(fixture.services.messages.scan(input, CALL_CONTEXT))
+const scan = (input: TopicsScan) => collect(fixture.services.messages.scan(input, CALL_CONTEXT))
 
-function toInput(topics: readonly string[], change: Partial<ScanInput> = {}): ScanInput {
+function toInput(topics: readonly string[], change: Partial<TopicsScan> = {}): TopicsScan {
   return {
     connectionId,
-    topic: 'several',
+    namesTopics: true,
     topics: topics.map((topic) => ({
       topic,
       formats: { key: 'auto', value: isWide(topic) ? 'utf-16le' : 'text' },
@@ -210,7 +212,7 @@ it.for(listSeeds(16))('equals plain reads, page by page (seed %i)', async (seed)
     for (const { effect, message } of progress.caveats) if (effect !== 'advice') notes.add(message)
     if (done.reason === 'end') break
     expect(pageRecords).toHaveLength(limit)
-    page = { ...input, ranges: done.rest, topicId: progress.topicId }
+    page = continueScan(input, { ranges: done.rest, logs: progress.logs })
   }
   // A search does not wait for a partition that has passed the time of a match, so the window sorts its rows.
   expect((isFiltered ? toScanOrder(records, order) : records).map(toRow)).toEqual(expected)
@@ -240,6 +242,14 @@ it('needs about the requests of one topic for the newest records of 200', async 
     expect(proxy.take().length).toBeLessThan(40)
     expect(toScanOrder(records, 'newest').map(toRow)).toEqual(merge(logs, 'newest'))
   }
+})
+
+it('counts the records of all readable topics in one histogram', async () => {
+  const topics = TOPICS.slice(1, 4)
+  const input = { ...toInput(topics), topics: [...topics, 'hidden'], bucketCount: 4 }
+  const { recordCount, edges } = await fixture.services.messages.histogram(input, CALL_CONTEXT)
+  expect(recordCount).toBe((await readPlainly(topics)).flat().length)
+  for (const { topic } of edges ?? []) expect(topics).toContain(topic)
 })
 
 it('exports the merged records with their topics and masks', async () => {
@@ -286,7 +296,7 @@ it.for(listSeeds(2))(
         if (event.type !== 'progress') continue
         if (!hasWritten) await write(TOPICS, random, 40)
         hasWritten = true
-        input = { ...input, ranges: event.rest, topicId: event.topicId }
+        input = continueScan(input, { ranges: event.rest, logs: event.logs })
         if (records.map(toRow).filter(isNew).length >= writtenCount - firstNumber) break
       }
     }

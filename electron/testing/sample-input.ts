@@ -23,7 +23,10 @@ export function sampleInput(schema: unknown, values: Readonly<Record<string, unk
     Object.fromEntries(
       required.map((name) => [name, name in values ? values[name] : sample(properties[name])]),
     )
-  return sampleObject(
-    z.toJSONSchema(schema instanceof z.ZodType ? schema : z.never(), { io: 'input', unrepresentable: 'any' }),
-  )
+  const root = z.toJSONSchema(schema instanceof z.ZodType ? schema : z.never(), {
+    io: 'input',
+    unrepresentable: 'any',
+  })
+  // The last form of a scan or a histogram names one topic.
+  return sampleObject(root.anyOf?.at(-1) ?? root)
 }

@@ -3,14 +3,14 @@
 import { ANY_CHILD } from '#broker/base/paths/value-view'
 import { OPERATIONS, openEnvelope } from '#broker/base/paths/wrappers'
 import type { CallOptions } from '../../define.ts'
-import type { RecordPreview, ScanEvent, ScanInput } from '../../messages.ts'
+import type { RecordPreview, ScanEvent, ScanInput, TopicsScan } from '../../messages.ts'
 import { createSearchFilter, type RecordFilter } from '../../record-filter.ts'
 import { type Condition, toRecordFilter } from '../filter/condition.ts'
 import { parseExpression } from '../filter/parse-expression.ts'
 import { SEARCH_READ_LIMIT } from './scan-request.ts'
 
 /** `messages.scan` of a client. */
-export type Scan = (input: ScanInput, options: CallOptions) => AsyncIterable<ScanEvent>
+export type Scan = (input: ScanInput | TopicsScan, options: CallOptions) => AsyncIterable<ScanEvent>
 
 /** A change of the search that finds a record. */
 export type NearMatch = { readonly note: string } & (
@@ -24,7 +24,7 @@ export type NearMatch = { readonly note: string } & (
 /** Reads the newest records of the scan's range. Returns null if no small change finds one. */
 export async function findNearMatch(
   scan: Scan,
-  { input, ...options }: CallOptions & { readonly input: ScanInput },
+  { input, ...options }: CallOptions & { readonly input: ScanInput | TopicsScan },
 ): Promise<NearMatch | null> {
   if (input.from.type === 'live') return null
   const findRecord = async (filters: RecordFilter[]): Promise<RecordPreview | undefined> => {

@@ -1,6 +1,6 @@
 /** Builds the scan request from the filter and range settings of the message browser (`MessagesView`). */
 
-import { type ScanInput, SEARCH_BUDGET } from '../../messages.ts'
+import { SEARCH_BUDGET, type TopicsScan } from '../../messages.ts'
 import type { PayloadFormats } from '../../payload-formats.ts'
 import type { RecordFilter } from '../../record-filter.ts'
 import type { ConnectionId } from '../../values.ts'
@@ -18,8 +18,7 @@ const MAX_MATCHES = 10_000
 /** What a scan needs beside the view. */
 export interface RequestContext {
   readonly connectionId: ConnectionId
-  readonly topic: string
-  readonly topics?: ScanInput['topics']
+  readonly topics: TopicsScan['topics']
   readonly partitionCount: number
   /** The row limit of an unfiltered scan, from the settings. */
   readonly rowLimit: number
@@ -31,7 +30,7 @@ export interface RequestContext {
 
 /** A scan, or why there is none. */
 export type ScanRequestResult =
-  | { readonly isReady: true; readonly input: ScanInput }
+  | { readonly isReady: true; readonly input: TopicsScan }
   /** The filter or range settings are invalid. */
   | { readonly isReady: false; readonly problem: string }
 
@@ -59,8 +58,7 @@ export function buildScanRequest(view: MessagesView, context: RequestContext): S
     isReady: true,
     input: {
       connectionId: context.connectionId,
-      topic: context.topic,
-      ...(context.topics && { topics: context.topics }),
+      topics: context.topics,
       from,
       to: withLogEnd(to, context.readsToLogEnd),
       order: view.order,
@@ -74,6 +72,7 @@ export function buildScanRequest(view: MessagesView, context: RequestContext): S
       isolation: view.hasUncommitted ? 'readUncommitted' : 'readCommitted',
       formats: context.formats,
       readsWideValues: true,
+      ...(view.isLive && { skipsAhead: true }),
     },
   }
 }
@@ -83,7 +82,7 @@ export function buildScanRequest(view: MessagesView, context: RequestContext): S
  * partition.
  */
 function partitionsToRead(view: MessagesView, context: RequestContext): readonly number[] | string {
-  const { partitionCount } = context
+  const { partitionCount, topics } = context
   const selectedPartitions = parsePartitions(view.partitions, partitionCount)
   if (selectedPartitions === null)
     return `Enter partitions from 0 to ${partitionCount - 1}, for example 3, 7-12.`
@@ -92,7 +91,7 @@ function partitionsToRead(view: MessagesView, context: RequestContext): readonly
     .map(({ value }) => Number(value))
   const nonexistentPartition = requiredPartitions.find((partition) => partition >= partitionCount)
   if (nonexistentPartition !== undefined)
-    return `${context.topics ? `None of the ${context.topic} has a` : `${context.topic} has no`} partition ${nonexistentPartition}. The last partition is ${partitionCount - 1}.`
+    return `${topics.length > 1 ? `None of the ${topics.length} topics has a` : `${topics[0]?.topic} has no`} partition ${nonexistentPartition}. The last partition is ${partitionCount - 1}.`
   const [requiredPartition] = requiredPartitions
   if (requiredPartition === undefined) return selectedPartitions
   return selectedPartitions.length === 0 || selectedPartitions.includes(requiredPartition)

@@ -1,6 +1,6 @@
 /** Finds the fields of a filter that no record has. A typing error would otherwise look like a valid answer. */
 import type { CallOptions } from '../../define.ts'
-import type { RecordPreview, ScanInput } from '../../messages.ts'
+import type { RecordPreview, ScanInput, TopicsScan } from '../../messages.ts'
 import type { FilterTarget, RecordFilter } from '../../record-filter.ts'
 import { targetText } from '../filter/condition.ts'
 import { compileFieldPredicate } from '../filter/field-path.ts'
@@ -45,13 +45,17 @@ export function listUnprovenTargets(filters: readonly RecordFilter[], hasMatch: 
 /** Reads the newest records of a scan's range. Returns null if one has the field, or if none could be checked. */
 export async function checkField(
   scan: Scan,
-  { input, target, ...options }: CallOptions & { readonly input: ScanInput; readonly target: NamedTarget },
+  {
+    input,
+    target,
+    ...options
+  }: CallOptions & { readonly input: ScanInput | TopicsScan; readonly target: NamedTarget },
 ): Promise<UnknownField | null> {
   const from = input.from.type === 'live' ? ({ type: 'earliest' } as const) : input.from
-  const read = async (overrides: Partial<ScanInput>) => {
+  const read = async (overrides: Partial<Pick<ScanInput, 'filters' | 'limit' | 'readLimit'>>) => {
     const rows: RecordPreview[] = []
     const result = { rows, checkedCount: 0, undecodedCount: 0, isWholeRange: false, hasGaps: false }
-    const scanInput: ScanInput = {
+    const scanInput: ScanInput | TopicsScan = {
       ...input,
       from,
       order: 'newest',
@@ -120,7 +124,11 @@ export async function checkField(
 /** Returns a note for each field of a finished scan's filter that no record has, and for a near match. */
 export async function describeUnknownFields(
   scan: Scan,
-  { input, hasMatch, ...options }: CallOptions & { readonly input: ScanInput; readonly hasMatch: boolean },
+  {
+    input,
+    hasMatch,
+    ...options
+  }: CallOptions & { readonly input: ScanInput | TopicsScan; readonly hasMatch: boolean },
 ): Promise<string[]> {
   const notes: string[] = []
   for (const target of listUnprovenTargets(input.filters, hasMatch)) {

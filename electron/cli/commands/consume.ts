@@ -4,8 +4,9 @@ import { countOf } from '#broker/base/count-of'
 import { lacksNothing } from '#contract/caveat'
 import { withLogEnd } from '#contract/logic/records/range'
 import { CSV_HEADER, recordAsCsv, withCsvTopic } from '#contract/logic/records/record-text'
+import { toTopicsScan } from '#contract/logic/records/scan-topics'
 import { describeUnknownFields } from '#contract/logic/records/unknown-fields'
-import { type ScanInput, type WholeRecord } from '#contract/messages'
+import { type ScanInput, type TopicsScan, type WholeRecord } from '#contract/messages'
 import { MAX_DATE_MS } from '#contract/values'
 import type { SavedView } from '#contract/views'
 import { parseIntegerOption, UsageError } from '../../flags/options.ts'
@@ -34,7 +35,7 @@ import {
 } from '../records/read-records.ts'
 import { applyView, findView } from '../records/read-view.ts'
 import { createLineFormatter, reportCaveats } from '../terminal/output.ts'
-import { toPrintableText } from '../terminal/terminal.ts'
+import { EXIT_CODES, toPrintableText } from '../terminal/terminal.ts'
 import { CONSUME_FLAGS } from './consume-flags.ts'
 
 type ConsumeCall = ClusterCall<typeof CONSUME_FLAGS>
@@ -66,48 +67,42 @@ export const consume = clusterCommand({
     if (flags['dry-run'] && flags.group === undefined)
       throw new UsageError('--dry-run needs --group. Without it, consume changes nothing.')
     const choice = await chooseTopics(call)
-    if (choice !== null) return consumeTopics(call, choice)
-    return withTopicSuggestion({ ...call, ...options, topic }, async () => {
-      const scan = { ...(await toScanInput(call, topic)), waitsForRegistry: true }
-      if (flags.group !== undefined) {
-        const { toInput, format } = await createPrinter(call, scan)
-        const toPrinter = async () => ({ input: toInput(scan), format })
-        return consumeInGroup(call, flags.group, { names: [topic], choice, toPrinter })
-      }
-      if (flags.view === undefined) return printRecords(call, scan, { view: null })
-      const view = await findView(call, topic, flags.view)
-      return printRecords(call, await applyView(call, scan, view), { view })
-    })
+    const read = () => consumeTopics(call, choice)
+    return choice.namesTopics ? read() : withTopicSuggestion({ ...call, ...options, topic }, read)
   },
 })
 
-/** Several topics and the scan of any of them. */
-interface Several {
+/** The chosen topics, and the scan of any of them. */
+interface Source {
   readonly choice: TopicChoice
-  readonly toScan: (names: readonly string[]) => Promise<ScanInput>
+  readonly toScan: (names: readonly string[]) => Promise<TopicsScan>
+  readonly view: SavedView | null
 }
 
-/** Each topic has the formats that were chosen for it in the app, unless a flag names one. */
+/** Each topic has the formats that were chosen for it in the app, unless a flag or a view names others. */
 async function consumeTopics(call: ConsumeCall, choice: TopicChoice): Promise<number> {
-  const base = { ...(await toScanInput(call, 'the topics')), waitsForRegistry: true }
+  const { flags } = call
+  const { names, namesTopics } = choice
+  const base = { ...parseSelection(call), namesTopics, waitsForRegistry: true }
   const flagFormats = await readFormatFlags(call)
   const toEntry = async (topic: string) => ({
     topic,
     formats: await chooseFormats({ ...call, ...call.options, topic }, flagFormats),
   })
-  const toScan = async (names: readonly string[]) => ({
+  const toScan = async (topics: readonly string[]) => ({
     ...base,
-    topics: await Promise.all(names.map(toEntry)),
+    topics: await Promise.all(topics.map(toEntry)),
   })
-  const scan = await toScan(choice.names)
-  if (call.flags.group === undefined)
-    return printRecords(call, scan, { view: null, several: { choice, toScan } })
-  const { toInput, format } = await createPrinter(call, scan)
-  const toPrinter = async (topic: string) => ({
-    input: toInput({ ...base, ...(await toEntry(topic)) }),
-    format: (records: readonly WholeRecord[]) => format(records.map((record) => ({ ...record, topic }))),
-  })
-  return consumeInGroup(call, call.flags.group, { names: choice.names, choice, toPrinter })
+  if (flags.group !== undefined) {
+    const { toInput, format } = await createPrinter(call, choice)
+    const toPrinter = async (topics: readonly string[]) => ({ input: toInput(await toScan(topics)), format })
+    return consumeInGroup(call, flags.group, { choice, toPrinter })
+  }
+  if (flags.view === undefined) return printRecords(call, { choice, toScan, view: null })
+  const [topic = ''] = names
+  const view = await findView(call, topic, flags.view)
+  const viewScan = toTopicsScan(await applyView(call, { ...base, ...(await toEntry(topic)) }, view))
+  return printRecords(call, { choice, toScan: async () => viewScan, view })
 }
 
 /** The flags that select and decode records. */
@@ -124,13 +119,18 @@ type RangeFlags = Omit<
 >
 
 export async function toScanInput(call: ClusterCall<RangeFlags>, topic: string): Promise<ScanInput> {
+  const selection = parseSelection(call)
+  const formats = await chooseFormats({ ...call, ...call.options, topic }, await readFormatFlags(call))
+  return { ...selection, topic, formats }
+}
+
+function parseSelection(call: ClusterCall<RangeFlags>): Omit<ScanInput, 'topic'> {
   const { flags, connectionId } = call
   const from = parseAsUsage(() => parseStart(flags.from))
   const to = parseAsUsage(() => parseEnd(flags.to))
   if (isReversedRange(from, to)) throw new UsageError(`--from ${flags.from} is after --to ${flags.to}.`)
   return {
     connectionId,
-    topic,
     from,
     to: withLogEnd(to, flags['read-to-end']),
     order: flags.last === undefined ? 'oldest' : 'newest',
@@ -142,23 +142,19 @@ export async function toScanInput(call: ClusterCall<RangeFlags>, topic: string):
     filters: parseAsUsage(() => parseFilters(flags.filter, flags['case-sensitive'])),
     predicate: flags.where ?? '',
     isolation: flags['read-uncommitted'] ? 'readUncommitted' : 'readCommitted',
-    formats: await chooseFormats({ ...call, ...call.options, topic }, await readFormatFlags(call)),
   }
 }
 
-async function printRecords(
-  call: ConsumeCall,
-  scan: ScanInput,
-  { view, several }: { readonly view: SavedView | null; readonly several?: Several },
-): Promise<number> {
+async function printRecords(call: ConsumeCall, { choice, toScan, view }: Source): Promise<number> {
   const { flags, terminal, options } = call
+  const scan = await toScan(choice.names)
   // A tail reports its caveats while they hold, and not at its end.
   const { client } = flags.follow ? call.backend : call
   const sorter = view && createViewSorter(call, view)
   const limit = sorter === null ? scan.limit : (flags.last ?? Number.MAX_SAFE_INTEGER)
   const viewFormatter = view && flags.print === undefined ? createViewFormatter(call, view) : null
-  const printer = await createPrinter(call, scan)
-  const toInput = (each: ScanInput) => ({ ...printer.toInput(each), limit, readsWideValues: Boolean(view) })
+  const printer = await createPrinter(call, choice)
+  const toInput = (each: TopicsScan) => ({ ...printer.toInput(each), limit, readsWideValues: Boolean(view) })
   const input = toInput(scan)
   const format = viewFormatter?.format ?? printer.format
   let remainingCount = flags.limit ?? Number.POSITIVE_INFINITY
@@ -172,17 +168,16 @@ async function printRecords(
     return terminal.print(await format(printedRecords))
   }
   const tail = {
-    choice: several?.choice ?? null,
-    toInput: async (names: readonly string[] = []) =>
-      several ? toInput(await several.toScan(names)) : input,
+    choice,
+    toInput: async (names: readonly string[]) => toInput(await toScan(names)),
     print: (records: readonly WholeRecord[]) => print(records).then(() => remainingCount > 0),
   }
-  if (scan.topics?.length === 0) return followRecords(call, tail, null).then(() => 0)
+  if (scan.topics.length === 0) return followRecords(call, tail, null).then(() => 0)
   const reportWait = createWaitReporter(terminal)
   const newestRecords: WholeRecord[] = []
   let progress: ReadProgress | null = null
   const events =
-    isPipedRaw(call) && input.order === 'oldest' && sorter === null && several === undefined
+    isPipedRaw(call) && input.order === 'oldest' && sorter === null && !choice.namesTopics
       ? client.messages.readLines(scan, options)
       : client.messages.read(input, options)
   for await (const event of events) {
@@ -201,7 +196,7 @@ async function printRecords(
   if (progress === null) return 0
   // A tail continues behind a transaction, and reports it for as long as it is open.
   const caveats = progress.caveats.filter(({ code }) => !flags.follow || code !== 'held-back')
-  const exitCode = reportCaveats(call, caveats)
+  const exitCode = reportCaveats(call, caveats) || (isBlindSearch(progress) ? EXIT_CODES.failed : 0)
   // After an incomplete read, it is unknown whether the range is empty.
   if (progress.matchedRecords === 0 && lacksNothing(caveats) && !flags.follow)
     terminal.note(describeEmptyResult(flags, scan, progress))
@@ -212,9 +207,15 @@ async function printRecords(
   return exitCode
 }
 
+/** True if the filters could look into no record, or found nothing while some were closed to them. A script must not take that for "no match". */
+function isBlindSearch({ caveats, undecoded, scannedRecords, matchedRecords }: ReadProgress): boolean {
+  const hasMissed = caveats.some(({ code, effect }) => code === 'undecoded' && effect === 'incomplete')
+  return hasMissed && (matchedRecords === 0 || undecoded?.count === scannedRecords)
+}
+
 function describeEmptyResult(
   { filter }: ConsumeCall['flags'],
-  { filters, predicate }: ScanInput,
+  { filters, predicate }: TopicsScan,
   { scannedRecords }: ReadProgress,
 ): string {
   if (filters.length === 0 && predicate === '') return 'There are no records in this range.'
@@ -229,8 +230,9 @@ function isPipedRaw({ flags }: ConsumeCall): boolean {
 }
 
 /** Returns what to read for the chosen output, and the functions that format it. */
-async function createPrinter(call: ConsumeCall, scan: ScanInput) {
+async function createPrinter(call: ConsumeCall, choice: TopicChoice) {
   const { flags, terminal } = call
+  const [onlyTopic = ''] = choice.names
   let isLossReported = false
   const formatLines = ({ bytes, lossyRecord }: ValueLines) => {
     if (lossyRecord !== null && !isLossReported)
@@ -242,28 +244,28 @@ async function createPrinter(call: ConsumeCall, scan: ScanInput) {
   }
   if (flags.print !== undefined || flags.format === 'bytes') {
     const printer = await createTemplatePrinter(call, flags.print)
-    const format = (records: readonly WholeRecord[]) => printer.format(records, scan.topic)
-    return { toInput: (each: ScanInput) => printer.toInput(each), format, formatLines }
+    const format = (records: readonly WholeRecord[]) => printer.format(records, onlyTopic)
+    return { toInput: (each: TopicsScan) => printer.toInput(each), format, formatLines }
   }
-  const toInput = (each: ScanInput) => ({ ...each, includesBytes: flags.format === 'json' })
-  if (flags.format === 'json') return { toInput, format: createJsonFormatter(call, scan.topic), formatLines }
+  const toInput = (each: TopicsScan) => ({ ...each, includesBytes: flags.format === 'json' })
+  if (flags.format === 'json') return { toInput, format: createJsonFormatter(call, onlyTopic), formatLines }
   const formatRaw = (records: readonly WholeRecord[]) => formatLines(toValueLines(records))
-  return { toInput, format: isPipedRaw(call) ? formatRaw : createRecordFormatter(call, scan), formatLines }
+  return { toInput, format: isPipedRaw(call) ? formatRaw : createRecordFormatter(call, choice), formatLines }
 }
 
 /** Returns a function that formats the next records. The header comes before the first records. */
 function createRecordFormatter(
   { flags: { format, spreadsheet } }: ConsumeCall,
-  { topics }: ScanInput,
+  { names, namesTopics }: TopicChoice,
 ): (records: readonly WholeRecord[]) => string {
   if (format === 'raw')
     return (records) => records.map(({ value }) => `${toPrintableText(value.text)}\n`).join('')
   let isFirst = true
-  const topicWidth = Math.max(0, ...(topics ?? []).map(({ topic }) => topic.length))
+  const topicWidth = Math.max(0, ...names.map((name) => name.length))
   let formatLine = createLineFormatter([], [])
   return (records) => {
     if (format === 'csv') {
-      const header = isFirst ? `${topics ? 'topic,' : ''}${CSV_HEADER}` : ''
+      const header = isFirst ? `${namesTopics ? 'topic,' : ''}${CSV_HEADER}` : ''
       isFirst = false
       const form = spreadsheet ? 'spreadsheet' : 'raw'
       return header + records.map((record) => withCsvTopic(recordAsCsv(record, form), record, form)).join('')
@@ -275,14 +277,14 @@ function createRecordFormatter(
     if (isFirst && lines.length > 0) {
       isFirst = false
       lines.unshift([
-        ...(topics ? ['TOPIC'.padEnd(topicWidth)] : []),
+        ...(namesTopics ? ['TOPIC'.padEnd(topicWidth)] : []),
         'PARTITION',
         'OFFSET',
         'TIME',
         'KEY',
         'VALUE',
       ])
-      formatLine = createLineFormatter(lines, topics ? [false, true, true] : [true, true])
+      formatLine = createLineFormatter(lines, namesTopics ? [false, true, true] : [true, true])
     }
     return lines.map((cells) => formatLine(cells)).join('')
   }

@@ -4,6 +4,7 @@ import { countOf } from '#broker/base/count-of'
 import { lacksNothing } from '#contract/caveat'
 import type { TraceEvent } from '#contract/flow'
 import { readCommand } from '../command.ts'
+import { createWaitReporter } from '../connection/wait-for-registry.ts'
 import { listFlag, switchFlag, textFlag } from '../flags.ts'
 import { traceValue } from '../records/trace-value.ts'
 import { printRows, reportGaps } from '../terminal/output.ts'
@@ -22,11 +23,13 @@ export const trace = readCommand({
     const { terminal } = call
     let recordCount = 0
     let isOverBudget = false
+    const reportWait = createWaitReporter(terminal)
     const onEvent = (event: TraceEvent) => {
       if (event.type === 'plan') recordCount = event.recordCount
       isOverBudget ||= event.type === 'budget'
       if (event.type === 'progress')
         terminal.progress(`${event.readCount.toLocaleString('en')} of ${countOf(recordCount, 'record')} read`)
+      if (event.type === 'progress') reportWait(event.waitingFor)
       // The table is in the order of time, so it must wait for the end. A person need not.
       if (event.type === 'matches' && terminal.isWatched)
         terminal.note(

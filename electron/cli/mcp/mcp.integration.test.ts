@@ -181,6 +181,18 @@ describe('a remote cluster', () => {
     expect(cut).toContain(`Only the first ${records.length} of 100 records fit.`)
   })
 
+  it('continues a search without a gap or a repetition, also after a page that was cut', async () => {
+    const places: string[] = []
+    let page = await call('search_records', { ...topic, limit: 100 })
+    for (; ; page = await call('search_records', { ...topic, limit: 100, cursor: page.nextCursor })) {
+      for (const { partition, offset } of page.records) places.push(`${partition}@${offset}`)
+      if (page.nextCursor === undefined) break
+    }
+    const { rows } = await call('run_sql', { connection: 'Shop', query: 'SELECT count(*) FROM people' })
+    expect([places.length, new Set(places).size]).toEqual([Number(rows[0][0]), places.length])
+    expect((await call('search_records', { ...topic, cursor: 'x' })).error).toContain('nextCursor')
+  })
+
   it('only stages changes, which the user then applies in the app', async () => {
     await allow('change')
     expect(await call('delete_topic', topic)).toMatchObject({ state: 'staged' })

@@ -10,6 +10,7 @@ import { incomplete, listMessages } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { withLogEnd } from '#contract/logic/records/range'
 import { runAudit } from '../lab/run-audit.ts'
+import { parseCursor } from '../records/page-cursor.ts'
 import {
   describeTextSearches,
   isReversedRange,
@@ -21,6 +22,7 @@ import {
 import { readRecords, toTextRecord } from '../records/text-records.ts'
 import { traceValue } from '../records/trace-value.ts'
 import { runSql } from '../sql/run-sql.ts'
+import { MAX_RESULT_CHARACTERS } from './limit-result.ts'
 import { clusterTool, type Tool } from './tool.ts'
 
 const MAX_RECORDS = 200
@@ -29,6 +31,8 @@ const MAX_AUDITED_RECORDS = 10
 const MAX_SQL_ROWS = 1_000
 /** Keeps a search of a large topic from running for minutes. */
 const DEFAULT_READ_LIMIT = 200_000
+/** Leaves room for the caveats that the server adds. */
+const MAX_PAGE_CHARACTERS = MAX_RESULT_CHARACTERS - 2_000
 /** In a list, each key, value and header is cut to this length. */
 const LISTED_CHARACTERS = 2_000
 
@@ -66,8 +70,15 @@ export const RECORD_TOOLS: readonly Tool[] = [
         .describe(
           'Maximum number of records to examine in order. Unless you lower it, a search for an id examines up to as many more where the id is likely',
         ),
+      cursor: z
+        .string()
+        .optional()
+        .describe('The nextCursor of the previous page. Leave the other arguments unchanged'),
     },
-    run: async ({ topic, filters, from, to, readToEnd, partitions, order, limit, readLimit }, target) => {
+    run: async (
+      { topic, filters, from, to, readToEnd, partitions, order, limit, readLimit, cursor },
+      target,
+    ) => {
       const range = {
         from: parseStart(from),
         to: withLogEnd(parseEnd(to), readToEnd),
@@ -86,6 +97,7 @@ export const RECORD_TOOLS: readonly Tool[] = [
         {
           topic,
           ...range,
+          ...(cursor !== undefined && parseCursor(cursor, topic)),
           filters: parseFilters(filters, false),
           // A lower limit asks for a small read.
           ...(readLimit >= DEFAULT_READ_LIMIT && { likelyFirst: {} }),
@@ -96,11 +108,23 @@ export const RECORD_TOOLS: readonly Tool[] = [
         ...(await findUnknownFields()),
         ...(records.length === 0 ? describeTextSearches(filters) : []),
       ]
-      return {
-        examinedCount,
-        warnings,
-        isComplete,
-        records: records.map((record) => toTextRecord(record, LISTED_CHARACTERS)),
+      // The page is cut here and not by `limitResult`, because its cursor must cover the records that do not fit.
+      for (let count = records.length; ; ) {
+        const { gapWarning, nextCursor, ...page } = outcome.toPage(count)
+        const isCut = count < records.length
+        const result = {
+          ...(isCut && {
+            cut: `Only the first ${count} of ${records.length} records fit. Use a filter, or nextCursor.`,
+          }),
+          examinedCount,
+          warnings: gapWarning === null ? warnings : [...warnings, gapWarning],
+          isComplete: isComplete && !isCut,
+          ...(nextCursor !== null && { nextCursor }),
+          records: page.records.map((record) => toTextRecord(record, LISTED_CHARACTERS)),
+        }
+        const share = MAX_PAGE_CHARACTERS / JSON.stringify(result).length
+        if (share >= 1 || count <= 1) return result
+        count = Math.max(1, Math.floor(count * share))
       }
     },
   }),

@@ -1,4 +1,4 @@
-/** The topics of `loupe consume A B` and `--topic-pattern`. */
+/** The topics of `loupe consume`: those that it names, and those of `--topic-pattern`. */
 import { systemRuntime } from '#broker'
 import { delay } from '#broker/base/clock'
 import { AppError } from '#contract/errors'
@@ -15,6 +15,8 @@ const MAX_LOOKUP_INTERVAL_MS = 60_000
 
 export interface TopicChoice {
   readonly names: readonly string[]
+  /** False for one topic without a pattern, whose output does not name it. */
+  readonly namesTopics: boolean
   /** The named topics that the login does not see. */
   readonly missingNames: readonly string[]
   /** Returns the wanted topics that have appeared since the last call. It asks the cluster only if that is due. */
@@ -22,19 +24,20 @@ export interface TopicChoice {
   waitForNew(signal: AbortSignal): Promise<readonly TopicSummary[]>
 }
 
-/** Returns null for one topic without a pattern. @throws UsageError, or AppError if nothing matches. */
-export async function chooseTopics(call: ClusterCall<typeof CONSUME_FLAGS>): Promise<TopicChoice | null> {
+/** @throws UsageError, or AppError if nothing matches. */
+export async function chooseTopics(call: ClusterCall<typeof CONSUME_FLAGS>): Promise<TopicChoice> {
   const { args, flags, terminal, connectionId, options } = call
   const source = flags['topic-pattern']
   if (source === undefined && args.length === 0) throw new UsageError('Name a topic, or use --topic-pattern.')
-  if (source === undefined && args.length === 1) return null
-  if (flags.view !== undefined) throw new UsageError('A view belongs to one topic. Name only that topic.')
+  const namesTopics = source !== undefined || args.length > 1
+  if (namesTopics && flags.view !== undefined)
+    throw new UsageError('A view belongs to one topic. Name only that topic.')
   const pattern = source === undefined ? null : await compile(source)
   const list = async () =>
     (await call.backend.client.topics.list({ connectionId }, options)).filter(
       ({ name, isInternal }) => args.includes(name) || (!isInternal && pattern?.matches(name) === true),
     )
-  const needsList = pattern !== null || flags.follow || flags.group !== undefined
+  const needsList = pattern !== null || (namesTopics && (flags.follow || flags.group !== undefined))
   const knownNames = new Set(needsList ? (await list()).map(({ name }) => name) : args)
   const names = [...new Set([...args, ...knownNames])]
   if (names.length > MAX_SCAN_TOPICS)
@@ -76,7 +79,7 @@ export async function chooseTopics(call: ClusterCall<typeof CONSUME_FLAGS>): Pro
       dueAtMs = Math.max(dueAtMs, performance.now() + LOOKUP_INTERVAL_MS)
     }
   }
-  return { names, missingNames, findNew, waitForNew }
+  return { names, namesTopics, missingNames, findNew, waitForNew }
 }
 
 async function compile(source: string) {

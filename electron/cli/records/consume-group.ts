@@ -11,37 +11,31 @@ import { reportCaveats } from '../terminal/output.ts'
 import { EXIT_CODES } from '../terminal/terminal.ts'
 import { TrackedOutput } from '../terminal/tracked-output.ts'
 import type { TopicChoice } from './choose-topics.ts'
-import { AssignmentReader, type GroupRead, type TopicPrinter } from './read-assignment.ts'
+import { AssignmentReader, type GroupPrinter, type GroupRead } from './read-assignment.ts'
 
 type ConsumeCall = ClusterCall<typeof CONSUME_FLAGS>
 
 /** With these flags, the group would get past records that were not printed. */
 const SELECTING_FLAGS = ['to', 'partition', 'last', 'filter', 'where', 'view'] as const
 
-/** The topics of the member. With a `choice`, a member that follows joins again when it has found more. */
+/** The topics of the member. A member that follows joins again when it has found more. */
 interface GroupTopics {
-  readonly names: readonly string[]
-  readonly choice: TopicChoice | null
-  readonly toPrinter: (topic: string) => Promise<TopicPrinter>
+  readonly choice: TopicChoice
+  readonly toPrinter: (topics: readonly string[]) => Promise<GroupPrinter>
 }
 
 /** Returns the exit code. */
-export async function consumeInGroup(
-  call: ConsumeCall,
-  groupId: string,
-  { names, choice, toPrinter }: GroupTopics,
-) {
+export async function consumeInGroup(call: ConsumeCall, groupId: string, { choice, toPrinter }: GroupTopics) {
   const { flags, terminal } = call
   const start = chooseStart(flags, groupId)
-  const missingNames = choice?.missingNames ?? []
+  const { names, missingNames } = choice
   const missingCode = reportCaveats(
     call,
     missingNames.map((name) =>
       incomplete('unreadable', `The topic ${name} does not exist, or you may not see it.`),
     ),
   )
-  const findMore = async (signal: AbortSignal) =>
-    (await choice?.waitForNew(signal))?.map(({ name }) => name) ?? []
+  const findMore = async (signal: AbortSignal) => (await choice.waitForNew(signal)).map(({ name }) => name)
   const topics = names.filter((name) => !missingNames.includes(name))
   if (topics.length === 0 && !flags.follow) return missingCode
   if (topics.length === 0) topics.push(...(await findMore(terminal.signal)))
@@ -50,9 +44,9 @@ export async function consumeInGroup(
   const output = new TrackedOutput(terminal)
   const limit = { remainingCount: flags.limit ?? Number.POSITIVE_INFINITY }
   for (;;) {
-    const printers = await Promise.all(topics.map(toPrinter))
+    const printer = await toPrinter(topics)
     const [search, growth] = [new AbortController(), new AbortController()]
-    if (choice !== null && flags.follow)
+    if (choice.namesTopics && flags.follow)
       findMore(search.signal).then(
         (found) => {
           topics.push(...found)
@@ -60,14 +54,14 @@ export async function consumeInGroup(
         },
         () => {}, // the member has left
       )
-    const member = { groupId, start, confirmation, printers, output, limit, growth: growth.signal }
+    const member = { groupId, start, confirmation, printer, output, limit, growth: growth.signal }
     const exitCode = await readAsMember(call, member).finally(() => search.abort())
     if (!growth.signal.aborted || terminal.signal.aborted || limit.remainingCount === 0)
       return exitCode || missingCode
   }
 }
 
-interface Member extends Pick<GroupRead, 'printers' | 'output' | 'limit'> {
+interface Member extends Pick<GroupRead, 'printer' | 'output' | 'limit'> {
   readonly groupId: string
   readonly start: 'earliest' | 'latest'
   readonly confirmation: string
@@ -76,10 +70,10 @@ interface Member extends Pick<GroupRead, 'printers' | 'output' | 'limit'> {
 }
 
 async function readAsMember(call: ConsumeCall, member: Member): Promise<number> {
-  const { groupId, start, confirmation, printers, output, limit } = member
+  const { groupId, start, confirmation, printer, output, limit } = member
   const { flags, terminal, connectionId } = call
   const { client } = call.backend
-  const topics = printers.map(({ input }) => input.topic)
+  const topics = printer.input.topics.map(({ topic }) => topic)
   const stop = AbortSignal.any([terminal.signal, member.growth])
   const group = { connectionId, groupId, confirmation }
   const { memberKey } = await client.groups.join({ ...group, topics, start }, call.options)
@@ -113,7 +107,7 @@ async function readAsMember(call: ConsumeCall, member: Member): Promise<number> 
       }
       terminal.progress('')
       terminal.report(caveats)
-      const read = { call, printers, output, limit, isFollowing: flags.follow }
+      const read = { call, printer, output, limit, isFollowing: flags.follow }
       const reader = new AssignmentReader(
         { ...read, stop: AbortSignal.any([stop, revocation.signal]) },
         starts,

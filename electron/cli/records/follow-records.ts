@@ -1,24 +1,18 @@
 /** `loupe consume --follow`: the tail starts at the offsets where the scan has ended, so that no record is missed or repeated. */
 
-import { systemRuntime } from '#broker'
-import { delay } from '#broker/base/clock'
-import type { Caveat } from '#contract/caveat'
-import type { ScanInput, ScanRange, WholeRecord } from '#contract/messages'
+import { continueScan } from '#contract/logic/records/scan-topics'
+import type { ScanRange, TopicsScan, WholeRecord } from '#contract/messages'
 import type { TopicSummary } from '#contract/topics'
 import type { ClusterCall } from '../call.ts'
-import { createWaitReporter } from '../connection/wait-for-registry.ts'
 import type { Flags } from '../flags.ts'
-import { describeCaveat } from '../watch-caveats.ts'
 import type { TopicChoice } from './choose-topics.ts'
 import type { ReadProgress } from './read-records.ts'
-
-/** Not every broker knows a new topic at once. */
-const NEW_TOPIC_RETRIES = { count: 5, pauseMs: 500 }
+import { createTailReporter } from './tail-reporter.ts'
 
 export interface Tail {
-  /** Returns the scan of these topics, or without them that of the command's one topic. */
-  readonly toInput: (names?: readonly string[]) => Promise<ScanInput & { readonly includesBytes?: boolean }>
-  readonly choice: TopicChoice | null
+  /** Returns the scan of these topics. */
+  readonly toInput: (names: readonly string[]) => Promise<TopicsScan & { readonly includesBytes?: boolean }>
+  readonly choice: TopicChoice
   /** Returns false at the limit. */
   readonly print: (records: readonly WholeRecord[]) => Promise<boolean>
 }
@@ -27,7 +21,6 @@ export interface Tail {
 export async function followRecords(call: ClusterCall<Flags>, tail: Tail, scanned: ReadProgress | null) {
   const { terminal, options } = call
   const { choice } = tail
-  const reportWait = createWaitReporter(terminal)
   let ranges: ScanRange[] = (scanned?.partitions ?? []).map(
     ({ topic, partition, toOffset, position, error }) => ({
       topic,
@@ -36,61 +29,46 @@ export async function followRecords(call: ClusterCall<Flags>, tail: Tail, scanne
       to: Number.MAX_SAFE_INTEGER,
     }),
   )
-  let topicId = scanned?.topicId
-  let reportedCaveats: string[] = []
+  let logs = scanned?.logs
   // The tail meets the failures of the scan again, which were reported.
-  const scanFailures = new Set(
-    scanned?.caveats.flatMap(({ code, message }) => (code === 'unreadable' ? message : [])),
-  )
+  const report = createTailReporter(terminal, {
+    reported: scanned?.caveats.filter(({ code }) => code === 'unreadable'),
+  })
   // A topic that has failed was reported, and has no offsets at which a tail could start.
-  let names = choice?.names.filter((name) => ranges.some(({ topic }) => topic === name))
-  let retryCount = 0
+  const names = choice.names.filter((name) => ranges.some(({ topic = name }) => topic === name))
   /** A new topic is read from its start. */
   const add = (topics: readonly TopicSummary[]) => {
-    retryCount = NEW_TOPIC_RETRIES.count
     for (const { name: topic, partitionCount } of topics) {
-      if (names?.includes(topic)) continue // it was created between the list and the scan
-      names = [...(names ?? []), topic]
+      if (names.includes(topic)) continue // it was created between the list and the scan
+      names.push(topic)
       for (let partition = 0; partition < partitionCount; partition += 1)
         ranges.push({ topic, partition, from: 0, to: Number.MAX_SAFE_INTEGER })
     }
   }
-  /** Returns true to start again with other topics. Only a progress event tells how far the printed records reach. */
+  /** Returns true to start again with more topics. Only a progress event tells how far the printed records reach. */
   const follow = async () => {
     const input = await tail.toInput(names)
     const filters = [...input.filters, ...toTimeFilters(input.from)]
-    const live = { ...input, from: { type: 'live' }, ranges, topicId, filters } as const
+    const live = continueScan({ ...input, from: { type: 'live' }, filters } as const, { ranges, logs })
     for await (const event of call.backend.client.messages.read(live, options)) {
       if (event.type === 'records' && !(await tail.print(event.records))) return false
       if (event.type !== 'progress') continue
       ranges = event.rest
-      topicId = event.topicId
-      if (event.failedTopics?.length && retryCount > 0) {
-        retryCount -= 1
-        await delay(systemRuntime.clock, NEW_TOPIC_RETRIES.pauseMs, options.signal)
-        return true
-      }
-      reportWait(event.waitingFor)
-      // A count that grows is no news.
-      const toKey = ({ code, message }: Caveat) =>
-        code === 'unreadable' || code === 'replaced' ? message : code
-      for (const caveat of event.caveats)
-        if (!scanFailures.delete(caveat.message) && !reportedCaveats.includes(toKey(caveat)))
-          terminal.note(describeCaveat(caveat))
-      reportedCaveats = event.caveats.map(toKey)
-      const topics = (await choice?.findNew()) ?? []
+      logs = event.logs
+      report(event)
+      const topics = await choice.findNew()
       if (topics.length === 0) continue
       add(topics)
       return true
     }
     return false
   }
-  if (choice !== null && names?.length === 0) add(await choice.waitForNew(options.signal))
+  if (names.length === 0) add(await choice.waitForNew(options.signal))
   while (await follow());
 }
 
 /** A live tail has no start time, but a record that arrives late must still lie in the range. */
-function toTimeFilters(from: ScanInput['from']): ScanInput['filters'] {
+function toTimeFilters(from: TopicsScan['from']): TopicsScan['filters'] {
   if (from.type !== 'timestamp') return []
   const comparison = { operator: 'atLeast', isNegated: false, isCaseSensitive: true } as const
   return [{ ...comparison, target: { type: 'time' }, value: String(from.timestampMs) }]

@@ -1,7 +1,7 @@
 /** `loupe consume --print` and `--format bytes`. A template prints the same bytes as that of `kcat -f`. */
 import { isUtf8 } from 'node:buffer'
 import { advice, approximate } from '#contract/caveat'
-import type { ScanInput, WholeRecord } from '#contract/messages'
+import type { TopicsScan, WholeRecord } from '#contract/messages'
 import { UsageError } from '../../flags/options.ts'
 import type { ClusterContext } from '../read-cluster.ts'
 import type { Terminal } from '../terminal/terminal.ts'
@@ -103,14 +103,14 @@ export async function createTemplatePrinter(call: TemplateCall, template: string
   let valueCount = 0
   return {
     /** Decodes only for filters and masks, so that stored bytes need no registry. */
-    toInput(scan: ScanInput) {
+    toInput(scan: TopicsScan) {
       const needsText = isMasking || scan.filters.length > 0 || scan.predicate !== ''
-      const toFormats = ({ formats }: Pick<ScanInput, 'formats'>) => {
+      const toFormats = ({ formats = scan.formats }: Pick<TopicsScan, 'formats'>) => {
         const choose = (part: Part) => (needsText || isDecoded[part] ? (formats?.[part] ?? 'auto') : 'hex')
         return { key: choose('key'), value: choose('value') }
       }
-      const topics = scan.topics?.map((entry) => ({ ...entry, formats: toFormats(entry) }))
-      return { ...scan, formats: toFormats(scan), topics, includesBytes: true }
+      const topics = scan.topics.map((entry) => ({ ...entry, formats: toFormats(entry) }))
+      return { ...scan, topics, includesBytes: true }
     },
     format(records: readonly WholeRecord[], topic: string): Buffer | string {
       if (

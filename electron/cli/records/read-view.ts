@@ -62,7 +62,8 @@ export async function applyView(
   const request = buildScanRequest(
     { ...search, isLive: false },
     {
-      ...scan,
+      connectionId: scan.connectionId,
+      topics: [{ topic: scan.topic }],
       partitionCount: MAX_PARTITION_COUNT,
       rowLimit: 1,
       timeZone: await readTimeZone(call),

@@ -4,15 +4,16 @@ import { randomUUID } from 'node:crypto'
 import { z } from 'zod'
 import { lacksNothing } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import { toScanOrder } from '#contract/logic/records/scan-order'
 import { describeUnknownFields } from '#contract/logic/records/unknown-fields'
-import type { ScanInput, WholeRecord } from '#contract/messages'
+import type { ReadEvent, ScanInput, WholeRecord } from '#contract/messages'
 import type { PayloadInput } from '#contract/producing'
 import { type PartitionerChoice, withPartitioner } from '#contract/write-plan'
 import { asSentence } from '../../services/shared/runtime/sentence.ts'
 import type { ClusterContext } from '../read-cluster.ts'
 import { describeCaveat } from '../watch-caveats.ts'
+import { cutPage } from './cut-page.ts'
 import { findTopicEncoding, type TopicEncoding, toPayloadInput } from './encode-records.ts'
+import { formatCursor } from './page-cursor.ts'
 import { chooseFormats, type ReadProgress, withTopicSuggestion } from './read-records.ts'
 
 export const RecordInput = z.strictObject({
@@ -98,31 +99,37 @@ export async function readRecords(
   const { client, connectionId, options } = target
   const context = { ...target, ...options, topic: input.topic }
   const formats = await chooseFormats(context)
-  const records: WholeRecord[] = []
-  let progress: ReadProgress | null = null
-  let isAtEnd = false
+  const rows: WholeRecord[] = []
   // No JavaScript condition: it sees unmasked records, and its error message could reveal them.
   const scan = { ...input, connectionId, formats, predicate: '', isolation: 'readCommitted' } as const
-  await withTopicSuggestion(context, async () => {
+  const { progress, done } = await withTopicSuggestion(context, async () => {
+    const last: { progress?: ReadProgress; done?: Extract<ReadEvent, { type: 'done' }> } = {}
     for await (const event of client.messages.read(scan, options)) {
-      if (event.type === 'records') records.push(...event.records)
-      else if (event.type === 'progress') progress = event
-      else isAtEnd = event.reason === 'end' && event.rest.length === 0
+      if (event.type === 'records') rows.push(...event.records)
+      else if (event.type === 'progress') last.progress = event
+      else last.done = event
     }
+    return last
   })
-  const describe = (last: ReadProgress | null) => {
-    const caveats = last?.caveats ?? []
-    return {
-      examinedCount: last?.scannedRecords ?? 0,
-      warnings: caveats.map((caveat) => describeCaveat(caveat, 'readToEnd')),
-      isComplete: isAtEnd && lacksNothing(caveats),
-    }
+  const toPage = (limit: number) => {
+    const { records, rest, gapWarning } = cutPage(rows, done ?? { rest: [] }, { ...input, limit })
+    const nextCursor = rest.length === 0 ? null : formatCursor(input.topic, progress?.topicId ?? null, rest)
+    return { records, gapWarning, nextCursor }
   }
-  const findUnknownFields = () =>
-    describeUnknownFields(client.messages.scan, { ...options, input: scan, hasMatch: records.length > 0 })
-  const shownRecords = input.likelyFirst ? toScanOrder(records, input.order).slice(0, input.limit) : records
-  isAtEnd &&= shownRecords.length === records.length
-  return { ...describe(progress), isAtEnd, records: shownRecords, findUnknownFields }
+  const { records, nextCursor } = toPage(input.limit)
+  const caveats = progress?.caveats ?? []
+  const isAtEnd = done?.reason === 'end' && nextCursor === null
+  return {
+    examinedCount: progress?.scannedRecords ?? 0,
+    warnings: caveats.map((caveat) => describeCaveat(caveat, 'readToEnd')),
+    isComplete: isAtEnd && lacksNothing(caveats),
+    isAtEnd,
+    records,
+    /** Returns the first records, and how to get the others. */
+    toPage,
+    findUnknownFields: () =>
+      describeUnknownFields(client.messages.scan, { ...options, input: scan, hasMatch: rows.length > 0 }),
+  }
 }
 
 export function toTextRecord(

@@ -1,8 +1,12 @@
 /** Finds the offsets that a trace must read. It reads no record. */
+
+import { partitionKey } from '#broker/base/partition-key'
+import type { Runtime } from '#broker/base/runtime'
 import type { ScanRange } from '#contract/messages'
 import { formatItemError } from '../shared/cluster/cluster-access.ts'
 import type { OffsetSource } from '../shared/cluster/outage.ts'
 import { EARLIEST, LATEST, readOffsets } from '../shared/offsets/read-offsets.ts'
+import { withoutPartitionWait, withPartitionWait } from '../shared/records/await-partitions.ts'
 
 export interface PlannedTopic {
   readonly topic: string
@@ -14,13 +18,57 @@ export interface PlannedTopic {
   recordCount: number
   /** Why the offsets of the topic, or of one of its partitions, are unknown. */
   problem: string | null
+  /** The partitions whose broker does not answer, and can come back. `planAwaited` plans them. */
+  awaitedPartitions: number[]
 }
 
+interface Waiting {
+  readonly signal: AbortSignal
+  readonly runtime: Pick<Runtime, 'clock' | 'random'>
+}
+
+type Period = { readonly fromMs: number | null }
+
+/** Waits for the cluster as a whole, but not for single partitions. */
 export async function planTrace(
   client: OffsetSource,
-  { topics, fromMs }: { readonly topics: readonly string[]; readonly fromMs: number | null },
+  { topics, fromMs }: Period & { readonly topics: readonly string[] },
+  { signal, runtime }: Waiting,
+): Promise<PlannedTopic[]> {
+  const awaited = new Set<string>()
+  const source = withoutPartitionWait(
+    client,
+    (topic, partition) => awaited.add(partitionKey({ topic, partition })),
+    { signal, runtime },
+  )
+  const isAwaited = (topic: string, partition: number) => awaited.has(partitionKey({ topic, partition }))
+  return planPartitions(source, { topics, fromMs, isWanted: () => true, isAwaited }, signal)
+}
+
+/** Plans the `awaitedPartitions` of these topics, once their brokers answer or the wait has lasted too long. */
+export function planAwaited(
+  client: OffsetSource,
+  { planned, fromMs }: Period & { readonly planned: readonly PlannedTopic[] },
+  { signal, runtime }: Waiting,
+): Promise<PlannedTopic[]> {
+  const awaited = new Map(planned.map(({ topic, awaitedPartitions }) => [topic, new Set(awaitedPartitions)]))
+  const isWanted = (topic: string, partition: number) => awaited.get(topic)?.has(partition) === true
+  const query = { topics: [...awaited.keys()], fromMs, isWanted, isAwaited: () => false }
+  return planPartitions(withPartitionWait(client, isWanted, { signal, runtime }), query, signal)
+}
+
+interface Query extends Period {
+  readonly topics: readonly string[]
+  readonly isWanted: (topic: string, partition: number) => boolean
+  readonly isAwaited: (topic: string, partition: number) => boolean
+}
+
+async function planPartitions(
+  client: OffsetSource,
+  query: Query,
   signal: AbortSignal,
 ): Promise<PlannedTopic[]> {
+  const { topics, fromMs, isWanted, isAwaited } = query
   const metadata = await client.metadata({ fresh: true, signal })
   const plan = new Map<string, PlannedTopic>(
     topics.map((topic) => {
@@ -28,11 +76,24 @@ export async function planTrace(
         ? null
         : 'The topic does not exist, or you may not describe it.'
       const topicId = metadata.topics.get(topic)?.topicId ?? null
-      return [topic, { topic, topicId, ranges: [], logStartOffsets: new Map(), recordCount: 0, problem }]
+      return [
+        topic,
+        {
+          topic,
+          topicId,
+          ranges: [],
+          logStartOffsets: new Map(),
+          recordCount: 0,
+          problem,
+          awaitedPartitions: [],
+        },
+      ]
     }),
   )
   const partitions = [...plan.keys()].flatMap((topic) =>
-    (metadata.topics.get(topic)?.partitions ?? []).map(({ partition }) => ({ topic, partition })),
+    (metadata.topics.get(topic)?.partitions ?? [])
+      .filter(({ partition }) => isWanted(topic, partition))
+      .map(({ partition }) => ({ topic, partition })),
   )
   const readAt = (timestampMs: number) =>
     readOffsets(
@@ -50,7 +111,8 @@ export async function planTrace(
     const [entry, start, end] = [plan.get(topic), starts[index], ends[index]]
     if (entry === undefined || start === undefined || end === undefined) continue
     const error = start.error ?? end.error ?? logStarts[index]?.error ?? null
-    if (error !== null)
+    if (error !== null && isAwaited(topic, partition)) entry.awaitedPartitions.push(partition)
+    else if (error !== null)
       entry.problem ??= `Partition ${partition} could not be read: ${formatItemError(error)}`
     // The start is -1 if the period has no record.
     else if (start.offset >= 0 && start.offset < end.offset) {

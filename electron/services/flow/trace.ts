@@ -7,6 +7,8 @@
  * from being read, and the share that a small topic does not need goes to the large ones.
  *
  * The records of a value are close in time. So the first hit interrupts the large topics, and they all read that time first.
+ *
+ * Partitions whose broker does not answer are planned in the background, and are searched after the others.
  */
 
 import { systemRuntime } from '#broker'
@@ -15,6 +17,7 @@ import { countOf } from '#broker/base/count-of'
 import { groupBy } from '#broker/base/group-by'
 import { clampInt64 } from '#broker/base/int64'
 import { describeError } from '#broker/base/logger'
+import type { Runtime } from '#broker/base/runtime'
 import type { AppServices } from '#contract'
 import { type Caveat, incomplete, mergeCaveats } from '#contract/caveat'
 import type { TracedRecord, TracedTopic, TraceEvent } from '#contract/flow'
@@ -22,16 +25,17 @@ import { toScanOrder } from '#contract/logic/records/scan-order'
 import { type ReadEvent, type ScanInput, SEARCH_BUDGET, type SearchBudget } from '#contract/messages'
 import type { PayloadFormats } from '#contract/payload-formats'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
-import { Outage, outlastOutage } from '../shared/cluster/outage.ts'
+import { Outage } from '../shared/cluster/outage.ts'
 import type { Traffic } from '../shared/cluster/traffic.ts'
 import { COORDINATOR_TIMEOUT_MS, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
+import { describeAwaited, describeUnreadable } from '../shared/records/omissions.ts'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
 import type { TopicEvent } from '../shared/records/topic-events.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
 import { watchValue } from '../shared/runtime/watch.ts'
 import { isLargeTopic, planRound } from './plan-round.ts'
-import { type PlannedTopic, planTrace } from './plan-trace.ts'
+import { type PlannedTopic, planAwaited, planTrace } from './plan-trace.ts'
 import { TracedValue } from './traced-value.ts'
 
 const TRACE_LIMITS = { matchesPerTopic: 100, matches: 1_000, readersPerTopic: 100, hitTimes: 2 }
@@ -48,6 +52,8 @@ export interface TraceContext {
   readonly signal: AbortSignal
   /** Default: `SEARCH_BUDGET`. */
   readonly budget?: SearchBudget
+  /** Default: the system's. */
+  readonly runtime?: Pick<Runtime, 'clock' | 'random'>
 }
 
 /** `ranges` shrinks to what is still unread. */
@@ -78,17 +84,14 @@ interface Share {
 }
 
 export async function* trace(input: TraceInput, context: TraceContext): AsyncGenerator<TraceEvent> {
-  const plan = await planTrace(
-    outlastOutage(context.client, { signal: context.signal }),
-    input,
-    context.signal,
-  )
-  const topics = plan.filter(({ ranges }) => ranges.length > 0)
+  const plan = await planTrace(context.client, input, { runtime: systemRuntime, ...context })
+  const hasWork = ({ ranges, awaitedPartitions }: PlannedTopic) =>
+    ranges.length + awaitedPartitions.length > 0
+  const topics = plan.filter(hasWork)
   const recordCount = topics.reduce((sum, topic) => sum + topic.recordCount, 0)
   yield { type: 'plan', topicCount: plan.length, recordCount, topics: topics.map(({ topic }) => topic) }
-  for (const { topic, ranges, problem } of plan)
-    if (ranges.length === 0 && problem !== null)
-      yield toTopicEvent(topic, [incomplete('unreadable', problem)])
+  for (const { topic, problem } of plan.filter((each) => !hasWork(each)))
+    if (problem !== null) yield toTopicEvent(topic, [incomplete('unreadable', problem)])
   const controller = new AbortController()
   const signal = AbortSignal.any([context.signal, controller.signal])
   // The limit of matches bounds the events, and a slow caller gets only the latest progress.
@@ -129,6 +132,10 @@ class TraceRun {
   readonly #hitTimesMs: number[] = []
   #largeSearches: readonly TopicSearch[] = []
   readonly #firstHit = new AbortController()
+  /** The searches that have partitions without a plan. */
+  #awaitingSearches: readonly TopicSearch[] = []
+  /** What the open reads are waiting for, by topic. */
+  readonly #waits = new Map<string, string>()
 
   constructor(input: TraceInput, context: TraceContext, emit: (event: TraceEvent | null) => void) {
     this.#input = input
@@ -138,14 +145,20 @@ class TraceRun {
   }
 
   takeProgress(): TraceEvent {
-    return { type: 'progress', readCount: this.#readCount, endedTopics: this.#endedTopics.splice(0) }
+    const awaited = this.#awaitingSearches.map(({ topic, awaitedPartitions }) => ({
+      topic,
+      partitions: awaitedPartitions,
+    }))
+    const waitingFor = describeAwaited(awaited) ?? this.#waits.values().next().value
+    const endedTopics = this.#endedTopics.splice(0)
+    return { type: 'progress', readCount: this.#readCount, endedTopics, ...(waitingFor && { waitingFor }) }
   }
 
   /** Never rejects. */
   async search(topics: readonly PlannedTopic[]): Promise<void> {
     const { signal, budget = SEARCH_BUDGET } = this.#context
-    const { clock } = systemRuntime
-    const endMs = clock.monotonicMs() + budget.durationMs
+    const { clock } = this.#context.runtime ?? systemRuntime
+    let endMs = clock.monotonicMs() + budget.durationMs
     const findRest = (): SearchBudget =>
       this.#input.allowsLarge
         ? { sizeBytes: Number.POSITIVE_INFINITY, durationMs: Number.POSITIVE_INFINITY }
@@ -160,8 +173,17 @@ class TraceRun {
         return { ...topic, records: [], caveats, wasSearched: false, earlyCount: 0, hasReadAhead: false }
       })
     this.#largeSearches = searches.filter(isLargeTopic)
+    this.#awaitingSearches = searches.filter(({ awaitedPartitions }) => awaitedPartitions.length > 0)
+    const whenPlanned = this.#awaitingSearches.length > 0 ? this.#planAwaited() : null
+    if (whenPlanned !== null) this.#emit(null)
     while (searches.length > 0 && canRead()) {
-      const lanes = planRound(searches, findRest()).map(async ({ groups, parallelCount, share }) => {
+      const readable = searches.filter(({ ranges }) => ranges.length > 0)
+      if (readable.length === 0 && whenPlanned !== null) {
+        const startMs = clock.monotonicMs()
+        this.#addPlans(await whenPlanned)
+        endMs += clock.monotonicMs() - startMs
+      }
+      const lanes = planRound(readable, findRest()).map(async ({ groups, parallelCount, share }) => {
         const { signal: firstHit } = this.#firstHit
         const interrupt = groups[0]?.some(isLargeTopic) && !firstHit.aborted ? firstHit : undefined
         await inParallel(groups, parallelCount, async (group) => {
@@ -173,22 +195,58 @@ class TraceRun {
         })
       })
       await Promise.all(lanes)
-      searches = searches.filter(({ ranges }) => ranges.length > 0)
+      searches = searches.filter(
+        ({ ranges, awaitedPartitions }) => ranges.length + awaitedPartitions.length > 0,
+      )
     }
     const isAtLimit = this.#matchCount >= TRACE_LIMITS.matches
     if (searches.length > 0 && !isAtLimit && !signal.aborted) this.#emit({ type: 'budget' })
     for (const search of signal.aborted ? [] : searches) {
       const reason = isAtLimit ? `stops after ${TRACE_LIMITS.matches} matches` : 'has spent its budget'
       const unread = `${countOf(countOffsets(search.ranges), 'record')} of ${search.recordCount.toLocaleString('en')}`
+      const error = 'Its broker does not answer.'
       search.caveats.push(
-        incomplete(
-          'limited',
-          `The trace ${reason}, and has not read ${search.hasReadAhead ? '' : 'the oldest '}${unread}.`,
-        ),
+        ...describeUnreadable(search.awaitedPartitions.map((partition) => ({ partition, error }))),
       )
+      if (search.ranges.length > 0)
+        search.caveats.push(
+          incomplete(
+            'limited',
+            `The trace ${reason}, and has not read ${search.hasReadAhead ? '' : 'the oldest '}${unread}.`,
+          ),
+        )
       this.#endings.push(this.#endTopic(search))
     }
+    this.#awaitingSearches = []
     await Promise.all(this.#endings)
+  }
+
+  /** Never rejects. */
+  #planAwaited(): Promise<readonly PlannedTopic[]> {
+    const { client, signal, runtime = systemRuntime } = this.#context
+    const planned = this.#awaitingSearches
+    return planAwaited(client, { planned, fromMs: this.#input.fromMs }, { signal, runtime }).catch(
+      (error: unknown) =>
+        planned.map((topic) => ({ ...topic, ranges: [], recordCount: 0, problem: describeError(error) })),
+    )
+  }
+
+  #addPlans(plans: readonly PlannedTopic[]): void {
+    const planByTopic = new Map(plans.map((plan) => [plan.topic, plan]))
+    for (const search of this.#awaitingSearches) {
+      const plan = planByTopic.get(search.topic)
+      search.awaitedPartitions = []
+      search.ranges = plan?.ranges ?? []
+      search.recordCount += plan?.recordCount ?? 0
+      // The new partitions can have newer matches than those that were found, so they have a limit of their own.
+      search.earlyCount = search.records.length
+      for (const [partition, offset] of plan?.logStartOffsets ?? [])
+        search.logStartOffsets.set(partition, offset)
+      if (plan?.problem) search.caveats.push(incomplete('unreadable', plan.problem))
+      if (search.ranges.length === 0) this.#endings.push(this.#endTopic(search))
+    }
+    this.#awaitingSearches = []
+    this.#emit(null)
   }
 
   /** Continues the searches. A search keeps ranges only if it has ended because of a budget or of the trace's limit. */
@@ -264,21 +322,25 @@ class TraceRun {
       this.#readCount += event.scannedRecords - (progress?.scannedRecords ?? 0)
       this.#readBytes += event.scannedBytes - (progress?.scannedBytes ?? 0)
       share.progress = event
-      if (event.scannedRecords > 0) this.#emit(null)
+      if (event.waitingFor === undefined) this.#waits.delete(topic)
+      else this.#waits.set(topic, event.waitingFor)
+      if (event.scannedRecords > 0 || event.waitingFor !== progress?.waitingFor) this.#emit(null)
       return true
     }
+    this.#waits.delete(topic)
     search.ranges = []
     search.earlyCount += progress?.ahead?.rowCount ?? 0
-    search.hasReadAhead ||= progress?.ahead !== undefined
+    search.hasReadAhead ||= (progress?.ahead?.scannedRecords ?? 0) > 0
     if (event.type === 'error') caveats.push(incomplete('unreadable', event.message))
     else if (event.reason !== 'end' && records.length - search.earlyCount < TRACE_LIMITS.matchesPerTopic)
       search.ranges = [...event.rest]
-    else search.hasMore = event.reason !== 'end'
+    else search.hasMore ||= event.reason !== 'end'
     // The next round tries a partition that has failed again, and reports it if it fails again.
     const isFinal = ({ code }: Caveat) => search.ranges.length === 0 || code !== 'unreadable'
     caveats.push(...(progress?.caveats.filter(isFinal) ?? []))
     search.wasSearched ||= records.length > 0 || (progress?.scannedRecords ?? 0) > 0
-    if (search.ranges.length === 0) this.#endings.push(this.#endTopic(search))
+    if (search.ranges.length + search.awaitedPartitions.length === 0)
+      this.#endings.push(this.#endTopic(search))
     return false
   }
 

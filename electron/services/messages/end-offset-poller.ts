@@ -46,7 +46,11 @@ export class EndOffsetPoller {
       )
       for (const [index, reader] of readers.entries()) {
         const result = results[index]
-        if (result?.error === null && reader.seekCount === seekCounts[index])
+        if (
+          result?.error === null &&
+          reader.seekCount === seekCounts[index] &&
+          reader.notBeforeMs !== Number.POSITIVE_INFINITY
+        )
           reader.readableEndOffset = Math.max(reader.readableEndOffset ?? 0, result.offset)
       }
     } catch (error) {

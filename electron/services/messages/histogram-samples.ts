@@ -21,9 +21,10 @@ const SAMPLE_RECORDS = 32
 /** Between two samples that are this many times further apart than is usual, the producers probably paused. */
 const PAUSE_FACTOR = 8
 
+export type TopicRange = OffsetRange & { readonly topic: string }
+
 export interface SampleContext {
   readonly client: Parameters<typeof visitRecordsAt>[0]
-  readonly topic: string
   readonly runtime: Pick<Runtime, 'clock' | 'random'>
   readonly signal: AbortSignal
 }
@@ -38,7 +39,7 @@ export interface Stretch {
 /** Returns the size of a sample in `range` whose records are mostly older than `timeMs`, or null if the probes find none. */
 export async function probeForOlderBatch(
   context: SampleContext,
-  range: OffsetRange,
+  range: TopicRange,
   timeMs: number,
 ): Promise<number | null> {
   const batches = await readBatches(context, range, [1 / 4, 3 / 4])
@@ -48,7 +49,7 @@ export async function probeForOlderBatch(
 /** Returns how the offsets of the largest ranges are spread over time. `batchBytes` is the size of a typical batch. */
 export async function sampleStretches(
   context: SampleContext,
-  ranges: readonly OffsetRange[],
+  ranges: readonly TopicRange[],
   batchBytes: number,
 ): Promise<Stretch[]> {
   const chosenRanges = ranges
@@ -102,8 +103,8 @@ interface Point {
 
 /** Reads the batches at these fractions of a range. */
 async function readBatches(
-  { client, topic, ...options }: SampleContext,
-  range: OffsetRange,
+  { client, ...options }: SampleContext,
+  range: TopicRange,
   fractions: readonly number[],
 ) {
   const read = async (fraction: number) => {
@@ -112,7 +113,7 @@ async function readBatches(
     let sizeBytes = MIN_SAMPLE_BYTES
     await visitRecordsAt(
       client,
-      { ...range, topic, from },
+      { ...range, from },
       {
         ...options,
         maxBytes: MIN_SAMPLE_BYTES,

@@ -25,6 +25,7 @@ function createFakeClient(
         ]),
       }) as never, // the cast is safe, because the histogram uses only these fields
     admin: {
+      describeConfigs: async () => [],
       listGroupOffsets: async () => [],
       listOffsets: async (queries) =>
         queries.map(({ topic, partition, timestampMs }) => {
@@ -61,7 +62,7 @@ const INPUT: RangeInput & { bucketCount: number } = {
 const estimate = (partitions: readonly (readonly number[])[], overrides: Partial<RangeInput> = {}) =>
   estimateHistogram(
     createFakeClient(partitions),
-    { ...INPUT, ...overrides },
+    { ...INPUT, ...overrides, topics: ['t'] },
     {
       signal: new AbortController().signal,
       clock: new ManualClock(),
@@ -87,7 +88,7 @@ describe('the histogram of a topic', () => {
       clock: new ManualClock(),
       random: new SeededRandom(1),
     }
-    const { counts } = await estimateHistogram(client, { ...INPUT, bucketCount: 100 }, options)
+    const { counts } = await estimateHistogram(client, { ...INPUT, topics: ['t'], bucketCount: 100 }, options)
     expect(counts).toEqual([2, ...Array.from({ length: 98 }, () => 0), 1])
     expect(listOffsets.mock.calls.length).toBeLessThan(15)
   })

@@ -3,18 +3,24 @@
  * timestamp. The number of records in a bucket is the difference between the offsets at its two boundaries. If that puts
  * records into a bucket although they are older, the histogram comes from samples instead (`histogram-samples.ts`).
  */
-import type { OffsetRange } from '#broker'
+import type { Clock } from '#broker/base/clock'
 import type { Histogram } from '#contract/histogram'
-import type { RangeInput, ScanInput } from '#contract/messages'
+import type { HistogramInput, ScanInput } from '#contract/messages'
 import { MAX_DATE_MS } from '#contract/values'
 import type { OffsetSource } from '../shared/cluster/outage.ts'
+import { GatheredLookups, type LookupClient } from '../shared/fetching/gathered-lookups.ts'
 import {
   findOffsetsAtTimes,
   LOOKUP_TIMEOUT_MS,
   samplePartitions,
 } from '../shared/offsets/offsets-at-times.ts'
 import { countOffsets, planScan } from '../shared/records/scan-ranges.ts'
-import { probeForOlderBatch, type SampleContext, sampleStretches } from './histogram-samples.ts'
+import {
+  probeForOlderBatch,
+  type SampleContext,
+  sampleStretches,
+  type TopicRange,
+} from './histogram-samples.ts'
 
 /** Maximum number of parallel requests to each leader. */
 const MAX_PARALLEL_LOOKUPS = 8
@@ -35,24 +41,26 @@ const MAX_USUAL_LATENESS_MS = 10_000
 
 interface LookupContext {
   readonly client: OffsetSource
-  readonly input: RangeInput
+  readonly input: HistogramInput
   readonly signal: AbortSignal
-  readonly ranges: readonly OffsetRange[]
+  readonly ranges: readonly TopicRange[]
 }
 
 /** @throws AppError with code `not-found` or `invalid-input`, or KafkaError if a request fails. */
 export async function estimateHistogram(
-  client: OffsetSource & SampleContext['client'],
-  input: RangeInput & { readonly bucketCount: number },
+  client: OffsetSource & SampleContext['client'] & LookupClient,
+  input: HistogramInput,
   { signal, ...runtime }: SampleContext['runtime'] & { readonly signal: AbortSignal },
 ): Promise<Histogram> {
-  const plan = await planScan(client, toScanInput(input), signal)
-  const nonEmptyRanges = plan.ranges.filter(({ from, to }) => from < to)
+  const plans = await planAll(client, input, { signal, clock: runtime.clock })
+  const nonEmptyRanges = plans
+    .flatMap(({ topic, ranges }) => ranges.map((range) => ({ ...range, topic })))
+    .filter(({ from, to }) => from < to)
   const recordCount = countOffsets(nonEmptyRanges)
-  const missingPartitions = plan.unreadable.map(({ partition }) => partition)
+  const missingPartitions = plans.flatMap(({ unreadable }) => unreadable.map(({ partition }) => partition))
   const histogramWithoutBuckets = { fromMs: 0, toMs: 0, counts: [], recordCount, missingPartitions }
   if (recordCount === 0) return histogramWithoutBuckets
-  const lookup = { client, input, signal, ranges: samplePartitions(nonEmptyRanges) }
+  const lookup = { client, input, signal, ranges: chooseRanges(nonEmptyRanges, input) }
   let span = await findTimeSpan(lookup, runtime.clock.nowMs())
   if (span.fromMs > MAX_DATE_MS) return histogramWithoutBuckets
   let buckets = await splitIntoBuckets(lookup, bucketBoundaries(span, input.bucketCount))
@@ -62,7 +70,7 @@ export async function estimateHistogram(
     span = narrowedSpan
     buckets = await splitIntoBuckets(lookup, bucketBoundaries(span, input.bucketCount))
   }
-  const sampled = await sampleIfUnordered({ client, topic: input.topic, runtime, signal }, lookup, {
+  const sampled = await sampleIfUnordered({ client, runtime, signal }, lookup, {
     span,
     buckets,
   })
@@ -72,17 +80,47 @@ export async function estimateHistogram(
   return {
     ...(sampled?.span ?? span),
     counts: counts.map((count) => (count > 0 ? Math.max(1, Math.round(count * factor)) : 0)),
-    ...(sampled === null ? { edges: toEdges(lookup.ranges, buckets) } : { isSampled: true }),
+    ...(sampled === null ? { edges: toEdges(lookup, buckets) } : { isSampled: true }),
     recordCount,
     missingPartitions,
   }
 }
 
+/** A topic that cannot be planned is left out, because the scan reports it. @throws if that is true of all. */
+async function planAll(
+  client: OffsetSource & SampleContext['client'] & LookupClient,
+  input: HistogramInput,
+  { signal, clock }: { readonly signal: AbortSignal; readonly clock: Clock },
+) {
+  const { metadata, listOffsets } = new GatheredLookups(client, clock)
+  const source = { metadata, admin: { ...client.admin, listOffsets } }
+  const namesTopic = input.topics.length > 1
+  const results = await Promise.allSettled(
+    input.topics.map(async (topic) => ({
+      topic,
+      ...(await planScan(source, { ...toScanInput(input, topic), namesTopic }, signal)),
+    })),
+  )
+  const plans = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []))
+  if (plans.length === 0 && results[0]?.status === 'rejected') throw results[0].reason
+  return plans
+}
+
+/** The partitions of one topic are alike. Those of several topics are not, so the largest stand for all. */
+function chooseRanges(ranges: readonly TopicRange[], { topics }: HistogramInput): readonly TopicRange[] {
+  const sampled = samplePartitions(ranges)
+  if (topics.length === 1) return sampled
+  return ranges
+    .toSorted((left, right) => countOffsets([right]) - countOffsets([left]))
+    .slice(0, sampled.length)
+}
+
 function toEdges(
-  ranges: readonly OffsetRange[],
-  buckets: readonly (readonly OffsetRange[])[],
+  { ranges, input }: LookupContext,
+  buckets: readonly (readonly TopicRange[])[],
 ): Histogram['edges'] {
-  return ranges.map(({ partition, to }, index) => ({
+  return ranges.map(({ topic, partition, to }, index) => ({
+    ...(input.topics.length > 1 && { topic }),
     partition,
     offsets: [...buckets.map((bucket) => bucket[index]?.from ?? to), to],
   }))
@@ -95,7 +133,7 @@ async function sampleIfUnordered(
   {
     span: listedSpan,
     buckets,
-  }: { readonly span: TimeSpan; readonly buckets: readonly (readonly OffsetRange[])[] },
+  }: { readonly span: TimeSpan; readonly buckets: readonly (readonly TopicRange[])[] },
 ): Promise<{ readonly span: TimeSpan; readonly counts: readonly number[] } | null> {
   const listedCounts = buckets.map(countOffsets)
   const spikeCount = Math.max(...listedCounts)
@@ -136,8 +174,8 @@ async function sampleIfUnordered(
   return { span, counts }
 }
 
-function toScanInput(input: RangeInput): ScanInput {
-  return { ...input, order: 'oldest', limit: 1, readLimit: null, filters: [], predicate: '' }
+function toScanInput(input: HistogramInput, topic: string): ScanInput {
+  return { ...input, topic, order: 'oldest', limit: 1, readLimit: null, filters: [], predicate: '' }
 }
 
 interface TimeSpan {
@@ -178,7 +216,7 @@ async function listTimestampsAt(lookup: LookupContext, timestampMs: number): Pro
 
 function listOffsetsAt({ client, input, signal, ranges }: LookupContext, timestampMs: number) {
   return client.admin.listOffsets(
-    ranges.map(({ partition }) => ({ topic: input.topic, partition, timestampMs })),
+    ranges.map(({ topic, partition }) => ({ topic, partition, timestampMs })),
     { signal, isolation: input.isolation, timeoutMs: LOOKUP_TIMEOUT_MS },
   )
 }
@@ -193,12 +231,12 @@ function bucketBoundaries({ fromMs, toMs }: TimeSpan, bucketCount: number): read
 async function splitIntoBuckets(
   lookup: LookupContext,
   boundaries: readonly number[],
-): Promise<readonly (readonly OffsetRange[])[]> {
+): Promise<readonly (readonly TopicRange[])[]> {
   const { client, input, signal, ranges } = lookup
   const timesMs = [...new Set(boundaries)]
   const { results } = await findOffsetsAtTimes(
     client,
-    ranges.map(({ partition }) => ({ topic: input.topic, partition, timesMs })),
+    ranges.map(({ topic, partition }) => ({ topic, partition, timesMs })),
     { parallelCount: MAX_PARALLEL_LOOKUPS, isolation: input.isolation, signal },
   )
   const offsets = boundaries.map((boundary) =>
@@ -207,7 +245,8 @@ async function splitIntoBuckets(
   const starts = [ranges.map(({ from }) => from), ...offsets]
   const ends = [...offsets, ranges.map(({ to }) => to)]
   return starts.map((start, bucket) =>
-    ranges.map(({ partition }, index) => ({
+    ranges.map(({ topic, partition }, index) => ({
+      topic,
       partition,
       from: start[index] ?? 0,
       to: ends[bucket]?.[index] ?? 0,

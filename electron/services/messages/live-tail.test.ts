@@ -48,8 +48,8 @@ it('a live tail reports the error of a partition until the partition can be read
     for await (const event of scan({ client, input, clock, random, signal: abortController.signal }))
       if (event.type === 'progress') errors.push(event.partitions[0]?.error)
   })()
-  for (let turn = 0; turn < 400; turn += 1) {
-    if (turn === 200) delete partition.error
+  for (let turn = 0; turn < 700; turn += 1) {
+    if (turn === 500) delete partition.error
     await nextEventLoopTurn()
     clock.advance(10)
   }

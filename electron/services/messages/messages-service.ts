@@ -6,12 +6,14 @@ import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { settleTypedTexts } from '#contract/logic/filter/typed-text'
-import type { ScanEvent, ScanInput } from '#contract/messages'
+import { toTopicsScan } from '#contract/logic/records/scan-topics'
+import type { ScanEvent, ScanInput, ScanTopic, TopicsScan } from '#contract/messages'
 import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
 import { sendBytes } from '../../host/contract-bytes.ts'
 import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import type { KeptBatches } from '../shared/fetching/kept-batches.ts'
 import { buildExportFilePath } from '../shared/runtime/export-file.ts'
+import { formatNames } from '../shared/runtime/sentence.ts'
 import { exportTopics } from './export-topics.ts'
 import { estimateHistogram } from './histogram.ts'
 import type { RecordsService } from './records-service.ts'
@@ -26,11 +28,11 @@ export function createMessagesService(
   },
 ): AppServices['messages'] {
   const { records, keptBatches, clock, random } = dependencies
-  const toCall = async <Input extends ScanInput>(input: Input, context: CallContext) => {
+  const toCall = async (given: ScanInput | TopicsScan, context: CallContext) => {
+    const input = toTopicsScan(given)
     const cluster = access.address(input.connectionId)
     if (input.isRefresh && cluster.store)
-      for (const { topic } of input.topics ?? [input])
-        keptBatches?.store.forgetTopic(cluster.store.scopeId, topic)
+      for (const { topic } of input.topics) keptBatches?.store.forgetTopic(cluster.store.scopeId, topic)
     // The read takes the batches of a probe from the store, so they count as fetched by the read.
     let probedBytes = 0
     const runProbe = async function* (probe: ScanInput) {
@@ -41,8 +43,13 @@ export function createMessagesService(
       probedBytes += events.findLast((event) => event.type === 'progress')?.fetchedBytes ?? 0
       yield* events
     }
-    const settleTopic = async (entry: NonNullable<ScanInput['topics']>[number]) => {
-      const own = { ...input, ...entry, filters: entry.filters ?? input.filters }
+    const settleTopic = async (entry: ScanTopic) => {
+      const own = {
+        ...input,
+        ...entry,
+        formats: entry.formats ?? input.formats,
+        filters: entry.filters ?? input.filters,
+      }
       try {
         return { ...entry, filters: await settleTypedTexts(own, runProbe) }
       } catch (error) {
@@ -50,11 +57,8 @@ export function createMessagesService(
         throw error
       }
     }
-    const settled =
-      input.topics === undefined
-        ? { filters: await settleTypedTexts(input, runProbe) }
-        : { topics: await Promise.all(input.topics.map(settleTopic)) }
-    return { call: { ...cluster, input: { ...input, ...settled } }, probedBytes }
+    const topics = await Promise.all(input.topics.map(settleTopic))
+    return { call: { ...cluster, input: { ...input, topics } }, probedBytes }
   }
   return {
     async *scan(input, context) {
@@ -73,11 +77,17 @@ export function createMessagesService(
         yield event.type === 'lines' ? { ...event, bytes: sendBytes(event.bytes) } : event
     },
     async export({ scan, folder, ...target }, context) {
-      if (scan.topics === undefined || scan.from.type === 'live')
-        throw new AppError('invalid-input', 'This export needs several topics and a range with an end.')
+      if (scan.from.type === 'live')
+        throw new AppError('invalid-input', 'This export needs a range with an end.')
       const name = `${scan.topics.length}-topics-${randomUUID().slice(0, 4)}`
       const filePath = buildExportFilePath({ folder, name, format: target.format, nowMs: clock.nowMs() })
-      const whole = { order: 'oldest', limit: Number.MAX_SAFE_INTEGER, budget: undefined } as const
+      const whole = {
+        namesTopics: true,
+        likelyFirst: undefined,
+        order: 'oldest',
+        limit: Number.MAX_SAFE_INTEGER,
+        budget: undefined,
+      } as const
       const { call } = await toCall(
         { ...scan, ...whole, waitsForRegistry: true, readsWideValues: false },
         context,
@@ -91,10 +101,12 @@ export function createMessagesService(
     prepare: async ({ connectionId }, context) => records.logIn(access.address(connectionId), context),
     fields: async ({ connectionId, schemaKey, names = [] }, context) =>
       records.fields({ ...access.address(connectionId), schemaKey, names }, context),
-    histogram: (input, { signal }) =>
-      withAppErrors(`Reading the offsets of ${input.topic}`, () =>
-        estimateHistogram(access.client(input.connectionId), input, { signal, clock, random }),
-      ),
+    histogram: (input, { signal }) => {
+      const topics = 'topics' in input ? input.topics : [input.topic]
+      return withAppErrors(`Reading the offsets of ${formatNames(topics)}`, () =>
+        estimateHistogram(access.client(input.connectionId), { ...input, topics }, { signal, clock, random }),
+      )
+    },
   }
 }
 

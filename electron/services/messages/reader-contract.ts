@@ -13,6 +13,7 @@ import type {
   ScanEvent,
   ScanInput,
   SchemaKey,
+  TopicsScan,
   ValueChunk,
 } from '#contract/messages'
 import type { PayloadFormats } from '#contract/payload-formats'
@@ -21,11 +22,11 @@ import type { HeaderRowEvent, RowContent } from '../shared/records/header-rows.t
 import type { TopicEvent } from '../shared/records/topic-events.ts'
 
 export interface ScanCall extends ClusterAddress {
-  readonly input: ScanInput
+  readonly input: ScanInput | TopicsScan
 }
 
 export interface GetCall extends ClusterAddress {
-  readonly address: RecordAddress
+  readonly address: RecordAddress & { readonly timestampMs?: RecordDetail['timestampMs'] | undefined }
   readonly formats: PayloadFormats
 }
 

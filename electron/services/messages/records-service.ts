@@ -7,11 +7,11 @@ import type { Random } from '#broker/base/random'
 import { Masker } from '#broker/serde/masker'
 import type { ImplementsArea } from '#contract/define'
 import { AppError } from '#contract/errors'
-import { MAX_LOADED_HEADERS, type RecordDetail, type ScanInput } from '#contract/messages'
-import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/payload-formats'
+import { toTopicsScan } from '#contract/logic/records/scan-topics'
+import { MAX_LOADED_HEADERS, type RecordDetail, type ScanInput, type TopicsScan } from '#contract/messages'
+import { type PayloadFormats } from '#contract/payload-formats'
 import { type ClusterAddress, toAppError, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { logIn } from '../shared/cluster/log-in.ts'
-import type { TopicFormats } from '../shared/payloads/record-decoder.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import { toValueLines } from '../shared/payloads/value-lines.ts'
 import { listFieldsOfMessage } from './declared-fields.ts'
@@ -21,7 +21,7 @@ import { maskHeader } from './mask-records.ts'
 import { splitPayload, toPayload } from './payload.ts'
 import type { SpareThreads } from './prefilter-pool.ts'
 import { readTopics } from './read-topics.ts'
-import type { readerContract } from './reader-contract.ts'
+import type { GetCall, readerContract } from './reader-contract.ts'
 import { createPayloadReader } from './record-payload.ts'
 import { headersSizeBytes } from './record-rows.ts'
 import { rehearseRead } from './rehearse-read.ts'
@@ -50,11 +50,11 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
     masker: address.masking === undefined ? null : new Masker(address.masking),
     isAssistant: address.isAssistant === true,
   })
-  const scanOptionsFor = (address: ClusterAddress, input: ScanInput, signal: AbortSignal) => ({
+  const scanOptionsFor = (address: ClusterAddress, input: ScanInput | TopicsScan, signal: AbortSignal) => ({
     ...options,
     ...dependenciesFor(address),
     ...openScanSource(options.clientFor(address), { address, input, clock: options.clock }),
-    input: withTopicFormats(input),
+    input,
     signal,
   })
   const read: RecordsService['read'] = async function* ({ input, ...address }, { signal }) {
@@ -71,7 +71,7 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
             }
           : event
     } catch (error) {
-      if (!signal.aborted) throw toAppError(error, `Reading ${input.topic}`)
+      if (!signal.aborted) throw toAppError(error, describeRead(input))
     }
   }
   let hasRehearsed = false
@@ -87,7 +87,7 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
         const events = scan(scanOptionsFor(address, input, signal))
         yield* input.readsWideValues ? limitWideValues(events, input) : events
       } catch (error) {
-        if (!signal.aborted) throw toAppError(error, `Reading ${input.topic}`)
+        if (!signal.aborted) throw toAppError(error, describeRead(input))
       }
     },
     read,
@@ -104,7 +104,7 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
         for await (const event of scan({ ...scanOptions, toRow }))
           yield event.type === 'records' ? toValueLines(event.records) : event
       } catch (error) {
-        if (!signal.aborted) throw toAppError(error, `Reading ${input.topic}`)
+        if (!signal.aborted) throw toAppError(error, describeRead(input))
       }
     },
     readRows: async function* ({ input, content, ...address }, { signal }) {
@@ -114,7 +114,7 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
         for await (const event of scan({ ...scanOptionsFor(cluster, input, signal), toRow }))
           yield event.type === 'records' ? { ...event, records: event.records.filter(isExportRow) } : event
       } catch (error) {
-        if (!signal.aborted) throw toAppError(error, `Reading ${input.topic}`)
+        if (!signal.aborted) throw toAppError(error, describeRead(input))
       }
     },
     fields: async ({ schemaKey, names, ...address }) => {
@@ -145,8 +145,9 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
   }
 }
 
-function withTopicFormats(input: ScanInput): ScanInput & { readonly formats: TopicFormats } {
-  return { ...input, formats: { ...(input.formats ?? AUTOMATIC_FORMATS), topic: input.topic } }
+function describeRead(input: ScanInput | TopicsScan): string {
+  const { topics } = toTopicsScan(input)
+  return `Reading ${topics.length === 1 ? topics[0]?.topic : `${topics.length} topics`}`
 }
 
 const formatRecordAddress = ({ topic, partition, offset }: RecordAddress) => `${topic}-${partition}@${offset}`
@@ -159,10 +160,20 @@ interface ReadOptions {
 /** @throws AppError with code `not-found`, or KafkaError. */
 async function findRecord(
   client: KafkaClient,
-  address: RecordAddress,
+  address: GetCall['address'],
   options: ReadOptions,
 ): Promise<FoundRecord> {
   const foundRecord = await readRecord(client, address, options)
+  const { timestampMs } = address
+  if (
+    foundRecord !== null &&
+    timestampMs !== undefined &&
+    int64ToJson(foundRecord.record.timestampMs) !== timestampMs
+  )
+    throw new AppError(
+      'not-found',
+      `This record no longer exists. ${address.topic}-${address.partition} was restored or truncated, and has another record at offset ${address.offset}.`,
+    )
   if (foundRecord !== null) return foundRecord
   throw new AppError(
     'not-found',
@@ -173,7 +184,7 @@ async function findRecord(
 /** @throws The same errors as `findRecord`. */
 async function readDetail(
   client: KafkaClient,
-  address: RecordAddress,
+  address: GetCall['address'],
   options: ReadOptions & {
     readonly formats: PayloadFormats
     readonly schemas: SchemaDecoders | null

@@ -9,6 +9,7 @@ import type { ScanEvent, ScanInput } from '#contract/messages'
 import { describeDeleted, describeReplaced, describeUnreadable } from '../shared/records/omissions.ts'
 import { formatNames } from '../shared/runtime/sentence.ts'
 import type { ScanRun } from './scan-run.ts'
+import { TRUNCATED_ERROR } from './topic-cursors.ts'
 
 export type ScanProgress = Omit<Extract<ScanEvent, { type: 'progress' }>, 'caveats'>
 
@@ -26,15 +27,24 @@ export function listScanCaveats(
     unreadableTime,
     unreadTailOffsets,
     matchedRecords,
-  }: Omit<ScanProgress, 'elapsedMs'>,
-  run: Pick<ScanRun, 'hasMissedMaskedRecord' | 'hasFoundMaskedRecord' | 'deletedCount' | 'isReplaced'>,
+    skippedOffsets,
+  }: Omit<ScanProgress, 'elapsedMs' | 'logs'>,
+  run: Pick<ScanRun, 'hasMissedMaskedRecord' | 'hasFoundMaskedRecord' | 'partitions'>,
 ): Caveat[] {
   const { topic, filters, predicate } = input
-  const replacedText = run.isReplaced ? new TopicReplacedError(topic).message : undefined
+  const { replacedCount, deletedCount, plan } = run.partitions
+  // These have a caveat of their own. A live tail loses nothing while it waits, and says that it is waiting.
+  const ownErrors = [new TopicReplacedError(topic).message, TRUNCATED_ERROR]
+  const awaited = new Set(input.from.type === 'live' ? run.partitions.awaitedPartitions : [])
   const caveats = [
-    ...(run.isReplaced ? [describeReplaced(topic)] : []),
-    ...describeUnreadable(partitions.filter(({ error }) => error !== replacedText)),
-    ...describeDeleted(topic, run.deletedCount),
+    ...(replacedCount > 0 ? [describeReplaced(topic, replacedCount)] : []),
+    ...describeTruncations(topic, partitions, plan.truncatedPartitions),
+    ...describeUnreadable(
+      partitions.filter(
+        ({ partition, error }) => !ownErrors.includes(error ?? '') && !awaited.has(partition),
+      ),
+    ),
+    ...describeDeleted(topic, deletedCount),
     ...describeDeletedStart(input, partitions),
   ]
   for (const { partition, skipped } of partitions)
@@ -49,6 +59,13 @@ export function listScanCaveats(
     const message = `${countOf(undecoded.count, 'record')} could not be decoded, so output and filters used the raw bytes. ${undecoded.reason}`
     caveats.push((filters.length > 0 || predicate !== '' ? incomplete : approximate)('undecoded', message))
   }
+  if (skippedOffsets !== undefined)
+    caveats.push(
+      incomplete(
+        'limited',
+        `The tail has skipped up to ${countOf(skippedOffsets, 'record')} to stay at the newest ones.`,
+      ),
+    )
   if (unreadableTime !== undefined)
     caveats.push(incomplete('unreadable-time', describeUnreadableTime(unreadableTime)))
   if (unreadTailOffsets !== undefined) caveats.push(incomplete('late', describeUnreadTail(unreadTailOffsets)))
@@ -64,6 +81,31 @@ export function listScanCaveats(
     )
   if (run.hasFoundMaskedRecord && canMatchMask) caveats.push(approximate('masked', COMPARED_MASK_MESSAGE))
   return caveats
+}
+
+function describeTruncations(
+  topic: string,
+  partitions: ScanProgress['partitions'],
+  planned: readonly number[] = [],
+): Caveat[] {
+  const rewound = partitions.flatMap(({ partition, truncation }) =>
+    truncation ? { partition, ...truncation } : [],
+  )
+  const cut = [
+    ...planned,
+    ...partitions.flatMap(({ partition, error }) => (error === TRUNCATED_ERROR ? partition : [])),
+  ]
+  if (rewound.length + cut.length === 0) return []
+  const count = Math.max(1, ...rewound.map((each) => each.count))
+  const start = `The log of ${topic} was truncated or restored${count > 1 ? ` ${count} times` : ''} during the read.`
+  const places = formatNames(
+    rewound.map(({ partition, offset }) => `offset ${offset} of partition ${partition}`),
+  )
+  const effect =
+    rewound.length > 0
+      ? `Reading continues at ${places}. Records that were shown from there on may no longer exist, or can come again.`
+      : `Records of ${cut.length === 1 ? 'partition' : 'partitions'} ${formatNames(cut.map(String))} can be missing, or no longer exist.`
+  return [incomplete('truncated', `${start} ${effect}`)]
 }
 
 /** Offset 0 only means "from the start". A continued or limited read has its own reason to begin later. */

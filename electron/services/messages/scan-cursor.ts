@@ -8,7 +8,7 @@
 import type { PartitionReader, UnreadableBatch } from '#broker'
 import { assert } from '#broker/base/assert'
 import { type Int64, int64FromJson } from '#broker/base/int64'
-import type { RecordPreview, ScanRange, SkippedBatches } from '#contract/messages'
+import type { PartitionProgress, RecordPreview, ScanRange, SkippedBatches } from '#contract/messages'
 import { OffsetSet } from '../shared/records/offset-set.ts'
 import type { PlannedRange } from '../shared/records/scan-ranges.ts'
 import { type CountedRow, RowBuffer } from './row-buffer.ts'
@@ -77,6 +77,12 @@ export class PartitionCursor {
   readonly maxTimestampMs: Int64 | undefined
   /** True until the merge needs the partition. */
   isHeld: boolean
+  /** True if the merge does not wait for the partition while its fetches fail. */
+  isBypassed = false
+  /** Set in a live tail whose log was truncated. */
+  truncation: PartitionProgress['truncation']
+  /** The offsets that a live tail has jumped over. */
+  skippedOffsets = 0
   /** Rows that are ready for the merge. */
   rows = new RowBuffer()
   /** The current error of the partition. If `hasFailed` is true, the error is permanent. */
@@ -153,9 +159,16 @@ export class PartitionCursor {
     return this.#direction === 'forward' ? !this.reader.isAtEnd : this.#unreadEndOffset > this.#fromOffset
   }
 
+  /** True if the partition can still have rows that precede those of the others. */
+  get isAwaitedByMerge(): boolean {
+    return this.isReading && !(this.isBypassed && this.reader.failingSinceMs !== null)
+  }
+
   /** True while a live tail is still reading the records that were written before it started. */
   get isReadingBacklog(): boolean {
-    return this.isReading && this.error === null && this.reader.offset < this.#backlogEndOffset
+    return (
+      this.isReading && this.reader.failingSinceMs === null && this.reader.offset < this.#backlogEndOffset
+    )
   }
 
   /** True if the scan should fetch more records from this partition. */
@@ -314,9 +327,29 @@ export class PartitionCursor {
   restart(): void {
     this.#fromOffset = 0
     this.#backlogEndOffset = 0
+    this.matchedRecords -= this.rows.length
     this.rows = new RowBuffer()
     this.lastReadTimestampMs = null
     this.reader.seekInRecreatedTopic({ offset: 0 })
+  }
+
+  /** Continues a live tail at this offset of a log that was truncated, or earlier if rows before it have not been sent. */
+  rewind(commonEndOffset: number): void {
+    const offset = Math.min(commonEndOffset, this.rows.first?.row.offset ?? this.reader.offset)
+    this.truncation = { count: (this.truncation?.count ?? 0) + 1, offset }
+    this.#fromOffset = Math.min(this.#fromOffset, offset)
+    this.#backlogEndOffset = Math.min(this.#backlogEndOffset, offset)
+    this.matchedRecords -= this.rows.length
+    this.rows = new RowBuffer()
+    this.lastReadTimestampMs = null
+    this.reader.seek({ offset })
+    this.reader.marks?.forgetLost()
+  }
+
+  /** Makes a live tail jump to a later offset. */
+  skipTo(offset: number): void {
+    this.skippedOffsets += offset - this.reader.offset
+    this.reader.seek({ offset })
   }
 
   /** Moves to the next offset that needs reading. Returns where the unread offsets there begin. */

@@ -1,5 +1,7 @@
 /** Merges the rows of all partitions by timestamp. The rows of one partition keep their order. */
+
 import { type Int64, int64FromJson } from '#broker/base/int64'
+import { MinHeap } from '#broker/base/min-heap'
 import type { RecordPreview } from '#contract/messages'
 import type { Direction, PartitionCursor } from './scan-cursor.ts'
 
@@ -21,56 +23,45 @@ export interface MergeOptions {
  * precedes all buffered rows. Rows with equal timestamps are sorted like `cursors`.
  */
 export function takeMergedRows(cursors: readonly PartitionCursor[], options: MergeOptions): RecordPreview[] {
+  const { direction, maxRows, shouldWaitFor, isFiltered } = options
+  const isForward = direction === 'forward'
+  // On equal timestamps, a forward scan picks the lowest partition, and a backward scan picks the highest.
+  const precedes = (left: Turn, right: Turn) =>
+    isForward
+      ? left.timestampMs < right.timestampMs ||
+        (left.timestampMs === right.timestampMs && left.index < right.index)
+      : left.timestampMs > right.timestampMs ||
+        (left.timestampMs === right.timestampMs && left.index > right.index)
+  const toTurn = (cursor: PartitionCursor, index: number): Turn | null => {
+    const head = isForward ? cursor.rows.first : cursor.rows.last
+    if (head !== undefined) return { cursor, index, timestampMs: int64FromJson(head.row.timestampMs) }
+    if (!shouldWaitFor(cursor)) return null
+    // A row with the same timestamp does not wait for a match that may never come.
+    if (isFiltered && cursor.lastReadTimestampMs !== null)
+      return { cursor, index: isForward ? cursors.length : -1, timestampMs: cursor.lastReadTimestampMs }
+    const unknownMs = isForward ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY
+    return { cursor, index, timestampMs: cursor.maxTimestampMs ?? unknownMs }
+  }
+  const turns = new MinHeap<Turn>(precedes)
+  for (const [index, cursor] of cursors.entries()) {
+    const turn = toTurn(cursor, index)
+    if (turn !== null) turns.push(turn)
+  }
   const rows: RecordPreview[] = []
-  const openCursors = cursors.filter((cursor) => cursor.rows.length > 0 || options.shouldWaitFor(cursor))
-  while (rows.length < options.maxRows) {
-    const cursor = nextCursor(openCursors, options)
-    if (cursor === null) return rows
-    const head = options.direction === 'forward' ? cursor.rows.takeFirst() : cursor.rows.takeLast()
-    if (head === undefined) return rows
+  while (rows.length < maxRows) {
+    const turn = turns.pop()
+    const head = isForward ? turn?.cursor.rows.takeFirst() : turn?.cursor.rows.takeLast()
+    if (turn === undefined || head === undefined) break
     rows.push(head.row)
+    const next = toTurn(turn.cursor, turn.index)
+    if (next !== null) turns.push(next)
   }
   return rows
 }
 
-function nextCursor(
-  cursors: readonly PartitionCursor[],
-  { direction, shouldWaitFor, isFiltered }: MergeOptions,
-): PartitionCursor | null {
-  const isForward = direction === 'forward'
-  const precedes = (left: Int64, right: Int64) => (isForward ? left < right : left > right)
-  let best: { readonly cursor: PartitionCursor; readonly timestampMs: Int64 } | null = null
-  /** The first timestamp, in scan order, that a partition with an empty buffer could still return. */
-  let timestampBoundMs: Int64 | null = null
-  const boundedCursors: PartitionCursor[] = []
-  for (const cursor of cursors) {
-    const head = isForward ? cursor.rows.first : cursor.rows.last
-    if (head !== undefined) {
-      const timestampMs = int64FromJson(head.row.timestampMs)
-      // On equal timestamps, a forward scan picks the lowest partition, and a backward scan picks the highest.
-      if (
-        best === null ||
-        precedes(timestampMs, best.timestampMs) ||
-        (timestampMs === best.timestampMs && !isForward)
-      )
-        best = { cursor, timestampMs }
-    } else if (shouldWaitFor(cursor)) {
-      if (cursor.maxTimestampMs !== undefined && !(isFiltered && cursor.lastReadTimestampMs !== null)) {
-        boundedCursors.push(cursor)
-        continue
-      }
-      if (!isFiltered || cursor.lastReadTimestampMs === null) return null
-      if (timestampBoundMs === null || precedes(cursor.lastReadTimestampMs, timestampBoundMs))
-        timestampBoundMs = cursor.lastReadTimestampMs
-    }
-  }
-  if (best === null || (timestampBoundMs !== null && precedes(timestampBoundMs, best.timestampMs)))
-    return null
-  const { cursor, timestampMs } = best
-  const canPrecede = (other: PartitionCursor) => {
-    const { maxTimestampMs = Number.POSITIVE_INFINITY } = other
-    if (maxTimestampMs > timestampMs) return true
-    return maxTimestampMs >= timestampMs && cursors.indexOf(other) > cursors.indexOf(cursor)
-  }
-  return boundedCursors.some(canPrecede) ? null : cursor
+/** The next row of a partition, or the first time at which a partition with an empty buffer can still have a row. */
+interface Turn {
+  readonly cursor: PartitionCursor
+  readonly index: number
+  readonly timestampMs: Int64
 }

@@ -3,23 +3,42 @@ import { groupBy } from '#broker/base/group-by'
 import { type Caveat, incomplete, mergeCaveats, withSubject } from '#contract/caveat'
 import type { ScanRange } from '#contract/messages'
 import { spanAll } from '../shared/records/offset-set.ts'
+import { describeAwaited } from '../shared/records/omissions.ts'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
 import { listScanCaveats, type ScanProgress } from './scan-caveats.ts'
 import type { PartitionCursor } from './scan-cursor.ts'
 import type { TopicRun } from './scan-runs.ts'
-import { joinTopicIds } from './topic-plans.ts'
+import { isNewestFirst } from './scan-shape.ts'
 
 type Progress = Omit<ScanProgress, 'elapsedMs'> & { readonly caveats: readonly Caveat[] }
+type TopicProgress = Omit<Progress, 'caveats' | 'logs'>
 
-export function measureScan(topics: readonly TopicRun[], earlyRowCount: number): Progress {
+export function measureScan(
+  topics: readonly TopicRun[],
+  { earlyRowCount, hasMarks }: { readonly earlyRowCount: number; readonly hasMarks: boolean },
+): Progress {
+  const logs = topics.map(({ input: { topic }, run }) => ({
+    topic,
+    topicId: run.partitions.topicId,
+    ...(hasMarks && {
+      marks: run.cursors.flatMap(({ partition, reader }) =>
+        reader.marks?.newest ? { ...reader.marks.newest, partition } : [],
+      ),
+    }),
+  }))
+  const waitingFor = describeWait(topics)
   const parts = topics.map((each) => {
     const { input, run } = each
-    const progress = measureTopic(each, earlyRowCount)
+    const progress = {
+      ...measureTopic(each, earlyRowCount),
+      logs,
+      ...(waitingFor !== undefined && { waitingFor }),
+    }
     const caveats = [...listScanCaveats(input, progress, run), ...(run.defaultsWatch?.caveats ?? [])]
     return { topic: input.topic, progress: { ...progress, caveats } }
   })
   const [first] = parts
-  if (first !== undefined && topics[0]?.input.topics === undefined) return first.progress
+  if (first !== undefined && topics[0]?.input.namesTopic !== true) return first.progress
   const sumOf = (countOf: (progress: Progress) => number | undefined) =>
     parts.reduce((sum, { progress }) => sum + (countOf(progress) ?? 0), 0)
   const findIn = (key: keyof Progress) => parts.find(({ progress }) => progress[key])
@@ -29,7 +48,7 @@ export function measureScan(topics: readonly TopicRun[], earlyRowCount: number):
   )
   return {
     type: 'progress',
-    topicId: joinTopicIds(topics.map(({ input: { topic }, run: { topicId } }) => ({ topic, topicId }))),
+    logs,
     partitions: parts.flatMap(({ topic, progress }) =>
       progress.partitions.map((each) => ({ ...each, topic })),
     ),
@@ -37,6 +56,9 @@ export function measureScan(topics: readonly TopicRun[], earlyRowCount: number):
     scannedRecords: sumOf(({ scannedRecords }) => scannedRecords),
     matchedRecords: sumOf(({ matchedRecords }) => matchedRecords),
     restScannedRecords: sumOf(({ restScannedRecords }) => restScannedRecords),
+    ...(findIn('ahead') && {
+      ahead: { scannedRecords: sumOf(({ ahead }) => ahead?.scannedRecords), rowCount: earlyRowCount },
+    }),
     undecoded:
       undecoded === undefined
         ? null
@@ -49,7 +71,8 @@ export function measureScan(topics: readonly TopicRun[], earlyRowCount: number):
       ...unreadable.progress.unreadableTime,
       topic: unreadable.topic,
     },
-    waitingFor: findIn('waitingFor')?.progress.waitingFor,
+    waitingFor,
+    skippedOffsets: sumOf(({ skippedOffsets }) => skippedOffsets) || undefined,
     unreadTailOffsets: sumOf(({ unreadTailOffsets }) => unreadTailOffsets) || undefined,
     scannedBytes: sumOf(({ scannedBytes }) => scannedBytes),
     rest: parts.flatMap(({ progress }) => progress.rest),
@@ -63,30 +86,58 @@ export function measureScan(topics: readonly TopicRun[], earlyRowCount: number):
 /** Returns the offset ranges that a later scan must read to continue this one. */
 export function remainingRanges({ input, run, plan }: TopicRun): ScanRange[] {
   const { cursors } = run
-  // A partition that recovered during a live tail has a cursor, which replaces its deferred range.
   const openPartitions = new Map(cursors.map((cursor) => [cursor.partition, cursor]))
-  const ranges = [
-    ...cursors.flatMap(({ remainingRange }) => remainingRange ?? []),
-    ...plan.deferredRanges.filter(({ partition }) => !openPartitions.has(partition) || plan.isLimited),
-  ]
+  const ranges = [...cursors.flatMap(({ remainingRange }) => remainingRange ?? []), ...plan.deferredRanges]
   // The unread part of a cursor and the part beyond `readLimit` are adjacent.
   const rest = [...groupBy(ranges, ({ partition }) => partition)].flatMap(
     ([partition, parts]) =>
       openPartitions.get(partition)?.readAhead.listMissing({ partition, ...spanAll(parts) }) ?? parts,
   )
-  return input.topics === undefined ? rest : rest.map((range) => ({ ...range, topic: input.topic }))
+  return input.namesTopic ? rest.map((range) => ({ ...range, topic: input.topic })) : rest
 }
 
-function measureTopic(topicRun: TopicRun, earlyRowCount: number): Omit<Progress, 'caveats'> {
+/**
+ * Returns the time from which unread matches can belong between the rows that were sent, null if that time is unknown, or undefined if
+ * there is no such gap. The merge has waited for each partition that was still reading, but early rows have not.
+ */
+export function findGapsFrom(topics: readonly TopicRun[], hasEarlyRows: boolean): number | null | undefined {
+  const frontsMs = topics.flatMap((topic) => {
+    const unread = new Set(remainingRanges(topic).map(({ partition }) => partition))
+    const sign = isNewestFirst(topic.input) ? 1 : -1
+    return topic.run.cursors
+      .filter(({ partition, hasFailed }) => unread.has(partition) && !hasFailed)
+      .filter(({ isReading, rows }) => hasEarlyRows || (!isReading && rows.length === 0))
+      .map(({ rows, lastReadTimestampMs, maxTimestampMs }) => {
+        const timeMs =
+          (sign > 0 ? rows.last : rows.first)?.row.timestampMs ?? lastReadTimestampMs ?? maxTimestampMs
+        return { sign, rank: timeMs === undefined ? Number.POSITIVE_INFINITY : sign * Number(timeMs) }
+      })
+  })
+  if (frontsMs.length === 0) return undefined
+  const { sign, rank } = frontsMs.reduce((first, each) => (each.rank > first.rank ? each : first))
+  return Number.isFinite(rank) ? sign * rank : null
+}
+
+function describeWait(topics: readonly TopicRun[]): string | undefined {
+  const registryWait = topics.find(({ run }) => run.registryWait !== null)?.run.registryWait
+  const awaited = topics.map(({ input: { topic }, run }) => ({
+    topic,
+    partitions: run.partitions.awaitedPartitions,
+  }))
+  return registryWait ?? describeAwaited(awaited, { isEndless: topics[0]?.input.from.type === 'live' })
+}
+
+function measureTopic(topicRun: TopicRun, earlyRowCount: number): TopicProgress {
   const { input, run, plan } = topicRun
   const isLive = input.from.type === 'live'
   const sumOf = (countOf: (cursor: PartitionCursor) => number) =>
     run.cursors.reduce((sum, cursor) => sum + countOf(cursor), 0)
+  const skippedOffsets = sumOf((cursor) => cursor.skippedOffsets)
   const ahead = run.aheadCounts
   const undecodedCount = ahead.undecoded + sumOf(({ undecodedRecords }) => undecodedRecords)
   return {
     type: 'progress',
-    topicId: run.topicId,
+    topicId: run.partitions.topicId,
     partitions: [
       ...run.cursors.map((cursor) => ({
         partition: cursor.partition,
@@ -96,24 +147,27 @@ function measureTopic(topicRun: TopicRun, earlyRowCount: number): Omit<Progress,
         position:
           (isLive ? cursor.rows.first?.row.offset : undefined) ?? cursor.from + cursor.readOffsetCount,
         // A live tail continues to read a partition after an error.
-        error: isLive && cursor.reader.failingSinceMs === null ? null : cursor.error,
+        error: isLive && cursor.reader.failingSinceMs === null && !cursor.hasFailed ? null : cursor.error,
         skipped: cursor.reportSkipped(),
+        ...(cursor.truncation && { truncation: cursor.truncation }),
       })),
-      ...plan.unreadable
-        .filter(({ partition }) => run.isStillUnreadable(partition))
-        .map(({ partition, error }) => ({
-          partition,
-          fromOffset: 0,
-          toOffset: 0,
-          position: 0,
-          error,
-          skipped: null,
-        })),
-    ].map((progress) => (run.hasPartition(progress.partition) ? progress : { ...progress, error: null })),
+      ...plan.unreadable.map(({ partition, error }) => ({
+        partition,
+        fromOffset: 0,
+        toOffset: 0,
+        position: 0,
+        error,
+        skipped: null,
+      })),
+    ].map((progress) =>
+      run.partitions.hasPartition(progress.partition) ? progress : { ...progress, error: null },
+    ),
     scannedRecords: ahead.scanned + sumOf(({ scannedRecords }) => scannedRecords),
     matchedRecords: ahead.matched + sumOf(({ matchedRecords }) => matchedRecords),
     restScannedRecords: sumOf(({ restCounts }) => restCounts.scanned),
-    ...(ahead.scanned > 0 && { ahead: { scannedRecords: ahead.scanned, rowCount: earlyRowCount } }),
+    ...((ahead.scanned > 0 || earlyRowCount > 0) && {
+      ahead: { scannedRecords: ahead.scanned, rowCount: earlyRowCount },
+    }),
     undecoded:
       undecodedCount === 0
         ? null
@@ -123,7 +177,7 @@ function measureTopic(topicRun: TopicRun, earlyRowCount: number): Omit<Progress,
             reason: run.undecodedReason,
           },
     ...(run.unreadableTime !== null && { unreadableTime: run.unreadableTime }),
-    ...(run.waitingFor !== null && { waitingFor: run.waitingFor }),
+    ...(skippedOffsets > 0 && { skippedOffsets }),
     ...(plan.tails.length > 0 && { unreadTailOffsets: countOffsets(plan.tails) }),
     scannedBytes: run.scannedBytes,
     rest: remainingRanges(topicRun),

@@ -1,32 +1,20 @@
 /**
  * Reads the records of one topic of a scan and creates their rows. A `ScanRun` has one cursor for each partition. It decodes records
- * for a few milliseconds at a time, so that other work in the thread can run. If a partition stays unreadable for
- * some seconds, it is marked as failed, and the scan continues with the other partitions. A search or a long
- * read of a remote cluster waits longer for an outage.
+ * for a few milliseconds at a time, so that other work in the thread can run.
  */
 
-import {
-  type BatchHeader,
-  KafkaError,
-  type ReadFailure,
-  type RecordReader,
-  type RecordView,
-  type RecordVisitor,
-  type TopicMetadata,
-  TopicReplacedError,
-} from '#broker'
+import { type BatchHeader, KafkaError, type RecordReader, type RecordView, type RecordVisitor } from '#broker'
 import { assert } from '#broker/base/assert'
 import type { Clock } from '#broker/base/clock'
 import type { Int64 } from '#broker/base/int64'
 import type { Random } from '#broker/base/random'
-import { MINUTE_MS } from '#broker/base/units'
 import type { FetchedBatches } from '#broker/client/records/fetched-batches'
 import { PartitionReader } from '#broker/client/records/partition-reader'
 import { type Masker } from '#broker/serde/masker'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
-import type { RecordPreview, ScanInput, ScanRange } from '#contract/messages'
+import type { RecordPreview, ScanRange } from '#contract/messages'
 import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
-import { MAX_CLUSTER_OUTAGE_MS, type OffsetSource, shouldWaitFor } from '../shared/cluster/outage.ts'
+import type { OffsetSource } from '../shared/cluster/outage.ts'
 import type { AheadSource } from '../shared/fetching/long-read-source.ts'
 import { isDecoder } from '../shared/payloads/decoder-plugin.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
@@ -35,9 +23,8 @@ import { DecodedRecord } from '../shared/records/decoded-record.ts'
 import type { TransactionAdmin } from '../shared/records/held-records.ts'
 import { MaskedView } from '../shared/records/masked-view.ts'
 import { RecordMatcher } from '../shared/records/record-matcher.ts'
-import { planRecoveredPartition, type ScanPlan } from '../shared/records/scan-ranges.ts'
+import { type ScanPlan, type TopicInput } from '../shared/records/scan-ranges.ts'
 import { compileTimeRange, type MarginSource } from '../shared/records/time-range.ts'
-import { isRefusal } from '../shared/rights/refusals.ts'
 import { DefaultsWatch } from './defaults-watch.ts'
 import type { SampleTools } from './likely/id-samples.ts'
 import { createMatchLocator, type MatchLocator } from './locate-match.ts'
@@ -46,15 +33,15 @@ import { maskRow } from './mask-records.ts'
 import { PageSizer } from './page-sizer.ts'
 import { PrefilterPool, type SpareThreads } from './prefilter-pool.ts'
 import { toRecordRow } from './record-rows.ts'
-import { type CursorOptions, PartitionCursor } from './scan-cursor.ts'
+import { PartitionCursor } from './scan-cursor.ts'
 import {
   cursorOptionsFor,
-  isLongScan,
   isNewestFirst,
   isPage,
   MAX_BUFFERED_ROWS,
   MAX_BULK_PARTITIONS,
 } from './scan-shape.ts'
+import { TopicCursors } from './topic-cursors.ts'
 
 /** Maximum decoding time before the scan yields to the event loop. */
 export const DECODE_TIME_SLICE_MS = 16
@@ -62,15 +49,13 @@ export const DECODE_TIME_SLICE_MS = 16
 const CLOCK_CHECK_RECORDS = 64
 const CLOCK_CHECK_BYTES = 256 * 1024
 
-const OUTAGE_NOTE = `A broker does not answer. Waiting for it for up to ${MAX_CLUSTER_OUTAGE_MS / MINUTE_MS} minutes.`
-
 /** The methods of the Kafka client that a scan needs. */
 export type ScanSource = OffsetSource &
-  MarginSource & { readonly admin: TransactionAdmin; readonly ahead?: AheadSource }
+  MarginSource & { readonly admin: TransactionAdmin; readonly aheadOf?: (topic: string) => AheadSource }
 
 export interface ScanRunOptions {
   readonly client: ScanSource
-  readonly input: ScanInput
+  readonly input: TopicInput
   readonly clock: Clock
   readonly random: Random
   /** Decoders for the schemas in the registry. If omitted, payloads with a schema are shown as bytes. */
@@ -97,6 +82,8 @@ interface SharedRead {
   readonly partitionCount: number
   /** The partitions with offsets to read. */
   readonly filledCount: number
+  /** Called with the plan of partitions whose broker has come back. */
+  readonly onPlanned: (plan: ScanPlan) => void
 }
 
 export class ScanRun {
@@ -108,12 +95,9 @@ export class ScanRun {
   hasMissedMaskedRecord = false
   /** True if a record matched after a condition had read a masked value. */
   hasFoundMaskedRecord = false
-  /** The number of offsets that were deleted before the scan reached them. */
-  deletedCount: number
-  /** True once the scan has found another topic under the same name. */
-  isReplaced: boolean
-  /** The topic that the remaining offsets belong to. */
-  topicId: string | null
+  readonly partitions: TopicCursors
+  /** Why the scan is waiting for the registry, or null. */
+  registryWait: string | null = null
   readonly defaultsWatch: DefaultsWatch | null
   /** The records that were read before their turn, and their rows that the scan has not taken yet. */
   readonly aheadCounts = { scanned: 0, matched: 0, undecoded: 0 }
@@ -121,10 +105,9 @@ export class ScanRun {
   /** False if a condition or a decoder must see the records in their order. */
   readonly canReadAhead: boolean
 
-  readonly #input: ScanInput
+  readonly #input: TopicInput
   readonly #isBackward: boolean
   readonly #clock: Clock
-  readonly #reader: RecordReader
   readonly #matcher: RecordMatcher
   readonly #isInTimeRange: ReturnType<typeof compileTimeRange>
   readonly #schemas: SchemaLoader | null
@@ -135,55 +118,31 @@ export class ScanRun {
   readonly #filterMasker: Masker | null
   #maskDoubts: ReturnType<typeof compileMaskDoubts> | undefined
   readonly #locateMatch: MatchLocator | null
-  readonly #cursorOptions: CursorOptions
   /** Null unless the scan reads a page from a remote cluster. */
   readonly sizer: PageSizer | null
   /** Null if other threads cannot test the records of this scan. */
   readonly #prefilters: PrefilterPool | null
   /** The records that this thread has decoded and tested in vain. */
   #missCount = 0
-  readonly #cursors = new Map<PartitionReader, PartitionCursor>()
-  /** Partitions that were unreadable when the scan started. The value is the start offset, or null if it is unknown. */
-  readonly #unreadablePartitions: Map<number, number | null>
-  /** Unreadable partitions that have a leader again and whose offset lookup is in progress. */
-  readonly #openingPartitions = new Set<number>()
-  readonly #client: ScanSource
-  readonly #startMs: number
-  readonly #signal: AbortSignal
-  /** The latest partition count. It decreases only if the topic is re-created during a live tail. */
-  #partitionCount = Number.POSITIVE_INFINITY
   #roundRobinIndex = 0
-  /** Why the scan is waiting for the registry, or null. */
-  #registryWait: string | null = null
+  /** A time limit starts a thread, so it is left out until a record needs a condition that can hang. */
+  #needsTimeLimit = false
   /** Of the latest load. */
   #whenSchemaLoaded: Promise<void> | undefined
-  readonly #cursorsInOutage = new Set<PartitionCursor>()
 
   constructor(options: ScanRunOptions, plan: ScanPlan, shared: SharedRead) {
     const { input, clock } = options
     const { signal, partitionCount, filledCount } = shared
-    this.#signal = signal
-    this.#reader = shared.reader
     const isLive = input.from.type === 'live'
     this.#input = input
-    this.deletedCount = plan.deletedCount
-    this.isReplaced = plan.isReplaced
-    this.topicId = plan.topicId
     this.#isBackward = isNewestFirst(input)
     this.#clock = clock
-    this.#client = options.client
-    this.#startMs = clock.nowMs()
-    const deferredStartOffset = (partition: number) =>
-      plan.deferredRanges.find((range) => range.partition === partition)?.from
-    this.#unreadablePartitions = new Map(
-      plan.unreadable.map(({ partition }) => [partition, deferredStartOffset(partition) ?? null]),
-    )
     this.#matcher = new RecordMatcher(input)
     this.#isInTimeRange = compileTimeRange(input)
     const { schemas = null } = options
     this.#schemas =
       schemas !== null && input.waitsForRegistry
-        ? waitForSchemas(schemas, { signal, onWait: (reason) => (this.#registryWait = reason) })
+        ? waitForSchemas(schemas, { signal, onWait: (reason) => (this.registryWait = reason) })
         : schemas
     this.defaultsWatch = DefaultsWatch.open(input, schemas)
     const formats = { ...(input.formats ?? AUTOMATIC_FORMATS), topic: input.topic }
@@ -226,12 +185,16 @@ export class ScanRun {
           endsAtLatest: input.to.type === 'latest' && input.ranges === undefined,
         })
       : null
-    this.#cursorOptions = {
-      ...cursorOptionsFor(input, { topic: plan.ranges.length, all: partitionCount }, isBulk),
+    const cursorOptions = {
+      ...cursorOptionsFor(
+        input,
+        { topic: plan.ranges.length + plan.unreadable.length, all: partitionCount },
+        isBulk,
+      ),
       fetchesWhenEmpty: isRemotePage,
       takesWholeBatches: this.#matcher.isFiltering,
     }
-    for (const range of plan.ranges) this.#openCursor(range)
+    this.partitions = new TopicCursors({ ...options, ...shared, cursorOptions }, plan)
   }
 
   get sampleTools(): SampleTools {
@@ -240,45 +203,24 @@ export class ScanRun {
 
   /** The cursors, in partition order. */
   get cursors(): readonly PartitionCursor[] {
-    return [...this.#cursors.values()]
-  }
-
-  /** Returns true if the partition has been unreadable since the scan started. */
-  isStillUnreadable(partition: number): boolean {
-    return this.#unreadablePartitions.has(partition)
-  }
-
-  /** Returns false if the topic was re-created without this partition. */
-  hasPartition(partition: number): boolean {
-    return partition < this.#partitionCount
-  }
-
-  /** Why the scan is waiting for the registry or for a broker, or null. */
-  get waitingFor(): string | null {
-    const isInOutage = [...this.#cursorsInOutage].some(
-      ({ isReading, reader }) => isReading && reader.failingSinceMs !== null,
-    )
-    return this.#registryWait ?? (isInOutage ? OUTAGE_NOTE : null)
+    return this.partitions.list
   }
 
   get unreadableTime(): RecordMatcher['unreadableTime'] {
     return this.#matcher.unreadableTime
   }
 
-  noteDeleted(offsetCount: number): void {
-    this.deletedCount += offsetCount
-  }
-
   /** Decodes records, and prepares the next fetches. Returns true if fetched records remain to be decoded. */
   decodeUntil(deadlineMs: number): boolean {
     const { cursors } = this
+    this.partitions.throwIfFailed()
     this.#prefilters?.sendRequests()
     this.#roundRobinIndex += 1
     let hasUndecodedRecords = false
     for (let index = 0; index < cursors.length; index += 1) {
       const cursor = cursors[(this.#roundRobinIndex + index) % cursors.length]
       if (cursor === undefined) continue
-      if (!this.hasPartition(cursor.partition)) {
+      if (!this.partitions.hasPartition(cursor.partition)) {
         cursor.reader.isPaused = true
         continue
       }
@@ -302,14 +244,14 @@ export class ScanRun {
       { topic: this.#input.topic, partition },
       { offset: from, endOffset: to },
     )
-    reader.topicId = this.topicId
+    reader.topicId = this.partitions.topicId
     reader.addFetchedBatches(batches)
     const bufferLimit = { rows: Number.POSITIVE_INFINITY, bytes: Number.POSITIVE_INFINITY } // one fetch limits it
     const cursor = new PartitionCursor(range, reader, { direction: 'forward', bufferLimit, windowSize: 0 })
     try {
       while (cursor.needsMoreRows && reader.hasBufferedBatches) {
         const deadlineMs = this.#clock.monotonicMs() + DECODE_TIME_SLICE_MS
-        this.#matcher.runWithTimeLimit(() => this.#readRecords(cursor, deadlineMs))
+        this.#readSlice(cursor, deadlineMs)
       }
     } finally {
       owner.readAhead.add({ from, to: reader.offset })
@@ -327,18 +269,6 @@ export class ScanRun {
     await this.#prefilters?.stop()
   }
 
-  #openCursor(range: ScanPlan['ranges'][number]): void {
-    const { partition, from, to } = range
-    const isLive = this.#input.from.type === 'live'
-    const reader = this.#reader.open(
-      { topic: this.#input.topic, partition },
-      isLive ? { offset: from } : { offset: from, endOffset: to },
-    )
-    reader.topicId = this.topicId
-    const cursor = new PartitionCursor(range, reader, this.#cursorOptions)
-    this.#cursors.set(reader, cursor)
-  }
-
   #decode(cursor: PartitionCursor, deadlineMs: number): void {
     const [startMs, scannedCount, missCount] = [
       this.#clock.monotonicMs(),
@@ -346,15 +276,7 @@ export class ScanRun {
       this.#missCount,
     ]
     try {
-      this.#matcher.runWithTimeLimit(() => {
-        while (
-          cursor.needsMoreRows &&
-          cursor.reader.hasBufferedBatches &&
-          this.#clock.monotonicMs() < deadlineMs
-        ) {
-          this.#readRecords(cursor, deadlineMs)
-        }
-      })
+      this.#readSlice(cursor, deadlineMs)
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
       const skippedBatch = cursor.reader.skipBatch()
@@ -366,6 +288,16 @@ export class ScanRun {
       busyMs: this.#clock.monotonicMs() - startMs,
       scannedCount: cursor.scannedRecords - scannedCount,
       missCount: this.#missCount - missCount,
+    })
+  }
+
+  #readSlice(cursor: PartitionCursor, deadlineMs: number): void {
+    const canRead = () =>
+      cursor.needsMoreRows && cursor.reader.hasBufferedBatches && this.#clock.monotonicMs() < deadlineMs
+    while (!this.#needsTimeLimit && canRead()) this.#readRecords(cursor, deadlineMs)
+    if (!canRead()) return
+    this.#matcher.runWithTimeLimit(() => {
+      while (canRead()) this.#readRecords(cursor, deadlineMs)
     })
   }
 
@@ -393,6 +325,10 @@ export class ScanRun {
         isInRange &&
         candidates?.has(record.offset) !== false &&
         (this.#filterMasker !== null || this.#matcher.canMatch(record, decoder))
+      if (canMatch && this.#matcher.canHang && !this.#needsTimeLimit) {
+        this.#needsTimeLimit = true
+        return 'again'
+      }
       const missingSchema = canMatch ? this.#decodedRecord.resolveSchemasOrGetMissingId(record) : null
       if (missingSchema !== null) {
         this.#loadSchema(missingSchema, cursor)
@@ -463,77 +399,11 @@ export class ScanRun {
 
   /** Adds the topic and the place of the match, masks the row, and flags records of aborted transactions. */
   #completeRow(row: RecordPreview, record: RecordView, isAborted: boolean): RecordPreview {
-    const { topic, topics } = this.#input
-    const namedRow = topics === undefined ? row : { ...row, topic }
+    const { topic, namesTopic } = this.#input
+    const namedRow = namesTopic ? { ...row, topic } : row
     const flaggedRow = isAborted ? { ...namedRow, isAborted } : namedRow
     const match = this.#locateMatch?.(row, record)
     const locatedRow = match === undefined ? flaggedRow : { ...flaggedRow, match }
     return this.#masker === null ? locatedRow : maskRow(locatedRow, this.#masker, record)
-  }
-
-  /**
-   * Handles a read failure of one partition. A live tail keeps retrying, because the partition can become readable
-   * again.
-   */
-  handleFailure(reader: PartitionReader, failure: ReadFailure): void {
-    const { error, isPermanent } = failure
-    const cursor = this.#cursors.get(reader)
-    if (cursor === undefined) return
-    this.isReplaced ||= error instanceof TopicReplacedError
-    if (this.#input.from.type === 'live') {
-      if (error instanceof TopicReplacedError) cursor.restart()
-      else if (isRefusal(error)) cursor.fail(error.message)
-      else cursor.error = error.message
-    } else if (isLongScan(this.#input) && shouldWaitFor(this.#client, failure)) {
-      this.#cursorsInOutage.add(cursor)
-    } else if (isPermanent) {
-      // The records that were fetched ahead come first. After them, the fetch fails again.
-      if (!(this.#cursorOptions.fetchesAhead && reader.hasBufferedBatches)) cursor.fail(error.message)
-    }
-  }
-
-  /**
-   * Opens the partitions that were added during a live tail, and the partitions that had no leader when the tail
-   * started. An added partition is read from offset 0, because all its records are new.
-   */
-  addPartitions({ error, partitions, topicId }: TopicMetadata): void {
-    if (error !== null) return
-    this.topicId = topicId
-    this.#partitionCount = partitions.length
-    const openPartitions = new Set(this.cursors.map(({ partition }) => partition))
-    for (const metadata of partitions) {
-      const { partition, leaderId } = metadata
-      if (this.#unreadablePartitions.has(partition)) {
-        if (leaderId >= 0 && !this.#openingPartitions.has(partition))
-          void this.#openRecoveredPartition(metadata)
-      } else if (!openPartitions.has(partition) && this.#input.partitions.length === 0) {
-        this.#openCursor({ partition, from: 0, to: Number.MAX_SAFE_INTEGER })
-      }
-    }
-  }
-
-  /**
-   * Starts reading a partition that has a leader again. If the offset lookup fails, the scan retries after the next
-   * metadata refresh.
-   */
-  async #openRecoveredPartition(metadata: TopicMetadata['partitions'][number]): Promise<void> {
-    const { partition } = metadata
-    this.#openingPartitions.add(partition)
-    const signal = this.#signal
-    const from = this.#unreadablePartitions.get(partition) ?? null
-    try {
-      const recoveredPartition = { input: this.#input, partition: metadata, startMs: this.#startMs }
-      const range =
-        from === null
-          ? await planRecoveredPartition(this.#client, recoveredPartition, signal)
-          : { partition, from, to: Number.MAX_SAFE_INTEGER }
-      if (range === null || signal.aborted) return
-      this.#unreadablePartitions.delete(partition)
-      this.#openCursor(range)
-    } catch (error) {
-      if (!signal.aborted && !(error instanceof KafkaError)) throw error
-    } finally {
-      this.#openingPartitions.delete(partition)
-    }
   }
 }

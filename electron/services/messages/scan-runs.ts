@@ -1,11 +1,14 @@
 /** The runs of all topics of a scan. They have one reader, so a request to a broker carries the partitions of every topic. */
 import { RecordReader } from '#broker'
-import type { TopicPlan } from '../shared/records/scan-ranges.ts'
+import { MIB } from '#broker/base/units'
+import type { TopicsScan } from '#contract/messages'
+import type { ScanPlan, TopicPlan } from '../shared/records/scan-ranges.ts'
 import { EndOffsetPoller } from './end-offset-poller.ts'
 import { releaseNewest } from './newest-partitions.ts'
 import type { PartitionCursor } from './scan-cursor.ts'
 import { DECODE_TIME_SLICE_MS, ScanRun, type ScanRunOptions } from './scan-run.ts'
 import { isPage } from './scan-shape.ts'
+import { SkipAhead } from './skip-ahead.ts'
 
 /** The `maxWaitMs` of a fetch. Only a live tail needs a long poll, because other scans read existing records. */
 const LIVE_FETCH_MAX_WAIT_MS = 1_000
@@ -13,11 +16,20 @@ const SCAN_FETCH_MAX_WAIT_MS = 100
 /** More partitions take turns in the fetches of a tail, so each poll is shorter. */
 const PARTITIONS_PER_POLL = 256
 
+/** The size of a response in a tail that skips ahead. A larger one would be old when it has crossed a slow link. */
+const SKIPPING_FETCH_BYTES = 2 * MIB
+
 /** If all fetches of a partition keep failing or timing out for this long, the scan continues without the partition. */
 const MAX_FAILING_MS = 8_000
 
 /** How often a live tail checks for new partitions. */
 const LIVE_METADATA_REFRESH_MS = 5_000
+
+type ScanRunsOptions = Omit<ScanRunOptions, 'input'> & {
+  readonly input: TopicsScan
+  /** Called with the plan of partitions whose broker has come back. */
+  readonly onPlanned: (plan: ScanPlan) => void
+}
 
 export interface TopicRun extends TopicPlan {
   readonly run: ScanRun
@@ -25,23 +37,25 @@ export interface TopicRun extends TopicPlan {
 
 export class ScanRuns {
   readonly topics: readonly TopicRun[]
-  readonly #options: ScanRunOptions
+  readonly #options: ScanRunsOptions
   readonly #reader: RecordReader
   readonly #isFiltering: boolean
   readonly #closeController = new AbortController()
   /** Null unless the scan is a live tail. */
   readonly #endOffsetPoller: EndOffsetPoller | null
+  readonly #skipAhead: SkipAhead | null
   #roundRobinIndex = 0
 
-  constructor(options: ScanRunOptions, plans: readonly TopicPlan[]) {
+  constructor(options: ScanRunsOptions, plans: readonly TopicPlan[]) {
     const { client, input, clock, random } = options
     const { isolation } = input
     const isLive = input.from.type === 'live'
     const ranges = plans.flatMap(({ plan }) => plan.ranges)
     const runs = new Map<string, ScanRun>()
-    const pollCount = input.topics === undefined ? 1 : Math.ceil((ranges.length || 1) / PARTITIONS_PER_POLL)
+    const pollCount = Math.ceil((ranges.length || 1) / PARTITIONS_PER_POLL)
     const liveWaitMs = Math.max(SCAN_FETCH_MAX_WAIT_MS, Math.floor(LIVE_FETCH_MAX_WAIT_MS / pollCount))
     this.#options = options
+    this.#skipAhead = isLive && input.skipsAhead && options.isRemote ? new SkipAhead() : null
     this.#isFiltering = input.filters.length > 0 || input.predicate.trim() !== ''
     this.#reader = new RecordReader(client, {
       runtime: { clock, random },
@@ -53,37 +67,68 @@ export class ScanRuns {
       fetchTimeoutMs: MAX_FAILING_MS,
       maxFailureMs: MAX_FAILING_MS,
       outOfRange: 'continue',
-      onDeleted: (offsetCount, topic) => runs.get(topic)?.noteDeleted(offsetCount),
+      maxBytes: this.#skipAhead === null ? undefined : SKIPPING_FETCH_BYTES,
+      onDeleted: (offsetCount, topic) => {
+        const partitions = runs.get(topic)?.partitions
+        if (partitions !== undefined) partitions.deletedCount += offsetCount
+      },
+      onDiverged: (partition, divergence) =>
+        runs.get(partition.topic)?.partitions.handleDivergence(partition, divergence),
       decompressesAhead: this.#isFiltering && !isLive,
       sizeFetch:
         options.isRemote === true && isPage(input)
           ? (partition, offset) => runs.get(partition.topic)?.sizer?.sizeFetch(partition, offset) ?? 1
           : undefined,
       onChange: options.onChange,
-      onFailure: (partition, failure) => runs.get(partition.topic)?.handleFailure(partition, failure),
-      ...(isLive && {
-        refreshIntervalMs: LIVE_METADATA_REFRESH_MS,
-        onTopicMetadata: (topic) => runs.get(topic.name)?.addPartitions(topic),
-      }),
+      onFailure: (partition, failure) =>
+        runs.get(partition.topic)?.partitions.handleFailure(partition, failure),
+      onTopicMetadata: (topic) => runs.get(topic.name)?.partitions.handleMetadata(topic),
+      ...(isLive && { refreshIntervalMs: LIVE_METADATA_REFRESH_MS }),
     })
     const { signal } = this.#closeController
     this.#endOffsetPoller = isLive ? new EndOffsetPoller({ client, clock, isolation, signal }) : null
     const filledCount = ranges.filter(({ from, to }) => from < to).length
-    const shared = { reader: this.#reader, signal, partitionCount: ranges.length, filledCount }
-    this.topics = plans.map((each) => ({
-      ...each,
-      run: new ScanRun({ ...options, input: each.input }, each.plan, shared),
-    }))
-    for (const {
-      input: { topic },
-      run,
-    } of this.topics)
-      runs.set(topic, run)
+    const partitionCount = ranges.length + plans.reduce((sum, { plan }) => sum + plan.unreadable.length, 0)
+    const shared = { reader: this.#reader, signal, partitionCount, filledCount, onPlanned: options.onPlanned }
+    this.topics = plans.map((each) => {
+      const run = new ScanRun({ ...options, input: each.input }, each.plan, shared)
+      runs.set(each.input.topic, run)
+      return {
+        ...each,
+        run,
+        get plan() {
+          return run.partitions.plan
+        },
+      }
+    })
+  }
+
+  /** True while a partition can still have records, or is waiting for its plan. */
+  get isReading(): boolean {
+    return this.topics.some(
+      ({ run }) => run.partitions.isAwaitingPlan || run.cursors.some(({ isReading }) => isReading),
+    )
+  }
+
+  get holdsMerge(): boolean {
+    return this.topics.some(({ run }) => run.partitions.holdsMerge)
+  }
+
+  /** Returns true once for each time that logs were truncated. */
+  takeTruncations(): boolean {
+    const truncated = this.topics.filter(({ run }) => run.partitions.hasNewTruncation)
+    for (const { run } of truncated) run.partitions.hasNewTruncation = false
+    return truncated.length > 0
+  }
+
+  stopWaiting(): void {
+    for (const { run } of this.topics) run.partitions.stopWaiting()
   }
 
   /** The cursors, by topic and partition. */
   get cursors(): readonly PartitionCursor[] {
-    return this.topics.flatMap(({ run }) => run.cursors)
+    const lists = this.topics.map(({ run }) => run.cursors)
+    return lists.length === 1 ? (lists[0] ?? []) : lists.flat()
   }
 
   get scannedBytes(): number {
@@ -116,6 +161,7 @@ export class ScanRuns {
     let hasUndecodedRecords = false
     for (const { run } of [...topics.slice(this.#roundRobinIndex), ...topics.slice(0, this.#roundRobinIndex)])
       if (run.decodeUntil(deadlineMs)) hasUndecodedRecords = true
+    this.#skipAhead?.advance(cursors, this.#options.clock.monotonicMs())
     this.#reader.sendFetches()
     this.#endOffsetPoller?.pollIfDue(cursors.map(({ reader }) => reader))
     return hasUndecodedRecords

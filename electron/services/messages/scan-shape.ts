@@ -30,14 +30,24 @@ export const MAX_BULK_PARTITIONS = 32
 /** An unfiltered read of up to this many rows is a page. */
 const MAX_PAGE_ROWS = 5_000
 
+type Kind = Pick<ScanInput, 'from' | 'filters' | 'predicate' | 'limit'>
+
 /** Returns true for a search, or a read of more than a page. A page rather shows at once which partitions it lacks. */
-export function isLongScan({ from, filters, predicate, limit }: ScanInput): boolean {
+export function isLongScan({ from, filters, predicate, limit }: Kind): boolean {
   return from.type !== 'live' && (filters.length > 0 || predicate !== '' || limit > MAX_PAGE_ROWS)
 }
 
 /** Returns true for a few records without a filter. */
-export function isPage(input: ScanInput): boolean {
+export function isPage(input: Kind): boolean {
   return input.from.type !== 'live' && !isLongScan(input)
+}
+
+/** Returns true for a look at some records, such as that for a hint, which any partitions can serve. */
+export function isSample({
+  ignoresTransactions,
+  readLimit,
+}: Pick<ScanInput, 'ignoresTransactions' | 'readLimit'>): boolean {
+  return ignoresTransactions === true && readLimit !== null
 }
 
 /** Returns true if the scan reads backward. A live tail always reads forward and ignores `order`. */

@@ -1,7 +1,9 @@
 /** Chooses how a scan fetches. */
 import type { KafkaClient } from '#broker'
+import { assert } from '#broker/base/assert'
 import type { Clock } from '#broker/base/clock'
-import type { ScanInput } from '#contract/messages'
+import { toTopicsScan } from '#contract/logic/records/scan-topics'
+import type { ScanInput, TopicsScan } from '#contract/messages'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import { GatheredLookups } from '../shared/fetching/gathered-lookups.ts'
 import { LongReadSource } from '../shared/fetching/long-read-source.ts'
@@ -12,8 +14,9 @@ import { isLongScan, isNewestFirst, isPage } from './scan-shape.ts'
 /** A page sizes its own fetches, and a live tail waits in long polls. A forward read that keeps nothing has nothing to gain. */
 export function openScanSource(
   client: KafkaClient,
-  { address, input, clock }: { address: ClusterAddress; input: ScanInput; clock: Clock },
+  { address, input, clock }: { address: ClusterAddress; input: ScanInput | TopicsScan; clock: Clock },
 ): Pick<ScanOptions, 'client' | 'countFetchedBytes'> {
+  const { topics } = toTopicsScan(input)
   const isSearch = input.filters.length > 0 || input.predicate !== ''
   const isRemote = address.linkId !== undefined
   const hasGain = address.store !== undefined || (isSearch && (isNewestFirst(input) || input.likelyFirst))
@@ -25,21 +28,28 @@ export function openScanSource(
     },
   })
   if (isLongScan(input) && hasGain) {
-    const open = () => new LongReadSource(client, { clock, store: address.store })
-    const first = open()
-    const sources = new Map(input.topics?.map(({ topic }) => [topic, open()]))
-    const { metadata, combinesFetches, ahead } = first
-    const fetchBatches: typeof first.fetchBatches = (query) =>
-      (sources.get(query.partitions[0]?.topic ?? '') ?? first).fetchBatches(query)
+    const sources = new Map(
+      topics.map(({ topic }) => [topic, new LongReadSource(client, { clock, store: address.store })]),
+    )
+    const sourceOf = (topic = '') => {
+      const source = sources.get(topic)
+      assert(source !== undefined, 'a scan fetches only its own topics')
+      return source
+    }
+    // All sources of a client share their lookups.
+    const { metadata, combinesFetches, admin } = sourceOf(topics[0]?.topic)
+    const fetchBatches: LongReadSource['fetchBatches'] = (query) =>
+      sourceOf(query.partitions[0]?.topic).fetchBatches(query)
+    const aheadOf = (topic: string) => sourceOf(topic).ahead
     const countFetchedBytes = () =>
-      [...sources.values()].reduce((sum, { fetchedBytes }) => sum + fetchedBytes, first.fetchedBytes)
+      [...sources.values()].reduce((sum, { fetchedBytes }) => sum + fetchedBytes, 0)
     return {
-      client: toSource({ metadata, fetchBatches, combinesFetches, ahead }, first.admin),
+      client: toSource({ metadata, fetchBatches, combinesFetches, aheadOf }, admin),
       countFetchedBytes: isRemote ? countFetchedBytes : undefined,
     }
   }
   const page = isRemote && isPage(input) ? new PageSource(client) : null
-  const lookups = input.topics === undefined ? null : new GatheredLookups(client, clock)
+  const lookups = topics.length === 1 ? null : new GatheredLookups(client, clock)
   if (page === null && lookups === null) return { client }
   const metadata = lookups?.metadata ?? ((options) => client.metadata(options))
   const fetchBatches = page?.fetchBatches ?? ((query) => client.fetchBatches(query))

@@ -2,44 +2,50 @@
 import { assert } from '#broker/base/assert'
 import { groupBy } from '#broker/base/group-by'
 import { AppError } from '#contract/errors'
-import type { ScanInput } from '#contract/messages'
+import { namesTopics } from '#contract/logic/records/scan-topics'
+import type { TopicsScan } from '#contract/messages'
 import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/payload-formats'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
-import { outlastOutage } from '../shared/cluster/outage.ts'
+import type { OffsetSource } from '../shared/cluster/outage.ts'
 import type { TopicFormats } from '../shared/payloads/record-decoder.ts'
+import { withoutPartitionWait, withPartitionWait } from '../shared/records/await-partitions.ts'
 import { narrowSample } from '../shared/records/narrow-sample.ts'
-import { EMPTY_PLAN, planScan, type ScanPlan, type TopicPlan } from '../shared/records/scan-ranges.ts'
+import {
+  EMPTY_PLAN,
+  planScan,
+  type ScanPlan,
+  type TopicInput,
+  type TopicPlan,
+} from '../shared/records/scan-ranges.ts'
 import { addMargin, MARGIN_BYTES } from '../shared/records/time-range.ts'
+import { isRefusal } from '../shared/rights/refusals.ts'
 import { addMaxTimestamps } from './newest-partitions.ts'
 import type { ScanRunOptions } from './scan-run.ts'
-import { isLongScan, isNewestFirst, isPage } from './scan-shape.ts'
+import { isLongScan, isNewestFirst, isPage, isSample } from './scan-shape.ts'
 
-type PlanOptions = Pick<ScanRunOptions, 'client' | 'input' | 'clock' | 'random' | 'isRemote'> & {
+type PlanOptions<Input> = Pick<ScanRunOptions, 'client' | 'clock' | 'random' | 'isRemote'> & {
+  readonly input: Input
   readonly signal: AbortSignal
 }
 
 /** Returns the plans in the order of the topics' names. @throws the error of the first topic if none can be read. */
-export async function planTopics(options: PlanOptions): Promise<readonly TopicPlan[]> {
+export async function planTopics(options: PlanOptions<TopicsScan>): Promise<readonly TopicPlan[]> {
   const { client, input, signal, isRemote } = options
-  const plans =
-    input.topics === undefined ? [{ input, plan: await planTopic(options) }] : await planSeveral(options)
+  const plans = await planEach(options)
   // A search that continues has left the newest records behind.
   const startsAtNewest = isNewestFirst(input) && (isPage(input) || input.ranges === undefined)
   return isRemote && startsAtNewest ? addMaxTimestamps(client, plans, signal) : plans
 }
 
-/** Returns the `topicId` of a scan of several topics. A name contains neither a colon nor a comma. */
-export function joinTopicIds(topics: readonly { topic: string; topicId: string | null }[]): string {
-  return topics.flatMap(({ topic, topicId }) => (topicId === null ? [] : `${topic}:${topicId}`)).join()
-}
-
-async function planSeveral(options: PlanOptions): Promise<TopicPlan[]> {
+async function planEach(options: PlanOptions<TopicsScan>): Promise<TopicPlan[]> {
   const { admin } = options.client
   let whenGroupRead: ReturnType<typeof admin.listGroupOffsets> | undefined
   const listGroupOffsets: typeof admin.listGroupOffsets = (...args) =>
     (whenGroupRead ??= admin.listGroupOffsets(...args).finally(() => (whenGroupRead = undefined)))
-  const client = {
+  const client: typeof options.client = {
     ...options.client,
+    metadata: (query) => options.client.metadata(query),
+    fetchBatches: (query) => options.client.fetchBatches(query),
     admin: { ...admin, listGroupOffsets },
     get linkPace() {
       return options.client.linkPace ?? null
@@ -54,6 +60,16 @@ async function planSeveral(options: PlanOptions): Promise<TopicPlan[]> {
       } catch (error) {
         const failure = toAppError(error, `Reading ${input.topic}`)
         if (options.signal.aborted || !(failure instanceof AppError)) throw error
+        // Not every broker knows a new topic at once, and a deleted one can come back. The reader keeps trying.
+        if (input.from.type === 'live' && input.ranges !== undefined && !isRefusal(error))
+          return {
+            input,
+            plan: {
+              ...unread,
+              ranges: input.ranges.map(({ partition, from, to }) => ({ partition, from, to })),
+              deferredRanges: [],
+            },
+          }
         return { input, plan: unread, failure }
       }
     }),
@@ -64,32 +80,69 @@ async function planSeveral(options: PlanOptions): Promise<TopicPlan[]> {
   return plans
 }
 
-function splitInput(input: ScanInput): ScanInput[] {
-  const { topics = [], ranges, readLimit } = input
-  const rangesByTopic = groupBy(ranges ?? [], ({ topic }) => topic)
-  const topicIds = groupBy(input.topicId?.split(',') ?? [], (entry) => entry.split(':')[0])
+function splitInput(scan: TopicsScan): TopicInput[] {
+  const { topics, namesTopics: _, ranges, readLimit, ...shared } = scan
+  const rangesByTopic = groupBy(ranges ?? [], ({ topic = topics[0]?.topic }) => topic)
   // A continued tail also tries the topics that it could not read before.
-  const noRanges = ranges === undefined || input.from.type === 'live' ? undefined : []
+  const noRanges = ranges === undefined || (scan.from.type === 'live' && ranges.length > 0) ? undefined : []
   return [...new Map(topics.map((entry) => [entry.topic, entry])).values()]
     .sort((left, right) => (left.topic < right.topic ? -1 : 1))
-    .map(({ topic, formats = input.formats ?? AUTOMATIC_FORMATS, filters = input.filters }) => ({
-      ...input,
-      topic,
-      filters,
-      formats: nameFormats(formats, topic),
-      ranges: rangesByTopic.get(topic) ?? noRanges,
-      topicId: topicIds.get(topic)?.[0]?.slice(topic.length + 1),
+    .map((entry) => ({
+      ...shared,
+      ...entry,
+      filters: entry.filters ?? scan.filters,
+      partitions: entry.partitions ?? scan.partitions,
+      formats: nameFormats(entry.formats ?? scan.formats ?? AUTOMATIC_FORMATS, entry.topic),
+      ranges: rangesByTopic.get(entry.topic) ?? noRanges,
       readLimit: readLimit === null ? null : Math.ceil(readLimit / topics.length),
-      likelyFirst: undefined,
+      topicCount: topics.length,
+      namesTopic: namesTopics(scan),
     }))
 }
 
 const nameFormats = (formats: PayloadFormats, topic: string): TopicFormats => ({ ...formats, topic })
 
-async function planTopic(options: PlanOptions): Promise<ScanPlan> {
+/** Returns the plan of the partitions for which `plan` waits, once their brokers answer or the wait has lasted too long. */
+export function planAwaited(options: PlanOptions<TopicInput>, plan: ScanPlan): Promise<ScanPlan> {
+  const { client, input, signal } = options
+  const partitions = plan.unreadable.filter(({ isAwaited }) => isAwaited).map(({ partition }) => partition)
+  const share = partitions.length / (plan.ranges.length + plan.unreadable.length)
+  const rest = {
+    ...input,
+    topicId: plan.topicId,
+    partitions,
+    ranges: input.ranges?.filter(({ partition }) => partitions.includes(partition)),
+    readLimit: input.readLimit === null ? null : Math.ceil(input.readLimit * share),
+  }
+  return planFrom(
+    withPartitionWait(client, (topic, partition) => topic === input.topic && partitions.includes(partition), {
+      signal,
+      runtime: options,
+    }),
+    { ...options, input: rest },
+  )
+}
+
+/** A long scan waits here only for the cluster as a whole. It waits for single partitions while it reads the others. */
+async function planTopic(options: PlanOptions<TopicInput>): Promise<ScanPlan> {
+  const { client, input, signal } = options
+  if (!isLongScan(input)) return planFrom(client, options)
+  const awaited = new Set<number>()
+  const source = withoutPartitionWait(client, (_, partition) => awaited.add(partition), {
+    signal,
+    runtime: options,
+  })
+  const plan = await planFrom(source, options)
+  if (awaited.size === 0 || (isSample(input) && plan.ranges.length > 0)) return plan
+  return {
+    ...plan,
+    unreadable: plan.unreadable.map((each) => ({ ...each, isAwaited: awaited.has(each.partition) })),
+  }
+}
+
+async function planFrom(source: OffsetSource, options: PlanOptions<TopicInput>): Promise<ScanPlan> {
   const { client, input, signal, isRemote } = options
   const { topic } = input
-  const source = isLongScan(input) ? outlastOutage(client, { signal, runtime: options }) : client
   let plan = await planScan(source, input, signal)
   if (isRemote && input.ignoresTransactions && plan.isLimited && input.ranges === undefined) {
     const sampled = await narrowSample(client, plan.ranges, { topic, runtime: options, signal })
@@ -103,7 +156,7 @@ async function planTopic(options: PlanOptions): Promise<ScanPlan> {
     }
   }
   const remoteMarginBytes = isLongScan(input) ? MARGIN_BYTES.remote : MARGIN_BYTES.remotePage
-  const shareBytes = (isRemote ? remoteMarginBytes : MARGIN_BYTES.local) / (input.topics?.length ?? 1)
+  const shareBytes = (isRemote ? remoteMarginBytes : MARGIN_BYTES.local) / (input.topicCount ?? 1)
   const marginBytes = Math.max(MARGIN_BYTES.remotePage, shareBytes)
   return addMargin(client, plan, { input, marginBytes, runtime: options, signal })
 }

@@ -8,7 +8,7 @@ const MAX_EVENT_CHARACTERS = 2_000_000
 
 export async function* limitWideValues(
   events: AsyncIterable<ScanEvent>,
-  { from }: ScanInput,
+  { from }: Pick<ScanInput, 'from'>,
 ): AsyncGenerator<ScanEvent> {
   let remainingCount = from.type === 'live' ? Number.POSITIVE_INFINITY : MAX_WIDE_CHARACTERS
   const limit = (row: RecordPreview): RecordPreview => {

@@ -6,7 +6,7 @@ import { withSchemaFrame } from '#broker/serde/schema-frame'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { type Caveat, listMessages } from '#contract/caveat'
 import { describeUnknownFields } from '#contract/logic/records/unknown-fields'
-import type { ScanInput } from '#contract/messages'
+import type { ScanInput, TopicsScan } from '#contract/messages'
 import { parseFilters } from '../../cli/records/read-records.ts'
 import { DEFAULT_SCAN_INPUT } from '../../testing/scan-fixture.ts'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'
@@ -220,7 +220,7 @@ it('says that no record has a field, also beside a record that cannot be decoded
   ])
   const filters = parseFilters(['log.level = error and status=402'], false)
   const input = { ...DEFAULT_SCAN_INPUT, connectionId: small.connectionId, topic: 'logs', filters }
-  const scan = (each: ScanInput) => small.services.messages.scan(each, CALL_CONTEXT)
+  const scan = (each: ScanInput | TopicsScan) => small.services.messages.scan(each, CALL_CONTEXT)
   expect(await describeUnknownFields(scan, { input, hasMatch: false })).toEqual([
     'No record that could be read has the field status.',
   ])

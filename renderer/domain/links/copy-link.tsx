@@ -3,6 +3,7 @@ import { useCallback, useEffect } from 'react'
 import { MAX_LINK_CHARACTERS } from '#contract/logic/app-links'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { RecordPreview } from '#contract/messages'
+import type { PayloadFormats } from '#contract/payload-formats'
 import { copyText } from '../../lib/clipboard.ts'
 import { createStore, useStore } from '../../lib/create-store.ts'
 import { nowMs } from '../../lib/now.ts'
@@ -13,8 +14,9 @@ import { splitTopics } from '../../navigation/topic-set.ts'
 import { Notice } from '../../ui/notice.tsx'
 import { useSettings } from '../app-state/settings-context.tsx'
 import { useClusterIds } from '../connection/cluster-ids.ts'
-import { ARRANGEMENT_STATE, READ_STATE, VIEW_STATE } from '../records/messages-state.ts'
+import { ARRANGEMENT_STATE, READ_STATE, TAB_FORMATS_STATE, VIEW_STATE } from '../records/messages-state.ts'
 import { TRACE_STATE_NAME, type TracedValue } from '../records/request-trace.ts'
+import { findTabFormats } from '../records/tab-formats.ts'
 import { readTopicFormats } from '../records/topic-formats.ts'
 import { formatLink, toRecordSearch } from './app-link.ts'
 import { toLinkedSearch } from './linked-search.ts'
@@ -101,15 +103,23 @@ function readContent({ target, path, record }: LinkSource, timeZone: string): Li
     timeZone,
   })
   const topics = splitTopics(topic)
-  const hasOwnFormats = (name: string) =>
-    Object.values(readTopicFormats(connectionId, name)).some((format) => format !== 'auto')
-  const ownCount = topics?.filter(hasOwnFormats).length ?? 0
-  if (ownCount > 0) notes.push(`It leaves out the formats that you chose for ${plural(ownCount, 'topic')}.`)
+  const own = readPageState(path, TAB_FORMATS_STATE.name, TAB_FORMATS_STATE)
+  const chosen = (topics ?? [])
+    .map((name) => ({ topic: name, ...findTabFormats(own, { connectionId, topic: name }) }))
+    .filter(({ key, value }) => key !== 'auto' || value !== 'auto')
+  const toName = (format: PayloadFormats['key']) => (typeof format === 'string' ? format : 'auto')
+  const topicFormats = chosen.map((each) => ({ ...each, key: toName(each.key), value: toName(each.value) }))
+  const fileCount = chosen.filter(
+    ({ key, value }) => typeof key !== 'string' || typeof value !== 'string',
+  ).length
+  if (fileCount > 0)
+    notes.push(`It leaves out the decoders or schema files of ${plural(fileCount, 'topic')}.`)
   const linkedRecord = record ?? read?.openRow
   return {
     parameters: {
       ...(linkedRecord && toRecordSearch(linkedRecord)),
       ...(topics === null ? parameters : { search: parameters['search'] }),
+      ...(topicFormats.length > 0 && { topicFormats }),
     },
     notes,
     privateText: view.conditions.length > 0 ? 'the text of the filter' : null,

@@ -34,7 +34,12 @@ function toConditions(...texts: string[]) {
 }
 
 function toScan({ view, ...context }: ShownSearch) {
-  const place = { connectionId: LOCAL_CONNECTION_ID, topic: 'orders', partitionCount: 9, rowLimit: 200 }
+  const place = {
+    connectionId: LOCAL_CONNECTION_ID,
+    topics: [{ topic: 'orders' }],
+    partitionCount: 9,
+    rowLimit: 200,
+  }
   const request = JSON.stringify(buildScanRequest(view, { ...context, ...place }), function (name, value) {
     return name === 'typedText' || (name === 'value' && 'time' in this) ? undefined : value
   })

@@ -17,12 +17,15 @@ import type { RecordPreview } from '#contract/messages'
 import { FormatName, type PayloadFormats } from '#contract/payload-formats'
 import { DEFAULT_VIEW, MessagesView } from '#contract/views'
 import type { PageSearch } from '../../navigation/routes.ts'
+import { LinkedFormats } from '../records/messages-state.ts'
 
 /** The parameters of the link. `search` has the settings that differ from `DEFAULT_VIEW`. */
 export const LINKED_SEARCH = {
   search: MessagesView.omit({ predicate: true, scope: true, isLive: true }).partial().strict().optional(),
   keyFormat: FormatName.optional(),
   valueFormat: FormatName.optional(),
+  /** Of the topics that are read together. The others are Automatic. */
+  topicFormats: LinkedFormats.optional(),
 }
 
 /** What a tab shows. `nowMs` is the time of its read, to which a relative time refers. */

@@ -1,7 +1,7 @@
 /** The page state of the Messages tab that Copy link also reads. */
 import { z } from 'zod'
-import type { RecordPreview } from '#contract/messages'
-import { PayloadFormats } from '#contract/payload-formats'
+import { MAX_SCAN_TOPICS, type RecordPreview } from '#contract/messages'
+import { FormatName, PayloadFormats } from '#contract/payload-formats'
 import { DEFAULT_VIEW, MessagesView, RecordLayout } from '#contract/views'
 
 /** The filter and the range. */
@@ -18,6 +18,23 @@ export const ARRANGEMENT_STATE = {
   name: 'messages.arrangement',
   initial: null,
   parse: (stored: unknown) => ViewArrangement.safeParse(stored).data ?? null,
+}
+
+/** The formats of some topics in a link. */
+export const LinkedFormats = z
+  .array(z.strictObject({ topic: z.string(), key: FormatName, value: FormatName }))
+  .max(MAX_SCAN_TOPICS)
+
+const TabFormats = z.object({
+  version: z.literal(1),
+  topics: z.array(z.object({ topic: z.string(), formats: PayloadFormats })),
+})
+
+/** The formats of topics that are read together, if a link has named them. Null while each topic has its own. */
+export const TAB_FORMATS_STATE = {
+  name: 'messages.topicFormats',
+  initial: null,
+  parse: (stored: unknown) => TabFormats.safeParse(stored).data ?? null,
 }
 
 interface Read {

@@ -1,4 +1,3 @@
-import type { RecordPreview } from '#contract/messages'
 import { AUTOMATIC_FORMATS, getFormatsStorageKey, PayloadFormats } from '#contract/payload-formats'
 import { readStored, writeStored } from '../../lib/local-store.ts'
 
@@ -10,13 +9,4 @@ export function readTopicFormats(connectionId: string, topic: string): PayloadFo
 
 export function writeTopicFormats(connectionId: string, topic: string, formats: PayloadFormats): void {
   writeStored(getFormatsStorageKey(connectionId, topic), formats)
-}
-
-/** Returns the topic and the formats of a row: its own in a list of several topics, and otherwise those of the list. */
-export function findRowSource(
-  connectionId: string,
-  { topic }: Pick<RecordPreview, 'topic'>,
-  list: { readonly topic: string; readonly formats: PayloadFormats },
-): typeof list {
-  return topic === undefined ? list : { topic, formats: readTopicFormats(connectionId, topic) }
 }

@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
+import type { RecordPreview } from '#contract/messages'
 import type { PayloadFormats } from '#contract/payload-formats'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -12,7 +13,17 @@ export interface RecordLocation {
   readonly topicId: string | null
   readonly partition: number
   readonly offset: number
+  readonly timestampMs?: RecordPreview['timestampMs'] | undefined
   readonly formats: PayloadFormats
+}
+
+/** After a restore or a truncation, another record can have the offset of a row. Its timestamp tells them apart. */
+export function toRecordIdentity(
+  row: Pick<RecordPreview, 'topicId' | 'partition' | 'offset' | 'timestampMs'>,
+) {
+  const { topicId, partition, offset, timestampMs } = row
+  // The row of a record that was just sent has no topic id, and may lack the time that the broker has set.
+  return { topicId, partition, offset, ...(topicId !== null && { timestampMs }) }
 }
 
 export function formatLocation({
@@ -24,7 +35,15 @@ export function formatLocation({
 }
 
 /** Loads a record. Of a large value, only the beginning is loaded. */
-export function useRecord({ connectionId, topic, topicId, partition, offset, formats }: RecordLocation) {
+export function useRecord({
+  connectionId,
+  topic,
+  topicId,
+  partition,
+  offset,
+  timestampMs,
+  formats,
+}: RecordLocation) {
   return useQuery({
     ...contractQuery(useClient(), 'messages.get', {
       connectionId,
@@ -32,6 +51,7 @@ export function useRecord({ connectionId, topic, topicId, partition, offset, for
       topicId,
       partition,
       offset,
+      timestampMs,
       formats,
     }),
     staleTime: Number.POSITIVE_INFINITY,

@@ -194,11 +194,14 @@ function NoSteps({ trace }: Pick<TracePanelProps, 'trace'>) {
   )
 }
 
-function summarize({ state, plan, readCount, topics, error }: Trace, steps: readonly TraceStep[]): string {
+function summarize(
+  { state, plan, readCount, waitingFor, topics, error }: Trace,
+  steps: readonly TraceStep[],
+): string {
   if (state === 'running')
     return plan === null
       ? 'Looking up offsets…'
-      : `Read ${formatInteger(readCount)} of ${plural(plan.recordCount, 'record')}…`
+      : `Read ${formatInteger(readCount)} of ${plural(Math.max(readCount, plan.recordCount), 'record')}…${waitingFor ? ` ${waitingFor}` : ''}`
   const foundCount = topics.filter(({ records }) => records.length > 0).length
   const pendingCount = new Set(steps.filter((step) => step.state === 'pending').map(({ nodeId }) => nodeId))
     .size

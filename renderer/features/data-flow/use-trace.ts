@@ -23,6 +23,7 @@ export interface Trace {
   readonly error: string | null
   readonly plan: Extract<TraceEvent, { type: 'plan' }> | null
   readonly readCount: number
+  readonly waitingFor?: string | undefined
   readonly isOverBudget: boolean
   readonly topics: readonly TracedTopic[]
 }
@@ -86,7 +87,7 @@ export function useTrace() {
           current = { ...current, plan: event }
           openTopics = new Set(event.topics)
         } else if (event.type === 'progress') {
-          current = { ...current, readCount: event.readCount }
+          current = { ...current, readCount: event.readCount, waitingFor: event.waitingFor }
           for (const topic of event.endedTopics) openTopics.delete(topic)
         } else if (event.type === 'matches') {
           const earlier = findTopic(event.topic)

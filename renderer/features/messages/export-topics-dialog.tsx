@@ -2,6 +2,7 @@ import { useMutation } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
 import { withLogEnd } from '#contract/logic/records/range'
 import { plural } from '#contract/logic/text/format-number'
+import type { TopicsScan } from '#contract/messages'
 import { useClient } from '../../bridge/client-context.tsx'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import {
@@ -18,7 +19,12 @@ import { Dialog } from '../../ui/dialog.tsx'
 import type { ExportDialogProps } from './export-dialog.tsx'
 
 /** Exports the matches of several topics to one file. Closing the dialog cancels the export. */
-export function ExportTopicsDialog({ scan, isFiltered, hasUnreadTail, onClose }: ExportDialogProps) {
+export function ExportTopicsDialog({
+  scan,
+  isFiltered,
+  hasUnreadTail,
+  onClose,
+}: Omit<ExportDialogProps, 'scan'> & { readonly scan: TopicsScan }) {
   const client = useClient()
   const [target, setTarget] = useState(createFileTarget)
   const [readsToLogEnd, setReadsToLogEnd] = useState(false)
@@ -46,7 +52,7 @@ export function ExportTopicsDialog({ scan, isFiltered, hasUnreadTail, onClose }:
   return (
     <Dialog
       isOpen
-      title={`Export ${scan.topic}`}
+      title={`Export ${scan.topics.length} topics`}
       onClose={onClose}
       onSubmit={() => data === undefined && !isPending && mutate()}
       result={

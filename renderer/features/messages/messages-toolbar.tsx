@@ -3,6 +3,7 @@ import { useCallback, useRef, useState } from 'react'
 import { convertRange, pinTime, unpinTime } from '#contract/logic/filter/pinned-time'
 import { type FieldSamples, sampleFields } from '#contract/logic/records/field-samples'
 import { rangeLabel } from '#contract/logic/records/range'
+import { namesTopics, toOnlyTopic } from '#contract/logic/records/scan-topics'
 import { isFiltered } from '#contract/views'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
@@ -95,7 +96,12 @@ function ExportButton({ messages }: { readonly messages: MessageBrowserState }) 
   const { scan, view } = messages
   const [isOpen, setOpen] = useState(false)
   const { input } = scan
-  const ScanDialog = input?.topics === undefined ? ExportDialog : ExportTopicsDialog
+  const only = input && toOnlyTopic(input)
+  const dialogProps = {
+    isFiltered: isFiltered(view),
+    hasUnreadTail: scan.model.unreadTailOffsets !== undefined,
+    onClose: () => setOpen(false),
+  }
   const disabledReason = input === null ? 'No records have been read yet.' : null
   return (
     <>
@@ -105,14 +111,8 @@ function ExportButton({ messages }: { readonly messages: MessageBrowserState }) 
         disabledReason={disabledReason}
         onClick={() => setOpen(true)}
       />
-      {isOpen && input !== null && (
-        <ScanDialog
-          scan={input}
-          isFiltered={isFiltered(view)}
-          hasUnreadTail={scan.model.unreadTailOffsets !== undefined}
-          onClose={() => setOpen(false)}
-        />
-      )}
+      {isOpen && only !== null && <ExportDialog scan={only} {...dialogProps} />}
+      {isOpen && only === null && input !== null && <ExportTopicsDialog scan={input} {...dialogProps} />}
     </>
   )
 }
@@ -148,7 +148,7 @@ function useSearchCost({ view, scan, histogram }: MessageBrowserState): SearchCo
     bytes: estimatedBytes,
     ms: estimateScanDurationMs(connectionId, estimatedBytes),
     rangeLabel: rangeLabel(convertRange(view.range, unpinTime, timeZone)),
-    isSeveral: scan.input?.topics !== undefined,
+    isSeveral: namesTopics(scan.input),
     isLive: view.isLive,
     order: view.order,
   }

@@ -1,5 +1,6 @@
 import { NEEDS_OPERATION } from '#broker/base/fixed-phrases'
 import { type Condition, conditionText } from '#contract/logic/filter/condition'
+import { namesTopics } from '#contract/logic/records/scan-topics'
 import { formatBytes } from '#contract/logic/text/format-bytes'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
@@ -65,7 +66,7 @@ export function NoRecords(props: NoRecordsProps) {
     )
   }
   const refusal = model.partitions.find(({ error }) => error?.includes(NEEDS_OPERATION))?.error
-  const isSeveral = input?.topics !== undefined
+  const isSeveral = namesTopics(input)
   if (refusal && !isSeveral)
     return <RefusalState title={`You may not read ${topic}`} message={refusal} onRetry={onRetry} />
   if (props.isFiltered) return <NoMatch {...props} failedPartitionCount={partitionsWithErrors.length} />

@@ -6,6 +6,7 @@
 import { ArrowUp } from 'lucide-react'
 import { type KeyboardEvent, type Ref, useCallback, useEffect, useMemo, useRef } from 'react'
 import { fieldColumnId } from '#contract/logic/records/cells'
+import { namesTopics } from '#contract/logic/records/scan-topics'
 import { plural } from '#contract/logic/text/format-number'
 import type { RecordPreview } from '#contract/messages'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
@@ -87,7 +88,7 @@ export function RecordGrid(props: RecordGridProps) {
     justSent,
   })
   const sheetProps = useSheetProps(props, justSent)
-  const isSeveral = scan.input?.topics !== undefined
+  const isSeveral = namesTopics(scan.input)
   const jsonColumns = useMemo(
     // The time is what orders the records of several topics, so the key gives way before it.
     () =>
@@ -98,9 +99,11 @@ export function RecordGrid(props: RecordGridProps) {
   )
   const ownColumns = table.isTable ? table.columns : jsonColumns
   const showsKey = ownColumns.some(({ id }) => id === 'key')
+  // Beside the topic, there is no room to repeat a short value.
+  const showsValue = isSeveral && !table.isTable
   const matchLength = useMemo(
-    () => (props.isFiltered ? measureMatches(visibleRows, shownPaths, showsKey) : 0),
-    [props.isFiltered, visibleRows, shownPaths, showsKey],
+    () => (props.isFiltered ? measureMatches(visibleRows, shownPaths, { showsKey, showsValue }) : 0),
+    [props.isFiltered, visibleRows, shownPaths, showsKey, showsValue],
   )
   const shownColumns = useMemo(() => withMatchColumn(ownColumns, matchLength), [ownColumns, matchLength])
   const { selectionEntries, selectionProps } = useRecordSelection(topic, rows)

@@ -8,6 +8,7 @@ import { describeUnreadableTime } from '#contract/logic/filter/time-value'
 import { DEAD_LETTER_TOPIC_PATTERN } from '#contract/logic/health/workload-problems'
 import { formatPartitions } from '#contract/logic/records/partition-text'
 import { describeUnreadTail } from '#contract/logic/records/range'
+import { namesTopics } from '#contract/logic/records/scan-topics'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage, useIsOutageError } from '../../domain/requests/describe-error.tsx'
@@ -29,7 +30,10 @@ export interface ScanNotesProps {
 export function ScanNotes({ scan, partitionCount, onRetry }: ScanNotesProps) {
   const { model, state, error } = scan
   const hasRows = model.rows.length > 0 || scan.staleRows.length > 0
-  const FailureNote = scan.input?.topics === undefined ? FailedPartitionsNote : FailedTopicsNote
+  const FailureNote = namesTopics(scan.input) ? FailedTopicsNote : FailedPartitionsNote
+  // A live tail waits without a limit, so it shows its partitions as failures, with their cause.
+  const isFailingTail = scan.input?.from.type === 'live' && failedPartitions(model).length > 0
+  const isWaiting = state === 'running' && model.waitingFor !== undefined && !isFailingTail
   const hasOutageBanner = useIsOutageError(error)
   return (
     <>
@@ -45,7 +49,7 @@ export function ScanNotes({ scan, partitionCount, onRetry }: ScanNotesProps) {
             </Button>
           </Notice>
         )}
-      {state === 'running' && model.waitingFor !== undefined && (
+      {isWaiting && (
         <Notice tone="neutral" role="status">
           {model.waitingFor}
         </Notice>
@@ -57,11 +61,14 @@ export function ScanNotes({ scan, partitionCount, onRetry }: ScanNotesProps) {
         </Notice>
       )}
       <SkippedBatchesNote model={model} />
-      <FailureNote
-        model={model}
-        partitionCount={partitionCount}
-        onRetry={state === 'running' ? null : onRetry}
-      />
+      {/* The note above names the partitions that a running scan still tries. */}
+      {!isWaiting && (
+        <FailureNote
+          model={model}
+          partitionCount={partitionCount}
+          onRetry={state === 'running' ? null : onRetry}
+        />
+      )}
     </>
   )
 }
@@ -158,13 +165,20 @@ function FailedPartitionsNote({
   )
 }
 
-/** Says that a live tail lacks its oldest records. */
+/** Says that a live tail lacks its oldest records, or has jumped over some. */
 export function LiveGapNote({ scan: { model } }: { readonly scan: Scan }) {
-  if (!model.omittedLiveCount) return null
+  const { omittedLiveCount, skippedLiveCount } = model
+  if (!omittedLiveCount && !skippedLiveCount) return null
+  const sentences = [
+    skippedLiveCount &&
+      `Records arrive faster than Loupe can read them, so Live has skipped up to ${plural(skippedLiveCount, 'record')} to stay at the newest.`,
+    omittedLiveCount &&
+      `Up to ${plural(omittedLiveCount, 'older record')} since the start of Live are not listed.`,
+    'Turn Live off to search them.',
+  ]
   return (
     <Notice tone="neutral" role="note">
-      Up to {plural(model.omittedLiveCount, 'older record')} since the start of Live are not listed. Turn Live
-      off to search them.
+      {sentences.filter(Boolean).join(' ')}
     </Notice>
   )
 }

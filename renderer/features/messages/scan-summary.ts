@@ -13,8 +13,8 @@ export function formatScanSummary(
   const order = isLive ? 'Live, newest on top' : input.order === 'newest' ? 'Newest first' : 'Oldest first'
   const optionsText = [
     order,
-    input.topics !== undefined && input.partitions.length === 0
-      ? input.topic
+    input.topics.length > 1 && input.partitions.length === 0
+      ? `${input.topics.length} topics`
       : formatSelectedPartitions(input.partitions, partitionCount),
     input.isolation === 'readCommitted' ? 'committed records only' : 'also uncommitted records',
   ].join(', ')

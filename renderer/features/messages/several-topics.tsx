@@ -3,7 +3,7 @@ import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react
 import { plural } from '#contract/logic/text/format-number'
 import type { RecordDetail } from '#contract/messages'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
-import { readTopicFormats, writeTopicFormats } from '../../domain/records/topic-formats.ts'
+import { useTabFormats } from '../../domain/records/tab-formats.ts'
 import { useCurrentPage, useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { keepTabOpen } from '../../navigation/tab-store.ts'
@@ -20,20 +20,20 @@ export function OwnTopicActions(props: {
   readonly children: ReactNode
 }) {
   const { topic, onFormatsChange } = props
-  const connectionId = useConnectionId()
+  const tabFormats = useTabFormats()
   const actions = useFilterActions()
   const ownActions = useMemo((): FilterActions => {
     if (topic === undefined) return actions
     return {
       ...actions,
-      formats: readTopicFormats(connectionId, topic),
+      formats: tabFormats.read(topic),
       setFormats: (formats) => {
-        writeTopicFormats(connectionId, topic, formats)
+        tabFormats.write([{ topic, formats }])
         onFormatsChange()
       },
       select: (row) => actions.select({ ...row, topic }),
     }
-  }, [actions, connectionId, topic, onFormatsChange])
+  }, [actions, tabFormats, topic, onFormatsChange])
   return <FilterActionsContext value={ownActions}>{props.children}</FilterActionsContext>
 }
 

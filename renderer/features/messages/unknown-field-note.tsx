@@ -5,7 +5,7 @@ import { type Comparison, type Condition, targetText, textCondition } from '#con
 import { findNearMatch, isKeyEquality } from '#contract/logic/records/near-matches'
 import { SEARCH_READ_LIMIT } from '#contract/logic/records/scan-request'
 import { checkField, listUnprovenTargets, type UnknownField } from '#contract/logic/records/unknown-fields'
-import type { ScanInput } from '#contract/messages'
+import type { TopicsScan } from '#contract/messages'
 import type { FilterTarget } from '#contract/record-filter'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
@@ -55,7 +55,7 @@ export function UnknownFieldNotes({
   )
 }
 
-function NearMatchNote(props: Omit<UnknownFieldNotesProps, 'scan'> & { readonly input: ScanInput }) {
+function NearMatchNote(props: Omit<UnknownFieldNotesProps, 'scan'> & { readonly input: TopicsScan }) {
   const { input, conditions, onChange } = props
   const client = useClient()
   const { data } = useQuery({
@@ -87,7 +87,7 @@ function NearMatchNote(props: Omit<UnknownFieldNotesProps, 'scan'> & { readonly 
 }
 
 function UnknownFieldNote(props: {
-  readonly input: ScanInput
+  readonly input: TopicsScan
   readonly target: UnknownField['target']
   readonly onRename: (target: FilterTarget) => void
 }) {

@@ -4,12 +4,12 @@ import type { RecordPreview } from '#contract/messages'
 import type { PayloadFormats } from '#contract/payload-formats'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { CompareDialog } from '../../domain/records/compare-dialog.tsx'
-import { findRowSource } from '../../domain/records/topic-formats.ts'
-import { formatLocation, type RecordLocation } from '../../domain/records/use-record.ts'
+import { useTabFormats } from '../../domain/records/tab-formats.ts'
+import { formatLocation, type RecordLocation, toRecordIdentity } from '../../domain/records/use-record.ts'
 import { createStore, useStore } from '../../lib/create-store.ts'
 import type { MenuEntry } from '../../ui/menu.tsx'
 
-type Position = Pick<RecordPreview, 'topic' | 'topicId' | 'partition' | 'offset'>
+type Position = Pick<RecordPreview, 'topic' | 'topicId' | 'partition' | 'offset' | 'timestampMs'>
 
 export interface Comparison {
   readonly menuEntries: (record: Position) => readonly MenuEntry[]
@@ -21,22 +21,17 @@ const markedRecord = createStore<RecordLocation | null>(null)
 
 export function useComparison(topic: string, formats: PayloadFormats): Comparison {
   const connectionId = useConnectionId()
+  const { findRowSource } = useTabFormats()
   const marked = useStore(markedRecord)
   const [pair, setPair] = useState<{
     readonly before: RecordLocation
     readonly after: RecordLocation
   } | null>(null)
   return useMemo(() => {
-    const locate = ({ topic: ownTopic, topicId, partition, offset }: Position) => ({
+    const locate = (row: Position) => ({
       connectionId,
-      ...findRowSource(
-        connectionId,
-        { topic: ownTopic === topic ? undefined : ownTopic },
-        { topic, formats },
-      ),
-      topicId,
-      partition,
-      offset,
+      ...findRowSource({ topic: row.topic === topic ? undefined : row.topic }, { topic, formats }),
+      ...toRecordIdentity(row),
     })
     return {
       menuEntries: (record) => [
@@ -51,5 +46,5 @@ export function useComparison(topic: string, formats: PayloadFormats): Compariso
       open: (before, after) => setPair({ before: locate(before), after: locate(after) }),
       dialog: pair !== null && <CompareDialog {...pair} onClose={() => setPair(null)} />,
     }
-  }, [connectionId, topic, formats, marked, pair])
+  }, [connectionId, findRowSource, topic, formats, marked, pair])
 }

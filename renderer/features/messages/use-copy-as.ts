@@ -7,7 +7,8 @@ import type { PayloadFormats } from '#contract/payload-formats'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { useCopyLink } from '../../domain/links/copy-link.tsx'
-import { findRowSource } from '../../domain/records/topic-formats.ts'
+import { useTabFormats } from '../../domain/records/tab-formats.ts'
+import { toRecordIdentity } from '../../domain/records/use-record.ts'
 import { forOwnShell } from '../../domain/values/shell-text.ts'
 import { copyText } from '../../lib/clipboard.ts'
 import { useCurrentPage } from '../../navigation/navigation.tsx'
@@ -33,9 +34,12 @@ export function copyAsEntries(row: RecordPreview, copyAs: CopyAs): readonly Menu
   ]
 }
 
-function toAddress(connectionId: string, row: RecordPreview, list: Parameters<typeof findRowSource>[2]) {
-  const { topicId, partition, offset } = row
-  return { ...findRowSource(connectionId, row, list), topicId, partition, offset }
+function useAddressOf(topic: string, formats: PayloadFormats) {
+  const { findRowSource } = useTabFormats()
+  return useCallback(
+    (row: RecordPreview) => ({ ...findRowSource(row, { topic, formats }), ...toRecordIdentity(row) }),
+    [findRowSource, topic, formats],
+  )
 }
 
 /** Returns a function that loads the record of a row, which contains only the beginning of the key and value. */
@@ -43,13 +47,14 @@ export function useWholeRecord(topic: string, formats: PayloadFormats) {
   const client = useClient()
   const queryClient = useQueryClient()
   const { id } = useConnection()
+  const toAddress = useAddressOf(topic, formats)
   return useCallback(
     (row: RecordPreview, onLoaded: (record: RecordDetail) => void) =>
       void queryClient
-        .fetchQuery(recordQuery(client, id, toAddress(id, row, { topic, formats })))
+        .fetchQuery(recordQuery(client, id, toAddress(row)))
         // Ignore the error here, because the record inspector already displays it.
         .then(onLoaded, () => {}),
-    [client, queryClient, id, topic, formats],
+    [client, queryClient, id, toAddress],
   )
 }
 
@@ -59,12 +64,13 @@ export function useCopyAs(topic: string, formats: PayloadFormats): CopyAs {
   const { id, profile } = useConnection()
   const { bootstrapServers = '', schemaRegistry = null } = profile ?? {}
   const copyLink = useCopyLink()
+  const toAddress = useAddressOf(topic, formats)
   const { path, params } = useCurrentPage()
   const pageTopic = params['topic'] ?? topic
   const securityFolder = getClientConfigFolder(profile)
   return useCallback(
     (row, format) => {
-      const address = toAddress(id, row, { topic, formats })
+      const address = toAddress(row)
       if (format === 'link') return copyLink({ target: routes.topic(id, pageTopic), path, record: row })
       if (format === 'kcat') {
         const copy = (record: Parameters<typeof kcatCommand>[1]) =>
@@ -85,17 +91,6 @@ export function useCopyAs(topic: string, formats: PayloadFormats): CopyAs {
         )
       })
     },
-    [
-      withRecord,
-      id,
-      copyLink,
-      path,
-      pageTopic,
-      bootstrapServers,
-      schemaRegistry,
-      securityFolder,
-      topic,
-      formats,
-    ],
+    [withRecord, id, copyLink, path, pageTopic, bootstrapServers, schemaRegistry, securityFolder, toAddress],
   )
 }

@@ -1,5 +1,5 @@
 import { useCallback, useState } from 'react'
-import type { RecordPreview, ScanInput } from '#contract/messages'
+import type { RecordPreview, TopicsScan } from '#contract/messages'
 
 export interface FrozenRows {
   readonly rows: readonly RecordPreview[]
@@ -16,10 +16,10 @@ export interface FrozenRows {
  */
 export function useFrozenRows(
   rows: readonly RecordPreview[],
-  { input, receivedCount }: { readonly input: ScanInput | null; readonly receivedCount: number },
+  { input, receivedCount }: { readonly input: TopicsScan | null; readonly receivedCount: number },
 ): FrozenRows {
   const [frozenState, setFrozenState] = useState<{
-    readonly input: ScanInput
+    readonly input: TopicsScan
     readonly rows: readonly RecordPreview[]
     readonly receivedCount: number
   } | null>(null)

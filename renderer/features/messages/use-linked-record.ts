@@ -1,10 +1,11 @@
 import { useQuery } from '@tanstack/react-query'
 import { type RefObject, useEffect, useEffectEvent } from 'react'
+import { namesTopics } from '#contract/logic/records/scan-topics'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { readLinkedRecord } from '../../domain/links/read-linked-record.ts'
+import { useTabFormats } from '../../domain/records/tab-formats.ts'
 import { recordRowKey } from '../../domain/records/table/columns.tsx'
-import { readTopicFormats } from '../../domain/records/topic-formats.ts'
 import { HAS_RECORDS_META } from '../../domain/records/use-masking.ts'
 import type { DataTableHandle } from '../../ui/data-table/data-table.tsx'
 import { setInspectorOpen } from '../../ui/slots.tsx'
@@ -22,11 +23,12 @@ export function useLinkedRecord(
 ): void {
   const client = useClient()
   const connectionId = useConnectionId()
-  const isSeveral = scan.input?.topics !== undefined
+  const tabFormats = useTabFormats()
+  const isSeveral = namesTopics(scan.input)
   const address = link?.record && {
     connectionId,
     ...link.record,
-    formats: isSeveral ? readTopicFormats(connectionId, link.record.topic) : formats,
+    formats: isSeveral ? tabFormats.read(link.record.topic) : formats,
     hasUncommitted: view.hasUncommitted,
   }
   // The banner of the link reports a record that cannot be read.

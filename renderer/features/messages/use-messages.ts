@@ -4,7 +4,7 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import { type Histogram } from '#contract/histogram'
 import { buildScanRequest } from '#contract/logic/records/scan-request'
-import type { ScanInput } from '#contract/messages'
+import type { TopicsScan } from '#contract/messages'
 import type { PayloadFormats } from '#contract/payload-formats'
 import { DEFAULT_VIEW, type MessagesView, type SavedView } from '#contract/views'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -14,7 +14,7 @@ import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import type { LinkedRecord } from '../../domain/links/app-link.ts'
 import { VIEW_STATE } from '../../domain/records/messages-state.ts'
 import { REFRESH_STATE_NAME } from '../../domain/records/refresh-messages.ts'
-import { readTopicFormats } from '../../domain/records/topic-formats.ts'
+import { useTabFormats } from '../../domain/records/tab-formats.ts'
 import { useViews } from '../../domain/views/use-views.ts'
 import { nowMs } from '../../lib/now.ts'
 import type { MessagesTabProps } from '../../navigation/feature.ts'
@@ -73,6 +73,7 @@ export function useMessages({
   const [refreshCount, setRefreshCount] = usePageState(REFRESH_STATE_NAME, 0)
   const arrangement = useArrangement(topics === undefined ? topic : SEVERAL_TOPICS)
   const { formats, arrangeAs } = arrangement
+  const tabFormats = useTabFormats()
   const { path } = useCurrentPage()
   const openView = useCallback(
     (savedView: SavedView | null) => {
@@ -86,9 +87,10 @@ export function useMessages({
   const [link, setLink] = useState<OpenedLink | null>(null)
   const isApplyingLink = useDeepLink(topic, {
     openView,
-    openLink: (opened, linkedFormats) => {
+    openLink: (opened, linkedFormats, topicFormats) => {
       setView(opened.view)
       arrangement.takeFormats(linkedFormats)
+      if (topics !== undefined) tabFormats.take(topicFormats)
       setLink(opened)
     },
   })
@@ -99,11 +101,10 @@ export function useMessages({
     const { scope: _, ...viewWithoutScope } = view
     const range = { ...viewWithoutScope, conditions: [], isCaseSensitive: false, predicate: '' }
     const startedAtMs = nowMs()
-    const sources = topics?.map((name) => ({ topic: name, formats: readTopicFormats(connectionId, name) }))
+    const sources = topics?.map((name) => ({ topic: name, formats: tabFormats.read(name) }))
     const scanRequest = buildScanRequest(view, {
       connectionId,
-      topic,
-      topics: sources,
+      topics: sources ?? [{ topic }],
       partitionCount,
       rowLimit: settings.scanLimit,
       timeZone: settings.timeZone,
@@ -124,7 +125,18 @@ export function useMessages({
       key: JSON.stringify([viewWithoutScope, ...otherKeyParts]),
       rangeKey: JSON.stringify([range, ...otherKeyParts]),
     }
-  }, [view, refreshCount, connectionId, topic, topics, partitionCount, settings, formats, readsToLogEnd])
+  }, [
+    view,
+    refreshCount,
+    connectionId,
+    topic,
+    topics,
+    partitionCount,
+    settings,
+    formats,
+    tabFormats,
+    readsToLogEnd,
+  ])
   const isWaiting = !request.isReady || isApplyingLink
   const scan = useScan(useMemo(() => (isWaiting || !request.isReady ? null : request), [isWaiting, request]))
   // A tab that comes to the front again keeps its earlier scan.
@@ -133,7 +145,7 @@ export function useMessages({
   useEffect(() => {
     if (isOwnScan) setStartedAtMs(request.startedAtMs)
   }, [isOwnScan, request, setStartedAtMs])
-  const histogram = useHistogram(request.isReady && topics === undefined ? request.input : null, {
+  const histogram = useHistogram(request.isReady ? request.input : null, {
     refreshCount,
     scan,
   })
@@ -228,7 +240,11 @@ function useDeepLink(
     openLink,
     openView,
   }: Pick<MessageBrowserState, 'openView'> & {
-    readonly openLink: (link: OpenedLink, formats: Partial<PayloadFormats>) => void
+    readonly openLink: (
+      link: OpenedLink,
+      formats: Partial<PayloadFormats>,
+      topicFormats: MessagesLink['topicFormats'],
+    ) => void
   },
 ): boolean {
   const [link, setLink] = useSearchState(MessagesLink)
@@ -242,6 +258,7 @@ function useDeepLink(
       openLink(
         { view: viewFromLink, record: select === undefined ? null : select },
         { ...(key && { key }), ...(value && { value }) },
+        link.topicFormats,
       )
     setLink(Object.fromEntries(Object.keys(MessagesLink.shape).map((name) => [name, undefined])))
   })
@@ -259,7 +276,7 @@ const HISTOGRAM_BUCKET_COUNT = 120
 const HISTOGRAM_TTL_MS = 30_000
 
 function useHistogram(
-  input: ScanInput | null,
+  input: TopicsScan | null,
   { refreshCount, scan }: { readonly refreshCount: number; readonly scan: Scan },
 ): Histogram | null {
   const client = useClient()
@@ -271,7 +288,7 @@ function useHistogram(
   const isStarting = scan.state === 'idle' || (scan.state === 'running' && scan.model.rows.length === 0)
   const { data, refetch } = useQuery({
     queryKey: [
-      ...connectionKey(input?.connectionId ?? ('' as ScanInput['connectionId'])),
+      ...connectionKey(input?.connectionId ?? ('' as TopicsScan['connectionId'])),
       'histogram',
       range,
       refreshCount,
@@ -301,6 +318,6 @@ function hasNewerRecords({ model }: Scan, { recordCount, toMs }: Histogram): boo
   )
 }
 
-function toHistogramRange({ connectionId, topic, from, to, partitions, isolation }: ScanInput) {
-  return { connectionId, topic, from, to, partitions, isolation }
+function toHistogramRange({ connectionId, topics, from, to, partitions, isolation }: TopicsScan) {
+  return { connectionId, topics: topics.map(({ topic }) => topic), from, to, partitions, isolation }
 }

@@ -25,6 +25,7 @@ export const MessagesLink = z.object({
   search: LINKED_SEARCH.search.catch(undefined),
   keyFormat: LINKED_SEARCH.keyFormat.catch(undefined),
   valueFormat: LINKED_SEARCH.valueFormat.catch(undefined),
+  topicFormats: LINKED_SEARCH.topicFormats.catch(undefined),
   /** The record to show in the inspector. */
   select: z
     .object({ topic: z.string(), topicId: z.string().nullable(), partition: z.int(), offset: z.int() })

@@ -88,7 +88,7 @@ export class AheadReader {
     const { leaderId = -1, leaderEpoch = -1 } = partitions[partition] ?? {}
     if (leaderId < 0) throw new KafkaError('LEADER_NOT_AVAILABLE')
     const send = () =>
-      ((isUrgent && client.ahead) || client).fetchBatches({
+      ((isUrgent && client.aheadOf?.(topic)) || client).fetchBatches({
         ...options,
         broker: leaderId,
         partitions: [

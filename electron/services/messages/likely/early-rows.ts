@@ -29,7 +29,12 @@ export class EarlyRows {
     const precedes = (left: Int64, right: Int64) => (this.#isForward ? left < right : left > right)
     let frontMs: Int64 | null = null
     for (const cursor of cursors) {
-      if (cursor.hasFailed || cursor.remainingRange === null) continue
+      if (
+        cursor.hasFailed ||
+        cursor.remainingRange === null ||
+        (cursor.isReading && !cursor.isAwaitedByMerge)
+      )
+        continue
       const head = this.#isForward ? cursor.rows.first : cursor.rows.last
       const timestampMs = head ? int64FromJson(head.row.timestampMs) : cursor.lastReadTimestampMs
       if (timestampMs === null) return 0

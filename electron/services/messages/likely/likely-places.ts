@@ -7,6 +7,7 @@ import { KafkaError, type OffsetRange } from '#broker'
 import { KIB, MIB } from '#broker/base/units'
 import type { LikelyFirst, RecordPreview } from '#contract/messages'
 import { SHARED_LINK_BYTES } from '../../shared/fetching/link-share.ts'
+import type { AheadSource } from '../../shared/fetching/long-read-source.ts'
 import { countOffsets } from '../../shared/records/scan-ranges.ts'
 import { type AheadOptions, AheadReader } from './ahead-reader.ts'
 import { findSoughtId, type SoughtId } from './id-text.ts'
@@ -26,9 +27,11 @@ export const LIKELY_SIZES = {
 const PROBED_SHARES = [0, 0.5, 0.98]
 const MAX_RISING_FIELDS = 2
 const MAX_FOLLOWED_TIMES = 4
+/** Hits in other topics that are further apart have a time of their own. */
+const SAME_TIME_MS = 60_000
 const NARROW_RING_COUNT = 2
 /** A text with more matches is no id. */
-const MAX_ID_MATCHES = 100
+export const MAX_ID_MATCHES = 100
 /** The fetches of likely places that are on their way. They fill the link also if all go to one broker. */
 const OPEN_LIMITS = { sizeBytes: 3 * SHARED_LINK_BYTES, minCount: 3, maxCount: 256 }
 /** A window ends in the first batch of the next one, which has been read by then unless the window is shorter. */
@@ -68,12 +71,13 @@ export class LikelyPlaces {
   readonly #options: LikelyOptions
   readonly #wish: LikelyFirst
   readonly #reader: AheadReader
+  readonly #link: AheadSource | undefined
   readonly #controller = new AbortController()
   #tasks: Task[] = []
   /** The hits that have not been followed yet. */
   readonly #hits: Spot[]
-  /** The second ring of each time that was followed. */
-  readonly #followed: OffsetRange[][] = []
+  /** Each time that was followed, with its second ring. */
+  readonly #followed: { readonly timeMs: number; readonly ring: readonly OffsetRange[] }[] = []
   #matchCount = 0
   #isId = false
   #isStopped = false
@@ -87,6 +91,7 @@ export class LikelyPlaces {
     setMaxListeners(0, signal) // one for each open fetch
     this.#options = { ...options, signal }
     this.#wish = wish
+    this.#link = options.client.aheadOf?.(options.input.topic)
     this.#reader = new AheadReader(this.#options)
     this.#hits = (wish.timesMs ?? []).map((timeMs) => ({ timeMs }))
   }
@@ -109,12 +114,12 @@ export class LikelyPlaces {
       return null
     const places = new LikelyPlaces(options, input.likelyFirst)
     places.#lookUp(() => places.#guess(sought))
-    options.client.ahead?.reserveLink(true)
+    places.#link?.reserveLink(true)
     return places
   }
 
   /** True while the search looks for an id, whose few hits are wanted at once. */
-  get isSeekingId(): boolean {
+  get #isSeekingId(): boolean {
     return this.#isId && this.#matchCount <= MAX_ID_MATCHES
   }
 
@@ -123,7 +128,7 @@ export class LikelyPlaces {
   }
 
   get #isWorking(): boolean {
-    const hasWork = this.#tasks.length > 0 || (this.isSeekingId && this.#hits.length > 0)
+    const hasWork = this.#tasks.length > 0 || (this.#isSeekingId && this.#hits.length > 0)
     return this.#windows.size + this.#lookupCount > 0 || (hasWork && !this.#isStopped)
   }
 
@@ -134,18 +139,22 @@ export class LikelyPlaces {
     return size < minCount || (size < maxCount && openBytes < sizeBytes)
   }
 
+  /** The hits of the scan's other topics tell only a time. */
   noteHits(rows: readonly RecordPreview[]): void {
     this.#matchCount += rows.length
     if (this.#matchCount > MAX_ID_MATCHES) return
-    for (const { timestampMs, partition, offset } of rows)
-      if (Number(timestampMs) >= 0)
-        this.#hits.push({ timeMs: Number(timestampMs), anchor: { partition, offset } })
+    const ownTopic = this.#options.input.topic
+    for (const { topic = ownTopic, timestampMs, partition, offset } of rows) {
+      const timeMs = Number(timestampMs)
+      if (timeMs >= 0)
+        this.#hits.push(topic === ownTopic ? { timeMs, anchor: { partition, offset } } : { timeMs })
+    }
   }
 
   /** Starts the fetches that are due. The scan calls it in each turn, so a paused scan starts none. */
   advance(): void {
     if (this.#failure !== null) throw this.#failure.error
-    const { input, run, client } = this.#options
+    const { input, run } = this.#options
     const { scanned, matched } = run.aheadCounts
     if (
       scanned >= (input.readLimit ?? Number.POSITIVE_INFINITY) ||
@@ -159,7 +168,7 @@ export class LikelyPlaces {
       if (window === null) break
       this.#read(window)
     }
-    client.ahead?.reserveLink(this.#isWorking)
+    this.#link?.reserveLink(this.#isWorking)
   }
 
   /** Starts no further fetch. */
@@ -171,7 +180,7 @@ export class LikelyPlaces {
   close(): void {
     this.stop()
     this.#controller.abort(new KafkaError('NETWORK_EXCEPTION', 'The search has ended'))
-    this.#options.client.ahead?.reserveLink(false)
+    this.#link?.reserveLink(false)
   }
 
   async #guess(sought: SoughtId): Promise<void> {
@@ -220,14 +229,16 @@ export class LikelyPlaces {
   }
 
   #followNextHit(): void {
-    const isFollowed = ({ anchor }: Spot) =>
-      this.#followed
-        .flat()
-        .some(
-          ({ partition, from, to }) =>
-            partition === anchor?.partition && from <= anchor.offset && anchor.offset < to,
-        )
-    if (!this.isSeekingId) return
+    const isFollowed = ({ timeMs, anchor }: Spot) =>
+      this.#followed.some((known) =>
+        anchor === undefined
+          ? Math.abs(known.timeMs - timeMs) <= SAME_TIME_MS
+          : known.ring.some(
+              ({ partition, from, to }) =>
+                partition === anchor.partition && from <= anchor.offset && anchor.offset < to,
+            ),
+      )
+    if (!this.#isSeekingId) return
     const hits = this.#hits.splice(0).filter((hit) => !isFollowed(hit))
     const [hit] = hits
     if (hit === undefined || this.#followed.length >= MAX_FOLLOWED_TIMES) return
@@ -243,7 +254,7 @@ export class LikelyPlaces {
         const yieldsLink = hit.anchor !== undefined && index >= NARROW_RING_COUNT
         this.#addTask({ rank, ranges: [...ranges], yieldsLink })
       }
-      this.#followed.push(rings[1] ?? [])
+      this.#followed.push({ timeMs: hit.timeMs, ring: rings[1] ?? rings[0] ?? [] })
     })
   }
 
@@ -265,7 +276,9 @@ export class LikelyPlaces {
     const own = centers.find(({ partition }) => partition === anchor?.partition)
     const shift = own && anchor ? (anchor.offset - own.center) / own.size : 0
     const totalBytes = countOffsets(ranges) * this.#reader.sizes.offsetBytes
-    return sizes.ringBytes.map((ringBytes) =>
+    // In a range that fits into the widest ring, the cursors come almost as soon, and both would fetch the same batches.
+    const worthwhile = sizes.ringBytes.slice(0, totalBytes <= Math.max(...sizes.ringBytes) ? 1 : undefined)
+    return worthwhile.map((ringBytes) =>
       centers.map(({ partition, from, to, center, size }) => {
         const radius = 1 + (size * ringBytes) / totalBytes / 2
         const middle = Math.min(to, Math.max(from, center + shift * size))
@@ -308,7 +321,7 @@ export class LikelyPlaces {
 
   #read(window: Window): void {
     const { fetchBytes } = this.#options.sizes
-    const isUrgent = () => !(window.task.yieldsLink && this.#options.client.ahead?.sharesLink())
+    const isUrgent = () => !(window.task.yieldsLink && this.#link?.sharesLink())
     this.#windows.add(window)
     void this.#settle(async () => {
       while (!this.#isStopped && (await this.#reader.readNext(window, fetchBytes, isUrgent())))

@@ -13,16 +13,20 @@ import { compileFilter, type RecordTest } from './record-filter.ts'
 /** Time limit for one call of `runWithTimeLimit`, which normally takes a few milliseconds. */
 const RUN_TIMEOUT_MS = 2_000
 
+/** Its context takes a millisecond to create, and a trace has a matcher for each of thousands of topics. */
+let sharedLimiter: TimeLimiter | undefined
+
 export class RecordMatcher {
   /** True if the scan has a condition. */
   readonly isFiltering: boolean
   /** True if a condition must see each record exactly once, in one thread. */
   readonly keepsState: boolean
+  /** True if `matches` must be called within `runWithTimeLimit`. `canMatch` never hangs. */
+  readonly canHang: boolean
   /** The first record with a value that a condition could not read as a time. */
   unreadableTime: RecordPlace | null = null
   readonly #tests: readonly RecordTest[]
   readonly #byteTests: readonly NonNullable<RecordTest['canMatch']>[]
-  readonly #timeLimit: TimeLimiter | null
   #currentPartition = -1
   #currentOffset = -1
 
@@ -38,12 +42,11 @@ export class RecordMatcher {
     this.#byteTests = tests.flatMap(({ canMatch }) => canMatch ?? [])
     this.isFiltering = tests.length > 0
     this.keepsState = tests.some(({ keepsState }) => keepsState)
-    const canHang =
+    this.canHang =
       predicate.trim() !== '' ||
       filters
         .flatMap((filter) => [filter, ...(filter.or ?? [])])
         .some(({ operator }) => operator === 'matches')
-    this.#timeLimit = canHang ? new TimeLimiter() : null
   }
 
   /**
@@ -72,12 +75,13 @@ export class RecordMatcher {
    * with code `invalid-input` if a condition does not finish in time.
    */
   runWithTimeLimit(task: () => void): void {
-    if (this.#timeLimit === null) {
+    if (!this.canHang) {
       task()
       return
     }
     try {
-      this.#timeLimit.run(RUN_TIMEOUT_MS, task)
+      sharedLimiter ??= new TimeLimiter()
+      sharedLimiter.run(RUN_TIMEOUT_MS, task)
     } catch (error) {
       if (!(error instanceof TimeLimitError)) throw error
       throw new AppError(

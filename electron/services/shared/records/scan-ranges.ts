@@ -11,7 +11,7 @@ import { assert } from '#broker/base/assert'
 import { groupBy } from '#broker/base/group-by'
 import { clampInt64, type Int64, int64FromJson } from '#broker/base/int64'
 import { AppError } from '#contract/errors'
-import type { ScanInput, ScanRange } from '#contract/messages'
+import type { ScanInput, ScannedLog, ScanRange } from '#contract/messages'
 import type { OffsetSource } from '../cluster/outage.ts'
 import { OffsetSet, type Span, spanAll } from './offset-set.ts'
 
@@ -22,6 +22,8 @@ const PLAN_TIMEOUT_MS = 8_000
 export interface UnreadablePartition {
   readonly partition: number
   readonly error: string
+  /** True if a long scan waits for the partition's broker. */
+  readonly isAwaited?: boolean
 }
 
 export interface PlannedRange extends OffsetRange {
@@ -40,6 +42,8 @@ export interface ScanPlan {
   readonly isReplaced: boolean
   /** The number of offsets in `input.ranges` that no longer exist. */
   readonly deletedCount: number
+  /** The partitions that end before their part of `input.ranges`, although an earlier scan has found those offsets. */
+  readonly truncatedPartitions?: readonly number[]
   /** The offset ranges to read. For a live tail, they are unbounded. */
   readonly ranges: readonly PlannedRange[]
   readonly unreadable: readonly UnreadablePartition[]
@@ -53,10 +57,18 @@ export interface ScanPlan {
   readonly heldRanges: readonly (OffsetRange & { readonly topic: string })[]
 }
 
+/** The part of a scan that reads one of its topics. */
+export interface TopicInput extends ScanInput {
+  /** Of the whole scan. Default: 1. */
+  readonly topicCount?: number
+  /** True if rows and ranges name their topic. */
+  readonly namesTopic?: boolean
+  readonly marks?: ScannedLog['marks']
+}
+
 /** One topic of a scan. */
 export interface TopicPlan {
-  /** The scan of this topic alone. It still has `topics` if it is one of several. */
-  readonly input: ScanInput
+  readonly input: TopicInput
   readonly plan: ScanPlan
   /** Why one of several topics cannot be read at all. */
   readonly failure?: AppError
@@ -80,7 +92,7 @@ const LIVE_BACKLOG_RECORDS = 50
 /** @throws AppError with code `not-found` or `invalid-input`; KafkaError. */
 export async function planScan(
   client: OffsetSource,
-  input: ScanInput,
+  input: TopicInput,
   signal: AbortSignal,
 ): Promise<ScanPlan> {
   if (input.ranges?.length === 0) return EMPTY_PLAN
@@ -127,18 +139,25 @@ export async function planScan(
     ({ partition }) => (isReplaced ? requestedRangeByPartition : requestedParts).get(partition) ?? [],
   )
   if (input.from.type === 'live') {
-    return {
-      ...EMPTY_PLAN,
-      ...omissions,
-      ranges: plan.ranges.map((range) => {
-        const requestedRange = requestedRangeByPartition.get(range.partition)
-        return requestedRange === undefined
-          ? liveRange(range, plan.ranges.length * (input.topics?.length ?? 1))
-          : unboundedRange(clampRange(range, { from: requestedRange.from }))
-      }),
-      deferredRanges,
-    }
+    const ranges = plan.ranges.map((range) => {
+      const requestedRange = requestedRangeByPartition.get(range.partition)
+      if (requestedRange === undefined) return liveRange(range, plan.ranges.length * (input.topicCount ?? 1))
+      // If the log ends before that offset, the reader finds out why.
+      return unboundedRange({ ...range, from: Math.max(range.from, requestedRange.from) })
+    })
+    // A partition with a known offset needs no lookup. The reader keeps trying it.
+    const resumed = deferredRanges.map(({ partition, from }) => unboundedRange({ partition, from, to: from }))
+    const unreadable = omissions.unreadable.filter(
+      ({ partition }) => !requestedRangeByPartition.has(partition),
+    )
+    return { ...EMPTY_PLAN, ...omissions, ranges: [...ranges, ...resumed], unreadable }
   }
+  const heldEnds = new Map(plan.heldRanges.map(({ partition, to }) => [partition, to]))
+  const truncatedPartitions = [...plan.logEndOffsets].flatMap(([partition, endOffset]) => {
+    const to = requestedRangeByPartition.get(partition)?.to ?? 0
+    const isKnownEnd = typeof input.topicId === 'string' && to < Number.MAX_SAFE_INTEGER
+    return isKnownEnd && to > (heldEnds.get(partition) ?? endOffset) ? partition : []
+  })
   const clampedRanges = plan.ranges.map((range) =>
     clampRange(
       range,
@@ -160,6 +179,7 @@ export async function planScan(
     ...omissions,
     deferredRanges: [...deferredRanges, ...rest],
     isLimited: rest.length > 0,
+    truncatedPartitions,
     tails: toRangeEnd(input).type === 'timestamp' ? tails.filter(({ from, to }) => from < to) : [],
     heldRanges: plan.heldRanges
       .map((range) => clampHeldRange(range, input, requestedRangeByPartition.get(range.partition)))
@@ -308,13 +328,13 @@ export async function fetchTopicMetadata(
 function choosePartitions(
   topic: TopicMetadata,
   requestedPartitions: readonly number[],
-  { topics }: ScanInput,
+  { namesTopic }: TopicInput,
 ): TopicMetadata['partitions'] {
   if (requestedPartitions.length === 0) return topic.partitions
   const selectedPartitions = new Set(requestedPartitions)
   const missingPartition = requestedPartitions.find((index) => index >= topic.partitions.length)
   // Several topics differ in their numbers of partitions.
-  if (missingPartition !== undefined && topics === undefined) {
+  if (missingPartition !== undefined && namesTopic !== true) {
     throw new AppError(
       'invalid-input',
       `Topic ${topic.name} has no partition ${missingPartition}; the last partition is ${topic.partitions.length - 1}.`,

@@ -13,8 +13,9 @@ import type { FieldPath } from './field-catalog.ts'
 import { FieldCell } from './field-cell.tsx'
 import { PreviewText } from './preview-text.tsx'
 
-export function recordRowKey({ topic, topicId, partition, offset }: RecordPreview): string {
-  return `${partition}@${offset}/${topicId ?? topic ?? null}`
+/** A restored log gives the offsets of removed records to others, so the key has the timestamp. */
+export function recordRowKey({ topic, topicId, partition, offset, timestampMs }: RecordPreview): string {
+  return `${partition}@${offset}/${topicId ?? topic ?? null}/${timestampMs}`
 }
 
 /** The column of a list that has the records of several topics. */

@@ -22,6 +22,8 @@ import { findNamedPaths, listKeyCopies, listQuietColumns, listTableFields } from
 /** How much text is searched for fields in one update. Rows that become visible are searched in any case. */
 const MAX_OBSERVED_CHARACTERS = { live: 30_000, running: 200_000, ended: 2_000_000 }
 
+/** No column of a live tail moves, so its keys need room for a counter that gets more digits. */
+const LIVE_SPARE_KEY_LENGTH = 3
 const MESSAGE_NAME_COUNT = 3
 const NONE: readonly never[] = []
 
@@ -67,12 +69,13 @@ export function useRecordColumns(options: RecordColumnsOptions) {
   // It depends on the window and not on the table, so that opening the inspector moves no column.
   const isNarrow = !useMediaQuery('(min-width: 1600px)', undefined, { getInitialValueInEffect: false })
   const { hasEnoughRows } = seen
+  const spareKeyLength = pace === 'live' ? LIVE_SPARE_KEY_LENGTH : 0
   const columns = useMemo(() => {
     const facts = { fields: seenFields, hasEnoughRows, hasKeys, keyLength }
     const keyCopies = showsAllFields ? [] : listKeyCopies(facts)
     const quietIds = listQuietColumns(facts, { addedFields, savedView, hidesConstants, keyCopies })
     const zone = columnZoneLabel(timeZone, nowMs())
-    const sizes = { positionLength, keyLength, isNarrow, hasDates, showsAborted }
+    const sizes = { positionLength, keyLength: keyLength + spareKeyLength, isNarrow, hasDates, showsAborted }
     return tableColumns({ ...sizes, fields, timeZone, zone, highlight, formats, keyCopy: keyCopies[0] }).map(
       (column) => (quietIds.has(column.id) ? { ...column, isHiddenByDefault: true } : column),
     )
@@ -81,6 +84,7 @@ export function useRecordColumns(options: RecordColumnsOptions) {
     hasEnoughRows,
     hasKeys,
     keyLength,
+    spareKeyLength,
     showsAllFields,
     addedFields,
     savedView,

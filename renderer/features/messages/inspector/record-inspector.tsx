@@ -7,6 +7,7 @@ import { MAX_VALUE_BYTES } from '#contract/values'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import type { RenderScalarActions } from '../../../domain/records/json-tree.tsx'
+import { toRecordIdentity } from '../../../domain/records/use-record.ts'
 import { FailureSummary } from '../../../domain/records/view/failure-summary.tsx'
 import { savePayload } from '../../../domain/records/view/payload-body.tsx'
 import { readKeyText, readXml } from '../../../domain/records/view/record-texts.ts'
@@ -102,8 +103,7 @@ function LoadedRecord({
   const search = useMemo(() => ({ highlight, match: row.match }), [highlight, row.match])
   const copyAs = useCopyAs(topic, formats)
   const comparison = useComparison(topic, formats)
-  const { topicId, partition, offset } = row
-  const address = { topic, topicId, partition, offset, formats }
+  const address = { topic, ...toRecordIdentity(row), formats }
   const partialQuery = useQuery(partialRecordQuery(client, connectionId, address))
   useRefetchIfTopicReplaced(address, partialQuery.refetch)
   const isPartial = partialQuery.data?.value.isPartial === true

@@ -12,12 +12,13 @@ export interface RecordAddress {
   readonly topicId: string | null
   readonly partition: number
   readonly offset: number
+  readonly timestampMs?: RecordDetail['timestampMs']
   readonly formats: PayloadFormats
 }
 
 /**
- * Records never change, so a cached record never becomes stale. The query key includes the topic id, because a
- * recreated topic reuses offsets.
+ * Records never change, so a cached record never becomes stale. The query key includes the topic id and the
+ * timestamp, because a re-created topic and a restored log reuse offsets.
  */
 const RECORD_QUERY_OPTIONS = {
   staleTime: Number.POSITIVE_INFINITY,

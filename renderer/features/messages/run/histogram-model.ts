@@ -5,6 +5,7 @@
 import type { Histogram } from '#contract/histogram'
 import type { RecordPreview, ScanRange } from '#contract/messages'
 import { BASELINE_Y, barPath } from '../../../ui/charts/bars-path.ts'
+import { placeKey } from '../scan/scan-model.ts'
 
 export interface TimeBars {
   readonly fromMs: number
@@ -37,13 +38,13 @@ export function findScannedBars(
   { counts, edges = [] }: Pick<Histogram, 'counts' | 'edges'>,
   rest: readonly ScanRange[],
 ): readonly boolean[] {
-  const restByPartition = Map.groupBy(rest, ({ partition }) => partition)
+  const restByPartition = Map.groupBy(rest, placeKey)
   return counts.map((_, bar) => {
     let [offsetCount, unreadCount] = [0, 0]
-    for (const { partition, offsets } of edges) {
+    for (const { offsets, ...place } of edges) {
       const [start = 0, end = 0] = offsets.slice(bar, bar + 2)
       offsetCount += end - start
-      for (const { from, to } of restByPartition.get(partition) ?? [])
+      for (const { from, to } of restByPartition.get(placeKey(place)) ?? [])
         unreadCount += Math.max(0, Math.min(to, end) - Math.max(from, start))
     }
     return 2 * unreadCount < offsetCount

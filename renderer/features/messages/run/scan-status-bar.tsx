@@ -7,6 +7,7 @@ import { useQuery } from '@tanstack/react-query'
 import { Pause, Play, Square } from 'lucide-react'
 import { type ReactNode, useMemo } from 'react'
 import type { Histogram } from '#contract/histogram'
+import { toOnlyTopic } from '#contract/logic/records/scan-topics'
 import { formatRate } from '#contract/logic/text/format-bytes'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
@@ -166,8 +167,8 @@ function LiveHistogram({ scan, isFiltered }: ScanStatusBarProps) {
 /** Shows the rate and lag of a live tail, for example `2 480 rec/s · 38 records behind`. */
 function LiveProgress({ scan }: { readonly scan: Scan }) {
   const { state, model, samples, input } = scan
-  if (state === 'paused' && input?.topics !== undefined) return 'Paused'
-  if (state === 'paused' && input !== null) return <PausedProgress model={model} input={input} />
+  const only = input && toOnlyTopic(input)
+  if (state === 'paused') return only === null ? 'Paused' : <PausedProgress model={model} input={only} />
   if (state !== 'running') return 'Stopped'
   // Records that are written before the tail has found the end of the log are not all shown.
   if (model.partitions.length === 0) return 'Starting'

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import type { RecordPreview, ScanInput } from '#contract/messages'
+import type { RecordPreview, TopicsScan } from '#contract/messages'
 import { createSearchFilter, type RecordFilter } from '#contract/record-filter'
 import { ConnectionId } from '#contract/values'
 import { continueLiveTail, continueWithAddedFilters, filterLoadedRows } from './filter-loaded-rows.ts'
 import { applyEvents, EMPTY_SCAN } from './scan-model.ts'
 
-const INPUT: ScanInput = {
+const INPUT: TopicsScan = {
   connectionId: ConnectionId.parse('local'),
-  topic: 'orders',
+  topics: [{ topic: 'orders' }],
   from: { type: 'earliest' },
   to: { type: 'latest' },
   order: 'newest',

@@ -1,7 +1,7 @@
 /** Filters the loaded rows, so that the UI can show matches before the next scan returns records. */
 
 import { SEARCH_READ_LIMIT } from '#contract/logic/records/scan-request'
-import type { RecordPreview, ScanInput, ScanRange } from '#contract/messages'
+import type { RecordPreview, ScanRange, TopicsScan } from '#contract/messages'
 import { compileRowPredicate } from './row-predicate.ts'
 import { EMPTY_SCAN, modelForResuming, placeKey, type ScanModel } from './scan-model.ts'
 
@@ -18,8 +18,8 @@ interface MatchingRows {
  */
 export function filterLoadedRows(
   rows: readonly RecordPreview[],
-  previousInput: ScanInput,
-  nextInput: ScanInput,
+  previousInput: TopicsScan,
+  nextInput: TopicsScan,
 ): MatchingRows | null {
   if (nextInput.predicate !== previousInput.predicate && nextInput.predicate !== '') return null
   const previousFilters = new Set(previousInput.filters.map((filter) => JSON.stringify(filter)))
@@ -28,7 +28,7 @@ export function filterLoadedRows(
     .filter((filter) => !previousFilters.has(JSON.stringify(filter)))
     .map(compileRowPredicate)
   // The user's `.proto` files can give a field another name or a default, which the rows do not show.
-  const hasProtoFiles = (nextInput.topics ?? [nextInput])
+  const hasProtoFiles = [nextInput, ...nextInput.topics]
     .flatMap(({ formats }) => Object.values(formats ?? {}))
     .some((format) => typeof format === 'object' && 'files' in format)
   let isComplete =
@@ -56,8 +56,8 @@ export interface Continuation {
  */
 export function continueWithAddedFilters(
   model: ScanModel,
-  previousInput: ScanInput,
-  nextInput: ScanInput,
+  previousInput: TopicsScan,
+  nextInput: TopicsScan,
 ): Continuation | null {
   if (model.scannedRecords <= SEARCH_READ_LIMIT) return null
   const resumedModel = modelForResuming(model)
@@ -85,8 +85,8 @@ export function continueWithAddedFilters(
  */
 export function continueLiveTail(
   model: ScanModel,
-  previousInput: ScanInput,
-  nextInput: ScanInput,
+  previousInput: TopicsScan,
+  nextInput: TopicsScan,
 ): Continuation | null {
   const nextOffsets = new Map(model.rest.map((range) => [placeKey(range), range.from]))
   // Drop rows at or after the resume offset: the next scan reads them again.
@@ -99,11 +99,17 @@ export function continueLiveTail(
   return {
     model: {
       ...EMPTY_SCAN,
-      topicId: model.topicId,
+      logs: model.logs,
       omittedLiveCount: model.omittedLiveCount,
+      skippedLiveCount: model.skippedLiveCount,
       rows,
       matchedRecords: rows.length,
-      previousTotals: { ...EMPTY_SCAN.previousTotals, rowCount: rows.length, matchedRecords: rows.length },
+      previousTotals: {
+        ...EMPTY_SCAN.previousTotals,
+        rowCount: rows.length,
+        matchedRecords: rows.length,
+        skippedLiveCount: model.skippedLiveCount,
+      },
     },
     ranges: model.rest,
   }

@@ -30,6 +30,7 @@ interface Totals {
   readonly elapsedMs: number
   readonly skipped: readonly SkippedPartition[]
   readonly undecoded: UndecodedRecords | null
+  readonly skippedLiveCount?: number | undefined
 }
 
 /** The batches of a partition that could not be decoded. */
@@ -66,20 +67,24 @@ export interface ScanModel {
   readonly undecoded: UndecodedRecords | null
   /** The first record with a value that a condition could not read as a time. */
   readonly unreadableTime?: RecordPlace | undefined
-  /** Why the scan is waiting for the registry. */
+  /** Why the scan is waiting for the registry or for a broker. */
   readonly waitingFor?: string | undefined
   /** The offsets after a time range that were not searched for late records. */
   readonly unreadTailOffsets?: number | undefined
   /** Set if an open transaction holds back records of the range. */
   readonly heldBack?: Caveat | undefined
-  /** Set if retention has deleted records before the scan reached them. */
+  /** Set if retention has deleted records before the scan reached them, or a log was truncated. */
   readonly deleted?: Caveat | undefined
   /** The fields of the filter that older Avro records lack. Each run of the scan counts its own records. */
   readonly defaults?: readonly Caveat[] | undefined
   /** At most this many of the oldest records of a live tail are missing from `rows`. */
   readonly omittedLiveCount?: number | undefined
-  /** The topic that `rest` belongs to. */
-  readonly topicId?: string | null | undefined
+  /** The records that a live tail has jumped over to stay at the newest ones. */
+  readonly skippedLiveCount?: number | undefined
+  /** The rows of a live tail that were removed in this run, because their log was truncated. */
+  readonly removedCount?: number | undefined
+  /** The logs that `rest` belongs to. */
+  readonly logs?: Progress['logs'] | undefined
   /** The highest end offset of each partition in all runs. */
   readonly endOffsets: ReadonlyMap<number, number>
   readonly previousTotals: Totals
@@ -114,6 +119,35 @@ type ScanKind = Pick<ScanInput, 'from'> & Partial<Pick<ScanInput, 'order' | 'lik
 
 /** Applies scan events to the model and returns the updated model. */
 export function applyEvents(model: ScanModel, events: readonly ScanEvent[], input: ScanKind): ScanModel {
+  // The rows before a truncation belong to another log than those after it.
+  const index = events.findIndex(
+    (event) => event.type === 'progress' && listNewTruncations(model, event).size > 0,
+  )
+  if (index < 0) return applyBatch(model, events, input)
+  const before = applyBatch(model, events.slice(0, index), input)
+  const truncations = listNewTruncations(before, events[index])
+  const rows = before.rows.filter(
+    (row) => row.offset < (truncations.get(placeKey(row)) ?? Number.POSITIVE_INFINITY),
+  )
+  const removedCount = (before.removedCount ?? 0) + before.rows.length - rows.length
+  const after = applyBatch({ ...before, rows, removedCount }, events.slice(index, index + 1), input)
+  return applyEvents(after, events.slice(index + 1), input)
+}
+
+/** Returns the offset from which the rows of each partition are gone, if the model does not know of that yet. */
+function listNewTruncations(model: ScanModel, event: ScanEvent | undefined) {
+  const truncated = event?.type === 'progress' ? event.partitions.filter(({ truncation }) => truncation) : []
+  const counts = new Map(
+    truncated.length === 0 ? [] : model.partitions.map((each) => [placeKey(each), each.truncation?.count]),
+  )
+  return new Map(
+    truncated
+      .filter((each) => each.truncation?.count !== counts.get(placeKey(each)))
+      .map((each) => [placeKey(each), each.truncation?.offset]),
+  )
+}
+
+function applyBatch(model: ScanModel, events: readonly ScanEvent[], input: ScanKind): ScanModel {
   const newRows = events.flatMap((event) => (event.type === 'records' ? event.records : []))
   let nextModel = newRows.length === 0 ? model : addRows(model, newRows, input)
   for (const event of events) {
@@ -129,7 +163,7 @@ export function applyEvents(model: ScanModel, events: readonly ScanEvent[], inpu
         ],
         ...(event.failedTopics && { failedTopics: mergeFailedTopics(nextModel, event) }),
         scannedRecords: previousTotals.scannedRecords + event.scannedRecords,
-        matchedRecords: previousTotals.matchedRecords + event.matchedRecords,
+        matchedRecords: previousTotals.matchedRecords + event.matchedRecords - (nextModel.removedCount ?? 0),
         scannedBytes: previousTotals.scannedBytes + event.scannedBytes,
         fetchedBytes:
           event.fetchedBytes === undefined
@@ -148,8 +182,9 @@ export function applyEvents(model: ScanModel, events: readonly ScanEvent[], inpu
           (input.from.type === 'live' ? undefined : nextModel.heldBack),
         deleted: findDeleted(event) ?? nextModel.deleted,
         defaults: defaults.length > 0 ? defaults : nextModel.defaults,
-        topicId: event.topicId,
-        hasReadAhead: nextModel.hasReadAhead === true || event.ahead !== undefined,
+        logs: event.logs,
+        skippedLiveCount: (previousTotals.skippedLiveCount ?? 0) + (event.skippedOffsets ?? 0) || undefined,
+        hasReadAhead: nextModel.hasReadAhead === true || (event.ahead?.scannedRecords ?? 0) > 0,
         restScannedRecords: event.restScannedRecords,
         undecoded:
           event.undecoded === null
@@ -259,8 +294,9 @@ function mergeFailedTopics({ failedTopics = [] }: ScanModel, event: Progress): P
 
 /** A single topic that was created again has a note of its own. */
 function findDeleted({ caveats, failedTopics }: Progress): Caveat | undefined {
-  const found = caveats.filter(({ code }) => code === 'deleted' || (code === 'replaced' && failedTopics))
-  if (failedTopics === undefined) return found[0]
+  const found = caveats.filter(
+    ({ code }) => code === 'deleted' || code === 'truncated' || (code === 'replaced' && failedTopics),
+  )
   return found[0] && { ...found[0], message: found.map(({ message }) => message).join(' ') }
 }
 

@@ -3,9 +3,11 @@
  * updates are throttled to a few per second. A paused scan stops reading events, so backpressure pauses the back end
  * and no record is lost.
  */
+
 import type { AppClient } from '#contract'
 import { AppError } from '#contract/errors'
-import type { RecordPreview, ScanEvent, ScanInput } from '#contract/messages'
+import { continueScan } from '#contract/logic/records/scan-topics'
+import type { RecordPreview, ScanEvent, TopicsScan } from '#contract/messages'
 import { createStore, type Store } from '../../../lib/create-store.ts'
 import { nowMs } from '../../../lib/now.ts'
 import {
@@ -22,7 +24,7 @@ import { applyEvents, calculateLag, EMPTY_SCAN, modelForResuming, type ScanModel
 const RENDER_INTERVAL_MS = 120
 
 export interface ScanSnapshot {
-  readonly input: ScanInput | null
+  readonly input: TopicsScan | null
   readonly model: ScanModel
   readonly state: 'idle' | 'running' | 'paused' | 'ended' | 'failed'
   readonly error: AppError | null
@@ -51,7 +53,7 @@ export interface ScanRequest {
   readonly key: string
   /** Identifies the request without its filter. Scans that differ only in their filter have the same `rangeKey`. */
   readonly rangeKey: string
-  readonly input: ScanInput
+  readonly input: TopicsScan
 }
 
 export class ScanSession {
@@ -62,7 +64,7 @@ export class ScanSession {
    * The most recent rows loaded for the current `rangeKey`. The user can filter them even if the cluster is
    * unreachable.
    */
-  #lastLoadedRows: { readonly rows: readonly RecordPreview[]; readonly input: ScanInput } | null = null
+  #lastLoadedRows: { readonly rows: readonly RecordPreview[]; readonly input: TopicsScan } | null = null
   /** Empty unless the scan is a live tail that has found its offsets. */
   #liveExtent: LiveExtent = new Map()
   #abortController = new AbortController()
@@ -123,13 +125,8 @@ export class ScanSession {
   readMore(client: AppClient): void {
     const { input, model } = this.store.get()
     if (input === null || model.rest.length === 0) return
-    const remainingRanges = [...model.rest]
     const initialSnapshot = { ...IDLE_SNAPSHOT, input, model: modelForResuming(model) }
-    this.#startRun(client, initialSnapshot, {
-      ...input,
-      ranges: remainingRanges,
-      topicId: model.topicId,
-    })
+    this.#startRun(client, initialSnapshot, continueScan(input, { ranges: model.rest, logs: model.logs }))
   }
 
   pause(): void {
@@ -163,7 +160,7 @@ export class ScanSession {
   }
 
   /** Changes the filter of a live tail, so that its rows are those that it would have with this filter from its start. */
-  #refilterLiveTail(client: AppClient, previousInput: ScanInput, input: ScanInput): void {
+  #refilterLiveTail(client: AppClient, previousInput: TopicsScan, input: TopicsScan): void {
     const { model, state } = this.store.get()
     const continuation = state === 'failed' ? null : continueLiveTail(model, previousInput, input)
     if (continuation !== null) {
@@ -171,23 +168,23 @@ export class ScanSession {
       return
     }
     const { ranges, omittedCount } = planReread(this.#liveExtent, input.partitions)
-    const { topicId } = model
+    const { logs } = model
     const staleRows = filterLoadedRows(model.rows, previousInput, input)?.rows ?? []
     this.#startRun(
       client,
       {
         ...IDLE_SNAPSHOT,
         input,
-        model: { ...EMPTY_SCAN, topicId, omittedLiveCount: omittedCount },
+        model: { ...EMPTY_SCAN, logs, omittedLiveCount: omittedCount },
         staleRows,
         staleRowsMatchFilter: true,
       },
-      ranges.length === 0 ? input : { ...input, ranges, topicId },
+      ranges.length === 0 ? input : continueScan(input, { ranges, logs }),
     )
   }
 
   /** Resumes a scan with new filters. If no offset ranges are left to read, the filtered rows are the result. */
-  #continueWithNewFilters(client: AppClient, input: ScanInput, { model, ranges }: Continuation): void {
+  #continueWithNewFilters(client: AppClient, input: TopicsScan, { model, ranges }: Continuation): void {
     if (ranges.length === 0) {
       this.stop()
       this.store.set({
@@ -200,14 +197,14 @@ export class ScanSession {
       this.#startRun(
         client,
         { ...IDLE_SNAPSHOT, input, model },
-        { ...input, ranges: [...ranges], topicId: model.topicId },
+        continueScan(input, { ranges, logs: model.logs }),
       )
   }
 
   #startRun(
     client: AppClient,
     initialSnapshot: ScanSnapshot,
-    input: ScanInput | null = initialSnapshot.input,
+    input: TopicsScan | null = initialSnapshot.input,
   ): void {
     this.#abortController.abort()
     this.#gate.open()
@@ -232,7 +229,7 @@ export class ScanSession {
 
   async #consumeEvents(
     events: AsyncIterable<ScanEvent>,
-    run: { readonly input: ScanInput; readonly signal: AbortSignal; readonly gate: Gate },
+    run: { readonly input: TopicsScan; readonly signal: AbortSignal; readonly gate: Gate },
   ): Promise<void> {
     let pendingEvents: ScanEvent[] = []
     let timer: ReturnType<typeof setTimeout> | null = null
@@ -269,7 +266,7 @@ export class ScanSession {
 function applyEventsToSnapshot(
   snapshot: ScanSnapshot,
   events: readonly ScanEvent[],
-  input: ScanInput,
+  input: TopicsScan,
 ): ScanSnapshot {
   const model = applyEvents(snapshot.model, events, input)
   const hasLiveProgress = input.from.type === 'live' && events.some(({ type }) => type === 'progress')

@@ -33,15 +33,16 @@ export function formatResultCount(scan: Omit<ScanSnapshot, 'samples'>, isFiltere
     return plural(staleCount, 'loaded match', 'loaded matches')
   if (hasReadNothing(model) || (state === 'failed' && model.scannedRecords === 0 && model.rows.length === 0))
     return isFiltered ? 'Not searched' : 'Not read'
-  const matchCount = Math.max(staleCount, model.matchedRecords)
+  const isLive = scan.input?.from.type === 'live'
+  // A search has also counted the matches that wait for other partitions. Only a live tail drops listed rows.
+  const matchCount = Math.max(staleCount, isLive ? model.matchedRecords : model.rows.length)
   if (isFiltered) {
-    const isLive = scan.input?.from.type === 'live'
     const isOpen = model.end !== 'end' && (matchCount === 0 || (!isLive && state !== 'running'))
     const count = matchCount === 0 ? 'No match' : plural(matchCount, 'match', 'matches')
     if (isOpen) return `${count} so far`
     return matchCount === 0 && (hasOmissions(model) || model.undecoded) ? 'No match in what was read' : count
   }
-  return plural(scan.input?.from.type === 'live' ? matchCount : model.rows.length, 'record')
+  return plural(isLive ? matchCount : model.rows.length, 'record')
 }
 
 /**

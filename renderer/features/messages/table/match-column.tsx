@@ -28,16 +28,17 @@ function toText(match: RecordMatch): string {
   return `${nameOf(match)} ${match.before}${match.text}${match.after}`.trim()
 }
 
-/** Returns the characters that the column needs, or 0 if no row has a place that the columns of the key and of `namedPaths` do not show. */
+/** Returns the characters that the column needs, or 0 if no row has a place that the columns of the key, of a short value and of `namedPaths` do not show. */
 export function measureMatches(
   rows: readonly RecordPreview[],
   namedPaths: readonly FieldPath[],
-  showsKey: boolean,
+  { showsKey, showsValue }: { readonly showsKey: boolean; readonly showsValue: boolean },
 ): number {
   const lengths = rows.slice(0, SAMPLED_ROW_COUNT).map(({ match, key, value }) => {
     if (match === undefined) return 0
     const text = match.before + match.text + match.after
     const isShown =
+      (showsValue && match.part === 'value' && value.text.length <= MAX_LENGTH) ||
       (showsKey &&
         (key.text === text || (key.text.length <= MAX_LENGTH && key.text.includes(`"${text}"`)))) ||
       (match.path !== undefined && namedPaths.some((path) => readFieldCell(value, path).text === text))

@@ -2,8 +2,7 @@ import { columnName } from '#contract/logic/records/cells'
 import { looksLikeXml } from '#contract/logic/records/xml-text'
 import { formatInteger } from '#contract/logic/text/format-number'
 import { isFiltered, MAX_FIELD_COLUMNS } from '#contract/views'
-import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
-import { readTopicFormats, writeTopicFormats } from '../../../domain/records/topic-formats.ts'
+import { useTabFormats } from '../../../domain/records/tab-formats.ts'
 import { LinkButton } from '../../../ui/button.tsx'
 import { Notice } from '../../../ui/notice.tsx'
 import type { MessageBrowserState } from '../use-messages.ts'
@@ -43,7 +42,7 @@ export function SortNote({ messages, table }: TableNoteProps) {
 
 /** Offers the format XML for each topic of which most of the first values look like it. */
 export function XmlOffer({ messages: { formats, setFormats, refresh }, table }: TableNoteProps) {
-  const connectionId = useConnectionId()
+  const tabFormats = useTabFormats()
   const rows = table.rows.slice(0, SAMPLED_ROW_COUNT).filter(({ value }) => value.sizeBytes > 0)
   // Only in a list of several topics does a row name its topic.
   const offers = [...Map.groupBy(rows, ({ topic }) => topic)].flatMap(([topic, ownRows]) => {
@@ -51,15 +50,13 @@ export function XmlOffer({ messages: { formats, setFormats, refresh }, table }: 
       ({ value: { text } }) => looksLikeXml(text) || text.startsWith(XML_START_AS_HEX),
     )
     if (xmlRows.length <= ownRows.length / 2) return []
-    const own = topic === undefined ? formats : readTopicFormats(connectionId, topic)
+    const own = topic === undefined ? formats : tabFormats.read(topic)
     return own.value === 'auto' ? { topic, own } : []
   })
   if (offers.length === 0) return null
   const readAsXml = () => {
-    for (const { topic, own } of offers) {
-      if (topic === undefined) return setFormats({ ...own, value: 'xml' })
-      writeTopicFormats(connectionId, topic, { ...own, value: 'xml' })
-    }
+    if (offers[0]?.topic === undefined) return setFormats({ ...formats, value: 'xml' })
+    tabFormats.write(offers.map(({ topic = '', own }) => ({ topic, formats: { ...own, value: 'xml' } })))
     refresh()
   }
   return <LinkButton onClick={readAsXml}>Read as XML</LinkButton>

@@ -1,3 +1,4 @@
+import { toOnlyTopic } from '#contract/logic/records/scan-topics'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { FieldCatalog } from '../../../domain/records/table/field-catalog.ts'
 import { listTableFields } from '../../../domain/records/table/table-fields.ts'
@@ -11,9 +12,10 @@ import { toViewSql } from './view-sql.ts'
 const MAX_SAMPLE_CHARACTERS = 200_000
 
 /** Returns a function that returns the action for a question to SQL, or null if SQL cannot answer it. */
-export function useOpenSql({ scan: { input } }: MessageBrowserState, table: RecordTable) {
+export function useOpenSql({ scan }: MessageBrowserState, table: RecordTable) {
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
+  const input = scan.input && toOnlyTopic(scan.input)
   return (question: Parameters<typeof toViewSql>[2]): (() => void) | null => {
     if (input === null || toViewSql(input, table.fields, question) === null) return null
     return () => {

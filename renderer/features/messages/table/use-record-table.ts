@@ -3,6 +3,7 @@
 import { useCallback, useMemo } from 'react'
 import { alternativesOf, type Condition } from '#contract/logic/filter/condition'
 import { fieldColumnId, pathOfColumn } from '#contract/logic/records/cells'
+import { namesTopics } from '#contract/logic/records/scan-topics'
 import { createRecordSorter } from '#contract/logic/records/sort-records'
 import type { DeclaredField, RecordPreview } from '#contract/messages'
 import type { RecordLayout, RecordSort } from '#contract/views'
@@ -73,7 +74,7 @@ export function useRecordTable(messages: MessageBrowserState, highlight: Highlig
     savedView,
     highlight,
   })
-  const isSeveral = scan.input?.topics !== undefined
+  const isSeveral = namesTopics(scan.input)
   const columns = useMemo(
     () =>
       putInView(

@@ -65,7 +65,7 @@ export function toViewSql(
   const columnId = 'sort' in question ? question.sort.columnId : question.countBy
   const path = pathOfColumn(columnId)
   const column = path === null ? (RECORD_COLUMNS[columnId] ?? null) : toColumn(path, fields)
-  if (column === null || input.topics !== undefined) return null
+  if (column === null) return null
   const topic = { fields, values: input.values ?? [] }
   const omissions = [
     ...(input.predicate === '' ? [] : ['the JavaScript condition']),

@@ -1,0 +1,57 @@
+/** Makes a page of the rows of a scan. A search that reads likely places first can send more than its limit, and from beyond a gap. */
+import { countOf } from '#broker/base/count-of'
+import { groupBy } from '#broker/base/group-by'
+import { toScanOrder } from '#contract/logic/records/scan-order'
+import type { ReadEvent, ScanInput, ScanRange, WholeRecord } from '#contract/messages'
+import { spanAll } from '../../services/shared/records/offset-set.ts'
+
+interface Page {
+  readonly records: WholeRecord[]
+  /** Each match that is not in `records` lies in these ranges. */
+  readonly rest: ScanRange[]
+  /** Set if unread matches can belong between the records. */
+  readonly gapWarning: string | null
+}
+
+export function cutPage(
+  rows: readonly WholeRecord[],
+  { rest, gapsFromMs }: Pick<Extract<ReadEvent, { type: 'done' }>, 'rest' | 'gapsFromMs'>,
+  { order, limit, likelyFirst }: Pick<ScanInput, 'order' | 'limit' | 'likelyFirst'>,
+): Page {
+  const sorted = likelyFirst ? toScanOrder(rows, order) : rows
+  const records = sorted.slice(0, limit)
+  const sign = order === 'newest' ? 1 : -1
+  const isBeyondGap = ({ partition, offset, timestampMs }: WholeRecord) =>
+    gapsFromMs === null ||
+    (gapsFromMs !== undefined && sign * Number(timestampMs) < sign * gapsFromMs) ||
+    rest.some((range) => range.partition === partition && sign * range.from > sign * offset)
+  const index = records.findIndex(isBeyondGap)
+  const place =
+    index === 0
+      ? 'before and between these records'
+      : `after the first ${countOf(index, 'record')}, between the others`
+  const gapWarning =
+    index < 0
+      ? null
+      : `This list can have gaps: matches that were not examined can belong ${place}. To get them, repeat the call with nextCursor as cursor. Do not continue from the last record.`
+  return { records, rest: addRows(rest, sorted.slice(limit), order), gapWarning }
+}
+
+/** No record of the page follows a row that was left out in its partition, so one range covers everything from that row on. */
+function addRows(
+  rest: readonly ScanRange[],
+  rows: readonly WholeRecord[],
+  order: ScanInput['order'],
+): ScanRange[] {
+  let ranges = [...rest]
+  for (const [partition, own] of groupBy(rows, (row) => row.partition)) {
+    const span = spanAll(own.map(({ offset }) => ({ from: offset, to: offset + 1 })))
+    const follows = (range: ScanRange) =>
+      range.partition === partition && (order === 'newest' ? range.from < span.to : range.to > span.from)
+    ranges = [
+      ...ranges.filter((range) => !follows(range)),
+      { partition, ...spanAll([span, ...ranges.filter(follows)]) },
+    ]
+  }
+  return ranges
+}

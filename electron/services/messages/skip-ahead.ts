@@ -1,0 +1,56 @@
+/**
+ * Keeps a live tail near the end of its logs if records are written faster than the link carries them. A tail that is catching up,
+ * as after a pause, a burst or an outage, skips nothing.
+ */
+import type { PartitionCursor } from './scan-cursor.ts'
+
+/** A partition jumps if it has not reached the end that its log had this long ago. */
+const MAX_DELAY_MS = 2_000
+const SAMPLE_INTERVAL_MS = 500
+/** A longer time between two samples was a pause. */
+const MAX_SAMPLE_GAP_MS = 2_000
+
+interface Sample {
+  readonly atMs: number
+  readonly endOffsets: ReadonlyMap<PartitionCursor, number>
+  /** Of all partitions together. */
+  readonly writtenCount: number
+  readonly readCount: number
+}
+
+export class SkipAhead {
+  /** Oldest first. Only the first is older than `MAX_DELAY_MS`. */
+  #samples: Sample[] = []
+  /** An open fetch has used the link already, so these jump when it has been read. */
+  readonly #due = new Set<PartitionCursor>()
+
+  /** Call it between decoding and fetching. */
+  advance(cursors: readonly PartitionCursor[], nowMs: number): void {
+    if (nowMs - (this.#samples.at(-1)?.atMs ?? Number.NEGATIVE_INFINITY) >= SAMPLE_INTERVAL_MS)
+      this.#sample(cursors, nowMs)
+    for (const cursor of this.#due) {
+      const { reader, liveEndOffset } = cursor
+      if (reader.isFetching) continue
+      this.#due.delete(cursor)
+      if (reader.notBeforeMs <= nowMs && liveEndOffset > reader.offset) cursor.skipTo(liveEndOffset)
+    }
+  }
+
+  #sample(cursors: readonly PartitionCursor[], atMs: number): void {
+    if (atMs - (this.#samples.at(-1)?.atMs ?? atMs) > MAX_SAMPLE_GAP_MS) this.#samples = []
+    const sample = {
+      atMs,
+      endOffsets: new Map(cursors.map((cursor) => [cursor, cursor.liveEndOffset])),
+      writtenCount: cursors.reduce((sum, { liveEndOffset }) => sum + liveEndOffset, 0),
+      readCount: cursors.reduce((sum, { reader, skippedOffsets }) => sum + reader.offset - skippedOffsets, 0),
+    }
+    const oldIndex = this.#samples.findLastIndex((each) => atMs - each.atMs >= MAX_DELAY_MS)
+    this.#samples = [...this.#samples.slice(Math.max(0, oldIndex)), sample]
+    const [old] = this.#samples
+    if (old === undefined || oldIndex < 0) return
+    const readCount = sample.readCount - old.readCount
+    if (readCount <= 0 || sample.writtenCount - old.writtenCount <= readCount) return
+    for (const [cursor, endOffset] of old.endOffsets)
+      if (cursor.reader.offset < endOffset && cursor.reader.failingSinceMs === null) this.#due.add(cursor)
+  }
+}
