@@ -198,6 +198,7 @@ describe('a live tail of 200 partitions', () => {
 
   it.for([
     ['while the link keeps up', { bytesPerSecond: 5e6, seconds: 10, skipsAhead: true }],
+    ['after a burst', { bytesPerSecond: 40e6, seconds: 1, skipsAhead: true }],
     ['for a command', { bytesPerSecond: 12.5e6, seconds: 8, skipsAhead: false }],
   ] as const)('skips nothing %s', async ([, load]) => {
     const { writtenCount, count } = await follow(load)

@@ -6,6 +6,8 @@ import type { PartitionCursor } from './scan-cursor.ts'
 
 /** A partition jumps if it has not reached the end that its log had this long ago. */
 const MAX_DELAY_MS = 2_000
+/** The lag must grow for this long. After a burst or a pause it grows once, and then shows in the samples of `MAX_DELAY_MS`. */
+const MIN_OVERLOAD_MS = 3_500
 const SAMPLE_INTERVAL_MS = 500
 /** A longer time between two samples was a pause. */
 const MAX_SAMPLE_GAP_MS = 2_000
@@ -21,6 +23,7 @@ interface Sample {
 export class SkipAhead {
   /** Oldest first. Only the first is older than `MAX_DELAY_MS`. */
   #samples: Sample[] = []
+  #overloadedSinceMs: number | null = null
   /** An open fetch has used the link already, so these jump when it has been read. */
   readonly #due = new Set<PartitionCursor>()
 
@@ -47,9 +50,11 @@ export class SkipAhead {
     const oldIndex = this.#samples.findLastIndex((each) => atMs - each.atMs >= MAX_DELAY_MS)
     this.#samples = [...this.#samples.slice(Math.max(0, oldIndex)), sample]
     const [old] = this.#samples
-    if (old === undefined || oldIndex < 0) return
+    if (old === undefined) return
     const readCount = sample.readCount - old.readCount
-    if (readCount <= 0 || sample.writtenCount - old.writtenCount <= readCount) return
+    const isOverloaded = readCount > 0 && sample.writtenCount - old.writtenCount > readCount
+    this.#overloadedSinceMs = isOverloaded ? (this.#overloadedSinceMs ?? atMs) : null
+    if (atMs - (this.#overloadedSinceMs ?? atMs) < MIN_OVERLOAD_MS) return
     for (const [cursor, endOffset] of old.endOffsets)
       if (cursor.reader.offset < endOffset && cursor.reader.failingSinceMs === null) this.#due.add(cursor)
   }
