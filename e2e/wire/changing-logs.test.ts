@@ -87,17 +87,20 @@ function createWorld(seed: number, topicCounts = [1, 2, 7, 200]) {
       changed.add(name)
     },
   }
-  const harmless = ['write', 'restart']
   // A snapshot from before a re-creation brings the old topic back, whose records then come again.
-  const kinds =
-    seed % 3 === 0 ? harmless : Object.keys(events).filter((kind) => kind !== pick(['restore', 'recreate']))
+  const kindsBySeed = [
+    ['restart', 'write'],
+    ['restore', 'write', 'restore', 'uncleanElection'],
+    ['recreate', 'write', 'restart', 'reset', 'uncleanElection', 'retention'],
+  ]
+  const kinds = kindsBySeed[seed % kindsBySeed.length] ?? []
   const disturb = async (pausesMs: readonly number[]) => {
     for (let step = 0; step < 8; step += 1) {
-      await cluster.run(pick(pausesMs))
+      if (step > 0) await cluster.run(pick(pausesMs))
       const name = pick(busyNames)
-      await events[pick(kinds)]?.(name)
+      await events[step === 0 ? (kinds[0] ?? '') : pick(kinds)]?.(name)
       // The log can grow beyond the reader's position before its next fetch.
-      for (let count = pick([0, 1, 6]); count > 0; count -= 1) write(name)
+      for (let count = pick([0, 1, 6]); count > 0; count -= 1) busyNames.forEach(write)
     }
   }
   const listIds = (name: string) => cluster.list(name).map(({ id }) => id)
