@@ -305,6 +305,8 @@ export type ScanInput = z.infer<typeof ScanInput>
 export const ScannedLog = z.object({
   topic: z.string(),
   topicId: z.string().nullish(),
+  /** A live tail that continues reads any further partition from its start. */
+  partitionCount: z.number().int().optional(),
   /** The last fetched batch of each partition, by which a live tail recognizes a log that was restored or truncated. */
   marks: z
     .array(

@@ -189,6 +189,7 @@ it.for(listSeeds(12))('consume --follow prints each record of the final logs (se
   await world.disturb([0, 100, 700, 2_500])
   await cluster.run(12_000)
   controller.abort()
+  await cluster.run(500) // the mock does not cancel its lookups
   await whenFollowed
   check(world, { ids, notes }, world.listIds)
 })
@@ -229,6 +230,7 @@ it.for(listSeeds(12))(
     await Promise.all([whenDisturbed, whenResumed])
     await cluster.run(12_000)
     controller.abort()
+    await cluster.run(500) // the mock does not cancel its lookups
     await whenEnded
     // The rows of a deleted topic stay, and a note counts them.
     const rows = model.rows.filter(

@@ -21,6 +21,7 @@ export function measureScan(
     topic,
     topicId: run.partitions.topicId,
     ...(hasMarks && {
+      partitionCount: run.partitions.count,
       marks: run.cursors.flatMap(({ partition, reader }) =>
         reader.marks?.newest ? { ...reader.marks.newest, partition } : [],
       ),

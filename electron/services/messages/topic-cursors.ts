@@ -105,6 +105,14 @@ export class TopicCursors {
     return [...unplanned, ...failing].map(({ partition }) => partition).sort((left, right) => left - right)
   }
 
+  /** The number of partitions that the scan knows of. Undefined if it knows none, or reads only selected ones. */
+  get count(): number | undefined {
+    const count =
+      this.list.filter(({ partition }) => this.hasPartition(partition)).length + this.plan.unreadable.length
+    const { partitions, ranges } = this.#options.input
+    return count === 0 || partitions.length > 0 || (ranges !== undefined && !this.#isLive) ? undefined : count
+  }
+
   /** Returns false if the topic was re-created without this partition. */
   hasPartition(partition: number): boolean {
     return partition < this.#partitionCount

@@ -63,6 +63,7 @@ export interface TopicInput extends ScanInput {
   readonly topicCount?: number
   /** True if rows and ranges name their topic. */
   readonly namesTopic?: boolean
+  readonly partitionCount?: ScannedLog['partitionCount']
   readonly marks?: ScannedLog['marks']
 }
 
@@ -141,6 +142,8 @@ export async function planScan(
   if (input.from.type === 'live') {
     const ranges = plan.ranges.map((range) => {
       const requestedRange = requestedRangeByPartition.get(range.partition)
+      const isNew = isReplaced || range.partition >= (input.partitionCount ?? Number.POSITIVE_INFINITY)
+      if (requestedRange === undefined && isNew) return unboundedRange(range)
       if (requestedRange === undefined) return liveRange(range, plan.ranges.length * (input.topicCount ?? 1))
       // If the log ends before that offset, the reader finds out why.
       return unboundedRange({ ...range, from: Math.max(range.from, requestedRange.from) })
