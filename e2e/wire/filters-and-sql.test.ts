@@ -229,13 +229,13 @@ it.each(CASES)(
       }
       const request = buildScanRequest(
         { ...DEFAULT_VIEW, order: 'oldest', conditions },
-        { ...context, timeZone: 'utc' },
+        { ...context, topics: [{ topic: context.topic }], timeZone: 'utc' },
       )
       if (!request.isReady) return expect.fail(request.problem)
       const rows: RecordPreview[] = []
       for await (const event of app.services.messages.scan(request.input, CALL_CONTEXT))
         if (event.type === 'records') rows.push(...event.records)
-      return { input: request.input, rows }
+      return { input: { ...request.input, topic: context.topic }, rows }
     }
     /** Like the window, it has the records that the filter has found, and the fields of those that it has shown before. */
     const translate = (
