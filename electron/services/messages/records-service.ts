@@ -163,7 +163,7 @@ async function findRecord(
   address: GetCall['address'],
   options: ReadOptions,
 ): Promise<FoundRecord> {
-  const foundRecord = await readRecord(client, address, options)
+  const foundRecord = await readConfirmedRecord(client, address, options)
   const { timestampMs } = address
   if (
     foundRecord !== null &&
@@ -178,6 +178,27 @@ async function findRecord(
   throw new AppError(
     'not-found',
     `${address.topic}-${address.partition} has no record at offset ${address.offset}. The record was deleted or removed by compaction, or it does not exist yet.`,
+  )
+}
+
+/** Each attempt waits a second for a record beyond the end, so together they outlast an election. */
+const MAX_FOLLOWER_ATTEMPTS = 10
+
+/** A follower hides the newest records until a leader confirms them, so its answer does not prove that a record is missing. */
+async function readConfirmedRecord(
+  client: KafkaClient,
+  address: RecordAddress,
+  options: ReadOptions,
+): Promise<FoundRecord | null> {
+  for (let attempt = 0; attempt < MAX_FOLLOWER_ATTEMPTS; attempt += 1) {
+    const startMs = options.runtime.clock.nowMs()
+    const foundRecord = await readRecord(client, address, options)
+    if (foundRecord !== null || client.findBypass([address.topic], startMs).brokerIds.length === 0)
+      return foundRecord
+  }
+  throw new AppError(
+    'broker-error',
+    `The leader of ${address.topic}-${address.partition} does not answer, and its follower has no confirmed record at offset ${address.offset}.`,
   )
 }
 
