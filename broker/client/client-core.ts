@@ -108,7 +108,7 @@ export class ClientCore {
       options.runtime.clock,
       {
         send: (query) => this.#requestMetadata(query),
-        onRefresh: () => this.monitor?.forgetUnlistedBrokers(),
+        onRefresh: () => this.monitor?.noteBrokerList(),
       },
       options.clusterId,
     )
@@ -116,10 +116,11 @@ export class ClientCore {
 
   #createMonitor(states: BrokerStates): BrokerMonitor {
     const { signal } = this.#closeController
+    const bootstrapBrokers = this.#bootstrapEndpoints.map((each) => ({ ...each, brokerId: -1, rack: null }))
     const monitor = new BrokerMonitor({
       states,
       runtime: this.runtime,
-      listBrokers: () => this.#metadata.brokers,
+      listBrokers: () => (this.#metadata.brokers.length > 0 ? this.#metadata.brokers : bootstrapBrokers),
       probe: (broker) => this.pool.probe(broker),
       signal,
     })

@@ -28,6 +28,7 @@ const STEP_MS = 250
 const CHECK_PAUSE_MS = 1_000
 /** Checks that start within this time share their witness. */
 const SHARED_WITNESS_MS = 250
+const SAME_TIME_MS = 20
 const MAX_WITNESS_COUNT = 4
 /** The next address is tried after this time. A login with TLS and SCRAM takes seven round trips, or 560 ms over a VPN. */
 const MIN_STAGGER_MS = 600
@@ -49,12 +50,26 @@ const REASONS: Partial<Record<NetworkErrorCode, string>> = {
 interface MonitorOptions {
   readonly states: BrokerStates
   readonly runtime: Pick<Runtime, 'clock' | 'random'>
-  /** The brokers of the latest metadata. */
+  /** The brokers of the latest metadata. Before the first metadata, the bootstrap servers with the id -1. */
   readonly listBrokers: () => readonly BrokerAddress[]
   /** Opens a new connection, logs in, and closes the connection. */
   readonly probe: (broker: BrokerAddress) => Promise<void>
   /** Aborts when the client is closed. */
   readonly signal: AbortSignal
+}
+
+/** It has a duration or an error once it has ended. */
+interface Probe {
+  readonly startedAtMs: number
+  readonly whenEnded: Promise<void>
+  durationMs?: number
+  error?: unknown
+}
+
+/** The connection that another broker has accepted. */
+interface Witness {
+  readonly startedAtMs: number
+  readonly durationMs: number
 }
 
 /** Returns `host:port`. */
@@ -71,7 +86,7 @@ export class BrokerMonitor {
   readonly #nextCheckAtMs = new Map<string, number>()
   /** The addresses that are probed for their recovery. */
   readonly #probedAddresses = new Set<string>()
-  #witness: { readonly startedAtMs: number; readonly durationMs: Promise<number | null> } | null = null
+  #witness: { readonly askedAtMs: number; readonly answer: Promise<Witness | null> } | null = null
   /** Holds back all logins while a witness shows whether the refusal is that of the whole cluster. */
   #unconfirmedRefusal: string | null = null
   #usedAtMs = 0
@@ -88,7 +103,7 @@ export class BrokerMonitor {
 
   /** Returns the finding about a broker, if it is listed in the metadata. */
   troubleOf(brokerId: number): BrokerTrouble | undefined {
-    const broker = this.#options.listBrokers().find((each) => each.brokerId === brokerId)
+    const broker = this.#options.listBrokers().find((each) => each.brokerId === brokerId && brokerId >= 0)
     return broker && this.states.troubleOf(addressOf(broker))
   }
 
@@ -126,7 +141,7 @@ export class BrokerMonitor {
   }
 
   toError({ brokerId, address, kind, reason, sinceMs }: BrokerTrouble): UnreachableError {
-    const message = `Broker ${brokerId} at ${address} ${PROBLEMS[kind]} (${reason})`
+    const message = `${brokerId < 0 ? '' : `Broker ${brokerId} at `}${address} ${PROBLEMS[kind]} (${reason})`
     return this.#options.runtime.clock.nowMs() - sinceMs < MIN_CERTAIN_SILENCE_MS
       ? new UnreachableError(message)
       : new SilentBrokerError(message)
@@ -162,10 +177,14 @@ export class BrokerMonitor {
     else if (error instanceof UnreachableError) this.#startCheck(address, sinceMs)
   }
 
-  /** The cluster has fenced a broker that its metadata no longer lists. When it is listed again, it has restarted. */
-  forgetUnlistedBrokers(): void {
-    for (const { address } of this.states.troubles)
-      if (this.#findBroker(address) === undefined) this.states.report({ address, trouble: null })
+  /** Call it with new metadata. The cluster has fenced a broker that it no longer lists, and lists it again after its restart. */
+  noteBrokerList(): void {
+    for (const trouble of this.states.troubles) {
+      const { address } = trouble
+      const brokerId = this.#findBroker(address)?.brokerId
+      if (brokerId !== trouble.brokerId)
+        this.states.report({ address, trouble: brokerId === undefined ? null : { ...trouble, brokerId } })
+    }
   }
 
   #findBroker(address: string): BrokerAddress | undefined {
@@ -175,7 +194,9 @@ export class BrokerMonitor {
   #listWitnesses(suspectAddress: string): BrokerAddress[] {
     const isWitness = (address: string) =>
       address !== suspectAddress && this.states.troubleOf(address) === undefined
-    return this.rank(this.#options.listBrokers().filter((broker) => isWitness(addressOf(broker))))
+    const answeredAtMs = (broker: BrokerAddress) => this.states.contactOf(addressOf(broker)).answeredAtMs
+    const witnesses = this.#options.listBrokers().filter((broker) => isWitness(addressOf(broker)))
+    return this.rank(witnesses.sort((a, b) => answeredAtMs(b) - answeredAtMs(a) || 0))
   }
 
   #startCheck(address: string, sinceMs: number): boolean {
@@ -201,21 +222,20 @@ export class BrokerMonitor {
     const { runtime, signal } = this.#options
     const { clock } = runtime
     const address = addressOf(broker)
-    const startedAtMs = clock.monotonicMs()
-    const hasAnswered = () => this.states.contactOf(address).answeredAtMs >= startedAtMs
+    const checkedAtMs = clock.monotonicMs()
+    const hasAnswered = () => this.states.contactOf(address).answeredAtMs >= checkedAtMs
     const usualMs = this.states.slowestConnectMs
-    const probe: { durationMs?: number; error?: unknown } = {}
-    const whenProbed = this.#probe(broker).then(
-      (durationMs) => void (probe.durationMs = durationMs),
-      (error: unknown) => void (probe.error = error),
-    )
-    const witnessMs = await this.#askWitness(address)
-    if (witnessMs === null) return
-    const { patienceMs, slowMs } = computeLimits(Math.max(witnessMs, usualMs))
+    let probe = this.#startProbe(broker)
+    const witness = await this.#askWitness(address)
+    if (witness === null) return
+    // The link may have come back after the probe began, so the broker gets the same chance as the witness.
+    if (witness.startedAtMs > probe.startedAtMs + SAME_TIME_MS && probe.durationMs === undefined)
+      probe = this.#startProbe(broker)
+    const { patienceMs, slowMs } = computeLimits(Math.max(witness.durationMs, usualMs))
     const isWaiting = () => probe.durationMs === undefined && probe.error === undefined
-    let waitedMs = clock.monotonicMs() - startedAtMs
+    let waitedMs = clock.monotonicMs() - probe.startedAtMs
     for (; isWaiting() && waitedMs < (hasAnswered() ? slowMs : patienceMs); waitedMs += STEP_MS)
-      await Promise.race([whenProbed, delay(clock, STEP_MS, signal)])
+      await Promise.race([probe.whenEnded, delay(clock, STEP_MS, signal)])
     if (probe.durationMs !== undefined || probe.error instanceof LoginRefusedError) return
     // A broker can refuse new connections, and still serve the open ones.
     if (hasAnswered() && !isWaiting()) return
@@ -229,6 +249,17 @@ export class BrokerMonitor {
     void this.#probeUntilRecovered(address)
   }
 
+  #startProbe(broker: BrokerAddress): Probe {
+    const probe: Probe = {
+      startedAtMs: this.#options.runtime.clock.monotonicMs(),
+      whenEnded: this.#probe(broker).then(
+        (durationMs) => void (probe.durationMs = durationMs),
+        (error: unknown) => void (probe.error = error),
+      ),
+    }
+    return probe
+  }
+
   /** One broker can refuse a login that the others accept, for example while it cannot reach the identity provider. */
   async #checkRefusal(address: string, message: string): Promise<void> {
     if ((this.states.loginRefusal ?? this.#unconfirmedRefusal) !== null) return
@@ -237,6 +268,7 @@ export class BrokerMonitor {
     this.#unconfirmedRefusal = message
     const isAcceptedElsewhere =
       broker !== undefined &&
+      broker.brokerId >= 0 &&
       witness !== undefined &&
       (await this.#options.probe(witness).then(
         () => true,
@@ -249,20 +281,23 @@ export class BrokerMonitor {
     this.#report(broker, { kind: 'refusing', sinceMs, reason: 'it refuses the login' })
   }
 
-  /** Returns how long another broker took to accept a connection, or null if none did. */
-  #askWitness(suspectAddress: string): Promise<number | null> {
+  /** Returns null if no other broker accepts a connection. */
+  #askWitness(suspectAddress: string): Promise<Witness | null> {
     const { clock } = this.#options.runtime
-    const startedAtMs = clock.monotonicMs()
-    if (this.#witness !== null && startedAtMs - this.#witness.startedAtMs < SHARED_WITNESS_MS)
-      return this.#witness.durationMs
+    const askedAtMs = clock.monotonicMs()
+    if (this.#witness !== null && askedAtMs - this.#witness.askedAtMs < SHARED_WITNESS_MS)
+      return this.#witness.answer
     const attempts = this.#listWitnesses(suspectAddress)
       .slice(0, MAX_WITNESS_COUNT)
-      .map((witness) => () => this.#probe(witness))
-    const durationMs = raceStaggered(attempts, { clock, staggerMs: this.staggerMs }).catch(
+      .map((witness) => async () => ({
+        startedAtMs: clock.monotonicMs(),
+        durationMs: await this.#probe(witness),
+      }))
+    const answer = raceStaggered(attempts, { clock, staggerMs: this.staggerMs }).catch(
       () => null, // the network or the whole cluster is down, which is no finding about one broker
     )
-    this.#witness = { startedAtMs, durationMs }
-    return durationMs
+    this.#witness = { askedAtMs, answer }
+    return answer
   }
 
   /** Returns the duration. */

@@ -12,6 +12,7 @@ const MAX_FINDING_AGE_MS = 30_000
 
 /** A broker that has failed while another broker answered. */
 export interface BrokerTrouble {
+  /** -1 for a bootstrap server, until the metadata names it. */
   readonly brokerId: number
   /** `host:port`, as the broker advertises it. */
   readonly address: string
