@@ -259,7 +259,12 @@ function RecordsPane({
         </span>
       </ScanStatusBar>
       <CaveatNotes
-        caveats={[scan.model.heldBack ?? [], scan.model.deleted ?? [], scan.model.defaults ?? []].flat()}
+        caveats={[
+          scan.model.heldBack ?? [],
+          scan.model.deleted ?? [],
+          scan.model.defaults ?? [],
+          scan.model.bypass ?? [],
+        ].flat()}
       />
       <UnreadTailNote scan={scan} onReadAll={messages.readToLogEnd} />
       <LiveGapNote scan={scan} />

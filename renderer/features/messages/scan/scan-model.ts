@@ -73,6 +73,8 @@ export interface ScanModel {
   readonly unreadTailOffsets?: number | undefined
   /** Set if an open transaction holds back records of the range. */
   readonly heldBack?: Caveat | undefined
+  /** Set if followers have answered for a leader. */
+  readonly bypass?: Caveat | undefined
   /** Set if retention has deleted records before the scan reached them, or a log was truncated. */
   readonly deleted?: Caveat | undefined
   /** The fields of the filter that older Avro records lack. Each run of the scan counts its own records. */
@@ -180,6 +182,7 @@ function applyBatch(model: ScanModel, events: readonly ScanEvent[], input: ScanK
         heldBack:
           event.caveats.find(({ code }) => code === 'held-back') ??
           (input.from.type === 'live' ? undefined : nextModel.heldBack),
+        bypass: event.caveats.find(({ code }) => code === 'bypassed') ?? nextModel.bypass,
         deleted: findDeleted(event) ?? nextModel.deleted,
         defaults: defaults.length > 0 ? defaults : nextModel.defaults,
         logs: event.logs,
@@ -276,7 +279,10 @@ export function hasOmissions(model: ScanModel): boolean {
     failedPartitions(model).length > 0 ||
     getSkippedPartitions(model).length > 0
   return (
-    hasFailures || model.unreadTailOffsets !== undefined || (model.heldBack ?? model.deleted) !== undefined
+    hasFailures ||
+    model.unreadTailOffsets !== undefined ||
+    (model.heldBack ?? model.deleted) !== undefined ||
+    model.bypass?.effect === 'incomplete'
   )
 }
 

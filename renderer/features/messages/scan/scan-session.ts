@@ -5,6 +5,7 @@
  */
 
 import type { AppClient } from '#contract'
+import type { ConnectionState } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { continueScan } from '#contract/logic/records/scan-topics'
 import type { RecordPreview, ScanEvent, TopicsScan } from '#contract/messages'
@@ -70,6 +71,7 @@ export class ScanSession {
   #abortController = new AbortController()
   #gate = new Gate()
   #isRefreshDue = false
+  #wasLoginRefused = false
 
   /**
    * Starts a scan, unless the current scan has the same key. If only the filter has changed, the loaded rows that match
@@ -114,6 +116,19 @@ export class ScanSession {
       staleRows: matchResult?.rows ?? this.#lastLoadedRows.rows,
       staleRowsMatchFilter: matchResult !== null,
     })
+  }
+
+  /**
+   * Call it with each state of the connection. A live tail has the credentials of its start, so after a refused login it
+   * starts again when the connection works, and reads what it has missed.
+   */
+  noteConnection(client: AppClient, connection: ConnectionState | undefined): void {
+    if (connection?.state === 'failed' && connection.nextCheckMs === null) this.#wasLoginRefused = true
+    if (connection?.state !== 'connected' || !this.#wasLoginRefused) return
+    this.#wasLoginRefused = false
+    const { input, state } = this.store.get()
+    if (input?.from.type === 'live' && (state === 'running' || state === 'failed'))
+      this.#rereadLiveTail(client, input, input)
   }
 
   /** Makes the next scan read from the cluster, and not from the batches that the app has kept. */
@@ -163,10 +178,12 @@ export class ScanSession {
   #refilterLiveTail(client: AppClient, previousInput: TopicsScan, input: TopicsScan): void {
     const { model, state } = this.store.get()
     const continuation = state === 'failed' ? null : continueLiveTail(model, previousInput, input)
-    if (continuation !== null) {
-      this.#continueWithNewFilters(client, input, continuation)
-      return
-    }
+    if (continuation === null) this.#rereadLiveTail(client, previousInput, input)
+    else this.#continueWithNewFilters(client, input, continuation)
+  }
+
+  #rereadLiveTail(client: AppClient, previousInput: TopicsScan, input: TopicsScan): void {
+    const { model } = this.store.get()
     const { ranges, omittedCount } = planReread(this.#liveExtent, input.partitions)
     const { logs } = model
     const staleRows = filterLoadedRows(model.rows, previousInput, input)?.rows ?? []

@@ -1,5 +1,6 @@
 import { useEffect, useMemo } from 'react'
 import { useClient } from '../../../bridge/client-context.tsx'
+import { useConnection } from '../../../domain/connection/connection-context.tsx'
 import { useMaskingKey } from '../../../domain/records/use-masking.ts'
 import { useStore } from '../../../lib/create-store.ts'
 import { useCurrentPage } from '../../../navigation/navigation.tsx'
@@ -29,6 +30,8 @@ export function useScan(request: ScanRequest | null): Scan {
   useEffect(() => {
     if (request !== null) session.ensureStarted(client, request)
   }, [session, client, request])
+  const { state } = useConnection()
+  useEffect(() => session.noteConnection(client, state), [session, client, state])
   return useMemo(
     () => ({
       ...snapshot,
