@@ -28,10 +28,17 @@ export class SimulatedCluster {
   readonly ledger = new Ledger()
   readonly quorumChecks: QuorumChecks
 
-  constructor(world: World, scenario: Scenario) {
+  /** `configs` replace those of the scenario. */
+  constructor(world: World, scenario: Scenario, configs: Readonly<Record<string, string>> = {}) {
     this.world = world
     this.scenario = scenario
-    this.nodes = planNodes(scenario).map((plan) => new SimulatedNode(world, plan))
+    this.nodes = planNodes(scenario).map(
+      (plan) =>
+        new SimulatedNode(world, {
+          ...plan,
+          configs: new Map([...plan.configs, ...Object.entries(configs)]),
+        }),
+    )
     this.brokers = this.nodes.filter(({ plan }) => plan.role !== 'controller')
     this.controllers = this.nodes.filter(({ plan }) => plan.role !== 'broker')
     const replicaChecks = new ReplicaChecks(this)

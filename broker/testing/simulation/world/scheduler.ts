@@ -58,7 +58,8 @@ export class Scheduler {
     this.#failure ??= { error }
   }
 
-  async runUntil(isDone: () => boolean): Promise<void> {
+  /** Code that waits for Node's own event loop needs a `turnsPerLoop` of 1, or that many events would pass first. */
+  async runUntil(isDone: () => boolean, turnsPerLoop = TURNS_PER_LOOP): Promise<void> {
     let owner: EventOwner | null = null
     let turns: Promise<void>[] = []
     const onRejection = (error: unknown): void => owner?.onUncaught(error)
@@ -72,7 +73,7 @@ export class Scheduler {
         } catch (error) {
           owner.onUncaught(error)
         }
-        if (turns.length === 0) turns = Array.from({ length: TURNS_PER_LOOP }, () => nextTurn())
+        if (turns.length === 0) turns = Array.from({ length: turnsPerLoop }, () => nextTurn())
         await turns.shift()
         if (this.#failure === null) owner.afterEvent()
       }

@@ -1,0 +1,211 @@
+/** A simulated cluster of 3 to 60 real brokers with records, transactions and groups, and laptops that are 80 ms away from it. */
+import { KafkaClient, type SentRecord } from '#broker'
+import { delay } from '#broker/base/clock'
+import { type Network, NetworkError, type NetworkErrorCode } from '#broker/base/network'
+import { throwFirstError } from '#broker/client/failures'
+import { findUnhealthyPart } from '#broker/testing/simulation/checks/final-checks'
+import { BROKER_PORT, chooseScenario } from '#broker/testing/simulation/scenario'
+import { SimulatedCluster } from '#broker/testing/simulation/simulated-cluster'
+import type { SimulatedProcess } from '#broker/testing/simulation/world/simulated-process'
+import type { World } from '#broker/testing/simulation/world/world'
+import { ClusterView } from '../../services/shared/cluster/cluster-view.ts'
+import { Link } from '../../services/shared/cluster/link.ts'
+
+export const TOPIC = 'prod.eu-west-1.checkout.customer-order-placed.v1'
+export const GROUP_IDS = Array.from({ length: 6 }, (_, index) => `prod.billing-service.listener-${index}`)
+export const COMMITTED_OFFSET = 2
+const ONE_WAY_MS = 40
+
+/** Kafka's own timeouts, so that a frozen broker stays a leader for nine seconds. */
+const CONFIGS = {
+  'broker.heartbeat.interval.ms': '2000',
+  'broker.session.timeout.ms': '9000',
+  'auto.leader.rebalance.enable': 'false',
+  'log.roll.ms': '3600000',
+  'min.insync.replicas': '1',
+  'offsets.topic.num.partitions': '5',
+  'replica.fetch.max.bytes': '1000000',
+  'replica.lag.time.max.ms': '5000',
+}
+
+/** The main thread and the reader thread of one Loupe. */
+export interface Laptop {
+  readonly process: SimulatedProcess
+  readonly view: ClusterView
+  readonly reader: KafkaClient
+  readonly countRequests: () => number
+  /** The brokers that any thread has ever reported. */
+  readonly blamedIds: ReadonlySet<number>
+  close(): void
+}
+
+export type Truth = Awaited<ReturnType<SickCluster['readTruth']>>
+
+export const isLaptop = (host: string) => host.startsWith('laptop')
+
+export class SickCluster {
+  readonly world: World
+  readonly cluster: SimulatedCluster
+  readonly replicationFactor: number
+  readonly partitionCount: number
+  /** It is beside the brokers, so no fault of a laptop affects it. */
+  readonly operator: KafkaClient
+  /** Why laptops cannot connect to a host. */
+  readonly connectErrors = new Map<string, NetworkErrorCode>()
+  readonly #committedRecords: SentRecord[] = []
+  #laptopCount = 0
+  #recordCount = 0
+
+  constructor(world: World, brokerCount: number) {
+    const { dice, network, director } = world
+    this.world = world
+    this.replicationFactor = dice.pick([1, 2, 3, 3, 3])
+    this.partitionCount = brokerCount + dice.below(4)
+    const scenario = { ...chooseScenario(dice), brokerCount, controllerCount: 1, isCombined: false }
+    this.cluster = new SimulatedCluster(world, { ...scenario, storage: 'keep' }, CONFIGS)
+    this.operator = new KafkaClient({
+      bootstrapServers: this.#addresses,
+      clientId: 'operator',
+      runtime: { clock: director, random: dice.fork(), network: network.viewOf(director) },
+    })
+    network.addFault({ affects: (from, to) => isLaptop(from) || isLaptop(to), delayMs: () => ONE_WAY_MS })
+  }
+
+  get #addresses(): string[] {
+    return this.cluster.brokers.map(({ host }) => `${host}:${BROKER_PORT}`)
+  }
+
+  /** Returns the replicas of a partition, the leader first. Neighbouring ids are in different racks. */
+  replicasOf(partition: number): number[] {
+    const brokerCount = this.cluster.brokers.length
+    return Array.from(
+      { length: this.replicationFactor },
+      (_, index) => ((partition + index) % brokerCount) + 1,
+    )
+  }
+
+  /** Leaves a committed, an aborted and sometimes an open transaction in each partition. */
+  async start(): Promise<void> {
+    const { cluster, operator, world } = this
+    for (const node of cluster.nodes) node.start()
+    await cluster.eventually('the cluster starts', () => findUnhealthyPart(cluster))
+    const assignments = this.partitions.map((partition) => ({
+      partition,
+      brokerIds: this.replicasOf(partition),
+    }))
+    throwFirstError(
+      await operator.admin.createTopics([
+        { name: TOPIC, partitionCount: -1, replicationFactor: -1, assignments },
+      ]),
+    )
+    await cluster.eventually('the topic has its replicas', () => findUnhealthyPart(cluster))
+    await this.write(3)
+    const producer = operator.transactionalProducer({
+      transactionalId: 'checkout',
+      transactionTimeoutMs: 600_000,
+    })
+    await producer.init()
+    for (const ending of ['commit', 'abort', ...(world.dice.chance(0.3) ? [null] : [])] as const) {
+      await producer.begin()
+      const sent = await Promise.all(
+        this.partitions.map((partition) => producer.send(this.#createRecord(partition))),
+      )
+      if (ending === 'commit') this.#committedRecords.push(...sent)
+      if (ending !== null) await producer[ending]()
+    }
+    const offsets = this.partitions.map((partition) => ({
+      topic: TOPIC,
+      partition,
+      offset: COMMITTED_OFFSET,
+    }))
+    for (const groupId of GROUP_IDS) throwFirstError(await operator.admin.alterGroupOffsets(groupId, offsets))
+    await cluster.eventually('all replicas are in sync', () => findUnhealthyPart(cluster))
+  }
+
+  get partitions(): number[] {
+    return Array.from({ length: this.partitionCount }, (_, partition) => partition)
+  }
+
+  /** Writes `count` records to each partition, and waits for all in-sync replicas. */
+  async write(count: number): Promise<void> {
+    const producer = this.operator.producer({ lingerMs: 0 })
+    const records = this.partitions.flatMap((partition) =>
+      Array.from({ length: count }, () => this.#createRecord(partition)),
+    )
+    this.#committedRecords.push(...(await Promise.all(records.map((record) => producer.send(record)))))
+    await producer.close()
+  }
+
+  #createRecord(partition: number) {
+    this.#recordCount += 1
+    const value = Buffer.from(JSON.stringify({ total: this.#recordCount }))
+    return { topic: TOPIC, partition, key: Buffer.from(`order-${this.#recordCount}`), value }
+  }
+
+  /** Returns the acknowledged records that a committed read must find, and what the leaders say. */
+  async readTruth() {
+    const { operator } = this
+    const listEnds = async (isolation: 'readCommitted' | 'readUncommitted') => {
+      const queries = this.partitions.map((partition) => ({ topic: TOPIC, partition, timestampMs: -1 }))
+      return throwFirstError(await operator.admin.listOffsets(queries, { isolation })).map(
+        ({ offset }) => offset,
+      )
+    }
+    const [endOffsets, stableOffsets] = await Promise.all([
+      listEnds('readUncommitted'),
+      listEnds('readCommitted'),
+    ])
+    const places = this.#committedRecords.filter(
+      ({ partition, offset }) => offset < (stableOffsets[partition] ?? 0),
+    )
+    const descriptions = await operator.admin.describeGroups(GROUP_IDS)
+    const coordinatorIds = new Map(descriptions.map(({ groupId, coordinatorId }) => [groupId, coordinatorId]))
+    return { endOffsets, places, coordinatorIds }
+  }
+
+  /** Starts a Loupe that knows nothing about the cluster. Its threads exchange their findings as the app's do. */
+  openLaptop(): Laptop {
+    const { world } = this
+    this.#laptopCount += 1
+    const process = world.startProcess({ host: `laptop-${this.#laptopCount}`, clockOffsetMs: 0 }, world.dice)
+    const direct = world.network.viewOf(process)
+    const network: Network = {
+      ...direct,
+      connect: async (options) => {
+        await delay(process, 2 * ONE_WAY_MS, options.signal)
+        const code = this.connectErrors.get(options.host)
+        if (code !== undefined) throw new NetworkError(code, `${options.host}:${options.port} failed`)
+        return direct.connect(options)
+      },
+    }
+    let requestCount = 0
+    const createLink = (other: () => Link) =>
+      new Link(
+        process,
+        (_, count) => (requestCount += count.requestCount),
+        (change) => void process.after(1, () => other().brokers.apply(change)),
+      )
+    const mainLink: Link = createLink(() => readerLink)
+    const readerLink: Link = createLink(() => mainLink)
+    const blamedIds = new Set<number>()
+    mainLink.brokers.onChange(
+      (change) =>
+        'trouble' in change && change.trouble && blamedIds.add(this.#addresses.indexOf(change.address) + 1),
+    )
+    const runtime = { clock: process, random: process.dice.fork(), network }
+    const options = { bootstrapServers: this.#addresses.slice(0, 3), clientId: 'loupe' }
+    const view = new ClusterView({ ...options, runtime, link: mainLink })
+    const reader = new KafkaClient({
+      ...options,
+      runtime: { ...runtime, network: readerLink.attach(network) },
+      linkPace: readerLink,
+      brokerStates: readerLink.brokers,
+      followerUse: 'any',
+    })
+    const close = () => {
+      void view.close()
+      void reader.close()
+    }
+    return { process, view, reader, blamedIds, countRequests: () => requestCount, close }
+  }
+}
