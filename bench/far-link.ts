@@ -19,10 +19,16 @@ export async function startFarLink(
   const sockets = new Set<net.Socket>()
   const [up, down] = [{ freeAtMs: 0 }, { freeAtMs: 0 }]
   let sizeBytes = 0
-  const relay = (from: net.Socket, to: net.Socket, direction: typeof up) => {
+  const silentPorts = new Set<number>()
+  const relay = (
+    from: net.Socket,
+    to: net.Socket,
+    { direction, port }: { direction: typeof up; port: number },
+  ) => {
     let tail: Promise<unknown> = Promise.resolve()
     sockets.add(from)
     from.on('data', (chunk: Buffer) => {
+      if (silentPorts.has(port)) return
       const nowMs = performance.now()
       direction.freeAtMs = Math.max(nowMs, direction.freeAtMs) + (8_000 * chunk.length) / bitsPerSecond
       const busyMs = direction.freeAtMs - nowMs
@@ -43,8 +49,8 @@ export async function startFarLink(
     net
       .createServer({ noDelay: true, pauseOnConnect: true }, (client) => {
         const server = net.connect({ host: '127.0.0.1', port, noDelay: true })
-        relay(client, server, up)
-        relay(server, client, down)
+        relay(client, server, { direction: up, port })
+        relay(server, client, { direction: down, port })
         setTimeout(() => client.resume(), roundTripMs) // TCP's handshake
       })
       .listen(port, FAR_HOST),
@@ -54,6 +60,8 @@ export async function startFarLink(
     bootstrap: ports.map((port) => `${FAR_HOST}:${port}`).join(','),
     /** In both directions, since the start. */
     countBytes: () => sizeBytes,
+    /** The server at these ports accepts connections and answers nothing, as a frozen process does. */
+    silentPorts,
     close: () => {
       for (const server of servers) server.close()
       for (const socket of sockets) socket.destroy()
