@@ -114,6 +114,8 @@ export function listMessages(caveats: readonly Caveat[]): string[] {
 
 /** Names the file, table or topic that a caveat is about, unless its sentence does. */
 export function withSubject(subject: string, caveat: Caveat): Caveat {
-  const isNamed = ['held-back', 'deleted', 'replaced', 'truncated', 'masked'].includes(caveat.code)
+  const isNamed = ['held-back', 'bypassed', 'deleted', 'replaced', 'truncated', 'masked'].includes(
+    caveat.code,
+  )
   return isNamed ? caveat : { ...caveat, message: `${subject}: ${caveat.message}` }
 }

@@ -136,6 +136,8 @@ export const TraceEvent = z.discriminatedUnion('type', [
     endedTopics: z.array(z.string()),
     /** Set while the trace waits for a broker. */
     waitingFor: z.string().optional(),
+    /** The notes about the whole trace. */
+    caveats: Caveats.optional(),
   }),
   /** New matches, as soon as they are found. The event `topic` repeats them. */
   z.object({ type: z.literal('matches'), topic: z.string(), records: z.array(TracedRecord) }),

@@ -31,8 +31,10 @@ export async function traceValue(
   )
   const records = []
   const failures: Caveat[] = []
+  let notes: readonly Caveat[] = []
   for await (const event of client.flow.trace({ connectionId, ...request, topics: names, fromMs }, options)) {
     onEvent?.(event)
+    if (event.type === 'progress') notes = event.caveats ?? []
     if (event.type !== 'topic') continue
     const { topic, caveats, readers } = event
     // Hidden groups are among the gaps, and are no failure of a topic.
@@ -54,7 +56,7 @@ export async function traceValue(
   }
   return {
     warnings: listMessages(failures),
-    caveats: failures,
+    caveats: [...failures, ...notes],
     gaps,
     records: records.toSorted((a, b) => Number(a.timestampMs) - Number(b.timestampMs)),
   }

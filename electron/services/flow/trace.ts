@@ -18,6 +18,7 @@ import { groupBy } from '#broker/base/group-by'
 import { clampInt64 } from '#broker/base/int64'
 import { describeError } from '#broker/base/logger'
 import type { Runtime } from '#broker/base/runtime'
+import { SilentBrokerError } from '#broker/client/failures'
 import type { AppServices } from '#contract'
 import { type Caveat, incomplete, mergeCaveats } from '#contract/caveat'
 import type { TracedRecord, TracedTopic, TraceEvent } from '#contract/flow'
@@ -25,6 +26,7 @@ import { toScanOrder } from '#contract/logic/records/scan-order'
 import { type ReadEvent, type ScanInput, SEARCH_BUDGET, type SearchBudget } from '#contract/messages'
 import type { PayloadFormats } from '#contract/payload-formats'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
+import { withFollowers } from '../shared/cluster/followers.ts'
 import { Outage } from '../shared/cluster/outage.ts'
 import type { Traffic } from '../shared/cluster/traffic.ts'
 import { COORDINATOR_TIMEOUT_MS, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
@@ -84,7 +86,7 @@ interface Share {
 }
 
 export async function* trace(input: TraceInput, context: TraceContext): AsyncGenerator<TraceEvent> {
-  const plan = await planTrace(context.client, input, { runtime: systemRuntime, ...context })
+  const plan = await planTrace(withFollowers(context.client), input, { runtime: systemRuntime, ...context })
   const hasWork = ({ ranges, awaitedPartitions }: PlannedTopic) =>
     ranges.length + awaitedPartitions.length > 0
   const topics = plan.filter(hasWork)
@@ -126,6 +128,8 @@ class TraceRun {
   readonly #endings: Promise<void>[] = []
   readonly #value: TracedValue
   #groups: Promise<Traffic> | null = null
+  /** One note is enough for all topics. */
+  #bypass: Caveat | null = null
   #readCount = 0
   #readBytes = 0
   #matchCount = 0
@@ -151,7 +155,13 @@ class TraceRun {
     }))
     const waitingFor = describeAwaited(awaited) ?? this.#waits.values().next().value
     const endedTopics = this.#endedTopics.splice(0)
-    return { type: 'progress', readCount: this.#readCount, endedTopics, ...(waitingFor && { waitingFor }) }
+    return {
+      type: 'progress',
+      readCount: this.#readCount,
+      endedTopics,
+      ...(waitingFor && { waitingFor }),
+      ...(this.#bypass && { caveats: [this.#bypass] }),
+    }
   }
 
   /** Never rejects. */
@@ -225,9 +235,12 @@ class TraceRun {
   #planAwaited(): Promise<readonly PlannedTopic[]> {
     const { client, signal, runtime = systemRuntime } = this.#context
     const planned = this.#awaitingSearches
-    return planAwaited(client, { planned, fromMs: this.#input.fromMs }, { signal, runtime }).catch(
-      (error: unknown) =>
-        planned.map((topic) => ({ ...topic, ranges: [], recordCount: 0, problem: describeError(error) })),
+    return planAwaited(
+      withFollowers(client),
+      { planned, fromMs: this.#input.fromMs },
+      { signal, runtime },
+    ).catch((error: unknown) =>
+      planned.map((topic) => ({ ...topic, ranges: [], recordCount: 0, problem: describeError(error) })),
     )
   }
 
@@ -337,7 +350,10 @@ class TraceRun {
     else search.hasMore ||= event.reason !== 'end'
     // The next round tries a partition that has failed again, and reports it if it fails again.
     const isFinal = ({ code }: Caveat) => search.ranges.length === 0 || code !== 'unreadable'
-    caveats.push(...(progress?.caveats.filter(isFinal) ?? []))
+    for (const caveat of progress?.caveats.filter(isFinal) ?? []) {
+      if (caveat.code === 'bypassed' && caveat.effect === 'advice') this.#bypass = caveat
+      else caveats.push(caveat)
+    }
     search.wasSearched ||= records.length > 0 || (progress?.scannedRecords ?? 0) > 0
     if (search.ranges.length + search.awaitedPartitions.length === 0)
       this.#endings.push(this.#endTopic(search))
@@ -376,7 +392,7 @@ class TraceRun {
     if ((traffic.groupGaps?.length ?? 0) <= Number(mayHide)) return traffic
     await outage.outlast(
       () => client.admin.listGroups({ signal }),
-      ({ failedBrokers }) => failedBrokers.map(({ error }) => error),
+      ({ failedBrokers }) => listPassingErrors(failedBrokers),
     )
     return outage.outlast(() => readGroups(signal))
   }
@@ -403,8 +419,11 @@ class TraceRun {
       const options = { signal, timeoutMs: COORDINATOR_TIMEOUT_MS }
       const groups = await outage.outlast(
         () => readGroupsWithOffsets(client, groupIds.slice(0, readersPerTopic), options),
-        (results) => results.map(({ error }) => error),
+        listPassingErrors,
       )
+      const unread = groups.find(({ error }) => error instanceof SilentBrokerError)?.error
+      if (unread)
+        caveats.push(incomplete('unknown', `Some of its groups could not be read: ${unread.message}`))
       return groups.map(({ group, offsets }) => {
         const byPartition = groupBy(
           offsets.filter((row) => row.topic === topic),
@@ -424,6 +443,11 @@ class TraceRun {
       return []
     }
   }
+}
+
+/** The groups of a broker that is known to be silent are reported as missing, and are not worth a wait. */
+function listPassingErrors(results: readonly { readonly error: unknown }[]): unknown[] {
+  return results.map(({ error }) => error).filter((error) => !(error instanceof SilentBrokerError))
 }
 
 function toTopicEvent(topic: string, caveats: readonly Caveat[]): Extract<TraceEvent, { type: 'topic' }> {

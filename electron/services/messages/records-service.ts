@@ -11,6 +11,7 @@ import { toTopicsScan } from '#contract/logic/records/scan-topics'
 import { MAX_LOADED_HEADERS, type RecordDetail, type ScanInput, type TopicsScan } from '#contract/messages'
 import { type PayloadFormats } from '#contract/payload-formats'
 import { type ClusterAddress, toAppError, withAppErrors } from '../shared/cluster/cluster-access.ts'
+import { watchBypass } from '../shared/cluster/followers.ts'
 import { logIn } from '../shared/cluster/log-in.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import { toValueLines } from '../shared/payloads/value-lines.ts'
@@ -54,6 +55,11 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
     ...options,
     ...dependenciesFor(address),
     ...openScanSource(options.clientFor(address), { address, input, clock: options.clock }),
+    listBypassCaveats: watchBypass(
+      options.clientFor(address),
+      toTopicsScan(input).topics.map(({ topic }) => topic),
+      options.clock,
+    ),
     input,
     signal,
   })

@@ -58,6 +58,8 @@ export interface ScanOptions
   readonly signal: AbortSignal
   /** Returns the bytes that have come from a remote cluster. */
   readonly countFetchedBytes?: (() => number) | undefined
+  /** Returns the note about the leaders for which followers have answered. */
+  readonly listBypassCaveats?: () => readonly Caveat[]
   /** Default: `LIKELY_SIZES`. */
   readonly likelySizes?: typeof LIKELY_SIZES
 }
@@ -262,7 +264,7 @@ function mergeOptionsFor({ input, clock }: ListOptions): Omit<MergeOptions, 'max
 
 function createProgressEvent(
   state: ScanState,
-  { clock, countFetchedBytes, input }: ListOptions,
+  { clock, countFetchedBytes, listBypassCaveats, input }: ListOptions,
   isLast = false,
 ): ScanEvent {
   // A live tail can continue from any event of a tail, and from the last one of a read of whole records.
@@ -277,6 +279,7 @@ function createProgressEvent(
       ...progress.caveats.filter((caveat) => !isDefault(caveat)),
       ...state.heldWatch.caveats,
       ...progress.caveats.filter(isDefault),
+      ...(listBypassCaveats?.() ?? []),
     ],
   }
 }

@@ -94,7 +94,9 @@ export class TopicCursors {
   /** True for the first moments of that wait, in which no row is sent, so that a short outage does not change their order. */
   get holdsMerge(): boolean {
     return (
-      this.#awaitedSinceMs !== null && this.#options.clock.monotonicMs() - this.#awaitedSinceMs < PATIENCE_MS
+      this.#awaitedSinceMs !== null &&
+      this.plan.isOutageKnown !== true &&
+      this.#options.clock.monotonicMs() - this.#awaitedSinceMs < PATIENCE_MS
     )
   }
 

@@ -1,6 +1,8 @@
 /** Plans each topic of a scan. The plans start in one turn of the event loop, so they share their requests. */
+
 import { assert } from '#broker/base/assert'
 import { groupBy } from '#broker/base/group-by'
+import { SilentBrokerError } from '#broker/client/failures'
 import { AppError } from '#contract/errors'
 import { namesTopics } from '#contract/logic/records/scan-topics'
 import type { TopicsScan } from '#contract/messages'
@@ -127,8 +129,8 @@ export function planAwaited(options: PlanOptions<TopicInput>, plan: ScanPlan): P
 async function planTopic(options: PlanOptions<TopicInput>): Promise<ScanPlan> {
   const { client, input, signal } = options
   if (!isLongScan(input)) return planFrom(client, options)
-  const awaited = new Set<number>()
-  const source = withoutPartitionWait(client, (_, partition) => awaited.add(partition), {
+  const awaited = new Map<number, unknown>()
+  const source = withoutPartitionWait(client, (_, partition, error) => awaited.set(partition, error), {
     signal,
     runtime: options,
   })
@@ -137,6 +139,7 @@ async function planTopic(options: PlanOptions<TopicInput>): Promise<ScanPlan> {
   return {
     ...plan,
     unreadable: plan.unreadable.map((each) => ({ ...each, isAwaited: awaited.has(each.partition) })),
+    isOutageKnown: [...awaited.values()].every((error) => error instanceof SilentBrokerError),
   }
 }
 

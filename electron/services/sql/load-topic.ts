@@ -12,6 +12,7 @@ import { advice, approximate, type Caveat, incomplete, listMessages } from '#con
 import { AppError } from '#contract/errors'
 import { quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import { NEWEST_RECORD_COUNT, type SqlProgress, type SqlScope } from '#contract/sql'
+import { watchBypass } from '../shared/cluster/followers.ts'
 import { AddedDefaults, describeAddedDefaults } from '../shared/payloads/added-defaults.ts'
 import type { SchemaLoader } from '../shared/payloads/waiting-schemas.ts'
 import { checkHeldRanges } from '../shared/records/held-records.ts'
@@ -167,6 +168,7 @@ async function loadTable(options: LoadTopicOptions): Promise<TableWithContent> {
   const snapshot = findSnapshot(options.snapshots, source)
   if (scope === 'snapshot' && snapshot !== null)
     return { ...tableFromSnapshot(topic, snapshot), snapshotAtMs: snapshot.takenAtMs }
+  const listBypassCaveats = watchBypass(options.client, [topic], systemRuntime.clock)
   const plan = await planScan(options, source.requirements)
   const omissions = { deletedCount: 0 }
   const table = await loadPlannedTable({ ...options, omissions }, plan, snapshot)
@@ -176,7 +178,15 @@ async function loadTable(options: LoadTopicOptions): Promise<TableWithContent> {
     clock: systemRuntime.clock,
     signal,
   })
-  return { ...table, caveats: [...held, ...describeDeleted(topic, omissions.deletedCount), ...table.caveats] }
+  return {
+    ...table,
+    caveats: [
+      ...held,
+      ...describeDeleted(topic, omissions.deletedCount),
+      ...table.caveats,
+      ...listBypassCaveats(),
+    ],
+  }
 }
 
 /** Every read for the table adds to `omissions`. */

@@ -2,6 +2,7 @@ import { useMemo } from 'react'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { ConnectionId } from '#contract/values'
+import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { createHighlighter } from '../../domain/records/highlight.ts'
 import { readTopicFormats } from '../../domain/records/topic-formats.ts'
@@ -149,6 +150,7 @@ export function TracePanel({ control, trace, steps, onSelect }: TracePanelProps)
         )}
         {steps.length > 0 && <CopyButton isSmall what="trace as text" text={async () => toText()} />}
       </header>
+      <CaveatNotes caveats={trace.caveats ?? []} />
       <DataTable
         label="Steps of the trace"
         storageKey="flow-trace"

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react'
-import { incomplete } from '#contract/caveat'
+import { type Caveat, incomplete } from '#contract/caveat'
 import type { TracedTopic, TraceEvent } from '#contract/flow'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
@@ -24,6 +24,7 @@ export interface Trace {
   readonly plan: Extract<TraceEvent, { type: 'plan' }> | null
   readonly readCount: number
   readonly waitingFor?: string | undefined
+  readonly caveats?: readonly Caveat[] | undefined
   readonly isOverBudget: boolean
   readonly topics: readonly TracedTopic[]
 }
@@ -87,7 +88,12 @@ export function useTrace() {
           current = { ...current, plan: event }
           openTopics = new Set(event.topics)
         } else if (event.type === 'progress') {
-          current = { ...current, readCount: event.readCount, waitingFor: event.waitingFor }
+          current = {
+            ...current,
+            readCount: event.readCount,
+            waitingFor: event.waitingFor,
+            caveats: event.caveats,
+          }
           for (const topic of event.endedTopics) openTopics.delete(topic)
         } else if (event.type === 'matches') {
           const earlier = findTopic(event.topic)

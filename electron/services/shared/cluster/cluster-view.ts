@@ -112,12 +112,14 @@ export class ClusterView extends KafkaClient {
 
   /** The brokers that do not answer this computer, although others do. The supervisor knows that of a local cluster. */
   get silentBrokers(): SilentBroker[] {
-    return (this.link?.brokers.troubles ?? []).map(({ brokerId, kind, sinceMs, reason }) => ({
-      brokerId,
-      kind,
-      sinceMs,
-      reason,
-    }))
+    return (this.link?.brokers.troubles ?? [])
+      .filter(({ brokerId }) => brokerId >= 0)
+      .map(({ brokerId, kind, sinceMs, reason }) => ({
+        brokerId,
+        kind,
+        sinceMs,
+        reason,
+      }))
   }
 
   /** Changes with each round. Undefined without rounds. */

@@ -1,5 +1,7 @@
 /** Reads from in-sync followers while a leader does not answer. Only what is shown may use them, and no change. */
+
 import type { KafkaClient } from '#broker'
+import type { Clock } from '#broker/base/clock'
 import { advice, type Caveat, incomplete } from '#contract/caveat'
 import { joinNames } from '#contract/logic/text/join-names'
 import type { OffsetSource } from './outage.ts'
@@ -22,20 +24,28 @@ export function withFollowers(client: OffsetSource): OffsetSource {
   }
 }
 
-/** Returns one note if followers have answered for these topics since `sinceMs`, in milliseconds since 1970. */
-export function describeBypass(
+/** Call it when a read starts. The returned function gives one note if followers have answered for these topics since then. */
+export function watchBypass(
   client: Partial<Pick<KafkaClient, 'findBypass'>>,
   topics: readonly string[],
-  sinceMs: number,
-): Caveat[] {
-  const { brokerIds = [], mayLackRecords } = client.findBypass?.(topics, sinceMs) ?? {}
-  if (brokerIds.length === 0) return []
-  const subject =
-    brokerIds.length === 1
-      ? `Broker ${brokerIds[0]} did not answer, so its`
-      : `Brokers ${joinNames(brokerIds)} did not answer, so their`
-  const text = `${subject} partitions were read from in-sync followers.`
-  return mayLackRecords
-    ? [incomplete('bypassed', `${text} The newest records there were not confirmed yet, and were not read.`)]
-    : [advice(text, 'bypassed')]
+  clock: Pick<Clock, 'nowMs'>,
+): () => Caveat[] {
+  const sinceMs = clock.nowMs()
+  return () => {
+    const { brokerIds = [], mayLackRecords } = client.findBypass?.(topics, sinceMs) ?? {}
+    if (brokerIds.length === 0) return []
+    const subject =
+      brokerIds.length === 1
+        ? `Broker ${brokerIds[0]} did not answer, so its`
+        : `Brokers ${joinNames(brokerIds)} did not answer, so their`
+    const text = `${subject} partitions were read from in-sync followers.`
+    return mayLackRecords
+      ? [
+          incomplete(
+            'bypassed',
+            `${text} The newest records there were not confirmed yet, and were not read.`,
+          ),
+        ]
+      : [advice(text, 'bypassed')]
+  }
 }

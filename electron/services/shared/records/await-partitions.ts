@@ -7,7 +7,7 @@ type Options = ConstructorParameters<typeof Outage>[1]
 /** Returns a source that waits for the cluster as a whole. It passes each partition that is worth a wait to `onAwaited`. */
 export function withoutPartitionWait(
   client: OffsetSource,
-  onAwaited: (topic: string, partition: number) => void,
+  onAwaited: (topic: string, partition: number, error: KafkaError) => void,
   options: Options,
 ): OffsetSource {
   const waiting = outlastOutage(client, options)
@@ -15,7 +15,8 @@ export function withoutPartitionWait(
   const listOffsets: OffsetSource['admin']['listOffsets'] = async (...args) => {
     const results = await outage.outlast(() => client.admin.listOffsets(...args))
     for (const { topic, partition, error } of results)
-      if (error !== null && shouldWaitFor(client, { error, failingForMs: 0 })) onAwaited(topic, partition)
+      if (error !== null && shouldWaitFor(client, { error, failingForMs: 0 }))
+        onAwaited(topic, partition, error)
     return results
   }
   return { ...waiting, admin: { ...waiting.admin, listOffsets } }

@@ -38,6 +38,8 @@ export interface PlannedRange extends OffsetRange {
 export interface ScanPlan {
   /** The topic that the offsets belong to. Null if the cluster has no topic ids. */
   readonly topicId: string | null
+  /** True if the client already knew that the awaited brokers are silent. Their outage is then no short one. */
+  readonly isOutageKnown?: boolean
   /** True if `input.topicId` is that of a deleted topic. Only a live tail then has ranges, in the new topic. */
   readonly isReplaced: boolean
   /** The number of offsets in `input.ranges` that no longer exist. */
