@@ -123,7 +123,7 @@ it('reads from followers while a broker is silent, names it everywhere, and noti
     format: 'ndjson',
   } as const
   const copy = await fixture.run({ source: wholeTopic(connectionId, 'orders'), target })
-  expect(copy).toMatchObject({ state: 'done', written: 90 })
+  expect(copy).toMatchObject({ state: 'done', counts: { written: 90 } })
 
   silentIds.clear()
   await expect.poll(readState, WAIT).not.toHaveProperty('silentBrokers')
