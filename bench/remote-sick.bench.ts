@@ -34,7 +34,11 @@ const JOBS = [
     args: ['sql', `select count(*), sum(total) from "${TOPIC}"`, '--format', 'csv'],
     lineCount: 1,
   },
-  { name: 'a trace', args: ['trace', 'order-300042', '--format', 'json'] },
+  {
+    name: 'a trace',
+    args: ['trace', 'order-300042', '--format', 'json'],
+    missing: /"key": "order-300042".*groups of broker 2/s,
+  },
   {
     name: 'groups list',
     args: ['groups', 'list', '--format', 'csv'],
