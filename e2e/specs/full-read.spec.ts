@@ -158,6 +158,6 @@ test('says what a time range has not read, and reads it on request', async ({ lo
   await page.keyboard.type('hour > 2 h ago')
   await page.keyboard.press('Enter')
   await expect(page.getByText('not in a form of time that Loupe knows')).toBeVisible()
-  await expect(page.getByText('the answer is incomplete')).toBeVisible()
+  await expect(page.getByText('the result is incomplete')).toBeVisible()
   await saveScreenshotVariants(page, 'unreadable-time')
 })

@@ -150,7 +150,7 @@ test('says what a link leaves out, and carries a trace', async ({ loupe: { page 
   await goTo(page, 'Data flow')
   const link = await copyLink(page, tabOf(page, topic))
   await expect(page.locator('.shell-center > [role=status]')).toContainText(
-    /leaves out the JavaScript condition.*contains the text of the filter/,
+    /omits the JavaScript condition.*contains the text of the filter/,
   )
   await page.keyboard.press('ControlOrMeta+Shift+H')
   await page.getByRole('combobox', { name: 'Period of the trace' }).click()

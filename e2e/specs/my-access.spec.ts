@@ -59,7 +59,7 @@ test('marks counts and lag as lower bounds', async ({ loupe: { page, dataDirecto
 
 test('writes the request for a right, and notices when it is granted', async ({ loupe: { page } }) => {
   await page.getByRole('link', { name: 'My access', exact: true }).first().click()
-  await expect(page.getByRole('heading', { name: 'You may read 1 topic, and write to 0.' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'You can read 1 topic, and write to 0.' })).toBeVisible()
   const sizes = page.getByRole('checkbox', { name: /Sizes on disk/ })
   await sizes.check()
   await expect(page.getByRole('complementary', { name: 'Request for an administrator' })).toContainText(
@@ -77,7 +77,7 @@ test('shows the traffic, disconnects and connects again', async ({ loupe: { page
   await page.getByRole('button', { name: /requests?\/min/ }).click()
   const panel = page.getByRole('dialog').filter({ hasText: 'Traffic' })
   await panel.getByRole('switch', { name: /Keep history in the background/ }).click()
-  await expect(panel).toContainText('It is on.')
+  await expect(panel).toContainText('History is on.')
   await saveScreenshotVariants(page, 'traffic')
   await expectAccessible(page)
   await panel.getByRole('button', { name: 'Disconnect' }).click()

@@ -98,8 +98,8 @@ test('copies links to a record and a page, and opens them from the palette @elec
     [link.replace('0-3', '0-9'), 'The offset is outside the log'],
     [link.replace(/topicId=.*/, 'topicId=AAAAAAAAAAAAAAAAAAAAAQ'), 'created again'],
     [link.replace(/topics.*/, 'connect?url=other'), 'a Connect cluster that the connection'],
-    [`${link}&dialog=delete`, 'cannot have the parameter “dialog”'],
-    ['loupe://cluster/other/topics', 'No connection is known to lead to the cluster other'],
+    [`${link}&dialog=delete`, 'does not support the link parameter “dialog”'],
+    ['loupe://cluster/other/topics', 'No known connection leads to the cluster other'],
   ] as const) {
     await openInPalette(page, text)
     await expect(page.locator('.shell-center > [role=alert]')).toContainText(message)
@@ -207,7 +207,7 @@ test('opens a link and a file at a second and at a first start @desktop', async 
   await emit('open-file', path.join(dataDirectory, 'empty.loupe'))
   await expect(page.getByRole('dialog')).toContainText('It is empty')
   await emit('open-url', 'loupe://app/settings')
-  await expect(page.getByText('a dialog was in the way')).toBeVisible()
+  await expect(page.getByText('a dialog was open')).toBeVisible()
   await expectPreview(page, 'It is empty')
   await page.getByRole('button', { name: 'Open', exact: true }).click()
   await expect(page).toHaveURL(/#[/]settings/)

@@ -39,11 +39,11 @@ export const SHORTCUTS: readonly ShortcutGroup[] = [
   {
     title: 'Records table',
     shortcuts: [
-      { keys: '→', description: 'Select a cell; also ←. Shift with an arrow selects several cells' },
+      { keys: '→', description: 'Select a cell (also ←). Shift with an arrow key selects several cells' },
       { keys: 'mod+a', description: 'Select all cells' },
       { keys: 'mod+c', description: 'Copy the selected cells for a spreadsheet' },
-      { keys: 'alt+↓', description: 'Open the menu of the column' },
-      { keys: 'alt+Enter', description: 'Exclude a value in the menu of the column' },
+      { keys: 'alt+↓', description: 'Open the column menu' },
+      { keys: 'alt+Enter', description: 'Exclude a value in the column menu' },
     ],
   },
   {
@@ -97,7 +97,7 @@ export const SHORTCUTS: readonly ShortcutGroup[] = [
       { keys: 'X', description: 'Select the row; Shift with ↑ or ↓ selects several rows' },
       { keys: 'mod+a', description: 'Select all' },
       { keys: 'mod+c', description: 'Copy the name or value' },
-      { keys: 'shift+F10', description: 'Open the menu of the row' },
+      { keys: 'shift+F10', description: 'Open the row menu' },
     ],
   },
 ]

@@ -109,7 +109,7 @@ function ClusterLink({
   if (matches.length === 0)
     return (
       <Refusal>
-        {`No connection is known to lead to the cluster ${link.clusterId?.slice(0, MAX_ID_CHARACTERS)}. Add or open its connection, and the link opens.`}
+        {`No known connection leads to the cluster ${link.clusterId?.slice(0, MAX_ID_CHARACTERS)}. Add or open a connection to this cluster, and the link will open.`}
       </Refusal>
     )
   // Clusters that were set up from the same Compose file have the same id.
@@ -130,7 +130,7 @@ function ClusterLink({
   const url = findConnectUrl(splitConnectUrls(profile.security.connectUrls), search['url'])
   if (url === undefined && 'url' in search)
     return (
-      <Refusal>{`It names a Connect cluster that the connection ${profile.name} does not have.`}</Refusal>
+      <Refusal>{`The link names a Connect cluster that the connection ${profile.name} does not have.`}</Refusal>
     )
   const target = linkTo(route, { ...params, connectionId: profile.id }, { ...search, url })
   const onOpened = () => {
@@ -175,7 +175,7 @@ function Opener({ target, onOpened }: { readonly target: Target; readonly onOpen
   if (!isFormOpen) return null
   return (
     <Notice tone="neutral" role="status" onDismiss={dismiss}>
-      <span className="fill">A page waits to be opened, because a dialog was in the way.</span>
+      <span className="fill">A page could not open because a dialog was open.</span>
       <Button isSmall onClick={open}>
         Open
       </Button>
@@ -203,7 +203,7 @@ function RecordCheck({
   return (
     <Notice role="alert" onDismiss={dismiss}>
       <span className="fill">
-        <strong>The record of the link cannot be shown.</strong> {errorMessage(error)}
+        <strong>The linked record cannot be shown.</strong> {errorMessage(error)}
       </span>
     </Notice>
   )

@@ -85,7 +85,7 @@ function TrafficPanel({
           The total is {plural(traffic.total.requestCount, 'request')} and{' '}
           {formatBytes(traffic.total.sizeBytes)}, counted from <Timestamp ms={traffic.sinceMs} form="ago" />.
           {roundMs > 0 &&
-            ` Because of its size, Loupe reads the whole cluster only every ${formatDuration(roundMs)}.`}
+            ` Because the cluster is large, Loupe reads all of it only every ${formatDuration(roundMs)}.`}
         </p>
       </section>
       <section>
@@ -94,7 +94,7 @@ function TrafficPanel({
           help={
             profile.keepsHistory
               ? describeCost(traffic.sample)
-              : 'It is off, so charts have gaps while you are away.'
+              : 'History is off, so charts have gaps while you are away.'
           }
           isChecked={profile.keepsHistory === true}
           onChange={(isOn) => keepHistory.mutate(isOn)}
@@ -102,7 +102,7 @@ function TrafficPanel({
       </section>
       <section className="row">
         <span className="fill secondary">
-          {isDisconnected ? 'Loupe sends nothing.' : 'Stop all requests, and keep the tabs.'}
+          {isDisconnected ? 'Loupe sends nothing.' : 'Stop all requests, but keep the tabs open.'}
         </span>
         {isDisconnected ? (
           <Button
@@ -144,7 +144,7 @@ function sumLastMinute({ lastMinute }: ConnectionTraffic): TrafficCount {
 }
 
 function describeCost(sample: ConnectionTraffic['sample']): string {
-  if (sample === null) return 'It is on. Its cost appears after the first sample.'
+  if (sample === null) return 'History is on. Its cost appears after the first sample.'
   const perMinute = (count: number) => Math.ceil((count * MINUTE_MS) / sample.intervalMs)
-  return `It is on. Its samples cost about ${plural(perMinute(sample.requestCount), 'request')} and ${formatBytes(perMinute(sample.sizeBytes))} a minute.`
+  return `History is on. Sampling uses about ${plural(perMinute(sample.requestCount), 'request')} and ${formatBytes(perMinute(sample.sizeBytes))} per minute.`
 }

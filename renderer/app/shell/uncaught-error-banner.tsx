@@ -18,7 +18,8 @@ export function UncaughtErrorBanner() {
   return (
     <Notice tone="bad" role="alert" onDismiss={() => setMessage(null)}>
       <span className="fill">
-        <strong>The page had an unexpected error.</strong> A reload keeps your tabs and drafts. {message}
+        <strong>An unexpected error occurred on this page.</strong> Reloading keeps your tabs and drafts.{' '}
+        {message}
       </span>
       <Button isSmall onClick={() => location.reload()}>
         Reload

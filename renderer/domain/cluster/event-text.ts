@@ -87,8 +87,11 @@ export function describeEvent(event: ClusterEventDetail): EventDescription {
       const duration = formatDuration(event.durationMs)
       const [label, text] =
         event.cause === 'pause'
-          ? ['Did not run', `did not run for ${duration}, as when the machine sleeps; nothing expired for it`]
-          : ['Busy machine', `is short of processor time, and has stood still for ${duration}`]
+          ? [
+              'Did not run',
+              `did not run for ${duration}, for example because the machine was asleep; this caused no timeouts`,
+            ]
+          : ['Busy machine', `is short of CPU time and was stalled for ${duration}`]
       return { category: 'brokers', tone: 'notice', label, subject: 'The cluster', text }
     }
     case 'gap':

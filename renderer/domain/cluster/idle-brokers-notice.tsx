@@ -16,7 +16,7 @@ export function IdleBrokersNotice({ connectionId }: { readonly connectionId: Con
   return (
     <Notice tone="neutral">
       <span className="fill">
-        No replicas are on broker {ids.join(', ')}. Partitions do not move by themselves.
+        Broker {ids.join(', ')} has no replicas. Kafka does not move partitions automatically.
       </span>
       <PageLink to={getDestinationLink({ page: 'balancer' }, connectionId).target}>
         Balance the cluster

@@ -12,8 +12,10 @@ export function ConnectionUses({ connectionId }: { readonly connectionId: Connec
   })
   const describe = () => {
     if (error !== null) return `Loupe cannot tell what uses it. ${errorMessage(error)}`
-    if (data === undefined) return 'Looking for jobs and mirrors that use it…'
-    return data.length === 0 ? 'No job or mirror uses it.' : `This also stops: ${data.join('; ')}.`
+    if (data === undefined) return 'Looking for jobs and mirrors that use this connection…'
+    return data.length === 0
+      ? 'No job or mirror uses this connection.'
+      : `This also stops: ${data.join('; ')}.`
   }
   return (
     <p className="secondary" aria-live="polite">

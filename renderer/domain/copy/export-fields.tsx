@@ -115,7 +115,7 @@ export function LateRecordsCheckbox(props: {
   return (
     <Checkbox
       label="Read to the end of the topic"
-      help="Finds every record of the time range, also one that was written long after later ones."
+      help="Finds every record in the time range, including records that were written far out of order."
       {...props}
     />
   )

@@ -20,21 +20,21 @@ export function HistoryGapNote({ hasPast = false }: { readonly hasPast?: boolean
   if (hasPast && profile?.kind === 'remote')
     return (
       <p className="history-gap-note">
-        Where a line is dotted, Loupe was not watching. Its points come from Kafka’s log of commits and from
-        the timestamps of the records.
-        {!profile.keepsHistory && <KeepButton />}
+        A dotted line marks a period that Loupe did not monitor. Its points are derived from Kafka’s log of
+        offset commits and from record timestamps.{!profile.keepsHistory && <KeepButton />}
       </p>
     )
   if (profile?.kind !== 'remote' || profile.keepsHistory)
     return (
       <p className="history-gap-note">
-        Where a line is dotted or missing, Loupe was closed or not connected, or the cluster
-        {profile?.kind === 'remote' ? '' : ' rested or'} did not answer.
+        A dotted or missing line means that Loupe was closed or disconnected, or that the cluster
+        {profile?.kind === 'remote' ? '' : ' rested or'} did not respond.
       </p>
     )
   return (
     <p className="history-gap-note">
-      Where a line is dotted or missing, no page showed this history, or the cluster did not answer.
+      A dotted or missing line means that no page was showing this history, or that the cluster did not
+      respond.
       <KeepButton />
     </p>
   )

@@ -40,7 +40,8 @@ export function useClusterHealth() {
             ...(services.data?.caveats ?? []),
             ...findUnknownDelays(groupStats.data ?? [], groupRule),
             ...[
-              (services.isError || services.data?.isLoading) && 'Connectors and queries are not checked yet.',
+              (services.isError || services.data?.isLoading) &&
+                'Connectors and queries have not been checked yet.',
               groupStats.isPending && 'Lag is not checked yet.',
               groupStats.isError && `Lag was not checked. ${errorMessage(groupStats.error)}`,
               alerts.isError && 'Alerts were not checked.',

@@ -80,13 +80,16 @@ describe('a link', () => {
     ['loupe://cluster/id/topics/a b', 'does not have the form'],
     ['loupe://cluster/id/topics/a%C3', 'damaged'],
     ['loupe://cluster/id/topics?q=%', 'damaged'],
-    ['loupe://cluster/id/sql-example?statement=1', 'names a page'],
-    ['loupe://cluster/id/streams/new/orders', 'names a page'],
-    ['loupe://cluster/id/groups/%2E%2E', 'names a page'],
+    ['loupe://cluster/id/sql-example?statement=1', 'The link points to a page'],
+    ['loupe://cluster/id/streams/new/orders', 'The link points to a page'],
+    ['loupe://cluster/id/groups/%2E%2E', 'The link points to a page'],
     ['loupe://app/local-cluster?open=copy&file=a.loupe', '“open”'],
     ['loupe://cluster/id/topics/a?dia%6Cog=delete', '“dialog”'],
-    ['loupe://cluster/id/topics/a?record=0-9007199254740993', 'not a partition and an offset'],
-    ['loupe://cluster/id/groups/a?record=0-1', 'not a partition and an offset'],
+    [
+      'loupe://cluster/id/topics/a?record=0-9007199254740993',
+      'in the link must be a partition and an offset',
+    ],
+    ['loupe://cluster/id/groups/a?record=0-1', 'in the link must be a partition and an offset'],
     [`loupe://app/settings?q=${'a'.repeat(8_000)}`, 'longer than 8000'],
   ])('is refused with a reason (%#)', (text, reason) => {
     expect(parseLink(text)).toEqual({ problem: expect.stringContaining(reason) })

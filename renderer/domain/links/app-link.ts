@@ -117,11 +117,12 @@ export function toRecordSearch({
 
 export function parseLink(text: string): ParsedLink {
   if (text.length > MAX_LINK_CHARACTERS)
-    return { problem: `It is longer than ${MAX_LINK_CHARACTERS} characters.` }
+    return { problem: `The link is longer than ${MAX_LINK_CHARACTERS} characters.` }
   // Windows and some browsers add a slash at the end of the path.
   const [, clusterText, path, query = ''] =
     /^loupe:\/\/(?:cluster\/([^\s/?#]+)|app)\/([^\s?#]+?)\/?(\?[^\s#]*)?$/i.exec(text.trim()) ?? []
-  if (path === undefined) return { problem: 'It does not have the form loupe://cluster/CLUSTER-ID/PAGE.' }
+  if (path === undefined)
+    return { problem: 'The link does not have the form loupe://cluster/CLUSTER-ID/PAGE.' }
   const names = decodeAll([clusterText ?? '', ...path.split('/')])
   if (names === null || decodeAll([query]) === null) return { problem: 'It is damaged or incomplete.' }
   const [clusterId = '', ...segments] = names
@@ -132,11 +133,11 @@ export function parseLink(text: string): ParsedLink {
         parts.length === segments.length && parts.every((part, index) => matches(part, segments[index])),
     )
   if (pattern === undefined)
-    return { problem: 'It names a page that a link cannot open in this version of Loupe.' }
+    return { problem: 'The link points to a page that this version of Loupe cannot open from a link.' }
   const unknownName = [...new URLSearchParams(query).keys()].find((name) => !PARAMETERS.has(name))
   if (unknownName !== undefined)
     return {
-      problem: `A link cannot have the parameter “${unknownName.slice(0, 40)}” in this version of Loupe.`,
+      problem: `This version of Loupe does not support the link parameter “${unknownName.slice(0, 40)}”.`,
     }
   const params = Object.fromEntries(
     pattern.flatMap((part, index) => (part.startsWith('$') ? [[part.slice(1), segments[index] ?? '']] : [])),
@@ -153,7 +154,7 @@ export function parseLink(text: string): ParsedLink {
   const topic = topics === null ? params['topic'] : topics.find((name) => `~${name}` === recordTopic)
   const record = recordText === undefined ? null : parseRecord(topic, { recordText, topicId })
   if (record === undefined)
-    return { problem: 'Its record is not a partition and an offset of a topic, such as 0-42.' }
+    return { problem: 'The record in the link must be a partition and an offset of a topic, such as 0-42.' }
   const route = {
     name: 'link',
     path: `${clusterText === undefined ? '' : CLUSTER_PREFIX}/${pattern.join('/')}`,
@@ -162,11 +163,14 @@ export function parseLink(text: string): ParsedLink {
   if (linked === undefined)
     return {
       problem:
-        'Its search or its formats are not valid in this version of Loupe. A link cannot have JavaScript or a decoder.',
+        'The search or the formats in the link are not valid in this version of Loupe. A link cannot contain JavaScript or a decoder.',
     }
   const trace = parseTrace(query)
   if (trace === undefined || (trace !== null && pattern[0] !== 'data-flow'))
-    return { problem: 'Its trace is not an id on Data flow, with a time such as 2026-03-01T09:15:00Z.' }
+    return {
+      problem:
+        'A trace link must point to Data flow and contain an id and a time, such as 2026-03-01T09:15:00Z.',
+    }
   const range = record &&
     topics === null &&
     linked.search === undefined && { since: `offset ${record.offset}`, parts: String(record.partition) }

@@ -52,13 +52,13 @@ export function useCopyLink(): (source: LinkSource) => void {
       const refuse = (text: string) => noteStore.set({ title: 'No link was copied.', text })
       if (link.length > MAX_LINK_CHARACTERS)
         return refuse(
-          `It would have more than ${formatInteger(MAX_LINK_CHARACTERS)} characters. Shorten the filter, or ${splitTopics(target.params['topic'] ?? '') ? 'read fewer topics' : 'save it as a view and export that'}.`,
+          `The link would be longer than ${formatInteger(MAX_LINK_CHARACTERS)} characters. Shorten the filter, or ${splitTopics(target.params['topic'] ?? '') ? 'read fewer topics' : 'save it as a view and export that'}.`,
         )
       const masking = isMasking && privateText !== null ? [`It contains ${privateText}, without a mask.`] : []
       const text = [...notes, ...masking].join(' ')
       void copyText(link).then((isCopied) => {
         if (isCopied) noteStore.set(text === '' ? null : { title: 'The link is copied.', text })
-        else refuse('Loupe may not write to the clipboard.')
+        else refuse('Loupe does not have permission to write to the clipboard.')
       })
     },
     [timeZone, isMasking, clusterIds],
@@ -113,7 +113,7 @@ function readContent({ target, path, record }: LinkSource, timeZone: string): Li
     ({ key, value }) => typeof key !== 'string' || typeof value !== 'string',
   ).length
   if (fileCount > 0)
-    notes.push(`It leaves out the decoders or schema files of ${plural(fileCount, 'topic')}.`)
+    notes.push(`The link omits the decoders or schema files of ${plural(fileCount, 'topic')}.`)
   const linkedRecord = record ?? read?.openRow
   return {
     parameters: {

@@ -93,7 +93,7 @@ it('carries no code and no search without a limit', () => {
     `valueFormat=${JSON.stringify(formats.value)}`,
   ])
     expect(parseLink(`loupe://cluster/id/topics/a?${query}`)).toEqual({
-      problem: expect.stringContaining('cannot have JavaScript or a decoder'),
+      problem: expect.stringContaining('cannot contain JavaScript or a decoder'),
     })
 })
 

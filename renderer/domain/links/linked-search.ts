@@ -40,11 +40,13 @@ export function toLinkedSearch(shown: ShownSearch): { parameters: PageSearch; no
   const { view, formats } = shown
   const { predicate, scope: _, ...saved } = toSavedSearch(view, shown.timeZone)
   const notes =
-    predicate === '' ? [] : ['It leaves out the JavaScript condition, so it can show more records.']
+    predicate === '' ? [] : ['The link omits the JavaScript condition, so it may show more records.']
   const pin = <Part extends Comparison>(part: Part): Part => {
     const value = toAbsoluteValue(part, shown)
     if (value === null)
-      notes.push(`If “${conditionText(part)}” means a time, it counts from when the link is opened.`)
+      notes.push(
+        `If “${conditionText(part)}” is a relative time, it is measured from the moment the link is opened.`,
+      )
     return value === null || value === part.value ? part : { ...part, value, typedText: undefined }
   }
   const search = {
@@ -57,7 +59,7 @@ export function toLinkedSearch(shown: ShownSearch): { parameters: PageSearch; no
     ...(view.isLive ? { range: WHOLE_LOG, order: 'newest' } : { range: toAbsoluteRange(saved.range, shown) }),
   }
   if (/^\s*group\s/.test(search.range.from))
-    notes.push('It starts where the group is when the link is opened.')
+    notes.push('The search starts at the group’s position at the time the link is opened.')
   const defaults = new Map(Object.entries(DEFAULT_VIEW))
   const changes = Object.entries(search).filter(
     ([name, value]) => JSON.stringify(value) !== JSON.stringify(defaults.get(name)),
@@ -66,7 +68,7 @@ export function toLinkedSearch(shown: ShownSearch): { parameters: PageSearch; no
     changes.length > 0 ? { search: Object.fromEntries(changes) } : {}
   for (const [part, format] of Object.entries(formats)) {
     if (typeof format !== 'string')
-      notes.push(`It leaves out the ${'source' in format ? 'decoder' : 'schema files'} of the ${part}s.`)
+      notes.push(`The link omits the ${'source' in format ? 'decoder' : 'schema files'} of the ${part}s.`)
     // A filter needs its formats, even Automatic. Without a filter, the receiver's own choice is the better one.
     else if (format !== 'auto' || search.conditions.length > 0) parameters[`${part}Format`] = format
   }

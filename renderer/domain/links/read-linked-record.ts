@@ -48,5 +48,8 @@ export async function readLinkedRecord(
   const reason = isTransactional
     ? 'belongs to a transaction that was aborted, or that is not visible yet'
     : 'comes after a transaction that is still open'
-  throw new AppError('not-found', `It ${reason}. To see it, turn on “Show uncommitted records” in Options.`)
+  throw new AppError(
+    'not-found',
+    `The record ${reason}. To see it, turn on “Show uncommitted records” in Options.`,
+  )
 }

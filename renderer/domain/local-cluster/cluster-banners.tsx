@@ -87,8 +87,8 @@ function ShortageBanner({ atMs }: { readonly atMs: number | null }) {
   return (
     <Notice role="status" onDismiss={() => dismissedShortageStore.set(atMs)}>
       <span className="fill">
-        Loupe is short of processor time. Clients may see slow answers and their own timeouts. Close other
-        programs, or use fewer brokers.
+        Loupe is short of CPU time. Clients may see slow responses and timeouts. Close other programs, or use
+        fewer brokers.
       </span>
     </Notice>
   )

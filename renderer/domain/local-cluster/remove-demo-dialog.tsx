@@ -27,7 +27,8 @@ export function RemoveDemoDialog({
       <Dialog isOpen isTextOnly title="The demo shop is removed" onClose={onClose}>
         <p>Loupe kept what you have built on: {removal.data.kept.join(', ')}.</p>
         <p>
-          A topic that stays still has the shop’s records. To be rid of them, delete the topic or its records.
+          A topic that is kept still contains the shop’s records. To remove them, delete the topic or its
+          records.
         </p>
       </Dialog>
     )
@@ -46,7 +47,7 @@ export function RemoveDemoDialog({
         files.
       </p>
       <p>
-        What you created stays, and so does a topic of the shop that your groups, streams or running
+        Everything that you created is kept, as is any shop topic that your groups, streams or running
         applications use.
       </p>
     </ConfirmDialog>

@@ -16,7 +16,7 @@ export function IgnoreRules({ names, ignoredNames = [], onChange }: IgnoreRulesP
       <Checkbox
         key={name}
         label={`Ignore the rule ${name}`}
-        help="Records are written without it. A field that it would encrypt is written in clear text."
+        help="Records are written without applying the rule. A field that the rule would encrypt is written in clear text."
         isChecked={ignoredNames.includes(name)}
         onChange={(isIgnored) =>
           onChange(isIgnored ? [...ignoredNames, name] : ignoredNames.filter((other) => other !== name))

@@ -33,7 +33,7 @@ export function MaskingSection({
   return (
     <section className="reproduce-section reproduce-masking" aria-label="Masking">
       <h3>What masking changes</h3>
-      {!draft.isMasked && <StateDot tone="bad" label="Nothing. All records leave the source as they are." />}
+      {!draft.isMasked && <StateDot tone="bad" label="Nothing. All records are copied unchanged." />}
       {draft.isMasked && <MaskAllChoice draft={draft} onChange={onChange} />}
       {draft.isMasked && error !== null && <DialogProblem>{errorMessage(error)}</DialogProblem>}
       {draft.isMasked && data === undefined && isFetching && <Skeleton />}
@@ -50,7 +50,7 @@ export function MaskingSection({
           {(data.undecodableCount > 0 || !data.isComplete) && (
             <Checkbox
               label="Keep the bytes that cannot be decoded"
-              help="They may be the bug, but no rule can mask them. Otherwise they are replaced."
+              help="These bytes may be the cause of the bug, but no rule can mask them. If you do not keep them, they are replaced."
               isChecked={draft.keepsUndecodable}
               onChange={(keepsUndecodable) => onChange({ keepsUndecodable })}
             />
@@ -63,7 +63,8 @@ export function MaskingSection({
           ))}
           <p className="muted">
             Masking changes {formatInteger(data.maskedCount)} of {data.isComplete ? '' : 'the first '}
-            {plural(data.checkedCount, 'record')}. Equal values get equal replacements. {NEVER_MASKED}
+            {plural(data.checkedCount, 'record')}. Equal values are replaced with the same placeholder.{' '}
+            {NEVER_MASKED}
           </p>
         </>
       )}
@@ -85,7 +86,9 @@ function MaskAllChoice({ draft, onChange }: DraftProps) {
       <Checkbox
         label="Mask everything except the fields that I name"
         help={
-          draft.target === 'file' && !masksAll ? 'Recommended for a file, which others may get.' : undefined
+          draft.target === 'file' && !masksAll
+            ? 'Recommended for a file that you may share with others.'
+            : undefined
         }
         isChecked={masksAll}
         onChange={(isOn) => onChange({ exceptFields: isOn ? [] : null })}

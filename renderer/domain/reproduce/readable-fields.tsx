@@ -103,7 +103,9 @@ export function ReadableFields({
         </div>
       )}
       {isOpen && exceptFields === null && (
-        <p className="muted">Rules are saved in Settings. A plain key or value needs a pattern there.</p>
+        <p className="muted">
+          Rules are saved in Settings. To mask a plain-text key or value, add a pattern there.
+        </p>
       )}
       {addRule.isError && <DialogProblem>{errorMessage(addRule.error)}</DialogProblem>}
     </div>

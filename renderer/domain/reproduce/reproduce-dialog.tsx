@@ -117,8 +117,8 @@ export function ReproduceDialog({
                   `The copy has about ${plural(shown.recordCount, 'record')}, ${formatBytes(shown.sizeBytes)}.`}
               </strong>
               <span className="secondary">
-                <Lock size={12} aria-hidden="true" /> {sourceName} is only read. Loupe joins no group and
-                moves no offsets.
+                <Lock size={12} aria-hidden="true" /> Loupe only reads from {sourceName}. It does not join a
+                group or change any offsets.
               </span>
             </div>
           }
@@ -142,7 +142,7 @@ export function ReproduceDialog({
             <p className="secondary">
               <strong>Schemas and configs</strong> The copy includes{' '}
               {plural(shown.schemaCount, 'schema version')} and the configs of{' '}
-              {plural(shown.topics.length, 'topic')}, as far as your login may read them.
+              {plural(shown.topics.length, 'topic')}, if you have permission to read them.
             </p>
           )}
           {listMessages(shown?.caveats ?? []).map((note) => (
@@ -209,9 +209,15 @@ function TargetChoice({ draft, onChange }: DraftProps) {
   return (
     <div className="reproduce-target" role="radiogroup" aria-label="Copy it to">
       <h3>Copy it to</h3>
-      <div>{choice('cluster', 'A new local cluster', 'It starts at once, and gives you its address.')}</div>
       <div>
-        {choice('file', 'A file for tests', 'In Downloads, or at a full path.')}
+        {choice(
+          'cluster',
+          'A new local cluster',
+          'The cluster starts immediately, and Loupe shows its address.',
+        )}
+      </div>
+      <div>
+        {choice('file', 'A file for tests', 'A name in Downloads, or a full path.')}
         <TextField
           ariaLabel="File"
           isData

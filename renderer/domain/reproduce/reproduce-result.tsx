@@ -73,7 +73,7 @@ export function ReproduceResult({ title, jobId, job, onClose }: ReproduceResultP
               (total
                 ? `${formatInteger(done)} of ${formatInteger(total)} offsets.`
                 : 'Reading the source…')}{' '}
-            The copy goes on if you close this.
+            The copy continues if you close this dialog.
           </p>
         </>
       ) : (

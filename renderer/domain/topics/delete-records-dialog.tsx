@@ -50,8 +50,10 @@ export function DeleteRecordsDialog({ deletions, onClose }: DeleteRecordsDialogP
         {beforeOffset === null ? 'All records' : `The records up to and including offset ${beforeOffset - 1}`}
         {partition !== null && ` in partition ${partition}`} will be permanently deleted from{' '}
         <strong>{connectionName}</strong>
-        {beforeOffset === null ? ', also those that arrive until then' : ', also those that a filter hides'}.
-        Offsets are not reset: consumers continue after the deleted records.
+        {beforeOffset === null
+          ? ', including records that arrive before the deletion'
+          : ', including records that a filter hides'}
+        . Offsets are not reset: consumers continue after the deleted records.
       </p>
       <ul className="plan" aria-label="Records to delete" tabIndex={0}>
         {deletions.map(({ topic }, index) => {

@@ -36,7 +36,7 @@ export function ReadTogetherButton({
   return (
     <Button
       {...look}
-      title={`The records of ${new Set(topics).size} topics in one list, merged by time`}
+      title={`Shows the records of ${new Set(topics).size} topics in one list, merged by time`}
       disabledReason={action.disabledReason ?? null}
       onClick={action.onSelect}
     >

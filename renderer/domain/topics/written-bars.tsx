@@ -81,10 +81,10 @@ function describeCounts(
   const scope = topicCount < allCount ? ` to ${topicCount} of ${plural(allCount, 'topic')}` : ''
   return [
     total === 0
-      ? `No record of the last 24 hours was found${scope.replace(' to ', ' in ')}.`
+      ? `No records from the last 24 hours were found${scope.replace(' to ', ' in ')}.`
       : `About ${plural(total, 'record')} written${scope} in 24 hours, up to ${formatInteger(Math.max(...counts))} an hour.`,
     partialBarCount > 0 && 'Where the baseline is dotted, Kafka may have deleted records.',
-    isDisordered && 'Timestamps seem to be out of order, so records can be counted in the wrong hour.',
+    isDisordered && 'Timestamps seem to be out of order, so records may be counted in the wrong hour.',
     problem,
   ]
     .filter(Boolean)

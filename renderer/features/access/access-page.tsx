@@ -75,7 +75,7 @@ export function AccessPage() {
         />
       )}
       <StatusBarText>
-        <span>The brokers reported these rights; Loupe wrote nothing to test them</span>
+        <span>The brokers reported these permissions; Loupe did not write anything to test them</span>
       </StatusBarText>
     </Page>
   )
@@ -99,18 +99,20 @@ function AccessContent({
           <div className="access-main">
             <h2 className="access-answer">{describeAccess(report)}</h2>
             <p className="secondary">
-              This login sees {plural(count(report.topics), 'topic')} and{' '}
-              {plural(count(report.groups), 'group')}. Loupe grouped them by the start of their names.
+              This login can see {plural(count(report.topics), 'topic')} and{' '}
+              {plural(count(report.groups), 'group')}. Loupe grouped them by name prefix.
             </p>
             <Section title="What this login may do">
               <RightsTable report={report} />
             </Section>
             <Section
-              title="What Loupe therefore cannot show or check"
-              remark={limits.length > 0 && 'Tick what you want to ask for.'}
+              title="What Loupe cannot show or check as a result"
+              remark={limits.length > 0 && 'Select the permissions that you want to request.'}
             >
               {limits.length === 0 ? (
-                <p className="secondary">The brokers report no missing right that Loupe needs for reading.</p>
+                <p className="secondary">
+                  According to the brokers, you have every permission that Loupe needs for reading.
+                </p>
               ) : (
                 <ul className="access-limits">
                   {limits.map((limit) => (
@@ -157,11 +159,12 @@ function LimitEffect({ limit, report }: { readonly limit: AccessLimit; readonly 
 function describeAccess({ allowsEverything, topics }: AccessReport): string {
   if (allowsEverything) return 'This cluster allows everything.'
   if (topics.length === 0) return 'You see no topic.'
-  if (topics.some(({ operations }) => operations === null)) return 'The brokers do not report your rights.'
+  if (topics.some(({ operations }) => operations === null))
+    return 'The brokers do not report your permissions.'
   const count = (operation: AclOperation) =>
     topics.reduce(
       (sum, { names, operations }) => sum + (operations?.includes(operation) ? names.length : 0),
       0,
     )
-  return `You may read ${plural(count('READ'), 'topic')}, and write to ${formatInteger(count('WRITE'))}.`
+  return `You can read ${plural(count('READ'), 'topic')}, and write to ${formatInteger(count('WRITE'))}.`
 }

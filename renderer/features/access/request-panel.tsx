@@ -28,13 +28,15 @@ export function RequestPanel({
       <div className="access-request-content">
         <h2 id="access-request">Request for an administrator</h2>
         {limits.length === 0 ? (
-          <p className="secondary">Tick a right to build a request.</p>
+          <p className="secondary">Select a permission to build a request.</p>
         ) : (
           <>
             <p className="secondary">
-              It asks for the {limits.length === 1 ? 'ticked right' : `${limits.length} ticked rights`}. You
-              send it yourself.
-              {principal === null && ' Add your principal, which this login does not reveal.'}
+              The request asks for the{' '}
+              {limits.length === 1 ? 'ticked right' : `${limits.length} ticked rights`}. Loupe does not send
+              it for you.
+              {principal === null &&
+                ' Add your principal, because Loupe cannot determine it from this login.'}
             </p>
             <div className="row">
               <Segmented

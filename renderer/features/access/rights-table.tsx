@@ -129,7 +129,7 @@ function Abilities({
   return (
     <td data-wraps>
       {operations === null ? (
-        <span className="muted">Unknown. The brokers do not report it.</span>
+        <span className="muted">Unknown. The brokers do not report this permission.</span>
       ) : (
         <>
           <span className="muted">You may</span> {describeAbilities(type, operations)}.

@@ -92,7 +92,7 @@ export function AddDialog({ listing, principals, onClose }: AddDialogProps) {
       )}
       <TextField
         label="Host"
-        help="The address of the client, or from Kafka 4.4 a range such as 10.0.0.0/8. Leave it empty for any host."
+        help="The client’s address or, since Kafka 4.4, a range such as 10.0.0.0/8. Leave it empty for any host."
         isData
         value={host}
         onChange={setHost}

@@ -85,7 +85,7 @@ function ResourceCell({ acl }: { readonly acl: Acl }) {
       <span className="muted">{resourceNoun(resourceType)}</span>{' '}
       <Name text={pattern === 'PREFIXED' ? `${resourceName}*` : resourceName} />
       {hasLiteralStar(acl) && (
-        <Badge tone="notice" title="Kafka takes this * as a character of the name">
+        <Badge tone="notice" title="Kafka treats this * as a literal character in the name">
           literal, no prefix
         </Badge>
       )}

@@ -24,7 +24,7 @@ export function DeleteDialog({ acls, onClose, onDeleted }: DeleteDialogProps) {
         {hasAllowAcl
           ? 'Clients that rely on these ACLs lose access immediately.'
           : 'These Deny ACLs will no longer block access. Matching Allow ACLs take effect again.'}{' '}
-        You can undo the deletion while you may change ACLs.
+        You can undo the deletion as long as you have permission to change ACLs.
       </p>
       <AclPreview label="ACLs to delete" acls={acls} />
     </ChangeDialog>

@@ -29,7 +29,7 @@ export function EntryInspector({ entry, entries, getSelectEntryAction }: EntryIn
   const connectionName = profiles.find(({ id }) => id === entry.connectionId)?.name ?? entry.connectionId
   const disabledReason = profiles.some(({ id }) => id === entry.connectionId)
     ? null
-    : `${connectionName} is no saved connection. Use loupe undo ${entry.id} with its address.`
+    : `${connectionName} is not a saved connection. Use loupe undo ${entry.id} with its address.`
   const laterUndos = listEntriesInEffect(entries).flatMap((each) =>
     each.id > entry.id && each.connectionId === entry.connectionId ? (each.undo ?? []) : [],
   )

@@ -56,7 +56,7 @@ export function ApplyResultsView({ lines }: { readonly lines: readonly AppliedLi
           const isUndone = undoneChangeTargets.has(result.target)
           const noUndoNote =
             line.change.type === 'reassign'
-              ? 'Started. Follow it, or roll it back, in the balancer.'
+              ? 'Started. You can monitor it or roll it back in the balancer.'
               : 'Applied. Cannot be undone.'
           return (
             <ChangeLine

@@ -57,8 +57,8 @@ export function AcceptFindingsDialog({
       }
     >
       <p>
-        Keep the file beside your code. Then <code>loupe clients --accept {FILE_NAME}</code> lets these
-        findings pass.
+        Keep the file with your code. <code>loupe clients --accept {FILE_NAME}</code> then accepts these
+        findings.
       </p>
       {entries.map(([key, { message }]) => (
         <TextField

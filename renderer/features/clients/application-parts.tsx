@@ -33,7 +33,7 @@ export function ApplicationParts({ application }: { readonly application: Applic
   return (
     <Section
       title="Parts"
-      remark="The clients that count as this application"
+      remark="The clients that belong to this application"
       aside={
         !isOwn && (
           <>
@@ -100,8 +100,8 @@ function AssignDialog({
       }
     >
       <p>
-        {toVisibleText(subject)} moves with all that was observed of it. The name of another application joins
-        them, and a new name makes an application of its own.
+        {toVisibleText(subject)} is moved together with everything that Loupe has observed about it. Enter the
+        name of another application to merge them, or a new name to create a separate application.
       </p>
       <TextField label="Application" value={target} onChange={setTarget} />
       <div className="client-suggestions">

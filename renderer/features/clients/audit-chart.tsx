@@ -52,8 +52,8 @@ export function AuditChart({ audit: { counts, steps, stepMs }, faults = [] }: Au
     <figure className="audit-chart">
       <figcaption className="row">
         <span className="muted fill">
-          Each mark is {recordsPerMark === 1 ? 'one' : `up to ${formatInteger(recordsPerMark)}`} of{' '}
-          {plural(sumOf(counts), 'input')}, at its timestamp.
+          Each mark represents {recordsPerMark === 1 ? 'one' : `up to ${formatInteger(recordsPerMark)}`} of{' '}
+          {plural(sumOf(counts), 'input')}, positioned by timestamp.
         </span>
         {outcomes.map((outcome) => (
           <span key={outcome}>

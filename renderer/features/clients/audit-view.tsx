@@ -87,10 +87,10 @@ export function AuditView() {
               isBusy={isPending}
               disabledReason={
                 sinceMs === null
-                  ? 'Write a time, such as 2 h ago.'
+                  ? 'Enter a time, such as 2 h ago.'
                   : options
                     ? null
-                    : 'Name an input and an output topic.'
+                    : 'Enter an input topic and an output topic.'
               }
             >
               Audit

@@ -20,7 +20,7 @@ export function ClientDetails({ application }: { readonly application: Applicati
       <ApplicationParts application={application} />
       <Listing
         title="Instances"
-        remark="Processes with one client id on one host share a row"
+        remark="Processes with the same client id on the same host share a row"
         headers={['Client id', 'Host', 'Software', 'Last seen', '#Connections']}
         rows={instances.map((each) => [
           each.clientId,
@@ -41,7 +41,7 @@ export function ClientDetails({ application }: { readonly application: Applicati
       />
       <Listing
         title="Rebalances"
-        remark="In the period of the timeline"
+        remark="In the period that the timeline shows"
         headers={['Time', 'Reason']}
         rows={events
           .filter(({ kind }) => kind === 'rebalance')
@@ -59,7 +59,7 @@ export function ClientDetails({ application }: { readonly application: Applicati
       />
       <Listing
         title="Registry calls"
-        remark="Of all applications, because HTTP has no client id"
+        remark="For all applications, because HTTP requests have no client id"
         headers={['Time', 'User agent', 'Call', '#Status']}
         rows={registryCalls.map(({ atMs, userAgent, call, status, ruleId }) => [
           time(atMs),

@@ -111,8 +111,8 @@ function ApplicationPage({ client }: { readonly client: string }) {
     >
       <StatusBarText>
         {view === 'survive'
-          ? 'One run shows what happened once; it is not a proof'
-          : 'Observed on the wire, not read from its settings'}
+          ? 'A run shows what happened once; it is not a guarantee'
+          : 'Observed in the client’s requests, not read from its settings'}
       </StatusBarText>
       <TabPanel id="client" value={view}>
         {query.isError && (
@@ -123,7 +123,7 @@ function ApplicationPage({ client }: { readonly client: string }) {
         ))}
         {application?.caveat && <Notice tone="neutral">{toVisibleText(application.caveat)}</Notice>}
         {application?.isOwn && (
-          <Notice tone="neutral">This client is a part of Loupe. Only its writes are observed.</Notice>
+          <Notice tone="neutral">This client is part of Loupe. Only its writes are observed.</Notice>
         )}
         {application && view === 'activity' && (
           <div className="client-activity">

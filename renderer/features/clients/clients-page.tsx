@@ -136,7 +136,7 @@ function WaitingForClient() {
       title="Waiting for a client"
       action={<SettingBox setting={`bootstrap.servers=${cluster.bootstrapServers}`} />}
     >
-      Start your application with this address and its own client.id. It needs no agent and no proxy.
+      Start your application with this address and its own client.id. No agent or proxy is required.
     </EmptyState>
   )
 }

@@ -39,8 +39,8 @@ export function DeriveAclsDialog({
       }
     >
       <p>
-        The least permissions that allow what {toVisibleText(client)} has done so far. Run its error paths
-        first, such as a write to a dead letter topic. Apply the file under Config as code.
+        The minimum permissions that allow what {toVisibleText(client)} has done so far. Exercise its error
+        paths first, such as a write to a dead letter topic. Apply the file under Config as code.
       </p>
       <div className="row">
         <Segmented

@@ -184,7 +184,7 @@ function RequestContent({
   const content = query.data?.requests[0]?.content
   const renderMessage = (message: MessageContent | null) => {
     if (message === null)
-      return <p className="muted">Not kept: there was none, it can hold a secret, or it is too large.</p>
+      return <p className="muted">Not stored: it did not exist, may contain a secret, or is too large.</p>
     if (form === 'bytes' || message.fields.length === 0)
       return <p className="mono">{message.hex.replace(/../g, '$& ') || 'No bytes, or hidden by masking.'}</p>
     return message.fields.map(({ depth, name, value }, index) => (
@@ -219,7 +219,7 @@ function RequestContent({
         <p className="row">
           <AnswerText request={request} />
           <RecordLinks records={request.records} />
-          {request.recordCount > 0 && <small>Keys and values are not kept</small>}
+          {request.recordCount > 0 && <small>Keys and values are not stored</small>}
         </p>
         {content && (
           <>

@@ -81,7 +81,7 @@ export function RulePanel({ match, application, cause, audit, onEdit }: RulePane
       <div>
         <Section
           title="Fault rules"
-          remark="They pause during a run, and end with the cluster"
+          remark="Rules pause during a run and are removed when the cluster stops"
           aside={
             <>
               {actions.length > 0 && (

@@ -16,12 +16,15 @@ export const FAULT_TEXTS: Readonly<Record<SurvivalFault, { readonly title: strin
   {
     'lost-answer': {
       title: 'Lost acknowledgement',
-      plan: 'Writes one request, and closes the connection instead of answering',
+      plan: 'Writes the records of one request, then closes the connection without responding',
     },
-    'refused-write': { title: 'Refused write', plan: 'Refuses three writes for lack of replicas' },
+    'refused-write': {
+      title: 'Refused write',
+      plan: 'Rejects three writes with a “not enough replicas” error',
+    },
     'leader-change': {
       title: 'Leader change',
-      plan: 'Lets another replica lead each partition of its topics',
+      plan: 'Moves the leadership of each partition of its topics to another replica',
     },
     'failed-commit': { title: 'Failed commit', plan: 'Refuses two of its commits' },
     rebalance: { title: 'Forced rebalance', plan: 'Removes one instance from its group' },
@@ -31,11 +34,11 @@ export const FAULT_TEXTS: Readonly<Record<SurvivalFault, { readonly title: strin
     },
     redelivery: {
       title: 'Redelivery',
-      plan: 'Moves its offsets back by 50 in each partition. What it does with these records again cannot be undone',
+      plan: 'Moves its offsets back by 50 in each partition. The effects of processing these records again cannot be undone',
     },
     'registry-outage': {
       title: 'Registry outage',
-      plan: 'Answers 503 for 20 s, just as a record with a new schema id comes',
+      plan: 'Responds with 503 for 20 s, just as a record with a new schema id arrives',
     },
   }
 

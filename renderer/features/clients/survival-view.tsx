@@ -101,7 +101,7 @@ export function SurvivalView({ application, match, onOpen }: SurvivalViewProps) 
             </Fold>
             <Checkbox
               label="Allow duplicates"
-              help="For at-least-once code: the application survives if it loses nothing."
+              help="For at-least-once code: the application survives if it loses no records."
               isChecked={allowsTwice}
               onChange={setAllowsTwice}
             />

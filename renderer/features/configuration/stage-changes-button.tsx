@@ -71,7 +71,7 @@ export function StageChangesButton(props: {
         >
           {secrets !== null && (
             <p className="secondary">
-              The changes need these passwords. Loupe writes them into no YAML file.
+              The changes need these passwords. Loupe does not write them to any YAML file.
             </p>
           )}
           {Object.entries(secrets ?? {}).map(([label, value], index) => {

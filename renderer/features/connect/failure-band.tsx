@@ -74,8 +74,8 @@ export function FailureBand({
           </div>
           <p className="secondary">
             {record !== null &&
-              `It is at offset ${record.offset} of ${record.topic}, partition ${record.partition}. `}
-            {connector.state === 'RESTARTING' && 'The worker tries again by itself. '}
+              `The record is at offset ${record.offset} of ${record.topic}, partition ${record.partition}. `}
+            {connector.state === 'RESTARTING' && 'The worker retries automatically. '}
             {failure.advice}
           </p>
           <RepairChoice connector={connector} onReview={setFix} />
@@ -88,8 +88,8 @@ export function FailureBand({
             <h2>{skipping.text}</h2>
           </div>
           <p className="secondary">
-            The log has the first cause. A fix applies to later records; to read the skipped ones again,
-            rewind the offsets.
+            The log shows the original cause. A fix applies only to later records. To read the skipped records
+            again, rewind the offsets.
           </p>
           <RepairChoice connector={connector} onReview={setFix} />
         </section>

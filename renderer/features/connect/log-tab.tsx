@@ -28,7 +28,7 @@ export function LogTab({ name }: { readonly name: string }) {
   if (query.data === null)
     return (
       <EmptyState title="No log">
-        This worker does not serve its log. Read it on the worker's machine.
+        This worker does not expose its log. Read the log on the worker's machine.
       </EmptyState>
     )
   const entries = query.data.log.filter(({ level, text }) =>

@@ -51,8 +51,8 @@ export function OffsetsTab({
       <div className="page-toolbar">
         <span className="fill secondary">
           {isEditable
-            ? 'Edit an offset, or empty it to remove it.'
-            : 'Only a stopped connector can change its offsets.'}
+            ? 'Edit an offset, or clear it to remove it.'
+            : 'Stop the connector to change its offsets.'}
         </span>
         {isEditable ? (
           <>
@@ -99,8 +99,8 @@ export function OffsetsTab({
             rows={changedRows.map(({ partition, before, offset }) => [partition, before, offset])}
           />
           <p className="secondary">
-            After you resume it, the connector repeats or skips records. The activity log can undo this
-            change.
+            After you resume it, the connector repeats or skips records. You can undo this change in the
+            activity log.
           </p>
         </ChangeDialog>
       )}

@@ -36,7 +36,7 @@ export function OwnWorkerButton({ isOn }: { readonly isOn: boolean }) {
         >
           {isOn
             ? 'Its connectors stop. They continue at their offsets when you turn it on again.'
-            : 'Built-in and Java connectors then run while Loupe is open, with the login of this connection. The first one creates three topics named loupe-connect-….'}
+            : 'Built-in and Java connectors then run while Loupe is open, with the login of this connection. The first connector creates three topics named loupe-connect-….'}
         </ConfirmDialog>
       )}
     </>

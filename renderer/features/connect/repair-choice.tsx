@@ -36,8 +36,10 @@ export function RepairChoice({
   return (
     <div className="connector-repairs">
       {query.isPending && <StateDot tone="busy" label="Trying fixes on real records" />}
-      {query.isError && <span className="muted">No fix could be tried. {errorMessage(query.error)}</span>}
-      {query.data?.length === 0 && <span className="muted">Loupe knows no fix that passes the preview.</span>}
+      {query.isError && (
+        <span className="muted">Loupe could not try any fixes. {errorMessage(query.error)}</span>
+      )}
+      {query.data?.length === 0 && <span className="muted">Loupe found no fix that passes the preview.</span>}
       {repairs.map((repair) => (
         <label key={repair.label}>
           <input

@@ -65,8 +65,8 @@ export function SelectedConnectors({ rows }: { readonly rows: readonly Connector
 
 /** Says why an action leaves a row out, or returns null. */
 function findExclusion(row: ConnectorRow, action: Action): string | null {
-  if (row.type === 'mirror') return 'Left out, because a mirror has its own page for this.'
+  if (row.type === 'mirror') return 'Skipped, because mirrors are managed on their own page.'
   return listActionNames(row).includes(action)
     ? null
-    : `Left out, because it is ${row.connectorState.toLowerCase()}.`
+    : `Skipped, because it is ${row.connectorState.toLowerCase()}.`
 }

@@ -28,8 +28,8 @@ export function SnapshotDialog({
       onClose={onClose}
     >
       <p className="secondary">
-        <span className="mono">{connector}</span> writes an event for each row of these tables, while its
-        stream goes on. It blocks no writes.
+        <span className="mono">{connector}</span> writes an event for each row of these tables while it
+        continues to stream changes. Writes to the tables are not blocked.
       </p>
       <TextField
         label="Tables"

@@ -30,15 +30,15 @@ export const ACTIONS = {
   ],
   dismiss: [
     'Dismiss warnings',
-    'restarts, and warns again if a cause remains. What it has left out stays missing.',
+    'restarts, and warns again if a problem remains. Data that it has skipped is not recovered.',
     { type: 'restartConnector', tasks: 'all', dismissesWarnings: true },
   ],
   cancelSnapshots: [
     'Cancel snapshots',
-    'stops reading single tables. Their remaining rows get no event.',
+    'stops its snapshots of individual tables. No events are written for their remaining rows.',
     { type: 'connectorSnapshot', tables: null },
   ],
-  delete: ['Delete', 'is removed. Its topics and offsets stay.', { type: 'deleteConnector' }],
+  delete: ['Delete', 'is removed. Its topics and offsets are kept.', { type: 'deleteConnector' }],
 } as const
 
 const CAPTURE_CLASS = /(Postgres|MySql|MariaDb)(Connector)?\s*$/
@@ -123,7 +123,7 @@ export function useConnectorActions(worker: ConnectWorker | undefined, onDeleted
       {hasSlot && worker?.isLoupe === true && (
         <Checkbox
           label={`Also drop the replication slot ${slot}`}
-          help="A slot that stays makes PostgreSQL keep its WAL until the disk is full. Dropping it cannot be undone."
+          help="If the slot remains, PostgreSQL retains its WAL until the disk is full. Dropping the slot cannot be undone."
           isChecked={dropsSlot}
           onChange={setDropsSlot}
         />

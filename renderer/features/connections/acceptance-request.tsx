@@ -20,13 +20,13 @@ export function AcceptanceRequest({
   ]
   return (
     <section className="presets acceptance" aria-label="Accept the settings">
-      <h3>These settings want to act on your machine</h3>
+      <h3>These settings need access to your machine</h3>
       {listLocalActions(security).map((action) => (
         <p key={action} className="mono">
           {action}
         </p>
       ))}
-      <p>Your login then goes to {receivers.filter(Boolean).join(', ') || 'the brokers'}.</p>
+      <p>Your credentials are then sent to {receivers.filter(Boolean).join(', ') || 'the brokers'}.</p>
       <p className="muted">Accept only if you trust the source of these settings.</p>
       <div className="row">
         <Button onClick={onAccept}>Accept and test</Button>

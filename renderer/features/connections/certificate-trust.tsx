@@ -32,8 +32,8 @@ export function CertificateOffer(props: {
         </div>
       ))}
       <p className="test-hint">
-        {hasChanged && 'The certificate was renewed, or another server answers. '}
-        Ask the owner of the server for the fingerprint, and compare it. Loupe has sent no password to it.
+        {hasChanged && 'The certificate was renewed, or a different server is responding. '}Ask the owner of
+        the server for the fingerprint, and compare it. Loupe has not sent a password to this server.
       </p>
       <Button onClick={props.onTrust}>Trust this certificate</Button>
     </div>

@@ -69,7 +69,7 @@ const RUNNING_HEADING = {
 const OUTDATED_HEADING = {
   tone: 'unknown',
   text: 'These settings are not tested',
-  explanation: 'The steps below are from before your change. Choose Test again.',
+  explanation: 'The results below are from before your change. Choose Test again.',
 } as const
 
 /** Leaves out the name, the colour and the write protection, which do not affect a test. */

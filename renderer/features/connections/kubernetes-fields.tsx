@@ -145,7 +145,7 @@ function ListenerFields(props: Props & { readonly clusters: readonly KubernetesC
             value,
             label: value || 'Enter a login below',
           }))}
-          help="Loupe reads its secret, and stores the login like a password."
+          help="Loupe reads the user’s secret and stores the credentials like a password."
           onChange={(user) => select(props, { kubernetes: { ...settings, user } })}
         />
       )}

@@ -27,7 +27,7 @@ export function NetworkFields(props: SecurityFieldsProps) {
         help={
           schemaRegistry === null
             ? undefined
-            : 'Separate several servers of one registry with commas. If one fails, Loupe asks the next.'
+            : 'If a registry has several servers, separate them with commas. If one server fails, Loupe tries the next.'
         }
         error={problems.schemaRegistry}
         isData

@@ -66,7 +66,7 @@ export function OauthFields(props: FieldGroupProps) {
       {isCommand && (
         <TextField
           label="Token command"
-          help="It prints a token, and runs again before that expires. Put no password in it."
+          help="The command must print a token. Loupe runs it again before the token expires. Do not put a password in the command."
           {...bind('tokenCommand')}
         />
       )}

@@ -10,7 +10,7 @@ it('reports invalid YAML, and fills the form only after a cluster is chosen', as
   await expect.element(screen.getByText(/not valid YAML in line 3/)).toBeVisible()
 
   await field.fill('[prod]\nbootstrap.servers=p:1\nsasl.password=s\n[dev]\nbootstrap.servers=d:1')
-  await screen.getByRole('combobox', { name: 'The text has 2 clusters or profiles' }).click()
+  await screen.getByRole('combobox', { name: 'The text contains 2 clusters or profiles' }).click()
   expect(onSettingsPasted).not.toHaveBeenCalled()
   await screen.getByRole('option', { name: 'dev: d:1' }).click()
   expect(onSettingsPasted).toHaveBeenCalledExactlyOnceWith(

@@ -61,7 +61,7 @@ export function PasteField({
         )}
         {clusters.length > 1 && (
           <SelectField
-            label={`The text has ${clusters.length} clusters or profiles`}
+            label={`The text contains ${clusters.length} clusters or profiles`}
             value={chosenCluster === null ? '' : String(clusters.indexOf(chosenCluster))}
             options={[
               ...(chosenCluster === null ? [{ value: '', label: 'Choose one' }] : []),

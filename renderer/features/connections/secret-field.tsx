@@ -37,7 +37,9 @@ export function SecretField({
       }}
       placeholder={savedSecrets.includes(name) ? 'Saved' : ''}
       help={
-        value !== '' && logins?.hasKeychain === false ? 'No keychain: a key file protects it.' : undefined
+        value !== '' && logins?.hasKeychain === false
+          ? 'No keychain is available, so a key file protects this secret.'
+          : undefined
       }
       isData
       isSecret

@@ -63,7 +63,7 @@ function SaslFields(props: FieldGroupProps) {
           label="Kerberos service name"
           help={
             logins?.hasKerberos === false
-              ? 'This installation of Loupe has no Kerberos.'
+              ? 'This installation of Loupe does not support Kerberos.'
               : 'Loupe uses your current Kerberos ticket. To get a ticket, run kinit.'
           }
           placeholder="kafka"

@@ -5,7 +5,7 @@ import { SecretField, type SecurityFieldsProps } from './secret-field.tsx'
 const LOGINS = [
   { value: 'password', label: 'None, a password or a fixed token' },
   { value: 'client', label: 'OAuth with its own client' },
-  { value: 'brokers', label: 'OAuth with the token of the brokers' },
+  { value: 'brokers', label: 'OAuth with the same token as the brokers' },
 ] as const
 
 /** The login of the schema registry or of Kafka Connect. */

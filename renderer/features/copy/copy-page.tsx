@@ -80,7 +80,9 @@ function DraftCopy({ id, draft, copies, onChange }: DraftCopyProps) {
       : plan === undefined || isOutdated
         ? (problem ?? 'The preview is not ready yet.')
         : (problem ??
-          (needsConsent ? 'A rule hides nothing. Correct it, or confirm that above the preview.' : null)))
+          (needsConsent
+            ? 'A rule does not hide anything. Correct the rule, or confirm it above the preview.'
+            : null)))
   return (
     <CopyLayout
       {...{ draft, plan, copies, upload }}
@@ -177,7 +179,7 @@ function useStart(draft: CopyDraft, onStarted: (copyId: string) => void) {
       }
       const answer = await confirm({
         title: 'Copy records',
-        description: `Writes ${recordCount ? formatFigure(recordCount, (count) => plural(count, 'record')) : 'records'} to ${target.topic}. Written records cannot be taken back.`,
+        description: `Writes ${recordCount ? formatFigure(recordCount, (count) => plural(count, 'record')) : 'records'} to ${target.topic}. This cannot be undone.`,
         confirmLabel: 'Start copying',
         objectName: target.topic,
       })

@@ -71,7 +71,7 @@ export function PlanPane({ plan, spec, isOutdated, startProblem, missingText, ..
         )}
         {missingText === null && plan.hasUnusedMask && (
           <Checkbox
-            label="Copy although a rule hides nothing"
+            label="Copy even though a rule hides nothing"
             isChecked={consent.acceptsUnusedMask}
             onChange={consent.onAcceptUnusedMask}
           />

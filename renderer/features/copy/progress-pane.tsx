@@ -69,7 +69,7 @@ export function ProgressPane({
           <span className={skippedCount > 0 ? 'copy-skipped-count' : undefined}>
             {formatInteger(skippedCount)} skipped
           </span>
-          .{isActive && ' The copy goes on if you close this tab.'}
+          .{isActive && ' The copy continues if you close this tab.'}
           {spec.target.type === 'file' && ` The file is ${spec.target.path}.`}
           {state === 'cancelled' && ' The written records stay.'}
         </p>

@@ -127,7 +127,7 @@ export function SpeedSection({
   return (
     <Section
       title="Speed"
-      help={`${speed.type === 'recorded' ? 'Keeps the time between the records' : 'Counts written records'}. It can be changed during the copy.`}
+      help={`${speed.type === 'recorded' ? 'Keeps the time between the records' : 'Counts written records'}. You can change the speed during the copy.`}
     >
       <div className="row" data-choice>
         <Segmented

@@ -204,7 +204,7 @@ function Notices({ view: { query, params, drawn } }: { readonly view: FlowView }
       `This is the last known state. ${errorMessage(query.error)}`,
     ...(query.data?.gaps ?? []),
     omitted.length > 0 &&
-      `The map leaves out ${omitted.join(' and ')}. Find a node to see what surrounds it, or use the table.`,
+      `The map omits ${omitted.join(' and ')}. Find a node to see its neighbours, or use the table.`,
   ].filter(Boolean)
   return texts.length > 0 && <Notice role="status">{texts.join(' ')}</Notice>
 }

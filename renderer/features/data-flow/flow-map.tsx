@@ -139,7 +139,7 @@ export function FlowMap({
     return (
       <ErrorState
         title="The map cannot be drawn"
-        message="Its layout failed. The table shows the same facts."
+        message="The map could not be laid out. The table shows the same information."
       />
     )
   return (

@@ -34,7 +34,7 @@ const CHART_GAP_MS = 60_000
 
 const KIND_NOTES: Partial<Record<GraphNode['kind'], string>> = {
   unknown:
-    'Kafka names a producer only if it uses transactions, and a local cluster if it has written since the start. These topics have records, but no writer that Loupe can name.',
+    'Kafka identifies a producer only if it uses transactions. A local cluster also identifies producers that have written since it started. These topics contain records, but Loupe cannot identify their producers.',
   producer: 'Named by its transactional id.',
   application: 'Kafka reveals its output topics only if it uses transactions.',
 }
@@ -92,7 +92,7 @@ export function NodeDetails({
           {group.groupId}
         </PageLink>,
       ],
-    isInCycle && fold === undefined && ['Cycle', 'What leaves this node can come back to it.'],
+    isInCycle && fold === undefined && ['Cycle', 'Records that leave this node can flow back to it.'],
   ]
   return (
     <section className="flow-details" aria-label="Details of the node">
@@ -139,7 +139,7 @@ export function NodeDetails({
             <p className="secondary">
               {kind !== 'unknown' && kind !== 'producer' && `${node.detail}. `}
               {kind === 'producer' && node.client !== undefined
-                ? `${node.detail}. The brokers have seen it write.`
+                ? `${node.detail}. The brokers have received writes from it.`
                 : KIND_NOTES[kind]}
             </p>
           )}

@@ -190,8 +190,8 @@ function NoSteps({ trace }: Pick<TracePanelProps, 'trace'>) {
   if (trace.error !== null) return <ErrorState title="The trace failed" message={trace.error} />
   return (
     <EmptyState title={trace.state === 'stopped' ? 'Nothing found so far' : 'Not found'}>
-      A key, header value or field must equal a short text. An id can also be part of one.
-      {trace.request.fromMs !== null && ' Try a longer period.'}
+      A short text must equal a whole key, header value or field. An id also matches part of a key, header
+      value or field.{trace.request.fromMs !== null && ' Try a longer period.'}
     </EmptyState>
   )
 }
@@ -209,7 +209,7 @@ function summarize(
     .size
   const gapCount = steps.filter(({ state }) => state === 'gap').length
   return [
-    state === 'stopped' && 'Stopped, so the result is incomplete.',
+    state === 'stopped' && 'The trace was stopped, so the result is incomplete.',
     state === 'failed' && `Incomplete. ${error}`,
     gapCount > 0 && `Incomplete in ${plural(gapCount, 'topic')}.`,
     plan !== null && `Found in ${formatInteger(foundCount)} of ${plural(plan.topicCount, 'topic')}.`,

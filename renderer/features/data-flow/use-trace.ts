@@ -72,7 +72,9 @@ export function useTrace() {
       if (controller.signal.aborted) return
       controller.abort()
       clearInterval(timer)
-      const caveats = [incomplete('limited', 'The trace has ended before this topic was read to its start.')]
+      const caveats = [
+        incomplete('limited', 'The trace ended before it reached the beginning of this topic.'),
+      ]
       const unreadTopics = [...openTopics].map((topic) => ({ ...findTopic(topic), caveats }))
       const topics = [...current.topics.filter(({ topic }) => !openTopics.has(topic)), ...unreadTopics]
       setTrace({ ...current, topics, state, error })

@@ -39,7 +39,9 @@ export function describeLetter(letter: DeadLetter, plan: ReturnType<typeof useLi
   const newer = plan.newerOf(letter)
   if (newer !== undefined) return <NewerLink newer={newer} />
   if (plan.isUnchecked(letter))
-    return <Badge title="Loupe could not check whether its key has a newer record.">not checked</Badge>
+    return (
+      <Badge title="Loupe could not check whether a newer record with this key exists.">not checked</Badge>
+    )
   if (sent === null) return null
   return (
     <Badge tone="good" title={`To ${sent.topic}, ${new Date(sent.atMs).toLocaleString()}`}>

@@ -36,7 +36,7 @@ export function HeaderNamesDialog({ names, onSave, onClose }: HeaderNamesDialogP
     >
       <p>
         Loupe recognises the headers of Kafka Connect, Kafka Streams and Spring. If your application writes
-        others, name them here. They are removed from a record that you send back.
+        other headers, enter their names here. These headers are removed when you send a record back.
       </p>
       {FIELDS.map(([field, label]) => (
         <TextField

@@ -81,7 +81,7 @@ export function LetterInspector({ location, newer, onSend }: LetterInspectorProp
               {reproduce.isError && <p role="alert">{errorMessage(reproduce.error)}</p>}
               {newer !== undefined && (
                 <p>
-                  {newer.isOutdated ? 'This letter is outdated.' : 'Its key has a newer record.'}{' '}
+                  {newer.isOutdated ? 'This letter is outdated.' : 'A newer record with this key exists.'}{' '}
                   <PageLink
                     className="object-link"
                     to={linkToRecord({ ...newer, connectionId: location.connectionId })}
@@ -98,7 +98,7 @@ export function LetterInspector({ location, newer, onSend }: LetterInspectorProp
               />
             </>
           }
-          valueNote={record.value.isPartial && <span>Only its beginning is shown and searched.</span>}
+          valueNote={record.value.isPartial && <span>Only the beginning is shown and searched.</span>}
         />
       )}
     </Inspector>

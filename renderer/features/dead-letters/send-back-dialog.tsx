@@ -75,7 +75,7 @@ export function SendBackDialog(props: SendBackDialogProps) {
   const submit = () => {
     if (hasTargets && plan.isPending) return
     if (letters.length === 0)
-      return setFormProblem('Nothing is left to send. Include the records that are left out, or cancel.')
+      return setFormProblem('There is nothing to send. Include the excluded records, or cancel.')
     setFormProblem(hasTargets ? null : 'Not every record has a valid target. Enter the name of a topic.')
     const editedValue = edit === undefined || text === edit.text ? undefined : { ...edit, text }
     // The keys of a busy topic get newer events all the time, so these stop only the first plan.
@@ -138,16 +138,16 @@ export function SendBackDialog(props: SendBackDialogProps) {
         />
       )}
       <p className="muted">
-        Every group that reads the target gets the records again. The dead letter headers are removed. The
-        records also stay in {topic}.
+        Every group that reads the target receives the records again. The dead letter headers are removed. The
+        records also remain in {topic}.
       </p>
       {[...new Set(letters.flatMap(({ connector }) => connector ?? []))].map((connector) => (
         <p key={connector}>
-          To repeat them only for the sink, stop <span className="mono">{connector}</span> and{' '}
+          To redeliver the records only to the sink, stop <span className="mono">{connector}</span> and{' '}
           <PageLink to={routes.connector(connectionId, connector, { tab: 'offsets' })}>
             rewind its offsets
           </PageLink>
-          . It then also repeats the records after them.
+          . The sink then also reprocesses all later records.
         </p>
       ))}
       {againCount > 0 && (
@@ -177,7 +177,7 @@ export function SendBackDialog(props: SendBackDialogProps) {
       />
       <Checkbox
         label="Keep the timestamps"
-        help="Retention deletes a record by its timestamp."
+        help="Retention deletes records based on their timestamps."
         isChecked={keepsTimestamps}
         onChange={setKeepsTimestamps}
       />

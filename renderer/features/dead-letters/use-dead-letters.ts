@@ -51,7 +51,7 @@ export function useDeadLetters(topic: string) {
         if (event.type === 'page') return event
         if (event.elapsedMs >= PROGRESS_DELAY_MS) setProgress(event)
       }
-      throw new AppError('cancelled', 'The dead letters were not read to their end.')
+      throw new AppError('cancelled', 'Not all dead letters were read.')
     },
     initialPageParam: FIRST_PAGE,
     getNextPageParam: ({ rest, letters }) =>

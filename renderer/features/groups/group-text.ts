@@ -111,7 +111,7 @@ export function capitalize(words: string): string {
 export function deletionConsequence(kind: GroupListing['kind']): string {
   return kind === 'share'
     ? 'The state of the share group is deleted permanently. A new group with this id starts according to its config share.auto.offset.reset: it may receive records again or miss unprocessed records. Topics and records are not deleted.'
-    : 'The committed offsets are deleted; Undo on the page Activity restores them. A new consumer with this group id starts according to its auto.offset.reset: it may read records again or skip records. Topics and records are not deleted.'
+    : 'The committed offsets are deleted; Undo on the Activity page restores them. A new consumer with this group id starts according to its auto.offset.reset: it may read records again or skip records. Topics and records are not deleted.'
 }
 
 /** Returns a text that explains how long Kafka retains the offsets of a group without members. */

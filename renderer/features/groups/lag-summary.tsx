@@ -61,7 +61,7 @@ export function LagSummary({ detail, stats, delays, points }: LagSummaryProps) {
             hiddenReason === null ? (
               noOffsetText(kind)
             ) : (
-              'No offset is committed in the topics that you see, so the lag is unknown'
+              'No offset is committed in the topics that you can see, so the lag is unknown'
             )
           ) : (
             trendText(detail, stats)

@@ -59,7 +59,7 @@ const createColumns = (
   {
     id: 'behind',
     header: 'Delay',
-    hint: 'How long the oldest unread record has waited, by the sampled offsets or by its timestamp',
+    hint: 'How long the oldest unread record has waited, based on the sampled offsets or on its timestamp',
     width: 104,
     isNumeric: true,
     isAlwaysVisible: true,

@@ -20,7 +20,7 @@ export function TopologyTab({
         title="Subtopologies"
         help={
           subtopologies.some(({ sinkTopics }) => sinkTopics === null) &&
-          'Output topics are missing. They need Kafka Streams 4.4, and brokers that keep topology descriptions.'
+          'Output topics are missing. Showing them requires Kafka Streams 4.4 and brokers that store topology descriptions.'
         }
       >
         <PlainTable label="Subtopologies" headers={['Id', 'Reads', 'Writes', 'Changelogs']}>

@@ -66,8 +66,8 @@ export function ComposeDialog({ onClose }: { readonly onClose: () => void }) {
         onChange={setName}
       />
       <p className="secondary">
-        The cluster gets the brokers, ports, users, configs and topics of the file, which Loupe reads at each
-        start. It runs no command of the file. Stop the file’s Kafka containers first.
+        The cluster uses the brokers, ports, users, configs and topics defined in the file, which Loupe reads
+        at each start. Loupe does not run any command from the file. Stop the file’s Kafka containers first.
       </p>
     </ConfirmDialog>
   )

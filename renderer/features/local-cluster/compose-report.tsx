@@ -38,7 +38,7 @@ function Report({
           className="compose-report__text"
           tabIndex={0}
           role="group"
-          aria-label="What the cluster has from the file"
+          aria-label="Settings taken from the file"
         >
           <p className="mono">{settings.composeFile}</p>
           {sections.length === 0 && (

@@ -54,8 +54,8 @@ export function CopyStrip({ status: { connectionId, settings } }: { readonly sta
           onConfirm={() => startAgain.isPending || startAgain.mutate()}
         >
           <p className="secondary">
-            The cluster returns to the copied records, schemas and offsets, at the same addresses. All that
-            was written since is deleted.
+            The cluster returns to the copied records, schemas and offsets, at the same addresses. Everything
+            that was written since the copy is deleted.
           </p>
         </ConfirmDialog>
       )}

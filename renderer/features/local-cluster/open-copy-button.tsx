@@ -96,8 +96,8 @@ function OpenCopyDialog({
       }
     >
       <p className="secondary">
-        An exact copy from “Reproduce locally” starts a new local cluster. The file is data only: opening it
-        runs nothing.
+        An exact copy from “Reproduce locally” starts a new local cluster. The file contains only data, so
+        opening it does not run any code.
       </p>
       <div className="row">
         <TextField

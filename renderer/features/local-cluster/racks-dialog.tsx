@@ -39,7 +39,7 @@ export function RacksDialog({ status, onClose }: ClusterDialogProps) {
       <TextField
         label="Racks"
         placeholder="east, west, north"
-        help="The brokers get these racks in turn. The data is kept, and no replica moves."
+        help="The racks are assigned to the brokers in turn. The data is kept, and no replicas are moved."
         isData
         autoFocus
         value={text}
@@ -48,7 +48,7 @@ export function RacksDialog({ status, onClose }: ClusterDialogProps) {
       />
       <NumberField
         label="Delay between racks (ms)"
-        help="In each direction. Clients and the controller are not delayed."
+        help="Applies in each direction. Clients and the controller are not delayed."
         value={typedDelayMs}
         onChange={setTypedDelayMs}
         min={0}

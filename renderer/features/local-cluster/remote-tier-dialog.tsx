@@ -83,7 +83,7 @@ export function RemoteTierDialog({ status, onClose }: ClusterDialogProps) {
         it, or set its config remote.storage.enable to true.{' '}
         {draft.type === 'default'
           ? 'Snapshots contain them.'
-          : 'Snapshots do not contain them, and they stay when you delete the cluster.'}
+          : 'Snapshots do not include these segments, and the segments remain when you delete the cluster.'}
       </p>
       {draft.type === 'folder' && (
         <TextField label="Folder" placeholder="~/kafka-remote" {...field('folder')} />
@@ -113,7 +113,9 @@ export function RemoteTierDialog({ status, onClose }: ClusterDialogProps) {
         <Checkbox
           label={`Copy the segments from ${describePlace(savedTier)}`}
           help={
-            copiesObjects ? 'The originals are kept.' : 'Records that exist only there become unreadable.'
+            copiesObjects
+              ? 'The originals are kept.'
+              : 'Records that exist only in the remote tier become unreadable.'
           }
           isChecked={copiesObjects}
           onChange={setCopiesObjects}

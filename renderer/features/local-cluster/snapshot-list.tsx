@@ -44,8 +44,8 @@ export function SnapshotList({
   if (query.data.length === 0)
     return (
       <EmptyState title="No snapshots" action={saveButton}>
-        A snapshot keeps the topics, offsets, schemas, connectors and queries of this cluster, so that you can
-        return to them.
+        A snapshot saves the topics, offsets, schemas, connectors and queries of this cluster, so that you can
+        restore them later.
       </EmptyState>
     )
   return (

@@ -19,7 +19,7 @@ import { readNewestRecords } from './read-newest-records.ts'
 
 const PREVIEW_DELAY_MS = 400
 const PREVIEW_RECORD_COUNT = 5
-const TOO_LARGE_MESSAGE = `A decoder can have at most ${formatBytes(MAX_DECODER_CHARACTERS)}.`
+const TOO_LARGE_MESSAGE = `A decoder can be at most ${formatBytes(MAX_DECODER_CHARACTERS)}.`
 
 const TEMPLATE = `// bytes is a Uint8Array. Return text, or a value to show as JSON.
 export function decode(bytes, { topic, isKey, headers }) {
@@ -76,7 +76,8 @@ export function DecoderDialog({ topic, part, format, onChange, onClose }: Decode
       <div className="schema-files">
         <div className="row">
           <span className="secondary fill">
-            Loupe keeps a copy for this topic. Filters, SQL, exports and copies use its output.
+            Loupe stores a copy of the decoder for this topic. Filters, SQL, exports and copies use the
+            decoder’s output.
           </span>
           <Button icon={<Upload size={13} />} onClick={() => input.current?.click()}>
             Open a file

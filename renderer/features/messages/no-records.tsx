@@ -72,7 +72,9 @@ export function NoRecords(props: NoRecordsProps) {
   if (props.isFiltered) return <NoMatch {...props} failedPartitionCount={partitionsWithErrors.length} />
   if (isSeveral && (partitionsWithErrors.length > 0 || model.failedTopics?.length))
     return (
-      <EmptyState title="No records in what could be read">The other topics may have records.</EmptyState>
+      <EmptyState title="No records in the part that could be read">
+        The other topics may have records.
+      </EmptyState>
     )
   if (partitionsWithErrors.length > 0) {
     const haveAllPartitionsFailed = model.partitions.every(({ error }) => error !== null)
@@ -95,11 +97,11 @@ export function NoRecords(props: NoRecordsProps) {
   if (model.unreadTailOffsets !== undefined)
     return (
       <EmptyState title="No records found">
-        The part of the log that was read has none of this time.
+        The part of the log that was read contains no records from this time.
       </EmptyState>
     )
   if (model.heldBack !== undefined)
-    return <EmptyState title="No records found">The part before the open transaction has none.</EmptyState>
+    return <EmptyState title="No records found">There are no records before the open transaction.</EmptyState>
   if (isSeveral)
     return (
       <EmptyState title="No records here">
@@ -141,7 +143,7 @@ function NoMatch({
         action={<SearchMoreButton scan={scan} />}
       >
         {model.end === 'budget'
-          ? `The search has stopped after ${spent}, to spare the cluster and the network.`
+          ? `The search stopped after ${spent} to limit the load on the cluster and the network.`
           : 'The search was stopped.'}
       </EmptyState>
     )
@@ -169,11 +171,11 @@ function NoMatch({
 
 function explainNoMatch(model: Scan['model']): string {
   const { undecoded, unreadableTime, end, heldBack } = model
-  if (heldBack !== undefined) return 'The records behind the open transaction were not searched.'
+  if (heldBack !== undefined) return 'The records after the open transaction were not searched.'
   if (undecoded !== null)
-    return `${plural(undecoded.count, 'record')} could not be decoded, so the answer is incomplete.`
+    return `${plural(undecoded.count, 'record')} could not be decoded, so the result is incomplete.`
   if (unreadableTime !== undefined)
-    return 'Some values could not be read as times, so the answer is incomplete.'
+    return 'Some values could not be parsed as times, so the result is incomplete.'
   return end === 'end' && !hasOmissions(model)
     ? 'The selected range was read completely.'
     : 'Only part of the range was read.'

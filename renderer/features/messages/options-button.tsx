@@ -76,7 +76,7 @@ export function OptionsButton(props: OptionsButtonProps) {
               />
             </OptionRow>
             {topic === null && (
-              <p className="muted">Each topic has the formats that you chose on its own page.</p>
+              <p className="muted">Each topic uses the formats that you chose on its own page.</p>
             )}
             {topic !== null &&
               RECORD_PARTS.map((part) => (

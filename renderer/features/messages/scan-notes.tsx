@@ -171,9 +171,9 @@ export function LiveGapNote({ scan: { model } }: { readonly scan: Scan }) {
   if (!omittedLiveCount && !skippedLiveCount) return null
   const sentences = [
     skippedLiveCount &&
-      `Records arrive faster than Loupe can read them, so Live has skipped up to ${plural(skippedLiveCount, 'record')} to stay at the newest.`,
+      `Records arrive faster than Loupe can read them, so Live has skipped up to ${plural(skippedLiveCount, 'record')} to keep up.`,
     omittedLiveCount &&
-      `Up to ${plural(omittedLiveCount, 'older record')} since the start of Live are not listed.`,
+      `Up to ${plural(omittedLiveCount, 'older record')} received since Live started are not listed.`,
     'Turn Live off to search them.',
   ]
   return (
@@ -189,7 +189,7 @@ export function DeadLettersNote({ topic }: { readonly topic: string }) {
   if (!DEAD_LETTER_TOPIC_PATTERN.test(topic)) return null
   return (
     <Notice tone="neutral">
-      <span>This looks like a topic of dead letters.</span>
+      <span>This looks like a dead letter topic.</span>
       <PageLink to={routes.deadLetters(connectionId, topic)}>Show them by cause, and send them back</PageLink>
     </Notice>
   )

@@ -30,7 +30,7 @@ const KINDS = {
   },
   avro: {
     name: 'Avro',
-    help: 'Add the .avsc files with which the producer wrote them. Avro bytes do not name their schema, so a similar schema can show wrong values.',
+    help: 'Add the .avsc files that the producer used to write the records. Avro data does not identify its schema, so a schema that is only similar can show wrong values.',
     addLabel: 'Add .avsc files',
     accept: '.avsc,.json',
     typeLabel: 'Type',
@@ -148,7 +148,7 @@ export function SchemaFilesDialog({ kind, part, format, onChange, onClose }: Sch
         {kind === 'avro' && (
           <Switch
             label={`Each ${part} is an object container`}
-            help="This schema is then only for producing. A container has its own."
+            help="This schema is then used only for producing. An Avro container file includes its own schema."
             isChecked={isContainer}
             onChange={setIsContainer}
           />

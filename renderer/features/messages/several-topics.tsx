@@ -82,7 +82,7 @@ export function FailedTopicsNote(props: {
   return (
     <Notice tone="bad" role="alert">
       <div className="fill scan-failed-topics">
-        The list lacks records of {plural(lines.length, 'topic')}.
+        The list is missing records from {plural(lines.length, 'topic')}.
         {lines.slice(0, isOpen ? undefined : FIRST_FAILURE_COUNT).map((line) => (
           <p key={line}>{line}</p>
         ))}

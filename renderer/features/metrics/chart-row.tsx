@@ -109,19 +109,21 @@ function NoSamples({ chart: { definition, item, queries }, chartContext }: Omit<
     source === undefined ? status?.clusterProblem : endpointProblems.every(Boolean) && endpointProblems[0]
   if (problem) return <p>No samples: {problem}</p>
   if (source?.mbean.startsWith('loupe:') && !isLocalId(connectionId))
-    return <p>Only the built-in brokers have this metric.</p>
+    return <p>Only the built-in brokers provide this metric.</p>
   if (source !== undefined && queries.every(({ metric }) => status?.missingMetrics?.includes(metric)))
     return (
       <p>
-        No endpoint has {source.attribute} of <span className="mono">{source.mbean}</span>. Kafka has not
-        created this MBean yet, or the rules of the exporter leave it out.
+        No endpoint provides {source.attribute} of <span className="mono">{source.mbean}</span>. Kafka has not
+        created this MBean yet, or the exporter’s rules exclude it.
       </p>
     )
   if (source?.itemKey === 'request') return <p>No {item} requests were sampled in this time range.</p>
   return source?.itemKey === 'error' ? (
     <p>No errors were sampled in this time range.</p>
   ) : (
-    <p>No samples in this time range. Loupe collects a sample every 10 seconds, and a rate needs two.</p>
+    <p>
+      No samples in this time range. Loupe collects a sample every 10 seconds, and a rate needs two samples.
+    </p>
   )
 }
 

@@ -237,7 +237,7 @@ export const DASHBOARDS: readonly Dashboard[] = [
       chart(
         'request_errors',
         'item',
-        'Error codes of all APIs. Healthy at 0, except while leaders move. Without an authorizer, Loupe’s check of its rights gets SECURITY_DISABLED.',
+        'Error codes of all APIs. Healthy at 0, except while leaders move. Without an authorizer, Loupe’s permission check returns SECURITY_DISABLED.',
       ),
       chart('request_queue', 'node', 'Requests of all APIs that wait for a handler. Healthy near 0.'),
       chart('purgatory', 'item', 'Requests that wait for replicas or records. Healthy while steady.'),

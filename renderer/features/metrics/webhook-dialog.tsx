@@ -71,7 +71,7 @@ export function WebhookDialog({
         <TextField
           isData
           label="Integration key"
-          help="The test opens an alert in PagerDuty, and resolves it at once."
+          help="The test opens an alert in PagerDuty and resolves it immediately."
           placeholder={keepsAddress && saved.kind === kind ? 'The saved key' : ''}
           value={routingKey}
           onChange={setRoutingKey}
@@ -79,7 +79,7 @@ export function WebhookDialog({
       )}
       {!isLocal && (
         <Checkbox
-          label="Also post when the cluster does not answer"
+          label="Also post when the cluster does not respond"
           help="This alert also fires when this computer leaves its VPN or network."
           isChecked={postsUnreachable}
           onChange={setPostsUnreachable}

@@ -123,7 +123,7 @@ function DemoBanner() {
     >
       {turnOff.isError
         ? errorMessage(turnOff.error)
-        : 'a reset waits until the demo is off. You can turn it on again under Local clusters'}
+        : 'the reset waits until the demo is off. You can turn the demo on again under Local clusters'}
     </Banner>
   )
 }

@@ -103,12 +103,12 @@ export function planNotices(
   const partitionsWithUndecoded = partitionsWithNote('undecoded')
   if (partitionsWithUndecoded.length > 0)
     notices.push(
-      `${partitionNamesText(partitionsWithUndecoded)}: some records could not be decoded, or have a time in an unknown form, so the first match can be among them`,
+      `${partitionNamesText(partitionsWithUndecoded)}: some records could not be decoded, or contain a time in an unknown format, so the first match may be among them`,
     )
   const abortedCount = partitions.reduce((sum, row) => sum + (row.abortedCount ?? 0), 0)
   if (abortedCount > 0)
     notices.push(
-      `Not counted: ${plural(abortedCount, 'aborted record')}, which only a consumer with read_uncommitted gets`,
+      `Not counted: ${plural(abortedCount, 'aborted record')}, which only a consumer with read_uncommitted receives`,
     )
   return notices
 }

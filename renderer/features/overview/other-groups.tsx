@@ -120,7 +120,7 @@ function GroupLine({ title, groups, filter, hiddenReason, isIncomplete }: GroupL
         ))}
       </PlainTable>
       {hiddenReason !== null && (
-        <p className="overview-none">The lags and delays are those in the topics that you see.</p>
+        <p className="overview-none">The lags and delays cover only the topics that you can see.</p>
       )}
       {groups.length > MAX_ROWS && (
         <PageLink

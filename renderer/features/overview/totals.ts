@@ -36,7 +36,7 @@ export function sumTopicRates({ topicNames, statsByName, sampledRate, gaps }: Ra
   if (rates.length === 0) return sampledRate && withDoubt(sampledRate, 'atLeast', hiddenReason)
   const sum = sumFigures(rates, Number.POSITIVE_INFINITY)
   if (rates.length === topicNames.length) return withDoubt(sum, 'atLeast', hiddenReason)
-  const reason = 'The rates of the busiest topics are measured apart from that of the whole cluster.'
+  const reason = 'The rates of the busiest topics are measured separately from the rate of the whole cluster.'
   const larger =
     sampledRate !== null && (numberOf(sampledRate) ?? 0) > (numberOf(sum) ?? 0) ? sampledRate : sum
   return withDoubt(withDoubt(larger, 'estimate', reason), 'atLeast', hiddenReason)

@@ -126,7 +126,7 @@ export function SchemasPage() {
             <Notice key={reason}>{reason}</Notice>
           ))}
           {searchError !== null && (
-            <Notice>The filter finds only the names of subjects. {errorMessage(searchError)}</Notice>
+            <Notice>The filter matches only subject names. {errorMessage(searchError)}</Notice>
           )}
           <SchemasToolbar
             rows={rows}

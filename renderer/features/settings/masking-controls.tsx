@@ -53,7 +53,7 @@ function RulesDialog({ onClose }: { readonly onClose: () => void }) {
     >
       {missingCount > 0 && (
         <div className="row">
-          <span className="fill secondary">Your rules lack {missingCount} of the default rules.</span>
+          <span className="fill secondary">Your rules are missing {missingCount} of the default rules.</span>
           <Button isSmall onClick={() => show(addDefaultRules(rules))}>
             Use the defaults, and keep my own rules
           </Button>

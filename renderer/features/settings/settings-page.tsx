@@ -128,7 +128,7 @@ export function SettingsPage() {
             <Setting
               id="keptRecords"
               label={SETTING_LABELS.Messages.keptRecords}
-              help="In MiB. The next search of a topic uses what the last one has fetched. 0 keeps nothing."
+              help="In MiB. The next search of a topic reuses the records that the previous search fetched. 0 turns this cache off."
             >
               <NumberField
                 ariaLabel="Memory for remote records, in MiB"
@@ -175,7 +175,7 @@ function AssistantsSection() {
       <Setting
         id="mcp"
         label={labels.mcp}
-        help="Copy this into the MCP settings of your assistant. It sees only the connections that you allow below. On a remote cluster, it can only stage changes for you to apply."
+        help="Copy this into the MCP settings of your assistant. The assistant can see only the connections that you allow below. On a remote cluster, it can only stage changes for you to apply."
       >
         {null}
       </Setting>

@@ -112,7 +112,7 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
       {(isLiteral || plan?.caveats.some(({ code }) => code.startsWith('guessed'))) && (
         <Checkbox
           label="Do not follow the topic's records"
-          help="Text is written as it is, and keys go by murmur2, Kafka's default."
+          help="Text is written unchanged, and keys are partitioned with murmur2, Kafka's default."
           isChecked={isLiteral}
           onChange={setLiteral}
         />

@@ -102,7 +102,7 @@ export function DeleteTopicsDialog({ names, onClose, onDeleted }: DeleteTopicsDi
       <TopicList names={names} outcomes={outcomes} uses={uses.data?.uses} />
       <p className="secondary" role="status">
         {uses.isError
-          ? `Not checked whether ${names.length === 1 ? 'it is' : 'they are'} in use: ${errorMessage(uses.error)}`
+          ? `Loupe could not check whether ${names.length === 1 ? 'it is' : 'they are'} in use: ${errorMessage(uses.error)}`
           : uses.data === undefined
             ? 'Looking for groups and recent records…'
             : describeUses(uses.data.uses.size, names.length)}
@@ -113,7 +113,7 @@ export function DeleteTopicsDialog({ names, onClose, onDeleted }: DeleteTopicsDi
 
 function describeUses(usedCount: number, topicCount: number): string {
   if (usedCount === 0)
-    return `No group reads ${topicCount === 1 ? 'it' : 'them'}, and no record is from the last 24 hours.`
+    return `No group reads ${topicCount === 1 ? 'it' : 'them'}, and there are no records from the last 24 hours.`
   return topicCount === 1 ? '' : `Read the warnings of ${usedCount} of the ${topicCount} topics.`
 }
 

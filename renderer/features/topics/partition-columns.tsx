@@ -26,7 +26,7 @@ const tierOffsetColumns: readonly Column<PartitionDetail>[] = [
   {
     id: 'lastCopied',
     header: 'Last remote',
-    hint: 'The last offset that is copied to the remote tier',
+    hint: 'The last offset that has been copied to the remote tier',
     width: 116,
     isNumeric: true,
     sortBy: ({ tiers }) => tiers?.lastCopiedOffset ?? null,

@@ -15,7 +15,7 @@ export function calculateTopicTotals(
     startOffset === null || endOffset === null ? null : endOffset - startOffset,
   )
   const compactionReason = cleanupPolicy?.includes('compact')
-    ? 'These are offsets, and compaction removes records.'
+    ? 'These numbers count offsets. Compaction removes records, so there may be fewer records.'
     : null
   const gapReason =
     counted?.kind === 'atMost' || counted?.kind === 'estimate' ? counted.reason : compactionReason

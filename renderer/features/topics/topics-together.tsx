@@ -52,7 +52,7 @@ export function TopicsTogether({ names }: { readonly names: readonly string[] })
             topics={names}
             partitionCount={Math.max(1, ...(counts ?? []))}
             endOffsets={NO_OFFSETS}
-            offsetGapReason="These are offsets. A compacted or transactional topic has fewer records."
+            offsetGapReason="These numbers count offsets. A compacted or transactional topic has fewer records."
           />
         )
       )}

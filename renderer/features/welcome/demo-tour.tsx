@@ -58,9 +58,9 @@ export function DemoTour({ status }: { readonly status: LocalClusterStatus }) {
   const problem = toggle.isError
     ? errorMessage(toggle.error)
     : demo.error &&
-      `The demo shop has a problem, and tries again by itself. The last error was: ${demo.error}`
+      `The demo shop encountered a problem and is retrying automatically. The last error was: ${demo.error}`
   const isStarting = demo.isRunning || toggle.isPending || (demo.isEnabled && state === 'starting')
-  const idleText = isStarting ? 'Waiting for records…' : 'The shop is off. Each card starts it'
+  const idleText = isStarting ? 'Waiting for records…' : 'The shop is off. Select any card to start it'
   return (
     <section>
       <div className="row welcome-tour-heading">

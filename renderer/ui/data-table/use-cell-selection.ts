@@ -175,7 +175,7 @@ async function copyCells<Row>(
   const headers = selectedColumns.map(({ header, plainHeader = header }) => ({ text: plainHeader }))
   const lines = rows.map((row) => selectedColumns.map(({ plainValue }) => plainValue?.(row) ?? null))
   if (!(await copyRichText(formatClipboard(withHeaders ? [headers, ...lines] : lines))))
-    onProblem('Nothing was copied, because the browser does not allow it.')
+    onProblem('Nothing was copied, because the browser denied access to the clipboard.')
 }
 
 function scrollToColumn<Row>(index: number, { columns, layout, scroller }: CellSelectionOptions<Row>): void {

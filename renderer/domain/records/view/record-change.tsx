@@ -36,7 +36,7 @@ export function RecordChange({
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- The keyboard must be able to scroll the record.
     <div className="record-change-scroll" role="group" aria-label="Record" tabIndex={0}>
-      {mayBeCut && <p role="note">The value is very long. The preview has only its beginning.</p>}
+      {mayBeCut && <p role="note">The value is very long. The preview shows only the beginning.</p>}
       <ChangeTable
         changes={changes}
         headings={

@@ -25,7 +25,7 @@ export function StoredRecord({ location, actions, ...props }: StoredRecordProps)
       key={formatLocation(location)}
       {...{ ...props, record, query, onQuery, actions }}
       summary={<FailureSummary record={record} />}
-      valueNote={record.value.isPartial && <span>Only its beginning is shown and searched.</span>}
+      valueNote={record.value.isPartial && <span>Only the beginning is shown and searched.</span>}
     />
   )
 }

@@ -77,10 +77,10 @@ it.each([
   [`${HEADER}\nUser:CN=a,O=b,TOPIC,LITERAL,t,READ,DENY,*`, 'Line 2 has 8 cells'],
   [
     `${HEADER}\nUser:a,TOPIC,LITERAL,t,READ,DENY`,
-    'Line 2 has no host. Write an IP address, or * for all hosts.',
+    'Line 2 has no host. Enter an IP address, or * for all hosts.',
   ],
   [`${HEADER}\nUser:a,TOPIC,,t,READ,DENY,*`, 'Line 2 has no pattern. Write one of LITERAL, PREFIXED.'],
-  [`${HEADER}\nbob,TOPIC,LITERAL,t,READ,DENY,*`, 'no valid principal: "bob". Write a type and a name'],
+  [`${HEADER}\nbob,TOPIC,LITERAL,t,READ,DENY,*`, 'no valid principal: "bob". Enter a type and a name'],
   [`${HEADER},Host\nUser:a,TOPIC,LITERAL,t,READ,DENY,10.0.0.1,*`, 'host twice'],
   ['User:a,TOPIC,LITERAL,t,READ,DENY,*', 'needs a header'],
 ])('rejects %s', (text, problem) => {
@@ -94,7 +94,7 @@ it('reads a trailing * as a prefix only if the entry has no pattern', () => {
       { pattern: 'PREFIXED', resourceName: 'orders' },
       { pattern: 'LITERAL', resourceName: '*' },
     ],
-    note: expect.stringContaining('“orders*”, is a prefix'),
+    note: expect.stringContaining('“orders*”, is treated as a prefix'),
   })
   expect(parseAcls(`${header},pattern\nUser:a,Topic,orders*,Read,Allow,Literal`).acls).toMatchObject([
     { pattern: 'LITERAL', resourceName: 'orders*' },

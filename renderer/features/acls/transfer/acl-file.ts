@@ -35,9 +35,9 @@ const FIELD_ALIASES = new Map<string, keyof Acl>([
 
 /** What to write in the fields that are free text. */
 const FIELD_ADVICE: Partial<Record<keyof Acl, string>> = {
-  principal: 'Write a type and a name, such as User:billing',
-  resourceName: 'Write a name of at most 1,024 characters, or * for all',
-  host: 'Write an IP address, or * for all hosts',
+  principal: 'Enter a type and a name, such as User:billing',
+  resourceName: 'Enter a name of at most 1,024 characters, or * for all',
+  host: 'Enter an IP address, or * for all hosts',
 }
 
 export function formatAcls(acls: readonly Acl[], format: AclFormat, form: CsvForm = 'spreadsheet'): string {
@@ -132,7 +132,7 @@ function collectAcls(
   const prefixNotes =
     prefix === undefined
       ? []
-      : [`Without a pattern, a name that ends in *, such as “${prefix}*”, is a prefix.`]
+      : [`If no pattern type is given, a name that ends in *, such as “${prefix}*”, is treated as a prefix.`]
   return { acls: entries.map(({ acl }) => acl), note: [...notes, ...prefixNotes].join(' ') || undefined }
 }
 

@@ -43,7 +43,7 @@ export function toRequest(draft: Draft): BalanceRequest | string {
         : { ...scope, task: { type: mode, count: replicaCount } }
     case 'assign':
       return assignments.length === 0
-        ? 'Add a partition, or open a file of kafka-reassign-partitions'
+        ? 'Add a partition, or open a kafka-reassign-partitions file'
         : { ...scope, topics: [], ontoBrokerIds: [], pinned: [], task: { type: mode, assignments } }
   }
 }

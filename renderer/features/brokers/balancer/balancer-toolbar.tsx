@@ -199,7 +199,7 @@ function AssignmentForm({
       <TextField
         isData
         label="Brokers"
-        help="Such as 4, 2, 3. The first is the preferred leader."
+        help="For example 4, 2, 3. The first is the preferred leader."
         value={text}
         onChange={setText}
       />
@@ -207,9 +207,7 @@ function AssignmentForm({
         type="submit"
         variant="primary"
         disabledReason={
-          assignment === undefined || topic === ''
-            ? 'Enter a topic, a partition and the ids of brokers.'
-            : null
+          assignment === undefined || topic === '' ? 'Enter a topic, a partition and broker ids.' : null
         }
       >
         Add

@@ -153,7 +153,7 @@ function Summary(
                 ? 'No plan is possible'
                 : isEven
                   ? 'The cluster is even'
-                  : 'Nothing can or needs to move'}
+                  : 'No replica can or needs to be moved'}
             </Figure>
           </Figures>
         )}

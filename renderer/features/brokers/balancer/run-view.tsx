@@ -25,13 +25,16 @@ type Action = Parameters<AppClient['balancer']['control']>[0]['action']
 const ACTIONS: Readonly<Record<Action, readonly [label: string, description: string]>> = {
   pause: ['Pause', 'The current wave finishes, and the throttles are restored.'],
   resume: ['Resume', 'The run continues with its next move.'],
-  cancel: ['Cancel the run', 'The current wave stops, and its copies are deleted. Finished moves stay.'],
+  cancel: [
+    'Cancel the run',
+    'The current wave stops, and its partial copies are deleted. Completed moves are kept.',
+  ],
   rollBack: [
     'Roll back',
-    'Every partition of this run moves back to its earlier brokers, which copies its data again.',
+    'Every partition in this run moves back to its previous brokers, so its data is copied again.',
   ],
-  setPace: ['Apply', 'The throttle changes at once, and the size of a wave with the next one.'],
-  dismiss: ['New plan', 'Loupe forgets this run, so it can no longer be rolled back.'],
+  setPace: ['Apply', 'The new throttle applies immediately. The new wave size applies from the next wave.'],
+  dismiss: ['New plan', 'Loupe discards this run, so the run can no longer be rolled back.'],
 }
 const STATES: Readonly<Record<BalanceRun['state'], readonly [label: string, ...Action[]]>> = {
   running: ['Running', 'pause', 'cancel', 'rollBack'],
@@ -100,7 +103,7 @@ export function RunView({ run, onChanged }: { readonly run: BalanceRun; readonly
   const missedPlan = hasEnded && (finishedCount - skippedCount < moveCount || run.message !== null)
   const message =
     state === 'interrupted'
-      ? 'The process that ran this plan has ended. Its last wave goes on in Kafka, and stays throttled.'
+      ? 'The process that ran this plan has ended. Its last wave continues in Kafka and remains throttled.'
       : run.message
   return (
     <div className="balancer-plan">

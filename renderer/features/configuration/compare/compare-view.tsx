@@ -72,8 +72,8 @@ export function CompareView({ sourceId }: { readonly sourceId: string | undefine
       </div>
       {source === undefined ? (
         <EmptyState title={profiles.length < 2 ? 'Add a second connection to compare' : 'Choose a source'}>
-          Loupe lists how topics, configs, schemas, ACLs, quotas and connectors differ. You select
-          differences, and stage them on the target. The window shows the target, so that its colour and its
+          Loupe lists how topics, configs, schemas, ACLs, quotas and connectors differ. You can then select
+          differences and stage them on the target. The window shows the target, so that its colour and its
           write protection apply.
         </EmptyState>
       ) : (

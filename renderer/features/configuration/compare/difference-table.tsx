@@ -56,7 +56,7 @@ export function DifferenceTable({
   ]
   return (
     <>
-      <p className="configuration-bar muted">Select a row to see its whole values and its note.</p>
+      <p className="configuration-bar muted">Select a row to see its full values and its note.</p>
       <SplitPane
         label="Resize difference"
         storageKey="configuration.difference"

@@ -80,7 +80,7 @@ export function LocalCopyDialog({ onClose }: { readonly onClose: () => void }) {
     >
       <p className="secondary">
         Creates the topics, schemas, ACLs, roles and quotas that the local cluster lacks. Connectors and
-        passwords are not copied. The source is only read.
+        passwords are not copied. The source is not changed.
       </p>
       <p className="secondary">
         For the same offsets, schema ids and group position,{' '}
@@ -167,7 +167,7 @@ function CopyProgress({
       <p className="configuration-result" role="status">
         {result ??
           (progress
-            ? `${progress.done} of ${progress.total} ${progress.unit}. The copy goes on if you close this.`
+            ? `${progress.done} of ${progress.total} ${progress.unit}. The copy continues if you close this dialog.`
             : 'Reading the source…')}
       </p>
     </Dialog>

@@ -52,7 +52,7 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
         isData
         autoFocus
         placeholder={SCOPES_EXAMPLE}
-        help="Leave it empty for everything. The export opens as a new file, and contains no password."
+        help="Leave empty to export everything. The export opens as a new file and contains no passwords."
         value={scopes}
         onChange={setScopes}
       />

@@ -100,7 +100,7 @@ export function FileEditor({ file, savedText, plan, jump, onReload, onPlan }: Fi
       {save.isError && <Notice role="alert">{errorMessage(save.error)}</Notice>}
       {!isSaved && mayContainSecret(file.text) && (
         <Notice>
-          This text may contain a password, so Loupe keeps no draft of it. Save it before you quit.
+          This text may contain a password, so Loupe does not store a draft of it. Save it before you quit.
         </Notice>
       )}
       <CodeEditor
@@ -126,7 +126,7 @@ export function FileEditor({ file, savedText, plan, jump, onReload, onPlan }: Fi
           onCancel={() => setIsDiscarding(false)}
           onConfirm={discard}
         >
-          What you have not saved is lost. No file on disk changes.
+          Your unsaved edits will be lost. The files on disk do not change.
         </ConfirmDialog>
       )}
     </div>

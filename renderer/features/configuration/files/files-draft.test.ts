@@ -32,5 +32,5 @@ it('warns about an edit only if its file has changed or is not open', () => {
     listOutdatedEdits(onDisk, [{ id, name: 'a', text: 'edited', hash }]).join()
   expect([warn('/a', '1'), warn('new', null)]).toEqual(['', ''])
   expect(warn('/a', '0')).toContain('Another program')
-  expect(warn('/b', '1')).toContain('not part of')
+  expect(warn('/b', '1')).toContain('not among the files that')
 })

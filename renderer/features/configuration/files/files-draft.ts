@@ -81,8 +81,8 @@ export function listOutdatedEdits(
     const saved = onDisk.find(({ path }) => path === id)
     if (hash === null || saved?.hash === hash || saved?.text === text) return []
     return saved === undefined
-      ? `${id} is not part of what you have opened, but a plan includes your edited text. Close the file to leave it out.`
-      : `Another program has changed ${id}. A plan uses your edited text, so it can undo that change. Discard your edits to see it.`
+      ? `${id} is not among the files that you opened, but the plan includes your edited text. Close the file to exclude it.`
+      : `Another program has changed ${id}. The plan uses your edited text, so it may undo that change. Discard your edits to see the change.`
   })
 }
 

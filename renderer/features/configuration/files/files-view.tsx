@@ -61,7 +61,7 @@ export function FilesView() {
       {active === undefined ? (
         <EmptyState title={disk.isLoading ? 'Reading the files…' : 'No files are open'}>
           Describe topics, schemas, users and connectors in YAML, and make this cluster match them. Open the
-          files of a project, also those written for Strimzi, or start from an export of the cluster.
+          files of a project, including files written for Strimzi, or start from an export of the cluster.
         </EmptyState>
       ) : (
         <SplitPane

@@ -39,7 +39,9 @@ export function PlanPane({
           disabledReason={findObstacle(planning)}
         />
       </div>
-      {plan !== undefined && isOutdated && <Notice>This plan is older than your edits.</Notice>}
+      {plan !== undefined && isOutdated && (
+        <Notice>You have edited the files since this plan was created.</Notice>
+      )}
       <div
         className="configuration-plan-lines"
         aria-live="polite"
@@ -53,7 +55,7 @@ export function PlanPane({
           <ErrorState title="No plan" message={errorMessage(error)} onRetry={start} />
         ) : plan === undefined ? (
           <EmptyState title="No plan yet">
-            A plan compares all open files with the cluster, and changes nothing.
+            A plan compares all open files with the cluster. It does not change anything.
           </EmptyState>
         ) : (
           <WholeText>
@@ -71,7 +73,7 @@ export function PlanPane({
           />
         )}
         <TextField
-          label="Delete what no file defines, in these scopes"
+          label="Delete objects in these scopes that no file defines"
           isData
           placeholder={`None. Example: ${SCOPES_EXAMPLE}`}
           value={options.prune}

@@ -85,7 +85,7 @@ export function Catalogue({ onChoose }: { readonly onChoose: (config: ConnectorC
                   ) : (
                     kinds.length === 0 && (
                       <p className="muted">
-                        No {value} matches. {java && 'A Java plugin can add one.'}
+                        No {value} matches. {java && 'You can add a connector with a Java plugin.'}
                       </p>
                     )
                   )}

@@ -43,12 +43,12 @@ const KINDS: readonly (readonly [RegExp, title: string, summary: string, LucideI
   ],
   [/^S3Sink/, 'S3 bucket', 'JSON, Avro or Parquet files, by time or field', CloudUpload],
   [/^FolderSink/, 'Folder', 'The same files as for S3, on this machine', Folder],
-  [/^HttpSource/, 'HTTP API', 'Polls an address and writes what it answers', Globe],
-  [/^HttpSink/, 'HTTP endpoint', 'Sends records to an address, with retries', Globe],
+  [/^HttpSource/, 'HTTP API', 'Polls a URL and writes the responses', Globe],
+  [/^HttpSink/, 'HTTP endpoint', 'Sends records to a URL, with retries', Globe],
   [/^FileStreamSource/, 'Text file', 'One record for each line, as the file grows', FileText],
   [/^FileStreamSink/, 'Text file', 'Appends one line for each record', FileText],
-  [/^Datagen/, 'Test data', 'Invented orders, users or clicks, at any rate', Dices],
-  [/^Mirror/, 'Another Kafka cluster', 'Mirrors topics and the offsets of groups', ArrowRightLeft],
+  [/^Datagen/, 'Test data', 'Sample orders, users or clicks, at any rate', Dices],
+  [/^Mirror/, 'Another Kafka cluster', 'Mirrors topics and consumer group offsets', ArrowRightLeft],
   [/^Mongo/, 'MongoDB', 'The documents of a collection', DatabaseZap],
 ]
 

@@ -32,7 +32,8 @@ export function PasteConfig({ onRead }: { readonly onRead: (config: ConnectorCon
   return (
     <Section title="Or paste a config">
       <p className="secondary">
-        From a tutorial or from another worker. Loupe finds the connector and fills in the form.
+        Paste a config from a tutorial or from another worker. Loupe identifies the connector and fills in the
+        form.
       </p>
       <TextArea
         ariaLabel="Config to paste"

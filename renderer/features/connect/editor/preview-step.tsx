@@ -14,7 +14,7 @@ import { type Draft } from './use-draft.ts'
 const OUTCOMES = {
   failed: 'Failed',
   dropped: 'This step drops the record.',
-  'not-simulated': 'Not simulated: this step, or one before it, exists only in Java.',
+  'not-simulated': 'Not simulated: this step, or an earlier step is available only in Java.',
 } as const
 
 interface StepProps {

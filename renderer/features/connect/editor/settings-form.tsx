@@ -193,7 +193,9 @@ function toUnknownSetting(name: string, hasDefinitions: boolean): ConnectorSetti
     group: null,
     choices: [],
     errors: [],
-    caveats: isExpected ? [] : [approximate('ignored', 'The plugin does not list this setting. It is kept.')],
+    caveats: isExpected
+      ? []
+      : [approximate('ignored', 'The plugin does not list this setting. Loupe keeps it anyway.')],
     fix: null,
   }
 }

@@ -57,7 +57,7 @@ export function AddPlugin({ extending, suggestion = '', onAdded }: AddPluginProp
         <Button onClick={submit}>Add</Button>
       </div>
       <p className="secondary">
-        A plugin is a program. It can read your files and use the network, so add only what you trust.
+        A plugin is a program. It can read your files and use the network, so add only plugins that you trust.
       </p>
       {source !== null && (
         <AddDialog

@@ -39,7 +39,7 @@ export function JavaWorkerBar({ status }: { readonly status: JavaStatus }) {
         {problem ??
           (running
             ? `Java ${running.javaVersion}, Connect ${running.kafkaVersion}, ${running.heapMb} MiB heap`
-            : 'It runs only while it has work.')}
+            : 'The worker runs only while it is needed.')}
       </span>
       {plugins.length > 0 && (
         <>

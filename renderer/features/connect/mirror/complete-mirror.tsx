@@ -21,8 +21,9 @@ export function CompleteMirror({
     mutationFn: async () => {
       // These settings were only in the config that is gone.
       const effects = {
-        source: `It copies the topics ${mirror.topics}, without exactly-once.`,
-        checkpoint: 'It translates the offsets of all groups, and does not commit them on the target.',
+        source: `The connector copies the topics ${mirror.topics}, without exactly-once delivery.`,
+        checkpoint:
+          'The connector translates the offsets of all groups, but does not commit them on the target.',
         heartbeat: '',
       }
       const description = mirror.missingRoles

@@ -91,10 +91,11 @@ function Totals({ mirror, report }: ReportProps) {
         ))}
       </Figures>
       <p className="secondary">
-        Lost records had not reached the target yet. A record that the mirror has passed without a copy counts
-        as skipped if a group has yet to read it. Verify finds the others.{' '}
+        Lost records are those that had not reached the target yet. A record that the mirror passed without
+        copying it counts as skipped if a group has not read it yet. Use Verify to find the other uncopied
+        records.{' '}
         {report.hasStoppedSource
-          ? 'The source was stopped, and runs again.'
+          ? 'The source was stopped and is running again.'
           : 'This was a rehearsal: no client, group or topic was changed.'}
       </p>
     </div>
@@ -164,12 +165,12 @@ function FailOverSteps({ mirror }: Pick<ReportProps, 'mirror'>) {
       <Fold title="Show the fail-over steps">
         <ol className="mirror-steps">
           <li>Stop the producers and consumers of {source}.</li>
-          <li>If {source} still answers, wait until the lag is 0 and each translation is exact.</li>
+          <li>If {source} still responds, wait until the lag is 0 and each translation is exact.</li>
           {!mirror.syncsGroupOffsets && (
             <li>Commit the translated offsets of each group on {target}, with Reset offsets on its page.</li>
           )}
           <li>Pause the mirror, so that it writes no late records or offsets.</li>
-          <li>Start the consumers on {target}, with the topic names there.</li>
+          <li>Start the consumers on {target}, using the target’s topic names.</li>
           <li>Start the producers on {target}.</li>
         </ol>
       </Fold>

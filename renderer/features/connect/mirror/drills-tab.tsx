@@ -8,7 +8,8 @@ export function DrillsTab({ drills }: { readonly drills: Drills }) {
   if (drills.reports.length === 0)
     return (
       <EmptyState title="No drills yet">
-        A drill counts the records that would be lost and read twice if the source failed now. It only reads.
+        A drill counts the records that would be lost or read twice if the source failed now. It does not
+        change anything.
       </EmptyState>
     )
   return (

@@ -161,8 +161,8 @@ function StopDialog(props: {
       onConfirm={start}
     >
       <p className="secondary">
-        All brokers of {name} stop, and its clients lose their connections. Loupe notes what the target has,
-        starts {name} again, and compares. No data is deleted.
+        All brokers of {name} stop, and its clients lose their connections. Loupe records what the target
+        contains, restarts {name}, and compares the two clusters. No data is deleted.
       </p>
       <NumberField
         label="Seconds until it starts again"

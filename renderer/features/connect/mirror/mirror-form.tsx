@@ -51,22 +51,22 @@ export function MirrorForm({ spec, onChange, onSwap }: MirrorFormProps) {
       <TextField label="Groups" placeholder="All" {...text('groups')} />
       <Checkbox
         label="Keep topic names"
-        help={`Otherwise orders arrives as ${spec.sourceAlias}.orders, which also allows a mirror back.`}
+        help={`Otherwise, orders is copied to ${spec.sourceAlias}.orders, which also allows mirroring in the opposite direction.`}
         {...flag('keepsTopicNames')}
       />
       <Checkbox
         label="Write the group offsets to the target"
-        help="While a group has no members there."
+        help="Only while the group has no members on the target."
         {...flag('syncsGroupOffsets')}
       />
       <Checkbox
         label="Only read from the source"
-        help="The target then keeps the topic with the offset syncs."
+        help="The offset-syncs topic is then stored on the target."
         {...flag('readsSourceOnly')}
       />
       <Checkbox
         label="Exactly-once"
-        help="Needs a worker on the target. Readers there need read_committed."
+        help="Requires a worker on the target. Consumers of the target must use read_committed."
         {...flag('isExactlyOnce')}
       />
       <TextArea
@@ -74,7 +74,7 @@ export function MirrorForm({ spec, onChange, onSwap }: MirrorFormProps) {
         isData
         rows={4}
         placeholder={'tasks.max=4\nsource.cluster.bootstrap.servers=kafka:9092'}
-        help="Properties for all three connectors. They win over the form."
+        help="Properties for all three connectors. They override the values in the form."
         value={spec.settings}
         onChange={(settings) => onChange({ settings })}
       />

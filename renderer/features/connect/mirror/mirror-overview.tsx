@@ -97,7 +97,7 @@ export function MirrorOverview({
               ? 'No heartbeat.'
               : `Last heartbeat ${formatDuration(heartbeatAgeMs)} ago.`}
             {!status.isLagExact &&
-              ' Java reports its position only now and then, so the real lag can be lower.'}
+              ' The Java connector reports its position only periodically, so the actual lag may be lower.'}
           </p>
         </div>
         <div className="mirror-block">

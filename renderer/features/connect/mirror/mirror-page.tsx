@@ -174,8 +174,8 @@ function SideChoice({ mirror, onChoose }: Pick<MirrorViewProps, 'mirror' | 'onCh
   return (
     <div className="mirror-block">
       <p className="secondary">
-        Loupe reads both clusters through your connections. It finds them by address; choose one if the worker
-        uses another address.
+        Loupe reads both clusters through your connections. It matches the connections by address. If the
+        worker uses a different address, choose the connection yourself.
       </p>
       <div className="row mirror-choice">
         {(['source', 'target'] as const).map((side) => (

@@ -26,7 +26,7 @@ export function MissingSchemas({
     mutationFn: async () => {
       const consent = await confirm({
         title: 'Copy the schemas',
-        description: `The registry of ${objectName} gets ${plural(ids.length, 'schema')} with the ids and subjects of the source, and what they reference. Nothing is overwritten.`,
+        description: `Loupe adds ${plural(ids.length, 'schema')} to the registry of ${objectName}, with the same ids and subjects as on the source. Referenced schemas are included. Nothing is overwritten.`,
         confirmLabel: 'Copy',
         objectName,
         alwaysNeedsConfirmation: true,

@@ -45,7 +45,8 @@ export function NewMirrorPage() {
     <Page title="New mirror">
       {isLoaded && (
         <EmptyState title="A mirror needs two clusters" action={actions}>
-          It keeps copying topics from one to the other, and translates the offsets of consumer groups.
+          A mirror continuously copies topics from one cluster to another and translates consumer group
+          offsets.
         </EmptyState>
       )}
     </Page>
@@ -81,7 +82,7 @@ function NewMirror() {
     mutationFn: async () => {
       const answer = await guard.confirm({
         title: 'Create mirror',
-        description: `${spec.name} starts to copy ${plural(plan.data?.topics.length ?? 0, 'topic')} at once.`,
+        description: `${spec.name} starts copying ${plural(plan.data?.topics.length ?? 0, 'topic')} immediately.`,
         confirmLabel: 'Create',
         objectName: spec.name.trim(),
       })
@@ -150,7 +151,7 @@ function NewMirror() {
             {failure === null && plainSecrets !== '' && (
               <Checkbox
                 label="Send the passwords to the worker as plain text"
-                help={`It stores ${plainSecrets} in its config topic, and shows them to all who may use its REST API. To avoid this, set them to references such as \${file:PATH:KEY} in the further settings.`}
+                help={`The worker stores ${plainSecrets} in its config topic, and shows them to everyone who can use its REST API. To avoid this, set them to references such as \${file:PATH:KEY} under Further settings.`}
                 isChecked={acceptsPlainSecrets}
                 onChange={(isChecked) => setGivenConsent(isChecked ? consent : '')}
               />
@@ -165,7 +166,7 @@ function NewMirror() {
 
 const ALL_CLEAR = {
   level: 'ok',
-  text: 'Both clusters answer, and nothing on the target is in the way.',
+  text: 'Both clusters respond, and there are no conflicts on the target.',
 } as const
 
 function PlanDetails({ topics, configs }: MirrorPlan) {

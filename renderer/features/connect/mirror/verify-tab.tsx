@@ -24,7 +24,7 @@ const COLUMNS = [
 
 const PROBLEMS: Readonly<Record<Difference['kind'], string>> = {
   missing: 'Missing on the target',
-  different: 'Another value or other headers on the target',
+  different: 'The value or the headers differ on the target',
   duplicate: 'Copied again',
   extra: 'Not among the committed records of the source',
 }
@@ -42,7 +42,8 @@ export function VerifyTab({
       <div className="mirror-block">
         <div className="row">
           <p className="secondary fill">
-            Reads both sides, and compares the key, value, headers and time of each record. It writes nothing.
+            Reads both clusters and compares the key, value, headers and timestamp of each record. Nothing is
+            written.
           </p>
           {report !== null && state === 'done' && (
             <Button onClick={() => saveFile(`${mirror.name}-verify.json`, JSON.stringify(report, null, 2))}>

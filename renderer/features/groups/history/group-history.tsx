@@ -72,5 +72,5 @@ function chartMessage({ history }: GroupHistoryProps['view'], error: Error | nul
   )
   return hasSamples
     ? null
-    : 'No lag is known for this period: the group had no commit, or Loupe was not watching.'
+    : 'No lag is known for this period: the group had no offset commits, or Loupe was not monitoring it.'
 }

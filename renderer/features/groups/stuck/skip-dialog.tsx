@@ -76,7 +76,7 @@ export function SkipDialog({ target, group, onSkipped, onClose }: SkipDialogProp
   const membersProblem =
     members.length === 0
       ? null
-      : `The group has ${plural(members.length, 'member')}. Stop its consumers first: Kafka changes only the offsets of an empty group.`
+      : `The group has ${plural(members.length, 'member')}. Stop its consumers first: Kafka allows offset changes only when the group is empty.`
   return (
     <ConfirmDialog
       title={isSingle ? 'Skip this record' : `Skip ${plural(recordCount, 'record')}`}
@@ -107,7 +107,10 @@ export function SkipDialog({ target, group, onSkipped, onClose }: SkipDialogProp
       </p>
       {/* A group gets its protocol type from its first member, and keeps it when the members leave. */}
       {group.kind === 'classic' && group.protocolType === '' && (
-        <p>Stop its consumer first. One without membership, such as Flink, overwrites the skip.</p>
+        <p>
+          Stop the group’s consumer first. A consumer that does not join the group, such as Flink, would
+          overwrite the new offset.
+        </p>
       )}
       <Checkbox
         label={`Copy ${isSingle ? 'the record' : `all ${recordCount} records`} to a dead letter topic`}
@@ -119,7 +122,7 @@ export function SkipDialog({ target, group, onSkipped, onClose }: SkipDialogProp
           label="Dead letter topic"
           help={
             proposal?.exists && copyTopic === proposal.name
-              ? `${copyTopic} exists. Its consumers get the ${isSingle ? 'copy' : 'copies'} too.`
+              ? `${copyTopic} exists. Its consumers receive the ${isSingle ? 'copy' : 'copies'} too.`
               : 'Loupe creates the topic if it does not exist.'
           }
           isData

@@ -97,7 +97,8 @@ export function StuckTab({ detail, onMoved }: StuckTabProps) {
       )}
       {isUnplaced ? (
         <EmptyState title="The group has no members and no offsets">
-          So Kafka does not know what it reads. To start it after a bad record, choose Reset offsets.
+          Kafka therefore does not know which topics the group reads. To start the group after a bad record,
+          choose Reset offsets.
         </EmptyState>
       ) : stuck.length === 0 ? (
         <EmptyState
@@ -119,8 +120,8 @@ export function StuckTab({ detail, onMoved }: StuckTabProps) {
             onPointerLeave={() => setPointedRows(null)}
           >
             <p>
-              {verdictText} <MembersText detail={detail} /> Offsets do not tell which record is the cause: a
-              consumer can fail well after its commit, or for another reason.
+              {verdictText} <MembersText detail={detail} /> Offsets do not show which record is the cause: a
+              consumer can fail long after its last commit, or for an unrelated reason.
             </p>
             <StuckList
               rows={stuck}

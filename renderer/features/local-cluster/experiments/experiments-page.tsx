@@ -92,8 +92,8 @@ function Reports({
   if (report === undefined)
     return (
       <EmptyState title="No reports yet">
-        An experiment writes numbered records through a fault, and then counts those that are lost or
-        repeated. Your clusters are not touched.
+        An experiment writes numbered records while a fault occurs, and then counts the lost and duplicated
+        records. Your clusters are not affected.
       </EmptyState>
     )
   const { faultSeconds, rackDelayMs, recordsPerSec } = report.experiment

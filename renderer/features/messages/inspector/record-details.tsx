@@ -87,7 +87,7 @@ function decodingName({ schema, format, text }: Payload): string | null {
 
 function formatExplanation(format: DecodedFormat): string {
   if (format === 'connect')
-    return 'The JSON contains a schema of Kafka Connect. Its decimals and times are converted. Select the format “Text” to see the original.'
+    return 'The JSON contains a Kafka Connect schema. Its decimals and times are converted. Select the format “Text” to see the original.'
   return FORMATS[format].detectedBy ?? 'The name of the topic identifies the format.'
 }
 

@@ -28,14 +28,14 @@ export function RowChange({ payload: { kind, text, isPartial } }: { readonly pay
       </div>
       {operation === 'Update' && !hasBefore && (
         <p className="record-notice">
-          The event has no old row. PostgreSQL sends it for tables with REPLICA IDENTITY FULL.
+          The event does not include the old row. PostgreSQL sends it for tables with REPLICA IDENTITY FULL.
         </p>
       )}
       {unavailableNames.length > 0 && (
         <p className="record-notice" role="note">
           <StateDot tone="notice" label="Unchanged TOAST value" />
-          The event has a placeholder in {unavailableNames.join(', ')}. A consumer must not write it over the
-          real value.
+          The event contains a placeholder in {unavailableNames.join(', ')}. A consumer must not overwrite the
+          real value with it.
         </p>
       )}
       <dl className="mono">

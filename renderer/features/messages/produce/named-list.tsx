@@ -57,7 +57,7 @@ export function NamedList({ named: { records, remove }, disabledReason, onSend }
             setNameToRemove(null)
           }}
         >
-          Loupe forgets “{nameToRemove}”. The records in the topic stay.
+          Loupe removes “{nameToRemove}”. The records in the topic are not affected.
         </ConfirmDialog>
       )}
     </section>

@@ -26,6 +26,6 @@ it('refuses a record instead of dropping or replacing another', () => {
 
 it('leaves the records of a newer version as they are', () => {
   writeStored('newer', { version: 2 })
-  expect(addNamedRecord('newer', named('a'))).toMatch(/newer Loupe/)
+  expect(addNamedRecord('newer', named('a'))).toMatch(/newer version of Loupe/)
   expect(readStored('newer', (value) => value)).toEqual({ version: 2 })
 })

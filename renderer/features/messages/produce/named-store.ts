@@ -51,14 +51,14 @@ export function useNamedRecords(connectionId: ConnectionId, topic: string): Name
 export function addNamedRecord(storageKey: string, record: NamedRecord): string | null {
   const otherRecords = readNamedRecords(storageKey)
   if (otherRecords === null)
-    return 'The named records of this topic cannot be read. A newer Loupe may have saved them.'
+    return 'The named records of this topic cannot be read. A newer version of Loupe may have saved them.'
   if (record.name === '') return 'Enter a name.'
   if (otherRecords.some(({ name }) => name === record.name)) return 'Another record has this name.'
   if (otherRecords.length >= MAX_NAMED_RECORDS)
     return `A topic can have ${MAX_NAMED_RECORDS} named records. Remove one first.`
   const records = [...otherRecords, record].sort((a, b) => a.name.localeCompare(b.name))
   if (record.sizeBytes > MAX_STORED_CHARACTERS || JSON.stringify(records).length > MAX_STORED_CHARACTERS)
-    return `The named records of a topic can have ${MAX_STORED_CHARACTERS / 1_000_000} million characters in total.`
+    return `The named records of a topic can contain at most ${MAX_STORED_CHARACTERS / 1_000_000} million characters in total.`
   writeStored(storageKey, { version: 1, records })
   return null
 }

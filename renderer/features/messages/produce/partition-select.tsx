@@ -74,7 +74,7 @@ export function usePartitionText(place: KeyPlace): string {
   const { partition, partitioner } = place.value
   const keyPartition = usePartitionForKey(place)
   if (partition !== null) return `Goes to partition ${partition}.`
-  if (place.keyInput.type === 'null') return 'Has no key, and goes to any partition.'
+  if (place.keyInput.type === 'null') return 'The record has no key, so it can go to any partition.'
   const reason = partitioner === undefined ? '' : ` (${partitioner})`
   return typeof keyPartition === 'number'
     ? `Goes to partition ${keyPartition}, by its key${reason}.`

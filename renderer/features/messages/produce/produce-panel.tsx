@@ -368,12 +368,12 @@ function Notices({
       )}
       {hasMasks && (
         <Notice tone="notice" role="note">
-          The copy has {MASK} in place of masked values, and is sent like that.
+          The copy contains {MASK} in place of masked values and is sent unchanged.
         </Notice>
       )}
       {loss !== undefined && (
         <Notice tone="notice" role="note">
-          {loss} A changed value is encoded from its text alone.
+          {loss} If you edit the value, it is encoded only from its text.
         </Notice>
       )}
       <CaveatNotes caveats={caveats ?? []} />

@@ -37,7 +37,11 @@ export function describeDirect(schema: DirectSchema) {
       ? { name: schema.message, option: 'Your Avro schema', help: 'The value is sent without a schema id.' }
       : { name: 'Avro container', option: 'Avro container', help: 'Each record contains the schema.' }
   if ('source' in schema)
-    return { name: schema.name, option: 'Your decoder', help: 'Its function encode makes the bytes.' }
+    return {
+      name: schema.name,
+      option: 'Your decoder',
+      help: 'The decoder’s encode function produces the bytes.',
+    }
   const name = schema.vendorKey.startsWith('glue') ? 'AWS Glue' : 'Apicurio'
   return { name, option: name, help: `The schema is ${schema.vendorKey}.` }
 }
@@ -92,7 +96,7 @@ export function SchemaPicker({ topic, part, schema, onChange, onInsertSample }: 
             : isDirect
               ? describeDirect(schema).help
               : types
-                ? `The text gets the first type that it fits: ${types.map(({ name }) => name).join(', ')}.`
+                ? `The text is encoded as the first type that it matches: ${types.map(({ name }) => name).join(', ')}.`
                 : `Serializers find this subject with ${inferSubjectNameStrategy(subject, topic, part)}.`
         }
         options={[

@@ -40,7 +40,9 @@ export function formatResultCount(scan: Omit<ScanSnapshot, 'samples'>, isFiltere
     const isOpen = model.end !== 'end' && (matchCount === 0 || (!isLive && state !== 'running'))
     const count = matchCount === 0 ? 'No match' : plural(matchCount, 'match', 'matches')
     if (isOpen) return `${count} so far`
-    return matchCount === 0 && (hasOmissions(model) || model.undecoded) ? 'No match in what was read' : count
+    return matchCount === 0 && (hasOmissions(model) || model.undecoded)
+      ? 'No match in the records that were read'
+      : count
   }
   return plural(isLive ? matchCount : model.rows.length, 'record')
 }
@@ -56,7 +58,9 @@ export function countRange(
   const isPage = input !== null && input.from.type !== 'live' && state === 'ended' && model.end === 'limit'
   if (!isPage || failedPartitions(model).length > 0 || model.failedTopics?.length) return null
   const hasTime = input.from.type === 'timestamp' || input.to.type === 'timestamp'
-  const timeReason = hasTime ? 'These are offsets, whose records can lie outside the time range.' : null
+  const timeReason = hasTime
+    ? 'These numbers count offsets, and some of their records may be outside the time range.'
+    : null
   const tailReason =
     model.unreadTailOffsets === undefined
       ? (model.heldBack?.message ?? null)

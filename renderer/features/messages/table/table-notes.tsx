@@ -82,8 +82,8 @@ export function FieldNotes({ messages: { savedView, scan }, table }: TableNotePr
       )}
       {table.isTable && table.hasOmittedFields && (
         <Notice tone="neutral" role="status">
-          The records have more than {formatInteger(MAX_FIELD_COLUMNS)} different fields. The others have no
-          column; open a record, or choose JSON.
+          The records have more than {formatInteger(MAX_FIELD_COLUMNS)} different fields. The remaining fields
+          have no column. To see them, open a record or choose JSON.
         </Notice>
       )}
     </>

@@ -175,7 +175,7 @@ function listValueEntries(
         ),
         disabledReason:
           conditions === null
-            ? 'A masked or very long value is no filter.'
+            ? 'You cannot filter by a masked or very long value.'
             : hasNoRoom
               ? 'The filter is full.'
               : null,

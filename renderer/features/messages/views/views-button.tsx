@@ -159,7 +159,7 @@ export function ViewsButton({ topic, messages, table }: ViewsButtonProps) {
             )
           }}
         >
-          Its filter, range and columns are forgotten. The records stay.
+          The view’s filter, range and columns are deleted. The records are not affected.
         </ConfirmDialog>
       )}
       {problem !== null && (

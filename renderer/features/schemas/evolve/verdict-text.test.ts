@@ -80,7 +80,7 @@ describe('getVerdict', () => {
 
   it.each([
     [[], { isAccepted: false, reasons: ['A rule says no.'] }, 'bad', 'A rule says no.'],
-    [[problem(2, 'No.')], { isAccepted: true, reasons: [] }, 'notice', 'The registry accepts it, but'],
+    [[problem(2, 'No.')], { isAccepted: true, reasons: [] }, 'notice', 'The registry accepts the draft, but'],
     [[], null, 'unknown', 'The registry decides when you register.'],
   ])('follows the registry, and not its own findings: %j, %j', (problems, verdict, tone, text) => {
     expect(getVerdict(createDraftState({ ...validCheck(problems), verdict }))).toMatchObject({

@@ -25,7 +25,7 @@ it.each([
   ],
   [
     [stage('source', 5, 5), stage('filter', 5, 0, { filtered: 5 }), stage('sink', 0, 0)],
-    'filter. It has received 5 records: 5 filtered out.',
+    'filter. This step has received 5 records: 5 filtered out.',
   ],
   [
     [stage('source', 5, 5), stage('aggregate', 5, 0), stage('sink', 0, 0)],

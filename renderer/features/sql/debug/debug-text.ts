@@ -53,14 +53,14 @@ export function describeDrop(
   timeText: TimeText,
 ): string {
   if (late !== null)
-    return `Its window closed at stream time ${timeText(late.windowEndMs + late.graceMs)}. The record came ${formatDuration(latenessOf(late))} after that.`
+    return `The record’s window closed at stream time ${timeText(late.windowEndMs + late.graceMs)}. The record arrived ${formatDuration(latenessOf(late))} later.`
   const texts: Partial<Record<DropType, string>> = {
-    undecodable: `The record does not have the declared format or columns: ${message}`,
-    'no-match': 'The other side of the join had no partner for this key.',
+    undecodable: `The record does not match the declared format or columns: ${message}`,
+    'no-match': 'The other side of the join had no match for this key.',
     filtered: `The condition ${stage?.detail} is false or NULL for this row.`,
-    'null-key': 'Its key is NULL. A table, a group and a join each need a key.',
+    'null-key': 'The key is NULL. Tables, grouping and joins all require a key.',
     'null-value': 'The record has no value.',
-    'invalid-timestamp': 'Its time is missing, or before 1970.',
+    'invalid-timestamp': 'The timestamp is missing or earlier than 1970.',
     unencodable: `The row cannot be written in the format of the topic: ${message}`,
   }
   return texts[type] ?? `The step failed: ${message}`
@@ -74,14 +74,14 @@ export function describeMiss(
 ): string {
   const distanceMs = (partner?.timestampMs ?? 0) - timestampMs
   const texts: Record<JoinMiss['cause'], string> = {
-    later: `The other side got this key only later, with the time ${timeText(partner?.timestampMs ?? 0)}.`,
+    later: `The other side of the join received this key only later, with the timestamp ${timeText(partner?.timestampMs ?? 0)}.`,
     deleted: 'The row with this key had been deleted.',
-    'outside-window': `The nearest record with this key is ${formatDuration(Math.abs(distanceMs))} ${distanceMs < 0 ? 'earlier' : 'later'}, which is outside the window of the join.`,
+    'outside-window': `The nearest record with this key is ${formatDuration(Math.abs(distanceMs))} ${distanceMs < 0 ? 'earlier' : 'later'}, which is outside the join window.`,
     'other-partition': `The other side has this key in partition ${partner?.partition}, but this record is in partition ${partition}. The producers use different partitioners, such as librdkafka’s CRC-32 and Java’s murmur2. Copy one side with CREATE … AS SELECT, and join the copy.`,
-    'other-key-bytes': `The other side has a key that looks alike, but has other bytes: ${JSON.stringify(textOfKey(partner?.key ?? []))}. Check the letter case, spaces and KEY_FORMAT.`,
+    'other-key-bytes': `The other side has a key that looks the same but has different bytes: ${JSON.stringify(textOfKey(partner?.key ?? []))}. Check the letter case, spaces and KEY_FORMAT.`,
     'unreadable-keys':
-      'The other side has no such key, but some of its records have no key or do not decode. Check its KEY_FORMAT.',
-    'no-key': 'The other side has no such key.',
+      'The other side does not contain this key, but some of its records have no key or cannot be decoded. Check its KEY_FORMAT.',
+    'no-key': 'The other side of the join does not contain this key.',
   }
   return texts[cause]
 }
@@ -105,13 +105,13 @@ export function explainNoOutput(
     return `No record has been read from ${silent.detail}.`
   if (stuck === undefined) return null
   const wait = stuck.kind === 'aggregate' && openWindows !== null ? describeWait(openWindows, timeText) : null
-  if (wait !== null) return `EMIT FINAL writes a window when it closes. ${wait}`
+  if (wait !== null) return `EMIT FINAL emits the result of a window when the window closes. ${wait}`
   const drops = listDrops(stuck).map(
     ({ type, count }) => `${formatInteger(count)} ${DROP_LABELS[type].toLowerCase()}`,
   )
   const fate =
     drops.length > 0 ? `: ${drops.join(', ')}` : stuck.kind === 'join' ? ', which wait for partners' : ''
-  return `Records stop at ${stuck.title}. It has received ${plural(stuck.inCount, 'record')}${fate}.`
+  return `Records stop at ${stuck.title}. This step has received ${plural(stuck.inCount, 'record')}${fate}.`
 }
 
 /** Returns the text with a grace period in the clause of a stage. */

@@ -162,7 +162,7 @@ function DropDetails({
         <strong>{describeDrop(drop, stage, timeText)}</strong>{' '}
         {miss.data?.miss && <MissText miss={miss.data.miss} timestampMs={timestampMs} />}
         {miss.data?.isComplete === false &&
-          ' The state has only recent records; a dry run also sees older ones.'}
+          ' The state contains only recent records. A dry run also reads older records.'}
         {miss.error && errorMessage(miss.error)}
         {drop.late &&
           `A grace period of ${plural(graceSeconds, 'second')} would have kept the ${plural(lateDrops.length, 'late record')} in this list.`}

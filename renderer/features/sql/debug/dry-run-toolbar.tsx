@@ -54,7 +54,7 @@ export function DryRunToolbar({ state, onChange, onMove }: ToolbarProps) {
     true,
   )
   const props = (move: Move) => ({
-    disabledReason: onMove === null ? 'The dry run has no record.' : null,
+    disabledReason: onMove === null ? 'The dry run has no records.' : null,
     onClick: () => onMove?.(move),
   })
   const others = (breakpoint: Breakpoint) =>
@@ -146,7 +146,7 @@ function InputForm({
           label="From"
           value={text}
           onChange={setText}
-          help="Such as 14:30, 2 h ago or offset 1200"
+          help="For example 14:30, 2 h ago or offset 1200"
           error={typeof start === 'string' ? start : undefined}
         />
       )}

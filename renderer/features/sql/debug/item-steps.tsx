@@ -130,11 +130,11 @@ function summarize({ kind, detail }: Stage, trace: StageTrace, timeText: TimeTex
   if (kind === 'filter' && output !== undefined)
     return output.value === null ? 'The row is deleted from the result.' : `${detail} is true.`
   if (kind === 'join' && output !== undefined)
-    return miss === null ? null : 'No partner, so the columns of the other side are NULL.'
+    return miss === null ? null : 'There is no matching row, so the columns from the other side are NULL.'
   if (kind === 'join' && changes.length > 0 && drops.length === 0)
     return 'The join keeps the record until its window closes.'
   if (kind !== 'aggregate' || drops.length > 0) return null
   if (changes.length === 0)
     return `Closes ${trace.outputs.map(({ key, window }) => `${textOfKey(key)}, ${timeText(window?.startMs ?? -1)}`).join('; ')}.`
-  return output === undefined ? 'The result waits until its window closes.' : null
+  return output === undefined ? 'The result is emitted when its window closes.' : null
 }

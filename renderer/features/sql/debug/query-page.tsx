@@ -177,7 +177,7 @@ export function QueryPage() {
             rows={partitions}
             rowKey={({ topic, partition }) => `${partition} ${topic}`}
             columns={PARTITION_COLUMNS}
-            empty={<EmptyState title="The query reads no partition while it does not run" />}
+            empty={<EmptyState title="The query reads no partitions while it is inactive" />}
           />
         )}
         {(view === 'versions' || (view === 'overview' && data.stages.length === 0)) && (

@@ -97,7 +97,7 @@ export function ReviewDialog({ run, effect, onGoTo, onClose }: ReviewDialogProps
             [
               'Starts',
               effect.isReplacement && !isReprocessed
-                ? 'At the offsets of the running version. Results that it has written stay as they are.'
+                ? 'At the offsets of the running version. Results that it has already written do not change.'
                 : 'At the beginning of its topics',
             ],
             ...(effect.isReplacement && !isReprocessed
@@ -110,7 +110,7 @@ export function ReviewDialog({ run, effect, onGoTo, onClose }: ReviewDialogProps
         <>
           <Checkbox
             label="Process again from the beginning"
-            help="Deletes the topic of the result, and those of the queries that follow it, and fills them again. There is no undo."
+            help="Deletes the result topic and the topics of downstream queries, and then fills them again. This cannot be undone."
             isChecked={isReprocessed}
             onChange={setIsReprocessed}
           />

@@ -64,7 +64,7 @@ export function SaveTestPanel({
           isChecked={isMasking}
           onChange={toggle}
           label="Mask sensitive values"
-          help="Hidden values get stand-ins that still join."
+          help="Masked values are replaced with consistent placeholders, so joins still match."
         />
       </div>
       <CodeEditor label="Test script" language="sql" wrapsLines hidesLineNumbers value={data?.text ?? ''} />

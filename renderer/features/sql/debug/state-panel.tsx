@@ -120,7 +120,7 @@ function StoreRows({ subject, store }: { readonly subject: StateSubject; readonl
       <div className="debug-note">
         {problem && <p role="alert">{errorMessage(problem)}</p>}
         {data?.isComplete === false && (
-          <p className="secondary">The store has more rows than Loupe has looked at.</p>
+          <p className="secondary">The store contains more rows than Loupe has read.</p>
         )}
         <div>
           <Button

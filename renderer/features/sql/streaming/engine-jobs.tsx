@@ -62,7 +62,7 @@ export function EngineJobs({ server }: { readonly server: RemoteEngine }) {
     retry: false,
   })
   const stop = useConfirmedStatement(() => jobs.refetch(), server)
-  const description = `${ENGINE_LABELS[server]} ends the job and discards its state. The records that it has written stay.`
+  const description = `${ENGINE_LABELS[server]} ends the job and discards its state. The records that it has written are kept.`
   const stopJob = (text: string) => stop.mutate({ label: 'Stop…', text, description })
   const what = `Jobs of ${ENGINE_LABELS[server]}`
   if (jobs.data === undefined && jobs.isError)

@@ -12,9 +12,9 @@ const TABS = [
 ] as const
 
 const WAITING_TEXTS = {
-  ksqlDb: 'ksqlDB has sent no row yet. To include the records that exist, start from the beginning.',
+  ksqlDb: 'ksqlDB has not sent any rows yet. To include existing records, start from the beginning.',
   flink:
-    'Flink has sent no row yet. A job needs a free task slot, and windows and joins wait for the watermark, which only later records move.',
+    'Flink has not sent any rows yet. A job needs a free task slot. Windows and joins wait for the watermark, which advances only when later records arrive.',
 }
 
 /** Shows the rows of a statement on a remote engine. Without rows, it shows the jobs, so that the user sees one that fails. */

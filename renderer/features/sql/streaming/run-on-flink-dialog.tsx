@@ -65,7 +65,7 @@ export function RunOnFlinkDialog({
     flinkSql === null
       ? 'There is no Flink SQL to run.'
       : target === undefined
-        ? 'No connection names a Flink SQL Gateway.'
+        ? 'No connection has a Flink SQL Gateway configured.'
         : null
   const isChange = /^INSERT INTO /m.test(flinkSql ?? '')
   return (
@@ -94,8 +94,8 @@ export function RunOnFlinkDialog({
     >
       {target === undefined ? (
         <p className="secondary">
-          No connection names a Flink SQL Gateway. Add one under “Use ksqlDB or Flink” in the settings of a
-          connection, or copy the SQL.
+          No connection has a Flink SQL Gateway configured. Add one under “Use ksqlDB or Flink” in the
+          settings of a connection, or copy the SQL.
         </p>
       ) : (
         <SelectField
@@ -140,7 +140,7 @@ function Translation({
       </section>
     )
   const login = sql.includes('{loupe:secret}')
-    ? ['Loupe sends the login of the connection to the gateway, in place of each placeholder.']
+    ? ['Loupe replaces each placeholder with the connection’s credentials and sends them to the gateway.']
     : []
   return (
     <div className="flink-translation">
@@ -155,7 +155,7 @@ function Translation({
         <Notes title="Before it runs" notes={[...warnings, ...login]} />
         <Notes
           title="Where Flink differs"
-          notes={differences.length > 0 ? differences : ['Loupe knows of no difference for this query.']}
+          notes={differences.length > 0 ? differences : ['There are no known differences for this query.']}
         />
       </section>
     </div>

@@ -97,7 +97,7 @@ export function Rows({ run, latest, waitingText, title }: RowsProps) {
         >
           {readCount === 0
             ? (waitingText ??
-              'The query has read nothing yet. To include the records that exist, start from the beginning.')
+              'The query has not read any records yet. To include existing records, start from the beginning.')
             : explainNoOutput(stages, openWindows, timeText)}
         </EmptyState>
       ) : (

@@ -88,7 +88,7 @@ export function useCatalogActions(refresh: () => unknown) {
         change(
           'Drop…',
           `DROP ${row.kind} ${quoteName(row.name)}`,
-          `The query that writes it ends. The topic ${row.topic} keeps its records.`,
+          `The query that writes to it is terminated. The topic ${row.topic} keeps its records.`,
         ),
       ]
     const id = quoteName(row.id)
@@ -107,17 +107,17 @@ export function useCatalogActions(refresh: () => unknown) {
         ? change(
             REPROCESS_LABEL,
             `REPROCESS ${id}`,
-            'The query forgets its state, and reads its sources again. The records that it has written stay, and are written again.',
+            'The query discards its state and reads its sources again. The records that it has already written are kept, and are written a second time.',
           )
         : change(
             REPROCESS_LABEL,
             `REPROCESS ${id} DELETE TOPIC`,
-            `The topic of ${row.sink} is deleted, and so are those of the queries that follow it. They are filled again from the records that the sources still have. There is no undo.`,
+            `The topic of ${row.sink} and the topics of downstream queries are deleted. They are filled again from the records that remain in the sources. This cannot be undone.`,
           ),
       change(
         'Terminate…',
         `TERMINATE ${id}`,
-        'The query ends for good, and its state is deleted. The records that it has written stay.',
+        'The query is terminated permanently, and its state is deleted. The records that it has written are kept.',
       ),
     ]
   }

@@ -106,7 +106,7 @@ function describeChanges(
   const labels = changes.slice(0, MAX_LISTED_CHANGES).map(({ label }) => label)
   return {
     title: `Run ${plural(changes.length, 'change')} on ${connectionName}${server === undefined ? '' : `, with ${ENGINE_LABELS[server]}`}`,
-    description: `${labels.join('; ')}${changes.length > labels.length ? '; …' : '.'}${isDestructive ? ' This deletes a topic with its records. There is no undo.' : ''}`,
+    description: `${labels.join('; ')}${changes.length > labels.length ? '; …' : '.'}${isDestructive ? ' This deletes a topic and its records. This cannot be undone.' : ''}`,
     confirmLabel: 'Run',
     objectName: connectionName,
     isDestructive,

@@ -100,7 +100,7 @@ function Statistics({
           title="Largest partitions"
           note={
             result.scope === 'all'
-              ? `The largest has ${skew.toFixed(2)} times the average${partitions.length < partitionCount ? `; ${partitionCount - partitions.length} of ${partitionCount} are empty` : ''}`
+              ? `The largest is ${skew.toFixed(2)} times the average${partitions.length < partitionCount ? `; ${partitionCount - partitions.length} of ${partitionCount} are empty` : ''}`
               : 'Read all records to see the skew'
           }
           headers={['Partition', 'Records', 'Size', 'Share']}
