@@ -17,7 +17,7 @@ function launchedCommand(name: string, summary: string): Command {
 export const COMMAND_LOADERS: Readonly<Record<string, () => Promise<Command | CommandGroup>>> = {
   app: async () => launchedCommand('app', 'open the app, in a window or in the browser'),
   cluster: async () => launchedCommand('cluster', 'run the local cluster without the app'),
-  run: async () => launchedCommand('run', 'run a command, such as your tests, with a throw-away cluster'),
+  run: async () => launchedCommand('run', 'run a command, such as your tests, with a temporary cluster'),
   topics: async () => (await import('./commands/topics.ts')).topics,
   consume: async () => (await import('./commands/consume.ts')).consume,
   produce: async () => (await import('./commands/produce.ts')).produce,

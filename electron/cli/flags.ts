@@ -119,11 +119,14 @@ export function parseAsUsage<Value>(parse: () => Value): Value {
 
 export const FORMAT_FLAGS = {
   format: choiceFlag('the output format', ['table', 'json', 'csv'], 'table'),
-  spreadsheet: switchFlag('keep text in csv output from running as a formula'),
+  spreadsheet: switchFlag('prevent spreadsheets from running text in csv output as a formula'),
 }
 
 export const DATA_DIRECTORY_FLAGS = {
-  'data-dir': textFlag('DIR', 'the data directory of the app (default: $LOUPE_HOME, or that of your user)'),
+  'data-dir': textFlag(
+    'DIR',
+    "the data directory of the app (default: $LOUPE_HOME, or your user's data directory)",
+  ),
 }
 
 export const KUBERNETES_FLAGS = {
@@ -144,9 +147,12 @@ export const NO_LOGIN_FLAGS: FlagValues<typeof LOGIN_FLAGS> = {
 /** They add to an address. */
 export const LOGIN_FLAGS = {
   ...KUBERNETES_FLAGS,
-  strimzi: textFlag('NAME', 'a Strimzi cluster of that context, or CLUSTER/LISTENER'),
+  strimzi: textFlag('NAME', 'a Strimzi cluster in that context, or CLUSTER/LISTENER'),
   'strimzi-user': textFlag('NAME', 'log in as this KafkaUser'),
-  'token-command': textFlag('COMMAND', 'log in with the token that it prints; az and gcloud are presets'),
+  'token-command': textFlag(
+    'COMMAND',
+    'log in with the token that this command prints; az and gcloud are presets',
+  ),
   'accept-config': switchFlag('let --command-config run its token command or use its assertion'),
 }
 
@@ -162,7 +168,7 @@ export const ADDRESS_FLAGS = {
 
 export const CONNECTION_FLAGS = {
   connection: {
-    ...textFlag('NAME', 'a saved connection (default: the local cluster that runs)'),
+    ...textFlag('NAME', 'a saved connection (default: the running local cluster)'),
     short: 'c',
   },
   ...ADDRESS_FLAGS,
@@ -177,5 +183,5 @@ export const CHANGE_FLAGS = {
 /** For the commands that encode records with a schema. */
 export const IGNORE_RULE_FLAG = listFlag(
   'NAME',
-  'write without this rule of the schema, such as an ENCRYPT rule',
+  'write without applying this schema rule, such as an ENCRYPT rule',
 )

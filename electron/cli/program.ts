@@ -143,7 +143,7 @@ function reportError(error: unknown, terminal: Terminal): number {
   if (terminal.signal.aborted && (code === null || code === 'cancelled')) return EXIT_CODES.interrupted
   terminal.note(
     code === 'disconnected'
-      ? 'The app has quit, so the command is incomplete. A change that had started may be applied in part.'
+      ? 'The app has quit, so the command is incomplete. A change that had started may be only partly applied.'
       : describeError(error),
   )
   return code === 'read-only' || code === 'confirmation-required' ? EXIT_CODES.refused : EXIT_CODES.failed
@@ -151,8 +151,8 @@ function reportError(error: unknown, terminal: Terminal): number {
 
 /** What replaces the flags of Kafka's own tools. */
 const KAFKA_FLAG_HINTS = new Map([
-  ['--from-beginning', 'loupe consume starts at the beginning without it.'],
-  ['--topic', 'Write the name of the topic without a flag.'],
+  ['--from-beginning', 'loupe consume starts at the beginning by default.'],
+  ['--topic', 'Pass the topic name without a flag.'],
   ['--max-messages', 'Use --limit.'],
   ['--execute', 'Use --yes.'],
   ['--to-earliest', 'Use --to earliest.'],

@@ -330,7 +330,7 @@ function parseSourceOptions(
     (Number(flags.port ?? 0) === 0 ? undefined : 'port')
   if (clash !== undefined)
     throw new UsageError(
-      `--${clash} cannot be combined with --${kind}, whose files give the brokers and their listeners. --port 0 picks free ports.`,
+      `--${clash} cannot be combined with --${kind}, whose files define the brokers and their listeners. --port 0 picks free ports.`,
     )
   return {
     kind,

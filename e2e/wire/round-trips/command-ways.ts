@@ -41,7 +41,7 @@ export const COMMAND_WAYS: readonly Way[] = [
     refuses: Object.fromEntries(
       ['odd JSON', 'text', 'binary', 'JSON null', 'empty objects'].map((name) => [
         name,
-        /cannot restore those/,
+        /cannot preserve null, empty or multi-line values/,
       ]),
     ),
     move: consumeAndProduce,

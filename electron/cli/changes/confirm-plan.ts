@@ -57,7 +57,7 @@ export async function confirmPlan(call: PlanCall, plan: Plan): Promise<string | 
   }
   if (flags.yes || (plan.isRoutine === true && guard === 'open' && terminal.isWatched)) return 'yes'
   if (!terminal.canAsk)
-    throw refusal('There is no terminal to ask for consent. Pass --yes to apply the plan.')
+    throw refusal('Cannot ask for confirmation without a terminal. Pass --yes to apply the plan.')
   if (!/^y(es)?$/i.test(await terminal.ask(`Apply this to ${name}? [y/N] `)))
     throw refusal('You did not confirm.')
   return 'yes'

@@ -33,7 +33,9 @@ export async function deleteOffsets(
     { operation: 'Delete', group: groupId },
     ...topics.map((topic) => ({ operation: 'Read', topic }) as const),
   ])
-  const notes = ['A consumer that reads such a topic again starts where its auto.offset.reset says.']
+  const notes = [
+    'A consumer that reads such a topic again starts at the position set by its auto.offset.reset.',
+  ]
   const confirmation = await confirmPlan(call, { rows, notes, objectName: groupId })
   if (confirmation === null) return 0
   const results = []

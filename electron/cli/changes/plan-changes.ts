@@ -28,7 +28,7 @@ export function planTopicChanges(
   }))
   if (partitionCount !== undefined) changes.push({ type: 'addPartitions', topic, partitionCount })
   if (changes.length === 0)
-    throw new AppError('invalid-input', 'Name a config or a number of partitions to change.')
+    throw new AppError('invalid-input', 'Specify a config or a number of partitions to change.')
   return changes
 }
 
@@ -101,12 +101,12 @@ export async function planReset({ client, connectionId, options }: ClusterContex
   if (offsets.length === 0 && strategy.type === 'shift' && rows.length > 0)
     throw new AppError(
       'not-found',
-      `Group ${groupId} has no commit there, so there is nothing to shift. Name an offset instead, as in --to ${(rows[0]?.startOffset ?? 0) + Math.max(0, strategy.by)}.`,
+      `Group ${groupId} has no committed offset there, so there is nothing to shift. Specify an offset instead, as in --to ${(rows[0]?.startOffset ?? 0) + Math.max(0, strategy.by)}.`,
     )
   if (offsets.length === 0)
     throw new AppError(
       'not-found',
-      `Group ${groupId} has no offsets to reset${plan.gaps.length > 0 ? ' in the topics that you are authorized to describe' : ''}. To create offsets, name a topic and a position.`,
+      `Group ${groupId} has no offsets to reset${plan.gaps.length > 0 ? ' in the topics that you are authorized to describe' : ''}. To create offsets, specify a topic and a position.`,
     )
   const resetTopics = offsets.map(({ topic }) => topic)
   await requirePermissions({ client, connectionId, options }, listResetPermissions(groupId, resetTopics))

@@ -30,7 +30,7 @@ export async function planPromotion(
   const notes = selected.flatMap(({ name, note }) => (note === null ? [] : `${name}: ${note}`))
   if (!choice.prunes && removals.length > 0)
     notes.push(
-      `Without --prune, what only ${choice.targetName} has stays, and nothing is stopped: ${countOf(removals.length, 'difference')} in ${formatNames(removals.map(({ name }) => name))}.`,
+      `Without --prune, objects that exist only on ${choice.targetName} are kept, and nothing is stopped: ${countOf(removals.length, 'difference')} in ${formatNames(removals.map(({ name }) => name))}.`,
     )
   if (offered.length < differences.length)
     notes.push(

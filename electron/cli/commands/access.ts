@@ -13,13 +13,16 @@ import { printObject, reportGaps, toGapList } from '../terminal/output.ts'
 
 export const access = readCommand({
   usage: 'access',
-  summary: 'show what your login may do, and write the request for more',
+  summary: 'show your permissions, and prepare a request for missing permissions',
   examples: [
     'access --connection Production',
     "access --request sizes --request 'records:payments.*' --for strimzi",
   ],
   flags: {
-    request: listFlag('LIMIT', 'print the request for an administrator that lifts this limit, or "all"'),
+    request: listFlag(
+      'LIMIT',
+      'print a request that asks an administrator to lift this limit, or "all" limits',
+    ),
     for: choiceFlag('the tool of the administrator', REQUEST_FORMATS, 'kafka-acls'),
   },
   run: async (call) => {
@@ -30,7 +33,7 @@ export const access = readCommand({
       if (unknownId !== undefined)
         throw new UsageError(`This login has no limit "${unknownId}". Run loupe access to list them.`)
       const chosen = limits.filter(({ id }) => flags.request.includes('all') || flags.request.includes(id))
-      if (chosen.length === 0) return terminal.note('This login lacks no right that Loupe needs.')
+      if (chosen.length === 0) return terminal.note('This login has every permission that Loupe needs.')
       return terminal.print(
         formatAccessRequest(chosen, { format: flags.for, principal, clusterName: connection.name }),
       )

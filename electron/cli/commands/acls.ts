@@ -37,7 +37,8 @@ const list = readCommand({
 
 const check = readCommand({
   usage: 'check',
-  summary: 'say whether a principal may do something, and why; the exit code is 1 if it may not',
+  summary:
+    'check whether a principal may perform an operation, and explain why; the exit code is 1 if it may not',
   examples: ['acls check --principal User:billing --operation Read --topic orders'],
   flags: {
     ...ACCESS_FLAGS,

@@ -38,7 +38,7 @@ export const activity = readCommand({
 
 export const undo = changeCommand({
   usage: 'undo [id]',
-  summary: 'undo the latest change, or the one with this id in loupe activity',
+  summary: 'undo the latest change, or the change with this id from loupe activity',
   examples: ['undo', 'undo 42 --connection Staging', 'undo --last 5'],
   flags: {
     force: switchFlag('undo even if the object has changed since'),

@@ -26,16 +26,19 @@ export const audit = readCommand({
     ...AUDIT_RULE_FLAGS,
     since: textFlag('TIME', 'audit only newer records'),
     wait: integerFlag(
-      'wait this long for the inputs that the application has not reached (default: 0)',
+      'wait this long for the application to reach the remaining inputs (default: 0)',
       SECONDS,
     ),
-    grace: integerFlag('how long an output may take after its input was passed (default: 10)', SECONDS),
-    allow: listFlag('OUTCOME', 'an outcome that is no failure, such as twice or removed'),
+    grace: integerFlag(
+      'how long to wait for an output after the application has passed its input (default: 10)',
+      SECONDS,
+    ),
+    allow: listFlag('OUTCOME', 'an outcome that does not count as a failure, such as twice or removed'),
     list: listFlag(
       'OUTCOME',
       `list only these records: ${AUDIT_OUTCOMES.join(', ')} (default: all but once)`,
     ),
-    limit: integerFlag('the most records listed for each outcome (default: 100)', {
+    limit: integerFlag('the maximum number of records to list for each outcome (default: 100)', {
       min: 0,
       max: MAX_LISTED_AUDIT_RECORDS,
     }),
@@ -43,7 +46,8 @@ export const audit = readCommand({
   run: async (call) => {
     const { flags, terminal } = call
     const { from, to, ...rule } = readAuditRule(flags)
-    if (from === undefined || to === undefined) throw new UsageError('Name the topics with --from and --to.')
+    if (from === undefined || to === undefined)
+      throw new UsageError('Specify the topics with --from and --to.')
     const readOutcomes = <Outcome extends string>(name: 'allow' | 'list', choices: readonly Outcome[]) =>
       flags[name].flatMap((text) => text.split(',')).map((text) => parseChoice(text, choices, `--${name}`))
     const { since } = flags
@@ -84,7 +88,7 @@ export const audit = readCommand({
       const listedCount = records.filter((record) => record.outcome === outcome).length
       if (listedCount < counts[outcome])
         terminal.note(
-          `The list has ${listedCount} of the ${counts[outcome]} records that are ${outcome}. See --limit.`,
+          `The list shows ${listedCount} of the ${counts[outcome]} records that are ${outcome}. See --limit.`,
         )
     }
     for (const note of [...describeOffsets(report.partitions), ...notes]) terminal.note(note)

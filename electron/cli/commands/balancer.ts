@@ -30,7 +30,7 @@ import { EXIT_CODES } from '../terminal/terminal.ts'
 
 const MIB = 2 ** 20
 const INTERRUPTED_ADVICE =
-  'The current wave goes on, and stays throttled. Run `loupe balancer resume` or `loupe balancer cancel`.'
+  'The current wave continues and remains throttled. Run `loupe balancer resume` or `loupe balancer cancel`.'
 const POLL_MS = 500
 
 const PACE_FLAGS = {
@@ -39,7 +39,7 @@ const PACE_FLAGS = {
     max: 1_000_000,
     placeholder: 'MIB',
   }),
-  wave: integerFlag('the replicas that are copied at the same time (default: 30)', {
+  wave: integerFlag('the number of replicas to copy at the same time (default: 30)', {
     min: 1,
     max: MAX_WAVE_REPLICAS,
   }),
@@ -47,12 +47,12 @@ const PACE_FLAGS = {
 const PLAN_FLAGS = {
   ...PACE_FLAGS,
   'ignore-racks': switchFlag('allow a partition to end up in fewer racks'),
-  'disk-limit': integerFlag('fill no disk beyond this (default: 85)', {
+  'disk-limit': integerFlag('the maximum disk usage, in percent (default: 85)', {
     min: 1,
     max: 100,
     placeholder: 'PERCENT',
   }),
-  export: switchFlag('print the plan as the JSON of kafka-reassign-partitions, and change nothing'),
+  export: switchFlag('print the plan as JSON for kafka-reassign-partitions, without changing anything'),
 }
 const SCOPE_FLAGS = {
   topic: listFlag('NAME', 'move only this topic'),
@@ -132,7 +132,7 @@ async function follow(
   { client, connectionId, terminal, backend }: ClusterCall,
   wantedState = 'done',
 ): Promise<number> {
-  const advice = backend.isApp ? 'The app goes on with the run.' : INTERRUPTED_ADVICE
+  const advice = backend.isApp ? 'The run continues in the app.' : INTERRUPTED_ADVICE
   terminal.signal.addEventListener('abort', () => terminal.note(advice), { once: true })
   for (
     let lastMessage: string | null = null;
@@ -208,7 +208,7 @@ export const balancer: CommandGroup = {
       flags: {
         ...PLAN_FLAGS,
         ...SCOPE_FLAGS,
-        tolerance: integerFlag('the distance from the average that counts as even (default: 5)', {
+        tolerance: integerFlag('the deviation from the average that still counts as balanced (default: 5)', {
           min: 1,
           max: 50,
           placeholder: 'PERCENT',
@@ -242,7 +242,7 @@ export const balancer: CommandGroup = {
     }),
     changeCommand({
       usage: 'move <topic> <partition> <brokers...>',
-      summary: 'give one partition these replicas; the first is the preferred leader',
+      summary: 'assign these replicas to a partition; the first replica is the preferred leader',
       examples: ['balancer move orders 0 4,2,3'],
       flags: PLAN_FLAGS,
       run: (call) => {
@@ -270,7 +270,7 @@ export const balancer: CommandGroup = {
     }),
     readCommand({
       usage: 'status',
-      summary: 'show the last run, and the reassignments of other tools',
+      summary: 'show the last run, and reassignments started by other tools',
       examples: ['balancer status'],
       flags: {},
       run: async (call) => {
@@ -311,11 +311,12 @@ export const balancer: CommandGroup = {
     }),
     controlCommand('pause', 'pause', 'stop after the current wave'),
     controlCommand('resume', 'resume', 'continue a run, or change its throttle'),
-    controlCommand('cancel', 'cancel', 'stop the current wave; finished moves stay'),
+    controlCommand('cancel', 'cancel', 'stop the current wave; completed moves are kept'),
     controlCommand('rollback', 'rollBack', 'move all partitions of the last run back'),
     readCommand({
       usage: 'check-stop <broker>',
-      summary: 'list the partitions that a stop of the broker would hurt; exits with 1 if there are any',
+      summary:
+        'list the partitions that would go offline or reject writes if the broker stopped; exits with 1 if there are any',
       examples: ['balancer check-stop 2'],
       flags: {},
       run: async (call) => {

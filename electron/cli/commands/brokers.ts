@@ -45,7 +45,7 @@ export const brokers: CommandGroup = {
     }),
     readCommand({
       usage: 'configs <broker>',
-      summary: 'show the configs of a broker that are not at their default',
+      summary: 'show the non-default configs of a broker',
       examples: ['brokers configs 1 --all'],
       flags: { all: switchFlag('include the defaults') },
       run: async (call) => {
@@ -66,7 +66,7 @@ export const brokers: CommandGroup = {
       examples: ['brokers alter default --config log.retention.ms=86400000 --dry-run'],
       flags: {
         config: pairsFlag('set a config'),
-        'delete-config': listFlag('NAME', 'return a config to its default'),
+        'delete-config': listFlag('NAME', 'reset a config to its default'),
       },
       run: (call) => {
         const brokerId = call.args[0] === 'default' ? null : parseBrokerId(call.args[0])
@@ -108,5 +108,5 @@ export const brokers: CommandGroup = {
 
 function parseBrokerId(text = ''): number {
   if (/^\d{1,9}$/.test(text)) return Number(text)
-  throw new UsageError(`"${text}" is not the id of a broker.`)
+  throw new UsageError(`"${text}" is not a broker id.`)
 }

@@ -14,7 +14,7 @@ import { survive } from './survive.ts'
 
 const list = readCommand({
   usage: 'list',
-  summary: 'list the applications and what is wrong with them',
+  summary: 'list the applications and their problems',
   examples: ['clients', 'clients --check', 'clients --fail-on warning --accept accepted.json'],
   flags: {
     ...LAB_FLAGS,
@@ -43,7 +43,7 @@ const list = readCommand({
     if (!call.flags.check && !check.isRequested) return 0
     if (rows.length === 0)
       call.terminal.note(
-        'No client has connected since the start or the last reset, so the check has seen nothing.',
+        'No client has connected since the start or the last reset, so there was nothing to check.',
       )
     const { hasFailed, notes } = check.judge(findings)
     for (const note of notes) call.terminal.note(note)
@@ -53,7 +53,7 @@ const list = readCommand({
 
 export const clients: CommandGroup = {
   usage: 'clients',
-  summary: 'see what applications do on a local cluster, and what is wrong with them',
+  summary: 'show what applications do on a local cluster, and their problems',
   defaultCommand: list,
   commands: [
     list,
@@ -100,7 +100,7 @@ export const clients: CommandGroup = {
     }),
     clusterCommand({
       usage: 'acls <client>',
-      summary: 'print the least permissions that an application has used, as a file for loupe apply',
+      summary: 'print the minimum permissions for what an application has done, as a file for loupe apply',
       examples: ['clients acls billing --as Role'],
       flags: { ...LAB_FLAGS, as: choiceFlag('the kind of the file', AclFileKind.options, 'KafkaUser') },
       run: async (call) => {
@@ -113,7 +113,7 @@ export const clients: CommandGroup = {
     }),
     clusterCommand({
       usage: 'assign [clients...]',
-      summary: 'join or split applications: move clients, or single parts, to the application of a name',
+      summary: 'merge or split applications: assign clients, or individual parts, to a named application',
       examples: [
         'clients assign producer --to billing',
         'clients assign --part billing-feeder --to feeder',
@@ -129,7 +129,7 @@ export const clients: CommandGroup = {
         const { to, undo, part: parts } = call.flags
         if (undo === (to !== undefined)) throw new UsageError('Pass either --to or --undo.')
         if (call.args.length + parts.length === 0)
-          throw new UsageError('Name an application, a client id or a --part.')
+          throw new UsageError('Specify an application, a client id or a --part.')
         const lab = labOfCall(call)
         await lab.clients.assign({ application: to ?? null, clients: call.args, parts })
         const names = (await lab.clients.list()).clients.flatMap(({ name, isOwn }) => (isOwn ? [] : name))

@@ -25,7 +25,7 @@ const FLAGS = { only: scopeFlag('only this scope'), ...FORMAT_FLAGS }
 
 export const compare = backendCommand({
   usage: 'compare <source> <target>',
-  summary: 'list the differences of two clusters; each is a saved connection or HOST:PORT',
+  summary: 'list the differences between two clusters; each is a saved connection or HOST:PORT',
   examples: ['compare Staging Production', "compare local Staging --only 'topic:orders.*' --exit-code"],
   flags: { ...FLAGS, 'exit-code': switchFlag(`exit with ${EXIT_CODES.drift} if there is a difference`) },
   run: async (call) => {
@@ -65,12 +65,14 @@ export const compare = backendCommand({
 
 export const promote = backendCommand({
   usage: 'promote <source> <target>',
-  summary: 'make the target like the source',
+  summary: 'make the target match the source',
   examples: ["promote Staging Production --only 'topic:orders*' --only 'schema:orders*'"],
   use: 'change',
   flags: {
     ...FLAGS,
-    prune: switchFlag('also remove what only the target has, and stop connectors; needs --only'),
+    prune: switchFlag(
+      'also remove objects that exist only on the target, and stop connectors; requires --only',
+    ),
     'broker-configs': switchFlag('also change the dynamic configs of the brokers; not with --only'),
     ...PASSWORD_FLAGS,
     ...CHANGE_FLAGS,
@@ -137,7 +139,7 @@ export const localCopy = backendCommand({
         throw new UsageError(`${extra} needs --exact and a source cluster.`)
       if (target !== undefined || flags.only.length > 0 || flags.records !== undefined)
         throw new UsageError(
-          'An exact copy starts a cluster of its own. It takes no target, --only or --records.',
+          'An exact copy starts its own cluster, so it does not accept a target, --only or --records.',
         )
       if (isFile) return openCopy(call, name)
       return (flags.exact ? copyExactly : startAgain)(call, await selectSide(call, name))

@@ -24,7 +24,10 @@ const MAX_PRINTED_PROBLEMS = 100
 const FIELDS = ['action', 'object', 'property', 'before', 'after', 'source'] as const
 
 const CONNECT_FLAGS = {
-  'connect-url': textFlag('URL', 'the Kafka Connect cluster (default: the first of the connection)'),
+  'connect-url': textFlag(
+    'URL',
+    "the Kafka Connect cluster (default: the connection's first Connect cluster)",
+  ),
 }
 export const PASSWORD_FLAGS = {
   'new-passwords': textFlag(

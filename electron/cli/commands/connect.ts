@@ -12,7 +12,7 @@ import { readUserFile } from '../terminal/read-input.ts'
 
 export const connect = plainCommand({
   usage: 'connect [worker.properties]',
-  summary: 'run Kafka Connect against any cluster; the file is that of a distributed Java worker',
+  summary: "run Kafka Connect against any cluster; the file is a distributed worker's properties file",
   examples: [
     'connect --bootstrap localhost:9092 --folder ./data',
     'connect connect-distributed.properties --plugins ./plugins',
@@ -25,7 +25,10 @@ export const connect = plainCommand({
     folder: listFlag('DIR', 'a folder whose files connectors may use'),
     plugins: textFlag('DIR', 'a folder with JavaScript plugins'),
     'java-plugin': listFlag('SOURCE', 'a Java plugin: a zip, jar, folder or GROUP:ARTIFACT:VERSION'),
-    'kafka-home': textFlag('DIR', 'a folder of Apache Kafka 4 for the Java plugins, instead of a download'),
+    'kafka-home': textFlag(
+      'DIR',
+      'an Apache Kafka 4 installation to use for Java plugins, instead of downloading it',
+    ),
     env: listFlag('NAME', 'an environment variable that configs may use as ${env:NAME}'),
     ...ADDRESS_FLAGS,
     ...SERVICE_FLAGS,

@@ -64,13 +64,16 @@ const add = backendCommand({
     ),
     environment: choiceFlag('the environment', Environment.options, 'development'),
     writes: choiceFlag(
-      'the write protection (default: read-only if the settings say so, type-name for production, else confirm)',
+      'the write protection (default: read-only if the settings say so, type-name for production, otherwise confirm)',
       Object.values(GUARD_NAMES),
       undefined,
     ),
     ...FORMAT_FLAGS,
     'dry-run': CHANGE_FLAGS['dry-run'],
-    yes: { ...CHANGE_FLAGS.yes, description: 'has no effect, because this command does not ask' },
+    yes: {
+      ...CHANGE_FLAGS.yes,
+      description: 'has no effect, because this command does not ask for confirmation',
+    },
   },
   run: async (call) => {
     const [name = ''] = call.args
@@ -80,7 +83,7 @@ const add = backendCommand({
     const usualWrites = environment === 'production' ? 'type-name' : 'confirm'
     const { writes = address.isReadOnly ? 'read-only' : usualWrites } = call.flags
     if (address.isReadOnly && writes !== 'read-only')
-      call.terminal.note(`The settings make the cluster read-only, but --writes ${writes} replaces that.`)
+      call.terminal.note(`The settings make the cluster read-only, but --writes ${writes} overrides this.`)
     if (!call.flags['dry-run'])
       await call.client.connections.save({ ...address, name, environment, guard: GUARDS[writes], color: 1 })
     const schemaRegistry = address.schemaRegistry?.replaceAll(/\/\/[^/]*@/g, '//') ?? null
@@ -124,7 +127,7 @@ const test = backendCommand({
 
 const discover = backendCommand({
   usage: 'discover',
-  summary: 'list the Kafka clusters in a context of Kubernetes',
+  summary: 'list the Kafka clusters in a Kubernetes context',
   examples: ['connections discover --kube-context staging'],
   flags: { ...KUBERNETES_FLAGS, ...FORMAT_FLAGS },
   run: async (call) => {

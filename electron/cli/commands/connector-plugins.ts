@@ -24,9 +24,12 @@ export const addPlugin = plainCommand({
   ],
   flags: {
     to: textFlag('PLUGIN', 'add the jars to this plugin, named by its source or a class'),
-    repository: textFlag('URL', 'a Maven repository that has the plugin, besides Maven Central'),
-    'java-home': textFlag('DIR', 'from now on, use this Java (default: JAVA_HOME, or the PATH)'),
-    'kafka-home': textFlag('DIR', 'from now on, use this folder of Apache Kafka 4 instead of a download'),
+    repository: textFlag('URL', 'an additional Maven repository to search, besides Maven Central'),
+    'java-home': textFlag('DIR', 'from now on, use this Java installation (default: JAVA_HOME, or the PATH)'),
+    'kafka-home': textFlag(
+      'DIR',
+      'from now on, use this Apache Kafka 4 installation instead of downloading it',
+    ),
     'heap-mb': integerFlag('from now on, give the Java worker this much heap (default: 1024)', {
       min: 128,
       max: 262_144,

@@ -23,7 +23,7 @@ const URL_FLAGS = {
 const CONFIG_FLAGS = {
   ...URL_FLAGS,
   name: textFlag('NAME', 'the name of the connector (default: the name in the file)'),
-  set: pairsFlag('a setting that replaces the one in the file'),
+  set: pairsFlag('a setting that overrides the value in the file'),
 }
 
 type ConnectCall = ClusterCall<typeof URL_FLAGS>
@@ -85,7 +85,8 @@ const plugins = readCommand({
 
 const preview = readCommand({
   usage: 'preview <file>',
-  summary: 'show real records after the converters and each transform; the exit code is 1 if one would fail',
+  summary:
+    'show real records after the converters and each transform; the exit code is 1 if a record would fail',
   examples: ['connectors preview sink.json'],
   flags: CONFIG_FLAGS,
   run: async (call) => {
@@ -134,7 +135,7 @@ const saveCommand = (name: 'create' | 'apply', summary: string) =>
       const change: ClusterChange = { type: 'saveConnector', connector, connectUrl, config, ...creation }
       const [plan] = await client.changes.preview({ connectionId, changes: [change] }, options)
       if (plan?.problem === null && plan.after === UNCHANGED_CONFIG)
-        return terminal.note(`Nothing to do: ${connector} has this config.`)
+        return terminal.note(`Nothing to do: ${connector} already has this config.`)
       const { settings, problem, offers, caveats } = await client.connect.validate(
         { connectionId, connectUrl, config },
         options,
@@ -177,7 +178,7 @@ const restart = changeCommand({
   flags: {
     ...URL_FLAGS,
     failed: switchFlag('restart only what has failed'),
-    'dismiss-warnings': switchFlag('remove its warnings, and restart all tasks'),
+    'dismiss-warnings': switchFlag("clear the connector's warnings, and restart all tasks"),
     task: integerFlag('restart only this task', { min: 0, max: 2_147_483_647 }),
   },
   run: (call) => {
@@ -192,7 +193,7 @@ const restart = changeCommand({
 
 const snapshot = changeCommand({
   usage: 'snapshot <connector> <tables...>',
-  summary: 'read captured tables again while the stream goes on; describe lists those that are not done',
+  summary: 'read captured tables again while streaming continues; describe lists the unfinished tables',
   examples: ['connectors snapshot shop-db public.refunds'],
   flags: URL_FLAGS,
   run: (call) =>
@@ -201,7 +202,7 @@ const snapshot = changeCommand({
 
 const cancelSnapshots = changeCommand({
   usage: 'cancel-snapshots <connector>',
-  summary: 'cancel the snapshots of single tables that are not done',
+  summary: 'cancel unfinished snapshots of individual tables',
   examples: ['connectors cancel-snapshots shop-db'],
   flags: URL_FLAGS,
   run: (call) => applyChanges(call, [{ type: 'connectorSnapshot', ...connectorOf(call), tables: null }]),
@@ -209,7 +210,7 @@ const cancelSnapshots = changeCommand({
 
 const remove = changeCommand({
   usage: 'delete <connector>',
-  summary: 'delete a connector; its topics and offsets stay',
+  summary: 'delete a connector; its topics and offsets are kept',
   examples: ['connectors delete shop-db --drop-slot'],
   flags: { ...URL_FLAGS, 'drop-slot': switchFlag('also drop its replication slot, which cannot be undone') },
   run: (call) =>
@@ -233,7 +234,8 @@ const offsets = readCommand({
 
 const setOffset = changeCommand({
   usage: 'set-offset <connector> <partition> <offset>',
-  summary: 'set one offset of a stopped connector; both are JSON, and the offset null removes it',
+  summary:
+    'set one offset of a stopped connector; the partition and the offset are JSON, and null removes the offset',
   examples: [
     `connectors set-offset archive '{"kafka_topic":"orders","kafka_partition":0}' '{"kafka_offset":100}'`,
   ],
@@ -266,7 +268,7 @@ export const connectors: CommandGroup = {
     saveCommand('apply', 'create a connector, or replace its config if it differs'),
     stateCommand('pause', 'PAUSED', 'pause a connector'),
     stateCommand('resume', 'RUNNING', 'resume a paused or stopped connector'),
-    stateCommand('stop', 'STOPPED', 'end the tasks of a connector, so that its offsets can be changed'),
+    stateCommand('stop', 'STOPPED', 'stop the tasks of a connector, so that its offsets can be changed'),
     restart,
     snapshot,
     cancelSnapshots,

@@ -237,7 +237,7 @@ async function createPrinter(call: ConsumeCall, choice: TopicChoice) {
   const formatLines = ({ bytes, lossyRecord }: ValueLines) => {
     if (lossyRecord !== null && !isLossReported)
       terminal.note(
-        `Raw lines have binary values as Base64, and cannot restore those that are null, empty or have several lines; the first is at offset ${lossyRecord.offset} of partition ${lossyRecord.partition}${lossyRecord.topic ? ` of ${lossyRecord.topic}` : ''}. --format bytes prints the stored bytes, and --format json what loupe import restores.`,
+        `Raw output prints binary values as Base64, and cannot preserve null, empty or multi-line values; the first such value is at offset ${lossyRecord.offset} of partition ${lossyRecord.partition}${lossyRecord.topic ? ` of ${lossyRecord.topic}` : ''}. --format bytes prints the stored bytes, and --format json prints records that loupe import can restore.`,
       )
     isLossReported ||= lossyRecord !== null
     return receiveBytes(bytes)

@@ -77,7 +77,7 @@ const PIPELINE_FLAGS = {
   set: pairsFlag('set a part'),
   transform: textFlag('SCRIPT', 'JavaScript that assigns key, value, headers or timestamp; it runs last'),
   rate: integerFlag('write at most this many records per second', { min: 1, max: 1e9 }),
-  'as-recorded': switchFlag('keep the time between the records'),
+  'as-recorded': switchFlag('preserve the time intervals between records'),
   'max-skipped': integerFlag('skip and list up to this many bad records (default: 0, stop at the first)', {
     min: 0,
     max: MAX_SKIPPED_RECORDS,
@@ -98,13 +98,16 @@ const TARGET_FLAGS = {
 
 export const copy = changeCommand({
   usage: 'copy <source> <target>',
-  summary: 'copy the records of a topic to another topic, also of another cluster',
+  summary: 'copy the records of a topic to another topic, in the same cluster or in another cluster',
   examples: [
     'copy orders orders.replay --from "2h ago" --rate 1000',
     'copy payments payments -c "Shop production" --target-connection local --hash key --mask card.number',
   ],
   flags: {
-    'target-connection': textFlag('NAME', 'the saved connection of the target (default: that of the source)'),
+    'target-connection': textFlag(
+      'NAME',
+      'the saved connection of the target (default: the source connection)',
+    ),
     'target-bootstrap': textFlag('HOST:PORT', 'the address of the target cluster'),
     'target-command-config': textFlag('FILE', 'like --command-config, for the target'),
     'target-schema-registry': textFlag('URL', 'like --schema-registry, for the target'),
@@ -149,19 +152,23 @@ export const importRecords = changeCommand({
     'kcat -C -b old:9092 -t orders -e -J | loupe import - orders --yes',
   ],
   flags: {
-    'file-format': choiceFlag('the format, if detecting it fails', ImportFormat.options, undefined),
+    'file-format': choiceFlag(
+      'the file format, if it is not detected correctly',
+      ImportFormat.options,
+      undefined,
+    ),
     'first-row': choiceFlag('what the first row of a table contains', ['names', 'data'], undefined),
-    separator: textFlag('TEXT', 'what separates the columns; \\t is a tab'),
-    'key-separator': textFlag('TEXT', 'each line is a key, this text and a value'),
+    separator: textFlag('TEXT', 'the column separator; \\t is a tab'),
+    'key-separator': textFlag('TEXT', 'split each line into a key and a value at this text'),
     sheet: textFlag('NAME', 'the sheet of a workbook (default: the first)'),
     'column-type': pairsFlag(`the type of a column: ${ColumnType.options.join(', ')}`),
-    'key-column': textFlag('NAME', 'the column or field with the key; "" for none'),
-    'value-column': textFlag('NAME', 'the same for the value; "" for the whole row'),
+    'key-column': textFlag('NAME', 'the column or field that contains the key; "" for no key'),
+    'value-column': textFlag('NAME', 'the column or field that contains the value; "" for the whole row'),
     'headers-column': textFlag('NAME', 'the same for the headers'),
     'timestamp-column': textFlag('NAME', 'the same for the timestamp'),
     'partition-column': textFlag('NAME', 'the same for the partition'),
     'key-format': choiceFlag(
-      "how to encode keys, where text ignores the topic's schema and its records",
+      "how to encode keys; text ignores the topic's schema and existing records",
       FormatName.options,
       undefined,
     ),
@@ -208,7 +215,7 @@ export const importRecords = changeCommand({
 
 export const exportRecords = clusterCommand({
   usage: 'export-records <topic> <file>',
-  summary: 'write the records of a topic to a new file, which import reads back exactly',
+  summary: 'write the records of a topic to a new file, from which import can restore them exactly',
   examples: [
     'export-records orders orders.ndjson',
     'export-records orders failed.parquet --filter "status = failed"',
@@ -216,7 +223,7 @@ export const exportRecords = clusterCommand({
   use: 'change',
   flags: {
     'file-format': choiceFlag(
-      'the format, if the extension does not name it',
+      'the file format, if the extension does not identify it',
       ExportFormat.options,
       undefined,
     ),
@@ -235,7 +242,7 @@ export const exportRecords = clusterCommand({
       (usesTabs ? 'csv' : 'ndjson')
     if (flags['file-format'] === undefined && /\.(xlsx?|avro|gz|zip|zst)$/i.test(file))
       call.terminal.note(
-        `Loupe cannot write ${path.extname(file)} files, so this one is uncompressed NDJSON. --file-format chooses another format.`,
+        `Loupe cannot write ${path.extname(file)} files, so this file is written as uncompressed NDJSON. Use --file-format to choose another format.`,
       )
     const target = {
       type: 'file',

@@ -17,17 +17,17 @@ type Page = Awaited<ReturnType<ClusterCall['client']['recovery']['deadLetters']>
 
 const MAX_LETTERS = 100_000
 const SELECTION_FLAGS = {
-  cause: textFlag('TEXT', 'only letters whose cause or message contains this text'),
+  cause: textFlag('TEXT', 'only dead letters whose cause or message contains this text'),
   record: listFlag('PARTITION:OFFSET', 'only this letter'),
 }
 
 const SEND_FLAGS = {
   ...SELECTION_FLAGS,
   to: textFlag('TOPIC', 'send to this topic instead'),
-  again: switchFlag('include letters that were sent back before'),
-  'skip-outdated': switchFlag('leave out change events and compacted records whose key has a newer record'),
-  'only-newest': switchFlag('leave out every letter whose key has a newer record, also ordinary events'),
-  'keep-timestamps': switchFlag('keep the timestamps of the letters'),
+  again: switchFlag('include dead letters that have already been sent back'),
+  'skip-outdated': switchFlag('skip change events and compacted records whose key has a newer record'),
+  'only-newest': switchFlag('skip every dead letter whose key has a newer record, including ordinary events'),
+  'keep-timestamps': switchFlag('keep the timestamps of the dead letters'),
 }
 
 type SendCall = ChangeCall<typeof SEND_FLAGS>
@@ -73,7 +73,7 @@ export const deadLetters: CommandGroup = {
             if (targetTopic !== null) return { partition, offset, targetTopic }
             throw new AppError(
               'invalid-input',
-              `The letter ${partition}:${offset} does not name its topic. Pass --to.`,
+              `The dead letter ${partition}:${offset} does not identify its original topic. Pass --to.`,
             )
           })
         const source = { connectionId, topic, topicId: letters[0]?.topicId ?? null, headerNames: null }
@@ -131,10 +131,12 @@ async function planSend({ client, flags, terminal, options }: SendCall, request:
   }))
   if (leftOut.size > 0) terminal.note(`Left out, because their key has a newer record: ${leftOut.size}.`)
   const hints = [
-    plan.outdated.length > 0 && leavesOut.length === 0 && '--skip-outdated leaves out the outdated letters.',
+    plan.outdated.length > 0 &&
+      leavesOut.length === 0 &&
+      'Use --skip-outdated to skip the outdated dead letters.',
     plan.followed.length > 0 &&
       !flags['only-newest'] &&
-      '--only-newest leaves out every letter whose key has a newer record.',
+      'Use --only-newest to skip every dead letter whose key has a newer record.',
     plan.search !== null && describeSearch(plan.search, (timeMs) => new Date(timeMs).toISOString()),
   ].flatMap((hint) => (hint === false ? [] : advice(hint)))
   return { id: plan.id, kept, rows, caveats: [...plan.caveats, ...hints] }

@@ -13,7 +13,7 @@ const WHOLE_NUMBER = { min: 0, max: 2 ** 31 - 1 }
 
 const list = readCommand({
   usage: 'list',
-  summary: 'list the fault rules with their hits',
+  summary: 'list the fault rules with their hit counts',
   examples: ['faults'],
   flags: LAB_FLAGS,
   run: async (call) => printRules(call, await labOfCall(call).faults.list()),
@@ -21,7 +21,7 @@ const list = readCommand({
 
 const add = changeCommand({
   usage: 'add',
-  summary: 'add a rule; it ends with the cluster',
+  summary: 'add a rule; it is removed when the cluster stops',
   examples: [
     'faults add --client billing --api Produce --times 1 --lose-answer',
     'faults add --api OffsetCommit --every 10 --error NOT_COORDINATOR',
@@ -34,14 +34,14 @@ const add = changeCommand({
     topic: textFlag('NAME', 'match a topic'),
     partition: integerFlag('match a partition', WHOLE_NUMBER),
     group: textFlag('ID', 'match a group'),
-    times: integerFlag('hit the next N matches (default: all)', WHOLE_NUMBER),
+    times: integerFlag('apply to the next N matching requests (default: all)', WHOLE_NUMBER),
     every: integerFlag('hit every Nth match', WHOLE_NUMBER),
-    probability: textFlag('P', 'hit each match with a probability from 0 to 1'),
+    probability: textFlag('P', 'apply to each matching request with a probability from 0 to 1'),
     seed: integerFlag('the seed of --probability (default: 1)', WHOLE_NUMBER),
-    'for-ms': integerFlag('end the rule after this time', WHOLE_NUMBER),
-    'lose-answer': switchFlag('do it, and close the connection instead of answering'),
-    disconnect: switchFlag('close the connection, and do nothing'),
-    error: textFlag('NAME', 'refuse with an error that the API can return'),
+    'for-ms': integerFlag('remove the rule after this time', WHOLE_NUMBER),
+    'lose-answer': switchFlag('process the request, then close the connection without responding'),
+    disconnect: switchFlag('close the connection without processing the request'),
+    error: textFlag('NAME', 'reject the request with an error that the API can return'),
     'delay-ms': integerFlag('answer this much later', WHOLE_NUMBER),
     'throttle-ms': integerFlag('throttle the client for this time', WHOLE_NUMBER),
     status: integerFlag('the HTTP status with which the registry fails', WHOLE_NUMBER),
@@ -87,14 +87,14 @@ const add = changeCommand({
 
 export const faults: CommandGroup = {
   usage: 'faults',
-  summary: 'make requests of applications fail on a local cluster',
+  summary: 'inject failures into application requests on a local cluster',
   defaultCommand: list,
   commands: [
     list,
     add,
     clusterCommand({
       usage: 'remove <id>',
-      summary: 'remove a rule, or with "all" every rule',
+      summary: 'remove a rule, or "all" rules',
       examples: ['faults remove all'],
       flags: LAB_FLAGS,
       run: async (call) => {

@@ -9,7 +9,7 @@ import { EXIT_CODES } from '../terminal/terminal.ts'
 
 export const health = readCommand({
   usage: 'health',
-  summary: 'list what needs attention; exit code 1 if something is broken or cannot be checked',
+  summary: 'list what needs attention; the exit code is 1 if something is broken or cannot be checked',
   examples: ['health', 'health --connection Staging --format json'],
   flags: {
     'connect-url': textFlag('URL', 'the Kafka Connect cluster to check with --bootstrap or --command-config'),

@@ -17,7 +17,7 @@ const FUNCTION_FLAGS = { functions: textFlag('DIR', 'a folder with SQL functions
 
 const run = changeCommand({
   usage: 'run [statements]',
-  summary: 'run statements, the script in --file, or a shell; the word run can be left out',
+  summary: 'run statements, the script in --file, or a shell; the word run is optional',
   examples: [
     'ksql "SELECT * FROM revenue EMIT CHANGES"',
     'ksql --file pipeline.sql --define topic=orders --yes',
@@ -38,7 +38,7 @@ const run = changeCommand({
 const test = plainCommand({
   usage: 'test <files...>',
   summary:
-    'run scripts with INSERT and ASSERT in memory, without a cluster; a folder stands for its .sql files',
+    'run scripts with INSERT and ASSERT in memory, without a cluster; for a folder, all its .sql files are run',
   examples: ['ksql test tests', 'ksql test totals.sql'],
   flags: { ...FUNCTION_FLAGS, define: KSQL_FLAGS.define },
   run: async ({ args, flags, terminal }) => {
@@ -77,7 +77,10 @@ const serve = plainCommand({
       min: 0,
       max: 65_535,
     }),
-    'service-id': textFlag('ID', 'names the topic with the statements (default: default)'),
+    'service-id': textFlag(
+      'ID',
+      'determines the name of the topic that stores the statements (default: default)',
+    ),
     ...FUNCTION_FLAGS,
     ...ADDRESS_FLAGS,
     ...SERVICE_FLAGS,

@@ -47,7 +47,7 @@ export const localClusters: CommandGroup = {
         secure: switchFlag('require TLS and a password'),
         compose: textFlag(
           'file',
-          'a Compose file, which gives the brokers, the version, the ports and the security',
+          'a Compose file, which defines the brokers, the version, the ports and the security',
         ),
       },
       run: async (call) => {
@@ -74,7 +74,7 @@ export const localClusters: CommandGroup = {
       usage: 'start [cluster]',
       summary: 'start a local cluster (default: Local cluster)',
       examples: ['local-clusters start standby', 'local-clusters start shop --take-ports'],
-      flags: { 'take-ports': switchFlag('stop the local clusters that have its ports') },
+      flags: { 'take-ports': switchFlag('stop the local clusters that use the same ports') },
       nameConnection: nameClusterOrFirst,
       run: async (call) => {
         const { connectionId, connection, flags, terminal } = call
@@ -82,7 +82,7 @@ export const localClusters: CommandGroup = {
         await localCluster.status({ connectionId }, call.options)
         const plan = {
           rows: [{ action: 'start a local cluster', object: connection.name }],
-          notes: flags['take-ports'] ? ['This stops the local clusters that have its ports.'] : [],
+          notes: flags['take-ports'] ? ['This stops the local clusters that use the same ports.'] : [],
           objectName: connection.name,
           isRoutine: true,
         }
@@ -137,7 +137,7 @@ export const snapshots: CommandGroup = {
     }),
     clusterAction(
       'snapshots save <name>',
-      { summary: 'save a snapshot; the cluster stops meanwhile' },
+      { summary: 'save a snapshot; the cluster is stopped while it is saved' },
       async (call) =>
         followJob(
           call,
@@ -206,7 +206,7 @@ function clusterAction(
 /** @throws UsageError. */
 function nameCluster([name]: readonly string[], { connection: flag }: ConnectionFlags): string | undefined {
   if (name !== undefined && flag !== undefined && name !== flag)
-    throw new UsageError('Name the cluster either as an argument or with --connection.')
+    throw new UsageError('Specify the cluster either as an argument or with --connection.')
   return name ?? flag
 }
 

@@ -7,7 +7,7 @@ import { readUserFile } from '../terminal/read-input.ts'
 
 export const mirror = plainCommand({
   usage: 'mirror <mm2.properties>',
-  summary: 'mirror topics and groups between clusters; the file is that of MirrorMaker 2',
+  summary: 'mirror topics and groups between clusters; the file is a MirrorMaker 2 properties file',
   examples: [
     'mirror mm2.properties --dry-run',
     'mirror mm2.properties',

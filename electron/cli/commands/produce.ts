@@ -37,12 +37,12 @@ import { EXIT_CODES } from '../terminal/terminal.ts'
 const FLAGS = {
   key: { ...textFlag('TEXT', 'the key of all records'), short: 'k' },
   'key-separator': {
-    ...textFlag('TEXT', 'each line is a key, this text and a value; \\t is a tab'),
+    ...textFlag('TEXT', 'split each line into a key and a value at this text; \\t is a tab'),
     short: 'K',
   },
   tombstones: switchFlag('an empty file, or a line with a key and an empty value, becomes a tombstone'),
   header: {
-    ...listFlag('NAME[=VALUE]', 'a header of all records; without =, its value is null'),
+    ...listFlag('NAME[=VALUE]', 'a header to add to every record; without =, its value is null'),
     short: 'H',
   },
   timestamp: textFlag('TIME', 'the timestamp of all records: a time, or epoch milliseconds (default: now)'),
@@ -52,11 +52,7 @@ const FLAGS = {
   },
   partitioner: PARTITIONER_FLAG,
   compression: choiceFlag('the compression', Compression.options, 'none'),
-  'key-format': choiceFlag(
-    'how to encode keys, where text ignores the schema',
-    FormatName.options,
-    undefined,
-  ),
+  'key-format': choiceFlag('how to encode keys; text ignores the schema', FormatName.options, undefined),
   'value-format': { ...choiceFlag('', FormatName.options, undefined), description: 'the same for values' },
   ...OWN_FORMAT_FLAGS,
   'ignore-rule': IGNORE_RULE_FLAG,
@@ -94,7 +90,7 @@ export const produce = changeCommand({
     if ((flags.key !== undefined && flags['key-separator'] !== undefined) || flags['key-separator'] === '')
       throw new UsageError('Use either --key, or --key-separator with at least one character.')
     if (files.length > 0 && flags['key-separator'] !== undefined)
-      throw new UsageError('A file is one value, so it takes --key and no --key-separator.')
+      throw new UsageError('Each file is sent as one value, so use --key instead of --key-separator.')
     checkFileNames(files)
     const headers = flags.header.map(parseHeader)
     const timestampMs = parseTimestamp(flags.timestamp)
@@ -310,7 +306,7 @@ async function* readFiles(
     if (encoding.value.schema !== null && /^\s*[[{]/.test(bytes.toString('latin1', 0, 400)))
       terminal.report([
         advice(
-          `A file looks like JSON, and is sent as it is. --value-format registry encodes it with the topic's schema.`,
+          "A file looks like JSON and is sent unchanged. Use --value-format registry to encode it with the topic's schema.",
           'risk',
         ),
       ])

@@ -20,7 +20,11 @@ export const restProxy = plainCommand({
       min: 0,
       max: 65_535,
     }),
-    dialect: choiceFlag('whose error codes and commits apply', DIALECTS, 'confluent'),
+    dialect: choiceFlag(
+      'the REST proxy whose error codes and commit behaviour to emulate',
+      DIALECTS,
+      'confluent',
+    ),
     'share-login': switchFlag('callers without credentials use the SASL login of --command-config'),
     ...ADDRESS_FLAGS,
     ...SERVICE_FLAGS,

@@ -43,10 +43,10 @@ export const roles: CommandGroup = {
       summary: 'create a role, or replace its permissions and update its ACLs',
       examples: ['roles set consumer --topic Read,Describe --group Read'],
       flags: {
-        topic: listFlag('OPERATIONS', 'what the role allows on topics'),
+        topic: listFlag('OPERATIONS', 'the operations that the role allows on topics'),
         group: listFlag('OPERATIONS', 'what it allows on groups'),
         'transactional-id': listFlag('OPERATIONS', 'what it allows on transactional ids'),
-        cluster: listFlag('OPERATIONS', 'what it allows on the cluster'),
+        cluster: listFlag('OPERATIONS', 'the operations that the role allows on the cluster'),
       },
       run: async (call) => {
         const read = (flag: 'topic' | 'group' | 'transactional-id' | 'cluster') =>
@@ -71,7 +71,7 @@ export const roles: CommandGroup = {
     }),
     changeCommand({
       usage: 'bind <role> <principal>',
-      summary: 'give a role to a principal, or replace the resources for which it has the role',
+      summary: 'grant a role to a principal, or replace the resources for which it has the role',
       examples: ["roles bind consumer User:billing --topic 'orders.*' --group billing"],
       flags: {
         topic: listFlag('PATTERN', 'a topic, a prefix with a final *, or * for all'),
@@ -107,7 +107,7 @@ export const roles: CommandGroup = {
     }),
     changeCommand({
       usage: 'delete <role>',
-      summary: 'delete a role and the ACLs that came from it',
+      summary: 'delete a role and the ACLs created for it',
       examples: ['roles delete consumer'],
       flags: {},
       run: (call) => save(call, null),

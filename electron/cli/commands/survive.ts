@@ -24,7 +24,7 @@ const UNPROVEN_VERDICTS = ['cannot-tell', 'not-tested'] as const
 export const survive = changeCommand({
   usage: 'survive <client>',
   summary:
-    'run faults against an application, and audit its records; exit code 1 after damage or an incomplete run',
+    'run faults against an application, and audit its records; the exit code is 1 after damage or an incomplete run',
   examples: [
     'clients survive billing --fault lost-answer --yes',
     'clients survive billing --command "java -jar billing.jar" --match orderId --fail-on cannot-tell --yes',
@@ -33,7 +33,7 @@ export const survive = changeCommand({
     ...LAB_FLAGS,
     fault: listFlag('NAME', `one of ${SURVIVAL_FAULTS.join(', ')} (default: all that are possible)`),
     timeout: integerFlag(
-      `the seconds to wait for traffic and for each recovery (default: ${DEFAULT_TIMEOUT_SECONDS})`,
+      `the number of seconds to wait for traffic and for each recovery (default: ${DEFAULT_TIMEOUT_SECONDS})`,
       {
         min: 1,
         max: 600,
@@ -43,7 +43,7 @@ export const survive = changeCommand({
     'fail-on': listFlag('VERDICT', `also exit with 1 if a row is ${UNPROVEN_VERDICTS.join(' or ')}`),
     allow: listFlag(
       'OUTCOME',
-      'with twice, an application passes if it loses nothing, as at-least-once code promises',
+      'with "twice", an application passes if it loses no records (at-least-once delivery)',
     ),
     ...AUDIT_RULE_FLAGS,
   },
@@ -88,7 +88,7 @@ function printSummary(terminal: Terminal, { audit, summary, unknowns }: Survival
     const origin =
       audit.learnedFromCount === null
         ? ''
-        : `, learned from ${audit.learnedFromCount} calm records. Change it with --match`
+        : `, learned from ${audit.learnedFromCount} records without faults. Change it with --match`
     terminal.note(`The audit paired ${describeAuditRule(audit.rule)}${origin}.`)
     for (const note of audit.notes) terminal.note(note)
   }

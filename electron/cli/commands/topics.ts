@@ -61,8 +61,8 @@ const create = changeCommand({
     'topics create a b --if-not-exists --yes',
   ],
   flags: {
-    partitions: integerFlag('the number of partitions (default: that of the brokers)', PARTITION_LIMITS),
-    'replication-factor': integerFlag('the number of replicas (default: that of the brokers)', {
+    partitions: integerFlag('the number of partitions (default: the broker default)', PARTITION_LIMITS),
+    'replication-factor': integerFlag('the number of replicas (default: the broker default)', {
       min: 1,
       max: 32_767,
     }),
@@ -77,7 +77,7 @@ const create = changeCommand({
     }
     const existingTopics = flags['if-not-exists'] ? await listTopics(call, true) : []
     const names = [...new Set(args)].filter((name) => !existingTopics.some((topic) => topic.name === name))
-    if (names.length === 0) return call.terminal.note('Nothing to do: all topics exist.')
+    if (names.length === 0) return call.terminal.note('Nothing to do: all topics already exist.')
     return applyChanges(
       call,
       names.map((topic) => ({
@@ -100,7 +100,7 @@ const alter = changeCommand({
   ],
   flags: {
     config: pairsFlag('set a config'),
-    'delete-config': listFlag('NAME', 'return a config to its default'),
+    'delete-config': listFlag('NAME', 'reset a config to its default'),
     partitions: integerFlag('the new total number of partitions', PARTITION_LIMITS),
   },
   run: (call) => {

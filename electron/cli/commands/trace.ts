@@ -16,7 +16,7 @@ export const trace = readCommand({
   flags: {
     topic: listFlag('TOPIC', 'search only this topic'),
     from: textFlag('TIME', 'search only newer records'),
-    'allow-large': switchFlag('read all records, and do not stop after 1 GiB or a minute'),
+    'allow-large': switchFlag('read all records instead of stopping after 1 GiB or one minute'),
   },
   run: async (call) => {
     const { topic: topics, from, 'allow-large': allowsLarge } = call.flags
@@ -58,7 +58,8 @@ export const trace = readCommand({
         `No key, header or field equals ${call.args[0]}${lacksNothing(caveats) ? '' : ' in the records that were read'}.`,
       )
     terminal.report(caveats)
-    if (isOverBudget) terminal.note('To read all records, pass --allow-large. --topic and --from read fewer.')
+    if (isOverBudget)
+      terminal.note('To read all records, pass --allow-large. To read fewer records, use --topic or --from.')
     return reportGaps(call, omissions)
   },
 })

@@ -58,7 +58,7 @@ export const transactions: CommandGroup = {
     }),
     changeCommand({
       usage: 'abort <topic> <partition> <producer-id>',
-      summary: 'abort a hanging transaction, which holds up read_committed consumers',
+      summary: 'abort a hanging transaction, which blocks read_committed consumers',
       examples: ['transactions abort orders 3 1007'],
       flags: {},
       run: async (call) => {

@@ -30,7 +30,7 @@ export const users: CommandGroup = {
       flags: {
         'password-file': textFlag('FILE', 'the file with the password, or - for stdin'),
         mechanism: choiceFlag(
-          'the only mechanism to set (default: SCRAM-SHA-512, and the other if the user has it)',
+          'the only mechanism to set (default: SCRAM-SHA-512, and SCRAM-SHA-256 if the user already has it)',
           ['SCRAM-SHA-512', 'SCRAM-SHA-256'],
           undefined,
         ),
@@ -39,7 +39,8 @@ export const users: CommandGroup = {
         const { 'password-file': file, mechanism } = call.flags
         if (file === undefined) throw new UsageError('Pass --password-file.')
         const password = (await readUserFile(file, call.terminal)).replace(/(?<![\r\n])[\r\n]+$/, '')
-        if (!/^.+$/.test(password)) throw new UsageError(`${file} must have one line, with the password.`)
+        if (!/^.+$/.test(password))
+          throw new UsageError(`${file} must contain only the password, on one line.`)
         const [user = ''] = call.args
         const rows = await call.client.users.list({ connectionId: call.connectionId }, call.options)
         const ownMechanisms = rows?.find(({ name }) => name === user)?.mechanisms ?? []

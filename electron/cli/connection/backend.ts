@@ -39,6 +39,6 @@ export async function openBackend(dataDirectory: string, use: BackendUse): Promi
 function otherVersionError(appVersion: string): AppError {
   return new AppError(
     'unsupported',
-    `The running app is ${appVersion}, but this command is version ${readVersion()}. Quit the app, or use the command that belongs to it.`,
+    `The running app is ${appVersion}, but this command is version ${readVersion()}. Quit the app, or use the command from the same version.`,
   )
 }

@@ -31,7 +31,7 @@ export async function readKubernetesFlags(
   const contexts = await listContexts(scope)
   if (!contexts.has(scope.context))
     throw new UsageError(
-      `Pass --kube-context with a context of kubectl. It has: ${[...contexts.keys()].join(', ') || 'none'}.`,
+      `Pass --kube-context with a kubectl context. Available contexts: ${[...contexts.keys()].join(', ') || 'none'}.`,
     )
   if (strimzi === undefined)
     return {
@@ -62,7 +62,7 @@ export async function readKubernetesFlags(
   )
   if (listener === undefined || (user !== '' && login !== undefined && listener.authentication !== login))
     throw new UsageError(
-      `Pass --strimzi ${name}/LISTENER, or a --strimzi-user that fits. The ready listeners and their logins: ${cluster.listeners.map((each) => `${each.name} (${each.authentication})`).join(', ') || 'none'}.`,
+      `Pass --strimzi ${name}/LISTENER, or a matching --strimzi-user. Ready listeners and their authentication types: ${cluster.listeners.map((each) => `${each.name} (${each.authentication})`).join(', ') || 'none'}.`,
     )
   const { bootstrapServers, security } = toListenerSettings(scope, cluster, listener)
   return { bootstrapServers, security: { ...security, kubernetes: { ...security.kubernetes, user } } }

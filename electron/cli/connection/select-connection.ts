@@ -102,11 +102,11 @@ export async function findRunningCluster({
   if (!isApp && localAddress !== null) running.push({ id: LOCAL_CONNECTION_ID, name: 'Local cluster' })
   const [first, second] = running
   if (first !== undefined && second === undefined) {
-    terminal.note(`Using ${first.name}, the local cluster that runs.`)
+    terminal.note(`Using ${first.name}, the running local cluster.`)
     return 'id' in first ? findConnection(backend, first.id) : attachProject(backend, first)
   }
   if (second !== undefined && !running.some((each) => 'id' in each && each.id === LOCAL_CONNECTION_ID)) {
-    const sentence = `Several local clusters run: ${running.map(({ name }) => name).join(', ')}. Choose one with --connection.`
+    const sentence = `Several local clusters are running: ${running.map(({ name }) => name).join(', ')}. Choose one with --connection.`
     // Without the app, `local` is only a guess at an address, which one of the projects may have.
     if (!isApp) throw new UsageError(sentence)
     terminal.note(sentence)
@@ -134,7 +134,7 @@ export function addStartHint(
   const withHint = (hint: string) =>
     new AppError(error.code, `${error.message.replace(/\.?$/, '.')} ${hint}`, { cause: error })
   if (Reflect.get(call.flags, 'ksql-url') !== undefined)
-    return withHint('Start it with `loupe ksql serve --bootstrap HOST:PORT`, or leave out --ksql-url.')
+    return withHint('Start it with `loupe ksql serve --bootstrap HOST:PORT`, or omit --ksql-url.')
   const isDefaultAddress =
     call.connectionId.startsWith(`${LOCAL_CONNECTION_ID}#`) &&
     !call.backend.isApp &&

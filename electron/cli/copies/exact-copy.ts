@@ -44,24 +44,30 @@ export const EXACT_FLAGS = {
     'with --exact: write a .loupe file instead, for "loupe cluster --from" and tests',
   ),
   overwrite: switchFlag('replace that file if it exists'),
-  group: textFlag('ID', 'with --exact: the topics of this group around its position, and its offsets'),
+  group: textFlag('ID', "with --exact: copy this group's offsets, and its topics around its position"),
   record: textFlag('TOPIC-PARTITION@OFFSET', 'with --exact: around this record'),
   since: textFlag(
     'TIME',
-    'with --exact: the period from this time on, such as 14:30, 2h or 2026-03-01T09:15Z',
+    'with --exact: copy the period that starts at this time, such as 14:30, 2h or 2026-03-01T09:15Z',
   ),
   until: textFlag('TIME', 'the end of that period (default: now)'),
-  before: integerFlag(`offsets before the position, per partition (default: ${DEFAULT_RANGE.beforeCount})`, {
-    min: 0,
-    max: MAX_RANGE_COUNT,
-  }),
-  after: integerFlag(`offsets from the position on, per partition (default: ${DEFAULT_RANGE.afterCount})`, {
-    min: 1,
-    max: MAX_RANGE_COUNT,
-  }),
-  topic: listFlag('NAME', 'a further topic; a compacted one is copied whole'),
+  before: integerFlag(
+    `the number of offsets before the position, per partition (default: ${DEFAULT_RANGE.beforeCount})`,
+    {
+      min: 0,
+      max: MAX_RANGE_COUNT,
+    },
+  ),
+  after: integerFlag(
+    `the number of offsets from the position onward, per partition (default: ${DEFAULT_RANGE.afterCount})`,
+    {
+      min: 1,
+      max: MAX_RANGE_COUNT,
+    },
+  ),
+  topic: listFlag('NAME', 'an additional topic; a compacted topic is copied in full'),
   whole: listFlag('NAME', 'a topic to copy whole'),
-  partial: listFlag('NAME', 'a compacted topic of which to copy only the range'),
+  partial: listFlag('NAME', 'a compacted topic to copy only in the selected range'),
   'internal-topics': switchFlag('also copy the internal topics of a Kafka Streams application'),
   rewind: switchFlag('start the group at the record or the period, instead of at its committed offsets'),
   'mask-all': switchFlag('mask every value, except the fields of --except; the safe choice for a file'),
@@ -69,14 +75,14 @@ export const EXACT_FLAGS = {
   'mask-names': switchFlag(
     'with --mask-all: also mask the names of fields and headers that no schema defines',
   ),
-  'keep-undecodable': switchFlag('keep, unmasked, the bytes that cannot be decoded'),
-  'no-masking': switchFlag('copy all bytes as they are; refused while masking is on'),
+  'keep-undecodable': switchFlag('keep bytes that cannot be decoded, without masking them'),
+  'no-masking': switchFlag('copy all bytes unchanged; not allowed while masking is on'),
   'schema-registry': textFlag('URL', 'with --exact: the registry of a source that is given as HOST:PORT'),
   port: integerFlag(
-    'run the cluster in this command at this port, also if the app runs; 0 picks a free one',
+    'run the cluster in this command on this port, even if the app is running; 0 picks a free port',
     { min: 0, max: 65_535 },
   ),
-  'start-again': switchFlag('return <source>, a local cluster of the app, to its exact copy'),
+  'start-again': switchFlag('reset <source>, a local cluster in the app, to its exact copy'),
 }
 
 type ExactCall = BackendCall<typeof EXACT_FLAGS & typeof FORMAT_FLAGS & typeof CHANGE_FLAGS>
@@ -92,7 +98,7 @@ export async function copyExactly(call: ExactCall, source: ConnectionProfile): P
   const { client, flags, terminal, options } = call
   const toFile = flags['to-file'] === undefined ? undefined : path.resolve(flags['to-file'])
   if (toFile !== undefined && flags.port !== undefined)
-    throw new UsageError('--to-file starts no cluster, so it takes no --port.')
+    throw new UsageError('--to-file does not start a cluster, so it cannot be combined with --port.')
   if (toFile !== undefined && fs.existsSync(toFile) && !flags.overwrite && !flags['dry-run'])
     throw new AppError('already-exists', `${toFile} exists. Pass --overwrite to replace it.`)
   const choices = readChoices(call)
@@ -108,7 +114,7 @@ export async function copyExactly(call: ExactCall, source: ConnectionProfile): P
     terminal.report(preview.caveats)
     if (!preview.isComplete)
       terminal.note(
-        'The range has more records, which can have more fields. The copy checks and lists them all.',
+        'The range contains more records, which may have other fields. The copy checks all records and lists their fields.',
       )
     if (asks && preview.undecodableCount > 0 && !keepsUndecodable)
       keepsUndecodable = isYes(
@@ -168,7 +174,7 @@ export async function startAgain(call: ExactCall, connection: ConnectionProfile)
     { ...call, connection },
     {
       rows: [{ action: 'Start again' }],
-      notes: ['This deletes all that was written after the copy.'],
+      notes: ['This deletes everything that was written after the copy.'],
       objectName: connection.name,
     },
   )
@@ -257,12 +263,12 @@ async function showPlan(
   if (flags['dry-run']) await printRows(call, [...fields, ...lists], rows)
   else terminal.printToStderr(formatTable(fields, rows))
   terminal.note(
-    `The copy has about ${countOf(plan.recordCount, 'record')}, ${formatBytes(plan.sizeBytes)}. ${sourceName} is only read.`,
+    `The copy contains about ${countOf(plan.recordCount, 'record')}, ${formatBytes(plan.sizeBytes)}. Loupe only reads from ${sourceName}.`,
   )
   const offered = plan.internalTopics.filter((name) => plan.topics.every((topic) => topic.name !== name))
   if (offered.length > 0)
     terminal.note(
-      `${flags.group} is a Kafka Streams application. For its state, pass --internal-topics: ${offered.join(', ')}.`,
+      `${flags.group} is a Kafka Streams application. To copy its state, pass --internal-topics: ${offered.join(', ')}.`,
     )
   terminal.report(plan.caveats)
 }
@@ -320,7 +326,7 @@ async function runCluster({ terminal, flags: given }: ExactCall, file: string): 
   const command = fs.realpathSync(process.argv[1] ?? '')
   const script = path.join(path.dirname(command), `cluster${path.extname(command)}`)
   const port = given.port ?? (await findPortRange('127.0.0.1', { firstPort: FIRST_PORT, count: 1 }))
-  terminal.note('The cluster runs here until Ctrl-C, and is then deleted.')
+  terminal.note('The cluster runs until you press Ctrl-C, and is then deleted.')
   terminal.allowSlowStop()
   const flags = ['--from', file, `--port=${port}`, '--control-port=0']
   return new Promise((resolve, reject) =>

@@ -10,8 +10,8 @@ import { type FlagValues, listFlag, parseChoice } from '../flags.ts'
 const SEVERITIES = ['serious', 'warning', 'hint'] as const
 
 export const CHECK_FLAGS = {
-  'fail-on': listFlag('WHAT', 'like --check, for a severity and all above it, or for a kind of finding'),
-  accept: listFlag('FILE', 'like --check, but the findings in this file pass'),
+  'fail-on': listFlag('WHAT', 'like --check, but for a severity and higher, or for one kind of finding'),
+  accept: listFlag('FILE', 'like --check, but accept the findings in this file'),
 }
 
 type CheckedFinding = Readonly<Record<'kind' | 'severity' | 'client' | 'subject', string>>

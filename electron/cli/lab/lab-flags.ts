@@ -4,7 +4,7 @@ import { integerFlag } from '../flags.ts'
 import { type ReachedLab, reachLab } from './reach-lab.ts'
 
 export const LAB_FLAGS = {
-  'control-port': integerFlag('the control port of a cluster that runs with --ephemeral', {
+  'control-port': integerFlag('the control port of a cluster started with --ephemeral', {
     min: 1,
     max: 65_535,
   }),

@@ -56,7 +56,7 @@ export async function superviseApplication<Result>(
     if (!(await waitUntil(hasStarted, limits)))
       throw new AppError(
         'timeout',
-        `The command runs, but no client named ${client} has connected. See loupe clients.`,
+        `The command is running, but no client named ${client} has connected. See loupe clients.`,
       )
     const running = run().then((result) => ({ result }))
     for (;;) {

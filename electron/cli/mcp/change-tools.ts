@@ -29,7 +29,7 @@ const AssistantRecord = RecordInput.extend({
 export const CHANGE_TOOLS: readonly Tool[] = [
   clusterTool({
     name: 'create_topic',
-    description: `Creates a topic. Counts that you omit get the defaults of the brokers. ${STAGING_TEXT}`,
+    description: `Creates a topic. If you omit a count, the broker default is used. ${STAGING_TEXT}`,
     effect: 'change',
     input: {
       topic: TopicName,
@@ -60,7 +60,7 @@ export const CHANGE_TOOLS: readonly Tool[] = [
   }),
   clusterTool({
     name: 'delete_topic',
-    description: `Deletes a topic and its records for good. ${STAGING_TEXT}`,
+    description: `Permanently deletes a topic and its records. ${STAGING_TEXT}`,
     effect: 'destroy',
     input: { topic: z.string(), dryRun },
     run: (input, target) => submitChanges(target, [{ type: 'deleteTopic', topic: input.topic }], input),
@@ -118,7 +118,7 @@ export const CHANGE_TOOLS: readonly Tool[] = [
   clusterTool({
     name: 'produce_records',
     description:
-      'Produces records to a topic of a throw-away cluster or of the local cluster. If the topic has a schema, pass JSON, which is encoded with it. Remote clusters refuse this.',
+      'Produces records to a topic of a throw-away cluster or of the local cluster. If the topic has a schema, pass JSON, which is encoded with that schema. This tool is not available for remote clusters.',
     effect: 'destroy', // a tombstone deletes its key, and a newer value replaces an older one
     input: {
       topic: z.string(),
@@ -127,7 +127,9 @@ export const CHANGE_TOOLS: readonly Tool[] = [
       literal: z
         .boolean()
         .default(false)
-        .describe("Add no envelope or type header that the topic's records have, and accept masked text"),
+        .describe(
+          "Do not add the envelope or type header that the topic's records use, and accept masked text",
+        ),
     },
     run: async ({ topic, records, partitioner, literal }, target) => {
       if (target.access !== 'apply')

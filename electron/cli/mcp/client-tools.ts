@@ -12,7 +12,7 @@ export const CLIENT_TOOLS: readonly Tool[] = [
   clusterTool({
     name: 'list_clients',
     description:
-      'Lists the applications that the brokers have seen, with their observed settings, errors and findings, and the fault rules with their hits. Each finding has its evidence and its fix. With a client, it also returns rebalances and used permissions. A remote cluster tells only the members of groups.',
+      'Lists the applications that the brokers have seen, with their observed settings, errors and findings, and the fault rules with their hit counts. Each finding includes evidence and a fix. If you specify a client, the result also includes its rebalances and the permissions that it used. A remote cluster reports only group members.',
     effect: 'read',
     input: { client: z.string().optional().describe('The name of one application') },
     run: ({ client }, target) =>
@@ -32,7 +32,7 @@ export const CLIENT_TOOLS: readonly Tool[] = [
   clusterTool({
     name: 'add_fault',
     description:
-      'Breaks requests of an application. A rule is {match:{client,api,topic,partition,group}, trigger:{times|every|probability,seed,forMs}, effect}, and all parts of match and trigger are optional. effect is "lose-answer", "disconnect", {error:NAME}, {delayMs}, {throttleMs}, or {status} for the api Registry. A one-time fault is {action:"rebalance",group}, {action:"redeliver",group,records}, {action:"fence",transactionalId} or {action:"move-leaders",topic}.',
+      'Injects failures into an application\'s requests. A rule is {match:{client,api,topic,partition,group}, trigger:{times|every|probability,seed,forMs}, effect}, and all parts of match and trigger are optional. effect is "lose-answer", "disconnect", {error:NAME}, {delayMs}, {throttleMs}, or {status} for the api Registry. A one-time fault is {action:"rebalance",group}, {action:"redeliver",group,records}, {action:"fence",transactionalId} or {action:"move-leaders",topic}.',
     effect: 'destroy',
     input: { fault: z.record(z.string(), z.unknown()).describe('A rule, or a one-time fault') },
     run: ({ fault }, target) =>
@@ -52,7 +52,7 @@ export const CLIENT_TOOLS: readonly Tool[] = [
   }),
   clusterTool({
     name: 'test_survival',
-    description: `Runs faults one by one against an application that is writing or reading, and audits its output against its input after each: lost records, duplicates and the time to recover. Only the verdict survived is a pass; cannot-tell means that loss was not checked. A crash needs the user to run loupe clients survive --command. Each fault takes several seconds. ${describeSurvivalEffects(SURVIVAL_FAULTS)}`,
+    description: `Runs faults one by one against an application that is writing or reading, and audits its output against its input after each fault: lost records, duplicates and the time to recover. Only the verdict survived is a pass; cannot-tell means that loss was not checked. To test a crash, the user must run loupe clients survive --command. Each fault takes several seconds. ${describeSurvivalEffects(SURVIVAL_FAULTS)}`,
     effect: 'destroy',
     input: {
       client: z.string().describe('A name from list_clients'),
@@ -63,8 +63,8 @@ export const CLIENT_TOOLS: readonly Tool[] = [
       allow: z
         .array(z.literal('twice'))
         .optional()
-        .describe('With twice, at-least-once code passes if it loses nothing'),
-      timeoutMs: z.int().default(30_000).describe('The wait for traffic, and for each recovery'),
+        .describe('With "twice", at-least-once code passes if it loses no records'),
+      timeoutMs: z.int().default(30_000).describe('How long to wait for traffic, and for each recovery'),
     },
     run: ({ client, ...options }, target) =>
       withOpenLab(target, async ({ clients }) => {
@@ -93,7 +93,7 @@ async function withOpenLab(target: Target, task: (lab: ReachedLab) => Promise<ob
   if (profiles.some(({ name, guard }) => name === target.name && guard !== 'open'))
     throw new AppError(
       'confirmation-required',
-      `Changes of ${target.name} need the user's consent. Use a cluster from start_cluster.`,
+      `Changes to ${target.name} need the user's consent. Use a cluster from start_cluster.`,
     )
   return withLab(target, task)
 }

@@ -27,7 +27,7 @@ export const CONNECTOR_TOOLS: readonly Tool[] = [
   clusterTool({
     name: 'explain_connector',
     description:
-      'Returns the tasks, the config without passwords and the database check of a connector. For a failure: the cause, the record, and settings that can fix it.',
+      'Returns the tasks, the config without passwords and the database check of a connector. For a failure, also returns the cause, the record, and settings that can fix it.',
     effect: 'read',
     input: { connector: ConnectorName, connectUrl },
     run: async (input, target) => {
@@ -38,7 +38,7 @@ export const CONNECTOR_TOOLS: readonly Tool[] = [
   clusterTool({
     name: 'preview_connector',
     description:
-      'Passes real records through the converters and each transform, and writes nothing. Name an existing connector, or set "topics" to try a sink that does not exist yet.',
+      'Passes real records through the converters and each transform, without writing anything. Specify an existing connector, or set "topics" to try a sink that does not exist yet.',
     effect: 'read',
     input: {
       connector: ConnectorName.optional(),
@@ -52,7 +52,7 @@ export const CONNECTOR_TOOLS: readonly Tool[] = [
         if (!PREVIEW_SETTING.test(name) || /\$\{[\w-]+:/.test(value ?? ''))
           throw new AppError(
             'invalid-input',
-            `A preview takes only topics, transforms and converters, without references. Remove ${name}.`,
+            `A preview accepts only topics, transforms and converters, without references. Remove ${name}.`,
           )
       const config = { 'connector.class': 'FileStreamSink', ...(await mergeSettings(target, input)) }
       return target.client.connect.preview(
@@ -63,7 +63,7 @@ export const CONNECTOR_TOOLS: readonly Tool[] = [
   }),
   clusterTool({
     name: 'change_connector',
-    description: `Creates, updates, pauses, resumes, stops, restarts or deletes a connector, or has change capture read tables again (snapshot). An update keeps the settings that you omit, also staged ones. ${STAGING_TEXT}`,
+    description: `Creates, updates, pauses, resumes, stops, restarts or deletes a connector, or makes a change data capture connector read tables again (snapshot). An update keeps the settings that you omit, including staged settings. ${STAGING_TEXT}`,
     effect: 'destroy',
     input: {
       connector: ConnectorName,
@@ -79,7 +79,7 @@ export const CONNECTOR_TOOLS: readonly Tool[] = [
       if (action !== 'create' && action !== 'update' && Object.keys(input.settings).length > 0)
         throw new AppError(
           'invalid-input',
-          `The action ${action} takes no settings. Update the connector first.`,
+          `The action ${action} does not accept settings. Update the connector first.`,
         )
       const staged = action === 'update' ? await findStagedSave(target, base) : undefined
       const toChange = async (): Promise<ClusterChange> => {

@@ -47,7 +47,7 @@ export const LAB_TOOLS: readonly Tool[] = [
   clusterTool({
     name: 'break_broker',
     description:
-      "Simulates a failure of one broker, or repairs it, to test how an application copes. Works on throw-away clusters and on the app's local cluster. kill is a crash, stop a clean shutdown, freeze a long pause with open connections; start and unfreeze repair. Leaders move within a few seconds; check with describe_cluster.",
+      "Simulates a failure of one broker, or repairs it, to test how an application handles it. Works on throw-away clusters and on the app's local cluster. kill simulates a crash, stop is a clean shutdown, and freeze is a long pause with open connections; start and unfreeze repair the broker. Leaders move within a few seconds; check with describe_cluster.",
     effect: 'destroy',
     input: {
       brokerId: z.int(),
@@ -65,7 +65,7 @@ export const LAB_TOOLS: readonly Tool[] = [
       if (supervisor === undefined && !isLocalId(writableId))
         throw new AppError(
           'unsupported',
-          'Only a throw-away cluster and the local clusters of the running app can be broken.',
+          'Failures can be simulated only on throw-away clusters and on the local clusters of the running app.',
         )
       if (supervisor?.hasNode(nodeId) === false)
         throw new AppError('not-found', `${name} has no broker ${nodeId}.`)

@@ -151,7 +151,7 @@ describe('a remote cluster', () => {
 
   it('is hidden until the user allows it, and then read-only', async () => {
     expect((await call('list_topics', { connection: 'Shop' })).error).toContain(
-      'No connection named Shop is open',
+      'No connection named Shop is available',
     )
     await allow('read')
     expect((await call('list_connections')).connections).toEqual([
@@ -200,7 +200,7 @@ describe('a remote cluster', () => {
       'cannot produce',
     )
     expect((await call('break_broker', { connection: 'Shop', brokerId: 1, action: 'kill' })).error).toContain(
-      'Only a throw-away',
+      'can be simulated only on throw-away clusters',
     )
     expect((await call('list_topics', { connection: 'Shop' })).topics).toHaveLength(1)
     const { value } = await app.services.changes

@@ -39,7 +39,7 @@ export const READ_TOOLS: readonly Tool[] = [
   tool({
     name: 'list_connections',
     description:
-      'Lists the Kafka clusters that you may use. With access "read" you can only read. With "stage", your changes wait for the user in the Loupe app. With "apply", they take effect at once.',
+      'Lists the Kafka clusters that you may use. With access "read" you can only read. With "stage", your changes wait for the user in the Loupe app. With "apply", they take effect immediately.',
     effect: 'read',
     input: z.strictObject({}),
     run: async (_, { backend, clusters }) => {
@@ -131,7 +131,7 @@ export const READ_TOOLS: readonly Tool[] = [
   clusterTool({
     name: 'explain_group_lag',
     description:
-      'Explains why a consumer group is behind. Watches it for a few seconds, and returns the verdict on the group and each partition (keepsUp, slow, stuck, stopped or unknown) and findings (rates, lost records) with the offsets and members.',
+      'Explains why a consumer group is behind. Watches the group for a few seconds, and returns the verdict on the group and each partition (keepsUp, slow, stuck, stopped or unknown) and findings (rates, lost records) with the offsets and members.',
     effect: 'read',
     input: {
       group: z.string(),
@@ -168,7 +168,7 @@ export const READ_TOOLS: readonly Tool[] = [
   clusterTool({
     name: 'check_schema',
     description:
-      'Checks whether the registry would accept a new version of a schema. Returns each incompatibility with its line and a fix, the changed fields, and warnings about harmful or unchecked changes. Registers nothing.',
+      'Checks whether the registry would accept a new version of a schema. Returns each incompatibility with its line and a fix, the changed fields, and warnings about harmful or unchecked changes. Does not register the schema.',
     effect: 'read',
     input: DRAFT_INPUT,
     run: async (input, target) => {
@@ -186,10 +186,13 @@ export const READ_TOOLS: readonly Tool[] = [
   clusterTool({
     name: 'describe_my_access',
     description:
-      "Shows what the connection's login may do, and which rights are missing. Use it when a result has gaps: Kafka hides what a login may not describe.",
+      "Shows what the connection's login may do, and which permissions are missing. Use it when a result has gaps: Kafka hides resources that a login is not authorized to describe.",
     effect: 'read',
     input: {
-      checkAgain: z.boolean().default(false).describe('Has no effect, because every call asks the cluster'),
+      checkAgain: z
+        .boolean()
+        .default(false)
+        .describe('Has no effect, because every call queries the cluster'),
     },
     run: async (_input, { client, connectionId, options }) => {
       const { topics, groups, ...report } = await client.access.report({ connectionId }, options)
@@ -201,7 +204,7 @@ export const READ_TOOLS: readonly Tool[] = [
   clusterTool({
     name: 'check_access',
     description:
-      'Says whether a principal may perform an operation on a resource, and which ACL decides. Use it for an authorization error.',
+      'Checks whether a principal may perform an operation on a resource, and which ACL decides. Use it to investigate an authorization error.',
     effect: 'read',
     input: { ...AccessCheckRequest.shape, host: AccessCheckRequest.shape.host.default('*') },
     run: (question, target) => checkAccess(target, question),

@@ -40,7 +40,7 @@ export const RECORD_TOOLS: readonly Tool[] = [
   clusterTool({
     name: 'search_records',
     description:
-      'Finds records in a topic, newest first, and decodes Avro, Protobuf and JSON. It joins no group and commits nothing. Sensitive fields can be masked.',
+      'Finds records in a topic, newest first, and decodes Avro, Protobuf and JSON. It does not join a group or commit offsets. Sensitive fields can be masked.',
     effect: 'read',
     input: {
       topic: z.string(),
@@ -49,7 +49,7 @@ export const RECORD_TOOLS: readonly Tool[] = [
         .max(16)
         .default([])
         .describe(
-          'All must match. A text to search for, or a condition: "key = c-1", "total > 100 and status != paid", "header source = web", "voucher exists", "note ~ ^A"',
+          'All filters must match. A text to search for, or a condition: "key = c-1", "total > 100 and status != paid", "header source = web", "voucher exists", "note ~ ^A"',
         ),
       from: z
         .string()
@@ -59,7 +59,7 @@ export const RECORD_TOOLS: readonly Tool[] = [
       readToEnd: z
         .boolean()
         .default(false)
-        .describe('With a time in to, search the whole rest of the topic for late records'),
+        .describe('If "to" is a time, search the rest of the topic for late records'),
       partitions: z.array(z.int().min(0)).default([]),
       order: z.enum(['newest', 'oldest']).default('newest'),
       limit: z.int().min(1).max(MAX_RECORDS).default(10),
@@ -68,7 +68,7 @@ export const RECORD_TOOLS: readonly Tool[] = [
         .min(1)
         .default(DEFAULT_READ_LIMIT)
         .describe(
-          'Maximum number of records to examine in order. Unless you lower it, a search for an id examines up to as many more where the id is likely',
+          'Maximum number of records to examine in order. Unless you lower it, a search for an id also examines up to the same number of records in the places where the id is likely to be',
         ),
       cursor: z
         .string()
@@ -130,7 +130,7 @@ export const RECORD_TOOLS: readonly Tool[] = [
   }),
   clusterTool({
     name: 'get_record',
-    description: 'Returns one record with its whole value. Use it when search_records has cut a value.',
+    description: 'Returns one record with its full value. Use it when search_records has truncated a value.',
     effect: 'read',
     input: { topic: z.string(), partition: z.int().min(0), offset: z.int().min(0) },
     run: async ({ topic, partition, offset }, target) => {
@@ -156,7 +156,7 @@ export const RECORD_TOOLS: readonly Tool[] = [
   clusterTool({
     name: 'trace_key',
     description:
-      'Follows one id through the topics: the records whose key, header or field equals it, oldest first, and the groups that have passed each. It reads at most 1 GiB or a minute of the newest records, and warns of the rest.',
+      'Follows one id through the topics: the records whose key, header or field equals it, oldest first, and the groups that have passed each. It reads the newest records, stops after 1 GiB or one minute, and warns if records remain unread.',
     effect: 'read',
     input: {
       value: z.string(),
@@ -168,7 +168,7 @@ export const RECORD_TOOLS: readonly Tool[] = [
   clusterTool({
     name: 'audit_topics',
     description:
-      'Compares the committed input of an application with its committed output, and lists the inputs that came out never, twice, out of order or not yet. match is key, header:NAME, a field, or SQL such as in.id = out.orderId. where is a SQL condition for the inputs that should give output. Give the consumer group, so that an unread input is not confused with a lost one. It reads the whole topics, unless since is given. A masked field cannot be matched. Only the verdict accounted-for means that both sides were seen whole; offsets says what each offset of each topic is.',
+      'Compares the committed input of an application with its committed output, and lists the inputs whose output is missing, duplicated, out of order or still pending. match is key, header:NAME, a field, or SQL such as in.id = out.orderId. where is a SQL condition for the inputs that should produce output. Specify the consumer group, so that an unread input is not confused with a lost input. It reads the whole topics, unless since is given. A masked field cannot be matched. Only the verdict accounted-for means that both sides were read completely; offsets classifies every offset of each topic.',
     effect: 'read',
     input: {
       ...AUDIT_RULE_FIELDS,
@@ -185,7 +185,7 @@ export const RECORD_TOOLS: readonly Tool[] = [
   clusterTool({
     name: 'run_sql',
     description:
-      'Runs one DuckDB SELECT over topics, to count, group or join records. Each topic is a table (quote names with dots or dashes); its columns are the fields of the value, and _key, _partition, _offset, _timestamp and _headers. The tables kafka.topics, kafka.partitions, kafka.configs, kafka.groups, kafka.acls and kafka.subjects describe the cluster. kafka.metrics (time, metric, node, item, value) and kafka.lag_history (group_id, time, lag) have what the app sampled in the last 24 hours. Masked fields are masked before the query sees them.',
+      'Runs one DuckDB SELECT over topics, to count, group or join records. Each topic is a table (quote names with dots or dashes); its columns are the fields of the value, and _key, _partition, _offset, _timestamp and _headers. The tables kafka.topics, kafka.partitions, kafka.configs, kafka.groups, kafka.acls and kafka.subjects describe the cluster. kafka.metrics (time, metric, node, item, value) and kafka.lag_history (group_id, time, lag) contain what the app sampled in the last 24 hours. Masked fields are masked before the query sees them.',
     effect: 'read',
     input: {
       query: z.string(),

@@ -104,7 +104,10 @@ async function findTarget(name: string, context: ToolContext): Promise<Target> {
   )
   // A hidden connection gets the same answer as a missing one.
   if (allowed === undefined)
-    throw new AppError('not-found', `No connection named ${name} is open to assistants. ${SETTINGS_HINT}`)
+    throw new AppError(
+      'not-found',
+      `No connection named ${name} is available to assistants. ${SETTINGS_HINT}`,
+    )
   const { id, kind } = await findConnection(backend, allowed.profile.id)
   // The default address of the local cluster belongs to another connection, which may be hidden.
   if (kind !== allowed.profile.kind) throw new AppError('not-connected', `${name} is not running.`)

@@ -28,10 +28,11 @@ export interface TopicChoice {
 export async function chooseTopics(call: ClusterCall<typeof CONSUME_FLAGS>): Promise<TopicChoice> {
   const { args, flags, terminal, connectionId, options } = call
   const source = flags['topic-pattern']
-  if (source === undefined && args.length === 0) throw new UsageError('Name a topic, or use --topic-pattern.')
+  if (source === undefined && args.length === 0)
+    throw new UsageError('Specify a topic, or use --topic-pattern.')
   const namesTopics = source !== undefined || args.length > 1
   if (namesTopics && flags.view !== undefined)
-    throw new UsageError('A view belongs to one topic. Name only that topic.')
+    throw new UsageError('A view belongs to one topic. Specify only that topic.')
   const pattern = source === undefined ? null : await compile(source)
   const list = async () =>
     (await call.backend.client.topics.list({ connectionId }, options)).filter(
@@ -41,10 +42,12 @@ export async function chooseTopics(call: ClusterCall<typeof CONSUME_FLAGS>): Pro
   const knownNames = new Set(needsList ? (await list()).map(({ name }) => name) : args)
   const names = [...new Set([...args, ...knownNames])]
   if (names.length > MAX_SCAN_TOPICS)
-    throw new UsageError(`These are ${names.length} topics. Loupe reads at most ${MAX_SCAN_TOPICS} together.`)
+    throw new UsageError(
+      `You selected ${names.length} topics. Loupe reads at most ${MAX_SCAN_TOPICS} together.`,
+    )
   const missingNames = names.filter((name) => !knownNames.has(name))
   if (pattern !== null && ![...knownNames].some((name) => pattern.matches(name))) {
-    const text = `No topic that you may see matches "${source}". The pattern must match the whole name, as "orders.*" does.`
+    const text = `No topic that you can see matches "${source}". The pattern must match the whole name, as "orders.*" does.`
     if (names.length === 0 && !flags.follow) throw new AppError('not-found', text)
     terminal.note(flags.follow ? `${text} Waiting for one.` : text)
   }

@@ -32,7 +32,7 @@ export async function consumeInGroup(call: ConsumeCall, groupId: string, { choic
   const missingCode = reportCaveats(
     call,
     missingNames.map((name) =>
-      incomplete('unreadable', `The topic ${name} does not exist, or you may not see it.`),
+      incomplete('unreadable', `The topic ${name} does not exist, or you do not have permission to see it.`),
     ),
   )
   const findMore = async (signal: AbortSignal) => (await choice.waitForNew(signal)).map(({ name }) => name)
@@ -129,19 +129,17 @@ async function readAsMember(call: ConsumeCall, member: Member): Promise<number> 
   const { isCommitted, deniedCode } = await leave()
   const exitCode = reportCaveats(call, current?.reader.caveats ?? []) || deniedCode
   if (isCommitted) return exitCode
-  terminal.note(
-    `The group ${groupId} has rebalanced before the last commit, so it will read some records again.`,
-  )
+  terminal.note(`The group ${groupId} rebalanced before the last commit, so it will read some records again.`)
   return EXIT_CODES.failed
 }
 
 /** Returns where the group starts in a partition without a committed offset. @throws UsageError. */
 function chooseStart(flags: ConsumeCall['flags'], groupId: string): 'earliest' | 'latest' {
-  if (groupId === '') throw new UsageError('--group needs the id of a group.')
+  if (groupId === '') throw new UsageError('--group needs a group id.')
   const name = SELECTING_FLAGS.find((each) => [flags[each] ?? []].flat().length > 0)
   if (name !== undefined)
     throw new UsageError(
-      `--group prints all records of its partitions, so it takes no --${name}. To read from the offsets of a group without joining it, use --from group:ID.`,
+      `--group prints all records of its partitions, so it cannot be combined with --${name}. To read from the offsets of a group without joining it, use --from group:ID.`,
     )
   if (flags.from === 'latest' || flags.from === 'end') return 'latest'
   if (['earliest', 'beginning', undefined].includes(flags.from)) return 'earliest'
@@ -174,7 +172,7 @@ async function confirmJoin(
       : start,
   }))
   const memberCount = detail?.members.length ?? 0
-  const risk = `The group ${groupId} has ${countOf(memberCount, 'member')}. Joining makes it rebalance and takes partitions from them, and they never get the records that this command prints. --from group:ID only looks.`
+  const risk = `The group ${groupId} has ${countOf(memberCount, 'member')}. Joining triggers a rebalance and takes partitions from these members, so they never receive the records that this command prints. To read without joining, use --from group:ID.`
   return confirmPlan(
     {
       ...call,

@@ -9,7 +9,7 @@ import type { ClusterContext } from '../read-cluster.ts'
 import { chooseFormats, withTopicSuggestion } from './read-records.ts'
 
 export const PARTITIONER_FLAG = choiceFlag(
-  "how a key chooses its partition; auto follows the topic's records",
+  "how keys are assigned to partitions; auto follows the topic's existing records",
   PartitionerChoice.options,
   'auto',
 )

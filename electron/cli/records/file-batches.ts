@@ -27,7 +27,8 @@ export function checkFileNames(names: readonly string[]): void {
   for (const name of names.filter((each) => each !== '-')) {
     const stats = fs.existsSync(name) ? fs.statSync(name) : null
     if (stats === null) throw new UsageError(`The file ${name} does not exist. Nothing was written.`)
-    if (stats.isDirectory()) throw new UsageError(`${name} is a folder. Name its files. Nothing was written.`)
+    if (stats.isDirectory())
+      throw new UsageError(`${name} is a folder. Specify the files in it. Nothing was written.`)
   }
 }
 
@@ -44,7 +45,7 @@ export async function* readFileBatches(
       if (isText && !isUtf8(bytes))
         throw new AppError(
           'invalid-input',
-          `${name} is not UTF-8. Without a format for values, its bytes are sent.`,
+          `${name} is not UTF-8. If you do not specify a value format, its bytes are sent unchanged.`,
         )
       files.push({ name, bytes })
       sizeBytes += bytes.length

@@ -21,7 +21,7 @@ type Template = readonly ((printed: PrintedRecord) => Buffer | string)[]
 
 const CUT_HEADER_CAVEAT = approximate(
   'converted',
-  'As in kcat, %h ends the value of a header at its first zero byte. --format json prints all of it.',
+  'As in kcat, %h ends the value of a header at its first zero byte. --format json prints the full value.',
 )
 
 const PLACEHOLDERS: Readonly<Record<string, Template[number]>> = {
@@ -69,7 +69,7 @@ function parseTemplate(text: string, terminal: Terminal): Template {
     const digits = hex ?? octal ?? decimal
     const code = digits === undefined ? 0 : Number.parseInt(digits, hex ? 16 : octal ? 8 : 10)
     if (!Number.isSafeInteger(code))
-      throw new UsageError(`"${token}" in --print is no byte. Write two hex digits, such as \\x1f.`)
+      throw new UsageError(`"${token}" in --print is not a valid byte. Write two hex digits, such as \\x1f.`)
     if (character === 'x')
       terminal.report([advice('As in kcat, \\x is a byte only before a digit. Write \\x0ff for \\xff.')])
     const literal = character === undefined ? token : (NAMED_ESCAPES[character] ?? character)
@@ -120,7 +120,7 @@ export async function createTemplatePrinter(call: TemplateCall, template: string
         valueCount + records.length >= 2
       )
         terminal.note(
-          "The values follow each other without a separator. --limit 1 prints one, and --print '%R%s' puts its length before each.",
+          "The values are printed without a separator. --limit 1 prints a single value, and --print '%R%s' prefixes each value with its length.",
         )
       valueCount += records.length
       const bytes = Buffer.concat(

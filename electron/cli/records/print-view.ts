@@ -95,7 +95,7 @@ export function createViewFormatter({ flags }: PrintCall, { columns }: SavedView
         : []),
       ...(counts.withoutFields > 0
         ? [
-            `The value of ${countOf(counts.withoutFields, 'record')} is a tombstone or no JSON object, so its fields are empty. --format json shows it.`,
+            `The value of ${countOf(counts.withoutFields, 'record')} is a tombstone or is not a JSON object, so its fields are empty. --format json shows it.`,
           ]
         : []),
     ],

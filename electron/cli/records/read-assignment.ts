@@ -122,7 +122,7 @@ export class AssignmentReader {
       this.#checkpoints = []
       throw new AppError(
         'not-found',
-        'A log was truncated or restored during the read. Run the command again to continue at the offsets that the group has now.',
+        "A log was truncated or restored during the read. Run the command again to continue at the group's current offsets.",
       )
     }
     this.caveats = caveats

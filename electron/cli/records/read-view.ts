@@ -79,7 +79,7 @@ export async function applyView(
   if (scan.predicate !== '' && input.predicate !== '')
     throw new AppError(
       'invalid-input',
-      `The view "${name}" has a JavaScript condition, so --where cannot add one.`,
+      `The view "${name}" already has a JavaScript condition, so it cannot be combined with --where.`,
     )
   return {
     ...scan,

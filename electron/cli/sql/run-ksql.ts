@@ -18,7 +18,10 @@ export const KSQL_FLAGS = {
   file: textFlag('FILE', 'a script; - reads it from stdin'),
   define: pairsFlag('the value of ${NAME}'),
   latest: switchFlag('queries read only new records, instead of starting at the beginning'),
-  'ksql-url': textFlag('URL', 'with --bootstrap: the server that `loupe ksql serve` or `loupe cluster` runs'),
+  'ksql-url': textFlag(
+    'URL',
+    'with --bootstrap: the server that `loupe ksql serve` or `loupe cluster` starts',
+  ),
 }
 
 export type KsqlCall = ChangeCall<typeof KSQL_FLAGS>

@@ -70,7 +70,7 @@ const CASES: readonly Case[] = [
       }`,
     stuckAt: 'dropped',
     signal: 'SIGTERM',
-    lastWords: 'The change may be applied in part.',
+    lastWords: 'The change may be only partly applied.',
   },
 ]
 

@@ -149,14 +149,14 @@ export class Terminal {
   /** From here on, a stop has no deadline, because a service saves its positions or deletes its data at its end. */
   allowSlowStop(): void {
     this.deadline.lift()
-    const note = () => this.note('Still stopping, so that nothing is lost. Press Ctrl-C again to quit.')
+    const note = () => this.note('Still shutting down safely. Press Ctrl-C again to quit.')
     this.signal.addEventListener('abort', () => setTimeout(note, REPEATED_SIGNAL_MS * 2).unref())
   }
 
   #interrupt(): void {
     this.deadline.start()
     if (this.#stop === null) {
-      this.note(this.#isChanging ? 'Finishing the change that has started.' : 'Interrupted.')
+      this.note(this.#isChanging ? 'Finishing the change that is in progress.' : 'Interrupted.')
       this.#abort('interrupted')
     } else if (performance.now() - this.#stop.atMs > REPEATED_SIGNAL_MS) {
       this.#reportCutOff()
@@ -167,7 +167,7 @@ export class Terminal {
   #reportCutOff(): void {
     this.note(
       this.#isChanging
-        ? 'The change may be applied in part. Check the cluster.'
+        ? 'The change may be only partly applied. Check the cluster.'
         : 'Quit without finishing. The output may be incomplete.',
     )
   }

@@ -174,7 +174,8 @@ export async function readTopicStats(
 
 /** Returns why the topic can have fewer records than offsets, or null. */
 function explainOffsetGaps(cleanupPolicy: string | null, hasTransactions: boolean): string | null {
-  if (cleanupPolicy?.includes('compact')) return 'These are offsets, and compaction removes records.'
+  if (cleanupPolicy?.includes('compact'))
+    return 'These numbers count offsets. Compaction removes records, so there may be fewer records.'
   if (cleanupPolicy === null)
     return 'These are offsets, and Loupe could not read whether the topic is compacted.'
   return hasTransactions
