@@ -83,7 +83,7 @@ function TrafficPanel({
         </PlainTable>
         <p className="secondary">
           The total is {plural(traffic.total.requestCount, 'request')} and{' '}
-          {formatBytes(traffic.total.sizeBytes)}, counted from <Timestamp ms={traffic.sinceMs} form="ago" />.
+          {formatBytes(traffic.total.sizeBytes)}, counted since <Timestamp ms={traffic.sinceMs} form="ago" />.
           {roundMs > 0 &&
             ` Because the cluster is large, Loupe reads all of it only every ${formatDuration(roundMs)}.`}
         </p>

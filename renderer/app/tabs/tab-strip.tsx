@@ -180,7 +180,7 @@ function tabMenuEntries(
     {
       id: 'keep',
       label: 'Keep open',
-      disabledReason: tab.isPreview ? null : 'This tab already stays open.',
+      disabledReason: tab.isPreview ? null : 'This tab is already kept open.',
       onSelect: () => keepTabOpen(tab.path),
     },
     linkEntry,

@@ -42,7 +42,7 @@ export function useClusterHealth() {
             ...[
               (services.isError || services.data?.isLoading) &&
                 'Connectors and queries have not been checked yet.',
-              groupStats.isPending && 'Lag is not checked yet.',
+              groupStats.isPending && 'Lag has not been checked yet.',
               groupStats.isError && `Lag was not checked. ${errorMessage(groupStats.error)}`,
               alerts.isError && 'Alerts were not checked.',
             ].flatMap((message) => (message ? incomplete('unknown', message) : [])),

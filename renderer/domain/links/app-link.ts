@@ -124,7 +124,7 @@ export function parseLink(text: string): ParsedLink {
   if (path === undefined)
     return { problem: 'The link does not have the form loupe://cluster/CLUSTER-ID/PAGE.' }
   const names = decodeAll([clusterText ?? '', ...path.split('/')])
-  if (names === null || decodeAll([query]) === null) return { problem: 'It is damaged or incomplete.' }
+  if (names === null || decodeAll([query]) === null) return { problem: 'The link is damaged or incomplete.' }
   const [clusterId = '', ...segments] = names
   const pattern = (clusterText === undefined ? APP_PAGES : CLUSTER_PAGES)
     .map((page) => page.split('/'))

@@ -54,7 +54,8 @@ export function useCopyLink(): (source: LinkSource) => void {
         return refuse(
           `The link would be longer than ${formatInteger(MAX_LINK_CHARACTERS)} characters. Shorten the filter, or ${splitTopics(target.params['topic'] ?? '') ? 'read fewer topics' : 'save it as a view and export that'}.`,
         )
-      const masking = isMasking && privateText !== null ? [`It contains ${privateText}, without a mask.`] : []
+      const masking =
+        isMasking && privateText !== null ? [`The link contains ${privateText} without masking.`] : []
       const text = [...notes, ...masking].join(' ')
       void copyText(link).then((isCopied) => {
         if (isCopied) noteStore.set(text === '' ? null : { title: 'The link is copied.', text })

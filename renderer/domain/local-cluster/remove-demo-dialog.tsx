@@ -25,7 +25,7 @@ export function RemoveDemoDialog({
   if (removal.isSuccess)
     return (
       <Dialog isOpen isTextOnly title="The demo shop is removed" onClose={onClose}>
-        <p>Loupe kept what you have built on: {removal.data.kept.join(', ')}.</p>
+        <p>Loupe kept the objects that your work depends on: {removal.data.kept.join(', ')}.</p>
         <p>
           A topic that is kept still contains the shop’s records. To remove them, delete the topic or its
           records.

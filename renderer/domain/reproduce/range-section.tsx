@@ -75,8 +75,7 @@ export function RangeSection({ draft, onChange, plan, isGroupFixed }: RangeSecti
       ) : (
         <div className="row reproduce-fields">
           Take {count('beforeCount', 'Records before')} records before it and{' '}
-          {count('afterCount', 'Records from it on')}
-          from it on, in each partition.
+          {count('afterCount', 'Records from it on')}from it onward, in each partition.
         </div>
       )}
       <div className="row reproduce-fields">

@@ -114,7 +114,7 @@ export function ReproduceDialog({
             <div className="reproduce-total">
               <strong role="status">
                 {shown &&
-                  `The copy has about ${plural(shown.recordCount, 'record')}, ${formatBytes(shown.sizeBytes)}.`}
+                  `The copy contains about ${plural(shown.recordCount, 'record')}, ${formatBytes(shown.sizeBytes)}.`}
               </strong>
               <span className="secondary">
                 <Lock size={12} aria-hidden="true" /> Loupe only reads from {sourceName}. It does not join a

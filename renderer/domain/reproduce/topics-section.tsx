@@ -74,7 +74,7 @@ export function TopicsSection({
     <section className="reproduce-section" aria-label="Further topics">
       <div className="row">
         <h3 className="nowrap">Further topics</h3>
-        <span className="secondary fill">Compacted ones are copied whole.</span>
+        <span className="secondary fill">Compacted topics are copied in full.</span>
         <SelectField
           ariaLabel="Add a topic"
           width={170}

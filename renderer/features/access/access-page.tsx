@@ -158,7 +158,7 @@ function LimitEffect({ limit, report }: { readonly limit: AccessLimit; readonly 
 
 function describeAccess({ allowsEverything, topics }: AccessReport): string {
   if (allowsEverything) return 'This cluster allows everything.'
-  if (topics.length === 0) return 'You see no topic.'
+  if (topics.length === 0) return 'You cannot see any topics.'
   if (topics.some(({ operations }) => operations === null))
     return 'The brokers do not report your permissions.'
   const count = (operation: AclOperation) =>

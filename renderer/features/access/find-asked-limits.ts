@@ -22,7 +22,7 @@ export function findAskedLimits(limits: readonly AccessLimit[], { ask, operation
   const refused = {
     id: 'refused',
     title: `The ${type} ${name}`,
-    effect: 'The cluster has refused it.',
+    effect: 'The cluster rejected the request.',
     right,
   }
   return { limits: [refused, ...limits], ids: [...ids, refused.id] }

@@ -75,7 +75,7 @@ function RowGroup({
         <tr>
           {head}
           <td colSpan={3} className="muted">
-            This login sees no {type}.
+            This login cannot see any {type}.
           </td>
         </tr>
       )}

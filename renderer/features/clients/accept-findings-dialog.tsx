@@ -50,7 +50,9 @@ export function AcceptFindingsDialog({
         <DialogFooter
           confirmLabel="Save file"
           cancelLabel="Close"
-          disabledReason={accepted.some(({ reason }) => reason === '') ? 'Give each finding a reason.' : null}
+          disabledReason={
+            accepted.some(({ reason }) => reason === '') ? 'Enter a reason for each finding.' : null
+          }
           onCancel={onClose}
           onConfirm={() => saveFile(FILE_NAME, formatAcceptedFindings(accepted))}
         />

@@ -113,7 +113,7 @@ export function ApplicationList({
         {ownRows.length > 0 && (
           <Fold
             title={`Loupe’s own clients (${ownRows.length})`}
-            summary="Only their writes are observed. Fault rules never match them."
+            summary="Loupe observes only their writes. Fault rules never match them."
           >
             {renderTable('Own clients', ownRows)}
           </Fold>

@@ -25,7 +25,7 @@ export function ObservedSettings({ application }: { readonly application: Applic
       remark:
         transactionalIds.length > 0
           ? 'With transactions'
-          : settings.idempotence?.includes('off') && 'A retry can write twice',
+          : settings.idempotence?.includes('off') && 'A retry can write duplicates',
     },
     { name: 'Compression', value: join(settings.compression) },
     {

@@ -140,7 +140,7 @@ export function RequestPanel({ client, heldPeriod, onHold, onFail }: RequestPane
           error={query.isError ? <LoadFailure what="the requests" error={query.error} /> : undefined}
           empty={
             <EmptyState title="No requests">
-              Each broker keeps only its newest requests. Older periods keep their counts.
+              Each broker keeps only its newest requests. For older periods, only the counts are kept.
             </EmptyState>
           }
         />

@@ -30,7 +30,7 @@ export const FAULT_TEXTS: Readonly<Record<SurvivalFault, { readonly title: strin
     rebalance: { title: 'Forced rebalance', plan: 'Removes one instance from its group' },
     crash: {
       title: 'Crash and restart',
-      plan: 'To let Loupe kill and restart it, run loupe clients survive with --command.',
+      plan: 'To let Loupe kill and restart the application, run loupe clients survive with --command.',
     },
     redelivery: {
       title: 'Redelivery',
@@ -136,7 +136,7 @@ export function ResultRow({ row, onOpen, onSelect }: ResultRowProps) {
                     <SettingBox setting={fix.setting} />
                   </span>
                 ))}
-                <small>The brokers delivered {formatInteger(row.readAgainCount)} of its records again.</small>
+                <small>The brokers redelivered {formatInteger(row.readAgainCount)} of its records.</small>
                 <span className="row">
                   <Button isSmall onClick={() => onOpen(period)}>
                     Requests

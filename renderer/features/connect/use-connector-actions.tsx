@@ -11,11 +11,11 @@ import { SnapshotDialog } from './snapshot-dialog.tsx'
 
 /** The label, the consequence and the change of each action. */
 export const ACTIONS = {
-  resume: ['Resume', 'continues at its offsets.', { type: 'connectorState', state: 'RUNNING' }],
+  resume: ['Resume', 'resumes from its offsets.', { type: 'connectorState', state: 'RUNNING' }],
   pause: ['Pause', 'moves no records until you resume it.', { type: 'connectorState', state: 'PAUSED' }],
   stop: [
     'Stop',
-    'ends its tasks. You can then edit its offsets.',
+    'stops its tasks. You can then edit its offsets.',
     { type: 'connectorState', state: 'STOPPED' },
   ],
   restartFailed: [

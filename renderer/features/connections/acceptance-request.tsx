@@ -27,7 +27,7 @@ export function AcceptanceRequest({
         </p>
       ))}
       <p>Your credentials are then sent to {receivers.filter(Boolean).join(', ') || 'the brokers'}.</p>
-      <p className="muted">Accept only if you trust the source of these settings.</p>
+      <p className="muted">Accept them only if you trust the source of these settings.</p>
       <div className="row">
         <Button onClick={onAccept}>Accept and test</Button>
       </div>

@@ -71,7 +71,7 @@ export function ProgressPane({
           </span>
           .{isActive && ' The copy continues if you close this tab.'}
           {spec.target.type === 'file' && ` The file is ${spec.target.path}.`}
-          {state === 'cancelled' && ' The written records stay.'}
+          {state === 'cancelled' && ' The written records are kept.'}
         </p>
         <Notices
           problem={state === 'failed' ? message : null}

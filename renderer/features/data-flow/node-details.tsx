@@ -35,7 +35,7 @@ const CHART_GAP_MS = 60_000
 const KIND_NOTES: Partial<Record<GraphNode['kind'], string>> = {
   unknown:
     'Kafka identifies a producer only if it uses transactions. A local cluster also identifies producers that have written since it started. These topics contain records, but Loupe cannot identify their producers.',
-  producer: 'Named by its transactional id.',
+  producer: 'Identified by its transactional id.',
   application: 'Kafka reveals its output topics only if it uses transactions.',
 }
 

@@ -81,7 +81,9 @@ export function LetterInspector({ location, newer, onSend }: LetterInspectorProp
               {reproduce.isError && <p role="alert">{errorMessage(reproduce.error)}</p>}
               {newer !== undefined && (
                 <p>
-                  {newer.isOutdated ? 'This letter is outdated.' : 'A newer record with this key exists.'}{' '}
+                  {newer.isOutdated
+                    ? 'This dead letter is outdated.'
+                    : 'A newer record with this key exists.'}{' '}
                   <PageLink
                     className="object-link"
                     to={linkToRecord({ ...newer, connectionId: location.connectionId })}

@@ -195,7 +195,7 @@ function PartitionLag({
     const figure = withDoubt(
       exactFigure(logCount, 0),
       'atMost',
-      'The group has no committed offset here. It may not have read any record.',
+      'The group has no committed offset here. It may not have read any records.',
     )
     return <FigureValue figure={figure} format={formatLag} />
   }

@@ -45,7 +45,7 @@ export function TopologyTab({
         title="Tasks"
         help={
           members.length === 0
-            ? 'The application does not run.'
+            ? 'The application is not running.'
             : 'The task 1_0 is partition 0 of subtopology 1.'
         }
       >

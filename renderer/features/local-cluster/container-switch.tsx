@@ -62,7 +62,7 @@ function ContainerDialog({
       {wantsAccess && (
         <>
           <p className="secondary">
-            The brokers and the schema registry get a second port, which containers reach at{' '}
+            The brokers and the schema registry open a second port, which containers reach at{' '}
             <span className="mono">host.docker.internal</span>. Programs on this machine keep their addresses.
           </p>
           <Segmented

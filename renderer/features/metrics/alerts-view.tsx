@@ -53,7 +53,7 @@ export function AlertsView({
       <PageScroll>
         <div className="row">
           <p className="fill secondary">
-            Alerts work only while Loupe runs and has this connection open.{' '}
+            Alerts work only while Loupe is running and this connection is open.{' '}
             {listing.hasDesktopNotifications
               ? 'They appear as desktop notifications.'
               : 'Desktop notifications need the desktop app.'}

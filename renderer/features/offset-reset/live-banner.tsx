@@ -43,7 +43,7 @@ export function LiveBanner({ members, reset, hasMoved, isNewGroup, caveats }: Li
   if (hasMoved && members.length === 0)
     return (
       <Banner tone="notice" title="The offsets have changed since the reset:">
-        a consumer without membership, such as Flink, overwrites a reset unless you stop it first
+        a consumer that does not join the group, such as Flink, overwrites a reset unless you stop it first
       </Banner>
     )
   const risks = caveats?.filter(({ effect }) => effect !== 'advice') ?? []
@@ -63,7 +63,7 @@ export function LiveBanner({ members, reset, hasMoved, isNewGroup, caveats }: Li
         aside={`Snapshot: before the reset, ${time}`}
       >
         {members.length === 0
-          ? 'Undo works until a consumer connects'
+          ? 'Undo is available until a consumer connects'
           : 'A consumer is connected, so the reset cannot be undone'}
       </Banner>
     )

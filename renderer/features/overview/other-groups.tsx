@@ -71,7 +71,7 @@ export function OtherGroups({ stats, groups, unreachableBrokerIds, gaps }: Other
         <p className="overview-none">
           {refusal === null
             ? 'No consumer groups yet. A group appears when a consumer commits an offset.'
-            : 'You see no consumer group.'}
+            : 'You cannot see any consumer groups.'}
         </p>
       )}
       {stats?.length === 0 && Boolean(groups?.length) && (

@@ -78,7 +78,7 @@ export function TopicTable({ topics, error, statsByName, names, written, hiddenR
       </PlainTable>
       {topics?.length === 0 && (
         <p className="overview-none">
-          {hiddenReason === null ? 'No topics yet.' : 'You see no topic.'}{' '}
+          {hiddenReason === null ? 'No topics yet.' : 'You cannot see any topics.'}{' '}
           <PageLink to={routes.topics(connectionId, { dialog: 'create' })}>New topic</PageLink>
         </p>
       )}

@@ -107,7 +107,7 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
       <p className="secondary" role="status">
         {isChecking
           ? `Checking ${plural(rowCount, 'row')}…`
-          : planReason === null && 'All rows fit the topic.'}
+          : planReason === null && 'All rows are valid for the topic.'}
       </p>
       {(isLiteral || plan?.caveats.some(({ code }) => code.startsWith('guessed'))) && (
         <Checkbox

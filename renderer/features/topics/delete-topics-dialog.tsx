@@ -114,7 +114,7 @@ export function DeleteTopicsDialog({ names, onClose, onDeleted }: DeleteTopicsDi
 function describeUses(usedCount: number, topicCount: number): string {
   if (usedCount === 0)
     return `No group reads ${topicCount === 1 ? 'it' : 'them'}, and there are no records from the last 24 hours.`
-  return topicCount === 1 ? '' : `Read the warnings of ${usedCount} of the ${topicCount} topics.`
+  return topicCount === 1 ? '' : `Review the warnings for ${usedCount} of the ${topicCount} topics.`
 }
 
 function TopicList({

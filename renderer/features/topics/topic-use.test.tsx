@@ -28,7 +28,7 @@ it('warns before a deletion that a topic may be in use', async () => {
     },
   })
   await expect.element(screen.getByText(USE)).toBeVisible()
-  await expect.element(screen.getByText('Read the warnings of 1 of the 2 topics.')).toBeVisible()
+  await expect.element(screen.getByText('Review the warnings for 1 of the 2 topics.')).toBeVisible()
 })
 
 it('says that it could not look for the users of a topic', async () => {

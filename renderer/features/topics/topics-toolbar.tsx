@@ -78,7 +78,7 @@ export function TopicsToolbar(props: TopicsToolbarProps) {
       </div>
       {lagGap !== undefined && (
         <Notice role="status">
-          These topics may be in use, because Loupe has not seen all groups. {lagGap}
+          These topics may be in use, because Loupe could not check all groups. {lagGap}
         </Notice>
       )}
     </>

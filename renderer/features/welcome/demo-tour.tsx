@@ -114,7 +114,7 @@ export function DemoTour({ status }: { readonly status: LocalClusterStatus }) {
         <PageLink {...linkProps(routes.group(connectionId, DEMO_GROUPS.analytics, { dialog: 'reproduce' }))}>
           reproduce its slow consumer
         </PageLink>{' '}
-        in a cluster of its own, at the same offsets. Its topics keep records for {DEMO_RETENTION_MINUTES}{' '}
+        in a separate cluster, at the same offsets. Its topics keep records for {DEMO_RETENTION_MINUTES}{' '}
         minutes. Find this page again under Help.
       </p>
       {isRemoving && <RemoveDemoDialog status={status} onClose={() => setRemoving(false)} />}

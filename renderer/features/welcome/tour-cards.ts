@@ -54,7 +54,7 @@ export const TOUR_CARDS = [
   },
   {
     title: 'Break an application on purpose',
-    text: 'Seven faults, and a report of what it survived.',
+    text: 'Run seven faults and see which ones it survives.',
     action: 'Open “Does it survive?”',
     Icon: Zap,
     Preview: FaultsPreview,

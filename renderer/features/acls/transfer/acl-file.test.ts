@@ -63,7 +63,7 @@ it('reads a multi-line command with the --consumer option', () => {
 
 it.each([
   ['kafka-acls --remove --allow-principal User:a --topic t', '--remove'],
-  ['kafka-acls --add --topic t', 'needs --add, a principal'],
+  ['kafka-acls --add --topic t', 'must include --add, a principal'],
   [
     'KafkaPrincipal,ResourceType,ResourceName,Operation,PermissionType\nUser:a,Topic,t,Fly,Allow',
     'Line 2 has no valid operation',

@@ -178,14 +178,14 @@ function Summary(
             label="Export plan"
             entries={[
               exportEntry('to', 'For kafka-reassign-partitions', 'reassignment.json'),
-              exportEntry('from', 'The current replicas, to roll back', 'rollback.json'),
+              exportEntry('from', 'The current replicas, for a rollback', 'rollback.json'),
             ]}
           >
             <Button>Export plan</Button>
           </MenuButton>
           <Button
             variant="primary"
-            disabledReason={isStale ? 'The plan is being made.' : readOnlyReason}
+            disabledReason={isStale ? 'Creating the plan.' : readOnlyReason}
             onClick={() => setIsReviewing(true)}
           >
             Review and start

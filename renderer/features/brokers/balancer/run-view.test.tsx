@@ -57,6 +57,6 @@ it.each([
   { state: 'done', finishedCount: 2, message: 'Broker 1 is not empty.' },
 ] as const)('does not show the planned load as the result, with %o', async (run) => {
   await show({ ...run, stopsFor: null })
-  await expect.element(page.getByText(/did not go as planned/)).toBeVisible()
+  await expect.element(page.getByText(/did not complete as planned/)).toBeVisible()
   expect(page.getByText(/before → /).elements()).toEqual([])
 })

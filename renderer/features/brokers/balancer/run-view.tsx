@@ -23,7 +23,7 @@ import { PaceFields } from './pace-fields.tsx'
 type Action = Parameters<AppClient['balancer']['control']>[0]['action']
 
 const ACTIONS: Readonly<Record<Action, readonly [label: string, description: string]>> = {
-  pause: ['Pause', 'The current wave finishes, and the throttles are restored.'],
+  pause: ['Pause', 'The current wave finishes, and the previous throttles are restored.'],
   resume: ['Resume', 'The run continues with its next move.'],
   cancel: [
     'Cancel the run',
@@ -148,7 +148,7 @@ export function RunView({ run, onChanged }: { readonly run: BalanceRun; readonly
       </div>
       {missedPlan ? (
         <Notice tone="neutral">
-          The run did not go as planned. The replica map shows what each broker holds.
+          The run did not complete as planned. The replica map shows what each broker holds.
         </Notice>
       ) : (
         <LoadTable brokers={run.brokers} afterLabel={hasEnded ? 'after' : 'planned'} />

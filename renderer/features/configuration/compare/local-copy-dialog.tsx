@@ -109,7 +109,7 @@ export function LocalCopyDialog({ onClose }: { readonly onClose: () => void }) {
         label="Only"
         isData
         placeholder={SCOPES_EXAMPLE}
-        help="Leave it empty for everything."
+        help="Leave empty to include everything."
         value={scopeText}
         onChange={setScopeText}
       />

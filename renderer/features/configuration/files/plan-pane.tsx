@@ -87,7 +87,7 @@ export function PlanPane({
 
 function findObstacle({ plan, isOutdated, isFetching }: Planning): string | null {
   if (plan === undefined || isOutdated || isFetching) return 'Plan first.'
-  if (plan.problems.length > 0) return 'Solve the problems first.'
+  if (plan.problems.length > 0) return 'Fix the problems first.'
   return plan.steps.length === 0 ? 'The plan has no changes.' : null
 }
 

@@ -148,7 +148,7 @@ function PluginRow({ plugin, onChoose }: { readonly plugin: JavaPlugin; readonly
             onCancel={close}
             onConfirm={() => remove.mutate()}
           >
-            Connectors that need {source} fail on every cluster, and keep their configs and offsets.{' '}
+            Connectors that need {source} will fail on every cluster, but keep their configs and offsets.{' '}
             {connectors.length > 0 && `Here: ${connectors.join(', ')}.`}
           </ConfirmDialog>
         )}

@@ -58,7 +58,7 @@ export function JavaWorkerBar({ status }: { readonly status: JavaStatus }) {
       {running && (
         <Button
           isSmall
-          disabledReason={isUsed ? 'It stops by itself after you pause its connectors.' : null}
+          disabledReason={isUsed ? 'It stops automatically after you pause its connectors.' : null}
           onClick={() => control.mutate('stop')}
         >
           Stop

@@ -29,7 +29,7 @@ export function GroupTable({ mirror, status }: { readonly mirror: Mirror; readon
         <span className="muted truncate">
           {status.groups.length === 0
             ? 'No group has offsets in these topics'
-            : `Where each group would continue on ${targetName}. The mirror ${mirror.syncsGroupOffsets ? 'commits' : 'does not commit'} them there.`}
+            : `Where each group would resume on ${targetName}. The mirror ${mirror.syncsGroupOffsets ? 'commits' : 'does not commit'} them there.`}
         </span>
       </div>
       {status.groups.length > 0 && (

@@ -60,7 +60,7 @@ export function MirrorActions({ mirror, address, drills }: MirrorActionsProps) {
     {
       id: 'drill',
       label: 'Run a drill that stops the source',
-      disabledReason: isLocal ? busyReason : 'Only between two local clusters.',
+      disabledReason: isLocal ? busyReason : 'Available only between two local clusters.',
       onSelect: () => setDialog('drill'),
     },
     {

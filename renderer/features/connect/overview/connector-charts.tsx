@@ -49,7 +49,7 @@ export function ConnectorCharts({
         note={
           hasCounts
             ? `${plural(sum('writtenCount'), 'record')} since the tasks started${sum('changedCount') > 0 ? `, with ${plural(sum('changedCount'), 'changed value')}` : ''}`
-            : `Measured at its ${groupId === null ? 'topics' : 'group'}, because Java reports no rate`
+            : `Measured at its ${groupId === null ? 'topics' : 'group'}, because a Java worker does not report rates`
         }
       >
         {rate === null ? <MissingValue reason="not sampled yet" /> : formatRateNumber(rate)}

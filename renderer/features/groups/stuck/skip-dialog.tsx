@@ -98,7 +98,7 @@ export function SkipDialog({ target, group, onSkipped, onClose }: SkipDialogProp
         <b>{describeSkip(target.records)}</b>
       </p>
       <p>
-        <span className="mono">{groupId}</span> continues at offset {Number(target.offset) + 1} of{' '}
+        <span className="mono">{groupId}</span> will resume at offset {Number(target.offset) + 1} of{' '}
         <span className="mono">
           {target.topic}-{target.partition}
         </span>

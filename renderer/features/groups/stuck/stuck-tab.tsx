@@ -63,7 +63,7 @@ export function StuckTab({ detail, onMoved }: StuckTabProps) {
   const [skipped, setSkipped] = useState<SkippedRecord | null>(null)
   if (detail.kind === 'share')
     return (
-      <EmptyState title="A share group does not stop at a record">
+      <EmptyState title="A share group is not blocked by a single record">
         The broker archives a record that has reached the delivery limit.
       </EmptyState>
     )

@@ -65,7 +65,7 @@ export function WaitingRecords({
   const selected = records[index]
   const location = selected && { ...selected, connectionId, topic, formats }
   const beforeOffset = records[index - 1]?.offset ?? previousOffset
-  const skipProblem = isOutdated ? 'The group no longer waits here' : readOnlyReason
+  const skipProblem = isOutdated ? 'The group is no longer waiting here' : readOnlyReason
   return (
     <>
       <div className="stuck-table">

@@ -34,7 +34,7 @@ export function ExperimentsPage() {
   return (
     <Page
       title="Experiments"
-      summary="Each run gets a temporary cluster of three brokers in three racks."
+      summary="Each run uses a temporary cluster of three brokers in three racks."
       actions={
         job?.state === 'running' ? (
           <Button onClick={() => stop.mutate(job.id)}>Stop experiment</Button>

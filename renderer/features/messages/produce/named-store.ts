@@ -55,7 +55,7 @@ export function addNamedRecord(storageKey: string, record: NamedRecord): string 
   if (record.name === '') return 'Enter a name.'
   if (otherRecords.some(({ name }) => name === record.name)) return 'Another record has this name.'
   if (otherRecords.length >= MAX_NAMED_RECORDS)
-    return `A topic can have ${MAX_NAMED_RECORDS} named records. Remove one first.`
+    return `A topic can have at most ${MAX_NAMED_RECORDS} named records. Remove one first.`
   const records = [...otherRecords, record].sort((a, b) => a.name.localeCompare(b.name))
   if (record.sizeBytes > MAX_STORED_CHARACTERS || JSON.stringify(records).length > MAX_STORED_CHARACTERS)
     return `The named records of a topic can contain at most ${MAX_STORED_CHARACTERS / 1_000_000} million characters in total.`

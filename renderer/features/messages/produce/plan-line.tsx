@@ -64,8 +64,8 @@ export function describeCopiedBytes(value: PayloadDraft, input: PayloadInput): s
     (!isEncoded && value.source.bytes === undefined && input.text === value.source.text)
   )
     return 'The value keeps its bytes.'
-  if (isEncoded || value.source.bytes !== undefined) return 'The value is encoded anew.'
+  if (isEncoded || value.source.bytes !== undefined) return 'The value is re-encoded.'
   return restoreLayout(value).edits === null && looksLikeJson(value.source.text)
     ? ''
-    : 'Other bytes stay as they were.'
+    : 'All other bytes are unchanged.'
 }

@@ -94,7 +94,7 @@ function ColumnsPanel({ table }: { readonly table: RecordTable }) {
         {matches.length === 0 && <span className="muted">No loaded record has such a field.</span>}
         {matches.length > MAX_LISTED_COLUMNS && (
           <span className="muted">
-            {formatInteger(matches.length - MAX_LISTED_COLUMNS)} more. Type a name to find them.
+            {formatInteger(matches.length - MAX_LISTED_COLUMNS)} more. Type a field name to search them.
           </span>
         )}
       </div>

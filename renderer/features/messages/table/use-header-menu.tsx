@@ -177,7 +177,7 @@ function listValueEntries(
           conditions === null
             ? 'You cannot filter by a masked or very long value.'
             : hasNoRoom
-              ? 'The filter is full.'
+              ? 'The filter has the maximum number of conditions.'
               : null,
         onSelect: () => change({ conditions: [...view.conditions, ...(conditions ?? [])] }),
         onAltSelect: () => exclusion && change({ conditions: [...view.conditions, exclusion] }),

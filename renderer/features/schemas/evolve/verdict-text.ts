@@ -35,7 +35,7 @@ export function getVerdict(draftState: DraftState): Verdict {
   const problemCount = result.levels.find((levelCheck) => levelCheck.level === level)?.problemCount ?? 0
   const isViolation = level !== null && problemCount > 0
   if (verdict?.isAccepted === false && !isViolation) {
-    const text = `${verdict.reasons[0] ?? 'It gives no reason.'} The table shows only Loupe’s own check.`
+    const text = `${verdict.reasons[0] ?? 'The registry gives no reason.'} The table shows only Loupe’s own check.`
     return { tone: 'bad', title: `The registry refuses version ${nextVersion}`, text }
   }
   if (latestVersion === undefined) {

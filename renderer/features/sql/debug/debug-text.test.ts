@@ -29,7 +29,7 @@ it.each([
   ],
   [
     [stage('source', 5, 5), stage('aggregate', 5, 0), stage('sink', 0, 0)],
-    'time 70 or later reaches partition 3, whose stream time is 42',
+    'timestamp 70 or later reaches partition 3, whose stream time is 42',
   ],
 ])('says where records stop: %#', (stages, text) => {
   const explanation = explainNoOutput(stages, { oldest: [window], count: 1, isComplete: true }, String)

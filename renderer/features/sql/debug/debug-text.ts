@@ -88,7 +88,7 @@ export function describeMiss(
 
 export function describeWait({ oldest: [window] }: OpenWindows, timeText: TimeText): string | null {
   if (window === undefined) return null
-  return `The window of ${timeText(window.startMs)} closes when a record with the time ${timeText(window.closesAtMs)} or later reaches partition ${window.partition}, whose stream time is ${timeText(window.streamTimeMs)}.`
+  return `The window of ${timeText(window.startMs)} closes when a record with the timestamp ${timeText(window.closesAtMs)} or later reaches partition ${window.partition}, whose stream time is ${timeText(window.streamTimeMs)}.`
 }
 
 /** Says where the records stop. Returns null if the last stage has passed any on. */

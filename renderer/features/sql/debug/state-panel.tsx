@@ -51,7 +51,7 @@ export function StatePanel({ subject, stores, stageId }: StatePanelProps) {
         )}
       </div>
       {store === undefined ? (
-        <EmptyState title="No state">Only tables, aggregations and joins keep rows.</EmptyState>
+        <EmptyState title="No state">Only tables, aggregations and joins store rows.</EmptyState>
       ) : (
         <StoreRows key={store.name} subject={subject} store={store.name} />
       )}
@@ -113,7 +113,7 @@ function StoreRows({ subject, store }: { readonly subject: StateSubject; readonl
         isLoading={isPending}
         empty={
           <EmptyState title={key === '' ? 'The store is empty' : 'No such key'}>
-            A store keeps a window until its grace period ends. Older results are in the topic.
+            A state store keeps a window until its grace period ends. Older results are in the topic.
           </EmptyState>
         }
       />

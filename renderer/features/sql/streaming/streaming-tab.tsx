@@ -186,7 +186,7 @@ function Introduction({ onQuery }: { readonly onQuery: (text: string) => void })
     <ExampleList examples={STREAMING_EXAMPLES} onQuery={onQuery} />
   ) : (
     <EmptyState title="A query reads streams and tables">
-      Choose a topic on the left. Loupe writes its CREATE statement, with the columns that it finds.
+      Choose a topic on the left. Loupe writes its CREATE statement, with the columns that it detects.
     </EmptyState>
   )
 }

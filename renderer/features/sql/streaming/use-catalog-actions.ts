@@ -100,7 +100,7 @@ export function useCatalogActions(refresh: () => unknown) {
         ? change(
             row.state === 'failed' ? 'Restart' : 'Resume',
             `RESUME ${id}`,
-            'The query continues at the next record.',
+            'The query resumes at the next record.',
           )
         : change('Pause', `PAUSE ${id}`, 'The query keeps its state and its position.'),
       row.sink === null || /^INSERT/i.test(row.sql)
