@@ -13,7 +13,7 @@ export const ConnectorName = z
   .string()
   .min(1, 'A connector needs a name.')
   .max(1_000)
-  .refine((name) => !/^\.\.?$/.test(name), 'A connector cannot have this name.')
+  .refine((name) => !/^\.\.?$/.test(name), 'This is not a valid connector name.')
 
 /** The settings of a connector. In results, passwords are masked; a mask in an input keeps the current password. */
 export const ConnectorConfig = z.record(z.string().max(1_000), z.string().max(MAX_CONFIG_CHARACTERS))

@@ -189,7 +189,7 @@ export const ConnectionSecurity = z.object({
     .max(2_048)
     .regex(
       /^(arn:[\w-]+:iam::\d{12}:role\/\S+)?$/,
-      'Enter the ARN of a role: arn:aws:iam::123456789012:role/name.',
+      'Enter a role ARN, such as arn:aws:iam::123456789012:role/name.',
     )
     .optional(),
   /** The session name of the assumed role (`awsRoleSessionName`). Default: `loupe`. */

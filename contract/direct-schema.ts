@@ -25,4 +25,4 @@ export type DirectSchema = z.infer<typeof DirectSchema>
 
 /** Why text alone cannot be produced to a topic whose schema ids are in Apicurio's headers. */
 export const HEADER_ID_REFUSAL =
-  'The records of this topic have their schema id in a header of Apicurio. In the app, edit one of them as a new record, which keeps its headers.'
+  'The records of this topic store their schema id in an Apicurio header. In the app, edit one of them as a new record, which keeps its headers.'

@@ -164,7 +164,7 @@ export const flow = {
         .min(1)
         .max(
           MAX_TRACE_CHARACTERS,
-          `A trace takes at most ${MAX_TRACE_CHARACTERS} characters. Search a topic for a longer value.`,
+          `A traced value can have at most ${MAX_TRACE_CHARACTERS} characters. For a longer value, search the topic instead.`,
         ),
       topics: z.array(z.string()).max(MAX_TRACE_TOPICS),
       /** Null searches whole topics. */

@@ -5,7 +5,10 @@ import { z } from 'zod'
 const Name = z
   .string()
   .max(253)
-  .regex(/^([a-z\d][a-z\d.-]*)?$/, 'A name in Kubernetes has only small letters, digits, dots and dashes.')
+  .regex(
+    /^([a-z\d][a-z\d.-]*)?$/,
+    'A Kubernetes name can contain only lowercase letters, digits, dots and dashes.',
+  )
   .default('')
 
 /** Where to look. Empty fields mean the user's kubeconfig, no context yet, and all namespaces. */

@@ -29,7 +29,9 @@ const Name = z.string().trim().min(1, 'Enter a name.').max(MAX_LOCAL_NAME_CHARAC
 /** Rack names, which are assigned to the brokers round-robin. */
 export const Racks = z
   .array(
-    z.string().regex(/^[\p{L}\p{N}_.:/-]{1,40}$/u, 'A rack name has up to 40 letters, digits or _ . : / -'),
+    z
+      .string()
+      .regex(/^[\p{L}\p{N}_.:/-]{1,40}$/u, 'A rack name can contain up to 40 letters, digits or _ . : / -'),
   )
   .max(MAX_LOCAL_BROKERS, `Enter at most ${MAX_LOCAL_BROKERS} racks.`)
 

@@ -22,7 +22,7 @@ export const MirrorSpec = z.object({
     .string()
     .trim()
     .max(200)
-    .regex(/^[\w.-]+$/, 'Name the mirror with letters, digits, ".", "_" and "-".'),
+    .regex(/^[\w.-]+$/, 'The mirror name can contain only letters, digits, ".", "_" and "-".'),
   sourceId: ConnectionId,
   targetId: ConnectionId,
   sourceAlias: Alias,

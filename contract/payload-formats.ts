@@ -36,7 +36,7 @@ const ROWS = {
     kind: 'container',
     label: 'Avro object container',
     phrase: 'an Avro container',
-    detectedBy: 'The bytes start with the mark of an Avro container, and contain their schema.',
+    detectedBy: 'The bytes start with the Avro container signature and include their own schema.',
   },
   messagepack: {
     kind: 'json',
@@ -52,7 +52,7 @@ const ROWS = {
     kind: 'text',
     label: 'Text in gzip',
     phrase: 'text in gzip',
-    detectedBy: 'The bytes start with the mark of gzip.',
+    detectedBy: 'The bytes start with the gzip signature.',
   },
   'time-window': { kind: 'window', label: 'Time window', phrase: 'a time window' },
   'session-window': { kind: 'window', label: 'Session window', phrase: 'a session window' },
@@ -65,7 +65,7 @@ const ROWS = {
   'utf-16': {
     kind: 'text',
     label: 'Text (UTF-16)',
-    detectedBy: 'The bytes start with the byte order mark of UTF-16.',
+    detectedBy: 'The bytes start with a UTF-16 byte order mark.',
   },
   'utf-16le': { kind: 'text', label: 'Text (UTF-16LE)' },
   'utf-16be': { kind: 'text', label: 'Text (UTF-16BE)' },

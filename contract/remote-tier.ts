@@ -11,7 +11,7 @@ export const SecretAccessKey = Text
 /** The URL of an S3 server. Empty for AWS. */
 export const S3Endpoint = Text.refine(
   (url) => url === '' || (/^https?:\/\/[^@?#\s]+$/i.test(url) && z.url().safeParse(url).success),
-  'Enter an http:// or https:// URL without a login.',
+  'Enter an http:// or https:// URL without credentials.',
 )
 
 /** Where a local cluster keeps the remote segments of tiered topics. */

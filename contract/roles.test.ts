@@ -35,7 +35,7 @@ it('deletes only the ACLs that came from the role, and that no other role needs'
 
 it.each<[string, RoleDefinition]>([
   ['works only at the end', reader('*.eu')],
-  ['would get no ACL', reader()],
+  ['would not receive any ACLs', reader()],
   ['at most 2000 ACLs', reader(...Array.from({ length: 2_001 }, (_, index) => `t${index}`))],
   ['A group has no operation Write', { permissions: { GROUP: ['WRITE'] }, bindings: [] }],
   ['at least one permission', { permissions: { GROUP: [] }, bindings: [] }],

@@ -18,7 +18,7 @@ export const MAX_ROLE_ACLS = 2_000
 /** The name of a role. */
 export const RoleName = z
   .string()
-  .regex(/^[\w.-]{1,200}$/, 'The name of a role consists of letters, digits, dots, _ and -.')
+  .regex(/^[\w.-]{1,200}$/, 'A role name can contain only letters, digits, dots, _ and -.')
 
 /** The resources that have names. */
 export const NamedResourceType = z.enum(['TOPIC', 'GROUP', 'TRANSACTIONAL_ID'])
@@ -86,12 +86,12 @@ export function findRoleProblem(definition: RoleDefinition): string | null {
       .find((pattern) => pattern.slice(0, -1).includes('*'))
     if (wrong !== undefined) return `Kafka cannot match ${wrong}, because * works only at the end.`
     if (/^user:/i.test(principal) && !principal.startsWith('User:'))
-      return `${principal} matches no user, because letter case counts. Start it with User:.`
+      return `${principal} matches no user, because principals are case-sensitive. Start it with User:.`
     if (expandRole({ permissions, bindings: [binding] }).size === 0)
-      return `${principal} would get no ACL. Name a resource of a type for which the role has permissions.`
+      return `${principal} would not receive any ACLs. Specify a resource of a type for which the role has permissions.`
   }
   return expandRole(definition).size > MAX_ROLE_ACLS
-    ? `A role has at most ${MAX_ROLE_ACLS} ACLs. Use prefixes, or split the role.`
+    ? `A role can have at most ${MAX_ROLE_ACLS} ACLs. Use prefixes, or split the role.`
     : null
 }
 

@@ -278,7 +278,7 @@ export const sql = {
       name: z
         .string()
         .max(200)
-        .regex(/^[^./\\:][^/\\:]*$/, 'The name of the file cannot start with a dot, or contain / \\ or :.'),
+        .regex(/^[^./\\:][^/\\:]*$/, 'The file name cannot start with a dot, or contain / \\ or :.'),
       offset: z.number().int().min(0),
       base64: z.base64().max(2 * FILE_CHUNK_BYTES),
       isLast: z.boolean(),

@@ -26,7 +26,7 @@ async function main(flags: AppFlags): Promise<void> {
   if (flags.notice !== null) printNotice(flags.notice)
   if (flags.target !== null)
     printNotice(
-      'Only the desktop app opens a link or a file at its start. Paste a link into the palette, or choose "Open a .loupe file" there.',
+      'Only the desktop app can open a link or a file at startup. Paste a link into the palette, or choose "Open a .loupe file" there.',
     )
   const logger = openAppLogger(flags.dataDirectory, () => systemRuntime.clock.nowMs())
   const app = await createApp({

@@ -147,8 +147,8 @@ function run(flags: AppFlags, releaseDataDirectory: () => void): void {
     logger.warn('the login shell was not read', { reason: shellProblem })
     await dialog.showMessageBox(showWindow(), {
       type: 'warning',
-      message: 'Loupe lacks the settings of your shell',
-      detail: `${shellProblem} So Loupe does not know your PATH, AWS profile, SSH agent or kubeconfig, and can log in with other ones. To use them, start it with the command loupe in a terminal.`,
+      message: 'Loupe could not load your shell environment',
+      detail: `${shellProblem} As a result, Loupe does not know your PATH, AWS profile, SSH agent or kubeconfig, and may log in with different credentials. To use your settings, start Loupe with the loupe command in a terminal.`,
     })
   })
 }

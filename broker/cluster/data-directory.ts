@@ -284,7 +284,7 @@ export class DataDirectory {
       finishReplacement(this.path)
       await fs.promises.rm(path.join(this.path, RESTORE_FOLDERS.replaced), { recursive: true, force: true })
     } catch (cause) {
-      const message = `The restore is interrupted, and continues at the next start: ${describeError(cause)}`
+      const message = `The restore was interrupted and will continue at the next start: ${describeError(cause)}`
       throw new DataDirectoryError('NOT_WRITABLE', message, { cause })
     }
   }

@@ -236,7 +236,7 @@ export class LocalCluster {
       (id) => !this.#nodes.has(id),
     )
     if (nodeId === undefined) {
-      throw new NodeStartError('TOO_MANY_BROKERS', `A local cluster has at most ${MAX_BROKERS} brokers`)
+      throw new NodeStartError('TOO_MANY_BROKERS', `A local cluster can have at most ${MAX_BROKERS} brokers`)
     }
     const hadData = this.directory.nodeIds().includes(nodeId)
     const node = this.#addNode(nodeId, 'broker')

@@ -86,7 +86,7 @@ async function compact(log: PartitionLog, { cleaner }: LogManager): Promise<stri
 
 function applyRetention(log: PartitionLog, clock: Clock): string | null {
   if (!log.config.cleanupPolicy.isDelete) return 'Its cleanup.policy does not contain delete.'
-  if (log.config.keepsRecords) return 'Retention deletes nothing in a topic of an exact copy.'
+  if (log.config.keepsRecords) return 'Retention does not delete records from the topics of an exact copy.'
   log.roll()
   log.applyRetention(clock.nowMs())
   return null

@@ -73,7 +73,7 @@ function readServiceKeys(jaasConfig: string): ServiceKey[] {
   if (keys.length === 0)
     throw new KafkaError(
       'INVALID_CONFIG',
-      `sasl.jaas.config: ${file} is no keytab with an AES key for the principal ${principal}`,
+      `sasl.jaas.config: ${file} is not a keytab with an AES key for the principal ${principal}`,
     )
   return keys
 }

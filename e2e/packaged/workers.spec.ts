@@ -40,7 +40,7 @@ test('installs its command, and runs every worker', async () => {
       await test.step(name, () => runJourneyStep({ dataDirectory, loupe }, step))
     fs.writeFileSync(path.join(env.PATH, 'loupe'), 'another program')
     await install.click()
-    await expect(page.getByText('is not from this app')).toBeVisible()
+    await expect(page.getByText('was not installed by this app')).toBeVisible()
   } finally {
     await app.close()
     await launcher.close()

@@ -178,7 +178,7 @@ test('adds a file of several chunks, refuses to replace it, and quotes a name wi
     true,
   )
   await addFile()
-  await expect(page.getByText(/price list.csv is already in/)).toBeVisible()
+  await expect(page.getByText(/price list.csv already exists in/)).toBeVisible()
   await queryEditor(page).click()
   await page.keyboard.insertText('SELECT * FROM orders.dead-letters')
   await page.keyboard.press('ControlOrMeta+Enter')

@@ -114,7 +114,7 @@ describe.each<[string, keyof typeof sites, (value: Buffer) => Partial<Item>]>([
     )
     expect(await produced).toEqual(
       name === 'headers'
-        ? expect.stringContaining('in a header of Apicurio')
+        ? expect.stringContaining('in an Apicurio header')
         : [...items, ...items].map(({ value }) => value),
     )
   })

@@ -54,7 +54,7 @@ describe('loupe app', REQUIRES_LINUX, () => {
 
   it.each([
     ['crashes', 'kill -SEGV $$', 'Electron ended with SIGSEGV.'],
-    ['lacks a library', 'exit 127', 'install the library that it names above'],
+    ['lacks a library', 'exit 127', 'install the library named above'],
   ])('uses the browser if Electron %s', (name, script, reason) =>
     expectBrowser(startApp({ ELECTRON_OVERRIDE_DIST_PATH: writeRuntime(name, script) }), reason),
   )
@@ -116,7 +116,7 @@ describe('loupe app', REQUIRES_LINUX, () => {
 
     it('asks for a path without spaces, from which alone the sandbox can start', async () => {
       const app = await startWithoutNamespaces('with space', 0o4755)
-      await expectBrowser(app, 'Its sandbox cannot start from a path with spaces.')
+      await expectBrowser(app, 'Electron’s sandbox cannot start from a path with spaces.')
     })
 
     it('uses the browser and prints the remedy if the sandbox cannot start', async () => {

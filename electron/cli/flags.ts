@@ -39,7 +39,7 @@ export function textFlag(placeholder: string, description: string): Flag<string 
     parse: (texts, name) => {
       if (SELECTING_FLAGS.has(name) && new Set(texts).size > 1)
         throw new UsageError(
-          `This command takes only one --${name}. ${name === 'where' ? 'Join the conditions into one.' : 'Run it once for each value.'}`,
+          `This command takes only one --${name}. ${name === 'where' ? 'Combine the conditions into one.' : 'Run it once for each value.'}`,
         )
       return texts.at(-1)
     },

@@ -69,7 +69,7 @@ export class Baseline {
     await this.#records.save(records ? withoutCopy(this.#test, state).topics : [])
     this.#state = state
     await this.#schemas.save()
-    const warning = `A baseline does not keep ${lost.join(', ')}: a reset creates only the connectors and queries of the "apply" files again. Define them there, or create them in each test.`
+    const warning = `A baseline does not keep ${lost.join(', ')}: a reset recreates only the connectors and queries in the "apply" files. Define them there, or create them in each test.`
     return lost.length === 0 ? {} : { warnings: [warning] }
   }
 
@@ -167,7 +167,7 @@ export class Baseline {
     if (cluster.brokers.length !== brokerCount)
       throw new AppError(
         'cluster-error',
-        `The cluster began with ${brokerCount} brokers and has ${cluster.brokers.length}, which a reset cannot undo.`,
+        `The cluster started with ${brokerCount} brokers and now has ${cluster.brokers.length}. A reset cannot undo this change.`,
       )
   }
 

@@ -24,7 +24,7 @@ export function checkFilter(filter: string): void {
   if (isSuspect)
     throw new AppError(
       'invalid-input',
-      `The filter "${filter}" is not a valid condition. The operators are ${OPERATORS}, joined with and or or. Put text with such signs in quotes, as in: value contains "a => b".`,
+      `The filter "${filter}" is not a valid condition. The operators are ${OPERATORS}, joined with and or or. Put quotes around text that contains these symbols, as in: value contains "a => b".`,
     )
 }
 

@@ -195,7 +195,7 @@ async function unfreeze(cluster: ControlledCluster, nodeId: number): Promise<voi
 function parseRack(cluster: ControlledCluster, request: HttpRequest): string {
   const rack = request.param('rack')
   if (cluster.nodes.some((node) => node.rack === rack)) return rack
-  throw new HttpError(404, `No broker is in the rack "${rack}". The flag --racks assigns racks.`)
+  throw new HttpError(404, `No broker is in the rack "${rack}". Use --racks to assign racks.`)
 }
 
 function parseNumber(query: URLSearchParams, name: 'ms' | 'seconds', max: number): number {

@@ -35,7 +35,7 @@ export async function resetTopics(
       if ((original ?? topic).partitions.length !== topic.partitions.length)
         throw new AppError(
           'cluster-error',
-          `${name} has got other partitions, and a consumer still reads it. Close the consumer before the reset.`,
+          `${name} now has different partitions, and a consumer is still reading it. Close the consumer before the reset.`,
         )
       keptNames.add(name)
       if (isClean) continue
@@ -80,7 +80,7 @@ async function replaceTopics(
     if (attempt === MAX_CREATE_ATTEMPTS)
       throw new AppError(
         'cluster-error',
-        `A client has created ${clashes[0]?.name} during the reset. Close it before the reset.`,
+        `A client created ${clashes[0]?.name} during the reset. Close the client before the reset.`,
       )
     created = created.filter(({ name }) => clashes.some((clash) => clash.name === name))
     const current = (await kafka.metadata({ fresh: true })).topics

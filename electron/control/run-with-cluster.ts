@@ -169,7 +169,7 @@ function printReport(
   { findings, gaps, hasSeenClient, notes: failureNotes }: Report,
   { check, exitCode }: { readonly check: Check | undefined; readonly exitCode: number },
 ): boolean {
-  const effect = check ? ', so the check has seen nothing' : ''
+  const effect = check ? ', so there was nothing to check' : ''
   if (!hasSeenClient && exitCode !== NOT_FOUND_EXIT_CODE)
     note(`No client has connected${effect}. Does the command use KAFKA_BOOTSTRAP_SERVERS?`)
   for (const line of describeFindings(findings.filter((each) => check || canExplainFailure(each)))) note(line)

@@ -61,7 +61,7 @@ export class SchemaBaseline {
       headers: { connection: 'close', 'user-agent': 'loupe' },
       signal: AbortSignal.timeout(DEFAULT_TIMEOUT_MS),
     })
-    if (!isOk) throw new AppError('cluster-error', `The schema registry has not seen the reset: ${text}`)
+    if (!isOk) throw new AppError('cluster-error', `The schema registry has not processed the reset: ${text}`)
   }
 
   /** Returns what compaction would keep. */

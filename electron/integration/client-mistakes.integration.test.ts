@@ -284,7 +284,7 @@ it('fails the check for the chosen findings that nobody has accepted', async () 
     true,
   ])
   fs.writeFileSync(file, text.replace('Only samples', ' '))
-  await expect(fails([], [file])).rejects.toThrow('Say why')
+  await expect(fails([], [file])).rejects.toThrow('Explain why')
 })
 
 it('derives ACLs for each login on its own, with prefixes for generated names', async () => {

@@ -246,11 +246,11 @@ describe('Kubernetes', skipUnless(BIN !== '', 'set LOUPE_KUBERNETES_BIN'), () =>
       clusters: [{ name: 'shop' }],
       problems: [
         expect.stringContaining('looked in kafka'),
-        'You may not list services in the namespace kafka.',
+        'You do not have permission to list services in the namespace kafka.',
       ],
     })
     expect((await discoverClusters(scopeOf('limited', 'default'))).problems).toContain(
-      'You may not list kafkas in the namespace default.',
+      'You do not have permission to list kafkas in the namespace default.',
     )
   })
 

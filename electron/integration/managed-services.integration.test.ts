@@ -89,7 +89,7 @@ it.each(Object.entries(MANAGED_PROFILES))(
     const { unreachable } = await client.transactions.overview({ connectionId })
     expect(unreachable).toEqual([])
     await expect(client.brokers.quorum({ connectionId })).rejects.toThrow(
-      /does not offer DescribeQuorum|AUTHORIZATION/,
+      /does not support DescribeQuorum|AUTHORIZATION/,
     )
     expect(JSON.stringify([...answers.values()])).not.toMatch(/ZooKeeper/)
     expect(proxy.take().filter(({ api }) => !listVersions(profile).has(api))).toEqual([])

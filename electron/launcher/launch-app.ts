@@ -75,19 +75,19 @@ function runElectron(executable: string, args: readonly string[], appArgs: reado
  * cannot give the helper to root, so Chromium stops itself with SIGTRAP.
  */
 function findLinuxRemedy(executable: string, code: number, signal: string | null): string | null {
-  if (code === MISSING_LIBRARY_EXIT_CODE) return 'For a window, install the library that it names above.'
+  if (code === MISSING_LIBRARY_EXIT_CODE) return 'To use a window, install the library named above.'
   const helper = path.join(path.dirname(executable), 'chrome-sandbox')
   const stats = fs.statSync(helper, { throwIfNoEntry: false })
   if (signal !== 'SIGTRAP' || stats === undefined) return null
   // Chromium splits the path of the helper at spaces.
   if (helper.includes(' '))
-    return 'Its sandbox cannot start from a path with spaces. For a window, move Loupe, or install its deb.'
+    return 'Electron’s sandbox cannot start from a path with spaces. To use a window, move Loupe or install its deb package.'
   if (stats.uid === 0 && (stats.mode & SET_USER_ID_BIT) !== 0) return null
   const commands = [
     formatShellCommand(['sudo', 'chown', 'root', helper]),
     formatShellCommand(['sudo', 'chmod', '4755', helper]),
   ]
-  return `Its sandbox is not set up. For a window, run \`${commands.join(' && ')}\`.`
+  return `Electron’s sandbox is not set up. To use a window, run \`${commands.join(' && ')}\`.`
 }
 
 function runInBrowser(args: readonly string[], problem: string): void {

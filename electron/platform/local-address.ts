@@ -88,7 +88,8 @@ export function readRunCluster(): RunCluster | null {
       ownHome: home && home !== (outerHome ?? home) ? home : undefined,
     }
   } catch (cause) {
-    const message = 'LOUPE_RUN_CLUSTER is not what loupe run has set. Unset it, or pass --bootstrap.'
+    const message =
+      'LOUPE_RUN_CLUSTER does not contain a value set by loupe run. Unset it, or pass --bootstrap.'
     throw new AppError('invalid-input', message, { cause })
   }
 }

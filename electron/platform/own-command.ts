@@ -39,7 +39,7 @@ export async function findOwnCommand(
   if (APP_ROOT.includes('/AppTranslocation/'))
     throw new AppError(
       'unsupported',
-      'macOS runs Loupe from a temporary place. Move it to Applications first.',
+      'macOS is running Loupe from a temporary location. Move Loupe to Applications first.',
     )
   const folder = process.env['APPIMAGE']
     ? await (appImageCopy ??= copyOutOfAppImage(dataDirectory).finally(() => (appImageCopy = null)))
@@ -56,7 +56,10 @@ export async function updateOwnCommand(dataDirectory: string): Promise<void> {
 /** Returns what to tell the user. It never replaces a `loupe` that something else has installed. */
 export async function installCommand(dataDirectory: string): Promise<string> {
   if (!isPackaged)
-    throw new AppError('unsupported', 'This Loupe runs from a package. Install it with npm install --global.')
+    throw new AppError(
+      'unsupported',
+      'This copy of Loupe runs from a package. Install it with npm install --global.',
+    )
   const command = await findOwnCommand(dataDirectory)
   const run = (program: string, args: readonly string[], env = {}) =>
     promisify(execFile)(program, args, {
@@ -76,7 +79,10 @@ export async function installCommand(dataDirectory: string): Promise<string> {
   const file = path.join(folder, 'loupe')
   // If the file cannot be inspected, the write below reports why.
   if ((await fs.lstat(file).catch(() => null)) !== null && !(await readText(file))?.includes(MARK))
-    throw new AppError('already-exists', `${file} exists, and is not from this app. Remove it first.`)
+    throw new AppError(
+      'already-exists',
+      `${file} already exists and was not installed by this app. Remove it first.`,
+    )
   const text = `#!/bin/sh\n${MARK}\nexec ${formatShellCommand(command)} "$@"\n`
   try {
     await fs.mkdir(folder, { recursive: true })

@@ -49,7 +49,7 @@ export async function openProject(
       refuse(
         (['schemaRegistry', 'connect', 'ksql'] as const)
           .filter((name) => services[name] && urls[name] === undefined)
-          .map((name) => `The files need the service ${name}, which does not run.`),
+          .map((name) => `The files need the service ${name}, which is not running.`),
       )
       const passwordsFile = path.resolve(cluster.options.dataDirectory, 'user-passwords.env')
       const { client, connection, connectionId, close } = await attachServices(cluster, {

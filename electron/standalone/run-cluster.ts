@@ -49,7 +49,7 @@ import { attachAuditor } from '../wiring/attach-auditor.ts'
 import { withSavedRemoteTier } from './saved-remote-tier.ts'
 import { openStartFiles } from './start-files.ts'
 
-const FILE_PORT_ADVICE = 'Stop the containers of the file, or pass --port 0, which picks free ports.'
+const FILE_PORT_ADVICE = 'Stop the Compose file’s containers, or pass --port 0, which picks free ports.'
 
 async function main(): Promise<void> {
   const flags = parseClusterFlags(process.argv.slice(2), process.env)
@@ -296,7 +296,7 @@ async function startClusterDemo(cluster: LocalCluster, { schemaRegistry }: Clust
     schemaRegistry: schemaRegistry?.endpoint ?? null,
     onError: (message) => process.stderr.write(`loupe: demo: ${message}\n`),
     listApplications: async () => (await labOf(cluster).clients.list()).clients,
-    onVisitor: (sentence) => process.stderr.write(`loupe: ${sentence} To avoid that, leave out --demo.\n`),
+    onVisitor: (sentence) => process.stderr.write(`loupe: ${sentence} To avoid that, omit --demo.\n`),
   })
 }
 

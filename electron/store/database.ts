@@ -191,7 +191,7 @@ export class Database {
         this.#closePromise = closeWhenIdle(database)
       }
       if (!markIfDamaged(this.#file, error)) throw error
-      this.#damage = `${this.#file} is damaged. Restart Loupe: it then keeps this file under another name, and starts a new one.`
+      this.#damage = `${this.#file} is damaged. Restart Loupe. It will rename this file and create a new database.`
       for (const listener of this.#listeners) listener()
       throw new AppError('unsupported', this.#damage, { cause: error })
     } finally {

@@ -72,7 +72,7 @@ export function watchUncaughtErrors(
     dialogCount += 1
     await app.whenReady()
     const choice = await ask(showWindow(), source, {
-      message: 'Loupe had an unexpected error.',
+      message: 'An unexpected error occurred in Loupe.',
       detail: `${text.slice(0, MAX_ERROR_CHARACTERS)}\n\nIf something no longer works, quit Loupe and start it again. Your tabs and drafts are kept.`,
       buttons: ['Quit', SUPPORT_BUTTON, 'Continue'],
       defaultId: 2,

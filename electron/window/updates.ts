@@ -73,6 +73,6 @@ async function offerUpdate(updater: AppUpdater, version: string, showMessage: Sh
     showProgress({ percent: -1 })
   }
   // `quitAndInstall()` would start the new version while this one still stops its cluster and locks the data directory.
-  if (await isAccepted('Quit', `Loupe ${version} is ready.`, 'It is installed when you quit Loupe.'))
+  if (await isAccepted('Quit', `Loupe ${version} is ready.`, 'The update is installed when you quit Loupe.'))
     app.quit()
 }

@@ -174,7 +174,7 @@ function checkHeader(header: Buffer, fileBytes: number): void {
   const text = header.toString('latin1')
   if (fileBytes === 0) throw copyFileError('It is empty.')
   if (text.startsWith('version https://git-lfs'))
-    throw copyFileError('It is a pointer of Git LFS. Run "git lfs pull" to get the file.')
+    throw copyFileError('It is a Git LFS pointer. Run "git lfs pull" to get the file.')
   if (!MAGIC.toString('latin1').startsWith(text.slice(0, MAGIC.length)))
     throw copyFileError(
       /^.{1,8}LOUPE[\r\n]/s.test(text)

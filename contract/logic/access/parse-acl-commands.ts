@@ -46,7 +46,7 @@ export function parseAclCommands(text: string) {
       principalsOf(options).map((principal) => ({ ...resource, ...principal })),
     )
     if (acls.length > 0 && options.has('--add')) return acls
-    throw new SyntaxError(`Command ${index + 1} needs --add, a principal and a resource.`)
+    throw new SyntaxError(`Command ${index + 1} must include --add, a principal and a resource.`)
   })
 }
 
@@ -54,10 +54,9 @@ function splitWords(line: string, commandNumber: number): readonly string[] {
   try {
     return split(line.trim())
   } catch (cause) {
-    throw new SyntaxError(
-      `Command ${commandNumber} has a quote that is not closed, or ends with a backslash.`,
-      { cause },
-    )
+    throw new SyntaxError(`Command ${commandNumber} has an unclosed quote or ends with a backslash.`, {
+      cause,
+    })
   }
 }
 

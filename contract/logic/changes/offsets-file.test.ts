@@ -53,7 +53,7 @@ it.each([
   ['[{"topic":"a","partition":0,"offset":-1}]', 'The file has no offsets.'],
   ['orders,0,1.5', '“1.5” is not a valid offset.'],
   ['orders,0,9223372036854775808', 'is not a valid offset.'],
-  ['orders,0,5\norders,0,6', 'Line 2 has a second offset for partition 0 of orders.'],
+  ['orders,0,5\norders,0,6', 'Line 2 contains a second offset for partition 0 of orders.'],
   ['topic,partition,lag\norders,0,5', 'needs the columns topic, partition and offset.'],
   ['[{"topic":"a"}]', 'must contain a list of objects'],
   ['[{', 'not valid JSON'],

@@ -129,7 +129,7 @@ function readTableOffsets(text: string, groupId: string): ParsedOffsets {
   const groupIds = [...new Set(entries.map((entry) => entry.group))].filter((id) => id !== '')
   if (groupIds.length > 1 && !groupIds.includes(groupId))
     throw invalid(
-      `The file has the offsets of ${plural(groupIds.length, 'group')} (${groupIds.slice(0, MAX_NAMED_OFFSETS).join(', ')}${groupIds.length > MAX_NAMED_OFFSETS ? ', …' : ''}), but none of ${groupId}. Keep only the lines of one group. ${toolErrors[0] ?? ''}`.trim(),
+      `The file contains the offsets of ${plural(groupIds.length, 'group')} (${groupIds.slice(0, MAX_NAMED_OFFSETS).join(', ')}${groupIds.length > MAX_NAMED_OFFSETS ? ', …' : ''}), but none of ${groupId}. Keep only the lines of one group. ${toolErrors[0] ?? ''}`.trim(),
     )
   const usedId = groupIds.length > 1 ? groupId : groupIds[0]
   return toOffsets(
@@ -168,12 +168,12 @@ function toOffsets(
     const partitionOffset = toPartitionOffset(entry)
     const key = `partition ${partitionOffset.partition} of ${partitionOffset.topic}`
     if ((offsets.get(key) ?? partitionOffset).offset !== partitionOffset.offset)
-      throw invalid(`${entry.place} has a second offset for ${key}. Keep one offset for each partition.`)
+      throw invalid(`${entry.place} contains a second offset for ${key}. Keep one offset for each partition.`)
     offsets.set(key, partitionOffset)
   }
   if (offsets.size === 0) throw invalid('The file has no offsets.')
   if (offsets.size > MAX_RESET_PARTITIONS)
-    throw invalid(`The file has more than ${MAX_RESET_PARTITIONS} partitions.`)
+    throw invalid(`The file contains more than ${MAX_RESET_PARTITIONS} partitions.`)
   const [skipped, ...otherSkipped] = entries.filter(hasNoOffset)
   const notes = [
     skipped &&
@@ -201,7 +201,7 @@ function toPartitionOffset(entry: OffsetEntry): PartitionOffset {
   })
   if (parseResult.success) return parseResult.data
   const field = PartitionOffset.keyof().parse(parseResult.error.issues[0]?.path[0])
-  const advice = field === 'topic' ? '' : ' Write a whole number from 0, with all its digits.'
+  const advice = field === 'topic' ? '' : ' Enter a non-negative whole number with all its digits.'
   throw invalid(`${entry.place}: “${entry[field].slice(0, 80)}” is not a valid ${field}.${advice}`)
 }
 

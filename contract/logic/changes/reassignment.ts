@@ -74,7 +74,7 @@ const ReassignmentFile = z.object({
 /** Reads that JSON, or the whole output of `--generate`, of which it takes the proposal. @throws AppError `invalid-input` */
 export function readReassignmentFile(text: string): Assignment[] {
   const refuse = (reason: string) =>
-    new AppError('invalid-input', `This is not a file of kafka-reassign-partitions. ${reason}`)
+    new AppError('invalid-input', `This is not a kafka-reassign-partitions file. ${reason}`)
   let json: unknown
   try {
     json = JSON.parse(text.replace(/[^]*^Proposed partition reassignment configuration/my, '').trim())
@@ -88,7 +88,7 @@ export function readReassignmentFile(text: string): Assignment[] {
     if (folders.some((folder) => folder !== 'any'))
       throw new AppError(
         'invalid-input',
-        `${assignment.topic}-${assignment.partition} names a log directory. Loupe moves replicas only between brokers.`,
+        `${assignment.topic}-${assignment.partition} specifies a log directory. Loupe moves replicas only between brokers.`,
       )
     return assignment
   })

@@ -23,7 +23,9 @@ const MAX_HEIRS = 200
 /** @throws SyntaxError if a text has too many profiles, or clients with their own bootstrap servers. */
 export function checkHeirCount(count: number): void {
   if (count > MAX_HEIRS)
-    throw new SyntaxError(`This text has more than ${MAX_HEIRS} profiles or clients. Paste only one of them.`)
+    throw new SyntaxError(
+      `This text contains more than ${MAX_HEIRS} profiles or clients. Paste only one of them.`,
+    )
 }
 
 /** The end of a security setting as .NET names it. */

@@ -57,7 +57,7 @@ export function readSettings(text: string): PastedClusters | { readonly problem:
   try {
     const [firstCluster, ...otherClusters] = readClusters(normalizeText(text))
     if (otherClusters.length >= MAX_CLUSTERS)
-      return { problem: `This text has more than ${MAX_CLUSTERS} clusters. Paste only one of them.` }
+      return { problem: `This text contains more than ${MAX_CLUSTERS} clusters. Paste only one of them.` }
     return firstCluster === undefined ? null : { ...firstCluster, otherClusters }
   } catch (error) {
     if (error instanceof SyntaxError) return { problem: error.message }

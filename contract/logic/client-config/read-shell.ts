@@ -44,7 +44,7 @@ export function splitShellWords(command: string): readonly string[] {
   try {
     return split(expandedCommand.replace(/\\$/, ''))
   } catch (cause) {
-    throw new SyntaxError('The command has a quote that is not closed.', { cause })
+    throw new SyntaxError('The command has an unclosed quote.', { cause })
   }
 }
 
@@ -54,7 +54,7 @@ function checkQuotedParts(command: string): void {
     count = token.trim() === '' ? 0 : count + Number(token.startsWith('"'))
     if (count > MAX_QUOTED_PARTS)
       throw new SyntaxError(
-        `A word of the command has more than ${MAX_QUOTED_PARTS} parts in double quotes. Put single quotes around it.`,
+        `An argument of the command has more than ${MAX_QUOTED_PARTS} parts in double quotes. Put single quotes around it.`,
       )
   }
 }

@@ -68,7 +68,7 @@ function splitRepeatedSettings(entries: ConfigEntries): readonly ConfigEntries[]
   const endsWithServers = scopeOf(entries.at(-1)?.[0] ?? '') !== undefined
   if (firstNames.size > 1 || (endsWithServers && parts.at(-1)?.size === 1 && entries.length > parts.length))
     throw new SyntaxError(
-      'This text has several clusters, and it is not clear which settings belong to which. Paste one cluster at a time.',
+      'This text describes several clusters, and Loupe cannot tell which settings belong to which cluster. Paste one cluster at a time.',
     )
   return parts.map((part) => [...part])
 }

@@ -88,7 +88,7 @@ it.each([
   ['total > 10\u202f000', { value: '10000' }],
   ["offset = 1'200", { value: '1200' }],
   ['code = 10 000', { value: '10 000' }],
-  ['total >= 1,000', expect.stringContaining('can mean two numbers')],
+  ['total >= 1,000', expect.stringContaining('is an ambiguous number')],
 ])('reads the number in %s', (text, expected) => {
   const condition = parseCondition(text) ?? expect.fail('no condition')
   const filter = toRecordFilter(condition, { isCaseSensitive: false, timeZone: 'utc', nowMs: 0 })

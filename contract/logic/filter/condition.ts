@@ -294,7 +294,7 @@ function toComparisonFilter(
     if (NUMBER_WITHOUT_JSON_FORM.test(value))
       return { ...filter, value: value.replaceAll(/^\+|\.$/g, '').replace(/(?<!\d)\./, '0.') }
     if (NUMBER_WITH_COMMA.test(value))
-      return `“${value}” can mean two numbers. Leave out thousands separators, and use a point for decimals.`
+      return `“${value}” is an ambiguous number. Omit thousands separators, and use a point for decimals.`
   }
   if (isPosition && !/^\d{1,19}$/.test(value)) {
     return `“${value}” is not a number. Example: ${target.type} ${comparisonText({ target, operator, isNegated })} 12.`

@@ -11,7 +11,7 @@ const AcceptedFinding = z.strictObject({
   client: z.string(),
   /** Without it, the entry covers every topic, group and transactional id. */
   subject: z.string().optional(),
-  reason: z.string().trim().min(1, 'Say why the finding is accepted.'),
+  reason: z.string().trim().min(1, 'Explain why the finding is accepted.'),
 })
 /** One entry of the file. */
 export type AcceptedFinding = z.infer<typeof AcceptedFinding>
@@ -33,7 +33,7 @@ export function parseAcceptedFindings(text: string): AcceptedFinding[] {
   if (version > FORMAT_VERSION)
     throw new AppError(
       'invalid-input',
-      `A newer version of Loupe wrote the accepted findings (format ${version}).`,
+      `The accepted findings were written by a newer version of Loupe (format ${version}).`,
     )
   const { data, error } = z.object({ accepted: z.array(AcceptedFinding) }).safeParse(content)
   if (data !== undefined) return data.accepted

@@ -56,7 +56,7 @@ async function probe(
       return {
         type: 'text',
         text,
-        note: `${text} was read as a condition, but records contain it as text. In quotation marks, it is a text.`,
+        note: `${text} was read as a condition, but records contain it as text. To search for the text, put it in quotation marks.`,
       }
   }
   for (const [index, filter] of filters.entries()) {
@@ -85,8 +85,8 @@ async function probe(
       isKeyEquality(filter) && filter.value !== key && filter.value.toLowerCase() === key.toLowerCase(),
   )
   return isOtherKey
-    ? { type: 'case', key, note: `A record has the key ${key}, in another letter case.` }
-    : { type: 'case', key: null, note: 'Records match in another letter case.' }
+    ? { type: 'case', key, note: `A record has the key ${key}, but with different capitalization.` }
+    : { type: 'case', key: null, note: 'Some records match if case is ignored.' }
 }
 
 /** What people type who know SQL or Kibana, and the conditions that mean the same. */

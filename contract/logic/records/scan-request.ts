@@ -52,7 +52,7 @@ export function buildScanRequest(view: MessagesView, context: RequestContext): S
     return { isReady: false, problem: String(problem) }
   }
   if (filters.length > MAX_CONDITIONS)
-    return { isReady: false, problem: `A filter has at most ${MAX_CONDITIONS} conditions. Remove some.` }
+    return { isReady: false, problem: `A filter can have at most ${MAX_CONDITIONS} conditions. Remove some.` }
   const hasConditions = isFiltered(view)
   return {
     isReady: true,

@@ -42,7 +42,7 @@ it('keeps quoted spaces and line ends, tells null from empty, and counts lines',
 })
 
 it('names the line of a quote that is not closed', () => {
-  expect(() => readCells('a,b\n1,"x\n2,y')).toThrow('opens in line 2 is never closed')
+  expect(() => readCells('a,b\n1,"x\n2,y')).toThrow('opens on line 2 is never closed')
 })
 
 it('reads back every text that an export writes, and agrees with Papa Parse', () => {

@@ -197,7 +197,7 @@ export function* splitRows(text: string, separator: string, firstLine = 1): Gene
     // quote belongs to another row.
     const rest = position === 0 ? null : readUnquoted().trimEnd()
     if (rest === null || (rest !== '' && lineEndCount > 0))
-      throw new AppError('invalid-input', `The double quote that opens in line ${line} is never closed.`, {
+      throw new AppError('invalid-input', `The double quote that opens on line ${line} is never closed.`, {
         detail: { rowLine, rowStart },
       })
     line += lineEndCount

@@ -175,7 +175,9 @@ function toPlan(previews: readonly ChangePreview[]) {
     })),
     notes: [
       ...previews
-        .map(({ consequence, isPermanent }) => `${consequence}${isPermanent ? ' There is no undo.' : ''}`)
+        .map(
+          ({ consequence, isPermanent }) => `${consequence}${isPermanent ? ' This cannot be undone.' : ''}`,
+        )
         .filter(Boolean),
       ...listClusterWideNotes(previews),
     ],

@@ -65,7 +65,7 @@ export const consume = clusterCommand({
     if (flags.print !== undefined && flags.format !== 'table')
       throw new UsageError('Use either --print or --format.')
     if (flags['dry-run'] && flags.group === undefined)
-      throw new UsageError('--dry-run needs --group. Without it, consume changes nothing.')
+      throw new UsageError('--dry-run needs --group. Without it, consume does not change anything.')
     const choice = await chooseTopics(call)
     const read = () => consumeTopics(call, choice)
     return choice.namesTopics ? read() : withTopicSuggestion({ ...call, ...options, topic }, read)

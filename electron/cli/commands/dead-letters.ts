@@ -79,7 +79,7 @@ export const deadLetters: CommandGroup = {
         const source = { connectionId, topic, topicId: letters[0]?.topicId ?? null, headerNames: null }
         if (letters.length > waiting.length)
           terminal.note(
-            `Left out, because sent back before: ${letters.length - waiting.length}. --again includes them.`,
+            `Left out, because they were already sent back: ${letters.length - waiting.length}. Use --again to include them.`,
           )
         let records = waiting
         let sentCount = 0

@@ -54,7 +54,7 @@ const test = plainCommand({
       })
       for (const { name, failure } of results.length > 0
         ? results
-        : [{ name: '', failure: 'The script has no statement.' }]) {
+        : [{ name: '', failure: 'The script contains no statements.' }]) {
         const title = toPrintableText(`${file} ${name}`.trim())
         if (failure === null) passedCount += 1
         else failedCount += 1

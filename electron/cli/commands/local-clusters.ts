@@ -194,7 +194,10 @@ function clusterAction(
       const uses = endsUses ? await client.connections.uses({ connectionId }, call.options) : []
       const plan = {
         rows: [{ action: summary, object: naming.nameConnection ? name : (call.args[0] ?? name) }],
-        notes: [...uses.map((use) => `This stops: ${use}`), ...(isPermanent ? ['There is no undo.'] : [])],
+        notes: [
+          ...uses.map((use) => `This stops: ${use}`),
+          ...(isPermanent ? ['This cannot be undone.'] : []),
+        ],
         objectName: name,
         isRoutine: !isPermanent,
       }

@@ -62,7 +62,7 @@ export const deleteRecords = changeCommand({
     } as const
     const [preview] = await client.changes.preview({ connectionId, changes: [change] }, call.options)
     if (preview?.problem) throw new AppError('invalid-input', `${preview.problem} Nothing was changed.`)
-    const notes = [preview?.use ?? [], 'There is no undo.'].flat()
+    const notes = [preview?.use ?? [], 'This cannot be undone.'].flat()
     const confirmation = await confirmPlan(call, {
       rows,
       notes,

@@ -78,7 +78,7 @@ export const transactions: CommandGroup = {
         const { topic, partition, producerId, openSinceOffset } = found
         const confirmation = await confirmPlan(call, {
           rows: [{ action: 'Abort transaction', topic, partition, producerId, openSinceOffset }],
-          notes: ['There is no undo.'],
+          notes: ['This cannot be undone.'],
           objectName: `${topic}-${partition}`,
         })
         if (confirmation === null) return

@@ -45,7 +45,7 @@ export async function findView(call: ViewCall, topic: string, nameOrFile: string
     )
   if (namesakes[0] !== undefined) return namesakes[0].view
   const names = [...new Set(entries.map(({ view }) => `"${view.name}"`))].join(', ')
-  const hint = names === '' ? 'Save one on its Messages tab.' : `It has ${names}.`
+  const hint = names === '' ? "You can save a view on the topic's Messages tab." : `It has ${names}.`
   throw new AppError(
     'invalid-input',
     `${topic} has no view "${nameOrFile}", and there is no such file. ${hint}`,

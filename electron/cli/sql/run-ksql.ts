@@ -44,7 +44,7 @@ export async function runKsql(call: KsqlCall, script: string, session = ''): Pro
     options,
   )
   if (problem !== null) throw fail(problem)
-  if (steps.length === 0) throw new AppError('invalid-input', 'The script has no statement.')
+  if (steps.length === 0) throw new AppError('invalid-input', 'The script contains no statements.')
   const changes = steps.filter(({ isChange }) => isChange)
   const deletesTopic = changes.some((step) => step.deletesTopic)
   const confirmation =
@@ -52,7 +52,7 @@ export async function runKsql(call: KsqlCall, script: string, session = ''): Pro
       ? undefined
       : await confirmPlan(call, {
           rows: (flags['dry-run'] ? steps : changes).map(({ label }) => ({ statement: label })),
-          notes: deletesTopic ? ['DELETE TOPIC deletes the records. There is no undo.'] : [],
+          notes: deletesTopic ? ['DELETE TOPIC deletes the records. This cannot be undone.'] : [],
           objectName: connection.name,
           isRoutine: !deletesTopic,
         })

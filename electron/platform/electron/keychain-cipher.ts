@@ -50,7 +50,7 @@ function explainRefusal(cause: unknown): never {
   const advice =
     process.platform === 'darwin'
       ? 'Start Loupe again, and choose Always Allow when macOS asks about “Loupe Safe Storage”.'
-      : 'Unlock it, and start Loupe again.'
+      : 'Unlock the keychain and start Loupe again.'
   throw new AppError('internal', `The keychain did not give Loupe the key for its passwords. ${advice}`, {
     cause,
   })

@@ -13,7 +13,7 @@ export interface Match {
 
 type Tokens = readonly SqlSpan[]
 
-const EXAMPLES = 'Write key, header:NAME, the name of a field, or in.id = out.orderId.'
+const EXAMPLES = 'Enter key, header:NAME, a field name, or in.id = out.orderId.'
 const OPENERS = new Set(['(', '[', '{', 'case'])
 const CLOSERS = new Set([')', ']', '}', 'end'])
 
@@ -22,14 +22,14 @@ export function parseMatch(match: string, where = ''): Match {
   const pairs: Tokens[][] = []
   const conditions = { in: where.trim() === '' ? [] : [print(tokenize(where))], out: [] as string[] }
   if (listSides(tokenize(where)).includes('out'))
-    throw invalid('The condition for inputs cannot name out. Add it to the match with AND.')
+    throw invalid('The condition for inputs cannot refer to out. Add it to the match with AND.')
   for (const part of splitConditions(tokenize(match))) {
     const tokens = listSides(part).length === 0 ? expandShortForm(print(part)) : part
     const [side, otherSide] = listSides(tokens)
     if (side !== undefined && otherSide === undefined) conditions[side].push(print(tokens))
     else pairs.push(splitPair(tokens))
   }
-  if (pairs.length === 0) throw invalid(`The match compares no input with an output. ${EXAMPLES}`)
+  if (pairs.length === 0) throw invalid(`The match does not compare an input with an output. ${EXAMPLES}`)
   return {
     pairs: pairs.map(([input = [], output = []]) => ({ input: print(input), output: print(output) })),
     inputConditions: conditions.in,
@@ -79,7 +79,7 @@ export function listReadFields(expressions: readonly string[]): string[] {
 function expandShortForm(text: string): Tokens {
   const header = /^header\s*:\s*(\S.+|.)$/i.exec(text)?.[1]?.replace(/^'(.*)'$/, '$1')
   if (header === undefined && !/^([\p{L}\d_]+|"[^"]+")(\.([\p{L}\d_]+|"[^"]+"))*$/u.test(text))
-    throw invalid(`"${text}" names neither in nor out. ${EXAMPLES}`)
+    throw invalid(`"${text}" refers to neither in nor out. ${EXAMPLES}`)
   const column =
     header === undefined ? text.replace(/^(key|value)$/i, '_$1') : `_headers[${quoteStringLiteral(header)}]`
   return tokenizeSql(`in.${column} = out.${column}`)
@@ -134,7 +134,7 @@ function tokenize(text: string): Tokens {
     return depth < 0 || token.text === ';' || isOpenText
   })
   if (isBroken || depth > 0)
-    throw invalid(`"${text}" has a semicolon, or a bracket or quote without its partner.`)
+    throw invalid(`"${text}" contains a semicolon, or an unmatched bracket or quote.`)
   return tokens
 }
 

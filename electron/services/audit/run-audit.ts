@@ -171,7 +171,7 @@ async function* runStatement(query: AuditQuery, cluster: AuditedCluster) {
       const advice =
         names.length === 0
           ? 'Its values are plain text or bytes, not JSON objects. Match by key or by header:NAME.'
-          : `Its fields include ${names.slice(0, MAX_NAMED_FIELDS).join(', ')}. Name both fields, as in the match in.id = out.orderId.`
+          : `Its fields include ${names.slice(0, MAX_NAMED_FIELDS).join(', ')}. Specify both fields, as in the match in.id = out.orderId.`
       throw new AppError('invalid-input', `The topic ${topic} has no field ${field}. ${advice}`)
     }
     return yield* cluster.query(buildAuditStatement(query, emptyTopics))

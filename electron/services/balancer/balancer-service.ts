@@ -267,7 +267,7 @@ export class BalancerService implements Service {
     if (release === null)
       throw new AppError(
         'already-exists',
-        'Another Loupe process runs the balancer on this cluster. End that process first.',
+        'Another Loupe process is running the balancer on this cluster. Stop that process first.',
       )
     const own: OwnRun = { stored: new StoredRun(folder, this.#parts.logger), runner: null }
     const end = () => {
@@ -328,7 +328,7 @@ function refuseSecondRun({ value }: StoredRun): void {
   if (value !== null && value.progress.state !== 'done' && value.progress.state !== 'cancelled')
     throw new AppError(
       'already-exists',
-      'The balancer has a run on this cluster. Let it finish, or cancel it.',
+      'The balancer has a run on this cluster. Wait until the run finishes, or cancel it.',
     )
 }
 

@@ -244,7 +244,10 @@ export class WaveRunner {
       signal,
     })
     if ((clusterId ?? '') !== expectedClusterId)
-      throw new AppError('invalid-input', 'The connection leads to another cluster than the one of the plan.')
+      throw new AppError(
+        'invalid-input',
+        'The connection leads to a different cluster than the one that the plan was made for.',
+      )
     const replicasOf = (move: Move) => {
       const topic = topics.get(move.topic)
       if (topic?.error && topic.error.errorName !== 'UNKNOWN_TOPIC_OR_PARTITION') throw topic.error

@@ -41,7 +41,7 @@ export function toQuorumError(error: unknown): unknown {
   if (error.errorName === 'UNSUPPORTED_VERSION') {
     return new AppError(
       'unsupported',
-      'This cluster does not offer DescribeQuorum, so Loupe cannot show its controllers. Managed services often leave this API out.',
+      'This cluster does not support DescribeQuorum, so Loupe cannot show its controllers. Managed services often disable this API.',
       { cause: error },
     )
   }

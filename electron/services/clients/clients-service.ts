@@ -35,7 +35,10 @@ export function createClientsService({
       const lab = findLab(id)
       if (lab !== null) return task(lab)
       if (isLocalId(id)) throw new AppError('cluster-error', 'The cluster is stopped. Start it first.')
-      throw new AppError('unsupported', 'Only the brokers of Loupe can observe and break applications.')
+      throw new AppError(
+        'unsupported',
+        'Only Loupe’s built-in brokers can observe applications and inject faults.',
+      )
     })
   const run = (id: ConnectionId, task: (lab: ApplicationLab) => void | Promise<void>) =>
     withLab(id, task).then(() => ({}))

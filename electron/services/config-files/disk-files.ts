@@ -42,7 +42,7 @@ export async function walkFiles(
     if (names.size > MAX_CONFIG_FILES || folders.size > MAX_FOLDERS)
       throw new AppError(
         'invalid-input',
-        `A plan has at most ${MAX_CONFIG_FILES} files in ${MAX_FOLDERS} folders.`,
+        `A plan can include at most ${MAX_CONFIG_FILES} files in ${MAX_FOLDERS} folders.`,
       )
     const entries = isFolder
       ? await fs.readdir(name, { withFileTypes: true }).catch(refuse(name, 'read'))
@@ -89,7 +89,7 @@ export function expandPath(text: string): string {
 
 export async function openPath(text: string) {
   const root = expandPath(text)
-  if (!path.isAbsolute(root)) throw new AppError('invalid-input', `Enter the whole path of ${root}.`)
+  if (!path.isAbsolute(root)) throw new AppError('invalid-input', `Enter the full path of ${root}.`)
   await fs.access(root).catch(refuse(root, 'read'))
   const names = (await listConfigFiles([root])).filter((name) => YAML_NAME.test(name))
   if (names.length === 0) throw new AppError('invalid-input', `There is no .yaml or .yml file at ${root}.`)

@@ -129,7 +129,7 @@ async function runPreview(
   })
   const { isMasked, ...result } = await rest.request(Reply, { method: 'POST', path: 'loupe/preview', body })
   if (body.masking !== undefined && !isMasked)
-    throw new AppError('unsupported', 'This worker cannot mask a preview. Update its Loupe.')
+    throw new AppError('unsupported', 'This worker cannot mask a preview. Update Loupe on the worker.')
   return result
 }
 

@@ -89,7 +89,10 @@ function readCurlCommand(command: string): ConnectorConfig {
       .map((word) => word.replace(/^(-d|--[\w-]+=)/, '').trim())
       .find((word) => word.startsWith('{'))
   if (body === undefined)
-    throw new AppError('invalid-input', 'The command contains no JSON. If it names a file, use that file.')
+    throw new AppError(
+      'invalid-input',
+      'The command contains no JSON. If it refers to a file, use that file.',
+    )
   if (body.includes(UNRESOLVED))
     throw new AppError('invalid-input', 'The command uses a shell variable. Replace it with its value.')
   const name = /\/connectors\/([^/\s]+)\/config/.exec(command)?.[1]

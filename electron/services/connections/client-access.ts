@@ -154,7 +154,7 @@ export function requireAcceptance(security: ConnectionSecurity): void {
   if (actions.length > 0)
     throw new AppError(
       'invalid-input',
-      `These settings want to ${actions.join(', and ')}. Accept that in the settings of the connection first.`,
+      `These settings want to ${actions.join(', and ')}. Accept this in the connection settings first.`,
     )
 }
 
@@ -244,7 +244,7 @@ function splitCommand(line: string): string[] {
   if (/["'|;<>`$&]/.test(line.replaceAll(quoted, '')))
     throw new AppError(
       'invalid-input',
-      'The token command has an open quote, or needs a shell. Put pipes and variables in a script.',
+      'The token command has an unclosed quote or needs a shell. Put pipes and variables in a script.',
     )
   return (line.match(/(?:"[^"]*"|'[^']*'|[^\s"'])+/g) ?? []).map((word) =>
     expandHome(word).replaceAll(quoted, '$1$2'),

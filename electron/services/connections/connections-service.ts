@@ -167,7 +167,8 @@ export class Connections implements ClusterAccess {
       disconnect: async ({ connectionId }) => this.#disconnect(connectionId),
       keepHistory: async ({ connectionId, isOn }) => {
         const profile = this.#options.profiles.get(connectionId)
-        if (profile === undefined) throw new AppError('not-found', 'Only a saved connection keeps a history.')
+        if (profile === undefined)
+          throw new AppError('not-found', 'History is available only for saved connections.')
         this.#options.profiles.put({ ...profile, keepsHistory: isOn })
         return {}
       },
@@ -187,7 +188,7 @@ export class Connections implements ClusterAccess {
     const connectionId = fromAssistantId(id) ?? id
     const { bootstrapServers, name } = this.profileOf(connectionId)
     if (bootstrapServers === '') {
-      throw new AppError('not-connected', `${name} is not running. Start it on the page Local clusters.`, {
+      throw new AppError('not-connected', `${name} is not running. Start it on the Local clusters page.`, {
         isRetriable: true,
       })
     }
@@ -299,7 +300,7 @@ export class Connections implements ClusterAccess {
     if (this.profileOf(id).kind === 'local')
       throw new AppError(
         'invalid-input',
-        'Loupe stays connected to a local cluster. Stop the cluster instead.',
+        'You cannot disconnect from a local cluster. Stop the cluster instead.',
       )
     for (const listener of this.#editListeners) listener(id)
     this.trafficOf(id).order('disconnect')

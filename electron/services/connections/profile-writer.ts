@@ -63,7 +63,7 @@ export class ProfileWriter {
     if (input.id !== undefined && isLocalId(input.id))
       throw new AppError(
         'invalid-input',
-        'The local cluster cannot be edited here. Its settings are on the page Local clusters.',
+        'The local cluster cannot be edited here. Its settings are on the Local clusters page.',
       )
     if (input.id !== undefined) this.#reader.profileOf(input.id)
     else if (profiles.all().length >= MAX_PROFILES)

@@ -21,7 +21,7 @@ export function separateSecrets<Input extends Settings>(input: Input): Input {
   )
     throw new AppError(
       'invalid-input',
-      'The URLs of the schema registry contain different logins. Loupe uses one login for all.',
+      'The schema registry URLs contain different credentials. Loupe uses the same credentials for all of them.',
     )
   if (registry !== undefined) {
     security.registryUsername = registry.username

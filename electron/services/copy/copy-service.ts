@@ -235,11 +235,11 @@ export class CopyService {
     const { spec, title, message } = copy.stored
     if (copy.isFinished) throw new AppError('invalid-input', `This copy has ended. ${message}`)
     if (nameOf(source) !== nameOf(spec.source) || nameOf(target) !== nameOf(spec.target))
-      throw new AppError('invalid-input', `The copy ${id} has another source or target: ${title}.`)
+      throw new AppError('invalid-input', `The copy ${id} has a different source or target: ${title}.`)
     if (!rules.every((rule) => spec.rules.some((savedRule) => isDeepStrictEqual(rule, savedRule))))
       throw new AppError(
         'invalid-input',
-        'A copy keeps the rules of its start, so a new or changed rule would have no effect. Resume without it, or start a new copy.',
+        'A copy keeps the rules that it started with, so a new or changed rule would have no effect. Resume without it, or start a new copy.',
       )
     const connectionOf = (end: typeof source | typeof target) =>
       end.type === 'topic' ? { connectionId: end.connectionId } : {}
@@ -294,7 +294,9 @@ export class CopyService {
     const isTaken = (candidate: string) => fs.existsSync(candidate) || fs.existsSync(partialPath(candidate))
     if (!isTaken(filePath)) return filePath
     if (isFolder) return filePath.replace(/\.\w+$/, `-${randomUUID().slice(0, 4)}$&`)
-    const reason = fs.existsSync(filePath) ? 'The file already exists.' : 'An export to it is not finished.'
+    const reason = fs.existsSync(filePath)
+      ? 'The file already exists.'
+      : 'An export to this file is not finished.'
     throw new AppError('invalid-input', `${filePath} cannot be written. ${reason}`)
   }
 

@@ -46,7 +46,7 @@ export class OwnWorkers {
 
   async set(id: ConnectionId, isOn: boolean): Promise<void> {
     if (isOn && !this.#canRun(id))
-      throw new AppError('read-only', 'Connectors run only for a saved connection that allows changes.')
+      throw new AppError('read-only', 'Connectors can run only for a saved connection that allows changes.')
     const file = this.#fileOf(id, 'on.json')
     if (isOn) {
       fs.mkdirSync(path.dirname(file), { recursive: true })
@@ -85,7 +85,7 @@ export class OwnWorkers {
     if (this.#services.size >= MAX_WORKERS)
       throw new AppError(
         'unsupported',
-        `Connectors run for at most ${MAX_WORKERS} connections. Turn one off.`,
+        `Connectors can run for at most ${MAX_WORKERS} connections. Turn one off.`,
       )
     const { access, optionsOf } = this.#options
     const { bootstrapServers, access: credentials, schemaRegistry } = access.address(id)

@@ -55,7 +55,7 @@ export class KsqlServers {
       if (this.#serversByAddress.size >= MAX_SERVERS)
         throw new AppError(
           'unsupported',
-          `Streaming SQL runs on at most ${MAX_SERVERS} connections. Restart Loupe to use another.`,
+          `Streaming SQL can run on at most ${MAX_SERVERS} connections. Restart Loupe to use another connection.`,
         )
       const token = randomBytes(24).toString('base64url')
       const ksql = { ...this.#options, serviceId: personalServiceId(), schemaRegistry, isReadOnly, token }

@@ -12,7 +12,7 @@ import { listFilePorts } from './kept-ports.ts'
 /** Returns the settings that a new cluster takes from the file. @throws AppError with code `invalid-input`. */
 export async function readComposeSettings(name: string) {
   if (!path.isAbsolute(name) && !name.startsWith('~'))
-    throw new AppError('invalid-input', `Enter the whole path of ${name}, from the root or from ~.`)
+    throw new AppError('invalid-input', `Enter the full path of ${name}, starting from the root or from ~.`)
   const composeFile = resolvePath('/', name)
   const { brokers, release = NEWEST_RELEASE } = await read({ composeFile, containerBindHost: null })
   return { composeFile, brokerCount: brokers, kafkaVersion: release, port: 0, isSecured: false }
@@ -46,7 +46,7 @@ export function requireOwnSetting({ composeFile }: LocalClusterSettings, what: s
   if (composeFile !== undefined)
     throw new AppError(
       'invalid-input',
-      `${composeFile} gives ${what}. Change the file, and start the cluster again.`,
+      `${composeFile} defines ${what}. Change the file, and start the cluster again.`,
     )
 }
 

@@ -29,7 +29,7 @@ export function createCopyClusters(
   ) => {
     const { id, host, settings } = cluster
     if (busyIds.has(id))
-      throw new AppError('cluster-error', 'The copy is being loaded. Wait until that ends.')
+      throw new AppError('cluster-error', 'The copy is being loaded. Wait until loading finishes.')
     busyIds.add(id)
     const entry = {
       connectionId: id,

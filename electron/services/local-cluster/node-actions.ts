@@ -6,7 +6,8 @@ import { AppError } from '#contract/errors'
 import type { NodeAction } from '#contract/local-cluster'
 import { withClusterErrors } from './with-cluster-errors.ts'
 
-export const DATA_IN_USE = 'The data of the cluster is being copied. Wait until that ends, or stop it.'
+export const DATA_IN_USE =
+  'The data of the cluster is being copied. Wait until the copy finishes, or stop it.'
 
 interface NodeActionsOptions {
   readonly logger: Logger

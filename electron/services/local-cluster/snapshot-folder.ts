@@ -54,7 +54,7 @@ export class SnapshotFolder {
     if (snapshots.length >= MAX_CLUSTER_SNAPSHOTS)
       throw new AppError(
         'invalid-input',
-        `A cluster has at most ${MAX_CLUSTER_SNAPSHOTS} snapshots. Delete one first.`,
+        `A cluster can have at most ${MAX_CLUSTER_SNAPSHOTS} snapshots. Delete one first.`,
       )
   }
 

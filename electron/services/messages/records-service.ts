@@ -178,7 +178,7 @@ async function findRecord(
   )
     throw new AppError(
       'not-found',
-      `This record no longer exists. ${address.topic}-${address.partition} was restored or truncated, and has another record at offset ${address.offset}.`,
+      `This record no longer exists. ${address.topic}-${address.partition} was restored or truncated, and now has a different record at offset ${address.offset}.`,
     )
   if (foundRecord !== null) return foundRecord
   throw new AppError(

@@ -385,7 +385,7 @@ async function* runDrill(
   if (stopSeconds !== undefined) {
     const { connectionId } = mirror.source
     if (connectionId === null || !isLocalId(connectionId) || !isLocalId(mirror.target.connectionId ?? ''))
-      throw new AppError('invalid-input', 'A drill can stop the source only between two local clusters.')
+      throw new AppError('invalid-input', 'A drill can stop the source only if both clusters are local.')
     for (const { address } of [call.source, call.target])
       if (typeof address === 'string') throw new AppError('not-connected', address)
     const { groups } = await (await thread.client()).mirrors.status(call, context)

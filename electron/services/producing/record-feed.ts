@@ -120,7 +120,7 @@ function splitLines(records: LineRecords) {
     const line = bytes.subarray(start, end)
     if (separator === null) return { key: sharedKey, value: line, partition }
     const keyLength = line.indexOf(separator)
-    if (keyLength < 0) throw new AppError('invalid-input', 'Each line needs the key separator.')
+    if (keyLength < 0) throw new AppError('invalid-input', 'Each line must contain the key separator.')
     const value = line.subarray(keyLength + separator.length)
     return {
       key: line.subarray(0, keyLength),

@@ -41,7 +41,7 @@ export function writeCurl(
     value: encode(header.value)?.toString('base64') ?? null,
   }))
   if (Number(timestampMs) > MAX_TIMESTAMP_MS)
-    throw new AppError('invalid-input', 'A REST proxy takes no timestamp after the year 9999.')
+    throw new AppError('invalid-input', 'A REST proxy does not accept timestamps after the year 9999.')
   const fields = {
     partition_id: partition,
     timestamp: timestampMs === null ? null : JSON.stringify(new Date(Number(timestampMs))),

@@ -77,7 +77,7 @@ export async function writeFileChunk(
   if (!DATA_FILE_PATTERN.test(name))
     throw new AppError('invalid-input', `${name} is not a Parquet, CSV or JSON file.`)
   if (existsSync(file))
-    throw new AppError('invalid-input', `${name} is already in ${folder}. Rename one of the two files.`)
+    throw new AppError('invalid-input', `${name} already exists in ${folder}. Rename one of the two files.`)
   const partFile = `${file}.part`
   await fs.mkdir(folder, { recursive: true, mode: 0o700 })
   if (offset > 0 && (await fs.stat(partFile)).size !== offset)

@@ -28,11 +28,11 @@ const EXPECTED_AFTER_TOKEN: readonly (readonly [RegExp, string])[] = [
   [/^(from|join)$/i, 'a topic, a file or a subquery'],
   [/^(group|order|partition)$/i, 'BY'],
   [/^(where|having|on|and|or|not|when|qualify)$/i, 'a condition'],
-  [/^(as|\.)$/i, 'a name. A name that is a keyword needs double quotes'],
+  [/^(as|\.)$/i, 'a name. Put double quotes around a name that is a keyword'],
   [/^(limit|offset)$/i, 'a number'],
   [
     /^(select|by|then|else|like|between|[-+/=<>,(])$/i,
-    'a column or a value. A name that is a keyword needs double quotes',
+    'a column or a value. Put double quotes around a name that is a keyword',
   ],
 ]
 
@@ -143,12 +143,12 @@ export function statementError(
     /^Values list "(.{0,1000})" does not have a column named "(.*)"$/.exec(message) ?? []
   const isInOtherTable = table !== undefined && columnNames.includes(column)
   if (table !== undefined)
-    message = `The column ${table}.${column} does not exist.${isInOtherTable ? ' Only another table has it.' : suggestColumn(column, columnNames)}`
+    message = `The column ${table}.${column} does not exist.${isInOtherTable ? ' It exists only in another table.' : suggestColumn(column, columnNames)}`
   if (type === 'Out of Memory') message = OVER_LIMIT_MESSAGE
   if (type === 'Permission' || /requires the extension/.test(message))
     message = `Queries can only read files in ${filesFolder}. Copy the file to this folder.`
   if (parsed.error_subtype === 'COLUMN_NOT_FOUND' && name !== undefined && candidates)
-    message = `The column ${name} does not exist.${suggestColumn(name, [...candidates.split(','), ...columnNames]) || ' A topic has only the columns that its records have.'}`
+    message = `The column ${name} does not exist.${suggestColumn(name, [...candidates.split(','), ...columnNames]) || ' The columns of a topic are the fields that occur in its records.'}`
   if (
     parsed.error_subtype === 'COLUMN_NOT_FOUND' ||
     table !== undefined ||
@@ -182,7 +182,7 @@ export function statementError(
   if (isTextAsNumber && !maskCaveat && (!textCaveat || textCaveat.code === 'converted'))
     message += ` The value is text. If it holds numbers, cast it, as in TRY_CAST(${textPath?.map(quoteIfNeeded).join('.') ?? '…'} AS DECIMAL(18, 2)).`
   if (LIST_AS_VALUE.test(message))
-    message = `${asSentence(message.replace(/ You might need to add.*| - an explicit cast is required/, ''))} The value is a list. Take it apart with unnest in a subquery, or use a function such as list_contains or list_sum.`
+    message = `${asSentence(message.replace(/ You might need to add.*| - an explicit cast is required/, ''))} The value is a list. Expand it with unnest in a subquery, or use a function such as list_contains or list_sum.`
   const detail = {
     ...(offset !== null && { offset }),
     ...(isInOtherTable && { table, missingColumn: column }),

@@ -58,7 +58,7 @@ export function createViewsService(dataDirectory: string, logger: Logger): AppSe
         if (isStarred && otherStars.length >= MAX_STARS)
           throw new AppError(
             'invalid-input',
-            `A connection has at most ${MAX_STARS} stars. Remove one first.`,
+            `A connection can have at most ${MAX_STARS} stars. Remove one first.`,
           )
         return { views, stars: isStarred ? [...otherStars, star] : otherStars }
       }),
@@ -75,7 +75,7 @@ function withView({ views, stars }: ViewsAndStars, view: SavedView, replaces: st
       `${topic} already has the view “${namesake.name}”. Choose another name.`,
     )
   if (otherViews.length >= MAX_VIEWS)
-    throw new AppError('invalid-input', `A connection has at most ${MAX_VIEWS} views. Delete one first.`)
+    throw new AppError('invalid-input', `A connection can have at most ${MAX_VIEWS} views. Delete one first.`)
   const rename = (star: Star): Star =>
     replaces !== null && isSameStar(star, { kind: 'view', topic, name: replaces }) ? { ...star, name } : star
   return {

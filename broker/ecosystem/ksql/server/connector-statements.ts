@@ -124,7 +124,7 @@ async function call({ connect }: KsqlServer, request: ServiceRequest): Promise<u
 }
 
 function pathOf(name: string): string {
-  if (/^\.*$/.test(name)) throw new KsqlError('A connector cannot have this name.')
+  if (/^\.*$/.test(name)) throw new KsqlError('This is not a valid connector name.')
   return `connectors/${encodeURIComponent(name)}`
 }
 

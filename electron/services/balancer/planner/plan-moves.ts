@@ -52,7 +52,7 @@ export function planMoves(facts: ClusterFacts, request: BalanceRequest): Balance
     problems.push(`${describePartitions(items.map(({ name }) => name))} ${reason}.`)
   if (moves.length > MAX_MOVES)
     problems.push(
-      `A plan can change ${MAX_MOVES} partitions, and this one needs ${moves.length}. Choose fewer topics.`,
+      `A plan can change at most ${MAX_MOVES} partitions, but this plan needs ${moves.length}. Choose fewer topics.`,
     )
   const after = measure(placement)
   const none = { sizeBytes: 0, replicaCount: 0, leaderCount: 0 }

@@ -40,7 +40,7 @@ export async function startLocalCopy(
   if (!isLocalId(withoutVariant(target.connectionId)))
     throw new AppError('invalid-input', `${nameOf(target)} is not a local cluster. Use promote instead.`)
   if (!input.scopes.every((scope) => KINDS.some((kind) => kind === scope.kind)))
-    throw new AppError('invalid-input', `A local copy has only the kinds ${KINDS.join(', ')}.`)
+    throw new AppError('invalid-input', `A local copy supports only the kinds ${KINDS.join(', ')}.`)
   if (isSameCluster(await readMetadata(source), await readMetadata(target)))
     throw new AppError('invalid-input', 'The source and the target are the same cluster.')
   const { id } = parts.jobs.start({

@@ -27,7 +27,7 @@ export async function discoverClusters(scope: KubectlScope): Promise<KubernetesL
     const contexts = await listContexts(scope)
     listing.contexts = [...contexts.keys()]
     if (contexts.size === 0)
-      listing.problems.push('kubectl has no context. Log in to your cluster, or name its kubeconfig file.')
+      listing.problems.push('kubectl has no context. Log in to your cluster, or specify its kubeconfig file.')
     else if (scope.context !== '') {
       const lister = {
         scope,

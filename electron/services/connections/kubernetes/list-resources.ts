@@ -29,7 +29,9 @@ export async function listResources<Item extends z.ZodType>(
     if (reason.includes("doesn't have a resource type")) return []
     if (!/forbidden/i.test(reason)) throw error
     if (scope.namespace !== '') {
-      problems.push(`You may not list ${kind.split('.')[0]} in the namespace ${scope.namespace}.`)
+      problems.push(
+        `You do not have permission to list ${kind.split('.')[0]} in the namespace ${scope.namespace}.`,
+      )
       return []
     }
     problems.push(

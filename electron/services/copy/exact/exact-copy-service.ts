@@ -114,7 +114,7 @@ export function createExactCopyService(parts: ExactCopyParts): Service {
     },
     result: async ({ jobId }) => {
       const result = results.get(jobId)
-      if (result === undefined) throw new AppError('not-found', 'This job has made no copy.')
+      if (result === undefined) throw new AppError('not-found', 'This job did not create a copy.')
       return result
     },
   }

@@ -60,7 +60,7 @@ export async function planExactCopy({ spec, address }: PlanCall, reading: Readin
       'invalid-input',
       [
         source === null
-          ? 'Name a group, a record or a topic.'
+          ? 'Specify a group, a record or a topic.'
           : `The group ${spec.groupId} has no topic that can be copied.`,
         ...notes,
       ].join(' '),

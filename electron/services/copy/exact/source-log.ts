@@ -190,7 +190,7 @@ export class SourceLog {
     }
     throw new AppError(
       'timeout',
-      `${this.name} sends no record at offset ${fromOffset}, although it ends later.`,
+      `${this.name} returned no record at offset ${fromOffset}, although the partition ends at a later offset.`,
     )
   }
 

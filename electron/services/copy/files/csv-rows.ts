@@ -14,7 +14,7 @@ export class CsvReader {
 
   constructor(reader: TextReader, choices: Pick<FileSource, 'hasHeader' | 'separator' | 'types'>) {
     if (choices.separator !== undefined && !/^[^"\r\n]$/.test(choices.separator))
-      throw new AppError('invalid-input', 'The separator of a table must be one character, or \\t for a tab.')
+      throw new AppError('invalid-input', 'The column separator must be one character, or \\t for a tab.')
     const { separator, rows, titleRows } = sampleTable(reader.head, choices.separator)
     this.#reader = reader
     this.#columns = new TableColumns(rows, { ...choices, titleRows, separator })

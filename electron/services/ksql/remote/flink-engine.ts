@@ -115,7 +115,7 @@ export class FlinkEngine {
     } catch (cause) {
       void this.#closeJobSession(connectionId)
       if (!timeout.aborted) throw cause
-      const message = `The gateway did not list the jobs in ${JOBS_TIMEOUT_MS / 1_000} s. Check that it reaches its JobManager.`
+      const message = `The gateway did not list the jobs within ${JOBS_TIMEOUT_MS / 1_000} s. Check that it can reach its JobManager.`
       throw new AppError('timeout', message, { cause })
     }
   }
@@ -129,7 +129,7 @@ export class FlinkEngine {
   async #explain(connectionId: ConnectionId, jobId: string, signal: AbortSignal): Promise<string> {
     const endpoint = this.#access.engineEndpoint(connectionId, 'flinkWeb')
     if (endpoint === null)
-      return 'The gateway does not tell the cause. To see it here, add the Flink web UI in the connection settings.'
+      return 'The gateway does not report the cause. To see it here, add the Flink web UI in the connection settings.'
     try {
       const { exceptionHistory } = await new EngineClient('flinkWeb', endpoint).request(Exceptions, {
         path: `jobs/${encodeURIComponent(jobId)}/exceptions?maxExceptions=1`,
@@ -201,13 +201,13 @@ async function* runStatement(
     if (isSessionLost(cause))
       throw new AppError(
         'not-connected',
-        'The gateway has ended the session: it has expired, or the gateway has restarted. Run the statement again.',
+        'The gateway closed the session, because the session expired or the gateway restarted. Run the statement again.',
         { cause },
       )
     if (kind !== 'query' && timeout.aborted)
       throw new AppError(
         'timeout',
-        `Flink has not finished the statement in ${STATEMENT_TIMEOUT_MS / 60_000} minutes. See under Jobs whether it runs.`,
+        `Flink did not finish the statement within ${STATEMENT_TIMEOUT_MS / 60_000} minutes. Check under Jobs whether it is still running.`,
         { cause },
       )
     if (run.jobId === null || !(cause instanceof AppError)) throw cause

@@ -80,10 +80,7 @@ export async function* readQuery(
       }
   }
   if (!isComplete)
-    throw new AppError(
-      'not-connected',
-      'ksqlDB has closed the connection, so the query has ended. Run it again.',
-    )
+    throw new AppError('not-connected', 'ksqlDB closed the connection, so the query has ended. Run it again.')
 }
 
 function readCells(text: string, columns: readonly SqlColumn[]): SqlRow {

@@ -30,10 +30,7 @@ export function openEngine(
   const endpoint = access.engineEndpoint(connectionId, engine)
   if (endpoint !== null) return new EngineClient(engine, endpoint)
   const name = engine === 'flink' ? 'Flink SQL Gateway' : 'ksqlDB server'
-  throw new AppError(
-    'unsupported',
-    `The connection names no ${name}. Add its URL in the connection settings.`,
-  )
+  throw new AppError('unsupported', `The connection has no ${name}. Add its URL in the connection settings.`)
 }
 
 /** Returns the statements of the range, after the setup statements before it. */

@@ -63,7 +63,7 @@ export class ConnectAccess {
       (each) => url === undefined || url === OWN_WORKER || withoutSlash(each.url) === withoutSlash(url),
     )
     if (endpoint === undefined)
-      throw new AppError('not-found', `${url} is not a Kafka Connect URL of the connection.`)
+      throw new AppError('not-found', `${url} is not one of the connection’s Kafka Connect URLs.`)
     return new ConnectClient(endpoint, signal)
   }
 
@@ -115,7 +115,7 @@ export class ConnectAccess {
     if (stored.size + added.size > MAX_STORED_SECRETS)
       throw new AppError(
         'invalid-input',
-        `A connection keeps at most ${MAX_STORED_SECRETS} passwords of connectors. Use a reference such as \${file:PATH:KEY}.`,
+        `A connection can store at most ${MAX_STORED_SECRETS} connector passwords. Use a reference such as \${file:PATH:KEY}.`,
       )
     for (const [name, secret] of added) await this.#store.putConnectorSecret(this.#connectionId, name, secret)
     return result

@@ -66,13 +66,13 @@ export class EngineClient extends ServiceClient {
     if (status === 401 || status === 403)
       return new AppError(
         'broker-error',
-        `${this.label} refuses the request (HTTP ${status}). Check its user name and password in the connection settings. ${message ?? ''}`.trim(),
+        `${this.label} rejected the request (HTTP ${status}). Check its user name and password in the connection settings. ${message ?? ''}`.trim(),
         { cause },
       )
     if (message === undefined || status === 404)
       return new AppError(
         'broker-error',
-        `${this.label} gave an unexpected answer (HTTP ${status}). Check the URL in the connection settings.`,
+        `${this.label} returned an unexpected response (HTTP ${status}). Check the URL in the connection settings.`,
         { cause },
       )
     return new AppError('invalid-input', asSentence(message), { cause })

@@ -129,7 +129,7 @@ export function assertNoNewCommits(
     const event = committedOffset === null ? 'lost its offset' : `committed offset ${committedOffset}`
     throw new AppError(
       'broker-error',
-      `The group ${event} of ${topic}-${partition} in the meantime. To set the offsets anyway, start a new reset; “Saved offsets” has the old ones.`,
+      `The group ${event} of ${topic}-${partition} in the meantime. To set the offsets anyway, start a new reset; “Saved offsets” contains the previous offsets.`,
     )
   }
 }

@@ -59,7 +59,7 @@ describe('a chosen Avro schema', () => {
       reason(/6 extra bytes.*schema id/),
     )
     expect(() => openOwnCodec({ ...avro(schemas.order, schemas.card), container: 'null' })).toThrow(
-      'one file',
+      'a single file',
     )
   })
 })

@@ -37,7 +37,7 @@ export function openAvroSchema({ avroFiles, message, container }: AvroSchema): S
   const [file] = avroFiles
   if (file === undefined || avroFiles.length > 1 || (message ?? names[0]) !== names[0])
     throw new InvalidSchemaError(
-      'A container has its whole schema in its header, so it needs one file with only that schema.',
+      'An Avro container includes its full schema in its header, so it requires a single file that contains only that schema.',
     )
   return {
     ...codec,

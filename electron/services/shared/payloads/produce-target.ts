@@ -193,7 +193,7 @@ async function findEncoding(
   if (type?.key !== usedSchema.key || usedSchema.type === null)
     throw new AppError(
       'unsupported',
-      `The ${part}s of ${topic} use the schema ${usedSchema.key}, with which Loupe cannot encode. Register it as the subject ${subject}.`,
+      `The ${part}s of ${topic} use the schema ${usedSchema.key}, which Loupe cannot use for encoding. Register it as the subject ${subject}.`,
     )
   return {
     format,

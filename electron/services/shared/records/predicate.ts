@@ -38,7 +38,7 @@ export function compilePredicate(source: string): RecordTest {
         if (record.valueStart < 0 && isTypeError(cause)) return false
         const message = getErrorMessage(cause).replaceAll(REWRITTEN_CALL_PATTERN, '')
         const hint = message.startsWith('Cannot read properties of undefined')
-          ? ' Write ?. after a field that can be missing.'
+          ? ' Use ?. after a field that may be missing.'
           : ''
         throw new AppError(
           'invalid-input',

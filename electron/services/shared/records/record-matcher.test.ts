@@ -349,7 +349,7 @@ describe('a JavaScript condition', () => {
     ["import('node:fs')", /cannot use import/],
     ['v => v.total > 1000', /only the body/],
     ['function test(v) { return v.total > 1000 }', /only the body/],
-    ['value.voucher.code', /Write \?\. after a field/],
+    ['value.voucher.code', /Use \?\. after a field/],
     ['(async () => false)()', /cannot be async/],
     ['Promise.reject(1)', /Promise is not defined/],
     ['const n = 1; [2].some((x) => { return x > n })', /cannot be read/],

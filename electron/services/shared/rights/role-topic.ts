@@ -76,7 +76,7 @@ function parseRole([name, text]: readonly [string, string]): Role {
   } catch (cause) {
     throw new AppError(
       'unsupported',
-      `The record with the key ${name} in ${ROLE_TOPIC} is no role that this version can read. Update Loupe, or produce a tombstone for the key.`,
+      `The record with the key ${name} in ${ROLE_TOPIC} is not a role that this version can read. Update Loupe, or produce a tombstone for the key.`,
       { cause },
     )
   }
