@@ -14,7 +14,8 @@ const PERSONS = `
   purchaser subscriber applicant candidate borrower insured claimant nominee guarantor signer signatory author committer reviewer
   assignee reporter requester requestor approver creator actor manager supervisor father mother spouse child guardian kin partner
   billing shipping delivery bill_to ship_to from to by consignee attendee participant visitor caller player resident tenant principal
-  profile individual director officer courier cashier witness donor lead people human card on_card vor nach`
+  profile individual director officer courier cashier witness donor lead people human card on_card vor nach
+  consumer counterparty remitter originator emp assistant advisor consultant technician nurse physician pax`
 
 /** What has a `name` that is not personal. The `name` of anything else, also at the top of a record, can be that of a person. */
 const THINGS = `
@@ -27,7 +28,8 @@ const THINGS = `
   product item sku variant category categories brand plan price tier coupon discount promotion campaign option report template
   store shop merchant warehouse carrier country countries province currency organization org team group department
   header variable dimension status state type priority alert alarm monitor sensor page site domain route endpoint artifact
-  registry clone intent bot location rate meter publication vulnerability program course game`
+  registry clone intent bot location rate meter publication vulnerability program course game
+  line workspace definition`
 
 function listWords(words: string, toRule: (alternatives: string) => string): string[] {
   const list = [...new Set(words.trim().split(/\s+/))]
@@ -49,9 +51,9 @@ export const DEFAULT_MASKING_RULES = {
     '~(access|refresh|auth|api|id|bearer|session|device|push|oauth)_token(|s)',
     '~(client|api|app)_secret',
     '*authorization(|_header|_code|_value)',
-    '~(api|access|private|secret|signing|encryption|master|shared|account|app|application|auth|client|consumer|license|subscription|session|hmac|ssh|tls|sas|stream|usage_identifier)_key(|s)(|_value|_pem|_data|_base64|_hash)',
+    '~(api|access|private|secret|signing|encryption|master|shared|account|app|application|auth|client|consumer|license|subscription|session|hmac|ssh|tls|sas|login|function|functions|stream|usage_identifier)_key(|s)(|_value|_pem|_data|_base64|_hash)',
     '~(session_id|session_data|sessid|jsessionid|phpsessid|connection_string|jaas_config|code_verifier|saml_response|client_assertion)',
-    '~(recovery|backup|verification|security|access|one_time)_code(|s)',
+    '~(recovery|backup|verification|security|access|auth|oob|otp|reset|one_time)_code(|s)',
     '~(security|challenge)_answer',
     // Banks and cards.
     '*(iban|ibans|bban)~',
@@ -67,6 +69,8 @@ export const DEFAULT_MASKING_RULES = {
     '(|full_|display_|f|l)name',
     '*(first|last|middle|given|family|sur|user|holder|customer)name',
     ...listWords(PERSONS, (words) => `~(${words})(|s)_(|full_|display_)name`),
+    '~(first|last|middle|given|family|sur|fore)_names',
+    '~name_(first|last|middle|given|family)',
     // What only describes a sensitive field, or only sounds like one.
     '!~(password|secret|token|cookie|credential|email|phone|address)~(type|count|verified|enabled|status|at|expires_in|usage|limit|policy)',
     '!~(email|phone|address)_(template|provider|check|source|collection)~',

@@ -16,14 +16,15 @@ const nest = (path: string) =>
 
 it('hides sensitive names in each case style', () => {
   const names = `x api key, proxy authorization, set cookie, db password, aws secret access key, refresh tokens, debtor iban,
-    credit card.number, card cvv, account number, first name, name, after.name, next of kin.name, account holder name, address 2`
+    credit card.number, card cvv, account number, first name, name, after.name, next of kin.name, account holder name, address 2,
+    consumer name, counterparty name, given names, name first, x functions key, oob code, login key, customer ref.name`
   for (const name of names.split(/,\s+/).flatMap(listStyles))
     expect(masker.mask(nest(name)), name).not.toContain('Q')
 })
 
 it('shows harmless names in each case style', () => {
   const names = `cardiff, cardinality, prompt tokens, token type, headphones, event name, logger name, file name, service.name,
-    repository.full name, address id, author, partition key, secretary, passenger count, shipping`
+    repository.full name, address id, author, partition key, secretary, passenger count, shipping, order lines.name`
   for (const name of names.split(/,\s+/).flatMap(listStyles))
     expect(masker.mask(nest(name)), name).toContain('Q')
 })
