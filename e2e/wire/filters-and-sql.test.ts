@@ -335,6 +335,36 @@ it('sums an XML element that only some documents repeat, and finds it as it is w
   ).toEqual([['["10","100"]']])
 })
 
+it('compares each item of a field that is only sometimes a list, and refuses a JSON path that would miss them', async () => {
+  await app.fillTopic('tagged', [
+    '{"tags":"vip","line":{"sku":"lamp"}}',
+    '{"tags":["new","vip"],"line":[{"sku":"desk"},{"sku":"lamp"}]}',
+    '{"tags":["new"],"line":{"sku":"desk"}}',
+    '{"tags":[]}',
+    '{}',
+  ])
+  const select = async (condition: string) =>
+    (await app.run(`SELECT _offset FROM tagged t WHERE ${condition} ORDER BY 1`)).rows.join(' ')
+  const offsetsByCondition = {
+    "tags = 'vip'": '0 1',
+    "t.tags LIKE '%vi%' AND tags ILIKE 'NEW'": '1',
+    "tags <> 'vip'": '2 3',
+    "tags NOT LIKE '%vip%'": '2 3',
+    "NOT tags = 'vip'": '2 3',
+    [`line LIKE '%"sku":"lamp"%'`]: '0 1',
+    "line ->> '$[0].sku' = 'desk'": '1 2',
+  }
+  for (const [condition, offsets] of Object.entries(offsetsByCondition))
+    expect(await select(condition), condition).toBe(offsets)
+  for (const path of ["line ->> 'sku'", "line -> 'sku'", "json_extract_string(line, '$.sku')"])
+    await expect(app.run(`SELECT ${path} FROM tagged`), path).rejects.toThrow('Write unnest(line.sku)')
+  const items = '(SELECT unnest(tags) AS tags, unnest(line) AS line FROM tagged)'
+  expect((await app.run(`SELECT line ->> 'sku' FROM ${items} WHERE tags = 'vip'`)).rows).toEqual([
+    ['lamp'],
+    ['lamp'],
+  ])
+})
+
 it('counts the records that a path leaves out because of their shape', async () => {
   await app.fillTopic('shapes', [
     '{"a":{"b":{"c":1}}}',

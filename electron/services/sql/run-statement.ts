@@ -21,6 +21,7 @@ import { NodeTokens } from './node-tokens.ts'
 import { warnOfNullInList } from './null-in-list.ts'
 import { bindParameters, parseToSyntaxTree } from './parse-statement.ts'
 import { withObjectCounts } from './shape-notes.ts'
+import { compareListItems } from './sometimes-lists.ts'
 import { OVER_LIMIT_MESSAGE, statementError } from './sql-errors.ts'
 import { selectRows } from './stored-result.ts'
 import { concernsStatement } from './topic-content.ts'
@@ -162,7 +163,10 @@ async function execute(
   const { resultRows, timeoutMs, diskBytes } = call.limits
   const { clock } = systemRuntime
   const written = editText(bindParameters(call.statement), call.edits)
-  const tree = (await parseToSyntaxTree(written.text, { session, signal })).statements?.[0]?.node ?? {}
+  const parse = async (text: string) =>
+    (await parseToSyntaxTree(text, { session, signal })).statements?.[0]?.node ?? {}
+  const tree = await parse(written.text)
+  const loadCaveats = [...tables.values()].flatMap((table) => table.caveats)
   /** The text that the position of an error refers to. */
   let statement = written
   const limitController = new AbortController()
@@ -190,8 +194,13 @@ async function execute(
           `SET errors_as_json = true; ${restrictFileAccessSql([call.filesFolder, ...new Set(folders)])}`,
         )
         const declared = await declareShortNames(written, { connection, tables, tree })
-        const { text } = declared.statement
-        statement = editText(declared.statement, [
+        const compared = await compareListItems(declared.statement, {
+          connection,
+          caveats: loadCaveats,
+          parse,
+        })
+        const { text } = compared
+        statement = editText(compared, [
           { start: 0, end: 0, text: 'CREATE TABLE result AS FROM (' },
           { start: text.length, end: text.length, text: `\n) LIMIT ${resultRows + 1}` },
         ])
@@ -225,7 +234,7 @@ async function execute(
         ...columnNames,
         ...(shape === undefined ? [] : listWrappedNames(shape)),
       ]),
-      caveats: [...tables.values()].flatMap((table) => table.caveats),
+      caveats: loadCaveats,
     })
   } finally {
     for (const cancel of timerCancellers) cancel()
