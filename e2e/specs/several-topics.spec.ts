@@ -119,8 +119,14 @@ test('reads each topic that looks like XML as XML', async ({ loupe: { page } }) 
   await expect(page.getByRole('gridcell', { name: 'printed 7' })).toBeVisible()
   await expect(page.getByRole('slider', { name: /Records over time/ })).toBeVisible()
 
-  // A receiver without these formats gets them from the link.
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+  await page.getByRole('gridcell', { name: /"Id": ?"7"/ }).click({ button: 'right' })
+  await page.getByRole('menuitem', { name: 'Copy value' }).click()
+  await expect
+    .poll(() => page.evaluate(() => navigator.clipboard.readText()))
+    .toBe('<Label><Id>7</Id></Label>')
+
+  // A receiver without these formats gets them from the link.
   await page.getByRole('gridcell', { name: 'printed 7' }).click({ button: 'right' })
   await page.getByRole('menuitem', { name: 'Copy link' }).click()
   const readLink = () => page.evaluate(() => navigator.clipboard.readText())

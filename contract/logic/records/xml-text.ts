@@ -52,3 +52,13 @@ export function indentXml(text: string): string {
   })
   return pieces.join('')
 }
+
+/**
+ * Returns the format that writes an edited document, given its stored bytes read as UTF-8. The format XML checks the syntax and
+ * follows the declared character set, so a document whose bytes contradict its declaration is written as text, and stays UTF-8.
+ */
+export function chooseXmlFormat(storedText: string): 'xml' | 'text' {
+  const declared = /^\ufeff?<\?xml[^>]{0,200}encoding\s*=\s*["']([\w.-]+)/.exec(storedText)?.[1] ?? 'utf-8'
+  if (/^utf-?8$/i.test(declared)) return 'xml'
+  return /^(?:utf|ucs|unicode)/i.test(declared) || /\P{ASCII}/u.test(storedText) ? 'text' : 'xml'
+}

@@ -1,6 +1,7 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { openEnvelope } from '#broker/base/paths/wrappers'
+import { chooseXmlFormat } from '#contract/logic/records/xml-text'
 import type { Payload } from '#contract/messages'
 import type { DeadLetter } from '#contract/recovery'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -122,7 +123,10 @@ function toEditedValue(payload: Payload): EditedValue | null {
       ? { ...(schema.type === 'JSON' ? edit : indented), schema: { id: schema.key, message: schema.message } }
       : null
   if (format === undefined) return edit
-  if (format === 'xml') return readXml(payload) === null ? null : { ...edit, text: readXml(payload) ?? '' }
+  if (format === 'xml') {
+    const xml = readXml(payload)
+    return xml === null ? null : { ...edit, text: xml, format: chooseXmlFormat(xml) }
+  }
   if (format === 'connect') return openForEditing(edit.text, base64 ?? '')
   return isReversible === true ? { ...edit, format } : null
 }

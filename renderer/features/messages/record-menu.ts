@@ -10,6 +10,7 @@ import { pathOfColumn, readFieldCell } from '#contract/logic/records/cells'
 import { MAX_LOADED_HEADERS, type RecordDetail, type RecordPreview } from '#contract/messages'
 import type { FieldPath } from '../../domain/records/table/field-catalog.ts'
 import { payloadCharIndexAt } from '../../domain/records/table/preview-text.tsx'
+import { readCopiedText } from '../../domain/records/view/record-texts.ts'
 import { openReproduce } from '../../domain/reproduce/reproduce-host.tsx'
 import { copyText } from '../../lib/clipboard.ts'
 import { timestampAsText } from '../../lib/record-time.ts'
@@ -50,8 +51,7 @@ export function recordMenu(
   const copyPart = (part: 'key' | 'value'): MenuEntry => ({
     id: `copy-${part}`,
     label: `Copy ${part}`,
-    onSelect: () =>
-      actions.withRecord(row, ({ [part]: { text, base64 } }) => void copyText(text ?? base64 ?? '')),
+    onSelect: () => actions.withRecord(row, (record) => void copyText(readCopiedText(record[part]) ?? '')),
   })
   return [
     ...cellMenuEntries(row, clickedCell, actions),

@@ -12,7 +12,7 @@ import { PayloadText } from '../payload-text.tsx'
 import { decodeBase64 } from './hex.ts'
 import { HexView, LongText } from './long-payload.tsx'
 import { MarkedText, type Marks } from './marked-text.tsx'
-import type { RecordText } from './record-texts.ts'
+import { type RecordText, readCopiedText } from './record-texts.ts'
 
 /** A longer key or header is folded, so that it does not push the rest of the record away. */
 const MAX_UNFOLDED_CHARACTERS = 1_000
@@ -78,7 +78,7 @@ export function PayloadActions({
   if (payload.sizeBytes <= 0 || payload.isPartial === true) return null
   return (
     <span className="json-tree-actions">
-      <CopyButton isSmall what={`the ${label}`} text={payload.text ?? payload.base64 ?? ''} />
+      <CopyButton isSmall what={`the ${label}`} text={readCopiedText(payload) ?? ''} />
       <IconButton
         isSmall
         label={`Save the ${label} to a file`}

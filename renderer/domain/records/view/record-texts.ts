@@ -103,6 +103,11 @@ export function readXml({ format, text, base64 }: Payload): string | null {
   return source !== null && looksLikeXml(source) ? source : null
 }
 
+/** Returns what a copy of a key or value puts on the clipboard, or null for a null payload. */
+export function readCopiedText(payload: Payload): string | null {
+  return readXml(payload) ?? payload.text ?? payload.base64
+}
+
 /** Returns the matches of the user's text, or without one those of the search, and the one at which the record opens. */
 export function findHits(
   texts: RecordTexts,

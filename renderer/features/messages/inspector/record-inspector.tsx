@@ -10,7 +10,7 @@ import type { RenderScalarActions } from '../../../domain/records/json-tree.tsx'
 import { toRecordIdentity } from '../../../domain/records/use-record.ts'
 import { FailureSummary } from '../../../domain/records/view/failure-summary.tsx'
 import { savePayload } from '../../../domain/records/view/payload-body.tsx'
-import { readKeyText, readXml } from '../../../domain/records/view/record-texts.ts'
+import { readCopiedText, readKeyText } from '../../../domain/records/view/record-texts.ts'
 import { fileNameOf, RecordTitle, RecordView } from '../../../domain/records/view/record-view.tsx'
 import { errorMessage, LoadFailure } from '../../../domain/requests/describe-error.tsx'
 import { topicQueries } from '../../../domain/requests/queries.ts'
@@ -211,8 +211,8 @@ function copyMenuEntries(record: RecordDetail, formatEntries: readonly MenuEntry
     onSelect: () => void copyText(text ?? ''),
   })
   return [
-    copyEntry('value', 'Copy value', readXml(value) ?? value.text ?? value.base64),
-    copyEntry('key', 'Copy key', readXml(key) ?? key.text ?? key.base64),
+    copyEntry('value', 'Copy value', readCopiedText(value)),
+    copyEntry('key', 'Copy key', readCopiedText(key)),
     copyEntry('address', 'Copy topic, partition and offset', `${topic}-${partition}@${offset}`),
     copyEntry('time', 'Copy time', timestampAsText(timestampMs)),
     'divider',

@@ -237,3 +237,15 @@ it.each([
     expect(placed.sourcePartition).toBeUndefined()
   },
 )
+
+it.each([
+  ['<a>ü</a>', 'xml'],
+  ['<?xml version="1.0" encoding="UTF-8"?><a>ü</a>', 'xml'],
+  ["<?xml version='1.0' encoding='ISO-8859-1'?><a>u</a>", 'xml'],
+  ['<?xml version="1.0" encoding="ISO-8859-1"?><a>ü</a>', 'text'],
+  ['<?xml version="1.0" encoding="utf-16"?><a>u</a>', 'text'],
+])('edits the UTF-8 bytes of %s in the format %s', (xml, format) => {
+  const base64 = btoa(String.fromCharCode(...new TextEncoder().encode(xml)))
+  const value: Payload = { ...textPayload('{"a":"u"}'), kind: 'json', format: 'xml', base64 }
+  expect(draftFromRecord(createRecord({ value })).value.format).toBe(format)
+})

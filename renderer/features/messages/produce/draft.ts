@@ -4,7 +4,7 @@ import { findEnvelope, openEnvelope } from '#broker/base/paths/wrappers'
 import type { DirectSchema } from '#contract/direct-schema'
 import { hasTemplateExpression } from '#contract/logic/producing/template'
 import { readInteger } from '#contract/logic/records/hex-text'
-import { canIndentXml, indentXml, looksLikeXml } from '#contract/logic/records/xml-text'
+import { canIndentXml, chooseXmlFormat, indentXml, looksLikeXml } from '#contract/logic/records/xml-text'
 import type { Payload, RecordDetail } from '#contract/messages'
 import type { FormatName } from '#contract/payload-formats'
 import type { Compression, EncodingSchema, RunKeys } from '#contract/producing'
@@ -287,7 +287,7 @@ function toPayloadDraft(payload: Payload, name: string, opensMark = false): Payl
       ...EMPTY_PAYLOAD,
       text: originalText,
       schema: null,
-      format: originalText === text ? format : 'text',
+      format: chooseXmlFormat(originalText),
     }
   const hasMark = opensMark && originalText === BYTE_ORDER_MARK + text
   if (originalText !== null && (originalText === text || hasMark || payload.format === 'connect'))
@@ -330,11 +330,15 @@ function withSource(draft: PayloadDraft, payload: Payload): PayloadDraft {
 }
 
 /** Only the editor has this layout. `restoreLayout` gives the text its own again. */
-function indent(draft: PayloadDraft): PayloadDraft {
-  const text = withoutMark(draft.text)
+export function indentForEditor(storedText: string): string {
+  const text = withoutMark(storedText)
   const json = looksLikeJson(text) ? parseJson(text) : null
   const indentedText = json?.isOk ? formatJson(json.root) : canIndentXml(text) ? indentXml(text) : text
-  return { ...draft, text: indentedText.length <= MAX_COPIED_CHARACTERS ? indentedText : text }
+  return indentedText.length <= MAX_COPIED_CHARACTERS ? indentedText : text
+}
+
+function indent(draft: PayloadDraft): PayloadDraft {
+  return { ...draft, text: indentForEditor(draft.text) }
 }
 
 function readBytes({ base64 }: Payload): Uint8Array {

@@ -2,8 +2,8 @@
 
 import type { JsonEdit } from '#broker/serde/json-text/keep-layout'
 import type { CodeEditorProps } from '../../../ui/code-editor/code-editor-props.ts'
-import { isEdited, type PayloadDraft } from './draft.ts'
-import { looksLikeJson, withoutMark } from './json-problem.ts'
+import { indentForEditor, isEdited, type PayloadDraft } from './draft.ts'
+import { looksLikeJson } from './json-problem.ts'
 import { restoreLayout } from './restore-layout.ts'
 
 /** The editor searches the whole text for the place of each mark. */
@@ -24,7 +24,9 @@ export function markEdits(draft: PayloadDraft): EditMarks {
   const { edits } = restoreLayout(draft)
   if (edits === null) {
     // Half-typed JSON would differ from its source in every line.
-    const editor = looksLikeJson(draft.source.text) ? {} : { diffBaseText: withoutMark(draft.source.text) }
+    const editor = looksLikeJson(draft.source.text)
+      ? {}
+      : { diffBaseText: indentForEditor(draft.source.text) }
     return { summary: isEdited(draft) ? 'Changed' : 'Unchanged', editor }
   }
   const marked = edits.slice(0, MAX_MARKS)

@@ -6,7 +6,7 @@
 import { expect, it } from 'vitest'
 import { indentXml } from '#contract/logic/records/xml-text'
 import type { Payload, RecordDetail } from '#contract/messages'
-import { draftFromRecord, type ProduceDraft } from './draft.ts'
+import { draftFromRecord, EMPTY_PAYLOAD, type ProduceDraft } from './draft.ts'
 import { markEdits } from './mark-edits.ts'
 import { prepareRecord, toUnexpandedInput } from './prepare-record.ts'
 import { restoreLayout } from './restore-layout.ts'
@@ -225,4 +225,11 @@ it('sends XML on one line again after the editor has indented it', () => {
   expect(text).toContain('\n')
   expect(restoreLayout({ text, source }).text).toBe(source.text)
   expect(restoreLayout({ text: text.replace('1', '2\n'), source }).text).toBe(source.text.replace('1', '2\n'))
+})
+
+it('marks the edits of XML against the indented document', () => {
+  const source = { text: '<a><b>1</b><c>2</c></a>' }
+  const text = indentXml(source.text)
+  const { editor } = markEdits({ ...EMPTY_PAYLOAD, source, text: text.replace('1', '3') })
+  expect(editor.diffBaseText).toBe(text)
 })
