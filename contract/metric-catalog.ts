@@ -22,6 +22,11 @@ export interface MetricDefinition {
   readonly unit: MetricUnit
   /** How to aggregate several series. */
   readonly combine: 'sum' | 'max' | 'min'
+  /**
+   * What an alert rule compares with its threshold, in the app and in Prometheus: the value of each node, or the values of all
+   * nodes of a cluster aggregated with `combine`. In both cases, each item (such as a topic) is compared separately.
+   */
+  readonly scope: 'node' | 'cluster'
   /** The MBean attribute to read. Undefined if the metric comes from the admin API. */
   readonly source?: MBeanSource
   /**
@@ -48,11 +53,14 @@ const createMetricBuilder =
     title,
     unit,
     combine,
+    scope: origin.source === undefined ? 'cluster' : 'node',
     ...origin,
   })
 const sum = createMetricBuilder('sum')
 const max = createMetricBuilder('max')
 const min = createMetricBuilder('min')
+const perNode = (definition: MetricDefinition): MetricDefinition => ({ ...definition, scope: 'node' })
+const perCluster = (definition: MetricDefinition): MetricDefinition => ({ ...definition, scope: 'cluster' })
 const gauge = (mbean: string, options: Partial<MBeanSource> = {}): MetricOrigin => ({
   source: { mbean, attribute: 'Value', ...options },
 })
@@ -91,11 +99,11 @@ export const METRICS = {
     'count',
     fromAdminApi('kafka_controller_kafkacontroller_globalpartitioncount'),
   ),
-  leaders: sum('Leaders', 'count', fromAdminApi('kafka_server_replicamanager_leadercount')),
-  replicas: sum('Replicas', 'count', fromAdminApi('kafka_server_replicamanager_partitioncount')),
+  leaders: perNode(sum('Leaders', 'count', fromAdminApi('kafka_server_replicamanager_leadercount'))),
+  replicas: perNode(sum('Replicas', 'count', fromAdminApi('kafka_server_replicamanager_partitioncount'))),
   leader_skew: max('Leader skew', '%'),
-  broker_size: sum('Size of the logs', 'bytes', fromAdminApi('kafka_log_log_size')),
-  disk_used: max('Disk used', '%'),
+  broker_size: perNode(sum('Size of the logs', 'bytes', fromAdminApi('kafka_log_log_size'))),
+  disk_used: perNode(max('Disk used', '%')),
   /** One series for each problem of `health.services`. Sampled only for an alert rule. */
   service_problems: max('Problems of services (1: notice, 2: broken)', 'count'),
   /** Only for alert rules of a remote cluster. */
@@ -206,8 +214,11 @@ export const METRICS = {
     '/s',
     counter(COORDINATOR_METRICS, { attribute: 'offset-commit-count' }),
   ),
-  active_controllers: sum('Active controllers', 'count', gauge(`${CONTROLLER_METRICS}ActiveControllerCount`)),
-  fenced_brokers: max('Fenced brokers', 'count', gauge(`${CONTROLLER_METRICS}FencedBrokerCount`)),
+  // The standby controllers of a healthy quorum report 0.
+  active_controllers: perCluster(
+    sum('Active controllers', 'count', gauge(`${CONTROLLER_METRICS}ActiveControllerCount`)),
+  ),
+  fenced_brokers: perCluster(max('Fenced brokers', 'count', gauge(`${CONTROLLER_METRICS}FencedBrokerCount`))),
   controller_queue_time: max(
     'Controller queue time, p99',
     'ms',

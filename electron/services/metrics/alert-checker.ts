@@ -3,6 +3,8 @@
  * itself. It performs no I/O.
  */
 import { assert } from '#broker/base/assert'
+import { groupBy } from '#broker/base/group-by'
+import { combineValues, resolveMetricDefinition } from '#contract/metric-catalog'
 import type { Alert, AlertRule, RuleBreach, RuleState } from '#contract/metrics'
 import { MAX_SAMPLING_GAP_MS } from './cluster-sampler.ts'
 import { PROBLEMS_METRIC } from './problem-samples.ts'
@@ -96,8 +98,10 @@ export class AlertChecker {
     const { id, name, metric, severity, comparison } = rule
     const previous = this.#evaluationByRuleId.get(id)
     const query = { metric, item: rule.item || undefined }
-    const series = samples
-      .filter((sample) => matchesQuery(query, sample))
+    const series = aggregateByScope(
+      metric,
+      samples.filter((sample) => matchesQuery(query, sample)),
+    )
       .map((sample) => ({
         subject: describeSubject(sample),
         ...(sample.detail && { detail: sample.detail }),
@@ -171,6 +175,22 @@ export class AlertChecker {
     this.history = this.history.map((alert) => (alert === firingAlert ? endedAlert : alert))
     return this.#unannounced.has(firingAlert) ? [] : [{ ...endedAlert, ...(endReason && { endReason }) }]
   }
+}
+
+/** Combines the samples of all nodes if the metric describes the whole cluster. */
+function aggregateByScope(metric: string, samples: readonly Sample[]): readonly Sample[] {
+  const definition = resolveMetricDefinition(metric)
+  // The samples of the admin API already have the scope of their metric.
+  if (definition?.scope !== 'cluster' || definition.source === undefined) return samples
+  return [...groupBy(samples, ({ item }) => item)].map(([item, nodeSamples]) => ({
+    metric,
+    node: '',
+    item,
+    value: combineValues(
+      definition,
+      nodeSamples.map(({ value }) => value),
+    ),
+  }))
 }
 
 /**

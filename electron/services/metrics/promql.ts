@@ -5,16 +5,32 @@ import { hasLabelsInName, toNamePattern } from './exporter-names.ts'
 import { toPrometheusSelector } from './prometheus-reader.ts'
 import { getMetricDefinition } from './sample.ts'
 
+/** The labels that commonly distinguish the clusters of one Prometheus. `by` ignores a label that a series lacks. */
+const CLUSTER_LABELS = [
+  'cluster',
+  'kafka_cluster',
+  'strimzi_io_cluster',
+  'namespace',
+  'env',
+  'environment',
+  'job',
+]
+
+const RULE_FILE_HEADER = `# Each rule is evaluated separately for each cluster. These labels identify a cluster:
+# ${CLUSTER_LABELS.join(', ')}.
+# If your clusters differ only in another label, add that label to each "by" clause.
+`
+
 /**
  * Returns the PromQL expression for a query, or null if the metric is not available in Prometheus. With `by: 'each'`,
- * the expression has one series per node and item (such as a topic).
+ * the expression has the series that an alert rule compares: one per cluster, item (such as a topic) and, if the metric has that scope, node.
  */
 export function toPromql({
   metric,
   by,
   item,
 }: Omit<MetricQuery, 'by'> & { readonly by: MetricQuery['by'] | 'each' }): string | null {
-  const { source, prometheus, combine } = getMetricDefinition(metric)
+  const { source, prometheus, combine, scope } = getMetricDefinition(metric)
   const series =
     source === undefined
       ? prometheus && { name: prometheus.name, labels: {}, scale: 1 }
@@ -30,12 +46,11 @@ export function toPromql({
   if (source?.ignoredItem !== undefined) matchers.push(`${itemKey}!="${source.ignoredItem}"`)
   const selector =
     matchers.length === 0 ? series.name : `${namePattern === null ? series.name : ''}{${matchers.join(',')}}`
-  const isPerNode = source !== undefined || ['leaders', 'replicas', 'broker_size'].includes(metric)
   const groupByLabels = {
     none: [],
     node: ['instance'],
     item: [itemKey],
-    each: [isPerNode && 'instance', itemKey],
+    each: [...CLUSTER_LABELS, scope === 'node' && 'instance', itemKey],
   }[by].filter(Boolean)
   const scale = (source?.scale ?? 1) / (series.scale ?? 1)
   const byClause = groupByLabels.length === 0 ? '' : ` by (${groupByLabels.join(', ')}) `
@@ -43,7 +58,10 @@ export function toPromql({
   const rate = hasLabelsInName(series.name)
     ? `rate(label_replace(${selector}, "series", "$1", "__name__", "(.+)")[2m:15s])`
     : `rate(${selector}[1m])`
-  return `${combine}${byClause}(${isCounter ? rate : selector})${scale === 1 ? '' : ` * ${scale}`}`
+  // Like `toScrape`, add the MBeans that form one series of a node, such as its garbage collectors.
+  const isOneSeries = groupByLabels.includes('instance') && (by === 'each' || itemKey === undefined)
+  const hasSeveralMBeans = source?.mbean.replace(`${itemKey}=*`, '').includes('*')
+  return `${isOneSeries && hasSeveralMBeans ? 'sum' : combine}${byClause}(${isCounter ? rate : selector})${scale === 1 ? '' : ` * ${scale}`}`
 }
 
 function toMatcher(label: string, value: string): string {
@@ -61,8 +79,6 @@ export function toPrometheusRuleFile(rules: readonly AlertRule[]): string {
       const query = toPromql({ metric, by: 'each', item: item || undefined })
       if (query === null)
         return `      # ${JSON.stringify(name)} is omitted: Kafka has no MBean for this metric.\n`
-      // Prometheus reads an annotation as a Go template.
-      const summary = name.replaceAll(/\{{2,}/g, '{{ "$&" }}')
       const words =
         name
           .normalize('NFD')
@@ -78,7 +94,18 @@ export function toPrometheusRuleFile(rules: readonly AlertRule[]): string {
         labels:
           severity: ${severity}
         annotations:
-          summary: ${JSON.stringify(summary)}\n`
+          summary: ${JSON.stringify(toSummary(name, metric))}\n`
     })
-  return `groups:\n  - name: kafka\n    rules:\n${yamlRules.join('')}`
+  return `${RULE_FILE_HEADER}groups:\n  - name: kafka\n    rules:\n${yamlRules.join('')}`
+}
+
+/** Returns a Go template that prints, for example, "High lag: billing is at 1200 records". */
+function toSummary(ruleName: string, metric: string): string {
+  const { source, prometheus, scope, unit } = getMetricDefinition(metric)
+  const subject = [(source ?? prometheus)?.itemKey, scope === 'node' && 'instance']
+    .flatMap((label) => (label ? `{{ $labels.${label} }}` : []))
+    .join(' on ')
+  const format = ['count', 'records', 'bytes'].includes(unit) ? '%.15g' : '%.2f'
+  const value = `{{ printf "${format}" $value }}${unit === 'count' ? '' : ` ${unit}`}`
+  return `${ruleName.replaceAll(/\{{2,}/g, '{{ "$&" }}')}: ${subject && `${subject} is at `}${value}`
 }

@@ -208,7 +208,10 @@ describe('PromQL', () => {
 
   it('keeps the name of a rule from becoming a template', () => {
     const yaml = toPrometheusRuleFile(RULES.map((rule) => ({ ...rule, name: 'a {{ b' })))
-    expect(parse(yaml)).toHaveProperty('groups.0.rules.0.annotations.summary', 'a {{ "{{" }} b')
+    expect(parse(yaml)).toHaveProperty(
+      'groups.0.rules.0.annotations.summary',
+      'a {{ "{{" }} b: {{ printf "%.15g" $value }}',
+    )
   })
 
   it('gives rules with the same name different names, and keeps letters with accents', () => {
@@ -226,7 +229,7 @@ describe('PromQL', () => {
   it('is valid YAML in a rule file', () => {
     expect(parse(toPrometheusRuleFile(RULES))).toHaveProperty(
       'groups.0.rules.4.expr',
-      'max by (instance, request) (kafka_network_requestmetrics_totaltimems{request="Produce",quantile="0.99"}) > 1000',
+      'max by (cluster, kafka_cluster, strimzi_io_cluster, namespace, env, environment, job, instance, request) (kafka_network_requestmetrics_totaltimems{request="Produce",quantile="0.99"}) > 1000',
     )
   })
 })
