@@ -228,6 +228,16 @@ export const LaggingGroup = z.object({
 })
 export type LaggingGroup = z.infer<typeof LaggingGroup>
 
+/** Maximum number of files that are checked together. */
+export const MAX_CHECKED_FILES = 2_000
+
+/** A schema file. `path` is absolute and has forward slashes. Without `subject`, Loupe looks for the file's subjects. */
+export const SchemaFile = SchemaText.omit({ references: true }).extend({
+  path: z.string().min(1).max(4_096),
+  subject: SubjectName.optional(),
+})
+export type SchemaFile = z.infer<typeof SchemaFile>
+
 const SubjectInput = z.object({ connectionId: ConnectionId, subject: SubjectName })
 
 /**
@@ -290,8 +300,21 @@ export const schemas = {
         .array(SchemaReference.omit({ version: true }))
         .max(1_000)
         .optional(),
+      /**
+       * Schemas that will be registered first, in this order. A reference can name one by the version number that it will get.
+       * The registry cannot judge such a draft, so `verdict` is null.
+       */
+      earlierDrafts: z
+        .array(z.object({ subject: SubjectName, schema: SchemaText }))
+        .max(MAX_CHECKED_FILES)
+        .optional(),
     }),
     output: DraftCheck,
+  }),
+  checkFiles: query({
+    doc: 'Checks files that can import each other, each against every subject that it belongs to. An import is resolved among the files first, and then in the registry. Nothing is registered. `subject` is null if a file matches no subject.',
+    input: z.object({ connectionId: ConnectionId, files: z.array(SchemaFile).min(1).max(MAX_CHECKED_FILES) }),
+    output: z.array(z.object({ path: z.string(), subject: SubjectName.nullable(), check: DraftCheck })),
   }),
   impact: stream({
     doc: 'Uses a draft schema to decode the newest records in the topics that use the subject. Streams intermediate results several times per second.',

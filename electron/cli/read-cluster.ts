@@ -14,7 +14,7 @@ import { SILENCE_ID_PREFIX } from '#contract/logic/health/broker-problems'
 import { UNKNOWN_LAG_REASON } from '#contract/logic/health/lag'
 import { listLeftOverTopics } from '#contract/logic/health/left-over-offsets'
 import type { ResetStrategy } from '#contract/offsets'
-import type { SchemaText, SchemaType } from '#contract/schemas'
+import type { DraftCheck, SchemaText, SchemaType } from '#contract/schemas'
 import type { PartitionTiers } from '#contract/topics'
 import type { ConnectionId } from '#contract/values'
 import { parseStart, withTopicSuggestion } from './records/read-records.ts'
@@ -284,6 +284,15 @@ export async function checkSchema(
     const place = check.position === null ? '' : ` in line ${check.position.line}`
     throw new AppError('invalid-input', `The ${schema.type} schema is invalid${place}: ${check.message}`)
   }
+  return describeCheck(target.subject, check, { listsEveryField })
+}
+
+/** Returns the verdict at the subject's compatibility level, with its reasons. */
+export function describeCheck(
+  subject: string,
+  check: Extract<DraftCheck, { type: 'valid' }>,
+  { listsEveryField = false } = {},
+) {
   const { level, verdict, sameAsVersion } = check
   const findings = verdict?.isAccepted
     ? []
@@ -295,7 +304,7 @@ export async function checkSchema(
   const omittedCount = warningCount - warnings.length
   return {
     facts: {
-      subject: target.subject,
+      subject,
       compatibility: level,
       isCompatible: verdict?.isAccepted ?? (level === null ? null : findings.length === 0),
       decidedBy: verdict === null ? 'loupe' : 'registry',

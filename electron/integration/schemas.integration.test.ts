@@ -389,3 +389,79 @@ it('does not call a respelled schema the same version, because the registry woul
   await registerSchema(subject, toDraft('M'))
   expect(await schemasService.versions({ connectionId, subject }, context())).toHaveLength(2)
 })
+
+describe('schemas that import each other', () => {
+  const proto = (body: string) => `syntax = "proto3"; package set; ${body}`
+  const money = (fields: string) => proto(`message Money { ${fields} }`)
+  const order = (fields: string) =>
+    proto(`import "set/money.proto"; message Order { Money total = 1; ${fields} }`)
+  const references = (version: number) => [{ name: 'set/money.proto', subject: 'set-money', version }]
+  const registerProto = (subject: string, schema: string, rest = {}) =>
+    callRegistry('POST', `subjects/${subject}/versions`, { schemaType: 'PROTOBUF', schema, ...rest })
+  const checkFiles = async (type: SchemaText['type'], texts: Record<string, string>) => {
+    const files = Object.entries(texts).map(([name, text]) => ({ path: `/repo/set/${name}`, type, text }))
+    return (await schemasService.checkFiles({ connectionId, files }, context())).map(({ subject, check }) => {
+      if (check.type === 'invalid') return `${subject} invalid`
+      const problemCount = check.levels.find(({ level }) => level === check.level)?.problemCount
+      return `${subject} ${check.sameAsVersion === null ? `has ${problemCount} problems` : 'is registered'}`
+    })
+  }
+
+  beforeAll(async () => {
+    await registerProto('set-money', money('int64 units = 1;'))
+    await registerProto('set-sales-value', order('string id = 2;'), { references: references(1) })
+  })
+
+  it.each([
+    ['int64 units = 1;', 'string id = 2;', ['set-sales-value is registered', 'set-money is registered']],
+    [
+      'int64 units = 1; message Tax {}',
+      'Money.Tax tax = 3;',
+      ['set-sales-value has 0 problems', 'set-money has 0 problems'],
+    ],
+    [
+      'int64 units = 1; bool net = 2;',
+      'int64 id = 2;',
+      ['set-sales-value has 1 problems', 'set-money has 0 problems'],
+    ],
+    ['string units = 1;', 'string id = 2;', ['set-sales-value has 1 problems', 'set-money has 1 problems']],
+    ['int64 units = ;', 'string id = 2;', ['set-sales-value invalid', 'set-money invalid']],
+  ])('checks an import with "%s" together with "%s"', async (moneyFields, orderFields, expected) => {
+    expect(
+      await checkFiles('PROTOBUF', { 'order.proto': order(orderFields), 'money.proto': money(moneyFields) }),
+    ).toEqual(expected)
+  })
+
+  it('takes a missing import from the registry, and refuses a cycle', async () => {
+    expect(await checkFiles('PROTOBUF', { 'order.proto': order('string id = 2;') })).toEqual([
+      'set-sales-value is registered',
+    ])
+    const cycle = { 'a.proto': proto('import "b.proto";'), 'b.proto': proto('import "a.proto";') }
+    expect(await checkFiles('PROTOBUF', cycle)).toEqual(['null invalid', 'null invalid'])
+  })
+
+  it('resolves Avro names and JSON Schema references among new files', async () => {
+    const expected = ['null has 0 problems', 'null has 0 problems']
+    const outer = avroRecordSchema('set.Outer', { name: 'inner', type: ['null', 'Inner'] }, idField).text
+    expect(
+      await checkFiles('AVRO', { 'x.avsc': outer, 'y.avsc': avroRecordSchema('set.Inner', idField).text }),
+    ).toEqual(expected)
+    const json = { 'x.json': '{"properties":{"a":{"$ref":"../set/y.json"}}}', 'y.json': '{"type":"object"}' }
+    expect(await checkFiles('JSON', json)).toEqual(expected)
+  })
+
+  it('judges a draft whose reference an earlier draft of a plan adds', async () => {
+    const schema: SchemaText = { type: 'PROTOBUF', text: money('string units = 1;'), references: [] }
+    const draft = { ...schema, text: order('string id = 2;'), references: references(2) }
+    const input = {
+      connectionId,
+      subject: 'set-sales-value',
+      draft,
+      earlierDrafts: [{ subject: 'set-money', schema }],
+    }
+    expect(await schemasService.check(input, context())).toMatchObject({
+      verdict: null,
+      levels: expect.arrayContaining([expect.objectContaining({ level: 'BACKWARD', problemCount: 1 })]),
+    })
+  })
+})

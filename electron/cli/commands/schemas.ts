@@ -1,14 +1,15 @@
 /** `loupe schemas` */
 
-import { CompatibilityLevel, SchemaType } from '#contract/schemas'
+import { CompatibilityLevel, type FieldChange, SchemaType } from '#contract/schemas'
 import { UsageError } from '../../flags/options.ts'
 import type { Call } from '../call.ts'
 import { applyChanges } from '../changes/confirm-plan.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { choiceFlag, integerFlag, pairsFlag, parseChoice, switchFlag } from '../flags.ts'
 import { checkSchema, getSchema, guessSchemaType, listSubjects } from '../read-cluster.ts'
-import { printObject, printRows, reportWarnings } from '../terminal/output.ts'
+import { isForPeople, printObject, printRows, reportWarnings } from '../terminal/output.ts'
 import { readUserFile } from '../terminal/read-input.ts'
+import { checkSchemaFiles, isSubjectAndFile } from './check-schema-files.ts'
 
 const VERSION_LIMITS = { min: 1, max: 2_147_483_647 }
 
@@ -48,15 +49,22 @@ const get = readCommand({
 })
 
 const check = readCommand({
-  usage: 'check <subject> <file>',
-  summary: 'check a schema against the versions of a subject; the exit code is 1 if it is incompatible',
-  examples: ['schemas check orders-value order.avsc'],
+  usage: 'check <files...>',
+  summary:
+    'check SUBJECT FILE, or files and folders that import each other; the exit code is 1 if a schema is incompatible',
+  examples: [
+    'schemas check orders-value order.avsc',
+    'schemas check proto/',
+    'schemas check orders-value=order.proto money.proto',
+  ],
   flags: DRAFT_FLAGS,
   needsBrokers: false,
   run: async (call) => {
+    if (!(await isSubjectAndFile(call))) return checkSchemaFiles(call)
     const { facts, warnings, ...lists } = await checkSchema(call, await readDraft(call), {
       listsEveryField: call.flags.format !== 'table',
     })
+    if (isForPeople(call)) lists.changes = foldDocChanges(lists.changes)
     const { isNewSubject, ...columns } = facts
     const table = isNewSubject ? { ...columns, isCompatible: 'new subject' } : columns
     await printObject(call, { json: { ...facts, warnings }, table, csv: columns }[call.flags.format], lists)
@@ -141,6 +149,15 @@ async function readDraft({ args: [subject = '', file = ''], flags, terminal }: C
   const text = await readUserFile(file, terminal)
   const type = flags.type ?? (/\.avsc$/i.test(file) ? 'AVRO' : guessSchemaType(text))
   return { subject, schema: { type, text, references }, latestReferences }
+}
+
+/** Changed doc texts affect no record, so they share one row. */
+function foldDocChanges(changes: readonly FieldChange[]): FieldChange[] {
+  const others = changes.filter(({ change }) => change !== 'doc')
+  const docCount = changes.length - others.length
+  return docCount < 2
+    ? [...changes]
+    : [...others, { path: `${docCount} fields`, change: 'doc', before: null, after: null }]
 }
 
 /** Unlike `reportWarnings`, it leaves the exit code alone. */

@@ -4,6 +4,7 @@ import { nullIfStatus } from '#broker/http/service-error'
 import { askVerdict } from '#broker/registry-client/ask-verdict'
 import { listLostFields, withoutFields } from '#broker/registry-client/open-fields'
 import { subjectPath } from '#broker/registry-client/registry-client'
+import { qualifyReferences } from '#broker/registry-client/subject-name'
 import { addVersion, findVersion, lookUp } from '#broker/registry-client/subject-versions'
 import { toSchemaBody } from '#broker/registry-client/whole-schema'
 import type { ClusterChange } from '#contract/changes'
@@ -128,7 +129,7 @@ async function describeVersions(
   ).length
   const nextVersion = (allVersions.at(-1) ?? 0) + plannedCount + 1
   const previousVersion = plannedCount > 0 ? nextVersion - 1 : latestVersion
-  const problem =
+  const registryProblem =
     predictLoss(registry, change.schema.attachments) ??
     (await predictReadOnly(registry, change, context)) ??
     (await findMissingReference(change, registry, context)) ??
@@ -137,22 +138,29 @@ async function describeVersions(
       registry,
       context,
     ))
-  const canWarn = isPreview && problem === null && latestVersion !== undefined
+  const earlierDrafts = listEarlierDrafts(change, context.changes)
+  const isChecked =
+    isPreview && registryProblem === null && (latestVersion !== undefined || earlierDrafts.length > 0)
   const versions = {
     before: previousVersion === undefined ? null : `version ${previousVersion}`,
     after: `version ${nextVersion}`,
   }
-  const { risk, changes = [] } = canWarn ? await compareWithLatest(change, context) : {}
+  const {
+    problem = registryProblem,
+    risk,
+    changes = [],
+  } = isChecked ? await checkSchema(change, earlierDrafts, context) : {}
   return {
     ...versions,
-    ...(changes.length > 0 && { lines: [{ property: 'schema', ...versions }, ...toFieldLines(changes)] }),
+    ...(latestVersion !== undefined &&
+      changes.length > 0 && { lines: [{ property: 'schema', ...versions }, ...toFieldLines(changes)] }),
     identity: toVersionIdentity(subject, await registry.versions(subject, activeVersions.slice(-1))),
     undo: { type: 'deleteSchema', subject, version: nextVersion, isPermanent: false },
     ...(alias !== null && {
       consequence: `${subject} is an alias, so ${alias} gets the new version.${describeAttachments(change)}`,
     }),
     problem,
-    ...(canWarn && { risk }),
+    ...(isChecked && { risk }),
   }
 }
 
@@ -171,29 +179,74 @@ function toFieldLines(changes: readonly FieldChange[]): NonNullable<ChangeDescri
     : [...lines, { property: 'other fields', before: null, after: countOf(restCount, 'change') }]
 }
 
-/** Returns the changed fields, and which data a consumer can misread although the registry accepts the schema. */
-async function compareWithLatest(
-  { subject, schema }: RegisterSchema,
-  { connectionId, changes, runner, signal }: ChangeContext,
-): Promise<{ readonly risk?: string | undefined; readonly changes?: readonly FieldChange[] }> {
-  const check = await runner('checkSchema')({ connectionId, subject, draft: schema }, { signal }).catch(
-    (error: unknown) => {
-      if (!(error instanceof AppError) || signal.aborted) throw error
-      return error
-    },
-  )
-  if (check instanceof AppError || check.type === 'invalid') {
-    // The check cannot read a schema before the plan has added what it references.
-    const awaitsReference = schema.references.some((reference) =>
-      changes.some((other) => other.type === 'registerSchema' && other.subject === reference.subject),
-    )
-    return awaitsReference
-      ? {}
-      : { risk: `${subject}: Loupe could not check whether consumers can misread data. ${check.message}` }
+/** Returns the earlier changes that add a schema which this schema references, directly or indirectly. */
+function listEarlierDrafts(change: RegisterSchema, plan: readonly ClusterChange[]): RegisterSchema[] {
+  const listReferenced = ({ subject, schema }: RegisterSchema) =>
+    qualifyReferences(schema.references, subject).map((reference) => reference.subject)
+  const subjects = new Set(listReferenced(change))
+  const drafts: RegisterSchema[] = []
+  for (const other of plan.slice(0, Math.max(0, plan.indexOf(change))).reverse()) {
+    if (other.type !== 'registerSchema' || !subjects.has(other.subject)) continue
+    drafts.unshift(other)
+    for (const subject of listReferenced(other)) subjects.add(subject)
   }
+  return drafts
+}
+
+/**
+ * Returns the changed fields, and which data a consumer can misread although the registry accepts the schema. The registry
+ * cannot judge a schema that needs `earlierDrafts`, so this check also decides whether such a schema is refused.
+ */
+async function checkSchema(
+  change: RegisterSchema,
+  earlierDrafts: RegisterSchema[],
+  { connectionId, changes, runner, signal }: ChangeContext,
+): Promise<{
+  readonly problem?: string
+  readonly risk?: string | undefined
+  readonly changes?: readonly FieldChange[]
+}> {
+  const { subject, schema } = change
+  const check = await runner('checkSchema')(
+    { connectionId, subject, draft: schema, earlierDrafts },
+    { signal },
+  ).catch((error: unknown) => {
+    if (!(error instanceof AppError) || signal.aborted) throw error
+    return error
+  })
+  const needsDrafts = earlierDrafts.length > 0
+  if (check instanceof AppError || check.type === 'invalid') {
+    if (needsDrafts && !(check instanceof AppError))
+      return { problem: `The schema is not valid. ${check.message}` }
+    const question = needsDrafts ? 'the schema is compatible' : 'consumers can misread data'
+    return { risk: `${subject}: Loupe could not check whether ${question}. ${check.message}` }
+  }
+  const earlierChanges = changes
+    .slice(0, changes.indexOf(change))
+    .filter((other) => 'subject' in other && other.subject === subject)
+  const levelChange = earlierChanges.findLast((other) => other.type === 'schemaCompatibility')
+  const level = levelChange === undefined ? check.level : levelChange.level
   // If the level is unknown, both directions can matter.
-  const { warnings = [], warningCount = 0 } =
-    check.levels.find(({ level }) => level === (check.level ?? 'FULL')) ?? {}
+  const {
+    problems = [],
+    warnings = [],
+    warningCount = 0,
+  } = check.levels.find((each) => each.level === (level ?? 'FULL')) ?? {}
+  const verdict = levelChange === undefined ? check.verdict : null
+  const reason = verdict?.isAccepted ? undefined : (problems[0]?.message ?? verdict?.reasons[0])
+  if (needsDrafts && reason !== undefined) {
+    // The check compares with the registered versions, so it does not know the effect of other changes of this subject.
+    const isCertain = level !== null && earlierChanges.every(({ type }) => type === 'schemaCompatibility')
+    return isCertain
+      ? {
+          problem: `The schema violates the subject's compatibility level: ${reason}`,
+          changes: check.changes,
+        }
+      : {
+          risk: `${subject}: The registry may refuse the schema as incompatible: ${reason}`,
+          changes: check.changes,
+        }
+  }
   const others = warningCount > 1 ? ` "loupe schemas check" lists all ${warningCount} warnings.` : ''
   return { risk: warnings[0] && `${subject}: ${warnings[0].message}${others}`, changes: check.changes }
 }
@@ -237,10 +290,7 @@ async function validateRegistration(
   const { subject, schema } = change
   const earlierChanges = changes.slice(0, changes.indexOf(change))
   // The registry cannot read the schema before an earlier change has added the version that it references.
-  const registersReference = (other: ClusterChange) =>
-    other.type === 'registerSchema' &&
-    schema.references.some((reference) => reference.subject === other.subject)
-  if (earlierChanges.some(registersReference)) return null
+  if (listEarlierDrafts(change, changes).length > 0) return null
   const identicalVersion = await findVersion(registry.client, { subject, schema, signal })
   if (identicalVersion !== null) return `Version ${identicalVersion.version} already has this schema.`
   const isLevelChanged = earlierChanges.some(

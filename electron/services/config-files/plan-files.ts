@@ -129,11 +129,16 @@ export async function planFiles(
   for (const { change, kind, name } of changes)
     if (owners.has(change))
       warnings.push(`The ${kind} ${name} is not deleted, because it belongs to ${owners.get(change)}.`)
-  const { steps, refusals } = await previewChanges(
+  const {
+    steps,
+    refusals,
+    warnings: uncheckedWarnings,
+  } = await previewChanges(
     cluster,
     changes.filter(({ change }) => !owners.has(change)),
     { files, uncheckedSubjects },
   )
+  warnings.push(...uncheckedWarnings)
   return {
     ...plan,
     steps,
@@ -152,6 +157,8 @@ async function previewChanges(
 ) {
   const steps: ConfigPlan['steps'] = []
   const refusals: string[] = []
+  const warnings: string[] = []
+  const earlierSubjects = new Set<string>()
   for (const [batchIndex, batch] of splitIntoBatches(changes).entries()) {
     const input = { connectionId: cluster.connectionId, changes: batch.map(({ change }) => change) }
     const previews = await cluster.services.changes.preview(input, cluster.context)
@@ -159,17 +166,23 @@ async function previewChanges(
       const preview = previews[index]
       if (preview === undefined) continue
       const { change } = difference
-      // A statement can need what an earlier batch creates.
+      // A statement or a schema can need what an earlier batch creates.
       const isUnchecked =
         change.type === 'registerSchema'
-          ? uncheckedSubjects.has(change.subject)
+          ? uncheckedSubjects.has(change.subject) &&
+            change.schema.references.some(({ subject }) => earlierSubjects.has(subject))
           : change.type === 'streamingSql' && batchIndex > 0
       const problem = isUnchecked ? null : preview.problem
+      if (isUnchecked && change.type === 'registerSchema')
+        warnings.push(
+          `${change.subject} is not checked for compatibility, because the plan is too large to check the schema together with its references.`,
+        )
       steps.push({ change, preview: { ...preview, problem }, source: locate(files, difference) })
       if (problem !== null) refusals.push(explainProblem(files, difference, problem))
     }
+    for (const { change } of batch) if (change.type === 'registerSchema') earlierSubjects.add(change.subject)
   }
-  return { steps, refusals }
+  return { steps, refusals, warnings }
 }
 
 /** Strimzi deletes such a password, and sets one that differs. Loupe does neither, because it cannot be restored. */

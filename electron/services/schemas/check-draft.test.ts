@@ -68,3 +68,26 @@ it.each([
   const problems = check('JSON', { enum: ['A'] }, next)('BACKWARD')
   expect(problems?.map(({ message }) => message.includes('stays valid'))).toEqual([staysValid])
 })
+
+it.each([
+  [['string note = 2;', 'reserved 2;', 'string coupon = 2;'], 1],
+  [['reserved 2 to max;', '', 'string coupon = 7;'], 1],
+  [['enum E { A = 0; reserved 1; }', 'enum E { A = 0; B = 1; }'], 1],
+  [['string note = 2;', 'reserved 2;'], 0],
+  [['reserved 2;', 'string coupon = 2;', 'string coupon = 2; string id = 3;'], 0],
+])('warns once of a reused reserved number in %j', (bodies, warningCount) => {
+  const [draft, ...versions] = bodies
+    .map((body, index) => {
+      const text = `syntax = "proto3"; message Order { ${body} }`
+      return {
+        type: 'PROTOBUF' as const,
+        text,
+        references: [],
+        parsed: schemaFormats.PROTOBUF.parse(text, []),
+        version: index + 1,
+      }
+    })
+    .reverse()
+  const levels = draft && checkCompatibilityLevels(draft, versions.reverse())
+  expect(levels?.find(({ level }) => level === 'FULL')).toMatchObject({ problemCount: 0, warningCount })
+})

@@ -38,9 +38,13 @@ export function checkCompatibilityLevels(
     previous.type === next.type ? schemaFormats[next.type].findRisks(previous.parsed, next.parsed) : [],
   )
   const describeProblem = createProblemDescriber(draft, versions)
+  const reusedNumbers = listReusedNumbers(draft, versions)
   return CompatibilityLevel.options.map((level) => {
     const problems = checkCompatibility(compare, draft, { level, versions })
-    const risks = checkCompatibility(findRisks, draft, { level, versions })
+    const risks = [
+      ...(level === 'NONE' ? [] : reusedNumbers),
+      ...checkCompatibility(findRisks, draft, { level, versions }),
+    ]
     // A changed keyword has the same warning in both directions.
     const warnings = [
       ...groupBy(risks, ({ version, path, message }) => `${version} ${path} ${message}`).values(),
@@ -53,6 +57,21 @@ export function checkCompatibilityLevels(
       warnings: warnings.slice(0, MAX_PROBLEMS_PER_LEVEL).map(describeProblem),
     }
   })
+}
+
+/** A reservation protects records of any age, so all versions count. A number that the latest version already reuses is no change. */
+function listReusedNumbers(draft: ResolvedSchema, versions: readonly CheckedVersion[]): VersionProblem[] {
+  const find = (previous: ResolvedSchema, next = previous) =>
+    previous.type === next.type
+      ? (schemaFormats[next.type].findReusedNumbers?.(previous.parsed, next.parsed) ?? [])
+      : []
+  const problems = versions.flatMap((previous) => {
+    const knownPaths = new Set(find(previous, versions.at(-1)).map(({ path }) => path))
+    return find(previous, draft)
+      .filter(({ path }) => !knownPaths.has(path))
+      .map((problem) => ({ ...problem, version: previous.version, direction: 'backward' as const }))
+  })
+  return [...new Map(problems.map((problem) => [problem.path, problem])).values()]
 }
 
 /** Finds the incompatibilities between two schemas, using the same rules as the built-in registry. */

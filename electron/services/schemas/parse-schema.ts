@@ -2,7 +2,7 @@
 import { type ParsedSchema, schemaFormats } from '#broker/ecosystem/registry/index'
 import { InvalidSchemaError, type ReferencedSchema } from '#broker/serde/schema-source'
 import { AppError } from '#contract/errors'
-import type { SchemaText } from '#contract/schemas'
+import type { SchemaReference, SchemaText } from '#contract/schemas'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 
 /** A schema with the texts of all schemas that it references. */
@@ -23,14 +23,25 @@ type SchemaSource = Pick<SchemaText, 'type' | 'text'> & {
   readonly references: Readonly<SchemaText['references']>
 }
 
+/** Schemas that are not registered yet, by `toVersionKey`. Their references are qualified with their contexts. */
+export type PendingSchemas = ReadonlyMap<string, SchemaText>
+
+export function toVersionKey({ subject, version }: Pick<SchemaReference, 'subject' | 'version'>): string {
+  return `${version} ${subject}`
+}
+
 /**
  * Loads the references of a schema and parses the schema. @throws AppError with code `not-found` for a missing
  * reference, or `invalid-input` for an invalid schema; any error of a registry request.
  */
-export async function parseSchema(reader: RegistryReader, schema: SchemaSource): Promise<ResolvedSchema> {
+export async function parseSchema(
+  reader: RegistryReader,
+  schema: SchemaSource,
+  pending: PendingSchemas = new Map(),
+): Promise<ResolvedSchema> {
   const cachedSchema = resolvedSchemas.get(schema)
   if (cachedSchema !== undefined) return cachedSchema
-  const references = await reader.client.references(schema.references)
+  const references = await loadReferences(reader, schema.references, pending)
   try {
     const { type, text } = schema
     const resolvedSchema = { type, text, references, parsed: schemaFormats[type].parse(text, references) }
@@ -40,4 +51,32 @@ export async function parseSchema(reader: RegistryReader, schema: SchemaSource):
     if (!(error instanceof InvalidSchemaError)) throw error
     throw new AppError('invalid-input', error.message, { cause: error })
   }
+}
+
+/** Returns the referenced schemas in dependency order. As in the registry, the first schema with a name is used. */
+async function loadReferences(
+  { client }: RegistryReader,
+  references: readonly SchemaReference[],
+  pending: PendingSchemas,
+): Promise<readonly ReferencedSchema[]> {
+  if (!references.some((reference) => pending.has(toVersionKey(reference))))
+    return client.references(references)
+  const loaded: ReferencedSchema[] = []
+  const names = new Set<string>()
+  const load = async (reference: SchemaReference): Promise<void> => {
+    if (names.has(reference.name)) return
+    const schema = pending.get(toVersionKey(reference))
+    if (schema === undefined) {
+      for (const each of await client.references([reference])) {
+        if (!names.has(each.name)) loaded.push(each)
+        names.add(each.name)
+      }
+      return
+    }
+    names.add(reference.name)
+    for (const nested of schema.references) await load(nested)
+    loaded.push({ name: reference.name, text: schema.text })
+  }
+  for (const reference of references) await load(reference)
+  return loaded
 }

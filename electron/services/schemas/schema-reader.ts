@@ -3,6 +3,7 @@
 import { type KafkaClient, systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
 import { editDistance } from '#broker/base/edit-distance'
+import { groupBy } from '#broker/base/group-by'
 import { listSubjects } from '#broker/registry-client/list-subjects'
 import {
   DEFAULT_CONTEXT,
@@ -21,11 +22,12 @@ import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { createSchemaCache } from '../shared/payloads/schema-decoders.ts'
 import { type CheckedVersion, checkCompatibilityLevels } from './check-draft.ts'
+import { checkFiles } from './check-files.ts'
 import { ImpactCounter } from './draft-impact.ts'
 import { compareVersions } from './fields/compare-fields.ts'
 import { inferSchemaText } from './infer-schema.ts'
 import { describeSchemaError } from './locate-problem.ts'
-import { parseSchema, type ResolvedSchema } from './parse-schema.ts'
+import { type PendingSchemas, parseSchema, type ResolvedSchema, toVersionKey } from './parse-schema.ts'
 import { measureDraftImpact, readSampleValues } from './read-records.ts'
 import { createReaderCache } from './reader-cache.ts'
 import type { SchemaCall, schemasContract } from './schemas-contract.ts'
@@ -68,7 +70,18 @@ export function createSchemaReader(clientFor: (address: ClusterAddress) => Kafka
         changes,
       }
     },
-    check: async ({ input, ...address }, { signal }) => checkDraft(readerFor(address), input, signal),
+    check: async ({ input, ...address }, { signal }) => {
+      const reader = readerFor(address)
+      const pending = await numberDrafts(reader, input.earlierDrafts ?? [], signal)
+      return checkDraft(reader, input, { pending, signal })
+    },
+    checkFiles: async ({ input, ...address }, { signal }) => {
+      const reader = readerFor(address)
+      return checkFiles(input.files, {
+        latestVersions: await reader.loadLatestVersions(signal),
+        checkDraft: (draft, pending) => checkDraft(reader, draft, { pending, signal }),
+      })
+    },
     search: ({ input, ...address }, { signal }) => searchSubjects(readerFor(address), input.text, signal),
     usage: async ({ input, ...address }, { signal }) =>
       readUsage(input.subject, {
@@ -132,6 +145,21 @@ function hasContext(subject: string): boolean {
   return parseSubject(subject).context !== DEFAULT_CONTEXT
 }
 
+/** Gives each draft the version number that it will get. */
+async function numberDrafts(
+  reader: RegistryReader,
+  drafts: readonly { readonly subject: string; readonly schema: SchemaText }[],
+  signal: AbortSignal,
+): Promise<PendingSchemas> {
+  const pending = new Map<string, SchemaText>()
+  for (const [subject, ownDrafts] of groupBy(drafts, (draft) => draft.subject)) {
+    let version = (await reader.versionNumbers(subject, { withDeleted: true, signal })).at(-1) ?? 0
+    for (const { schema } of ownDrafts)
+      pending.set(toVersionKey({ subject, version: ++version }), inContextOf(subject, schema))
+  }
+  return pending
+}
+
 async function checkDraft(
   reader: RegistryReader,
   {
@@ -139,8 +167,8 @@ async function checkDraft(
     draft: given,
     mayInheritReferences = false,
     latestReferences = [],
-  }: SchemaCall<'check'>['input'],
-  signal: AbortSignal,
+  }: Omit<SchemaCall<'check'>['input'], 'connectionId'>,
+  { pending, signal }: { readonly pending: PendingSchemas; readonly signal: AbortSignal },
 ): Promise<DraftCheckResult> {
   const versionNumbers = await reader.versionNumbers(subject, { withDeleted: false, signal })
   await reader.revalidate(subject, versionNumbers)
@@ -161,7 +189,7 @@ async function checkDraft(
   const qualifiedSource = inContextOf(subject, source)
   let draft: ResolvedSchema
   try {
-    draft = await parseSchema(reader, qualifiedSource)
+    draft = await parseSchema(reader, qualifiedSource, pending)
   } catch (error) {
     if (!isInvalidSchemaError(error)) throw error
     const cause = error.cause instanceof Error ? error.cause : error
@@ -178,9 +206,19 @@ async function checkDraft(
   const sameAsVersion = findEqualVersion('canonicalKey') ?? null
   const respelledVersion = sameAsVersion === null ? findEqualVersion('normalizedKey') : undefined
   const latest = versions.at(-1)
+  // The registry cannot read a schema before it has all versions that the schema references.
+  const { level, verdict } = qualifiedSource.references.some((reference) =>
+    pending.has(toVersionKey(reference)),
+  )
+    ? {
+        ...(await reader.level(subject, { globalLevel: await reader.globalLevel(signal), signal })),
+        verdict: null,
+      }
+    : await reader.judge(subject, source, signal)
   return {
     type: 'valid',
-    ...(await reader.judge(subject, source, signal)),
+    level,
+    verdict,
     sameAsVersion,
     levels: [...checkCompatibilityLevels(draft, versions)],
     changes: compareVersions(latest, draft).changes,

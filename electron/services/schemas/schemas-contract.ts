@@ -18,7 +18,7 @@ export interface SchemaCall<Name extends Method> extends ClusterAddress {
 }
 
 const inputSchemaFor = <Name extends Method>(_name: Name) => z.custom<SchemaCall<Name>>()
-const { details, search, versions, compare, usage, check, impact, inferSchema } = schemas
+const { details, search, versions, compare, usage, check, checkFiles, impact, inferSchema } = schemas
 
 export const schemasContract = {
   schemas: {
@@ -28,6 +28,7 @@ export const schemasContract = {
     compare: query({ ...compare, input: inputSchemaFor('compare') }),
     usage: query({ ...usage, input: inputSchemaFor('usage') }),
     check: query({ ...check, input: inputSchemaFor('check') }),
+    checkFiles: query({ ...checkFiles, input: inputSchemaFor('checkFiles') }),
     impact: stream({ ...impact, input: inputSchemaFor('impact') }),
     inferSchema: query({ ...inferSchema, input: inputSchemaFor('inferSchema') }),
   },

@@ -67,6 +67,8 @@ export function createSchemasService(
       (await getWorkerClient()).compare(withConnectionSettings(input), context),
     usage: async (input, context) => (await getWorkerClient()).usage(withConnectionSettings(input), context),
     check: async (input, context) => (await getWorkerClient()).check(withConnectionSettings(input), context),
+    checkFiles: async (input, context) =>
+      (await getWorkerClient()).checkFiles(withConnectionSettings(input), context),
     impact: (input, context) =>
       thread.stream(context, ({ schemas }) => schemas.impact(withConnectionSettings(input), context)),
     inferSchema: async (input, context) =>

@@ -83,4 +83,6 @@ export interface SchemaFormat<Schema extends ParsedSchema = ParsedSchema> {
    * registry must not refuse a schema that production registries accept.
    */
   findRisks(previous: Schema, next: Schema): readonly Incompatibility[]
+  /** Returns a warning for each number that `older` reserves and `newer` uses. Only Protobuf reserves numbers. */
+  findReusedNumbers?(older: Schema, newer: Schema): readonly Incompatibility[]
 }

@@ -199,7 +199,7 @@ export class RegistryReader {
     const cacheEntry = this.#latestVersionsCache
     if (cacheEntry !== null && this.#nowMs() - cacheEntry.cachedAtMs < LATEST_VERSIONS_CACHE_TTL_MS)
       return cacheEntry.value
-    const value = this.#loadLatest(signal)
+    const value = this.loadLatestVersions(signal)
     this.#latestVersionsCache = { value, cachedAtMs: this.#nowMs() }
     value.catch(() => {
       this.#latestVersionsCache = null // the next request tries again
@@ -207,7 +207,8 @@ export class RegistryReader {
     return value
   }
 
-  async #loadLatest(signal: AbortSignal): Promise<readonly LatestVersion[]> {
+  /** Like `latestVersions`, but without the cache. */
+  async loadLatestVersions(signal: AbortSignal): Promise<readonly LatestVersion[]> {
     const latestBySubject = new Map<string, LatestVersion>()
     while (latestBySubject.size < MAX_SEARCHED_SUBJECTS) {
       const path = `schemas?latestOnly=true&offset=${latestBySubject.size}&limit=${PAGE_SIZE}`

@@ -7,6 +7,7 @@ import { type ParsedSchema, RISK, type SchemaFormat } from '../schema-format.ts'
 import { descriptorToReducedText, descriptorToText } from './descriptor-to-text.ts'
 import { decodeDescriptor, isFileDescriptor, MAX_FIELD_NUMBER } from './file-descriptor.ts'
 import { findBreakingChanges } from './protobuf-compatibility.ts'
+import { findReusedNumbers } from './reused-numbers.ts'
 import { textToDescriptor, textToKey } from './text-to-descriptor.ts'
 
 /** A parsed `.proto` file. */
@@ -46,6 +47,7 @@ export const protobufFormat: SchemaFormat<ProtobufSchema> = {
     findBreakingChanges(previous.file, next.file).filter(({ type }) => type !== RISK),
   findRisks: (previous, next) =>
     findBreakingChanges(previous.file, next.file).filter(({ type }) => type === RISK),
+  findReusedNumbers: (older, newer) => findReusedNumbers(older.file.types, newer.file.types),
 }
 
 /** Rejects field numbers that are out of range, because protobufjs does not check the range. */
