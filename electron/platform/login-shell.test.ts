@@ -29,6 +29,11 @@ it(
     expect(await read({ TERM: 'xterm' })).toBe('/usr/bin:/bin')
     expect(await read({ SHELL: '/no/such/shell' })).toBe('/usr/bin:/bin')
     expect(await adoptLoginShell({ SHELL: '/no/such/shell' })).toContain('did not print')
+    fs.writeFileSync(path.join(home, '.bash_profile'), 'export PATH=/other; exec /bin/sh')
+    expect(await read()).toBe('/other:/usr/bin:/bin')
+    const tcsh = path.join(home, 'tcsh')
+    fs.writeFileSync(tcsh, '#!/bin/sh\n[ "$*" = -l ] && PATH=/tcsh exec /bin/sh', { mode: 0o755 })
+    expect(await read({ SHELL: tcsh })).toBe('/tcsh:/usr/bin:/bin')
     fs.writeFileSync(path.join(home, '.bash_profile'), 'exec sleep 30')
     expect(await adoptLoginShell({ HOME: home, SHELL: '/bin/bash' }, 100)).toContain('more than 0.1 s')
   },

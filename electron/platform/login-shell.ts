@@ -4,6 +4,7 @@ import path from 'node:path'
 
 /** The services wait for the shell. Profiles with nvm or conda take up to five seconds on a busy laptop. */
 const SHELL_TIMEOUT_MS = 10_000
+const PRINT_VARIABLES = 'echo; /usr/bin/env'
 
 /** They choose a login or a program. The shell's value wins, because macOS gives each app an SSH agent that the user may have replaced. */
 const TOOL_VARIABLE =
@@ -23,9 +24,14 @@ export async function adoptLoginShell(
   // `env` prints the same in every shell, also in fish. A profile can print other lines before it.
   const { output, isLate } = await new Promise<{ output: string; isLate: boolean }>((resolve) => {
     const options = { env: environment, timeout: timeoutMs, killSignal: 'SIGKILL' } as const
-    execFile(shell, ['-i', '-l', '-c', 'echo; /usr/bin/env'], options, (error, stdout) =>
+    // csh and tcsh accept `-l` only as their sole flag.
+    const args = /^t?csh$/.test(path.basename(shell)) ? ['-l'] : ['-i', '-l', '-c', PRINT_VARIABLES]
+    const { stdin } = execFile(shell, args, options, (error, stdout) =>
       resolve({ output: stdout, isLate: error?.killed === true }),
-    ).stdin?.end()
+    )
+    // They read the command from their input, as does a shell that the profile starts with `exec`.
+    stdin?.on('error', () => {}) // other shells can exit before the command is written
+    stdin?.end(`${PRINT_VARIABLES}\n`)
   })
   const shellPath = [...output.matchAll(/^PATH=(.*)$/gm)].at(-1)?.[1]
   if (shellPath === undefined)
