@@ -29,7 +29,6 @@ export function listBundledPackages(name: string): PluginOption {
 
 /** Joins the lists of the builds, and adds Electron and the packages that are not bundled. */
 export function writeSbom(): void {
-  const readJson = (file: string): unknown => JSON.parse(fs.readFileSync(path.join(root, file), 'utf8'))
   const files = fs.globSync(`dist/*/*${PART_SUFFIX}.json`, { cwd: root })
   const parts = files.map((file) => Bom.parse(readJson(file)))
   const folders = [...listInstalledPaths(), 'node_modules/electron'].filter((name) =>
@@ -37,13 +36,41 @@ export function writeSbom(): void {
   )
   const unbundled = folders.map((folder) => {
     const { name, version, license } = Manifest.parse(readJson(`${folder}/package.json`))
-    const purl = `pkg:npm/${name.replace('@', '%40')}@${version}`
-    return { type: 'library', name, version, purl, 'bom-ref': purl, licenses: [{ expression: license }] }
+    return { ...toComponent(name, version), licenses: [{ expression: license }] }
   })
-  const all = [...parts.flatMap(({ components }) => components), ...unbundled]
+  const all = [...listEmbeddedPackages(), ...parts.flatMap(({ components }) => components), ...unbundled]
   const components = [...new Map(all.map((component) => [component.purl, component])).values()]
   // Each part knows only some of the edges between the packages.
   const bom = { ...parts[0], components, dependencies: undefined }
   fs.writeFileSync(path.join(root, 'dist/sbom.cdx.json'), JSON.stringify(bom))
   for (const file of files) fs.rmSync(path.join(root, file))
+}
+
+/** Some packages contain copies of other libraries, which the bundler does not see as packages. */
+function listEmbeddedPackages() {
+  // Monaco names its copies as dependencies with exact versions.
+  const { dependencies } = z
+    .object({ dependencies: z.record(z.string(), z.string()) })
+    .parse(readJson('node_modules/monaco-editor/package.json'))
+  // A package that was bundled with pnpm keeps the paths of its libraries, such as `.pnpm/@scope+name@1.2.3`.
+  const copies = fs
+    .globSync('dist/**/*.{js,cjs,map}', { cwd: root })
+    .flatMap((file) => [
+      ...fs
+        .readFileSync(path.join(root, file), 'utf8')
+        .matchAll(/node_modules\/\.pnpm\/(@?[\w.+-]{1,214})@(\d[\da-z.-]*)/g),
+    ])
+  return [
+    ...Object.entries(dependencies).map(([name, version]) => toComponent(name, version)),
+    ...copies.map(([, name = '', version = '']) => toComponent(name.replace('+', '/'), version)),
+  ]
+}
+
+function toComponent(name: string, version: string) {
+  const purl = `pkg:npm/${name.replace('@', '%40')}@${version}`
+  return { type: 'library', name, version, purl, 'bom-ref': purl }
+}
+
+function readJson(file: string): unknown {
+  return JSON.parse(fs.readFileSync(path.join(root, file), 'utf8'))
 }
