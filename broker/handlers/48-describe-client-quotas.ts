@@ -9,6 +9,8 @@ import { brokerHandler } from './services.ts'
 const MATCH_EXACT = 0
 const MATCH_DEFAULT = 1
 const MATCH_SPECIFIED = 2
+/** The protocol defines no order, but tests of clients expect Kafka's: these keys, and `client-id` before `user`. */
+const KEY_ORDER = ['consumer_byte_rate', 'request_percentage', 'producer_byte_rate']
 
 /**
  * DescribeClientQuotas (key 48), v0-v1: returns the quotas of the entities that match all components of the filter.
@@ -22,8 +24,10 @@ export const describeClientQuotasHandler = brokerHandler({
     const entries = [...services.image.security.quotas]
       .filter(({ entity }) => matchesFilter(request, entity))
       .map(({ entity, values }) => ({
-        entity,
-        values: Array.from(values, ([key, value]) => ({ key, value })),
+        entity: entity.toSorted((a, b) => a.entityType.localeCompare(b.entityType)),
+        values: Array.from(values, ([key, value]) => ({ key, value })).sort(
+          (a, b) => KEY_ORDER.indexOf(a.key) - KEY_ORDER.indexOf(b.key),
+        ),
       }))
     return { errorCode: 0, errorMessage: null, entries }
   },
