@@ -1,30 +1,35 @@
 /**
  * Finds out whether a peak of the hourly bars comes from timestamps that are out of order. Kafka finds the first record at or after a
- * time, so all records after the highest timestamp of a log fall into its hour. In an ordered log, next to none follow it.
+ * time, so all records after the highest timestamp of a log fall into its hour. In an ordered log, the records that follow it have the same timestamp.
  */
 
 import { KafkaError, type TopicPartition } from '#broker'
+import { KIB } from '#broker/base/units'
+import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { withFollowers } from '../shared/cluster/followers.ts'
-import type { OffsetSource } from '../shared/cluster/outage.ts'
 import { LOOKUP_TIMEOUT_MS } from '../shared/offsets/offsets-at-times.ts'
+import { readNextRecords } from './read-next-records.ts'
 
 const MAX_TIMESTAMP = -3
 /** A bar is a peak if it has this many times the mean of the filled bars, of which there must be some. */
 const PEAK_FACTOR = 1.5
 const MIN_FILLED_BARS = 3
-/** Fewer records can share the highest timestamp. */
+/** Fewer records do not distort a bar. */
 const MIN_LATER_OFFSETS = 100
 /** The part of the peak that must follow the highest timestamp. */
 const MIN_LATER_SHARE = 0.25
+const MAX_PROBE_BYTES = 64 * KIB
 
 export interface CountedLog extends TopicPartition {
   readonly endOffset: number
   readonly counts: readonly number[]
+  /** Brokers log a refused fetch. */
+  readonly mayRead: boolean
 }
 
 /** Sends a request only if a log has a peak. A broker before Kafka 3.0 cannot tell. */
 export async function findDisorderedLogs<Log extends CountedLog>(
-  client: OffsetSource,
+  client: ClusterView,
   logs: readonly Log[],
   signal: AbortSignal,
 ): Promise<Log[]> {
@@ -44,10 +49,25 @@ export async function findDisorderedLogs<Log extends CountedLog>(
       if (error instanceof KafkaError) return [] // the bars stay without a mark
       throw error
     })
-  return suspects.filter(({ endOffset, counts }, index) => {
-    const offset = results[index]?.offset ?? -1
-    return (
-      offset >= 0 && endOffset - offset >= Math.max(MIN_LATER_OFFSETS, MIN_LATER_SHARE * Math.max(...counts))
-    )
+  const candidates = suspects.flatMap((log, index) => {
+    const { offset = -1, timestampMs: maxTimestampMs = -1 } = results[index] ?? {}
+    const hasLater =
+      offset >= 0 &&
+      log.endOffset - offset >= Math.max(MIN_LATER_OFFSETS, MIN_LATER_SHARE * Math.max(...log.counts))
+    // The last offset can be a transaction marker.
+    return hasLater ? { ...log, log, maxTimestampMs, offset: log.endOffset - 2 } : []
   })
+  // Kafka returns the first record with the highest timestamp, so only a later record shows whether the time goes back.
+  const probes = candidates.filter(({ mayRead, maxTimestampMs }) => mayRead && maxTimestampMs >= 0)
+  const timeout = AbortSignal.any([signal, AbortSignal.timeout(LOOKUP_TIMEOUT_MS)])
+  const options = {
+    maxBytes: MAX_PROBE_BYTES,
+    onFetched: () => {},
+    shouldStop: () => timeout.aborted,
+    signal: timeout,
+  }
+  const records = probes.length === 0 ? undefined : await readNextRecords(client, probes, options)
+  return candidates
+    .filter((row) => (records?.get(row)?.timestampMs ?? -Infinity) < row.maxTimestampMs)
+    .map(({ log }) => log)
 }

@@ -5,21 +5,22 @@
  * one more with each new hour (`find-disorder.ts`).
  */
 
-import type { KafkaClient, TopicPartition } from '#broker'
+import type { TopicPartition } from '#broker'
 import { BoundedCache } from '#broker/base/bounded-cache'
 import { groupBy } from '#broker/base/group-by'
 import { partitionKey } from '#broker/base/partition-key'
 import { HOUR_MS, MINUTE_MS } from '#broker/base/units'
 import type { Written, WrittenTopic } from '#contract/written'
 import { formatItemError } from '../shared/cluster/cluster-access.ts'
+import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { withFollowers } from '../shared/cluster/followers.ts'
-import type { OffsetSource } from '../shared/cluster/outage.ts'
 import {
   findOffsetsAtTimes,
   type ListedOffset,
   samplePartitions,
 } from '../shared/offsets/offsets-at-times.ts'
 import { readStartAndEndOffsets } from '../shared/offsets/read-offsets.ts'
+import { toOperations } from '../shared/rights/rights.ts'
 import { findDisorderedLogs } from './find-disorder.ts'
 
 const BAR_COUNT = 25
@@ -31,8 +32,6 @@ const WAITING = 'Not read yet, to keep the requests to this cluster low.'
 const IN_THE_FUTURE =
   'A record has a timestamp in the future, so Kafka cannot find the records after it by time.'
 
-type Client = OffsetSource & Pick<KafkaClient, 'metadata'> & { readonly link: unknown }
-
 /** Where a bar begins in one partition. */
 interface Edge {
   readonly offset: number
@@ -43,6 +42,7 @@ interface Edge {
 }
 
 interface Log extends TopicPartition {
+  readonly mayRead: boolean
   readonly startOffset: number
   readonly endOffset: number
   readonly leaderId: number
@@ -58,11 +58,11 @@ interface Memory {
   spentUntilMs: number
 }
 
-const memories = new WeakMap<Client, Memory>()
+const memories = new WeakMap<ClusterView, Memory>()
 
 /** A topic that cannot be read has a `problem`. Rejects if the cluster does not answer. */
 export async function readWritten(
-  client: Client,
+  client: ClusterView,
   { topics, isPoll }: { readonly topics: readonly string[]; readonly isPoll: boolean },
   { nowMs, signal }: { readonly nowMs: number; readonly signal: AbortSignal },
 ): Promise<Written> {
@@ -130,16 +130,17 @@ export async function readWritten(
   }
 }
 
-async function readLogs(client: Client, names: readonly string[], signal: AbortSignal) {
+async function readLogs(client: ClusterView, names: readonly string[], signal: AbortSignal) {
   const { topics } = await client.metadata({ topics: names, signal })
   const problems = new Map<string, string>()
   const partitions = names.flatMap((topic) => {
-    const { error = null, partitions: own = [], topicId } = topics.get(topic) ?? {}
+    const { error = null, partitions: own = [], topicId, authorizedOperations } = topics.get(topic) ?? {}
     if (own.length === 0) problems.set(topic, formatItemError(error) ?? 'The topic has no partitions.')
     return own.map(({ partition, leaderId }) => ({
       topic,
       partition,
       leaderId,
+      mayRead: authorizedOperations === undefined || toOperations(authorizedOperations).includes('READ'),
       key: `${topicId} ${partitionKey({ topic, partition })}`,
     }))
   })
