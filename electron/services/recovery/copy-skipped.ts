@@ -77,8 +77,15 @@ export async function copyRecords(
   } catch (cause) {
     const copiedCount = rows.length - pending.length
     // The user must see why the copy failed, also if the topic cannot be deleted.
-    if (isCreated && copiedCount === 0)
-      await apply({ type: 'deleteTopic', topic, onlyIfEmpty: true }, new AbortController()).catch(() => {})
+    const isLeft =
+      isCreated &&
+      (copiedCount > 0 ||
+        (await apply({ type: 'deleteTopic', topic, onlyIfEmpty: true }, new AbortController())
+          .then(requireDone)
+          .then(
+            () => false,
+            () => true,
+          )))
     if (!(cause instanceof AppError)) throw cause
     const advice = cause.code === 'invalid-input' ? ' Choose another topic, or skip without a copy.' : ''
     const isUnsure = cause.detail['mayBeWritten'] === true
@@ -86,7 +93,7 @@ export async function copyRecords(
       rows.length === 1
         ? 'The record was not skipped.'
         : `${isUnsure ? 'At least ' : ''}${copiedCount} of ${rows.length} records were copied, and none was skipped.`
-    const message = `${cause.message} ${outcome}${advice}`
+    const message = `${cause.message} ${outcome}${isLeft ? ` The new topic ${topic} was not deleted.` : ''}${advice}`
     throw new AppError(cause.code, message, { detail: cause.detail, cause })
   }
 }

@@ -51,3 +51,49 @@ it('marks all records from a change of the producer on', () => {
   )
   expect(markRecords(outlines.slice(0, 10), outlines.slice(10)).findIndex(isMarked)).toBe(5)
 })
+
+/** Three kinds of events, in which `ref` has another type. They have optional fields, lists, tombstones and sampled traces. */
+function drawShopRecord(dice: Dice, index: number, badPlace?: string) {
+  const amount = (place: string) => (place === badPlace ? '12,50' : dice.below(100))
+  const has = (place: string, chance: number) => place === badPlace || dice.chance(chance)
+  const type =
+    badPlace === undefined ? dice.pick(['paid', 'paid', 'viewed', 'viewed', 'viewed', 'refunded']) : 'paid'
+  const lines = Array.from({ length: has('line', 0.5) ? 3 : 1 }, (_, line) => ({
+    sku: 'a',
+    amount: amount(line === 2 ? 'line' : ''),
+  }))
+  const paid = {
+    ref: amount('ref'),
+    lines,
+    discount: has('discount', 0.4) ? amount('discount') : null,
+    ...(has('tip', 0.15) && { tip: amount('tip') }),
+  }
+  const event = {
+    id: `e-${index}`,
+    type,
+    country: dice.pick(['DE', 'FR']),
+    ...(type === 'paid' ? paid : { ref: 'page', [type]: true }),
+  }
+  const text = badPlace === undefined && index !== 200 && dice.chance(0.003) ? null : JSON.stringify(event)
+  // The outline needs no other field.
+  return outlineRecord({
+    key: { kind: 'text' },
+    value: { kind: text === null ? 'null' : 'json', text: text ?? '' },
+    headers: dice.chance(0.003) ? [{ key: 'traceparent', value: { text: `00-${index}` } }] : [],
+    sizeBytes: text?.length ?? 0,
+  } as unknown as HeaderRow)
+}
+
+it.each(listSeeds(12))(
+  'marks only a wrong type in a topic with several kinds of events (seed %i)',
+  (seed) => {
+    const dice = new Dice(seed).fork()
+    const badIndex = dice.below(500)
+    const badPlace = ['ref', 'line', 'discount', 'tip'][seed % 4]
+    const outlines = Array.from({ length: 700 }, (_, index) =>
+      drawShopRecord(dice, index, index === 200 + badIndex ? badPlace : undefined),
+    )
+    const marks = markRecords(outlines.slice(0, 200), outlines.slice(200))
+    expect(marks.flatMap((each, index) => (isMarked(each) ? index : []))).toEqual([badIndex])
+  },
+)

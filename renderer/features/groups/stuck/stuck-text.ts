@@ -41,16 +41,16 @@ export function describeMembers(
   const time = `${last.changedAfterMs === undefined ? 'at' : 'before'} ${formatTime(last.fromMs)}`
   if (recentCount > 1)
     return `${current}Its members have changed ${recentCount} times in the last hour, last ${time}.`
-  return `${current}${last.members.length === 0 ? 'Its last member left' : 'Its members last changed'} ${time}.`
+  return `${current}${last.members.length === 0 ? 'Loupe last saw a member leave' : 'Its members last changed'} ${time}.`
 }
 
-/** `records` are all that the commit passes. */
+/** `records` are all that the commit passes. Marks compare only structure, so a record without one need not be normal. */
 export function describeSkip(records: readonly WaitingRecord[]): string {
   const [first, last] = [records[0]?.offset, records.at(-1)?.offset]
-  const normalCount = records.filter((row) => !isMarked(row)).length
+  const unmarkedCount = records.filter((row) => !isMarked(row)).length
   if (records.length === 1)
-    return `Moves past 1 record, ${first}.${normalCount === 0 ? '' : ' It looks normal, and may not have been processed.'}`
-  const subject = normalCount === records.length ? 'all of them' : `${normalCount} of them`
-  const normal = ` ${capitalize(subject)} ${normalCount === 1 ? 'looks' : 'look'} normal, and may not have been processed.`
-  return `Moves past ${plural(records.length, 'record')}, ${first} to ${last}.${normalCount === 0 ? '' : normal}`
+    return `Moves past 1 record, ${first}.${unmarkedCount === 0 ? '' : ' It has no mark, and may not have been processed.'}`
+  const subject = unmarkedCount === records.length ? 'all of them' : `${unmarkedCount} of them`
+  const unmarked = ` ${capitalize(subject)} ${unmarkedCount === 1 ? 'has' : 'have'} no mark, and may not have been processed.`
+  return `Moves past ${plural(records.length, 'record')}, ${first} to ${last}.${unmarkedCount === 0 ? '' : unmarked}`
 }
