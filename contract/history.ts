@@ -4,6 +4,7 @@
  */
 
 import { z } from 'zod'
+import { Caveats } from './caveat.ts'
 import { query } from './define.ts'
 import { Figure } from './figure.ts'
 import { Gaps } from './gaps.ts'
@@ -79,7 +80,9 @@ export const GroupStats = z.object({
   /** Says what can wait in partitions without a commit. Absent if there are none. */
   uncommittedText: z.string().optional(),
   verdict: GroupVerdict,
-  /** The first sample without members, if Loupe has seen the group lose its last one. */
+  /** Set if a limit or a failure has prevented reading the group's past, which can change its verdict. */
+  isPastUnread: z.boolean().optional(),
+  /** The first sample after the last one with members. A member can have come and gone between later samples. */
   stoppedAtMs: TimestampMs.optional(),
   readPerSecond: z.number().nullable(),
   writtenPerSecond: z.number().nullable(),
@@ -111,6 +114,7 @@ export const history = {
       groups: z.array(GroupStats),
       partitions: z.array(PartitionVerdict),
       gaps: Gaps,
+      caveats: Caveats.optional(),
     }),
   }),
   busiestTopics: query({

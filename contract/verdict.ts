@@ -1,7 +1,7 @@
 /** What Loupe says of a consumer group and of its partitions. `electron/services/history/verdict/` decides it. */
 import { z } from 'zod'
 import { Figure } from './figure.ts'
-import { PartitionIndex, TimestampMs } from './values.ts'
+import { PartitionIndex } from './values.ts'
 
 /** From the worst to the best. */
 export const VerdictKind = z.enum(['stuck', 'stopped', 'slow', 'unknown', 'keepsUp'])
@@ -47,8 +47,8 @@ export const PartitionVerdict = z.object({
   /** The first offset that can hold an unread record. Null if no record is known to wait. */
   nextOffset: z.number().nullable(),
   delay: Figure,
-  /** Since when Loupe has seen records wait at this commit. They can be older. */
-  standsSinceMs: TimestampMs.optional(),
+  /** For how many seconds the commit has not moved, if a record waits. It is a lower bound unless Loupe saw the last move. */
+  standstill: Figure.optional(),
 })
 export type PartitionVerdict = z.infer<typeof PartitionVerdict>
 

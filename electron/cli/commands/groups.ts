@@ -75,7 +75,7 @@ const list = readCommand({
 
 const describe = readCommand({
   usage: 'describe <group>',
-  summary: 'show the offsets, lag, verdict and members of a group',
+  summary: 'show the offsets, lag and members of a group; in a terminal and as JSON, also its verdict',
   examples: ['groups describe billing'],
   flags: {},
   run: async (call) => {

@@ -3,6 +3,7 @@
 import { assert } from '#broker/base/assert'
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
+import { approximate } from '#contract/caveat'
 import { numberOf, unknownFigure } from '#contract/figure'
 import type { GroupHistoryPoint, GroupStats } from '#contract/history'
 import { describeUncommitted, maxDelay } from '#contract/logic/health/lag'
@@ -82,6 +83,8 @@ const MAX_REQUEST_DELAY_MS = 5_000
 /** A verdict needs a new sample after this time, unless the cluster is remote and has a slower pace. */
 const MAX_VERDICT_AGE_MS = 2_000
 
+const MAX_NAMED_GROUPS = 5
+
 export function createHistoryService(dependencies: HistoryDependencies): AppServices['history'] {
   const { store, clock, latestSnapshot, demand } = dependencies
   /** The statistics of all groups, computed once per snapshot. */
@@ -99,12 +102,23 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
     const { connectionId, client, snapshot } = sources
     const results = await readGroupStats(sources)
     if (client === undefined || tracker === undefined) return results
-    const groups = chooseUnjudged(
+    const { chosen: groups, omitted } = chooseUnjudged(
       snapshot,
       results.map(({ stats }) => stats),
     )
     const hasPast = await pastReader.read({ connectionId, client, tracker, snapshot, groups, store: null })
-    return hasPast ? readGroupStats(sources) : results
+    const unread =
+      client.link === null
+        ? []
+        : [...omitted, ...groups.filter((group) => pastReader.isUnread(tracker, group))]
+    const unreadIds = new Set<string>(unread.map(({ groupId }) => groupId))
+    return (hasPast ? await readGroupStats(sources) : results).map(({ stats, partitions }) => ({
+      stats:
+        unreadIds.has(stats.groupId) && stats.verdict.kind !== 'stuck'
+          ? { ...stats, isPastUnread: true }
+          : stats,
+      partitions,
+    }))
   }
 
   /** Returns undefined if the latest snapshot lacks the group. */
@@ -145,9 +159,13 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
         await dependencies.sampleNow?.(connectionId, { maxAgeMs, ...(groupId !== undefined && { groupId }) })
       ) {
         if (groupId === undefined)
-          return { groups: await service.groups({ connectionId }, { signal }), partitions: [], gaps: [] }
+          return {
+            ...withCaveats(await service.groups({ connectionId }, { signal })),
+            partitions: [],
+            gaps: [],
+          }
         const { stats, partitions = [] } = (await readSampledGroup(connectionId, groupId)) ?? {}
-        return { groups: stats ? [stats] : [], partitions, gaps: [] }
+        return { ...withCaveats(stats ? [stats] : []), partitions, gaps: [] }
       }
       return withAppErrors('Reading the lag', async () => {
         const tracker = trackers.get(client) ?? new CommitTracker()
@@ -165,7 +183,7 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
         )
         const results = await judgeGroups({ store: null, connectionId, snapshot, client }, tracker)
         return {
-          groups: results.map(({ stats }) => stats),
+          ...withCaveats(results.map(({ stats }) => stats)),
           partitions: groupId === undefined ? [] : results.flatMap(({ partitions }) => partitions),
           gaps: (snapshot.gaps ?? []).map(
             (reason) => ({ subject: 'groups', extent: 'unknown', reason }) as const,
@@ -274,6 +292,16 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
     },
   }
   return service
+}
+
+/** Adds a caveat that names the groups whose past was not read. */
+function withCaveats(groups: GroupStats[]) {
+  const ids = groups.flatMap(({ groupId, isPastUnread }) => (isPastUnread ? groupId : []))
+  if (ids.length === 0) return { groups }
+  const names = ids.length > MAX_NAMED_GROUPS ? `${ids.length} groups` : ids.join(', ')
+  const hint = groups.length > 1 ? ' Describing a single group reads more of its past.' : ''
+  const message = `Loupe has not read the recent past of ${names}, because of a limit or a failed read, so a crash loop or a hang can be missed.${hint}`
+  return { groups, caveats: [approximate('limited', message)] }
 }
 
 async function readGroupPoints(

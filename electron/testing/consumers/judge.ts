@@ -33,7 +33,7 @@ export interface Answer {
   readonly partitions: readonly PartitionVerdict[]
 }
 
-export const FAULTS = ['stuck', 'stopped', 'slow', 'keepsUp', 'lag', 'delay', 'rate'] as const
+export const FAULTS = ['stuck', 'stopped', 'slow', 'keepsUp', 'lag', 'delay', 'duration', 'rate'] as const
 
 /** A time in which a group is stuck or healthy, and Loupe can see the cluster. */
 interface Episode {
@@ -163,6 +163,12 @@ export class Judge {
       const wasStalled = stall !== undefined && stall.offset === group.commits.get(log)
       if (row.kind === 'stuck' && !wasStalled && !isUnknownSink)
         report('stuck', `${log.key} is not stuck (${row.cause})`)
+      const stoodSeconds = second - (track.commits.get(log)?.second ?? 0)
+      const { standstill } = row
+      const isFar =
+        standstill?.kind === 'estimate' && Math.abs(standstill.roughValue - stoodSeconds) > 2 * SAMPLE_SECONDS
+      if (standstill !== undefined && (isFar || !isTrue(standstill, stoodSeconds)))
+        report('duration', `${log.key} has stood for ${stoodSeconds} s, not ${JSON.stringify(standstill)}`)
       const delaySeconds = findDelaySeconds(group, log, second)
       if (!isTrue(row.delay, delaySeconds))
         report('delay', `${log.key} has ${delaySeconds} s, not ${JSON.stringify(row.delay)}`)

@@ -11,6 +11,7 @@ import { HistorySampler } from '../../services/history/sampler.ts'
 import { ClusterView } from '../../services/shared/cluster/cluster-view.ts'
 import { Link } from '../../services/shared/cluster/link.ts'
 import { type Answer, Judge } from './judge.ts'
+import { OffsetsLog } from './offsets-log.ts'
 import { RUN_SECONDS, Scenario } from './scenario.ts'
 import { serveScenario } from './serve-scenario.ts'
 
@@ -30,7 +31,8 @@ export async function runScenario(
 ): Promise<Judge> {
   const scenario = new Scenario(seed)
   const judge = new Judge(scenario)
-  const broker = serveScenario(scenario, START_MS)
+  const offsetsLog = new OffsetsLog()
+  const broker = serveScenario(scenario, START_MS, offsetsLog)
   // As on a laptop, timers and the monotonic time stand still during sleep, and the wall clock does not.
   const timers = new ManualClock(0)
   const clock: Clock = {
@@ -71,11 +73,13 @@ export async function runScenario(
     sampleNow: async () => true,
     peekClient: () => client,
     client: () => client,
+    commitsOf: (id) => (scenario.hasReadablePast ? sampler.commitsOf(id) : undefined),
   })
   const options = { signal: new AbortController().signal }
   while (scenario.second < untilSecond) {
     scenario.tick()
     judge.observe()
+    if (scenario.hasReadablePast) offsetsLog.record(scenario.groups, clock.nowMs())
     if (scenario.has('brokerDown') || scenario.has('vpnDown') || scenario.has('asleep')) broker.goDown()
     else broker.isDown = false
     if (scenario.has('asleep')) continue

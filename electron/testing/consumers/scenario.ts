@@ -17,6 +17,8 @@ type Fate = (typeof FATES)[number]
 const CONFIRMATIONS = ['record', 'record', 'record', 'record', 'batch', 'batch', 20, 100] as const
 /** More than the age of any record, so that each timestamp is in the future. */
 const CLOCK_LEAD_SECONDS = 10_800
+const PAST_SECONDS = 200
+
 type Disturbance = 'brokerDown' | 'coordinatorLoading' | 'vpnDown' | 'asleep'
 
 export class Scenario {
@@ -25,6 +27,8 @@ export class Scenario {
   readonly story: string[] = []
   readonly connectSecond: number
   readonly isRemote: boolean
+  /** True for every even seed: Loupe may read `__consumer_offsets`. Such a cluster is remote. */
+  readonly hasReadablePast: boolean
   /** Loupe is asked for verdicts after one in this many samples. */
   readonly samplesPerQuestion: number
   second = 0
@@ -39,8 +43,10 @@ export class Scenario {
   constructor(seed: number) {
     const dice = new Dice(seed).fork()
     this.#dice = dice
-    this.connectSecond = dice.pick([5, 20 + dice.below(400)])
-    this.isRemote = dice.chance(0.5)
+    this.hasReadablePast = seed % 2 === 0
+    // A group has a past only if Loupe connects late.
+    this.connectSecond = dice.pick([5, 20 + dice.below(400)]) + (this.hasReadablePast ? PAST_SECONDS : 0)
+    this.isRemote = dice.chance(0.5) || this.hasReadablePast
     this.samplesPerQuestion = dice.pick([1, 1, 1, 1, 7])
     for (let index = 0; index < GROUP_COUNT; index += 1) this.#addGroup(`g${index}`)
     for (let count = dice.below(3); count > 0; count -= 1) this.#addDisturbance()

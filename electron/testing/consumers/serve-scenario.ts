@@ -1,6 +1,7 @@
 /** Answers Loupe's requests from a scenario, over Kafka's protocol. */
 import { groupBy } from '#broker/base/group-by'
 import { topicIdFromName } from '#broker/client/testing/client-fixture'
+import { OFFSETS_TOPIC } from '#broker/group/offsets-topic'
 import { FakeBroker } from '#broker/testing/fake-broker'
 import { encodeConsumerAssignment, encodeConsumerSubscription } from '#broker/wire/consumer-protocol'
 import { encodeMarkerBatch } from '#broker/wire/control-record'
@@ -16,6 +17,7 @@ import { errorCode } from '#broker/wire/kafka-error'
 import { writeBaseOffset } from '#broker/wire/record-batch'
 import { encodeBatch } from '#broker/wire/record-batch-records'
 import { EARLIEST, LATEST } from '../../services/shared/offsets/read-offsets.ts'
+import type { OffsetsLog } from './offsets-log.ts'
 import type { Scenario } from './scenario.ts'
 import type { SimulatedConsumer } from './simulated-consumer.ts'
 import type { SimulatedGroup } from './simulated-group.ts'
@@ -23,20 +25,29 @@ import type { SimulatedLog } from './simulated-log.ts'
 
 const NODE = { nodeId: 1, host: 'broker-1', port: 9092 }
 const READ_COMMITTED = 1
+const MAY_READ = 1 << 3
+const OFFSETS_PARTITION = { topic: OFFSETS_TOPIC, partition: 0, hasLeader: true }
 
 /** `startMs` is the time of the scenario's second 0. */
-export function serveScenario(scenario: Scenario, startMs: number): FakeBroker {
+export function serveScenario(scenario: Scenario, startMs: number, offsetsLog: OffsetsLog): FakeBroker {
   const broker = new FakeBroker({ brokerId: NODE.nodeId })
-  serveLogs(broker, scenario, startMs)
+  serveLogs(broker, scenario, { startMs, offsetsLog })
   serveGroups(broker, scenario)
   return broker
 }
 
-function serveLogs(broker: FakeBroker, scenario: Scenario, startMs: number): void {
+function serveLogs(
+  broker: FakeBroker,
+  scenario: Scenario,
+  { startMs, offsetsLog }: { readonly startMs: number; readonly offsetsLog: OffsetsLog },
+): void {
   const findLog = (topic: string, partition: number) =>
     scenario.logs.find((log) => log.topic === topic && log.partition === partition && log.hasLeader)
   broker.on(metadata, (request) => {
-    const logsByTopic = groupBy(scenario.logs, ({ topic }) => topic)
+    const logsByTopic = groupBy(
+      [...scenario.logs, ...(scenario.hasReadablePast ? [OFFSETS_PARTITION] : [])],
+      ({ topic }) => topic,
+    )
     return {
       brokers: [NODE],
       controllerId: NODE.nodeId,
@@ -45,6 +56,7 @@ function serveLogs(broker: FakeBroker, scenario: Scenario, startMs: number): voi
         errorCode: 0,
         name,
         topicId: topicIdFromName(name),
+        ...(name === OFFSETS_TOPIC && { topicAuthorizedOperations: MAY_READ }),
         partitions: (logsByTopic.get(name) ?? []).map(({ partition, hasLeader }) => ({
           errorCode: hasLeader ? 0 : errorCode('LEADER_NOT_AVAILABLE'),
           partitionIndex: partition,
@@ -59,6 +71,8 @@ function serveLogs(broker: FakeBroker, scenario: Scenario, startMs: number): voi
     topics: topics.map(({ name, partitions }) => ({
       name,
       partitions: partitions.map(({ partitionIndex, timestamp }) => {
+        if (name === OFFSETS_TOPIC)
+          return { partitionIndex, errorCode: 0, offset: offsetsLog.findOffset(Number(timestamp)) }
         const log = findLog(name, partitionIndex)
         const latest = isolationLevel === READ_COMMITTED ? log?.stableOffset : log?.endOffset
         const byTime = () =>
@@ -66,8 +80,10 @@ function serveLogs(broker: FakeBroker, scenario: Scenario, startMs: number): voi
             ({ second }, offset) =>
               offset >= log.startOffset && startMs + (second + log.leadSeconds) * 1_000 >= timestamp,
           )
+        const second = timestamp < 0 ? undefined : log?.entries[byTime() ?? -1]?.second
         return {
           partitionIndex,
+          timestamp: second === undefined ? -1 : startMs + (second + (log?.leadSeconds ?? 0)) * 1_000,
           errorCode: log === undefined ? errorCode('NOT_LEADER_OR_FOLLOWER') : 0,
           offset:
             (timestamp === EARLIEST ? log?.startOffset : timestamp === LATEST ? latest : byTime()) ?? -1,
@@ -78,7 +94,14 @@ function serveLogs(broker: FakeBroker, scenario: Scenario, startMs: number): voi
   broker.on(fetch, ({ topics, isolationLevel }) => ({
     responses: topics.map(({ topicId, partitions }) => ({
       topicId,
-      partitions: partitions.map(({ partition, fetchOffset }) => {
+      partitions: partitions.map(({ partition, fetchOffset, partitionMaxBytes }) => {
+        if (topicId === topicIdFromName(OFFSETS_TOPIC))
+          return {
+            partitionIndex: partition,
+            errorCode: 0,
+            highWatermark: offsetsLog.endOffset,
+            records: offsetsLog.read(fetchOffset, partitionMaxBytes),
+          }
         const log = findLog(
           scenario.logs.find(({ topic }) => topicIdFromName(topic) === topicId)?.topic ?? '',
           partition,

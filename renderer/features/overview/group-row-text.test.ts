@@ -19,7 +19,7 @@ const stuckAt = { topic: 'orders', partition: 7, offset: 95 }
 
 it.each<[Partial<GroupStats>, string]>([
   [{}, '342 records behind, 2 h delay. Has no members.'],
-  [{ stoppedAtMs: 1 }, '342 records behind, 2 h delay. Its last member left at 11:02.'],
+  [{ stoppedAtMs: 1 }, '342 records behind, 2 h delay. Loupe has seen no member since 11:02.'],
   [{ lag: unknownFigure('', 0), delay: unknownFigure('', 0) }, 'Its lag is unknown. Has no members.'],
   [
     { memberCount: 1, verdict: { ...STOPPED.verdict, kind: 'stuck', reason: 'it restarts', stuckAt } },

@@ -7,7 +7,7 @@ import { plural } from '#contract/logic/text/format-number'
 
 /** Says where a group stands and why. Its name and its verdict stand beside the text. */
 export function describeGroupRow(
-  { lag, delay, verdict, memberCount, stoppedAtMs, uncommittedText }: GroupStats,
+  { lag, delay, verdict, memberCount, stoppedAtMs, uncommittedText, isPastUnread }: GroupStats,
   {
     absence,
     formatTime,
@@ -30,7 +30,8 @@ export function describeGroupRow(
   return [
     position,
     hasStopped && verdict.kind === 'stopped' ? '' : verdict.reason,
-    hasStopped ? `its last member left at ${formatTime(stoppedAtMs)}` : absenceReason(absence),
+    hasStopped ? `Loupe has seen no member since ${formatTime(stoppedAtMs)}` : absenceReason(absence),
+    isPastUnread ? 'Loupe has not read its recent past' : '',
   ]
     .filter((clause) => clause !== '')
     .map((clause) => `${capitalize(clause)}.`)

@@ -19,11 +19,11 @@ const OPEN_CAUSES: readonly VerdictCause[] = [
   'noMembers',
 ]
 
-/** `stats` are those of the snapshot's groups, in its order. */
+/** `stats` are those of the snapshot's groups, in its order. `omitted` are the groups beyond the limits. */
 export function chooseUnjudged(
   { groups, timeMs }: OffsetsSnapshot,
   stats: readonly GroupStats[],
-): GroupSample[] {
+): { readonly chosen: GroupSample[]; readonly omitted: GroupSample[] } {
   const open = stats
     .flatMap(({ verdict, delay, lag }, index) => {
       const group = groups[index]
@@ -36,8 +36,10 @@ export function chooseUnjudged(
     })
     .sort((a, b) => b.lagCount - a.lagCount)
     .map(({ group }) => group)
-  return [
-    ...open.filter(({ members }) => members.length > 0).slice(0, MAX_RUNNING_GROUPS),
-    ...open.filter(({ members }) => members.length === 0).slice(0, MAX_STOPPED_GROUPS),
-  ]
+  const running = open.filter(({ members }) => members.length > 0)
+  const stopped = open.filter(({ members }) => members.length === 0)
+  return {
+    chosen: [...running.slice(0, MAX_RUNNING_GROUPS), ...stopped.slice(0, MAX_STOPPED_GROUPS)],
+    omitted: [...running.slice(MAX_RUNNING_GROUPS), ...stopped.slice(MAX_STOPPED_GROUPS)],
+  }
 }

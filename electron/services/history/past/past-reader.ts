@@ -34,6 +34,9 @@ const LATE_AFTER_MS = 2_500
 const TIMEOUT_MS = 8_000
 /** A connection that keeps breaking must not cost a read each time. */
 const MIN_REPEAT_MS = 5 * MINUTE_MS
+/** A failed read is retried this often, after this time. */
+const MAX_RETRIES = 3
+const RETRY_AFTER_MS = 20_000
 
 const DENIED = `That needs the ACL Read on the topic ${OFFSETS_TOPIC}. Some hosted services hide this topic from every user.`
 
@@ -53,6 +56,9 @@ interface Attempt {
   readonly isForChart: boolean
   /** Resolves with the reason why the read has failed, or null. */
   readonly done: Promise<string | null>
+  readonly retryCount: number
+  /** Filled during the read: the groups that lack their last minutes, because of a limit or a failure. */
+  readonly gaps: Map<string, 'limit' | 'failure'>
 }
 
 export class PastReader {
@@ -68,6 +74,14 @@ export class PastReader {
     return (await this.#attempts.get(tracker)?.get(groupId)?.done) ?? null
   }
 
+  /** True if a limit or a failure has prevented reading the last minutes of a group. A missing permission does not count. */
+  isUnread(tracker: CommitTracker, { groupId, partitions }: GroupSample): boolean {
+    return (
+      partitions.length > MAX_PARTITIONS_PER_GROUP ||
+      this.#attempts.get(tracker)?.get(groupId)?.gaps.has(groupId) === true
+    )
+  }
+
   /** Reads a group once each time that Loupe begins to watch it. Returns true if a group's `progress` has changed. */
   async read(request: PastRequest): Promise<boolean> {
     const { client, tracker, snapshot, store } = request
@@ -80,22 +94,34 @@ export class PastReader {
       const last = attempts.get(groupId)
       if (isShareGroup || partitions.length > MAX_PARTITIONS_PER_GROUP) return false
       if (last === undefined || (isForChart && !last.isForChart)) return true
+      if (last.gaps.get(groupId) === 'failure' && last.retryCount < MAX_RETRIES)
+        return snapshot.timeMs - last.atMs >= RETRY_AFTER_MS
       return last.atMs < (progress?.watchedSinceMs ?? 0) && snapshot.timeMs - last.atMs >= MIN_REPEAT_MS
     })
     if (groups.length > 0) {
       const signal = AbortSignal.timeout(TIMEOUT_MS)
-      const done = this.#readGroups({ ...request, groups }, signal).catch((error: unknown) => {
+      const gaps: Attempt['gaps'] = new Map()
+      const done = this.#readGroups({ ...request, groups }, gaps, signal).catch((error: unknown) => {
         if (!(error instanceof KafkaError || signal.aborted)) throw error
+        for (const { groupId } of groups) gaps.set(groupId, 'failure')
         return `Reading ${OFFSETS_TOPIC} has failed: ${asSentence(describeError(error))}`
       })
-      for (const { groupId } of groups) attempts.set(groupId, { atMs: snapshot.timeMs, isForChart, done })
+      for (const { groupId } of groups) {
+        const last = attempts.get(groupId)
+        const retryCount = last?.gaps.get(groupId) === 'failure' ? last.retryCount + 1 : 0
+        attempts.set(groupId, { atMs: snapshot.timeMs, isForChart, done, retryCount, gaps })
+      }
     }
     const progresses = request.groups.map(({ progress }) => progress)
     await Promise.all(request.groups.flatMap(({ groupId }) => attempts.get(groupId)?.done ?? []))
     return request.groups.some(({ progress }, index) => progress !== progresses[index])
   }
 
-  async #readGroups(request: PastRequest, signal: AbortSignal): Promise<string | null> {
+  async #readGroups(
+    request: PastRequest,
+    gaps: Attempt['gaps'],
+    signal: AbortSignal,
+  ): Promise<string | null> {
     const { client, tracker, snapshot, store } = request
     const lateAtMs = this.#clock.monotonicMs() + LATE_AFTER_MS
     // A broker logs a refusal if a request names a hidden topic, but not if it leaves that out of all topics.
@@ -121,6 +147,8 @@ export class PastReader {
         signal,
       })
       const readGroup = async (group: GroupSample) => {
+        const isCut = !log?.isWhole && (log?.stretches.at(-1)?.fromMs ?? 0) > snapshot.timeMs - REPLAY_MS
+        if (isCut) gaps.set(group.groupId, 'limit')
         if (log === null || !isPlacedAsInKafka(log, group.groupId, count)) return
         const past = await readPastGroup(
           client,

@@ -1,11 +1,9 @@
 /** Learns how often a group commits, and in which steps. Kafka does not tell, and the rules must know when a commit is overdue. */
 import { MINUTE_MS } from '#broker/base/units'
 import { SAMPLE_INTERVAL_MS } from '../sample-interval.ts'
-import type { ConsumerProgress } from './consumer-progress.ts'
+import { type ConsumerProgress, MAX_COMMIT_PAUSE_MS } from './consumer-progress.ts'
 import type { PartitionProgress } from './partition-progress.ts'
 
-/** A longer wait for a commit is taken for an outage, and not for the habit of the consumer. */
-export const MAX_COMMIT_PAUSE_MS = 15 * MINUTE_MS
 /** A sink of Kafka Connect commits this rarely by default. Loupe assumes it until it has seen closer commits. */
 const ASSUMED_COMMIT_PAUSE_MS = MINUTE_MS
 /** An observation is replaced by a less extreme one after this time. */

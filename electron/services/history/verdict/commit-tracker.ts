@@ -118,7 +118,9 @@ export class CommitTracker implements SnapshotMemory {
       for (const { groups, ...snapshot } of replay)
         past = groups[0] && trackProgress(past, groups[0], { ...circumstances, ...snapshot })
     const progress = past === undefined ? group.progress : trackProgress(past, group, circumstances)
-    group.progress = { ...progress, watchedSinceMs, stepCount: progress.stepCount ?? stepCount }
+    // What Loupe has proven by watching stays proven, even if the log shows less.
+    const evidence = new Map([...progress.evidence, ...group.progress.evidence])
+    group.progress = { ...progress, evidence, watchedSinceMs, stepCount: progress.stepCount ?? stepCount }
     this.#progressByGroup.set(groupId, group.progress)
   }
 

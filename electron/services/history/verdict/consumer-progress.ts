@@ -1,7 +1,10 @@
 /** Remembers what one consumer has committed in all its partitions. It works on them in turn, so they count together. */
+import { MINUTE_MS } from '#broker/base/units'
 import { SAMPLE_INTERVAL_MS } from '../sample-interval.ts'
 import type { PartitionProgress } from './partition-progress.ts'
 
+/** A longer wait for a commit is taken for an outage, and not for the habit of the consumer. */
+export const MAX_COMMIT_PAUSE_MS = 15 * MINUTE_MS
 /** By how much the time between two samples varies. */
 const JITTER_MS = 3_000
 
@@ -9,6 +12,8 @@ const JITTER_MS = 3_000
 export interface ConsumerProgress {
   /** The last snapshot in which one of its offsets has moved forward. */
   readonly advancedAtMs: number
+  /** True if an earlier advance has preceded the last one. In a group without members, a single advance can be a reset. */
+  readonly hasRepeated: boolean
   /** The last advance that has left records behind which had waited since the advance before. */
   readonly toiledAtMs: number
   /** The last advance that has not reached the records of the snapshot before it, and in how many partitions. */
@@ -31,6 +36,7 @@ export interface ConsumerProgress {
 
 export const IDLE_CONSUMER: ConsumerProgress = {
   advancedAtMs: 0,
+  hasRepeated: false,
   toiledAtMs: 0,
   laggedAtMs: 0,
   laggedCount: 0,
@@ -72,6 +78,7 @@ export function trackConsumer(
   const rate = Number.isNaN(count) || elapsedMs < 2 * SAMPLE_INTERVAL_MS ? null : (count / elapsedMs) * 1_000
   return {
     advancedAtMs: timeMs,
+    hasRepeated: elapsedMs <= MAX_COMMIT_PAUSE_MS,
     toiledAtMs: advances.some(({ hasCaughtUp }) => !hasCaughtUp) ? timeMs : last.toiledAtMs,
     laggedAtMs: laggedCount > 0 ? timeMs : last.laggedAtMs,
     laggedCount: laggedCount || last.laggedCount,

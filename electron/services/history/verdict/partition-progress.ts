@@ -25,6 +25,8 @@ interface Waiting {
 /** A move forward. */
 interface Advance {
   readonly timeMs: number
+  /** True if the snapshot before it is recent, so that `timeMs` is close to the time of the commit. */
+  readonly isTimed: boolean
   /** True if it has covered all that had waited at the first sight of the old offset, but for less than one step. */
   readonly hasCaughtUp: boolean
   /** True if it has covered all that the snapshot before it has seen. */
@@ -154,6 +156,7 @@ function toAdvance(last: PartitionProgress, reading: PartitionReading, isSameOwn
   const startMs = Math.max(sinceMs, isLoneOffset ? (waiting.grownAtMs ?? timeMs) : 0)
   return {
     timeMs,
+    isTimed: (reading.stepMs ?? Infinity) <= 2 * SAMPLE_INTERVAL_MS && last.countedSinceMs < timeMs,
     hasCaughtUp: covers((waiting?.endOffset ?? last.endOffset) - restCount),
     isFresh: covers(last.endOffset),
     waitedMs: isSameOwner ? Math.max(0, timeMs - startMs - (watch?.blindMs ?? 0)) : 0,

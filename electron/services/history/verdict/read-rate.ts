@@ -1,6 +1,7 @@
 /** Finds how fast a group reads. Kafka shows only its commits, and the last minute can hold none of them, or two. */
 import type { GroupSample } from '../read-snapshot.ts'
-import { findOverdueMs, findValidityMs, MAX_COMMIT_PAUSE_MS } from './commit-habit.ts'
+import { findOverdueMs, findValidityMs } from './commit-habit.ts'
+import { MAX_COMMIT_PAUSE_MS } from './consumer-progress.ts'
 import type { GroupProgress } from './progress.ts'
 
 /** With commits that are closer than this, the average of a minute is good enough. */

@@ -30,9 +30,17 @@ it('gives no wrong verdict, and no wrong figure without its mark', {
   timeout: scaleTimeout(SEEDS.length * SEED_TIMEOUT_MS),
 }, async () => {
   const [report, database] = [new Report(), createDatabase()]
-  for (const seed of SEEDS)
-    report.add(seed, await runScenario(seed, { store: new MemoryHistoryStore(database) }))
-  if (process.env['LOUPE_SEEDS'] !== undefined) process.stdout.write(`${report.toString()}\n`)
+  const halves = { readable: new Report(), hidden: new Report() }
+  for (const seed of SEEDS) {
+    const judge = await runScenario(seed, { store: new MemoryHistoryStore(database) })
+    for (const each of [report, halves[judge.scenario.hasReadablePast ? 'readable' : 'hidden']])
+      each.add(seed, judge)
+  }
+  if (process.env['LOUPE_SEEDS'] !== undefined)
+    for (const [name, half] of Object.entries(halves))
+      process.stdout.write(
+        `__consumer_offsets is ${name}:\n${[half.toString(), ...half.faults, ...half.relapses].join('\n')}\n`,
+      )
   expect(report.faults.filter((fault) => !PINNED.includes(nameOf(fault)))).toEqual([])
   // Only these consumers always leave enough evidence in time. A few seeds cannot show a share, so one miss is allowed.
   for (const truth of ['stuck', 'healthy']) {

@@ -4,8 +4,8 @@ import { numberOf, reaches } from '#contract/figure'
 import { BEHIND_SECONDS } from '#contract/logic/health/lag'
 import type { VerdictCause, VerdictKind } from '#contract/verdict'
 import type { PartitionDelay } from '../delays.ts'
-import { findOverdueMs, findValidityMs, isWithinStep, MAX_COMMIT_PAUSE_MS } from './commit-habit.ts'
-import type { ConsumerProgress } from './consumer-progress.ts'
+import { findOverdueMs, findValidityMs, isWithinStep } from './commit-habit.ts'
+import { type ConsumerProgress, MAX_COMMIT_PAUSE_MS } from './consumer-progress.ts'
 import { MAX_DEAD_MEMBER_MS } from './evidence.ts'
 import type { Hang } from './hangs.ts'
 import type { PartitionProgress } from './partition-progress.ts'
@@ -90,11 +90,11 @@ const heldByTransaction: Rule = (facts) => {
 const withoutMembers: Rule = ({ hasMembers, isSimpleGroup }) =>
   hasMembers || isSimpleGroup ? null : stopped('noMembers')
 
-/** A job such as Flink's commits only at its checkpoints. It has stopped if it misses one. */
+/** A job such as Flink's commits only at its checkpoints. It has stopped if it misses one. Only repeated commits show that a job runs. */
 const betweenCheckpoints: Rule = (facts) => {
   const { hasMembers, group, consumer, delay } = facts
-  if (hasMembers || isCommitting(facts)) return null
-  if (delay.kind === 'exact') return KEEPS_UP
+  if (hasMembers || (consumer.hasRepeated && isCommitting(facts))) return null
+  if (consumer.hasRepeated && delay.kind === 'exact') return KEEPS_UP
   const hasMissedOne = consumer.intervalMs !== null && findWatchedMs(facts) >= findOverdueMs(group)
   return hasMissedOne || findDelayMs(facts) >= MAX_COMMIT_PAUSE_MS
     ? stopped('noMembers')

@@ -1,5 +1,6 @@
 /** The reason for a verdict, as a clause whose subject is the group. */
 import { assertNever } from '#broker/base/assert'
+import { type Figure, formatFigure } from '#contract/figure'
 import type { GroupStats } from '#contract/history'
 import { forecastText } from '#contract/logic/health/forecast-text'
 import { formatRate } from '#contract/logic/text/format-bytes'
@@ -13,19 +14,19 @@ const LONG_WATCH_MS = 180_000
 interface Evidence {
   readonly stats: Pick<GroupStats, 'forecast' | 'readPerSecond' | 'writtenPerSecond'>
   readonly progress: GroupProgress
-  /** For how long Loupe has seen the next record wait. */
-  readonly waitedMs: number
+  /** The seconds without a commit. */
+  readonly silence: Figure
   readonly topic: string
   readonly partition: number
 }
 
 export function explainVerdict(
   cause: VerdictCause,
-  { stats, progress, waitedMs, topic, partition }: Evidence,
+  { stats, progress, silence, topic, partition }: Evidence,
 ): string {
   const name = `${topic}-${partition}`
   const { forecast, readPerSecond, writtenPerSecond } = stats
-  const wait = () => formatDuration(Math.max(1, Math.round(waitedMs / 1_000)) * 1_000)
+  const wait = () => formatFigure(silence, (seconds) => formatDuration(seconds * 1_000))
   switch (cause) {
     case 'passedOver':
       return 'its consumer has read newer records in other partitions'

@@ -252,3 +252,11 @@ it('does not take its own reset for the progress of a consumer without membershi
   expect(track(2_000, 15)).toBeNull()
   expect(track(3_000, 16)).toMatchObject({ timeMs: 3_000 })
 })
+
+it.each([30, 40])('does not take a reset to offset %i by another tool for a consumer', (offset) => {
+  const result = judgeAfter(40, (second) => ({
+    offsets: { 'a/0': second < 40 ? 0 : offset },
+    isSimple: true,
+  }))
+  expect(result).toMatchObject({ kind: 'unknown' })
+})

@@ -3,6 +3,7 @@
  * one verdict. `progress.ts` remembers the snapshots, `evidence.ts` and `hangs.ts` prove that a consumer is stuck, and
  * `verdict-rules.ts` judges each partition. `simulation.test.ts` compares the result with the truth.
  */
+import { groupBy } from '#broker/base/group-by'
 import { partitionKey } from '#broker/base/partition-key'
 import { DAY_MS } from '#broker/base/units'
 import { numberOf, reaches } from '#contract/figure'
@@ -15,6 +16,7 @@ import { IDLE_CONSUMER } from './consumer-progress.ts'
 import { findHang, findWaitStartMs, isKnownToRead } from './hangs.ts'
 import { isLeftOver } from './membership.ts'
 import type { GroupProgress } from './progress.ts'
+import { findStandstill } from './standstill.ts'
 import { judgePartition, type PartitionFacts } from './verdict-rules.ts'
 import { explainVerdict } from './verdict-text.ts'
 
@@ -29,13 +31,20 @@ export function judgeGroup(
   stats: Figures,
 ): { readonly verdict: GroupVerdict; readonly partitions: PartitionVerdict[] } {
   const { progress } = group
+  const partitionsByOwner = groupBy([...progress.partitions.values()], ({ ownerId }) => ownerId)
   const partitions = listFacts(group, delays)
     .map((facts): PartitionVerdict => {
       const { topic, partition, offset, nextOffset, delay } = facts
       const { kind, cause } = judgePartition(facts)
-      const waitedMs = progress.timeMs - facts.waitStartMs
-      const reason = explainVerdict(cause, { stats, progress, waitedMs, topic, partition })
-      const hasWaited = nextOffset !== null && waitedMs > 0
+      const times = { waitStartMs: facts.waitStartMs, timeMs: progress.timeMs }
+      const standstill = findStandstill([facts.progress], times)
+      // The reason for `noProgress` speaks of all partitions of the consumer.
+      const silence =
+        cause === 'noProgress'
+          ? findStandstill(partitionsByOwner.get(facts.progress?.ownerId) ?? [], times)
+          : standstill
+      const reason = explainVerdict(cause, { stats, progress, silence, topic, partition })
+      const hasWaited = nextOffset !== null && facts.waitStartMs < progress.timeMs
       return {
         topic,
         partition,
@@ -45,7 +54,7 @@ export function judgeGroup(
         kind,
         cause,
         reason,
-        ...(hasWaited && { standsSinceMs: facts.waitStartMs }),
+        ...(hasWaited && { standstill }),
       }
     })
     .sort((a, b) => rankOf(a) - rankOf(b) || (numberOf(b.delay) ?? 0) - (numberOf(a.delay) ?? 0))

@@ -1,17 +1,16 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
+import { formatFigure } from '#contract/figure'
 import { countLogOffsets } from '#contract/logic/health/lag'
+import { formatDuration } from '#contract/logic/text/format-duration'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { MAX_WAITING_RECORDS, WAITING_PAGE_RECORDS } from '#contract/recovery'
 import { useClient } from '../../../bridge/client-context.tsx'
-import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { Delay } from '../../../domain/groups/delay.tsx'
 import { Verdict } from '../../../domain/groups/verdict.tsx'
 import { LoadFailure } from '../../../domain/requests/describe-error.tsx'
-import { formatRecentTime } from '../../../lib/format-time.ts'
-import { nowMs } from '../../../lib/now.ts'
 import { PageLink } from '../../../navigation/navigation.tsx'
 import { routes } from '../../../navigation/routes.ts'
 import { StateDot } from '../../../ui/badge.tsx'
@@ -32,7 +31,6 @@ export function StuckPartition({ row, onSkip }: StuckPartitionProps) {
   const { topic, partition, startOffset, lagRecords } = position
   const offset = findCommit(row)
   const connectionId = useConnectionId()
-  const { timeZone } = useSettings().settings
   const [limit, setLimit] = useState(WAITING_PAGE_RECORDS)
   const { data, error, refetch, isPlaceholderData } = useQuery({
     ...waitingQuery(useClient(), connectionId, row, { limit }),
@@ -53,8 +51,8 @@ export function StuckPartition({ row, onSkip }: StuckPartitionProps) {
       </header>
       <p>
         The group has not got past offset {offset}
-        {verdict.standsSinceMs !== undefined &&
-          ` since ${formatRecentTime(verdict.standsSinceMs, timeZone, nowMs())} or earlier`}
+        {verdict.standstill !== undefined &&
+          ` for ${formatFigure(verdict.standstill, (seconds) => formatDuration(seconds * 1_000))}`}
         . Lag{' '}
         {lagRecords === null
           ? `at most ${formatInteger(countLogOffsets(position) ?? 0)}`
