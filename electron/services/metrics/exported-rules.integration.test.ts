@@ -27,7 +27,9 @@ const SPLIT_AMONG_NODES = /^(under_replicated_partitions|topic_|group_)/
 const REPORTED_BY_NODE = ['leaders', 'replicas', 'broker_size']
 
 const formatLabels = (labels: Record<string, string>) =>
-  `{${Object.entries(labels).map(([key, value]) => `${key}="${value}"`)}}`
+  `{${Object.entries(labels)
+    .map(([key, value]) => `${key}="${value}"`)
+    .join()}}`
 
 /** Returns what Prometheus scrapes, and what the app samples. A counter grows by its value each second. */
 function observe(metric: string, { source, prometheus }: MetricDefinition, cluster: keyof typeof CLUSTERS) {

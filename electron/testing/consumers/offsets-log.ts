@@ -38,7 +38,7 @@ export class OffsetsLog {
         }))
       // A classic group is stored at the end of a rebalance, and when it becomes empty.
       if (settings.protocol === 'classic' && rebalanceUntilSecond !== null && members.length > 0) continue
-      write(group, members.map(({ id }) => id).join(), () => ({
+      write(group, members.map(({ id, positions }) => `${id} ${positions.size}`).join(), () => ({
         type: 'group',
         group,
         value: {

@@ -79,7 +79,8 @@ export async function runScenario(
   while (scenario.second < untilSecond) {
     scenario.tick()
     judge.observe()
-    if (scenario.hasReadablePast) offsetsLog.record(scenario.groups, clock.nowMs())
+    // The events of a second precede its sample.
+    if (scenario.hasReadablePast) offsetsLog.record(scenario.groups, clock.nowMs() - 1)
     if (scenario.has('brokerDown') || scenario.has('vpnDown') || scenario.has('asleep')) broker.goDown()
     else broker.isDown = false
     if (scenario.has('asleep')) continue

@@ -5,6 +5,7 @@ import type { ClusterView } from '../../shared/cluster/cluster-view.ts'
 import type { GroupReading } from '../group-reading.ts'
 import type { OffsetsSnapshot } from '../read-snapshot.ts'
 import { SAMPLE_INTERVAL_MS } from '../sample-interval.ts'
+import { listEvents } from './log-stretch.ts'
 import { type CommitLists, findPastCommit, type GroupLog, listCommits } from './past-commits.ts'
 import { readPastEnds } from './past-ends.ts'
 import { haveSameIds, listPastSpans, type PastSpan } from './past-members.ts'
@@ -85,6 +86,12 @@ export async function readPastGroup(
     { timesMs, nowMs: now.timeMs, signal },
   )
   const spans = listPastSpans(log, group, now.timeMs)
+  // The newer protocols move partitions without a record of the members.
+  const assignedAtMs = log.stretches
+    .flatMap((stretch) => listEvents(stretch, group.groupId))
+    .findLast(
+      ({ record }) => record.type === 'consumerMemberCurrent' || record.type === 'streamsMemberCurrent',
+    )?.timeMs
   const toSnapshot = (timeMs: number): OffsetsSnapshot => {
     const position = timesMs.findLastIndex((each) => each <= timeMs)
     const commits = findCommits(timeMs)
@@ -107,7 +114,7 @@ export async function readPastGroup(
       ...(now.stableOffsets && { stableOffsets: now.stableOffsets }),
       groups: [
         {
-          ...toMembership(group, spans, timeMs),
+          ...toMembership(group, spans, { timeMs, assignedAtMs }),
           partitions: known.flatMap(({ topic, partition, offset, lagRecords }) =>
             offset === null ? [] : { topic, partition, lagRecords },
           ),
@@ -175,13 +182,14 @@ function findUnbrokenSinceMs(spans: readonly PastSpan[]): number {
 function toMembership(
   group: GroupReading,
   spans: readonly PastSpan[],
-  timeMs: number,
+  { timeMs, assignedAtMs = 0 }: { readonly timeMs: number; readonly assignedAtMs: number | undefined },
 ): Omit<GroupReading, 'partitions'> {
   const span = spans.findLast(({ fromMs }) => fromMs <= timeMs)
   const members = span?.members ?? []
   const { groupId, isSimpleGroup = false, memberIds = [] } = group
   const isCurrent =
     span === spans.at(-1) &&
+    timeMs >= assignedAtMs &&
     haveSameIds(
       members,
       memberIds.map((memberId) => ({ memberId })),

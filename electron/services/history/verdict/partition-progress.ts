@@ -81,6 +81,8 @@ export interface PartitionReading {
   readonly stepCount: number | null
   /** True if Loupe has set this offset. */
   readonly isOwnReset: boolean
+  /** True if earlier snapshots have proven that the group is stuck here. */
+  readonly isProven: boolean
 }
 
 export function trackPartition(
@@ -111,11 +113,17 @@ export function trackPartition(
 /** `last` is undefined if the offset is new. */
 function findWaiting(
   last: PartitionProgress | undefined,
-  { timeMs, offset, endOffset, ownedSinceMs }: PartitionReading & Pick<PartitionProgress, 'ownedSinceMs'>,
+  {
+    timeMs,
+    offset,
+    endOffset,
+    ownedSinceMs,
+    isProven,
+  }: PartitionReading & Pick<PartitionProgress, 'ownedSinceMs'>,
 ): Waiting | null {
   const isNewOwner = ownedSinceMs === timeMs
-  // Without a commit, each new consumer can start at the end of the log again.
-  if (offset === null && isNewOwner) return null
+  // Without a commit, each new consumer can start at the end of the log again. A proof lasts until a commit shows that.
+  if (offset === null && isNewOwner && !isProven) return null
   if (last?.waiting) {
     const isGrowing = endOffset > last.waiting.endOffset && last.waiting.grownAtMs === null
     return isGrowing ? { ...last.waiting, grownAtMs: timeMs } : last.waiting

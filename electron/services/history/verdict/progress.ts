@@ -146,6 +146,7 @@ function trackPartitions(
       ownerId,
       isLeftOut: ownerId === undefined && subscribedTopics.has(row.topic),
       stepCount: last?.stepCount ?? null,
+      isProven: last?.evidence.has(key) === true,
       isOwnReset: offset === resetOffsets?.get(key),
     }
     partitions.set(key, trackPartition(before, reading))
