@@ -11,7 +11,15 @@ export class UnreachableError extends KafkaError {
 }
 
 /** The broker is known not to answer, so the client has not tried to connect. See `BrokerMonitor`. */
-export class SilentBrokerError extends UnreachableError {}
+export class SilentBrokerError extends UnreachableError {
+  /** How long the broker had not answered when the call failed, or 0 if that is unknown. */
+  readonly silenceMs: number
+
+  constructor(message: string, silenceMs = 0) {
+    super(message)
+    this.silenceMs = silenceMs
+  }
+}
 
 /** A broker has rejected the credentials. Another attempt with them could lock the user's account. */
 export class LoginRefusedError extends KafkaError {

@@ -142,9 +142,10 @@ export class BrokerMonitor {
 
   toError({ brokerId, address, kind, reason, sinceMs }: BrokerTrouble): UnreachableError {
     const message = `${brokerId < 0 ? '' : `Broker ${brokerId} at `}${address} ${PROBLEMS[kind]} (${reason})`
-    return this.#options.runtime.clock.nowMs() - sinceMs < MIN_CERTAIN_SILENCE_MS
+    const silenceMs = this.#options.runtime.clock.nowMs() - sinceMs
+    return silenceMs < MIN_CERTAIN_SILENCE_MS
       ? new UnreachableError(message)
-      : new SilentBrokerError(message)
+      : new SilentBrokerError(message, silenceMs)
   }
 
   /**

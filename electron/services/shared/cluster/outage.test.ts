@@ -3,7 +3,8 @@ import { expect, it } from 'vitest'
 import { KafkaError } from '#broker'
 import { ManualClock } from '#broker/base/clock'
 import { SeededRandom } from '#broker/base/random'
-import { MAX_CLUSTER_OUTAGE_MS, Outage } from './outage.ts'
+import { SilentBrokerError } from '#broker/client/failures'
+import { MAX_CLUSTER_OUTAGE_MS, Outage, shouldWaitFor } from './outage.ts'
 
 /** Returns how long a read that always fails is repeated. `priorSilenceMs` is null for a local cluster. */
 async function measureWait(error: KafkaError, priorSilenceMs: number | null): Promise<number> {
@@ -36,9 +37,17 @@ it('waits up to its limit for a cluster that has just answered', async () => {
 it.each([
   ['a cluster that has never answered', DROPPED, Number.POSITIVE_INFINITY],
   ['a cluster that has been silent for an hour', DROPPED, 3_600_000],
+  ['a broker that has been silent for an hour', new SilentBrokerError('', 3_600_000), 0],
   ['a local cluster', DROPPED, null],
   ['a wrong password', new KafkaError('SASL_AUTHENTICATION_FAILED'), 0],
   ['a deleted topic', new KafkaError('UNKNOWN_TOPIC_OR_PARTITION'), 0],
 ])('does not wait for %s', async (_name, error, priorSilenceMs) => {
   expect(await measureWait(error, priorSilenceMs)).toBeLessThan(2_000)
+})
+
+it('counts only the silence of a broker before the work began', () => {
+  const client = { linkPace: { adaptLimitMs: () => 0, transferMs: 0, silenceMs: 0 } }
+  const error = new SilentBrokerError('', 100_000)
+  expect(shouldWaitFor(client, { error, failingForMs: 90_000 })).toBe(true)
+  expect(shouldWaitFor(client, { error, failingForMs: 0 })).toBe(false)
 })

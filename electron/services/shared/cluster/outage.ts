@@ -4,11 +4,12 @@ import { backoffMs } from '#broker/base/backoff'
 import { delay } from '#broker/base/clock'
 import type { Runtime } from '#broker/base/runtime'
 import { MINUTE_MS } from '#broker/base/units'
+import { SilentBrokerError } from '#broker/client/failures'
 import { AppError } from '#contract/errors'
 
 /** Long enough for a broker to restart, or for a VPN to reconnect. */
 export const MAX_CLUSTER_OUTAGE_MS = 2 * MINUTE_MS
-/** A cluster that was silent for longer before the work failed has a wrong address, or the VPN is off. */
+/** A cluster or broker that was silent for longer before the work failed is not restarting: its address is wrong or blocked, or the VPN is off. */
 const MAX_PRIOR_SILENCE_MS = MINUTE_MS
 /** Such a cluster gets only a second chance. */
 const SECOND_CHANCE_MS = 500
@@ -29,7 +30,11 @@ export function shouldWaitFor(
   client: PacedClient,
   { error, failingForMs }: { readonly error: unknown; readonly failingForMs: number },
 ): boolean {
-  return isOutageError(error) && failingForMs < MAX_CLUSTER_OUTAGE_MS && isExpectedBack(client, failingForMs)
+  return (
+    mayPassSoon(error, failingForMs) &&
+    failingForMs < MAX_CLUSTER_OUTAGE_MS &&
+    isExpectedBack(client, failingForMs)
+  )
 }
 
 interface OutageOptions {
@@ -62,15 +67,22 @@ export class Outage {
     for (let retryIndex = 0; ; retryIndex += 1) {
       try {
         const result = await read()
-        if (!(listErrors(result).some(isOutageError) && this.#hasTimeLeft())) return result
+        if (!(listErrors(result).some((error) => this.#mayPass(error)) && this.#hasTimeLeft())) return result
       } catch (error) {
         // A broker that has just come back can still lack its partitions.
         const isAftermath = this.hasBegun && error instanceof AppError && error.isRetriable
-        if (!((isOutageError(error) || isAftermath) && this.#hasTimeLeft())) throw error
+        if (!((this.#mayPass(error) || isAftermath) && this.#hasTimeLeft())) throw error
       }
       const { runtime, signal } = this.#options
       await delay(runtime.clock, backoffMs(BACKOFF, retryIndex, runtime.random), signal)
     }
+  }
+
+  /** Work with a longer limit, such as a copy, runs unattended and also waits for a broker that has been silent for long. */
+  #mayPass(error: unknown): boolean {
+    const { runtime, maxMs } = this.#options
+    if (maxMs > MAX_CLUSTER_OUTAGE_MS) return isOutageError(error)
+    return mayPassSoon(error, this.#startMs === null ? 0 : runtime.clock.monotonicMs() - this.#startMs)
   }
 
   #hasTimeLeft(): boolean {
@@ -110,6 +122,11 @@ export function outlastOutage(client: OffsetSource, options: OutageOptions): Off
 function isOutageError(error: unknown): boolean {
   if (error instanceof AppError) return OUTAGE_ERRORS.test(String(error.detail['kafkaError']))
   return error instanceof KafkaError && OUTAGE_ERRORS.test(error.errorName)
+}
+
+function mayPassSoon(error: unknown, failingForMs: number): boolean {
+  if (error instanceof SilentBrokerError) return error.silenceMs - failingForMs < MAX_PRIOR_SILENCE_MS
+  return isOutageError(error)
 }
 
 function isExpectedBack({ linkPace }: PacedClient, failingForMs: number): boolean {
