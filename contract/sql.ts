@@ -105,7 +105,7 @@ export const SqlProgress = z.object({
   doneRecords: z.number(),
   totalRecords: z.number(),
   recordsPerSec: z.number().optional(),
-  /** True if `step` says why the statement waits for the registry or for another statement. */
+  /** True if `step` says why the statement waits for a broker, the registry or another statement. */
   isWaiting: z.boolean().optional(),
 })
 export type SqlProgress = z.infer<typeof SqlProgress>

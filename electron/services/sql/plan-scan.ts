@@ -9,9 +9,11 @@ import { approximate, type Caveat, incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { PayloadFormats } from '#contract/payload-formats'
 import { type KeySample, locateKey } from '../shared/cluster/key-partition.ts'
-import { outlastOutage } from '../shared/cluster/outage.ts'
+import type { OffsetSource } from '../shared/cluster/outage.ts'
 import type { StoreAddress } from '../shared/fetching/store-channel.ts'
+import { withoutPartitionWait, withPartitionWait } from '../shared/records/await-partitions.ts'
 import type { HeldRange } from '../shared/records/held-records.ts'
+import { describeAwaited } from '../shared/records/omissions.ts'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
 import type { ScanRequirements } from './parse-statement.ts'
 import { MAX_FAILURE_MS, readRanges } from './read-ranges.ts'
@@ -40,6 +42,8 @@ export interface TopicReadContext {
   readonly topicId: string | null
   readonly formats: PayloadFormats
   readonly signal: AbortSignal
+  /** Receives what the plan waits for, and null when the wait ends. Without it, the plan does not wait for a single broker. */
+  readonly onWait?: ((reason: string | null) => void) | undefined
 }
 
 export interface ScanPlan {
@@ -183,11 +187,34 @@ function computeBounds(conditions: readonly Condition<string>[]): {
 }
 
 async function listOffsetRanges(
-  { client, topic, signal }: TopicReadContext,
+  context: TopicReadContext,
+  start: RangeStart,
+): Promise<Pick<ScanPlan, 'ranges' | 'heldRanges'>> {
+  const { client, topic, signal, onWait } = context
+  const awaited = new Set<number>()
+  const source = withoutPartitionWait(client, (_, partition) => awaited.add(partition), { signal })
+  try {
+    return await listOffsetRangesFrom(source, context, start)
+  } catch (error) {
+    const reason = describeAwaited([{ topic, partitions: [...awaited] }])
+    if (reason === undefined || onWait === undefined) throw error
+    onWait(reason)
+    const ranges = await listOffsetRangesFrom(
+      withPartitionWait(client, () => true, { signal }),
+      context,
+      start,
+    )
+    onWait(null)
+    return ranges
+  }
+}
+
+async function listOffsetRangesFrom(
+  source: OffsetSource,
+  { topic, signal }: TopicReadContext,
   start: RangeStart,
 ): Promise<Pick<ScanPlan, 'ranges' | 'heldRanges'>> {
   const options = { signal, timeoutMs: MAX_FAILURE_MS }
-  const source = outlastOutage(client, { signal })
   const topicMetadata = (await source.metadata({ topics: [topic], fresh: true, ...options })).topics.get(
     topic,
   )

@@ -218,7 +218,7 @@ export class SqlEngine {
     }
   }
 
-  /** With `report`, the reader waits for a registry that is away. */
+  /** With `report`, the reader waits for a registry or a broker that is away. */
   #readerFor(
     source: TopicSource,
     signal: AbortSignal,
@@ -243,6 +243,7 @@ export class SqlEngine {
       store: source.address.store,
       schemas: schemas && report ? waitForSchemas(schemas, { signal, onWait }) : schemas,
       impatientSchemas: schemas,
+      onWait: report && onWait,
     }
   }
 
