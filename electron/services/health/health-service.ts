@@ -84,9 +84,16 @@ export function createHealthService(dependencies: HealthDependencies): AppServic
       const connectionId = fromAssistantId(viewId) ?? viewId
       if (dependencies.listSamples(connectionId).length === 0)
         await dependencies.sampleAfterRest?.(connectionId)
+      const whenRead = readClusterFacts(dependencies, connectionId, signal)
       const [results, { facts, gaps }] = await Promise.all([
-        Promise.all(checks.map(({ run }) => run(viewId, signal))),
-        readClusterFacts(dependencies, connectionId, signal),
+        Promise.all(
+          checks.map(async ({ what, run }) => {
+            // Reading the lag can take a new sample, and this check names the groups that the latest sample lacks.
+            if (what === 'Lag') await whenRead
+            return run(viewId, signal)
+          }),
+        ),
+        whenRead,
       ])
       const services = join(results)
       return {
