@@ -16,7 +16,7 @@ import { formatTimeOfDay } from '../../lib/format-time.ts'
 import { RowCheckbox } from '../../ui/data-table/row-checkbox.tsx'
 import { type PartitionId, partitionKey } from './draft.ts'
 import { OffsetInput } from './offset-input.tsx'
-import { offsetAt, type PartitionTimeline, recordsPerMinuteAt } from './partition-timeline.ts'
+import { describeBlank, offsetAt, type PartitionTimeline, recordsPerMinuteAt } from './partition-timeline.ts'
 import { noteText } from './plan-text.ts'
 import { pxToTime, type TimeAxis, timeToPx } from './time-axis.ts'
 import { TimelineDrawing, type TimelineMarkers } from './timeline-drawing.tsx'
@@ -172,9 +172,7 @@ function TimelineSlider(props: PartitionTimelineRowProps) {
       onPointerLeave={() => setHoverPx(null)}
     >
       {timeline !== undefined && timeline.startMs === null && (
-        <span className="reset-none">
-          {timeline.endOffset > timeline.startOffset ? 'No timestamps' : 'No records'}
-        </span>
+        <span className="reset-none">{describeBlank(timeline)}</span>
       )}
       {timeline !== undefined && timeline.startMs !== null && axis.widthPx > 0 && (
         <TimelineDrawing

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { exactFigure } from '#contract/figure'
 import {
+  describeBlank,
   offsetAt,
   type PartitionTimeline,
   recordRates,
@@ -138,4 +139,10 @@ describe('getMarkerTimes', () => {
   it('shows no new offset for a partition that is not selected', () => {
     expect(getMarkerTimes(timeline, { ...input, isSelected: false }).newMs).toBeNull()
   })
+})
+
+it('does not call a partition empty if it could not be read', () => {
+  const blank = { startOffset: 0, endOffset: 0 }
+  expect(describeBlank({ ...blank, error: null })).toBe('No records')
+  expect(describeBlank({ ...blank, error: 'Broker 2 does not answer.' })).toBe('Could not be read')
 })

@@ -21,6 +21,16 @@ export function toPartitionTimeline(
   return { ...row, fromMs, toMs }
 }
 
+/** Says why a timeline without a start time has no drawing. */
+export function describeBlank({
+  error,
+  startOffset,
+  endOffset,
+}: Pick<PartitionTimeline, 'error' | 'startOffset' | 'endOffset'>): string {
+  if (error !== null) return 'Could not be read'
+  return endOffset > startOffset ? 'No timestamps' : 'No records'
+}
+
 /** Estimates the offset at a time. Between two known times, records are assumed to be evenly spaced. */
 export function offsetAt(timeline: PartitionTimeline, timeMs: number): number {
   const { offsets, fromMs, toMs, startOffset, endOffset } = timeline
