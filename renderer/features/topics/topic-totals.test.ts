@@ -62,4 +62,11 @@ describe('relativeSize', () => {
     const partitions = [partition(0, { sizeBytes: 300 }), partition(1, { sizeBytes: 100 })]
     expect(relativeSize(100, partitions)).toEqual({ ratio: 1 / 3, averageRatio: 2 / 3 })
   })
+
+  it('leaves a partition of unknown size out of the average', () => {
+    expect(relativeSize(100, [{ sizeBytes: 100 }, { sizeBytes: null }])).toEqual({
+      ratio: 1,
+      averageRatio: 1,
+    })
+  })
 })

@@ -62,7 +62,7 @@ export function relativeSize(
   sizeBytes: number | null,
   partitions: readonly { readonly sizeBytes: number | null }[],
 ): { readonly ratio: number; readonly averageRatio: number } {
-  const sizes = partitions.map((partition) => partition.sizeBytes ?? 0)
+  const sizes = partitions.flatMap((partition) => partition.sizeBytes ?? [])
   const maxSizeBytes = Math.max(1, ...sizes)
   const meanSizeBytes = sizes.reduce((sum, size) => sum + size, 0) / Math.max(1, sizes.length)
   return { ratio: (sizeBytes ?? 0) / maxSizeBytes, averageRatio: meanSizeBytes / maxSizeBytes }
