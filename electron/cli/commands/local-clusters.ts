@@ -149,13 +149,13 @@ export const snapshots: CommandGroup = {
     ),
     clusterAction(
       'snapshots restore <name>',
-      { summary: 'replace all data of the cluster with a snapshot', isPermanent: true },
+      { summary: 'replace all data of the cluster with a snapshot', isPermanent: true, check: findSnapshot },
       async (call) =>
         followJob(call, await call.client.localCluster.restoreSnapshot(await findSnapshot(call))),
     ),
     clusterAction(
       'snapshots delete <name>',
-      { summary: 'delete a snapshot', isPermanent: true },
+      { summary: 'delete a snapshot', isPermanent: true, check: findSnapshot },
       async (call) => call.client.localCluster.removeSnapshot(await findSnapshot(call)),
     ),
   ],
@@ -167,11 +167,14 @@ function clusterAction(
     summary,
     isPermanent = false,
     endsUses = false,
+    check,
     ...naming
   }: {
     readonly summary: string
     readonly isPermanent?: boolean
     readonly endsUses?: boolean
+    /** Throws before the plan is shown, if the action cannot succeed. */
+    readonly check?: (call: ChangeCall) => Promise<unknown>
     readonly nameConnection?: typeof nameCluster
   },
   act: (call: ChangeCall) => Promise<unknown>,
@@ -191,6 +194,7 @@ function clusterAction(
         connection: { name },
       } = call
       await serviceOf(call).status({ connectionId }, call.options)
+      await check?.(call)
       const uses = endsUses ? await client.connections.uses({ connectionId }, call.options) : []
       const plan = {
         rows: [{ action: summary, object: naming.nameConnection ? name : (call.args[0] ?? name) }],
