@@ -10,7 +10,7 @@ const change = (kind: FieldChange['change'], before: string | null = null): Fiel
 })
 
 it('counts the changes of each kind', () => {
-  expect(summarizeChanges([])).toBe('Same fields')
+  expect(summarizeChanges([])).toBe('No field name or type changed')
   expect(summarizeChanges([change('added')])).toBe('1 field added')
   expect(summarizeChanges([change('type'), change('added'), change('removed'), change('added')])).toBe(
     '2 fields added, 1 removed, 1 type changed',

@@ -80,7 +80,7 @@ export function summarizeChanges(changes: readonly FieldChange[]): string {
     previousNoun = noun
     return [`${text} ${verb}`]
   })
-  return phrases.length === 0 ? 'Same fields' : phrases.join(', ')
+  return phrases.length === 0 ? 'No field name or type changed' : phrases.join(', ')
 }
 
 /** Describes how one field changed, for example `added` or `was int`. */
