@@ -18,20 +18,20 @@ import { canExplainFailure, describeFindings, describeNotes } from './describe-f
 
 const HELP = `loupe run [options] -- COMMAND [ARGUMENTS]
 
-Starts a throw-away cluster with one broker on free ports, runs the command, and exits with its code.
+Starts a temporary cluster with one broker on free ports, runs the command, and exits with the command's exit code.
 
   --apply FILES     start with the topics, schemas, users and connectors of these YAML files or folders
   --compose FILE    start the cluster of this Compose file, on its ports; with --port 0, on free ports
   --from FILE       start with the records, schemas and group offsets of this .loupe file
   --check           exit with 1 if the command succeeds, but a client has a serious finding
-  --fail-on WHAT    like --check, for a severity and all above it, or for a kind of finding; can be repeated
-  --accept FILE     like --check, but the findings in this file pass
+  --fail-on WHAT    like --check, but for a severity and higher, or for one kind of finding; can be repeated
+  --accept FILE     like --check, but accept the findings in this file
   --keep-failed DIR after a failure, keep the data in a new folder in DIR, for "loupe app"
-Other options are those of "loupe cluster", such as --brokers and --config.
+You can also pass the options of "loupe cluster", such as --brokers and --config.
 
-The command gets KAFKA_BOOTSTRAP_SERVERS, SCHEMA_REGISTRY_URL, KAFKA_CONNECT_URL, KSQL_URL, KAFKA_REST_URL,
+The command receives KAFKA_BOOTSTRAP_SERVERS, SCHEMA_REGISTRY_URL, KAFKA_CONNECT_URL, KSQL_URL, KAFKA_REST_URL,
 LOUPE_CONTROL_URL and LOUPE_CONTROL_TOKEN; with --security, also KAFKA_CLIENT_PROPERTIES.
-Through LOUPE_RUN_CLUSTER, a loupe command without a connection uses this cluster.
+LOUPE_RUN_CLUSTER is also set, so a loupe command that specifies no connection uses this cluster.
 
 Examples:
   loupe run --apply kafka.yaml --check -- go test ./...

@@ -68,23 +68,23 @@ export const CLUSTER_HELP = `loupe cluster [options]      (in a checkout: npm ru
   --listener L      add a listener: NAME:PROTOCOL[:PORT[:ADVERTISED_HOST]]; repeat the flag for more. Without --security, the
                     protocol is PLAINTEXT
   --containers      containers can connect at host.docker.internal:19092, and reach the schema registry at port 18081; see
-                    docs/guides/containers.md. Each of the next three flags includes --containers
+                    docs/guides/containers.md. Each of the next three flags implies --containers
   --container-host HOST  the name under which containers reach this machine (default: host.docker.internal)
-  --container-port PORT  port of broker 1 for containers (default: --port plus 10000; for a file, the report names it)
+  --container-port PORT  port of broker 1 for containers (default: --port plus 10000; for a file, see the report)
   --container-bind IP    listen for containers on this address instead of 127.0.0.1. Docker Engine on Linux needs it, usually
-                    with 172.17.0.1. Everyone who reaches this address reaches the cluster
+                    with 172.17.0.1. Anyone who can reach this address can access the cluster
   --config K=V      a broker config, for example audit.log.enable=true; repeat the flag for more configs
   --apply FILES     start with the topics, schemas, users and connectors of these YAML files or folders. A Strimzi Kafka
-                    resource gives defaults for --brokers, --kafka-version and --config; see docs/guides/config-as-code.md
+                    resource provides defaults for --brokers, --kafka-version and --config; see docs/guides/config-as-code.md
   --compose FILE    start the cluster of a Compose file: its brokers, ports, listeners, users, configs, topics and services; see
                     docs/guides/replace-docker-kafka.md. Repeat the flag for overrides. The cluster is ephemeral unless you
-                    give --keep-data or --data-dir; --port 0 picks free ports instead of those of the file
+                    pass --keep-data or --data-dir; --port 0 picks free ports instead of the ports in the file
   --keep-data       keep the data and the ports of this project for its next start, in "projects" of the app's data directory
-  --compose-service NAME    in a file with several clusters, a broker of the one to start (default: the first)
-  --server-properties FILE  the same for a broker's own file; repeat the flag for more brokers
+  --compose-service NAME    if the file defines several clusters, start the cluster of this broker (default: the first)
+  --server-properties FILE  like --compose, but for a broker's properties file; repeat the flag for more brokers
   --bind IP         the listeners of these files bind to this address instead of 127.0.0.1, and advertise the files' host
-                    names as they are. Everyone who reaches this address reaches the cluster
-  --from FILE       start an ephemeral cluster, by default of one broker, with the records, schemas and group offsets of this
+                    names unchanged. Anyone who can reach this address can access the cluster
+  --from FILE       start an ephemeral cluster (one broker by default) with the records, schemas and group offsets of this
                     .loupe file; see docs/guides/reproduce.md
   --control-port P  HTTP API on 127.0.0.1 to stop, kill, freeze, add and remove nodes, see docs/reference/control-port.md;
                     0 picks a free port and prints it in the JSON line
@@ -94,8 +94,8 @@ export const CLUSTER_HELP = `loupe cluster [options]      (in a checkout: npm ru
   --no-connect      do not start Kafka Connect (port 8083, or the next free port)
   --connect-folder DIR   a folder whose files connectors may use, besides connect/files in the data directory; can be repeated
   --connect-plugins DIR  the folder with JavaScript plugins (default: connect/plugins in the data directory)
-  --java-plugin SOURCE   adds a Java plugin to Connect: a zip, jar, folder or GROUP:ARTIFACT:VERSION; can be repeated
-  --kafka-home DIR       a folder of Apache Kafka 4 for the Java plugins, instead of a download
+  --java-plugin SOURCE   add a Java plugin to Connect: a zip, jar, folder or GROUP:ARTIFACT:VERSION; can be repeated
+  --kafka-home DIR       an Apache Kafka 4 installation to use for Java plugins, instead of downloading it
   --connect-env NAME     an environment variable that connector configs may use as \${env:NAME}; can be repeated
   --no-ksql         do not start streaming SQL (port 8088, or the next free port)
   --ksql-functions DIR   the folder with SQL functions in JavaScript (default: ksql/functions in the data directory)
