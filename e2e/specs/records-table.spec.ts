@@ -183,7 +183,7 @@ test('saves a view, stars it, and brings it back from the side bar, the palette 
   await page
     .locator('input[accept=".json"]')
     .setInputFiles({ name: file.name, mimeType: 'application/json', buffer: Buffer.from(file.text) })
-  await expect(page.getByRole('dialog')).toContainText('The view was made for the topic shop.payments.')
+  await expect(page.getByRole('dialog')).toContainText('The view was created for the topic shop.payments.')
   await page.getByRole('button', { name: 'Import view' }).click()
   await expect(page.getByText(/has not found in the loaded records: method, orderId, note/)).toBeVisible()
   await expect(page.getByText('No record has the field method.')).toBeVisible()

@@ -240,7 +240,7 @@ it('prints a saved view and its file, and names a field that no record has', asy
     status: 0,
     stdout:
       'partition,offset,note,litres,gone\r\n0,3,"a,b",10,\r\n0,2,"",9007199254740992,\r\n0,0,\'=1,9007199254740993,\r\n',
-    stderr: expect.stringContaining('No printed record has these columns of the view: gone.'),
+    stderr: expect.stringContaining('These view columns do not occur in any printed record: gone.'),
   })
   expect(
     (await run('--view', 'view.json', '--format', 'raw', '--filter', 'note exists', '-n', '1')).stdout,

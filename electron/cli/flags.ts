@@ -39,7 +39,7 @@ export function textFlag(placeholder: string, description: string): Flag<string 
     parse: (texts, name) => {
       if (SELECTING_FLAGS.has(name) && new Set(texts).size > 1)
         throw new UsageError(
-          `This command takes only one --${name}. ${name === 'where' ? 'Combine the conditions into one.' : 'Run it once for each value.'}`,
+          `This command takes only one --${name}. ${name === 'where' ? 'Combine the conditions into one.' : 'Run the command once for each value.'}`,
         )
       return texts.at(-1)
     },
@@ -153,7 +153,7 @@ export const LOGIN_FLAGS = {
     'COMMAND',
     'log in with the token that this command prints; az and gcloud are presets',
   ),
-  'accept-config': switchFlag('let --command-config run its token command or use its assertion'),
+  'accept-config': switchFlag('allow --command-config to run its token command or use its assertion'),
 }
 
 export const ADDRESS_FLAGS = {

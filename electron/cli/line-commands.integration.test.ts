@@ -42,7 +42,7 @@ it('refuses a folder as stdin', REDIRECTS_FOLDERS, () => {
     const args = [commandScript('loupe'), ...toArguments(line)]
     const { status, stderr } = spawnSync(process.execPath, args, { env: loupe.env, stdio: [folder] })
     fs.closeSync(folder)
-    expect(String(stderr), line).toContain('The standard input is a folder.')
+    expect(String(stderr), line).toContain('Standard input is a directory.')
     expect(status, line).toBeGreaterThan(0)
   }
 })

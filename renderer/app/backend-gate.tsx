@@ -73,8 +73,9 @@ function AuthErrorNotice({
           : 'The access token in this address is not valid'}
       </p>
       <p className="secondary">
-        Loupe is running, but it accepts only pages with its current access token. Open the complete address
-        that Loupe printed in its terminal: <span className="mono">{window.location.origin}/#token=…</span>.{' '}
+        Loupe is running, but it accepts only pages that have its current access token. Open the complete
+        address that Loupe printed in its terminal:{' '}
+        <span className="mono">{window.location.origin}/#token=…</span>.{' '}
         {authError === 'wrong-key' &&
           'Loupe creates a new token at every start, so old addresses do not work.'}
       </p>

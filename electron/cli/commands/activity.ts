@@ -18,7 +18,7 @@ export const activity = readCommand({
   examples: ['activity', 'activity --search orders --limit 100'],
   flags: {
     search: textFlag('WORDS', 'only the entries that contain these words'),
-    limit: integerFlag(`the number of entries (default: ${DEFAULT_ENTRY_COUNT})`, {
+    limit: integerFlag(`the maximum number of entries (default: ${DEFAULT_ENTRY_COUNT})`, {
       min: 1,
       max: MAX_ACTIVITY_ENTRIES,
     }),

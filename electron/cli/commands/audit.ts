@@ -17,7 +17,7 @@ const SECONDS = { min: 0, max: 3_600, placeholder: 'SECONDS' }
 export const audit = readCommand({
   usage: 'audit',
   summary:
-    'compare the input of an application with its output; exit code 1 unless every record is accounted for',
+    'compare the input of an application with its output; the exit code is 1 unless every record is accounted for',
   examples: [
     'audit --from orders --to invoices --match "in.orderId = out.orderId"',
     'audit --from orders --to invoices --match orderId --group billing --wait 60 --allow twice',

@@ -169,7 +169,7 @@ function toMib(bytes: number): number {
 }
 
 function describeRollback({ moveCount, finishedCount, skippedCount }: BalanceRun): string {
-  return `The run has reassigned ${finishedCount - skippedCount} of ${countOf(moveCount, 'partition')}; they move back. A rollback is itself a run, so rolling it back repeats the original moves.`
+  return `The run has reassigned ${finishedCount - skippedCount} of ${countOf(moveCount, 'partition')}; they move back. A rollback is itself a run, so rolling back a rollback repeats the original moves.`
 }
 
 function controlCommand(usage: string, action: 'pause' | 'resume' | 'cancel' | 'rollBack', summary: string) {

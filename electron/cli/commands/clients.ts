@@ -121,7 +121,7 @@ export const clients: CommandGroup = {
       ],
       flags: {
         ...LAB_FLAGS,
-        part: listFlag('NAME', 'a part that loupe clients describe lists'),
+        part: listFlag('NAME', 'a part, as listed by loupe clients describe'),
         to: textFlag('NAME', 'an existing or a new application'),
         undo: switchFlag('let Loupe decide again'),
       },
@@ -133,7 +133,7 @@ export const clients: CommandGroup = {
         const lab = labOfCall(call)
         await lab.clients.assign({ application: to ?? null, clients: call.args, parts })
         const names = (await lab.clients.list()).clients.flatMap(({ name, isOwn }) => (isOwn ? [] : name))
-        call.terminal.note(`Saved. The applications so far: ${names.join(', ') || 'none'}.`)
+        call.terminal.note(`Saved. Known applications: ${names.join(', ') || 'none'}.`)
         return 0
       },
     }),

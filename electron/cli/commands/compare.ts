@@ -121,10 +121,13 @@ export const localCopy = backendCommand({
   use: 'change',
   flags: {
     ...FLAGS,
-    records: integerFlag('also copy up to this many of the newest records of each topic, masked', {
-      min: 0,
-      max: MAX_LOCAL_COPY_RECORDS,
-    }),
+    records: integerFlag(
+      'also copy up to this many of the newest records of each topic, with masking applied',
+      {
+        min: 0,
+        max: MAX_LOCAL_COPY_RECORDS,
+      },
+    ),
     ...EXACT_FLAGS,
     ...CHANGE_FLAGS,
   },

@@ -153,7 +153,7 @@ const discover = backendCommand({
       rows,
     )
     for (const { name, listeners } of clusters)
-      if (listeners.length === 0) call.terminal.note(`${name} has no listener that is ready.`)
+      if (listeners.length === 0) call.terminal.note(`${name} has no ready listener.`)
     return reportWarnings(call, problems)
   },
 })

@@ -58,7 +58,7 @@ export const deadLetters: CommandGroup = {
     }),
     changeCommand({
       usage: 'send-back <topic>',
-      summary: 'produce dead letters to their original topics, each only once',
+      summary: 'produce dead letters to their original topics, once per dead letter',
       examples: ['dead-letters send-back orders-dlt --cause Timeout --dry-run'],
       flags: SEND_FLAGS,
       run: async (call) => {

@@ -230,7 +230,10 @@ function describeClash(name: string, { message, owners }: PortClash): string {
 
 function serviceOf({ backend, client }: AppCall) {
   if (backend.isApp) return client.localCluster
-  throw new AppError('unsupported', 'Local clusters run in the app. Open it, or start loupe app --headless.')
+  throw new AppError(
+    'unsupported',
+    'Local clusters run in the app. Open the app, or start loupe app --headless.',
+  )
 }
 
 function printClusters(call: AppCall, clusters: readonly LocalClusterStatus[]): Promise<void> {

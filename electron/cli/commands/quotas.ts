@@ -49,7 +49,7 @@ export const quotas: CommandGroup = {
         user: textFlag('NAME', 'a user'),
         'client-id': textFlag('NAME', 'a client id'),
         ip: textFlag('ADDRESS', 'an IP address'),
-        default: listFlag('TYPE', 'every user, client-id or ip that has no quota of its own'),
+        default: listFlag('TYPE', 'every user, client-id or ip without its own quota'),
         set: pairsFlag(`set ${QuotaName.options.join(', ')}`),
         delete: listFlag('NAME', 'delete a quota'),
       },

@@ -14,7 +14,7 @@ import { checkSchemaFiles, isSubjectAndFile } from './check-schema-files.ts'
 const VERSION_LIMITS = { min: 1, max: 2_147_483_647 }
 
 const DRAFT_FLAGS = {
-  type: choiceFlag('the format, if Loupe does not recognise it', SchemaType.options, undefined),
+  type: choiceFlag('the format, if Loupe does not detect it', SchemaType.options, undefined),
   reference: {
     ...pairsFlag('a schema that this one imports; VERSION can be latest'),
     placeholder: 'NAME=SUBJECT:VERSION',

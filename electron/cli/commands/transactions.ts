@@ -72,7 +72,7 @@ export const transactions: CommandGroup = {
           throw new AppError(
             'not-found',
             gaps.length === 0
-              ? 'This producer has no hanging transaction there. See loupe transactions list.'
+              ? 'This producer has no hanging transaction in this partition. See loupe transactions list.'
               : `Loupe sees no hanging transaction of this producer there. ${explainGaps(gaps, 'topics', 'transactions')}`,
           )
         const { topic, partition, producerId, openSinceOffset } = found

@@ -69,15 +69,18 @@ export const EXACT_FLAGS = {
   whole: listFlag('NAME', 'a topic to copy whole'),
   partial: listFlag('NAME', 'a compacted topic to copy only in the selected range'),
   'internal-topics': switchFlag('also copy the internal topics of a Kafka Streams application'),
-  rewind: switchFlag('start the group at the record or the period, instead of at its committed offsets'),
-  'mask-all': switchFlag('mask every value, except the fields of --except; the safe choice for a file'),
+  rewind: switchFlag('start the group at the selected record or period, instead of at its committed offsets'),
+  'mask-all': switchFlag('mask every value, except the fields named by --except; the safe choice for a file'),
   except: listFlag('FIELD', 'with --mask-all: a field to keep, such as order.id, key or header:NAME'),
   'mask-names': switchFlag(
     'with --mask-all: also mask the names of fields and headers that no schema defines',
   ),
   'keep-undecodable': switchFlag('keep bytes that cannot be decoded, without masking them'),
   'no-masking': switchFlag('copy all bytes unchanged; not allowed while masking is on'),
-  'schema-registry': textFlag('URL', 'with --exact: the registry of a source that is given as HOST:PORT'),
+  'schema-registry': textFlag(
+    'URL',
+    'with --exact: the schema registry of a source that is specified as HOST:PORT',
+  ),
   port: integerFlag(
     'run the cluster in this command on this port, even if the app is running; 0 picks a free port',
     { min: 0, max: 65_535 },

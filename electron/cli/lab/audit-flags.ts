@@ -7,8 +7,8 @@ export const AUDIT_RULE_FLAGS = {
   to: listFlag('TOPIC', 'an output topic'),
   match: textFlag('RULE', 'key, header:NAME, a field, or SQL such as "in.id = out.orderId"'),
   where: textFlag('SQL', 'the inputs that should produce output, such as "in.total > 0"'),
-  'dead-letter': listFlag('TOPIC', 'a topic with copies of the inputs that have failed'),
-  outputs: integerFlag('the outputs of one input (default: 1)', { min: 1, max: 1_000 }),
+  'dead-letter': listFlag('TOPIC', 'a topic that contains copies of the failed inputs'),
+  outputs: integerFlag('the number of outputs for each input (default: 1)', { min: 1, max: 1_000 }),
   group: textFlag('NAME', 'the consumer group, whose commits distinguish lost records from unread records'),
 }
 

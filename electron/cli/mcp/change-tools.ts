@@ -145,7 +145,7 @@ export const CHANGE_TOOLS: readonly Tool[] = [
       )
         throw new AppError(
           'invalid-input',
-          `A record contains ${MASK}, which masking shows in place of the real data. Nothing was written. Ask the user to send the record again in Loupe. To write this text on purpose, pass literal.`,
+          `A record contains ${MASK}, which masking shows in place of the real data. Nothing was written. Ask the user to send the record again in Loupe. To write this text anyway, set literal.`,
         )
       return produceTextRecords({ ...target, connectionId: target.writableId }, topic, {
         partitioner,

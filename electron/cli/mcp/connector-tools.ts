@@ -7,7 +7,7 @@ import { explainConnector, listConnectors } from '../read-connectors.ts'
 import { dryRun, STAGING_TEXT, submitChanges } from './change-tools.ts'
 import { clusterTool, type Target, type Tool } from './tool.ts'
 
-const connectUrl = z.string().optional().describe('Only if the connection has several Connect URLs')
+const connectUrl = z.string().optional().describe('Required only if the connection has several Connect URLs')
 const settings = z.record(z.string(), z.string().nullable()).default({})
 
 /** With any other setting, or with a reference, read access could send a stored password to a server or into a record. */
@@ -69,7 +69,7 @@ export const CONNECTOR_TOOLS: readonly Tool[] = [
       connector: ConnectorName,
       action: z.enum(['create', 'update', 'pause', 'resume', 'stop', 'restart', 'delete', 'snapshot']),
       tables: z.array(z.string().min(1)).optional().describe('For snapshot, such as public.orders'),
-      settings: settings.describe('For create and update; null removes a setting'),
+      settings: settings.describe('Used by create and update; null removes a setting'),
       connectUrl,
       dryRun,
     },

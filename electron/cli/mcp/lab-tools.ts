@@ -11,7 +11,7 @@ export const LAB_TOOLS: readonly Tool[] = [
   tool({
     name: 'start_cluster',
     description:
-      'Starts a throw-away Kafka cluster with a schema registry on this computer, in about a second. Any Kafka client can use its bootstrap address. You may change and break it freely. It is deleted when you stop it or when this server ends.',
+      'Starts a throw-away Kafka cluster with a schema registry on this computer, in about a second. Any Kafka client can use its bootstrap address. You may change it and inject faults freely. The cluster is deleted when you stop it or when this server exits.',
     effect: 'change',
     input: z.strictObject({
       brokers: z.int().min(1).max(MAX_SCRATCH_BROKERS).default(1).describe('Use 3 to test failures'),

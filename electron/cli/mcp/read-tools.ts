@@ -21,7 +21,7 @@ import {
 import { explainLag } from './explain-lag.ts'
 import { clusterTool, listAllowedConnections, SETTINGS_HINT, type Tool, tool } from './tool.ts'
 
-const NameFilter = z.string().default('').describe('Only names that contain this text')
+const NameFilter = z.string().default('').describe('Return only names that contain this text')
 const contains = (name: string, text: string) => name.toLowerCase().includes(text.toLowerCase())
 
 export const DRAFT_INPUT = {

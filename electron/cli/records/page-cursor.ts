@@ -24,7 +24,7 @@ export function formatCursor(topic: string, topicId: string | null, ranges: read
 export function parseCursor(text: string, topic: string): Pick<ScanInput, 'ranges' | 'topicId'> {
   const invalid = new AppError(
     'invalid-input',
-    `cursor is not the nextCursor of a search of ${topic}. Pass it unchanged.`,
+    `cursor is not a nextCursor value from a search of ${topic}. Pass nextCursor unchanged.`,
   )
   let json: unknown
   try {

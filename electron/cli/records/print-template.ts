@@ -90,7 +90,8 @@ interface TemplateCall extends ClusterContext {
 export async function createTemplatePrinter(call: TemplateCall, template: string | undefined) {
   const { flags, terminal } = call
   const { isMasking } = await call.client.settings.get({}, call.options)
-  if (isMasking) terminal.note('Masking is on, so this prints masked text, and not the stored bytes.')
+  if (isMasking)
+    terminal.note('Masking is on, so the output contains masked text instead of the stored bytes.')
   const hasFormat = (part: Part) => listFormatFlags(flags, part).length > 0
   const isDecoded = { key: hasFormat('key'), value: template !== undefined && hasFormat('value') }
   const toBytes = (payload: Payload, part: Part) => {

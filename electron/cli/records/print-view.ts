@@ -32,7 +32,7 @@ export function createViewSorter({ flags, terminal }: PrintCall, { sort }: Saved
   if (sort === null) return null
   if (flags.follow || UNKNOWN_COLUMNS.has(sort.columnId)) {
     terminal.note(
-      `The view sorts by ${columnName(sort.columnId)}, which the command cannot do${flags.follow ? ' with --follow' : ''}.`,
+      `The view sorts by ${columnName(sort.columnId)}, which the command does not support${flags.follow ? ' with --follow' : ''}.`,
     )
     return null
   }
@@ -47,7 +47,7 @@ export function createViewSorter({ flags, terminal }: PrintCall, { sort }: Saved
       if (records.length > MAX_SCAN_RECORDS || characterCount > MAX_SORTED_CHARACTERS)
         throw new AppError(
           'invalid-input',
-          `The view sorts its records, which works for up to ${countOf(MAX_SCAN_RECORDS, 'record')} and 256 MiB. Use --last, --from or loupe sql.`,
+          `The view sorts its records, which is limited to ${countOf(MAX_SCAN_RECORDS, 'record')} and 256 MiB. Use --last, --from or loupe sql.`,
         )
     },
     sort: (): WholeRecord[] => createRecordSorter(sort)(records),
@@ -91,7 +91,9 @@ export function createViewFormatter({ flags }: PrintCall, { columns }: SavedView
     },
     listNotes: (): string[] => [
       ...(counts.printed > 0 && unseenIds.size > 0
-        ? [`No printed record has these columns of the view: ${[...unseenIds].map(columnName).join(', ')}.`]
+        ? [
+            `These view columns do not occur in any printed record: ${[...unseenIds].map(columnName).join(', ')}.`,
+          ]
         : []),
       ...(counts.withoutFields > 0
         ? [

@@ -33,9 +33,9 @@ export async function findView(call: ViewCall, topic: string, nameOrFile: string
   const file = fs.statSync(nameOrFile, { throwIfNoEntry: false })
   if (file?.isFile()) {
     if (file.size > MAX_FILE_BYTES)
-      throw new AppError('invalid-input', `${nameOrFile} is too large for a view.`)
+      throw new AppError('invalid-input', `${nameOrFile} is too large to be a view.`)
     const view = parseViewFile(decodeTextFile(nameOrFile, fs.readFileSync(nameOrFile)).text)
-    if (view.topic !== topic) call.terminal.note(`The view was made for the topic ${view.topic}.`)
+    if (view.topic !== topic) call.terminal.note(`The view was created for the topic ${view.topic}.`)
     return view
   }
   if (new Set(namesakes.map(({ view }) => formatViewFile(view))).size > 1)

@@ -69,6 +69,6 @@ async function* readRedirectedFile(): AsyncGenerator<Buffer> {
 export function requireStdin(): Readable {
   // The shells of Windows refuse to redirect a folder.
   if (process.platform !== 'win32' && fs.fstatSync(0).isDirectory())
-    throw new AppError('invalid-input', 'The standard input is a folder. Redirect a file instead.')
+    throw new AppError('invalid-input', 'Standard input is a directory. Redirect a file instead.')
   return process.stdin
 }

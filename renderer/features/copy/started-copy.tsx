@@ -125,7 +125,7 @@ export function StartedCopy({ copy, copies }: { readonly copy: Copy; readonly co
             control('cancel')
           }}
         >
-          The records that are already written stay in the target. A cancelled copy cannot be resumed.
+          Records that have already been written remain in the target. A cancelled copy cannot be resumed.
         </ConfirmDialog>
       )}
     </CopyLayout>

@@ -87,7 +87,9 @@ function DeadLetters({ topic }: { readonly topic: string }) {
             disabledReason={
               readOnlyReason ??
               (query.isError ? 'Refresh the list first.' : null) ??
-              (lettersToSend.length === 0 ? 'No record is waiting. Select records to send them again.' : null)
+              (lettersToSend.length === 0
+                ? 'No records are waiting. Select records to send them again.'
+                : null)
             }
             onClick={() => setRequest({ letters: lettersToSend })}
           >
@@ -206,7 +208,7 @@ function Notices({
       {letters.length > 0 &&
         letters.every(({ originalTopic, cause }) => originalTopic === null && cause === null) && (
           <Notice role="status">
-            No record has the headers of Kafka Connect, Kafka Streams or Spring.
+            No record has Kafka Connect, Kafka Streams or Spring dead letter headers.
             <Button isSmall onClick={onNameHeaders}>
               Name the headers…
             </Button>

@@ -126,8 +126,8 @@ export function ClusterDialog({
         />
       ) : (
         <p className="secondary">
-          Brokers, version and ports apply at the next start. The version cannot be lowered again. With fewer
-          brokers, partitions that exist only on the others are offline.
+          Brokers, version and ports apply at the next start. The version cannot be downgraded later. With
+          fewer brokers, partitions that exist only on the others are offline.
         </p>
       )}
     </ConfirmDialog>

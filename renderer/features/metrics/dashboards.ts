@@ -111,7 +111,7 @@ const replicaLag = chart('replica_lag', 'node', 'How far a follower is behind it
 const flushTime = chart(
   'flush_time',
   'node',
-  'Time to sync a log to the disk; 0 until one is synced. Healthy below 100 ms.',
+  'Time to sync a log to disk; 0 until the first sync. Healthy below 100 ms.',
 )
 const groupLag = chart(
   'group_lag',

@@ -237,7 +237,7 @@ function SubjectFailure({ subject, error, onRetry }: SubjectFailureProps) {
         </PageLink>
       }
     >
-      It was deleted permanently, or it is in another registry.
+      The subject was deleted permanently, or it is in another registry.
     </EmptyState>
   )
 }

@@ -167,7 +167,7 @@ export function QueryActions({
           title="Delete the saved query"
           onConfirm={() => mutation.mutate(deleteSavedQuery)}
         >
-          Loupe deletes {savedName}.sql. The query text stays in this tab.
+          Loupe deletes {savedName}.sql. The query text remains in this tab.
         </ConfirmDialog>
       )}
       {dialog === 'snapshots' && (
@@ -176,7 +176,7 @@ export function QueryActions({
           title="Delete all snapshots"
           onConfirm={() => mutation.mutate(() => client.sql.deleteSnapshots({}))}
         >
-          Loupe deletes the topic snapshots that are stored on this machine. The next query reads its topics
+          Loupe deletes the topic snapshots that are stored on this machine. The next query reads the topics
           from Kafka again.
         </ConfirmDialog>
       )}

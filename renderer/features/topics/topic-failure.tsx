@@ -32,7 +32,7 @@ export function TopicFailure({ name, error, onRetry }: TopicFailureProps) {
         </PageLink>
       }
     >
-      It was deleted, or it is in another cluster.
+      The topic was deleted, or it is in another cluster.
     </EmptyState>
   )
 }

@@ -28,8 +28,8 @@ export function WelcomePage() {
       <div className="welcome-content">
         <h1>Welcome to Loupe</h1>
         <p className="secondary">
-          A workbench for Kafka with its own cluster. It needs no account and sends no data to other servers.
-          The <PageLink to={linkToGuide('tutorial')}>tutorial</PageLink> takes ten minutes.
+          A workbench for Kafka with its own cluster. It does not require an account and does not send data to
+          other servers. The <PageLink to={linkToGuide('tutorial')}>tutorial</PageLink> takes ten minutes.
         </p>
         <div className="welcome-grid">
           {status !== undefined && <StartCard status={status} />}

@@ -86,7 +86,7 @@ function ImportDialog({
           {missingAcls.length} new, {acls.length - missingAcls.length} already in the cluster. No ACL is
           deleted.
           {missingAcls.length > MAX_CHANGES &&
-            ` One import adds at most ${MAX_CHANGES} ACLs. Import the text again to add the rest.`}
+            ` A single import can add at most ${MAX_CHANGES} ACLs. Import the text again to add the rest.`}
         </p>
       )}
       {note !== undefined && <p className="secondary">{note}</p>}

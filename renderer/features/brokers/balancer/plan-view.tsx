@@ -200,7 +200,7 @@ function Summary(
           onClose={() => setIsReviewing(false)}
         >
           This copies {size} in {plural(toWaves(moves, pace).length, 'wave')}, which takes about {time}. An
-          old replica is deleted only when the new one is in sync. You can pause, cancel and roll back.{' '}
+          old replica is deleted only when its replacement is in sync. You can pause, cancel and roll back.{' '}
           {notes.join(' ')}
         </ChangeDialog>
       )}

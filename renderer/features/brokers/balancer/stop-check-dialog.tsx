@@ -55,7 +55,7 @@ export function StopCheckDialog({
           {data === undefined
             ? 'Checking…'
             : data.length === 0
-              ? 'Yes. Every partition keeps a leader, and enough in-sync replicas for writes with acks=all.'
+              ? 'Yes. Every partition will still have a leader and enough in-sync replicas for writes with acks=all.'
               : `No. ${plural(offlineCount, 'partition')} would go offline, and ${plural(data.length - offlineCount, 'partition')} would refuse writes with acks=all.`}
         </p>
       )}

@@ -46,7 +46,7 @@ export function JavaPlugins({
   return (
     <Section
       title="Java plugins"
-      remark="Any other Kafka Connect plugin. They run on a Java worker that Loupe starts and stops"
+      remark="Any other Kafka Connect plugin. Plugins run on a Java worker that Loupe starts and stops"
       help="Java connectors appear in Connect beside the built-in ones."
     >
       <JavaWorkerBar status={status} />

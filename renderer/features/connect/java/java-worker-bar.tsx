@@ -131,7 +131,7 @@ function SettingsDialog({
       />
       <NumberField
         label="Memory in MiB"
-        help="The heap that all Java connectors of a cluster share."
+        help="The heap size, shared by all Java connectors of a cluster."
         min={128}
         value={settings.heapMb ?? null}
         onChange={(heapMb) => setSettings({ ...settings, heapMb: heapMb ?? undefined })}

@@ -40,7 +40,10 @@ export function BulkSettingsForm({ settings, isRunning, onChange, children }: Bu
         {...numberInputProps('ratePerSecond')}
       />
       <NumberInput label="Total" width={84} min={1} max={MAX_RUN_RECORDS} {...numberInputProps('total')} />
-      <fieldset disabled={isRunning} title={isRunning ? 'Stop the run to change the keys.' : undefined}>
+      <fieldset
+        disabled={isRunning}
+        title={isRunning ? 'Stop the run before you change the keys.' : undefined}
+      >
         <SelectField
           label="Keys"
           width={184}

@@ -93,7 +93,7 @@ function SentRow(props: SentListProps & { readonly entry: SentEntry }) {
           isSmall
           disabledReason={
             entry.record === null
-              ? 'The content of this record was not kept, to save space. To send it again, open the record and select “Edit as new”.'
+              ? 'The content of this record was not stored, to save space. To send it again, open the record and select “Edit as new”.'
               : disabledReason
           }
           onClick={() => onSendAgain(entry)}

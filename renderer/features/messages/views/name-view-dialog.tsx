@@ -79,7 +79,7 @@ export function NameViewDialog({ purpose, view, topic, onSaved, onClose }: NameV
           ['Formats', `Key: ${formatLabel(formats.key)}. Value: ${formatLabel(formats.value)}.`],
         ]}
       />
-      {view.topic !== topic && <Notice>The view was made for the topic {view.topic}.</Notice>}
+      {view.topic !== topic && <Notice>The view was created for the topic {view.topic}.</Notice>}
       {purpose === 'import' && hasScript(view) && (
         <Notice>
           The view contains JavaScript, which will run on these records. It cannot reach files or the network.

@@ -39,7 +39,7 @@ export function getVerdict(draftState: DraftState): Verdict {
     return { tone: 'bad', title: `The registry refuses version ${nextVersion}`, text }
   }
   if (latestVersion === undefined) {
-    const text = 'No registered version to compare with. Later versions are compared with this one.'
+    const text = 'No registered version to compare with. Later versions will be compared with this version.'
     return { tone: 'good', title: 'Valid schema', text }
   }
   if (verdict === null) {

@@ -81,7 +81,7 @@ export const QUERY_COLUMNS: readonly Column<KsqlQuery & { readonly lag: Figure |
   { ...numberColumn('Late', 'lateCount', Count), hint: 'Records dropped as late since the query started' },
   {
     ...numberColumn('Errors', 'errorCount', Count),
-    hint: 'Errors in records since the query started',
+    hint: 'Record errors since the query started',
     priority: 1,
   },
   {

@@ -125,7 +125,8 @@ export function TopicQuery({ detail, text, what, controls, children }: TopicQuer
             </Button>
           }
         >
-          It contains up to {formatInteger(numberOf(records) ?? 0)} records. Choose above how many to read.
+          The topic contains up to {formatInteger(numberOf(records) ?? 0)} records. Choose above how many to
+          read.
         </EmptyState>
       ) : (
         <>
