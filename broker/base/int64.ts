@@ -35,6 +35,13 @@ export function subtractInt64(left: Int64, right: Int64): Int64 {
   return toInt64(BigInt(left) - BigInt(right))
 }
 
+/** Returns the quotient, rounded down, and the remainder, which is never negative. The divisor must be at least 1,024. */
+export function divideInt64(value: Int64, divisor: number): [quotient: number, remainder: number] {
+  const [dividend, by] = [BigInt(value), BigInt(divisor)]
+  const remainder = ((dividend % by) + by) % by
+  return [Number((dividend - remainder) / by), Number(remainder)]
+}
+
 /** Returns the larger value. */
 export function maxInt64(left: Int64, right: Int64): Int64 {
   return left < right ? right : left

@@ -2,6 +2,7 @@
  * Converts MessagePack to JSON text and back. The library converts only scalars. In its JavaScript values, the float 1.0
  * would become an integer and numeric keys would be sorted. It also allocates an array before it reads the items.
  */
+
 import {
   Decoder,
   decodeTimestampToTimeSpec,
@@ -11,6 +12,7 @@ import {
   ExtensionCodec,
   encodeTimeSpecToTimestamp,
 } from '@msgpack/msgpack'
+import { divideInt64 } from '../../base/int64.ts'
 import { describeError } from '../../base/logger.ts'
 import { parseLogicalTime } from '../avro/logical-time.ts'
 import { type JsonNode, parseJsonNode } from '../json-text/json-node.ts'
@@ -31,7 +33,7 @@ export const messagePackCodec: FormatCodec = {
   rewrite: (bytes, text) => rewriteValue(bytes, text, FORMAT),
 }
 
-const NANOS_PER_SECOND = 1_000_000_000n
+const NANOS_PER_SECOND = 1_000_000_000
 
 const FORMAT: BinaryFormat = {
   read(bytes) {
@@ -58,9 +60,8 @@ const FORMAT: BinaryFormat = {
         ? parseLogicalTime(node.value, { kind: 'timestamp', fractionDigits: 9 })
         : null
     if (time === null) return null
-    const nanos = ((BigInt(time) % NANOS_PER_SECOND) + NANOS_PER_SECOND) % NANOS_PER_SECOND
-    const spec = { sec: Number((BigInt(time) - nanos) / NANOS_PER_SECOND), nsec: Number(nanos) }
-    return encoder.encode(new ExtData(EXT_TIMESTAMP, encodeTimeSpecToTimestamp(spec)))
+    const [sec, nsec] = divideInt64(time, NANOS_PER_SECOND)
+    return encoder.encode(new ExtData(EXT_TIMESTAMP, encodeTimeSpecToTimestamp({ sec, nsec })))
   },
 }
 
