@@ -111,6 +111,7 @@ const TEXT_AS_NUMBER =
 
 /** DuckDB's words for a cast, a comparison or a function that gets a list where it needs one value. */
 const LIST_AS_VALUE =
+  // Words of DuckDB.
   /^(?:Unimplemented type for cast \(\S*\[\] ->|No function matches [^']*'[^']*\[\][^']*'|Cannot compare values of type [^[]*\[\])|cast to the destination type \w+\[\]/
 
 /** Converts a DuckDB error that has the `errors_as_json` format to an `AppError`. Returns other errors unchanged. */
