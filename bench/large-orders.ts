@@ -2,8 +2,9 @@
 import { hash } from 'node:crypto'
 import { type KafkaClient, partitionForKey } from '#broker'
 import { DAY_MS, MIB } from '#broker/base/units'
-import { type ScanInput, SEARCH_BUDGET } from '#contract/messages'
+import { type ScanInput } from '#contract/messages'
 import { createSearchFilter } from '#contract/record-filter'
+import { SEARCH_BUDGET } from '#contract/search-plan'
 import { reportProgress } from './progress.ts'
 
 export const WEEK = {

@@ -2,13 +2,15 @@
 
 import { z } from 'zod'
 import { Caveats } from './caveat.ts'
+import { DeclaredField } from './declared-field.ts'
 import { mutation, query, stream } from './define.ts'
 import { DirectSchema } from './direct-schema.ts'
 import { Histogram, MAX_HISTOGRAM_BUCKETS } from './histogram.ts'
 import { CsvForm } from './logic/text/csv-text.ts'
 import { DecodedFormat, FormatName, PayloadFormats } from './payload-formats.ts'
-import { FieldPath, RecordFilter } from './record-filter.ts'
+import { RecordFilter } from './record-filter.ts'
 import { SchemaType } from './schemas.ts'
+import { LikelyFirst, SearchBudget } from './search-plan.ts'
 import {
   Bytes,
   ConnectionId,
@@ -223,27 +225,6 @@ export const ScanRange = z.object({
   to: Offset,
 })
 export type ScanRange = z.infer<typeof ScanRange>
-
-/** How much a search reads before it asks the user: bytes of batches as the broker sends them, and time. */
-export const SearchBudget = z.object({ sizeBytes: SizeBytes, durationMs: z.number().min(0) })
-export type SearchBudget = z.infer<typeof SearchBudget>
-
-/**
- * The budget of a search that the user has not asked to read everything. The bytes protect a production cluster, whose
- * page cache a read of old records displaces. The time protects a slow link, on which these bytes would take an hour.
- */
-export const SEARCH_BUDGET: SearchBudget = { sizeBytes: 1_024 * 1_024 * 1_024, durationMs: 60_000 }
-
-/** What a search knows about the likely places of its matches. They have a `readLimit` of their own. */
-export const LikelyFirst = z.object({
-  /** That of the producers. The default detects it, and `any` guesses no partition. */
-  partitioner: z.enum(['auto', 'murmur2', 'crc32', 'any']).optional(),
-  /** The times of hits in other topics. */
-  timesMs: z.array(z.number()).max(100).optional(),
-  /** If true, the search reads only around these times, and ends as if its budget was spent. */
-  isBrief: z.boolean().optional(),
-})
-export type LikelyFirst = z.infer<typeof LikelyFirst>
 
 const Filters = z.array(RecordFilter).max(32)
 
@@ -522,10 +503,6 @@ export const HistogramInput = RangeInput.omit({ topic: true }).extend({
 })
 export type HistogramInput = z.infer<typeof HistogramInput>
 
-/** The hash function that selects the partition of a key: `murmur2` in Java clients, `crc32` in librdkafka. */
-export const KeyPartitioner = z.enum(['murmur2', 'crc32'])
-export type KeyPartitioner = z.infer<typeof KeyPartitioner>
-
 /** The file format of an export. `ndjson` has one JSON document per line. */
 export const ExportFormat = z.enum(['ndjson', 'json', 'csv', 'parquet'])
 export type ExportFormat = z.infer<typeof ExportFormat>
@@ -547,15 +524,6 @@ export const ValueChunk = Payload.pick({ kind: true, text: true, undecodedReason
   base64: z.string(),
 })
 export type ValueChunk = z.infer<typeof ValueChunk>
-
-/** A field of decoded values, as their schema declares it. */
-export const DeclaredField = z.object({
-  path: FieldPath,
-  kind: z.enum(['number', 'text', 'enum', 'boolean', 'time', 'object', 'array', 'mixed']),
-  /** For example `long`, `decimal` or `enum or null`. */
-  type: z.string(),
-})
-export type DeclaredField = z.infer<typeof DeclaredField>
 
 /** The `messages` service: reading records. */
 export const messages = {

@@ -1,8 +1,9 @@
 /** Builds the scan request from the filter and range settings of the message browser (`MessagesView`). */
 
-import { SEARCH_BUDGET, type TopicsScan } from '../../messages.ts'
+import { type TopicsScan } from '../../messages.ts'
 import type { PayloadFormats } from '../../payload-formats.ts'
 import type { RecordFilter } from '../../record-filter.ts'
+import { SEARCH_BUDGET } from '../../search-plan.ts'
 import type { ConnectionId } from '../../values.ts'
 import { isFiltered, MAX_CONDITIONS, type MessagesView } from '../../views.ts'
 import { type Condition, toRecordFilter } from '../filter/condition.ts'

@@ -3,7 +3,7 @@ import { TYPE_PHRASES } from '#broker/base/fixed-phrases'
 import { followPointer } from '#broker/serde/json-text/exact-json'
 import type { SchemaCodec, SchemaText } from '#broker/serde/schema-codec'
 import type { TextSchema } from '#broker/serde/text-schema'
-import type { DeclaredField } from '#contract/messages'
+import type { DeclaredField } from '#contract/declared-field'
 import { MAX_FIELD_COLUMNS } from '#contract/views'
 
 const MAX_PATH_LENGTH = 4

@@ -4,9 +4,9 @@
  */
 import { z } from 'zod'
 import type { RecordAddress } from '#broker'
+import type { DeclaredField } from '#contract/declared-field'
 import { query, stream } from '#contract/define'
 import type {
-  DeclaredField,
   LinesEvent,
   ReadEvent,
   RecordDetail,

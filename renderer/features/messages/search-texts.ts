@@ -3,7 +3,7 @@
 import { formatBytes } from '#contract/logic/text/format-bytes'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { plural } from '#contract/logic/text/format-number'
-import { SEARCH_BUDGET } from '#contract/messages'
+import { SEARCH_BUDGET } from '#contract/search-plan'
 import type { SearchTexts } from '../../domain/record-filter/suggestion-list.tsx'
 
 /** The estimated cost of searching the whole range. Unknown values are null. */

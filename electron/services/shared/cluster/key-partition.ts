@@ -2,7 +2,7 @@
 import { crc32 } from 'node:zlib'
 import { partitionForKey } from '#broker'
 import { detectWindowFormat, windowSizeBytes } from '#broker/serde/formats/windowed-key'
-import { KeyPartitioner } from '#contract/messages'
+import { KeyPartitioner } from '#contract/search-plan'
 import { Partitioner } from '#contract/write-plan'
 
 export const PARTITIONERS: Readonly<Record<Partitioner, (key: Buffer, partitionCount: number) => number>> = {

@@ -1,6 +1,7 @@
 /** Joins the fields of the loaded records, their schemas and the user's layout into the field columns. */
+
+import type { DeclaredField } from '#contract/declared-field'
 import { fieldColumnId } from '#contract/logic/records/cells'
-import type { DeclaredField } from '#contract/messages'
 import type { SavedView } from '#contract/views'
 import {
   type FieldPath,

@@ -1,11 +1,12 @@
 /** The columns and the order of the loaded records, in both modes of the message browser. */
 
 import { useCallback, useMemo } from 'react'
+import type { DeclaredField } from '#contract/declared-field'
 import { alternativesOf, type Condition } from '#contract/logic/filter/condition'
 import { fieldColumnId, pathOfColumn } from '#contract/logic/records/cells'
 import { namesTopics } from '#contract/logic/records/scan-topics'
 import { createRecordSorter } from '#contract/logic/records/sort-records'
-import type { DeclaredField, RecordPreview } from '#contract/messages'
+import type { RecordPreview } from '#contract/messages'
 import type { RecordLayout, RecordSort } from '#contract/views'
 import type { Highlighter } from '../../../domain/records/highlight.ts'
 import { addFields, orderColumns, putInView } from '../../../domain/records/table/arrange-columns.ts'
