@@ -97,7 +97,7 @@ const register = changeCommand({
     const { sameAsVersion } = facts
     if (sameAsVersion === null)
       return applyChanges(call, [{ type: 'registerSchema', subject, schema: { ...schema, references } }])
-    return call.terminal.note(`Nothing to do: the schema is version ${sameAsVersion} of ${subject}.`)
+    return call.terminal.note(`Nothing to do: the schema is already version ${sameAsVersion} of ${subject}.`)
   },
 })
 
@@ -122,7 +122,7 @@ const remove = changeCommand({
   flags: {
     version: integerFlag('the version (default: all)', VERSION_LIMITS),
     permanent: switchFlag(
-      'remove versions that are already deleted, so that consumers can no longer fetch them',
+      'permanently remove soft-deleted versions, so that consumers can no longer fetch them',
     ),
   },
   run: (call) => {

@@ -79,7 +79,7 @@ export function WebhookDialog({
       )}
       {!isLocal && (
         <Checkbox
-          label="Also post when the cluster does not respond"
+          label="Also post when the cluster does not answer"
           help="This alert also fires when this computer leaves its VPN or network."
           isChecked={postsUnreachable}
           onChange={setPostsUnreachable}

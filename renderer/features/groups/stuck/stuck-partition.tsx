@@ -59,7 +59,7 @@ export function StuckPartition({ row, onSkip }: StuckPartitionProps) {
           : formatInteger(lagRecords)}
         , delay <Delay delay={verdict.delay} hasWords />.{' '}
         {offset < (startOffset ?? 0) &&
-          'That offset was deleted. The consumer follows its auto.offset.reset, or fails. '}
+          'That offset was deleted. The consumer either applies its auto.offset.reset policy or fails. '}
         {data !== undefined && data.recordCount > 0 && (
           <>
             {data.markedCount === 0 ? 'None' : formatInteger(data.markedCount)} of the next{' '}
@@ -85,8 +85,8 @@ export function StuckPartition({ row, onSkip }: StuckPartitionProps) {
       <CaveatNotes caveats={data?.caveats ?? []} />
       {data?.recordCount === 0 && data.caveats.length === 0 && (
         <p>
-          No committed record follows. The remaining offsets hold transaction markers, an aborted transaction,
-          or nothing since compaction.
+          No committed record follows. The remaining offsets belong to transaction markers, aborted
+          transactions, or records that compaction has removed.
         </p>
       )}
       {data !== undefined && data.recordCount > 0 && (
