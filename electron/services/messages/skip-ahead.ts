@@ -23,7 +23,9 @@ interface Sample {
 export class SkipAhead {
   /** Oldest first. Only the first is older than `MAX_DELAY_MS`. */
   #samples: Sample[] = []
-  #overloadedSinceMs: number | null = null
+  /** The same for the samples before which records have arrived. On a slow link, one fetch can take longer than `MAX_DELAY_MS`. */
+  #arrivals: Sample[] = []
+  #overloadStart: Sample | null = null
   /** An open fetch has used the link already, so these jump when it has been read. */
   readonly #due = new Set<PartitionCursor>()
 
@@ -40,22 +42,36 @@ export class SkipAhead {
   }
 
   #sample(cursors: readonly PartitionCursor[], atMs: number): void {
-    if (atMs - (this.#samples.at(-1)?.atMs ?? atMs) > MAX_SAMPLE_GAP_MS) this.#samples = []
+    if (atMs - (this.#samples.at(-1)?.atMs ?? atMs) > MAX_SAMPLE_GAP_MS) {
+      this.#samples = []
+      this.#arrivals = []
+    }
     const sample = {
       atMs,
       endOffsets: new Map(cursors.map((cursor) => [cursor, cursor.liveEndOffset])),
       writtenCount: cursors.reduce((sum, { liveEndOffset }) => sum + liveEndOffset, 0),
       readCount: cursors.reduce((sum, { reader, skippedOffsets }) => sum + reader.offset - skippedOffsets, 0),
     }
-    const oldIndex = this.#samples.findLastIndex((each) => atMs - each.atMs >= MAX_DELAY_MS)
-    this.#samples = [...this.#samples.slice(Math.max(0, oldIndex)), sample]
-    const [old] = this.#samples
-    if (old === undefined) return
-    const readCount = sample.readCount - old.readCount
-    const isOverloaded = readCount > 0 && sample.writtenCount - old.writtenCount > readCount
-    this.#overloadedSinceMs = isOverloaded ? (this.#overloadedSinceMs ?? atMs) : null
-    if (atMs - (this.#overloadedSinceMs ?? atMs) < MIN_OVERLOAD_MS) return
+    this.#samples = append(this.#samples, sample)
+    if (sample.readCount === this.#arrivals.at(-1)?.readCount) return
+    this.#arrivals = append(this.#arrivals, sample)
+    const [old = sample] = this.#samples
+    const [oldArrival = sample] = this.#arrivals
+    const rateSince = (start: Sample, count: 'writtenCount' | 'readCount') =>
+      (sample[count] - start[count]) / Math.max(1, atMs - start.atMs)
+    const readRate = rateSince(oldArrival, 'readCount')
+    const isOverloaded = readRate > 0 && rateSince(old, 'writtenCount') > readRate
+    this.#overloadStart = isOverloaded ? (this.#overloadStart ?? sample) : null
+    const start = this.#overloadStart ?? sample
+    if (atMs - start.atMs < MIN_OVERLOAD_MS) return
+    // The rates above can cover the answer of only one of several brokers.
+    if (rateSince(start, 'writtenCount') <= rateSince(start, 'readCount')) return
     for (const [cursor, endOffset] of old.endOffsets)
       if (cursor.reader.offset < endOffset && cursor.reader.failingSinceMs === null) this.#due.add(cursor)
   }
+}
+
+function append(samples: readonly Sample[], sample: Sample): Sample[] {
+  const oldIndex = samples.findLastIndex(({ atMs }) => sample.atMs - atMs >= MAX_DELAY_MS)
+  return [...samples.slice(Math.max(0, oldIndex)), sample]
 }
