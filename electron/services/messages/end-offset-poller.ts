@@ -23,10 +23,19 @@ export class EndOffsetPoller {
   readonly #options: EndOffsetPollerOptions
   /** Monotonic time of the next request. It is infinite while a request is in flight. */
   #nextPollAtMs: number
+  /** The answer to the latest poll. */
+  #polled: { readonly reader: PartitionReader; readonly seekCount: number; readonly offset: number }[] = []
 
   constructor(options: EndOffsetPollerOptions) {
     this.#options = options
     this.#nextPollAtMs = options.clock.monotonicMs() + POLL_INTERVAL_MS
+  }
+
+  /** A fetch response that has crossed a slow link replaces the end offset with one that is seconds older. This undoes that. */
+  reapply(): void {
+    for (const { reader, seekCount, offset } of this.#polled)
+      if (reader.seekCount === seekCount && reader.notBeforeMs !== Number.POSITIVE_INFINITY)
+        reader.readableEndOffset = Math.max(reader.readableEndOffset ?? 0, offset)
   }
 
   pollIfDue(readers: readonly PartitionReader[]): void {
@@ -44,16 +53,15 @@ export class EndOffsetPoller {
         readers.map(({ topic, partition }) => ({ topic, partition, timestampMs: LATEST })),
         { isolation, signal, timeoutMs: STATS_TIMEOUT_MS },
       )
-      for (const [index, reader] of readers.entries()) {
+      this.#polled = readers.flatMap((reader, index) => {
         const result = results[index]
-        if (
-          result?.error === null &&
-          reader.seekCount === seekCounts[index] &&
-          reader.notBeforeMs !== Number.POSITIVE_INFINITY
-        )
-          reader.readableEndOffset = Math.max(reader.readableEndOffset ?? 0, result.offset)
-      }
+        return result?.error === null
+          ? { reader, seekCount: seekCounts[index] ?? -1, offset: result.offset }
+          : []
+      })
+      this.reapply()
     } catch (error) {
+      this.#polled = []
       // Ignore Kafka errors here. If a partition is unreadable, its next fetch reports the error.
       if (!signal.aborted && !(error instanceof KafkaError)) throw error
     } finally {

@@ -161,6 +161,7 @@ export class ScanRuns {
     let hasUndecodedRecords = false
     for (const { run } of [...topics.slice(this.#roundRobinIndex), ...topics.slice(0, this.#roundRobinIndex)])
       if (run.decodeUntil(deadlineMs)) hasUndecodedRecords = true
+    this.#endOffsetPoller?.reapply()
     this.#skipAhead?.advance(cursors, this.#options.clock.monotonicMs())
     this.#reader.sendFetches()
     this.#endOffsetPoller?.pollIfDue(cursors.map(({ reader }) => reader))
