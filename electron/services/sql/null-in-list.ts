@@ -7,7 +7,7 @@ import { allNodes } from './syntax-tree.ts'
 /** Each subquery runs once more, up to its first NULL. */
 const MAX_CHECKED_SUBQUERIES = 8
 const MESSAGE =
-  'NOT IN is true for no row, because its subquery has a NULL, as a tombstone gives. Add WHERE … IS NOT NULL to the subquery, or use NOT EXISTS.'
+  'NOT IN matches no rows because its subquery returns a NULL, for example from a tombstone. Add WHERE … IS NOT NULL to the subquery, or use NOT EXISTS.'
 
 /** `query` has succeeded on `connection`. */
 export async function warnOfNullInList(connection: DuckDBConnection, query: string): Promise<Caveat[]> {

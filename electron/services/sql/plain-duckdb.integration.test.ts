@@ -64,7 +64,7 @@ async function ask(app: SqlFixture, text: string) {
   return {
     text,
     lines: toLines(rows),
-    notes: notes.filter((note) => !/^(In the subquery|NOT IN is true)/.test(note)),
+    notes: notes.filter((note) => !/^(In the subquery|NOT IN matches)/.test(note)),
   }
 }
 
