@@ -89,6 +89,15 @@ it('registers referenced schemas first, also when both subjects change', async (
       'Register schema price',
     ])
   expect(await listActions('plan -', second)).toEqual([])
+  // The change of `money` alone is compatible.
+  const { status, stderr } = await run(
+    'plan -',
+    schemas([{ name: 'units', type: 'long', default: 0 }]).replace('net', 'gross'),
+  )
+  expect([status, stderr]).toEqual([
+    1,
+    expect.stringMatching(/violates the subject's compatibility level.*gross/),
+  ])
 })
 
 it('names the line of what the cluster refuses, and the command for other replicas', async () => {
