@@ -10,7 +10,7 @@
  */
 import { assert } from '../base/assert.ts'
 import type { BufferPool } from '../base/buffer-pool.ts'
-import type { NetworkConnection } from '../base/network.ts'
+import type { NetworkConnection, NetworkError } from '../base/network.ts'
 import type { Runtime } from '../base/runtime.ts'
 import { MIB } from '../base/units.ts'
 import type { ApiCodec } from '../wire/codec.ts'
@@ -133,7 +133,7 @@ export class ClientConnection {
       },
       getReadBuffer: () => this.#assembler.freeSpace,
       onDrain: () => {},
-      onClose: (error) => this.#markClosed(error?.message ?? this.#explainClose()),
+      onClose: (error) => this.#markClosed(this.#explainClose(error)),
     })
   }
 
@@ -279,12 +279,16 @@ export class ClientConnection {
     return withLengthPrefix(writer.finish())
   }
 
-  /** A port with SASL answers ApiVersions, and closes the connection at any other request before a login. */
-  #explainClose(): string {
+  /**
+   * A port with SASL answers ApiVersions, and closes the connection at any other request before a login. The close is a
+   * reset if the broker has not read a further request yet.
+   */
+  #explainClose(error: NetworkError | null): string {
+    if (error !== null && error.code !== 'RESET') return error.message
     const answeredCount = this.#nextCorrelationId - 1 - this.#pendingRequests.size
     return this.#connection.expiresAtMs === undefined && answeredCount === 1 && this.#pendingRequests.size > 0
       ? 'The broker closed the connection at the first request, as it does if it requires a login (SASL)'
-      : 'The broker closed the connection'
+      : (error?.message ?? 'The broker closed the connection')
   }
 
   #receive(chunk: Buffer): void {
