@@ -184,7 +184,8 @@ export class KafkaClient {
 
   /** Resolves when the checks of brokers that are under way have ended. */
   async waitForBrokerChecks(signal: AbortSignal): Promise<void> {
-    await raceAbort(Promise.all(this.#core.monitor?.pendingChecks ?? []), signal)
+    const { monitor } = this.#core
+    if (monitor) await raceAbort(Promise.all(monitor.pendingChecks), signal)
   }
 
   /** Marks the cached metadata as outdated. */

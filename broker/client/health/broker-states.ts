@@ -106,7 +106,7 @@ export class BrokerStates {
     if ('loginRefusal' in change) this.#loginRefusal = change.loginRefusal
     else if (change.trouble === null) this.#troubles.delete(change.address)
     else this.#troubles.set(change.address, change.trouble)
-    for (const listener of [...this.#listeners]) listener(change, isNew)
+    for (const listener of this.#listeners) listener(change, isNew)
   }
 
   /** Returns the changes that give an empty copy this state. */
@@ -119,7 +119,7 @@ export class BrokerStates {
 
   /** Forgets all findings, because the user asks to try again. */
   clear(): void {
-    for (const address of [...this.#troubles.keys()]) this.report({ address, trouble: null })
+    for (const address of this.#troubles.keys()) this.report({ address, trouble: null })
     if (this.#loginRefusal !== null) this.report({ loginRefusal: null })
   }
 

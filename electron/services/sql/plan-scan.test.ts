@@ -18,7 +18,10 @@ function plan(isSilent: () => boolean, onWait?: TopicReadContext['onWait']) {
       result.partition === 1 && isSilent() ? { ...result, error: new SilentBrokerError('Silent.') } : result,
     )
   const linkPace = { adaptLimitMs: () => 0, transferMs: 0, silenceMs: 0 }
-  const client = { ...healthy, linkPace, admin: { ...healthy.admin, listOffsets } } as unknown as KafkaClient
+  const client = Object.assign({}, healthy, {
+    linkPace,
+    admin: Object.assign({}, healthy.admin, { listOffsets }),
+  })
   const { signal } = new AbortController()
   return planScan(
     { client, topic: 't', topicId: null, formats: AUTOMATIC_FORMATS, signal, onWait },

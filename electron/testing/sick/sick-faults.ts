@@ -43,7 +43,7 @@ function failConnections(code: NetworkErrorCode): CreateFault {
     brokerIds: [brokerId],
     begin: () => {
       sick.connectErrors.set(hostOf(brokerId), code)
-      for (const socket of [...sick.world.network.sockets])
+      for (const socket of sick.world.network.sockets)
         if (socket.owner.machine.host === hostOf(brokerId) && isLaptop(socket.remoteHost)) socket.close()
     },
   })
