@@ -326,8 +326,9 @@ it('sums an XML element that only some documents repeat, and finds it as it is w
     rows: [['1111']],
     notes: [expect.stringContaining('a list in all of them')],
   })
-  await expect(app.run('SELECT sum(Invoice.Line.Amount::INTEGER) FROM invoices')).rejects.toThrow(
-    'The value is a list.',
+  const asText = await app.run('SELECT sum(Invoice.Line.Amount::INTEGER) FROM invoices')
+  expect(asText.notes.join()).toMatch(
+    /a list in 1 record.*unnest\(Invoice.Line\).*leaves out the values of 1 record/,
   )
   expect(
     (await app.run(`SELECT json_extract_string(Invoice.Line, '$..Amount') FROM invoices WHERE _offset = 1`))
@@ -335,34 +336,31 @@ it('sums an XML element that only some documents repeat, and finds it as it is w
   ).toEqual([['["10","100"]']])
 })
 
-it('compares each item of a field that is only sometimes a list, and refuses a JSON path that would miss them', async () => {
+it('reads a field that is only sometimes a list as text if the statement needs text, and counts the lists', async () => {
   await app.fillTopic('tagged', [
-    '{"tags":"vip","line":{"sku":"lamp"}}',
-    '{"tags":["new","vip"],"line":[{"sku":"desk"},{"sku":"lamp"}]}',
-    '{"tags":["new"],"line":{"sku":"desk"}}',
-    '{"tags":[]}',
+    '{"tags":"vip","n":1,"line":{"sku":"lamp"}}',
+    '{"tags":["new","vip"],"n":[2],"line":[{"sku":"desk"},{"sku":"lamp"}]}',
+    '{"tags":["new"],"n":[],"line":[]}',
     '{}',
   ])
-  const select = async (condition: string) =>
-    (await app.run(`SELECT _offset FROM tagged t WHERE ${condition} ORDER BY 1`)).rows.join(' ')
-  const offsetsByCondition = {
-    "tags = 'vip'": '0 1',
-    "t.tags LIKE '%vi%' AND tags ILIKE 'NEW'": '1',
-    "tags <> 'vip'": '2 3',
-    "tags NOT LIKE '%vip%'": '2 3',
-    "NOT tags = 'vip'": '2 3',
-    [`line LIKE '%"sku":"lamp"%'`]: '0 1',
-    "line ->> '$[0].sku' = 'desk'": '1 2',
+  const valuesByExpression = {
+    'upper(tags)': 'VIP ["NEW","VIP"]',
+    "tags IN ('vip', 'new')": 'true false',
+    "tags LIKE '[%'": 'false true',
+    "contains(tags, 'vi')": 'true true',
+    'tags::VARCHAR': 'vip ["new","vip"]',
+    'TRY_CAST(n AS INTEGER)': '1 ',
+    "line ->> 'sku'": 'lamp ',
   }
-  for (const [condition, offsets] of Object.entries(offsetsByCondition))
-    expect(await select(condition), condition).toBe(offsets)
-  for (const path of ["line ->> 'sku'", "line -> 'sku'", "json_extract_string(line, '$.sku')"])
-    await expect(app.run(`SELECT ${path} FROM tagged`), path).rejects.toThrow('Write unnest(line.sku)')
+  for (const [expression, values] of Object.entries(valuesByExpression)) {
+    const { rows, notes } = await app.run(`SELECT ${expression} FROM tagged ORDER BY _offset LIMIT 2`)
+    expect(rows.join(' '), expression).toBe(values)
+    expect(notes.join(), expression).toMatch(/its type is text. It is a list in 2 records.*unnest/)
+  }
   const items = '(SELECT unnest(tags) AS tags, unnest(line) AS line FROM tagged)'
-  expect((await app.run(`SELECT line ->> 'sku' FROM ${items} WHERE tags = 'vip'`)).rows).toEqual([
-    ['lamp'],
-    ['lamp'],
-  ])
+  const { rows } = await app.run(`SELECT line ->> 'sku' FROM ${items} WHERE tags = 'vip'`)
+  expect(rows).toEqual([['lamp'], ['lamp']])
+  await expect(app.run("SELECT unnest(tags), line ->> 'sku' FROM tagged")).rejects.toThrow('line is a list')
 })
 
 it('counts the records that a path leaves out because of their shape', async () => {

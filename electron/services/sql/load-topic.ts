@@ -21,7 +21,6 @@ import { countOffsets } from '../shared/records/scan-ranges.ts'
 import { formatNames } from '../shared/runtime/sentence.ts'
 import type { DuckDbSession } from './duckdb-session.ts'
 import type { SqlLimits, TopicSource } from './engine-contract.ts'
-import { withItemLists } from './item-lists.ts'
 import { readsMaskedPath } from './masked-paths.ts'
 import { ParquetWriter } from './parquet-writer.ts'
 import type { ScanRequirements } from './parse-statement.ts'
@@ -35,6 +34,7 @@ import type { Snapshot, SnapshotStore } from './snapshot-store.ts'
 
 import {
   buildReadNdjsonSql,
+  columnShapeOf,
   columnsOf,
   describeTypeConflicts,
   emptyContent,
@@ -91,7 +91,7 @@ export async function loadTopic(options: LoadTopicOptions): Promise<LoadedTable>
   // DuckDB would report that the column does not exist.
   if (content.wasRegistryFailing && content.shape.fields.length === 0 && needsOtherColumns)
     throw new AppError('not-connected', listMessages(table.caveats).join(' '), { isRetriable: true })
-  const shape = withItemLists(content.shape)
+  const shape = columnShapeOf(content)
   return {
     ...table,
     shape,
@@ -218,7 +218,7 @@ async function loadPlannedTable(
 
   // The selected records may lack some fields, so also infer columns from the newest records.
   const sample = needsValues ? await sampleContent(options, plan.logRanges) : emptyContent()
-  const content = { ...emptyContent(), shape: sample.shape, hasSizes: source.hasSizes === true, readPaths }
+  const content = startContent(source, { shape: sample.shape, readPaths })
   const ranges = isLimitedToNewest ? newestOffsetRanges(plan.ranges, NEWEST_RECORD_COUNT) : plan.ranges
   const files = await readToFiles(options, {
     ...source.requirements,
@@ -343,7 +343,7 @@ async function refreshSnapshot(
   const fields = readPaths?.flat() ?? null
   const content =
     reusedSnapshot === null
-      ? { ...emptyContent(), shape, hasSizes: options.source.hasSizes === true, readPaths }
+      ? startContent(options.source, { shape, readPaths })
       : structuredClone(reusedSnapshot.content)
   const ranges = rangesAfterSnapshot(logRanges, reusedSnapshot)
   const isUpToDate = reusedSnapshot !== null && countOffsets(ranges) === 0
@@ -361,6 +361,15 @@ async function refreshSnapshot(
     { takenAtMs, log: logRanges, content, files: reusedSnapshot?.files ?? [] },
     files,
   )
+}
+
+function startContent(source: TopicSource, known: Pick<TopicContent, 'shape' | 'readPaths'>): TopicContent {
+  return {
+    ...emptyContent(),
+    ...known,
+    hasSizes: source.hasSizes === true,
+    hasItemLists: source.isMixedAsText !== true,
+  }
 }
 
 function tableFromSnapshot(topic: string, snapshot: Snapshot): TableWithContent {

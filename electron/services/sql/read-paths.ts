@@ -54,7 +54,7 @@ export function findSnapshot(snapshots: SnapshotStore, source: TopicSource): Sna
     // Up to 0.8.0, such files have other columns than their shape now gives, and XML keeps its CR LF.
     const isOutdated =
       snapshot !== null &&
-      snapshot.content.hasItemLists !== true &&
+      snapshot.content.hasItemLists === undefined &&
       (source.formats.value === 'xml' || hasSingleValues(snapshot.content.shape))
     return isOutdated ? null : snapshot
   }

@@ -15,13 +15,14 @@ import { DuckDbSession, restrictFileAccessSql } from './duckdb-session.ts'
 import { editText } from './edited-text.ts'
 import type { RowSource, RunCall, TopicSource } from './engine-contract.ts'
 import { warnOfIgnoredZones } from './ignored-zones.ts'
+import { withMixedAsText } from './item-lists.ts'
 import { loadFile } from './load-file.ts'
 import { type LoadedTable, type LoadTopicOptions, loadTopic, type TopicReader } from './load-topic.ts'
 import { NodeTokens } from './node-tokens.ts'
 import { warnOfNullInList } from './null-in-list.ts'
 import { bindParameters, parseToSyntaxTree } from './parse-statement.ts'
-import { withObjectCounts } from './shape-notes.ts'
-import { compareListItems } from './sometimes-lists.ts'
+import { withShapeCounts } from './shape-notes.ts'
+import { canDependOnTypes, listSometimesLists, refuseListsAsText } from './sometimes-lists.ts'
 import { OVER_LIMIT_MESSAGE, statementError } from './sql-errors.ts'
 import { selectRows } from './stored-result.ts'
 import { concernsStatement } from './topic-content.ts'
@@ -42,7 +43,34 @@ export interface RunDependencies extends Pick<LoadTopicOptions, 'snapshots' | 's
   readonly onFirstRows: (rows: SqlRow[]) => void
 }
 
+/**
+ * A field that is only sometimes a list is a list. Up to version 0.8.0 it was text, so a statement that fails with the list runs
+ * again with the text. If that fails too, the first error is thrown.
+ */
 export async function runStatement(call: RunCall, dependencies: RunDependencies): Promise<SqlResult> {
+  const tables = new Map<string, LoadedTable>()
+  try {
+    return await loadAndExecute(call, dependencies, tables)
+  } catch (error) {
+    const textSources = Object.entries(call.sources).flatMap(([view, source]) =>
+      'topic' in source && listSometimesLists(tables.get(view)?.caveats ?? []).length > 0
+        ? [[view, withMixedAsText(source)] as const]
+        : [],
+    )
+    if (textSources.length === 0 || !canDependOnTypes(error)) throw error
+    const sources = { ...call.sources, ...Object.fromEntries(textSources) }
+    return loadAndExecute({ ...call, sources }, dependencies, new Map()).catch((textError: unknown) => {
+      throw textError instanceof AppError && textError.code === 'invalid-input' ? error : textError
+    })
+  }
+}
+
+/** Adds each table to `tables` when it is loaded. */
+async function loadAndExecute(
+  call: RunCall,
+  dependencies: RunDependencies,
+  tables: Map<string, LoadedTable>,
+): Promise<SqlResult> {
   const { limits } = call
   const { clock } = systemRuntime
   const workFolder = path.join(call.folder, WORK_FOLDER, randomUUID())
@@ -70,7 +98,6 @@ export async function runStatement(call: RunCall, dependencies: RunDependencies)
       totals,
       limits,
     }
-    const tables = new Map<string, LoadedTable>()
     for (const [view, source] of Object.entries(call.sources)) {
       const copyFile = path.join(workFolder, view)
       if ('rows' in source) tables.set(view, loadRows(source, copyFile))
@@ -194,13 +221,9 @@ async function execute(
           `SET errors_as_json = true; ${restrictFileAccessSql([call.filesFolder, ...new Set(folders)])}`,
         )
         const declared = await declareShortNames(written, { connection, tables, tree })
-        const compared = await compareListItems(declared.statement, {
-          connection,
-          caveats: loadCaveats,
-          parse,
-        })
-        const { text } = compared
-        statement = editText(compared, [
+        await refuseListsAsText(declared.statement, { connection, caveats: loadCaveats, parse })
+        const { text } = declared.statement
+        statement = editText(declared.statement, [
           { start: 0, end: 0, text: 'CREATE TABLE result AS FROM (' },
           { start: text.length, end: text.length, text: `\n) LIMIT ${resultRows + 1}` },
         ])
@@ -215,7 +238,7 @@ async function execute(
         const isTruncated = storedRowCount > resultRows
         const cut = incomplete('limited', `The result was truncated at the limit of ${rowCount} rows.`)
         const tableCaveats: Caveat[] = []
-        for (const table of tables.values()) tableCaveats.push(...(await withObjectCounts(connection, table)))
+        for (const table of tables.values()) tableCaveats.push(...(await withShapeCounts(connection, table)))
         const caveats = [
           ...tableCaveats,
           ...declared.caveats,

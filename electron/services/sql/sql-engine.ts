@@ -17,6 +17,7 @@ import { waitForSchemas } from '../shared/payloads/waiting-schemas.ts'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
 import { DuckDbSession, restrictFileAccessSql } from './duckdb-session.ts'
 import type { engineContract, ProduceCall, RunCall, TopicSource } from './engine-contract.ts'
+import { withMixedAsText } from './item-lists.ts'
 import { chooseReadStrategy, rangesAfterSnapshot, sampleContent, type TopicReader } from './load-topic.ts'
 import { bindParameters, parseStatement } from './parse-statement.ts'
 import { planScan } from './plan-scan.ts'
@@ -118,7 +119,9 @@ export class SqlEngine {
     if (this.#openCount >= MAX_OPEN_STATEMENTS)
       throw new AppError('invalid-input', 'Too many queries are waiting. Stop the running query.')
     const names = Object.values(sources).flatMap((source) =>
-      'key' in source ? [source.key, toPartialKey(source)] : [],
+      'key' in source
+        ? [source, withMixedAsText(source)].flatMap((each) => [each.key, toPartialKey(each)])
+        : [],
     )
     this.#openCount += 1
     try {

@@ -49,6 +49,7 @@ import {
   type SqlLimits,
   type TopicSource,
 } from './engine-contract.ts'
+import { withMixedAsText } from './item-lists.ts'
 import type { TableContext } from './kafka-tables.ts'
 import { KAFKA_TABLES } from './kafka-tables.ts'
 import { bindParameters } from './parse-statement.ts'
@@ -85,6 +86,7 @@ interface RunOptions extends Pick<SqlOptions, 'limits'> {
   readonly scope: SqlScope
   readonly filesFolder: string
   readonly formats?: ChosenFormats
+  readonly isMixedAsText?: boolean | undefined
 }
 
 type ChosenFormats = Parameters<AppServices['sql']['run']>[0]['formats']
@@ -131,8 +133,10 @@ export class SqlService {
     const queriesFolder = path.join(folder, 'queries')
     return {
       explain: (statement, context) => this.#explain(statement, context),
-      run: ({ scope, formats, limits = {}, filesFolder: folder = filesFolder, ...statement }, context) =>
-        this.#run(statement, { scope, formats, filesFolder: folder, limits }, context),
+      run: (
+        { scope, formats, isMixedAsText, limits = {}, filesFolder: folder = filesFolder, ...statement },
+        context,
+      ) => this.#run(statement, { scope, formats, isMixedAsText, filesFolder: folder, limits }, context),
       rows: async ({ runId, offset }, context) =>
         (await this.#getEngine()).rows({ ...this.#getVisibleResult(runId), offset }, context),
       export: async ({ runId, format, file, csvForm = 'spreadsheet' }, context) => {
@@ -374,6 +378,7 @@ export class SqlService {
     {
       scope,
       formats: chosen,
+      isMixedAsText,
       filesFolder,
       limits,
       id,
@@ -406,13 +411,15 @@ export class SqlService {
           })
         })
         sources[view] = { columns: table.state.columns, rows, caveats }
-      } else
-        sources[view] = withSizes(
+      } else {
+        const source = withSizes(
           scope === 'snapshot'
             ? await this.#createTopicSource({ ...table, chosen })
             : await this.#createTopicSourceWithStats({ ...table, chosen }, context),
           statement,
         )
+        sources[view] = isMixedAsText === true ? withMixedAsText(source) : source
+      }
     }
     if (maskingId !== this.#currentMaskingId(statement.connectionId))
       throw new AppError('invalid-input', 'Masking was changed during the query. Run it again.')

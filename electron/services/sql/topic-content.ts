@@ -38,7 +38,7 @@ export interface TopicContent {
   readonly schemaCounts?: { readonly key: number | string; recordCount: number }[]
   /** The columns, or the fields in them, in which masking has hidden a value. Absent up to version 0.8.0. */
   readonly maskedPaths?: (readonly string[])[]
-  /** Absent in a snapshot up to version 0.8.0, which has text for a field that is only sometimes a list. */
+  /** False if a field that is only sometimes a list is text. Absent in a snapshot up to version 0.8.0, which always has text there. */
   readonly hasItemLists?: boolean
 }
 
@@ -87,19 +87,19 @@ export function emptyContent(): TopicContent {
   }
 }
 
-export function columnsOf({
-  shape,
-  textCount,
-  integerCounts,
-  undecoded,
-  hasSizes,
-}: TopicContent): (SqlColumn & { readonly source: string })[] {
+/** Returns the shape that the columns have. */
+export function columnShapeOf({ shape, hasItemLists }: TopicContent): Shape {
+  return hasItemLists === false ? shape : withItemLists(shape)
+}
+
+export function columnsOf(content: TopicContent): (SqlColumn & { readonly source: string })[] {
+  const { shape, textCount, integerCounts, undecoded, hasSizes } = content
   const hasIntegers = (integerCounts?.value ?? 0) > 0
   const bytesColumns = undecoded.value.count > 0 || hasIntegers ? [BYTES_COLUMN] : []
   const recordColumns = [...RECORD_COLUMNS, ...(hasSizes === true ? SIZE_COLUMNS : [])]
   const isReserved = (name: string) =>
     [...recordColumns, TEXT_COLUMN, ...bytesColumns].some((column) => column.name === name.toLowerCase())
-  const fields = withItemLists(shape).fields.map((field) => ({
+  const fields = columnShapeOf(content).fields.map((field) => ({
     name: isReserved(field.name) ? `value.${field.name}` : field.name,
     type: sqlTypeOf(field),
     source: wrapSingleValuesSql(`v.${quoteIdentifier(field.name)}`, field),
@@ -126,7 +126,7 @@ export function buildReadNdjsonSql(
   const columns = allColumns
     .filter(isUsed)
     .map(({ name, type, source }) => `CAST(${source} AS ${type}) AS ${quoteIdentifier(name)}`)
-  const shape = { ...content.shape, fields: withItemLists(content.shape).fields.filter(isUsed) }
+  const shape = { ...content.shape, fields: columnShapeOf(content).fields.filter(isUsed) }
   const valueType = shape.fields.length === 0 ? 'JSON' : structTypeOf(shape, 'reading')
   // The JSON in this file has already been validated. `ignore_errors` is needed only for objects with duplicate keys.
   return `SELECT ${columns.join(', ')} FROM read_json(${quoteStringLiteral(file)}, format = 'newline_delimited', ignore_errors = true,
