@@ -14,7 +14,8 @@ export interface SchemaOutline {
 }
 
 const AVRO_PRIMITIVE = /(^|\.)(null|boolean|int|long|float|double|bytes|string)$/
-const PROTO_TOKEN = /"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|[\w.]+|[{}]/g
+/** The closing quote is optional, so that an unterminated string is read only once. */
+const PROTO_TOKEN = /"(?:[^"\\\n]|\\.)*"?|'(?:[^'\\\n]|\\.)*'?|[\w.]+|[{}]/g
 
 /** An invalid schema can have an empty outline. The check reports its error. */
 export function outlineSchema({ type, text }: Pick<SchemaText, 'type' | 'text'>): SchemaOutline {
