@@ -5,8 +5,15 @@
 import { BoundedCache } from '../../base/bounded-cache.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { CallScope } from '../call-scope.ts'
-import type { ClientCore } from '../client-core.ts'
-import type { TopicPartition } from '../client-types.ts'
+import type { ClusterMetadata, KafkaClientOptions, TopicPartition } from '../client-types.ts'
+import type { BrokerMonitor } from '../health/broker-monitor.ts'
+
+/** The part of `ClientCore` that the routes need. */
+interface RoutingCore {
+  readonly runtime: KafkaClientOptions['runtime']
+  readonly monitor: BrokerMonitor | null
+  metadata(query: { topics: readonly string[]; maxAgeMs: number }, scope: CallScope): Promise<ClusterMetadata>
+}
 
 /** A follower that has refused a topic is not asked for it again during this time. Some managed services refuse all. */
 const REFUSAL_MS = 10_000
@@ -30,13 +37,13 @@ export interface Bypass {
 
 /** The routes of one client. */
 export class FollowerRoutes {
-  readonly #core: ClientCore
+  readonly #core: RoutingCore
   /** By follower and topic, in monotonic time. */
   readonly #refusedAtMs = new BoundedCache<string, number>(MAX_ENTRIES)
   /** By leader, topic and doubt. */
   readonly #uses = new BoundedCache<string, FollowerUse>(MAX_ENTRIES)
 
-  constructor(core: ClientCore) {
+  constructor(core: RoutingCore) {
     this.#core = core
   }
 

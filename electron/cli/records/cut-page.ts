@@ -1,9 +1,9 @@
 /** Makes a page of the rows of a scan. A search that reads likely places first can send more than its limit, and from beyond a gap. */
 import { countOf } from '#broker/base/count-of'
 import { groupBy } from '#broker/base/group-by'
+import { spanAll } from '#contract/logic/records/offset-set'
 import { toScanOrder } from '#contract/logic/records/scan-order'
 import type { ReadEvent, ScanInput, ScanRange, WholeRecord } from '#contract/messages'
-import { spanAll } from '../../services/shared/records/offset-set.ts'
 
 interface Page {
   readonly records: WholeRecord[]

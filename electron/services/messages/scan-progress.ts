@@ -1,8 +1,8 @@
 /** Measures how far a scan has come, in each topic and in all. */
 import { groupBy } from '#broker/base/group-by'
 import { type Caveat, incomplete, mergeCaveats, withSubject } from '#contract/caveat'
+import { spanAll } from '#contract/logic/records/offset-set'
 import type { ScanRange } from '#contract/messages'
-import { spanAll } from '../shared/records/offset-set.ts'
 import { describeAwaited } from '../shared/records/omissions.ts'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
 import { listScanCaveats, type ScanProgress } from './scan-caveats.ts'

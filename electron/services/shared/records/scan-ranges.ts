@@ -11,9 +11,9 @@ import { assert } from '#broker/base/assert'
 import { groupBy } from '#broker/base/group-by'
 import { clampInt64, type Int64, int64FromJson } from '#broker/base/int64'
 import { AppError } from '#contract/errors'
+import { OffsetSet, type Span, spanAll } from '#contract/logic/records/offset-set'
 import type { ScanInput, ScannedLog, ScanRange } from '#contract/messages'
 import type { OffsetSource } from '../cluster/outage.ts'
-import { OffsetSet, type Span, spanAll } from './offset-set.ts'
 
 /** Timeout of the offset lookups. */
 const PLAN_TIMEOUT_MS = 8_000

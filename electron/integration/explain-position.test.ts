@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { systemRuntime } from '#broker'
-import { createFakeClient, DEFAULT_SCAN_INPUT } from '../../testing/scan-fixture.ts'
-import { createRecordsService } from '../messages/records-service.ts'
-import { explainPosition } from './explain-position.ts'
+import { createRecordsService } from '../services/messages/records-service.ts'
+import { explainPosition } from '../services/recovery/explain-position.ts'
+import { createFakeClient, DEFAULT_SCAN_INPUT } from '../testing/scan-fixture.ts'
 
 it.for([100, 2_000])('names a damaged batch if %i records wait', async (recordCount) => {
   const timestamps = Array.from({ length: recordCount }, (_, offset) => offset)
