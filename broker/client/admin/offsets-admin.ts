@@ -8,11 +8,6 @@ import { leaderHandlers, sendItems } from '../send-items.ts'
 import type { OffsetQuery, OffsetResult } from './admin.ts'
 import { type FoundOffset, requestOffsets } from './request-offsets.ts'
 
-/** This timestamp requests the log start offset. */
-export const EARLIEST_TIMESTAMP = -2
-/** This timestamp requests the high watermark, or the last stable offset with `readCommitted`. */
-export const LATEST_TIMESTAMP = -1
-
 /**
  * Finds offsets by timestamp. Sends the requests to the partition leaders, or to `followers` for a leader that does not
  * answer. Returns the results in the requested order.

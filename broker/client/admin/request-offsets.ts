@@ -9,6 +9,10 @@ import { errorFromCode } from '../failures.ts'
 import { groupByTopic, indexByPartition } from '../send-items.ts'
 import type { OffsetQuery } from './admin.ts'
 
+/** This timestamp requests the log start offset. */
+export const EARLIEST_TIMESTAMP = -2
+/** This timestamp requests the high watermark, or the last stable offset with `readCommitted`. */
+export const LATEST_TIMESTAMP = -1
 /** This timestamp requests the record with the highest timestamp (Kafka 3.0 and later). */
 const MAX_TIMESTAMP = -3
 /** An older broker would take these special timestamps for a time, and return a wrong offset. */

@@ -1,7 +1,6 @@
 import { partitionKey } from '../../base/partition-key.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
-import { EARLIEST_TIMESTAMP } from '../admin/offsets-admin.ts'
-import { requestOffsets } from '../admin/request-offsets.ts'
+import { EARLIEST_TIMESTAMP, requestOffsets } from '../admin/request-offsets.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { FetchedPartition } from '../client-types.ts'

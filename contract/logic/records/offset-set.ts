@@ -1,11 +1,11 @@
-/** Offsets of one partition, as sorted ranges that do not touch. */
-
+/** A range of offsets. */
 export interface Span {
   readonly from: number
   /** Exclusive. */
   readonly to: number
 }
 
+/** Offsets of one partition, as sorted ranges that do not touch. */
 export class OffsetSet {
   #spans: readonly Span[] = []
 

@@ -7,33 +7,29 @@ import { type BatchHeader, KafkaError, type RecordReader, type RecordView, type 
 import { assert } from '#broker/base/assert'
 import type { Clock } from '#broker/base/clock'
 import type { Int64 } from '#broker/base/int64'
-import type { Random } from '#broker/base/random'
 import type { FetchedBatches } from '#broker/client/records/fetched-batches'
 import { PartitionReader } from '#broker/client/records/partition-reader'
 import { type Masker } from '#broker/serde/masker'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import type { RecordPreview, ScanRange } from '#contract/messages'
 import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
-import type { OffsetSource } from '../shared/cluster/outage.ts'
-import type { AheadSource } from '../shared/fetching/long-read-source.ts'
 import { isDecoder } from '../shared/payloads/decoder-plugin.ts'
-import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import { type SchemaLoader, waitForSchemas } from '../shared/payloads/waiting-schemas.ts'
 import { DecodedRecord } from '../shared/records/decoded-record.ts'
-import type { TransactionAdmin } from '../shared/records/held-records.ts'
 import { MaskedView } from '../shared/records/masked-view.ts'
 import { RecordMatcher } from '../shared/records/record-matcher.ts'
 import { type ScanPlan, type TopicInput } from '../shared/records/scan-ranges.ts'
-import { compileTimeRange, type MarginSource } from '../shared/records/time-range.ts'
+import { compileTimeRange } from '../shared/records/time-range.ts'
 import { DefaultsWatch } from './defaults-watch.ts'
 import type { SampleTools } from './likely/id-samples.ts'
 import { createMatchLocator, type MatchLocator } from './locate-match.ts'
 import { compileMaskDoubts } from './mask-doubts.ts'
 import { maskRow } from './mask-records.ts'
 import { PageSizer } from './page-sizer.ts'
-import { PrefilterPool, type SpareThreads } from './prefilter-pool.ts'
+import { PrefilterPool } from './prefilter-pool.ts'
 import { toRecordRow } from './record-rows.ts'
 import { PartitionCursor } from './scan-cursor.ts'
+import type { ScanRunOptions } from './scan-run-options.ts'
 import {
   cursorOptionsFor,
   isNewestFirst,
@@ -48,31 +44,6 @@ export const DECODE_TIME_SLICE_MS = 16
 /** The decoding loop checks its deadline after this many records or bytes. */
 const CLOCK_CHECK_RECORDS = 64
 const CLOCK_CHECK_BYTES = 256 * 1024
-
-/** The methods of the Kafka client that a scan needs. */
-export type ScanSource = OffsetSource &
-  MarginSource & { readonly admin: TransactionAdmin; readonly aheadOf?: (topic: string) => AheadSource }
-
-export interface ScanRunOptions {
-  readonly client: ScanSource
-  readonly input: TopicInput
-  readonly clock: Clock
-  readonly random: Random
-  /** Decoders for the schemas in the registry. If omitted, payloads with a schema are shown as bytes. */
-  readonly schemas?: SchemaDecoders | null
-  /** Called when records arrive or a fetch is due. The caller must then call `fetchAndDecode`. */
-  readonly onChange: () => void
-  /** Creates the row of a record. Default: `toRecordRow`. */
-  readonly toRow?: typeof toRecordRow
-  /** Masks the rows. */
-  readonly masker?: Masker | null
-  /** If true, the filters see masked records too. */
-  readonly isAssistant?: boolean
-  /** If true, a page of records fetches little more than it needs, at the price of more round trips. */
-  readonly isRemote?: boolean
-  /** If omitted, a search uses only this thread. */
-  readonly spareThreads?: SpareThreads | undefined
-}
 
 /** What the runs of one scan have in common. The counts are those of all its topics. */
 interface SharedRead {

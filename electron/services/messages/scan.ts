@@ -17,7 +17,7 @@ import { LIKELY_SIZES, LikelyPlaces, MAX_ID_MATCHES } from './likely/likely-plac
 import { ScanBudget } from './scan-budget.ts'
 import { type MergeOptions, takeMergedRows } from './scan-merge.ts'
 import { findGapsFrom, measureScan, remainingRanges } from './scan-progress.ts'
-import type { ScanRunOptions } from './scan-run.ts'
+import type { ScanRunOptions } from './scan-run-options.ts'
 import { ScanRuns } from './scan-runs.ts'
 import { isNewestFirst } from './scan-shape.ts'
 import { planTopics } from './topic-plans.ts'

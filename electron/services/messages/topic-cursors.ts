@@ -14,7 +14,7 @@ import {
   TopicReplacedError,
 } from '#broker'
 import { delay } from '#broker/base/clock'
-import { LATEST_TIMESTAMP } from '#broker/client/admin/offsets-admin'
+import { LATEST_TIMESTAMP } from '#broker/client/admin/request-offsets'
 import { isKafkaError, MISSING_TOPIC_ERRORS } from '#broker/client/failures'
 import type { Divergence } from '#broker/client/records/log-marks'
 import { AppError } from '#contract/errors'
@@ -22,7 +22,7 @@ import { shouldWaitFor } from '../shared/cluster/outage.ts'
 import { type PlannedRange, planRecoveredPartition, type ScanPlan } from '../shared/records/scan-ranges.ts'
 import { isRefusal } from '../shared/rights/refusals.ts'
 import { type CursorOptions, PartitionCursor } from './scan-cursor.ts'
-import type { ScanRunOptions } from './scan-run.ts'
+import type { ScanRunOptions } from './scan-run-options.ts'
 import { isLongScan, isSample } from './scan-shape.ts'
 import { planAwaited } from './topic-plans.ts'
 

@@ -22,7 +22,7 @@ import {
 import { addMargin, MARGIN_BYTES } from '../shared/records/time-range.ts'
 import { isRefusal } from '../shared/rights/refusals.ts'
 import { addMaxTimestamps } from './newest-partitions.ts'
-import type { ScanRunOptions } from './scan-run.ts'
+import type { ScanRunOptions } from './scan-run-options.ts'
 import { isLongScan, isNewestFirst, isPage, isSample } from './scan-shape.ts'
 
 type PlanOptions<Input> = Pick<ScanRunOptions, 'client' | 'clock' | 'random' | 'isRemote'> & {

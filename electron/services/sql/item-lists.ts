@@ -4,17 +4,11 @@
  */
 import { Kind, type Shape } from '#broker/serde/json-text/shape'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
-import type { TopicSource } from './engine-contract.ts'
 import { findOrAddField, MAX_TYPED_DEPTH, sqlTypeOf } from './shape.ts'
 
 /** Returns the shape that the columns have. `wrapsSingleValues` marks each field that has become a list. */
 export function withItemLists(shape: Shape): Shape {
   return hasSingleValues(shape) ? toLists(shape, 0) : shape
-}
-
-/** Returns the source in which such fields stay text. Its columns have other types, so it needs a snapshot of its own. */
-export function withMixedAsText(source: TopicSource): TopicSource {
-  return { ...source, isMixedAsText: true, key: `${source.key} text` }
 }
 
 /** True if a field at any depth is only sometimes a list. */

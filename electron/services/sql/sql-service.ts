@@ -49,9 +49,9 @@ import {
   type SqlLimits,
   type TopicSource,
 } from './engine-contract.ts'
-import { withMixedAsText } from './item-lists.ts'
 import type { TableContext } from './kafka-tables.ts'
 import { KAFKA_TABLES } from './kafka-tables.ts'
+import { withMixedAsText } from './mixed-as-text.ts'
 import { bindParameters } from './parse-statement.ts'
 import { listFiles, readQueries, writeFileChunk, writeQuery } from './query-files.ts'
 import { DATA_FILE_PATTERN, resolveTables, type TopicTable } from './resolve-tables.ts'

@@ -1,0 +1,36 @@
+import type { Clock } from '#broker/base/clock'
+import type { Random } from '#broker/base/random'
+import type { Masker } from '#broker/serde/masker'
+import type { OffsetSource } from '../shared/cluster/outage.ts'
+import type { AheadSource } from '../shared/fetching/long-read-source.ts'
+import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
+import type { TransactionAdmin } from '../shared/records/held-records.ts'
+import type { TopicInput } from '../shared/records/scan-ranges.ts'
+import type { MarginSource } from '../shared/records/time-range.ts'
+import type { SpareThreads } from './prefilter-pool.ts'
+import type { toRecordRow } from './record-rows.ts'
+
+/** The methods of the Kafka client that a scan needs. */
+export type ScanSource = OffsetSource &
+  MarginSource & { readonly admin: TransactionAdmin; readonly aheadOf?: (topic: string) => AheadSource }
+
+export interface ScanRunOptions {
+  readonly client: ScanSource
+  readonly input: TopicInput
+  readonly clock: Clock
+  readonly random: Random
+  /** Decoders for the schemas in the registry. If omitted, payloads with a schema are shown as bytes. */
+  readonly schemas?: SchemaDecoders | null
+  /** Called when records arrive or a fetch is due. The caller must then call `fetchAndDecode`. */
+  readonly onChange: () => void
+  /** Creates the row of a record. Default: `toRecordRow`. */
+  readonly toRow?: typeof toRecordRow
+  /** Masks the rows. */
+  readonly masker?: Masker | null
+  /** If true, the filters see masked records too. */
+  readonly isAssistant?: boolean
+  /** If true, a page of records fetches little more than it needs, at the price of more round trips. */
+  readonly isRemote?: boolean
+  /** If omitted, a search uses only this thread. */
+  readonly spareThreads?: SpareThreads | undefined
+}
