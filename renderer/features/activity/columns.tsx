@@ -3,10 +3,11 @@ import { ValueChange } from '../../domain/changes/value-change.tsx'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { connectionColor } from '../../domain/connection/environment.ts'
 import { Timestamp } from '../../domain/values/values.tsx'
+import { cx } from '../../lib/cx.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { Name } from '../../ui/name/name.tsx'
-import { parsePropertyValues } from './property-values.ts'
+import { parsePropertyValues, summarizeOffsets } from './property-values.ts'
 import { UndoCell } from './undo-cell.tsx'
 
 export const activityColumns: readonly Column<ActivityEntry>[] = [
@@ -74,10 +75,7 @@ function ResultCell({ entry: { error, undoneBy, doubt } }: { readonly entry: Act
   return (
     <span className="truncate" title={error ?? undefined}>
       {doubt === undefined ? (
-        <StateDot
-          tone={error === null ? 'good' : 'bad'}
-          label={error === null ? 'Done' : `Failed: ${error}`}
-        />
+        <StateDot tone={error === null ? 'good' : 'bad'} label={error === null ? 'Done' : 'Failed'} />
       ) : (
         <StateDot tone="notice" label="Outcome unknown" />
       )}
@@ -86,10 +84,18 @@ function ResultCell({ entry: { error, undoneBy, doubt } }: { readonly entry: Act
 }
 
 function ValuesCell({ entry }: { readonly entry: ActivityEntry }) {
-  const { property, before, after } = parsePropertyValues(entry)
+  // This is the only column with room for a sentence.
+  if (entry.error !== null && entry.doubt === undefined)
+    return (
+      <span className="truncate activity-problem" title={entry.error}>
+        {entry.error}
+      </span>
+    )
+  const offsets = summarizeOffsets(entry)
+  const { property, before, after } = offsets ?? parsePropertyValues(entry)
   if (property === null) return <span className="truncate">{after ?? before}</span>
   return (
-    <span className="row activity-values">
+    <span className={cx('row activity-values', offsets !== null && 'activity-values--offsets')}>
       <span className="truncate" title={property}>
         {property}
       </span>{' '}

@@ -1,7 +1,11 @@
 import type { ActivityEntry } from '#contract/activity'
+import { plural } from '#contract/logic/text/format-number'
 
 /** The name of a config, or an ACL such as `Read on topic orders`. */
 const PROPERTY_PATTERN = /^([\w.-]+|\w+ on [^=]+(?==(?:Allow|Deny|none)$))=([\s\S]*)$/
+
+/** One offset of a group, such as `orders-3=120`. */
+const OFFSET_PATTERN = /^([\w.-]+-\d+)=(\d+|none)$/
 
 export interface PropertyValues {
   /** Null if the values have no property name. */
@@ -24,4 +28,25 @@ export function parsePropertyValues({
   const isSameProperty = property !== null && (after === null || afterMatch?.[1] === property)
   if (!isSameProperty) return { property: null, before, after }
   return { property, before: beforeMatch?.[2] ?? null, after: afterMatch?.[2] ?? null }
+}
+
+/**
+ * Shortens a change of a group's offsets to fit a table cell: both offsets of a single partition, and otherwise the
+ * target and the number of partitions. Returns null for other changes.
+ */
+export function summarizeOffsets({
+  before,
+  after,
+}: Pick<ActivityEntry, 'before' | 'after'>): PropertyValues | null {
+  const text = after ?? before ?? ''
+  const target = /^.*: /.exec(text)?.[0] ?? ''
+  const offsets = text.slice(target.length).split(' ')
+  if (!offsets.every((offset) => OFFSET_PATTERN.test(offset))) return null
+  if (offsets.length > 1)
+    return { property: null, before: null, after: target + plural(offsets.length, 'partition') }
+  const partitionOf = (offset = '') => OFFSET_PATTERN.exec(offset)?.[1]
+  return parsePropertyValues({
+    before: before?.split(' ').find((offset) => partitionOf(offset) === partitionOf(offsets[0])) ?? null,
+    after: after?.slice(target.length) ?? null,
+  })
 }
