@@ -107,6 +107,10 @@ test('imports ACLs, and shows them in the ACL matrix and on the topic and group 
   await expect(page.getByText('An ACL denies Read on topic accounts')).toBeVisible()
   await page.keyboard.press('ArrowDown')
   await expect(button(page, 'User:checkout on accounts: Write, Create, Describe')).toBeFocused()
+  await button(page, 'User:checkout on accounts: Write, Create, Describe')
+    .getByText('C', { exact: true })
+    .click()
+  await expect(page.getByText('An ACL allows Create on topic accounts')).toBeVisible()
   await expect(page.getByRole('region', { name: 'Findings' })).toContainText(
     'User:deploy Delete on all topics',
   )

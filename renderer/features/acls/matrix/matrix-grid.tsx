@@ -83,7 +83,7 @@ export function MatrixGrid({
                 </th>
                 {names.map((resourceName, column) => {
                   const grants = cells[column] ?? []
-                  const operation =
+                  const defaultOperation =
                     (grants.find(({ isAllowed }) => !isAllowed) ?? grants[0])?.operation ??
                     OPERATIONS_BY_RESOURCE_TYPE[resourceType][0]
                   return (
@@ -94,9 +94,10 @@ export function MatrixGrid({
                         aria-pressed={draft.principal === principal && resourceName === selectedName}
                         onFocus={() => setFocusedCell({ row, column })}
                         onKeyDown={moveFocus}
-                        onClick={() =>
+                        onClick={({ target }) => {
+                          const operation = clickedOperation(target, grants) ?? defaultOperation
                           onCheck({ ...draft, principal, resourceType, resourceName, operation })
-                        }
+                        }}
                       >
                         <span className="visually-hidden">{`${principal} on ${resourceName}: ${grantsText(grants)}`}</span>
                         <OperationLetters letterOperations={letterOperations} grants={grants} />
@@ -188,12 +189,22 @@ function OperationLetters({
       className="acl-letter"
       style={{ gridColumn: letterOperations.indexOf(grant.operation) + 1 }}
       data-kind={grantKind(grant)}
+      data-operation={grant.operation}
       title={grantReason(grant)}
       aria-hidden="true"
     >
       {grant.operation[0]}
     </span>
   ))
+}
+
+/** Returns the operation whose letter was clicked, or undefined for a key press or a click beside the letters. */
+function clickedOperation(
+  target: EventTarget,
+  grants: readonly OperationDecision[],
+): AclOperation | undefined {
+  const clicked = target instanceof HTMLElement ? target.dataset.operation : undefined
+  return grants.find(({ operation }) => operation === clicked)?.operation
 }
 
 function grantKind({ isAllowed, acl }: OperationDecision): string {
