@@ -95,5 +95,6 @@ it.each(listSeeds(12))(
     )
     const marks = markRecords(outlines.slice(0, 200), outlines.slice(200))
     expect(marks.flatMap((each, index) => (isMarked(each) ? index : []))).toEqual([badIndex])
+    expect(marks[badIndex]?.differences).toEqual([expect.stringMatching(/is a string; .* is a number\.$/)])
   },
 )

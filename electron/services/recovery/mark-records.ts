@@ -150,7 +150,9 @@ function createFieldComparison(
   return (outline) => {
     const comparison = comparisons.get(kindOf(outline))
     if (outline.fields === null || comparison === undefined) return []
-    return [...new Set([...comparison.compareShape(outline.fields), ...comparison.compareTypes(outline)])]
+    // An optional field is usually missing, so its type is the better description.
+    const differences = [...comparison.compareShape(outline.fields), ...comparison.compareTypes(outline)]
+    return [...new Map(differences.map((text) => [text.slice(0, text.lastIndexOf(';')), text])).values()]
   }
 }
 
