@@ -38,7 +38,7 @@ export function EventsPanel({ events, observedSinceMs, menu }: EventsPanelProps)
         <p className="members-none">
           {observedSinceMs === null
             ? 'No changes recorded yet.'
-            : `No changes since ${formatSince(observedSinceMs, timeZone)}.`}
+            : `No changes seen since ${formatSince(observedSinceMs, timeZone)}.`}
         </p>
       )}
       <ul onKeyDown={onKeyDown}>

@@ -32,7 +32,9 @@ describe('groupEvents', () => {
   })
 
   it('reports no membership change across a gap in the samples', () => {
-    expect(eventTexts(span(0, 10, 'a'), span(20, 30, 'b'), span(30, 40))).toEqual(['Empty since then'])
+    expect(eventTexts(span(0, 10, 'a'), span(20, 30, 'b'), span(30, 40))).toEqual([
+      'No member seen since then',
+    ])
   })
 
   it('gives both ends of a short gap as the time of a change in it', () => {
@@ -65,7 +67,7 @@ describe('groupEvents', () => {
     ]
     const spans = [span(0, 10, 'a'), span(10, 20)]
     expect(groupEvents('billing', spans, [entry, ...irrelevantEntries]).map(({ text }) => text)).toEqual([
-      'Empty since then',
+      'No member seen since then',
       'Reset offsets',
     ])
   })

@@ -51,7 +51,8 @@ function memberEvents(spans: readonly MemberSpan[]): readonly GroupEvent[] {
 }
 
 function emptyText(span: MemberSpan, nextSpan: MemberSpan | undefined): string {
-  if (nextSpan === undefined) return 'Empty since then'
+  // A consumer that crashes at once can join and leave between two samples.
+  if (nextSpan === undefined) return 'No member seen since then'
   const durationMs = (nextSpan.changedAfterMs ?? span.toMs) - span.fromMs
   if (durationMs === 0) return 'Empty'
   const touchesGap =

@@ -40,7 +40,7 @@ export function describeMembers(
   if (last === undefined) return current.trim()
   const time = `${last.changedAfterMs === undefined ? 'at' : 'before'} ${formatTime(last.fromMs)}`
   if (recentCount > 1)
-    return `${current}Its members have changed ${recentCount} times in the last hour, most recently ${time}.`
+    return `${current}Loupe has seen its members change ${recentCount} times in the last hour, most recently ${time}.`
   return `${current}${last.members.length === 0 ? 'Loupe last saw a member leave' : 'Its members last changed'} ${time}.`
 }
 
