@@ -118,7 +118,7 @@ export function WaitingRecords({
       )}
       {isComparing && location && beforeOffset !== null && (
         <CompareDialog
-          before={{ ...location, offset: beforeOffset }}
+          before={{ ...location, offset: beforeOffset, timestampMs: records[index - 1]?.timestampMs }}
           after={location}
           onClose={() => setComparing(false)}
         />
