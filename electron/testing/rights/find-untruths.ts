@@ -23,6 +23,7 @@ const REMARKS = new Set([
   'caveats',
   'stderr',
   'rest',
+  'nextCursor',
 ])
 const FLAGS = new Set(['isPartial', 'isLagPartial', 'unreadCount'])
 /** Fields that describe the call, its connection or the axis of a chart, and not the cluster. */
