@@ -93,7 +93,7 @@ export class BalancerService implements Service {
           moves: [],
           problems: [
             ...plan.problems,
-            `Loupe cannot empty a broker, because it may hold topics that you cannot see. ${hidden}`,
+            `Loupe cannot empty a broker, because it may hold other topics. ${hidden}`,
           ],
         }
       : {

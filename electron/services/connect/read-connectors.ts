@@ -182,12 +182,7 @@ function toConnector(
         : []),
       // A mirror has no task until it finds a topic or a group.
       ...(connectorState === 'RUNNING' && tasks.length === 0 && !config['connector.class']?.includes('Mirror')
-        ? [
-            approximate(
-              'unknown',
-              'The worker reports no task, so the connector may not be transferring any records.',
-            ),
-          ]
+        ? [approximate('unknown', 'The worker reports no task, so the connector may move no records.')]
         : []),
     ]),
   }

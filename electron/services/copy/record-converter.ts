@@ -140,7 +140,7 @@ export class RecordConverter {
       caveats.push(
         approximate(
           'risk',
-          `Some records are older than the retention of ${this.#options.target.topic}, so the broker may delete them at any time. Use the current time to keep them.`,
+          `Some records are older than the retention of ${this.#options.target.topic}, so the broker can delete them at any time. Use the current time to keep them.`,
         ),
       )
     return caveats

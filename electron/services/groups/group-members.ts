@@ -184,9 +184,7 @@ async function findStarts(
   const caveats: Caveat[] = []
   if (partitions.length === 0)
     caveats.push(
-      advice(
-        `The other members of ${input.groupId} own all partitions, so this command receives no records.`,
-      ),
+      advice(`The other members of ${input.groupId} have all partitions, so this command gets no records.`),
     )
   const starts = partitions.map(({ committed, ...place }, index) => {
     const { start, end } = logs[index] ?? {}

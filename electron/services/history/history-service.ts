@@ -300,7 +300,7 @@ function withCaveats(groups: GroupStats[]) {
   if (ids.length === 0) return { groups }
   const names = ids.length > MAX_NAMED_GROUPS ? `${ids.length} groups` : ids.join(', ')
   const hint = groups.length > 1 ? ' Describing a single group reads more of its past.' : ''
-  const message = `Loupe has not read the recent history of ${names}, because of a limit or a failed read, so it may miss a crash loop or a hanging consumer.${hint}`
+  const message = `Loupe has not read the recent past of ${names}, because of a limit or a failed read, so a crash loop or a hang can be missed.${hint}`
   return { groups, caveats: [approximate('limited', message)] }
 }
 

@@ -63,7 +63,7 @@ export function listScanCaveats(
     caveats.push(
       incomplete(
         'limited',
-        `The tail has skipped up to ${countOf(skippedOffsets, 'record')} to keep up with the newest records.`,
+        `The tail has skipped up to ${countOf(skippedOffsets, 'record')} to stay at the newest ones.`,
       ),
     )
   if (unreadableTime !== undefined)
@@ -104,7 +104,7 @@ function describeTruncations(
   const effect =
     rewound.length > 0
       ? `Reading continues at ${places}. Records that were shown from there on may no longer exist, or can come again.`
-      : `Records of ${cut.length === 1 ? 'partition' : 'partitions'} ${formatNames(cut.map(String))} may be missing, or may no longer exist.`
+      : `Records of ${cut.length === 1 ? 'partition' : 'partitions'} ${formatNames(cut.map(String))} can be missing, or no longer exist.`
   return [incomplete('truncated', `${start} ${effect}`)]
 }
 

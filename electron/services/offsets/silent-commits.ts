@@ -57,7 +57,7 @@ export class SilentCommits {
       return [
         approximate(
           'risk',
-          'The group has no members, but its offsets have moved in the last minute. A consumer that assigns partitions itself is running. Stop that consumer first, or it will overwrite the reset.',
+          'The group has no members, but its offsets have moved in the last minute. A consumer that assigns partitions itself is running. Stop it first, or it overwrites the reset.',
         ),
       ]
     return offsetsText === null || hasHadMembers !== false

@@ -19,6 +19,6 @@ export function listTimestampCaveats(
     ? Number(configs['retention.ms'] ?? -1)
     : -1
   if (retentionMs < 0 || Number(timestampMs) >= nowMs - retentionMs) return []
-  const message = `The timestamp is older than the topic's retention of ${formatDuration(retentionMs)}, so the broker may delete the record within minutes.`
+  const message = `The timestamp is older than the topic's retention of ${formatDuration(retentionMs)}, so the broker can delete the record within minutes.`
   return [advice(message, 'risk')]
 }

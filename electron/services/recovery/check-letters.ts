@@ -236,7 +236,7 @@ function describeFindings(
       ({ count, places }) =>
         approximate(
           'unknown',
-          `The newer record of ${count} contains only a placeholder for a large value (${places}). Without the letter, a sink may be missing that value. Take a snapshot of these rows.`,
+          `The newer record of ${count} has only a placeholder for a large value (${places}). Without the letter, a sink can lack that value. Take a snapshot of these rows.`,
         ),
     ),
     ...describe(
@@ -244,7 +244,7 @@ function describeFindings(
       ({ count, places }) =>
         approximate(
           'unknown',
-          `Loupe could not check whether the tombstone after ${count} belongs to it, because the schema is not available (${places}). A deletion is not outdated by its own tombstone.`,
+          `Loupe could not check whether the tombstone after ${count} belongs to it, because it lacks the schema (${places}). A deletion is not outdated by its own tombstone.`,
         ),
     ),
     ...describe(isFollowed('unknown'), (names) =>
@@ -259,7 +259,7 @@ function describeFindings(
     ),
     ...describe(isFollowed('event'), (names) =>
       advice(
-        `${hasNewer(names)} That is normal for events. If a record represents the state of its key, sending the letter overwrites the newer state.`,
+        `${hasNewer(names)} That is normal for events. If a record is the state of its key, sending overwrites the newer state.`,
       ),
     ),
     ...describe(

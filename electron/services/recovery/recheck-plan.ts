@@ -38,7 +38,7 @@ export function recheckPlan({ changes, gaps, places }: Recheck, choices: NewerRe
 
 /** Describes the records that came between the last search and the end of a write. `arrivals` are those of the sent letters. */
 export function describeRace(arrivals: readonly Arrival[], gaps: readonly string[]): Caveat[] {
-  const advise = 'A consumer may have read that record before the letter. Check the state of these keys.'
+  const advise = 'A consumer can have read that record before the letter. Check the state of these keys.'
   return [
     arrivals.length === 0
       ? []

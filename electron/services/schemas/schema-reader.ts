@@ -240,7 +240,7 @@ async function checkDraft(
       ...(respelledVersion
         ? [
             advice(
-              `The schema differs from version ${respelledVersion} only in spelling or order. The registry adds it as a version, unless schema normalization is on.`,
+              `The schema differs from version ${respelledVersion} only in spelling or order. The registry adds it as a version, unless it normalizes schemas.`,
             ),
           ]
         : []),
@@ -299,7 +299,7 @@ async function describeNewSubject(
   const isTypo =
     nearest !== null && editDistance(subject.toLowerCase(), nearest.toLowerCase()) <= MAX_TYPO_CHARACTERS
   const meant = names.find((name) => name === `${subject}-value`) ?? (isTypo ? nearest : null)
-  const message = `The subject ${subject} is new, so there is no earlier version to compare the schema with.`
+  const message = `The subject ${subject} is new, so the schema was compared with nothing.`
   return meant === null ? advice(message) : approximate('assumed', `${message} Did you mean ${meant}?`)
 }
 

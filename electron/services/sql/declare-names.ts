@@ -122,7 +122,7 @@ function joinPath(
 }
 
 function describeUnreachedName(name: string): Caveat {
-  const message = `The value of ${name} is still included in the columns of *, because EXCLUDE, REPLACE and RENAME do not affect nested fields. Select the fields that you need.`
+  const message = `The value of ${name} stays in the columns of *, because EXCLUDE, REPLACE and RENAME do not reach inside them. Select the fields that you need.`
   return approximate('ignored', message)
 }
 

@@ -114,7 +114,7 @@ export function listTypeConflicts(shape: Shape, path: string, names: readonly st
     return [
       approximate(
         'converted',
-        `${path} has too many fields, or names that differ only in case, so its type is JSON. Read its fields with ->>: with dot notation, a text value keeps its quotation marks, so comparisons with it fail.`,
+        `${path} has too many fields, or names that differ only in case, so its type is JSON. Read its fields with ->>: after a dot, a text keeps its quotation marks, and comparisons with it fail.`,
       ),
     ]
   const listNote = `${path} is one value in some records and a list in others, so it is a list in all of them.`

@@ -52,7 +52,7 @@ interface Choice {
 }
 
 const STORED_FORM = advice(
-  'The topic contains this key in a different encoding, such as an earlier version of its schema. The record uses the same bytes.',
+  'The topic has a key in another form, such as an earlier version of its schema. The record gets the same bytes.',
 )
 const NO_VALUE = advice('The topic has no value for the key, so the tombstone deletes nothing.')
 
@@ -168,7 +168,7 @@ export class KeyFollower {
     const hasOtherBytes = isExact && rest.some(({ key }) => key !== target.key)
     warn(
       'several places',
-      `A key is stored in several forms or partitions. The tombstone deletes one value, and another stays in ${where}. ${hasOtherBytes ? 'Send a tombstone for each of these keys, with its exact bytes.' : 'Send it again for each.'}`,
+      `A key is stored in several forms or partitions. The tombstone deletes one value, and another stays in ${where}. ${hasOtherBytes ? 'Send a tombstone with the bytes of each.' : 'Send it again for each.'}`,
     )
   }
 
@@ -182,11 +182,11 @@ export class KeyFollower {
       warn('Loupe could not find a value of a key, so its tombstone may delete nothing.')
     else if (record.key !== key)
       warn(
-        'The tombstone uses the bytes of a different encoding of its key. Loupe could not rule out older values, including values with the bytes that you gave.',
+        'A tombstone gets the bytes of another form of its key. Loupe could not rule out older values, also with the given bytes.',
       )
     else if (plan.placement.partitionCount > 1 || plan.evolvedKeyId !== undefined)
       warn(
-        'A tombstone deletes one value of its key. Loupe could not rule out an older value in another partition or encoding, which would remain.',
+        'A tombstone deletes one value of its key. Loupe could not rule out an older value in another partition or form, which would stay.',
       )
   }
 }

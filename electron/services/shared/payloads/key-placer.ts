@@ -20,12 +20,12 @@ const MIN_BUSY_RECORDS = 20
 const MIN_ODDS = 200
 
 export const KEPT_KEY = advice(
-  'A key that already exists in the topic is written to the same partition.',
+  'A key that the topic already has goes to its partition.',
   'guessed-partitioner',
 )
 const MOVED_KEY = approximate(
   'risk',
-  'An earlier record with the same key is in another partition, so a consumer may read the two records in either order.',
+  'An earlier record with the same key is in another partition, so a consumer can read the two in any order.',
 )
 
 export function planPlacement({ topic, partitionCount, records }: TopicSample): Placement {
@@ -60,7 +60,7 @@ export function planPlacement({ topic, partitionCount, records }: TopicSample): 
 export function describePlacement({ partitioner, reason }: Placement): Caveat | null {
   const fallback = `so new keys go by ${partitioner}, Kafka's default. To be sure, choose the partitioner.`
   if (reason === 'few-keys')
-    return advice(`The topic has too few keys to detect its partitioner, ${fallback}`, 'assumed')
+    return advice(`The topic has too few keys to show its partitioner, ${fallback}`, 'assumed')
   if (reason === 'no-fit')
     return approximate('assumed', `The topic's keys fit no known partitioner, ${fallback}`)
   return reason === 'detected' && partitioner !== 'murmur2'

@@ -97,7 +97,7 @@ export function encodeText(
     report?.(
       approximate(
         'assumed',
-        `The text fits ${first.name} and ${second.name}. Loupe used the first, which was used in the topic more recently.`,
+        `The text fits ${first.name} and ${second.name}. Loupe used the first, which the topic has had more recently.`,
       ),
     )
   const reasons = results.flatMap(({ name, result }) =>

@@ -211,12 +211,12 @@ export function listGuesses(plan: WritePlan, isAutomatic: Readonly<Record<Payloa
 
 const BLIND = approximate(
   'assumed',
-  "The topic's records could not be read, so Loupe cannot detect their format and partitioner.",
+  "The topic's records could not be read, so Loupe cannot follow their format and their partitioner.",
 )
 
 const UNSEARCHED = approximate(
   'unknown',
-  'Loupe has not searched the topic for the key of a tombstone, so a value with different key bytes or in another partition may remain.',
+  'Loupe has not searched the topic for the key of a tombstone, so a value in another form or partition can stay.',
 )
 
 function isAutomatic(input: PayloadInput): input is TextInput {
