@@ -16,8 +16,8 @@ import { askTables } from './previous-release/ask-tables.ts'
 import { listDifferences } from './previous-release/compare-answers.ts'
 import { DIFFERENCES } from './previous-release/differences.ts'
 
-/** Version 0.7.0. */
-const RELEASE = '8f889777'
+/** Version 0.8.0. */
+const RELEASE = '0d20f7b14'
 const OPTIONS = {
   timeout: scaleTimeout(1_200_000),
   ...skipUnless(hasCommit(RELEASE), 'the repository lacks the last release; fetch its whole history'),

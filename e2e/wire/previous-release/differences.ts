@@ -11,18 +11,13 @@ export interface Difference {
 
 export const DIFFERENCES: readonly Difference[] = [
   {
-    lines: /UNPIVOT .* → \.status was 1, and is 0$/,
-    why: 'It refused a short name beside UNPIVOT, which 0.6.0 had answered.',
-    entry: 'A short name runs again beside `PIVOT`, `UNPIVOT` and `COLUMNS`',
+    lines: /list_groups .* → \.json\.groups\[0\]\.verdict was "keepsUp", and is "unknown"$/,
+    why: 'It said that a group keeps up, although only a reset had ever committed its offsets.',
+    entry: 'A group that has never had members is "unknown" instead of "keeps up" or "slow"',
   },
   {
-    lines: /WHERE customerId = customer_id\).* → \.json\.rows was /,
-    why: 'It took `customer_id` for `customerId`, and compared that column with itself.',
-    entry: '`user_id` means `userId` only in Protobuf',
-  },
-  {
-    lines: /SELECT address\.zip_code FROM customers_(?!proto)/,
-    why: 'It answered for a field that the records do not have.',
-    entry: '`user_id` means `userId` only in Protobuf',
+    lines: /topics statistics invoices → \.json\.fields\[\d+\]\.type was "VARCHAR", and is "VARCHAR\[\]"$/,
+    why: 'It called a field text that is a list in some records.',
+    entry: '`topics statistics` reports the type of such a field as a list',
   },
 ]
