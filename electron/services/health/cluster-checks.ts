@@ -42,7 +42,9 @@ export async function findMissingController(
     const startedAtMs = clock.monotonicMs()
     // The check of the brokers reports a cluster that does not answer at all.
     if ((await client.metadata({ signal, topics: [], fresh: true }).catch(() => null)) === null) return []
-    const isLinkFine = clock.monotonicMs() - startedAtMs < timeoutMs / 2 + 2 * (client.link?.roundTripMs ?? 0)
+    // A local cluster has no link that could fail, and its metadata request can wait behind the unanswered one.
+    const { link } = client
+    const isLinkFine = !link || clock.monotonicMs() - startedAtMs < timeoutMs / 2 + 2 * link.roundTripMs
     await client.waitForBrokerChecks(signal)
     isProven = isLinkFine && client.silentBrokers.length === silentCount
   }
