@@ -44,7 +44,8 @@ export async function findMissingController(
     if ((await client.metadata({ signal, topics: [], fresh: true }).catch(() => null)) === null) return []
     // A local cluster has no link that could fail, and its metadata request can wait behind the unanswered one.
     const { link } = client
-    const isLinkFine = !link || clock.monotonicMs() - startedAtMs < timeoutMs / 2 + 2 * link.roundTripMs
+    const isLinkFine =
+      !link || clock.monotonicMs() - startedAtMs < timeoutMs / 2 + 2 * (link.roundTripMs ?? 0)
     await client.waitForBrokerChecks(signal)
     isProven = isLinkFine && client.silentBrokers.length === silentCount
   }
