@@ -69,7 +69,17 @@ export function StuckTab({ detail, onMoved }: StuckTabProps) {
     )
   const isUnplaced = detail.members.length === 0 && detail.partitions.length === 0
   const verdict = data?.groups[0]?.verdict
-  const verdictText = verdict && !hasMovedOn(data?.partitions ?? [], detail) && describeVerdict(verdict)
+  const isUnknown = (verdict?.kind ?? 'unknown') === 'unknown'
+  // The verdict on a group that nobody runs stays unknown, but nothing can be stuck at the end of the log.
+  const isAtEnd =
+    detail.partitions.length > 0 &&
+    detail.partitions.every(
+      ({ committedOffset, endOffset }) => endOffset !== null && committedOffset === endOffset,
+    )
+  const verdictText =
+    isUnknown && isAtEnd
+      ? 'No records are waiting.'
+      : verdict && !hasMovedOn(data?.partitions ?? [], detail) && describeVerdict(verdict)
   const currentRows = listStuckRows(data?.partitions ?? [], detail)
   // The user expects the skipped record to go, also under the pointer.
   const isSkipped = ({ position, isOutdated }: StuckRow) =>
@@ -105,7 +115,7 @@ export function StuckTab({ detail, onMoved }: StuckTabProps) {
           title={
             unknownCount > 0
               ? 'No other partition is stuck'
-              : (verdict?.kind ?? 'unknown') === 'unknown'
+              : isUnknown && !isAtEnd
                 ? 'Watching the commits…'
                 : 'No partition is stuck'
           }
