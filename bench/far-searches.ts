@@ -65,7 +65,11 @@ export async function measureFarSearches(client: AppClient, folder: string): Pro
   }
 }
 
-export async function startFarCluster(resources: AsyncDisposableStack): Promise<FarCluster> {
+/** `overrides` are broker configs. `ports` are those of the brokers behind the link, in the order of their ids. */
+export async function startFarCluster(
+  resources: AsyncDisposableStack,
+  overrides: Readonly<Record<string, string | number>> = {},
+): Promise<FarCluster & { readonly ports: readonly number[] }> {
   reportProgress('starting Apache Kafka')
   const [controller = '', ...addresses] = await findFreeAddresses(7)
   const [near, far] = [addresses.slice(0, 3), addresses.slice(3)]
@@ -82,6 +86,7 @@ export async function startFarCluster(resources: AsyncDisposableStack): Promise<
       'listener.security.protocol.map': 'NEAR:PLAINTEXT,FAR:PLAINTEXT,CONTROLLER:PLAINTEXT',
       'offsets.topic.num.partitions': 3,
       'log.index.size.max.bytes': 64 * KIB,
+      ...overrides,
     }
     resources.defer(await startApacheBroker(configs, address))
   })
@@ -90,7 +95,7 @@ export async function startFarCluster(resources: AsyncDisposableStack): Promise<
   resources.defer(() => owner.close())
   const link = await startFarLink(farPorts, VPN)
   resources.defer(() => link.close())
-  return { owner, link }
+  return { owner, link, ports: farPorts }
 }
 
 const shipmentAt = (index: number) => toShipment(drawFacts(index, 0))

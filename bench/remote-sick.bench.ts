@@ -58,7 +58,6 @@ export function run(): Promise<readonly Metric[] | null> {
   return measureInApp(async (page, _, appFolder) => {
     const resources = new AsyncDisposableStack()
     try {
-      reportProgress('starting Apache Kafka')
       const { link, ports } = await startSickKafka(resources)
       const { client } = resources.adopt(await openBackend(appFolder, 'read'), (each) => void each.close())
       const connectionId = await saveConnection(client, 'Far', { ...link, addresses: {} }, USER)

@@ -1,9 +1,8 @@
 /** Three brokers of Apache Kafka behind a VPN, with SCRAM, a login that may only read its team's topics, and transactions. */
-import { KafkaClient, systemRuntime } from '#broker'
+import type { KafkaClient } from '#broker'
 import { throwFirstError } from '#broker/client/failures'
-import { findFreeAddresses, startApacheBroker } from '../electron/testing/rights/apache-listeners.ts'
 import { grant } from '../electron/testing/rights/shared-cluster.ts'
-import { FAR_HOST, startFarLink, VPN } from './far-link.ts'
+import { startFarCluster } from './far-searches.ts'
 
 export const TOPIC = 'prod.eu-west-1.checkout.customer-order-placed.v1'
 export const USER = 'checkout-reader'
@@ -16,41 +15,23 @@ const PARTITION_COUNT = 12
 const ABORTED_COUNT = 600
 
 export async function startSickKafka(resources: AsyncDisposableStack) {
-  const [controller = '', ...addresses] = await findFreeAddresses(7)
-  const [near, far] = [addresses.slice(0, 3), addresses.slice(3)]
-  const ports = far.map((address) => Number(address.split(':')[1]))
-  const starts = near.map(async (address, index) => {
-    const configs = {
-      'node.id': index + 1,
-      'process.roles': index === 0 ? 'broker,controller' : 'broker',
-      'controller.quorum.voters': `1@${controller}`,
-      'controller.listener.names': 'CONTROLLER',
-      'inter.broker.listener.name': 'NEAR',
-      listeners: `NEAR://${address},FAR://${far[index]}${index === 0 ? `,CONTROLLER://${controller}` : ''}`,
-      'advertised.listeners': `NEAR://${address},FAR://${FAR_HOST}:${ports[index]}`,
-      'listener.security.protocol.map': 'NEAR:PLAINTEXT,FAR:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT',
-      'sasl.enabled.mechanisms': 'SCRAM-SHA-256',
-      'listener.name.far.scram-sha-256.sasl.jaas.config':
-        'org.apache.kafka.common.security.scram.ScramLoginModule required;',
-      'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
-      'super.users': 'User:ANONYMOUS',
-      'offsets.topic.num.partitions': 6,
-      'transaction.state.log.num.partitions': 2,
-    }
-    resources.defer(await startApacheBroker(configs, address))
+  const { owner, link, ports } = await startFarCluster(resources, {
+    'listener.security.protocol.map': 'NEAR:PLAINTEXT,FAR:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT',
+    'sasl.enabled.mechanisms': 'SCRAM-SHA-256',
+    'listener.name.far.scram-sha-256.sasl.jaas.config':
+      'org.apache.kafka.common.security.scram.ScramLoginModule required;',
+    'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
+    'super.users': 'User:ANONYMOUS',
+    'offsets.topic.num.partitions': 6,
+    'transaction.state.log.num.partitions': 2,
   })
-  await Promise.all(starts)
-  const owner = new KafkaClient({ bootstrapServers: near, clientId: 'bench', runtime: systemRuntime })
-  resources.defer(() => owner.close())
-  const link = await startFarLink(ports, VPN)
-  resources.defer(() => link.close())
   await grant(owner, USER, [
     ['ALLOW', 'READ', 'TOPIC', 'prod.'],
     ['ALLOW', 'DESCRIBE_CONFIGS', 'TOPIC', 'prod.'],
     ['ALLOW', 'READ', 'GROUP', 'prod.'],
   ])
   await fill(owner)
-  return { owner, link, ports, near }
+  return { link, ports }
 }
 
 async function fill(owner: KafkaClient): Promise<void> {
