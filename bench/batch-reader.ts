@@ -3,9 +3,8 @@
  * MiB per fetch.
  */
 import { KafkaClient, systemRuntime } from '#broker'
+import { MIB } from '#broker/base/units'
 import { splitBatches } from '#broker/wire/record-batch'
-
-const MIB = 1_048_576
 
 const [bootstrap = '', topic = ''] = process.argv.slice(2)
 const client = new KafkaClient({

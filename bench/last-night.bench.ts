@@ -6,6 +6,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { KafkaClient, systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
+import { DAY_MS } from '#broker/base/units'
 import { openBackend } from '../electron/cli/connection/backend.ts'
 import { createCommandFixture } from '../electron/testing/command-fixture.ts'
 import { findFreeAddresses, startApacheBroker } from '../electron/testing/rights/apache-listeners.ts'
@@ -17,7 +18,6 @@ import { reportProgress } from './progress.ts'
 const PARTITION_COUNT = 12
 const GROUP_ID = 'billing'
 const WORK_SECONDS = 180
-const DAY_MS = 86_400_000
 /** The verdict calls a member that commits nothing stuck after 110 s. */
 const HANG_SECONDS = 130
 

@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { Int64 } from '../base/int64.ts'
+import { DAY_MS } from '../base/units.ts'
 import { GroupFixture, responseErrorName } from '../testing/group-fixture.ts'
 import { OFFSETS_TOPIC } from './offsets-topic.ts'
-
-const DAY_MS = 86_400_000
 
 describe('committed offsets', () => {
   it('can be committed with metadata by a client that is not a member', async () => {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { LogConfig } from '../base/log-config.ts'
+import { DAY_MS } from '../base/units.ts'
 import {
   appendKeyed,
   COMPACTED_LOG_CONFIG,
@@ -12,7 +13,6 @@ import { append, encodeTestBatch, openTestLog, readAll, TEST_LOG_DIRECTORY } fro
 import type { PartitionLog } from './partition-log.ts'
 
 const BASE_TIMESTAMP_MS = 1_700_000_000_000
-const DAY_MS = 86_400_000
 
 function openCompactedLog(config: Partial<LogConfig> = {}) {
   return openTestLog({ config: { ...COMPACTED_LOG_CONFIG, ...config } })

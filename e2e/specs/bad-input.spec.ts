@@ -5,6 +5,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
+import { MIB } from '#broker/base/units'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
@@ -14,8 +15,6 @@ import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial', timeout: scaleTimeout(60_000) })
 test.use({ brokerCount: 3 })
-
-const MIB = 1024 * 1024
 
 const recordGrid = (page: Page, topic: string) => page.getByRole('grid', { name: `Records of ${topic}` })
 

@@ -3,6 +3,7 @@ import { execFile } from 'node:child_process'
 import fs from 'node:fs'
 import { promisify } from 'node:util'
 import type { Page } from '@playwright/test'
+import { HOUR_MS } from '#broker/base/units'
 import { commandScript } from '../../electron/testing/command-script.ts'
 import { expect, test } from '../fixtures.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
@@ -14,7 +15,6 @@ import { goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 test.describe.configure({ mode: 'serial' })
 
 const NAMES = Array.from({ length: 200 }, (_, index) => `shelf${String(index).padStart(3, '0')}`)
-const HOUR_MS = 3_600_000
 let bootstrap = ''
 
 /** The cells of these lists contain no commas or quotes. */

@@ -4,6 +4,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
+import { DAY_MS } from '#broker/base/units'
 import { listMessages } from '#contract/caveat'
 import type { ClusterChange } from '#contract/changes'
 import { toReviewedChange } from '#contract/logic/changes/change-batches'
@@ -14,7 +15,6 @@ import { type RunningCluster, startCluster } from '../library.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import { toResource } from '../testing/plans/random-files.ts'
 
-const DAY_MS = 86_400_000
 const folder = createCommandFixture()
 let cluster: RunningCluster
 let backend: Awaited<ReturnType<typeof startOwnServices>>

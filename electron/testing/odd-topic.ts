@@ -8,8 +8,8 @@ import { crc32 } from 'node:zlib'
 import kafkajs from 'kafkajs'
 import { deferred } from '#broker/base/deferred'
 import type { Random } from '#broker/base/random'
+import { HOUR_MS } from '#broker/base/units'
 
-export const HOUR_MS = 3_600_000
 /** The clocks of Europe go back three hours later, and those of New York a week later. */
 export const START_MS = Date.parse('2025-10-25T22:00:00Z')
 export const KEYS = Array.from({ length: 12 }, (_, index) => `client-${index}`)

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { HOUR_MS } from '#broker/base/units'
 import { dayBounds, formatDate } from './format-time.ts'
-
-const HOUR_MS = 3_600_000
 
 describe('dayBounds', () => {
   it('returns the range from midnight (inclusive) to the next midnight (exclusive)', () => {

@@ -1,8 +1,8 @@
 /** Formats values as Java's `toString` does. StringConverter, the file sink and several transforms produce this text. */
+
+import { DAY_MS } from '../../base/units.ts'
 import { shortestFloat } from '../shortest-float.ts'
 import { isArray, isMap, LOGICAL_NAMES, type Schema, Struct, type Value } from './schema.ts'
-
-const DAY_MS = 86_400_000
 
 /** Formats like `Double.toString` or `Float.toString`: `1.0`, `1.0E21`, `NaN`. */
 export function formatJavaFloat(value: number, isFloat32 = false): string {

@@ -1,6 +1,7 @@
 /** Writes Connect's structs as Protobuf messages. Fields are numbered in their order. */
 import protobuf from 'protobufjs'
 import { fieldsOf } from '../../base/objects.ts'
+import { DAY_MS } from '../../base/units.ts'
 import { encodeMessageIndexes } from '../protobuf/message-indexes.ts'
 import { parseProtoFile } from '../protobuf/parse-protobuf.ts'
 import { Decimal } from '../values/decimal.ts'
@@ -18,8 +19,6 @@ import {
   type Value,
 } from './schema.ts'
 import { refuseValue, type SchemaFormat } from './schema-format.ts'
-
-const DAY_MS = 86_400_000
 
 /** The format. */
 export const protobufFormat: SchemaFormat = {

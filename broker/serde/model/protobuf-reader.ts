@@ -3,6 +3,7 @@
 import protobuf from 'protobufjs'
 import { toInt64 } from '../../base/int64.ts'
 import { fieldsOf } from '../../base/objects.ts'
+import { DAY_MS } from '../../base/units.ts'
 import { readFieldParameters } from '../protobuf/field-parameters.ts'
 import { readMessageType } from '../protobuf/message-indexes.ts'
 import { parseProtoFile } from '../protobuf/parse-protobuf.ts'
@@ -18,8 +19,6 @@ import {
   UINT64_SCHEMA,
   type Value,
 } from './schema.ts'
-
-const DAY_MS = 86_400_000
 
 /** `read` gets what protobufjs has decoded. */
 interface Reader {

@@ -1,7 +1,7 @@
 /** Days and times in the Gregorian calendar. */
 import { quoteValue } from '../../base/quoted-text.ts'
+import { DAY_MS } from '../../base/units.ts'
 import { DataError } from '../model/data-error.ts'
-import { DAY_MS } from './time-zone.ts'
 
 /** Returns the days since 1970, or NaN if the date does not exist. */
 export function toEpochDay(year: number, month: number, day: number): number {

@@ -1,10 +1,11 @@
 /** The patterns of Java's DateTimeFormatter and SimpleDateFormat, in English. Parsing ignores case, and takes missing fields from 1970-01-01. */
 
 import { quoteValue } from '../../base/quoted-text.ts'
+import { DAY_MS } from '../../base/units.ts'
 import { toInstantMs } from '../../base/zone-offset.ts'
 import { DataError } from '../model/data-error.ts'
 import { toDate, toEpochDay, toTimeOfDay } from './calendar.ts'
-import { DAY_MS, findTimeZoneByText, type TimeZone, UTC } from './time-zone.ts'
+import { findTimeZoneByText, type TimeZone, UTC } from './time-zone.ts'
 
 const MONTHS = 'January February March April May June July August September October November December'.split(
   ' ',

@@ -3,8 +3,6 @@ import { quoteValue } from '../../base/quoted-text.ts'
 import { createOffsetRule, type OffsetRule } from '../../base/zone-offset.ts'
 import { DataError } from '../model/data-error.ts'
 
-/** The milliseconds of a day. */
-export const DAY_MS = 86_400_000
 const MAX_CACHED_ZONES = 1_000
 
 /** The offsets of abbreviations, in hours. */

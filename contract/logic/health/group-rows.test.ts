@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
+import { HOUR_MS } from '#broker/base/units'
 import { exactFigure } from '../../figure.ts'
 import type { VerdictKind } from '../../verdict.ts'
 import { createRowRule, findSharedLines, rankRow } from './group-rows.ts'
 
-const HOUR_MS = 3_600_000
 const NOW_MS = 100 * HOUR_MS
 const SEEN = { stoppedAtMs: NOW_MS - HOUR_MS }
 const CONSOLE = { groupId: 'console-consumer-48211' }

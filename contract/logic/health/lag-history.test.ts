@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
+import { MINUTE_MS } from '#broker/base/units'
 import { absenceText, findAbsence, findLagStart } from './lag-history.ts'
 
-const MINUTE_MS = 60_000
 const RANGE = { fromMs: 0, toMs: 60 * MINUTE_MS }
 
 const toPoints = (lags: readonly (number | null)[]) =>

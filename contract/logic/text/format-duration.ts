@@ -1,7 +1,4 @@
-const SECOND_MS = 1_000
-const MINUTE_MS = 60 * SECOND_MS
-const HOUR_MS = 60 * MINUTE_MS
-const DAY_MS = 24 * HOUR_MS
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '#broker/base/units'
 
 /** Formats `252000` as `4 min 12 s`. Shows the two largest units. Durations below a second are in `ms`. */
 export function formatDuration(ms: number): string {

@@ -1,6 +1,7 @@
 /** The fixed questions. */
 
-const DAY_MS = 86_400_000
+import { DAY_MS } from '#broker/base/units'
+
 /** The start of yesterday. A broker refuses a record that is over an hour ahead, and retention deletes an old one. */
 export const START_MS = (Math.floor(Date.now() / DAY_MS) - 1) * DAY_MS
 /** A time between the records. */

@@ -3,6 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { z } from 'zod'
 import { countOf } from '#broker/base/count-of'
+import { MIB } from '#broker/base/units'
 import {
   BalanceRequest,
   type BalanceRun,
@@ -28,7 +29,6 @@ import { printObject, printRows } from '../terminal/output.ts'
 import { readUserFile } from '../terminal/read-input.ts'
 import { EXIT_CODES } from '../terminal/terminal.ts'
 
-const MIB = 2 ** 20
 const INTERRUPTED_ADVICE =
   'The current wave continues and remains throttled. Run `loupe balancer resume` or `loupe balancer cancel`.'
 const POLL_MS = 500

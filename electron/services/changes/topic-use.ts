@@ -1,6 +1,7 @@
 /** Finds the signs that topics are in use: groups that read them, and recent records. */
 import type { TopicMetadata } from '#broker'
 import { type Bounded, bounded, unpack } from '#broker/base/bounded'
+import { DAY_MS } from '#broker/base/units'
 import { formatInteger } from '#contract/logic/text/format-number'
 import type { ChangeContext } from '../shared/changes/change-handler.ts'
 import { abortAfter } from '../shared/cluster/link.ts'
@@ -10,7 +11,6 @@ import { findTopicOwner, formatOwner } from '../shared/owners/owners.ts'
 import { formatNames } from '../shared/runtime/sentence.ts'
 
 const MAX_GROUPS = 1_000
-const DAY_MS = 86_400_000
 const UNREAD_GROUPS = 'not all groups can be read'
 
 /** Reads the first `MAX_GROUPS` groups with their offsets. A failure gives no group. The gap is a clause, not a sentence. */

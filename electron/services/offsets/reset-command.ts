@@ -1,10 +1,9 @@
 /** Builds the Kafka CLI command that is equivalent to an offset reset plan. */
 import { groupBy } from '#broker/base/group-by'
+import { SECOND_MS } from '#broker/base/units'
 import type { PlannedOffset, ResetStrategy } from '#contract/offsets'
 import { type ClusterAddress, formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
 import type { GroupState } from '../shared/offsets/group-positions.ts'
-
-const SECOND_MS = 1_000
 
 /** The file name that is passed to `--from-file`. */
 export const OFFSETS_FILE = 'offsets.csv'

@@ -8,6 +8,7 @@ import fs from 'node:fs/promises'
 import path from 'node:path'
 import type { Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
+import { GIB } from '#broker/base/units'
 import type { AppServices } from '#contract'
 import { approximate, type Caveat, mergeCaveats, withSubject } from '#contract/caveat'
 import type { CallContext } from '#contract/define'
@@ -59,7 +60,6 @@ import { RunHistory } from './run-history.ts'
 import { withSqlErrors } from './sql-errors.ts'
 import { SIZE_COLUMN_PATTERN } from './topic-content.ts'
 
-const GIB = 1024 ** 3
 const DEFAULT_LIMITS: SqlLimits = {
   memoryBytes: GIB,
   diskBytes: 16 * GIB,

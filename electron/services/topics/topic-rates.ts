@@ -6,11 +6,10 @@
 
 import type { KafkaClient } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
+import { HOUR_MS } from '#broker/base/units'
 import { RATE_POINTS, type TopicRates } from '#contract/topics'
 import { withFollowers } from '../shared/cluster/followers.ts'
 import { LATEST, STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
-
-const HOUR_MS = 3_600_000
 
 /** Maximum number of partitions to read for each topic. The other partitions are assumed to have the same rate. */
 const MAX_SAMPLED_PARTITIONS = 4

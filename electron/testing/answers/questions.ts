@@ -1,5 +1,6 @@
 /** The questions that have more than one place to ask them, and how each place is asked. */
 
+import { DAY_MS } from '#broker/base/units'
 import type { AppClient } from '#contract'
 import { type Caveat, incomplete } from '#contract/caveat'
 import type { ClusterChange } from '#contract/changes'
@@ -32,7 +33,6 @@ export interface Question {
 const TOPIC = 'team.audit'
 const GROUP = 'team.reports'
 export const SCHEMA = '{"type":"record","name":"Order","fields":[{"name":"id","type":"string"}]}'
-const DAY_MS = 86_400_000
 
 const pick =
   (list: string, ...fields: string[]): ToRows =>

@@ -1,6 +1,7 @@
 import { useDocumentVisibility } from '@mantine/hooks'
 import { useMutation } from '@tanstack/react-query'
 import { ArrowDownUp, Plug, Unplug } from 'lucide-react'
+import { MINUTE_MS } from '#broker/base/units'
 import type { ConnectionProfile } from '#contract/connections'
 import { formatBytes } from '#contract/logic/text/format-bytes'
 import { formatDuration } from '#contract/logic/text/format-duration'
@@ -18,7 +19,6 @@ import { PlainTable } from '../../ui/plain-table.tsx'
 import { PopoverButton } from '../../ui/popover-button.tsx'
 import { Switch } from '../../ui/text-field.tsx'
 
-const MINUTE_MS = 60_000
 /** From this size on, the status bar counts the records of the last minute, so that any page that waits for them shows progress. */
 const MIN_SHOWN_RECORD_BYTES = 4 * 1_024 * 1_024
 

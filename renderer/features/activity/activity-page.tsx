@@ -1,5 +1,6 @@
 import { useDebouncedValue } from '@mantine/hooks'
 import { useCallback, useRef, useState } from 'react'
+import { DAY_MS } from '#broker/base/units'
 import { ActivityFilter } from '#contract/activity'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -23,7 +24,6 @@ import { EntryInspector } from './entry-inspector.tsx'
 import { JobRows } from './job-rows.tsx'
 import './activity.css'
 
-const DAY_MS = 86_400_000
 /** The search is debounced by this delay, because each search reads the whole activity log. */
 const SEARCH_DEBOUNCE_MS = 150
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
+import { MINUTE_MS } from '#broker/base/units'
 import type { ActivityEntry } from '#contract/activity'
 import type { MemberSpan } from '#contract/history'
 import { ConnectionId } from '#contract/values'
 import { groupEvents } from './group-events.ts'
 
-const MINUTE_MS = 60_000
 const span = (fromMinute: number, toMinute: number, ...clientIds: string[]): MemberSpan => ({
   fromMs: fromMinute * MINUTE_MS,
   toMs: toMinute * MINUTE_MS,

@@ -1,12 +1,9 @@
 import { useMemo, useState } from 'react'
 import { z } from 'zod'
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '#broker/base/units'
 import { nowMs } from '../../lib/now.ts'
 import { usePageState } from '../../navigation/page-state.ts'
 import type { TimeRange } from '../../ui/charts/time-series.ts'
-
-const MINUTE_MS = 60_000
-const HOUR_MS = 60 * MINUTE_MS
-const DAY_MS = 24 * HOUR_MS
 
 export const TIME_SPAN_OPTIONS = [
   [5 * MINUTE_MS, '5 minutes'],

@@ -1,5 +1,6 @@
 /** The settings that the user has entered for an offset reset (the draft). They are saved in the tab's state. */
 import { z } from 'zod'
+import { HOUR_MS, SECOND_MS } from '#broker/base/units'
 import { Condition, conditionText } from '#contract/logic/filter/condition'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { formatInteger } from '#contract/logic/text/format-number'
@@ -13,9 +14,6 @@ import {
   zoneLabel,
 } from '../../lib/format-time.ts'
 import { buildMatchStrategy, type MatchContext } from './match-strategy.ts'
-
-const HOUR_MS = 3_600_000
-const SECOND_MS = 1_000
 
 export const StrategyName = z.enum([
   'earliest',

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
+import { MINUTE_MS } from '#broker/base/units'
 import { fitWindow, pxToTime, snapTime, timeToPx, windowForRange } from './time-axis.ts'
 
-const MINUTE_MS = 60_000
 const axis = { fromMs: 1_000_000, toMs: 2_000_000, widthPx: 500 }
 
 describe('timeToPx and pxToTime', () => {

@@ -1,5 +1,6 @@
 /** The time axis that all partition timelines on the offset reset page share. */
 import { z } from 'zod'
+import { HOUR_MS, MINUTE_MS } from '#broker/base/units'
 
 export interface TimeWindow {
   readonly fromMs: number
@@ -13,9 +14,6 @@ export interface TimeAxis extends TimeWindow {
 /** The range of the axis that the user has chosen. */
 export const AxisRange = z.enum(['fit', '6h', '24h', 'all'])
 export type AxisRange = z.infer<typeof AxisRange>
-
-const MINUTE_MS = 60_000
-const HOUR_MS = 60 * MINUTE_MS
 
 /** Margin before the earliest offset marker, as a fraction of the time from that marker to the end of the axis. */
 const MARGIN_BEFORE_FRACTION = 0.35

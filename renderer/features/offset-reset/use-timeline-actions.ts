@@ -1,5 +1,6 @@
 /** Pointer and keyboard handlers that move the offset markers on the offset reset page. */
 import { type KeyboardEvent, type PointerEvent, type RefObject, useEffect, useMemo, useRef } from 'react'
+import { MINUTE_MS } from '#broker/base/units'
 import type { PlannedOffset } from '#contract/offsets'
 import {
   type PartitionId,
@@ -14,7 +15,6 @@ import { adjacentPartition, stepOffset } from './row-markers.ts'
 import { pxToTime, snapTime, type TimeAxis } from './time-axis.ts'
 import type { AxisWindow, Timelines } from './use-timelines.ts'
 
-const MINUTE_MS = 60_000
 /** Number of minutes that an arrow key moves a marker while Shift is held. */
 const LARGE_STEP_MINUTES = 10
 /**

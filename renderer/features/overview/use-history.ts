@@ -2,6 +2,7 @@
 
 import { queryOptions, useQueries, useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
+import { HOUR_MS } from '#broker/base/units'
 import type { AppClient } from '#contract'
 import { type GroupStats, MAX_HISTORY_TOPICS } from '#contract/history'
 import type { LagHistory } from '#contract/logic/health/attention'
@@ -17,7 +18,6 @@ import { fitRange } from './fit-range.ts'
 
 export type ClusterPoint = Awaited<ReturnType<AppClient['history']['cluster']>>[number]
 
-const HOUR_MS = 3_600_000
 const SAMPLE_INTERVAL_MS = 10_000
 /** The refresh interval until the first rates exist. */
 const FIRST_VALUES_INTERVAL_MS = 1_000

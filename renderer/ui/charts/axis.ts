@@ -1,4 +1,6 @@
 /** Calculates round tick values for the time axis and the value axis of a chart. */
+
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '#broker/base/units'
 import { formatCompact } from '#contract/logic/text/format-number'
 import { formatDate, formatTimeOfDay, type TimeZone, toWallClockMs } from '../../lib/format-time.ts'
 import type { Series, TimeRange } from './time-series.ts'
@@ -7,11 +9,6 @@ import type { Series, TimeRange } from './time-series.ts'
 export const VALUE_AXIS_WIDTH = 84
 export const TIME_AXIS_HEIGHT = 18
 export const PLOT_TOP = 7
-
-const SECOND_MS = 1_000
-const MINUTE_MS = 60 * SECOND_MS
-const HOUR_MS = 60 * MINUTE_MS
-const DAY_MS = 24 * HOUR_MS
 
 const TIME_STEPS_MS = [
   ...[1, 10, 100].flatMap((ms) => [ms, 2 * ms, 5 * ms]),

@@ -2,6 +2,7 @@
 
 import { type Int64, toInt64 } from '../../../base/int64.ts'
 import { quoteValue, setQuotedField } from '../../../base/quoted-text.ts'
+import { DAY_MS } from '../../../base/units.ts'
 import { CONNECT_TIME_TYPES } from '../../../serde/model/connect-types.ts'
 import { DataError } from '../../../serde/model/data-error.ts'
 import { formatJavaFloat, formatJavaText, toTimeMs } from '../../../serde/model/java-text.ts'
@@ -36,7 +37,6 @@ import {
   structData,
 } from './transform-parts.ts'
 
-const DAY_MS = 86_400_000
 const CAST_TYPES = ['int8', 'int16', 'int32', 'int64', 'float32', 'float64', 'boolean', 'string'] as const
 
 /** Changes one value, and the schema that goes with it. `value` never receives null. */

@@ -1,10 +1,11 @@
 /** The functions for dates and times. Without a zone they use UTC, so that a query gives the same result on every machine. */
 
 import type { Int64 } from '../../../base/int64.ts'
+import { DAY_MS } from '../../../base/units.ts'
 import { toInstantMs } from '../../../base/zone-offset.ts'
 import { toTimeOfDay } from '../../../serde/values/calendar.ts'
 import { compileTimePattern } from '../../../serde/values/time-pattern.ts'
-import { DAY_MS, findTimeZone, UTC } from '../../../serde/values/time-zone.ts'
+import { findTimeZone, UTC } from '../../../serde/values/time-zone.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { cachePatterns } from './cache-patterns.ts'
 import { defineScalars, strict } from './define.ts'

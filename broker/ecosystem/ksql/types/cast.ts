@@ -1,8 +1,8 @@
 /** Conversions between types. */
 import { type Int64, toInt64 } from '../../../base/int64.ts'
+import { DAY_MS } from '../../../base/units.ts'
 import { toTimeOfDay } from '../../../serde/values/calendar.ts'
 import { decimalToDouble, shiftDecimal } from '../../../serde/values/decimal.ts'
-import { DAY_MS } from '../../../serde/values/time-zone.ts'
 import { checkPrecision, digitsOf, fitDecimal, parseDecimal, widenDigits } from './decimal.ts'
 import { BIGINT, DOUBLE, isNumeric, isSameType, type SqlType, type SqlValue } from './sql-type.ts'
 import { isTimeKind, parseTimeText } from './time-text.ts'

@@ -1,9 +1,10 @@
 /** Dates, times and timestamps as ISO 8601 text. */
 
 import { quoteValue } from '../../../base/quoted-text.ts'
+import { DAY_MS } from '../../../base/units.ts'
 import { toInstantMs } from '../../../base/zone-offset.ts'
 import { toDate, toEpochDay } from '../../../serde/values/calendar.ts'
-import { DAY_MS, findTimeZone } from '../../../serde/values/time-zone.ts'
+import { findTimeZone } from '../../../serde/values/time-zone.ts'
 import { KsqlError } from './ksql-error.ts'
 import { withKsqlErrors } from './with-ksql-errors.ts'
 

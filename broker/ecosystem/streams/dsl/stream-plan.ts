@@ -1,4 +1,6 @@
 /** A stream while the topology is built, and the joins that start from a stream. */
+
+import { DAY_MS } from '../../../base/units.ts'
 import { type JoinSideSpec, joinStreams } from '../operators/stream-join.ts'
 import type { Serde } from '../serdes/serde.ts'
 import { serdes } from '../serdes/serdes.ts'
@@ -9,8 +11,6 @@ import { type Graph, internalSerde, invalidTopology, requireInteger } from './gr
 import type { RepartitionOptions, StreamJoinOptions } from './options.ts'
 import type { Lookup } from './table-plan.ts'
 import type { JoinType } from './table-steps.ts'
-
-const DAY_MS = 24 * 60 * 60 * 1_000
 
 /** A stream in a graph. The serdes are null if unknown. */
 export interface StreamPlan {

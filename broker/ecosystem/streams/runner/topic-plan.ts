@@ -1,6 +1,6 @@
 /** Finds the partition counts of all topics of an application, and creates its internal topics. */
 import { delay } from '../../../base/clock.ts'
-import { MIB } from '../../../base/units.ts'
+import { DAY_MS, MIB } from '../../../base/units.ts'
 import type { TopicMetadata, TopicPartition } from '../../../client/index.ts'
 import type { StoreSpec } from '../state/state-store.ts'
 import { StreamsError } from '../streams-error.ts'
@@ -10,7 +10,6 @@ import type { Subtopology, TopologyLayout } from '../topology.ts'
 import type { RunContext } from './runner-types.ts'
 import { readDefaultTimeLimits, readWriteLimits, type TimeLimits, type WriteLimits } from './write-limits.ts'
 
-const DAY_MS = 24 * 60 * 60 * 1_000
 /** A broker can take a moment to learn of a new topic. */
 const MAX_LOOKUP_ATTEMPTS = 10
 const LOOKUP_RETRY_DELAY_MS = 200

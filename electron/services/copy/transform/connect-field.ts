@@ -3,6 +3,7 @@
 import { fieldsOf } from '#broker/base/objects'
 import type { ValueView } from '#broker/base/paths/value-view'
 import { isUnavailableJson, UNAVAILABLE_PARAMETER } from '#broker/base/unavailable-value'
+import { DAY_MS } from '#broker/base/units'
 import {
   CONNECT_TIME_TYPES,
   DECIMAL_NAME,
@@ -12,8 +13,6 @@ import {
 import { isJson } from '#broker/serde/text-decoder'
 
 export const UUID_NAME = 'io.debezium.data.Uuid'
-
-const DAY_MS = 86_400_000
 
 /** The first integer that a type cannot hold. JsonConverter would silently cut such a number. */
 const INTEGER_LIMITS: Readonly<Record<string, number>> = { int8: 2 ** 7, int16: 2 ** 15, int32: 2 ** 31 }

@@ -1,7 +1,7 @@
+import { MIB } from '#broker/base/units'
 import { MAX_WAVE_REPLICAS, type Pace } from '#contract/balancer'
 import { NumberField } from '../../../ui/text-field.tsx'
 
-const MIB = 2 ** 20
 const MAX_MIB_PER_SECOND = 1_000_000
 
 export function PaceFields({

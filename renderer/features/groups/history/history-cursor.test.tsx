@@ -1,10 +1,10 @@
 import { describe, expect, it, vi } from 'vitest'
 import { userEvent } from 'vitest/browser'
+import { MINUTE_MS } from '#broker/base/units'
 import { renderWidget } from '../../../testing/render-widget.tsx'
 import { HistoryCursor } from './history-cursor.tsx'
 
 const START_MS = Date.UTC(2026, 0, 2, 3, 0, 0)
-const MINUTE_MS = 60_000
 
 const points = [0, 1, 2, 3, 4].map((index) => ({
   timeMs: START_MS + index * MINUTE_MS,

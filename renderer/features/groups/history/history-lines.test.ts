@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { MINUTE_MS } from '#broker/base/units'
 import { areaPath, linePath, sampledRange } from './history-lines.ts'
 
 const SCALE = { fromMs: 0, toMs: 100, axisMax: 50 }
@@ -21,7 +22,6 @@ describe('areaPath', () => {
 })
 
 describe('sampledRange', () => {
-  const MINUTE_MS = 60_000
   const range = { fromMs: 0, toMs: 60 * MINUTE_MS }
   const pointsFrom = (firstMinute: number) =>
     Array.from({ length: 60 }, (_, index) => {

@@ -1,6 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
 import { z } from 'zod'
+import { DAY_MS, HOUR_MS } from '#broker/base/units'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useContractStream } from '../../../bridge/contract-requests.ts'
 import { useLatest } from '../../../bridge/use-stream.ts'
@@ -10,9 +11,6 @@ import { historyQueries } from '../../../domain/requests/queries.ts'
 import { nowMs } from '../../../lib/now.ts'
 import { usePageState } from '../../../navigation/page-state.ts'
 import { groupEvents } from '../group-events.ts'
-
-const HOUR_MS = 3_600_000
-const DAY_MS = 24 * HOUR_MS
 
 const HistoryRange = z.enum(['1h', '6h', '24h', '7d'])
 export type HistoryRange = z.infer<typeof HistoryRange>

@@ -2,6 +2,7 @@
 
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
+import { MINUTE_MS } from '#broker/base/units'
 import { KEY_PLACEHOLDERS } from '#contract/logic/producing/run-keys'
 import type { FormatName } from '#contract/payload-formats'
 import type { PayloadInput } from '#contract/producing'
@@ -14,7 +15,6 @@ import { isJsonFormat } from './payload-format.ts'
 import type { PayloadEncodingState } from './payload-schema.ts'
 import { schemaDescriptionQuery } from './schema-text.ts'
 
-const MINUTE_MS = 60_000
 const UUID_PATTERN = `00000000-0000-4000-8000-${KEY_PLACEHOLDERS.digits}`
 
 /** Returns the key pattern, which is undefined for text keys, and a function that waits for its schema. */

@@ -1,7 +1,9 @@
 /** Converts between nanoseconds and the times of SQL, for all years that PostgreSQL has. */
+
+import { DAY_MS } from '../../../../base/units.ts'
 import { toInstantMs } from '../../../../base/zone-offset.ts'
 import { parseLogicalTime } from '../../../../serde/avro/logical-time.ts'
-import { DAY_MS, type TimeZone } from '../../../../serde/values/time-zone.ts'
+import { type TimeZone } from '../../../../serde/values/time-zone.ts'
 import { parseDateTime, splitDate } from '../postgres/postgres-text.ts'
 
 /** The length of a day. */

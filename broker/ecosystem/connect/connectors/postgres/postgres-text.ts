@@ -2,9 +2,9 @@
 
 import { type Int64, toInt64 } from '../../../../base/int64.ts'
 import { quoteValue } from '../../../../base/quoted-text.ts'
+import { DAY_MS } from '../../../../base/units.ts'
 import { DataError } from '../../../../serde/model/data-error.ts'
 
-const DAY_MS = 86_400_000
 /** The calendar repeats after 400 years, which extends `Date` to all of PostgreSQL's years. */
 const CYCLE = { years: 400, days: 146_097 }
 const DATE_TIME = /^(\d+)-(\d\d)-(\d\d)(?: ([\d:.]+))?(?:\+00)?( BC)?$/

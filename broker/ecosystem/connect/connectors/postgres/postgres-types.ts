@@ -1,5 +1,6 @@
 /** Maps PostgreSQL's types to the schemas and values of Debezium. */
 import { toInt64 } from '../../../../base/int64.ts'
+import { DAY_MS } from '../../../../base/units.ts'
 import { LOGICAL_NAMES, type Schema, type Value } from '../../../../serde/model/schema.ts'
 import { writeReadableJson } from '../../../../serde/model/write-json.ts'
 import type { Settings } from '../../settings.ts'
@@ -26,7 +27,6 @@ export interface PostgresType {
   readonly enumLabels: string | null
 }
 
-const DAY_MS = 86_400_000
 const DAYS_PER_MONTH = 365.25 / 12
 const MAX_INT32 = 2_147_483_647
 /** The values of Java's driver for an infinite timestamp, in milliseconds. */

@@ -1,5 +1,6 @@
 /** Chooses the folder of a record within its topic. */
 
+import { HOUR_MS } from '../../../../base/units.ts'
 import { toInstantMs } from '../../../../base/zone-offset.ts'
 import { DataError } from '../../../../serde/model/data-error.ts'
 import { formatJavaText, toTimeMs } from '../../../../serde/model/java-text.ts'
@@ -11,7 +12,6 @@ import type { SettingDefinition, Settings } from '../../settings.ts'
 
 const PACKAGE = 'io.confluent.connect.storage.partitioner'
 const DAY_FORMAT = "'year'=yyyy/'month'=MM/'day'=dd"
-const HOUR_MS = 3_600_000
 
 /** The definitions. */
 export const PARTITIONER_SETTINGS: readonly SettingDefinition[] = [

@@ -1,10 +1,10 @@
 /** A workbook stores dates, times and postal codes as numbers. Only the format of the cell tells what they are. */
 
+import { DAY_MS, HOUR_MS } from '#broker/base/units'
+
 /** Returns the text that a number stands for, or null if it is a plain number. */
 export type NumberFormat = (value: number) => string | null
 
-const DAY_MS = 86_400_000
-const HOUR_MS = 3_600_000
 /** The day after 31 December 9999. */
 const MAX_DAYS = 2_958_466
 
