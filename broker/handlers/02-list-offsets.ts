@@ -1,12 +1,4 @@
 import type { Int64 } from '../base/int64.ts'
-import {
-  EARLIEST_LOCAL_TIMESTAMP,
-  EARLIEST_PENDING_UPLOAD_TIMESTAMP,
-  EARLIEST_TIMESTAMP,
-  LATEST_TIERED_TIMESTAMP,
-  LATEST_TIMESTAMP,
-  MAX_TIMESTAMP,
-} from '../replication/find-offset.ts'
 import type { IsolationLevel } from '../replication/partition.ts'
 import {
   type ListOffsetsRequest,
@@ -15,6 +7,14 @@ import {
 } from '../wire/generated/list-offsets.ts'
 import { errorCode, KafkaError } from '../wire/kafka-error.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
+import {
+  EARLIEST_LOCAL_TIMESTAMP,
+  EARLIEST_PENDING_UPLOAD_TIMESTAMP,
+  EARLIEST_TIMESTAMP,
+  LATEST_TIERED_TIMESTAMP,
+  LATEST_TIMESTAMP,
+  MAX_TIMESTAMP,
+} from '../wire/special-timestamps.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'
 
 const READ_COMMITTED = 1

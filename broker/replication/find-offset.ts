@@ -3,19 +3,14 @@ import type { Int64 } from '../base/int64.ts'
 import type { TimestampedOffset } from '../log/log-types.ts'
 import type { PartitionLog } from '../log/partition-log.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
-
-/** Special ListOffsets timestamp for the latest offset. */
-export const LATEST_TIMESTAMP = -1
-/** Special ListOffsets timestamp for the log start offset. */
-export const EARLIEST_TIMESTAMP = -2
-/** Special ListOffsets timestamp for the record with the largest timestamp. */
-export const MAX_TIMESTAMP = -3
-/** Special ListOffsets timestamp for the first offset in local storage. */
-export const EARLIEST_LOCAL_TIMESTAMP = -4
-/** Special ListOffsets timestamp for the last offset in remote storage. */
-export const LATEST_TIERED_TIMESTAMP = -5
-/** Special ListOffsets timestamp for the first offset that has not been copied to remote storage. */
-export const EARLIEST_PENDING_UPLOAD_TIMESTAMP = -6
+import {
+  EARLIEST_LOCAL_TIMESTAMP,
+  EARLIEST_PENDING_UPLOAD_TIMESTAMP,
+  EARLIEST_TIMESTAMP,
+  LATEST_TIERED_TIMESTAMP,
+  LATEST_TIMESTAMP,
+  MAX_TIMESTAMP,
+} from '../wire/special-timestamps.ts'
 
 /** What the replica lets the caller see of its log. */
 interface VisibleLog {

@@ -19,13 +19,13 @@ import { type FetchResponse, type FetchResponsePartition, fetch } from '../wire/
 import { listOffsets } from '../wire/generated/list-offsets.ts'
 import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
-import { type FetchPosition, FollowerFetchSession, partitionKey } from './fetch-session.ts'
 import {
   EARLIEST_LOCAL_TIMESTAMP,
   EARLIEST_TIMESTAMP,
   LATEST_TIERED_TIMESTAMP,
   LATEST_TIMESTAMP,
-} from './find-offset.ts'
+} from '../wire/special-timestamps.ts'
+import { type FetchPosition, FollowerFetchSession, partitionKey } from './fetch-session.ts'
 import { IDLE_RECHECK_MS } from './followers.ts'
 import type { Partition } from './partition.ts'
 import type { ReplicationQuota } from './replication-quota.ts'

@@ -14,7 +14,7 @@ import { encodeTestBatch, openTestLog, TEST_TOPIC_ID } from '../testing/log-fixt
 import { describeTranscripts, EventLine, type RunEvent } from '../testing/transcripts.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { splitBatches, writeBaseOffset, writePartitionLeaderEpoch } from '../wire/record-batch.ts'
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from './find-offset.ts'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '../wire/special-timestamps.ts'
 import { type IsolationLevel, type IsrProposal, Partition } from './partition.ts'
 import { truncateDivergingLog } from './replica-fetcher.ts'
 

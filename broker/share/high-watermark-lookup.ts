@@ -1,9 +1,9 @@
 import type { TopicsImage } from '../metadata/topics.ts'
 import type { BrokerChannels } from '../net/broker-channels.ts'
-import { LATEST_TIMESTAMP } from '../replication/find-offset.ts'
 import type { ReplicaManager } from '../replication/replica-manager.ts'
 import { listOffsets } from '../wire/generated/list-offsets.ts'
 import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
+import { LATEST_TIMESTAMP } from '../wire/special-timestamps.ts'
 
 /** This version of ListOffsets is supported by all brokers of the cluster. */
 const LIST_OFFSETS_VERSION = 8

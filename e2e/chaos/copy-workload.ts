@@ -7,6 +7,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import type { Consumer, ConsumerRecord, KafkaClient, TransactionalProducer } from '#broker'
 import { type Random, SeededRandom } from '#broker/base/random'
 import type { RunningCluster } from '#broker/launch/start-cluster'
+import { LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import {
   type ChaosPlan,
   compareReplicas,
@@ -39,8 +40,6 @@ const MAX_CRASH_INTERVAL_MS = 15_000
  */
 const SESSION_TIMEOUT_MS = 2_000
 const DELIVERY_TIMEOUT_MS = 120_000
-/** The special ListOffsets timestamp that requests the latest offset. */
-const LATEST_TIMESTAMP = -1
 /** Maximum time for the workers to catch up after the last kill. */
 const CATCH_UP_TIMEOUT_MS = 120_000
 const MAX_EMPTY_POLLS = 6

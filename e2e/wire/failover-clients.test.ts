@@ -6,6 +6,7 @@ import { Kafka, logLevel } from 'kafkajs'
 import { afterEach, describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
 import { scaleTimeout } from '#broker/testing/time-limits'
+import { LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import type { KafkajsReaderInput } from './kafkajs-reader.ts'
 import {
   kcatConfigArgs,
@@ -25,8 +26,6 @@ const { bootstrap, cluster } = useCluster({
 })
 const CODECS = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const
 const TIMEOUT = { timeout: scaleTimeout(90_000) }
-/** ListOffsets timestamp for the log end offset. */
-const LATEST_TIMESTAMP = -1
 
 /** Resolves when the killed broker is running again. */
 let broker1Restart: Promise<void> = Promise.resolve()

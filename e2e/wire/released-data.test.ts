@@ -9,6 +9,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { type ConsumerRecord, KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
+import { LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import { ConnectionId, GroupId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { startCluster as startFromFiles } from '../../electron/library.ts'
 import { resolveClusterDirectory } from '../../electron/platform/data-directory.ts'
@@ -17,7 +18,6 @@ import { type App, createApp } from '../../electron/wiring/create-app.ts'
 
 const RELEASES_FOLDER = path.join(import.meta.dirname, 'released-data')
 const CLUSTER_ID = 'x_wjd9eaR265E3yPa8S0nw'
-const LATEST_TIMESTAMP = -1
 const CALL_CONTEXT = { signal: new AbortController().signal }
 
 /**

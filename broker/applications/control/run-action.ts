@@ -6,10 +6,10 @@ import { waitUntil } from '../../base/wait-until.ts'
 import { throwFirstError } from '../../client/failures.ts'
 import type { KafkaClient } from '../../client/index.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
+import { EARLIEST_TIMESTAMP } from '../../wire/special-timestamps.ts'
 import { toApplicationName } from '../model/client-name.ts'
 import { type FaultAction, FaultError } from '../model/fault.ts'
 
-const EARLIEST_TIMESTAMP = -2
 /** A member can join again before the offsets are moved. */
 const MAX_REWIND_ATTEMPTS = 5
 const LEADER_WAIT = { timeoutMs: 10_000, intervalMs: 50 }

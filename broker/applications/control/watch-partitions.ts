@@ -1,12 +1,12 @@
 /** Finds out whether an application continues in each partition in which it has read or committed before a fault. */
 import { groupBy } from '../../base/group-by.ts'
 import type { KafkaClient } from '../../client/index.ts'
+import { LATEST_TIMESTAMP } from '../../wire/special-timestamps.ts'
 import type { ApplicationRecord } from '../ledger/application-record.ts'
 import { listGroups } from '../ledger/deliveries.ts'
 import type { ProgressEvent } from '../ledger/progress.ts'
 import type { Observers } from './observers.ts'
 
-const LATEST = -1
 /** A commit is overdue after this many of the application's own intervals. */
 const OVERDUE_INTERVALS = 3
 
@@ -95,7 +95,11 @@ async function readEnds(
   if (partitions.length === 0) return []
   const client = openClient()
   try {
-    const queries = partitions.map(({ topic, partition }) => ({ topic, partition, timestampMs: LATEST }))
+    const queries = partitions.map(({ topic, partition }) => ({
+      topic,
+      partition,
+      timestampMs: LATEST_TIMESTAMP,
+    }))
     const results = await client.admin.listOffsets(queries, { signal, isolation: 'readCommitted' })
     return results.map(({ error, offset }) => {
       if (error === null) return offset

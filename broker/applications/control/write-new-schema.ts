@@ -5,8 +5,8 @@ import { type RegistryClient, subjectPath } from '../../registry-client/registry
 import { readSchemaFrame, withSchemaFrame } from '../../serde/schema-frame.ts'
 import { splitBatches } from '../../wire/record-batch.ts'
 import { decodeRecords } from '../../wire/record-batch-records.ts'
+import { LATEST_TIMESTAMP } from '../../wire/special-timestamps.ts'
 
-const LATEST_TIMESTAMP = -1
 const MAX_PARTITIONS = 12
 const StoredSchema = z.object({
   schema: z.string(),

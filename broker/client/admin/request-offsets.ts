@@ -2,6 +2,7 @@ import type { Int64 } from '../../base/int64.ts'
 import { partitionKey } from '../../base/partition-key.ts'
 import { listOffsets as listOffsetsApi } from '../../wire/generated/list-offsets.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
+import { MAX_TIMESTAMP } from '../../wire/special-timestamps.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { Isolation } from '../client-types.ts'
@@ -9,12 +10,6 @@ import { errorFromCode } from '../failures.ts'
 import { groupByTopic, indexByPartition } from '../send-items.ts'
 import type { OffsetQuery } from './admin.ts'
 
-/** This timestamp requests the log start offset. */
-export const EARLIEST_TIMESTAMP = -2
-/** This timestamp requests the high watermark, or the last stable offset with `readCommitted`. */
-export const LATEST_TIMESTAMP = -1
-/** This timestamp requests the record with the highest timestamp (Kafka 3.0 and later). */
-const MAX_TIMESTAMP = -3
 /** An older broker would take these special timestamps for a time, and return a wrong offset. */
 const NEWER_TIMESTAMPS = [
   { timestamp: MAX_TIMESTAMP, firstVersion: 7, what: 'the highest timestamp', release: '3.0' },

@@ -12,13 +12,9 @@ import { delay } from '../../base/clock.ts'
 import { partitionKey } from '../../base/partition-key.ts'
 import { OPERATION } from '../../security/acl.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
+import { LATEST_TIMESTAMP } from '../../wire/special-timestamps.ts'
 import type { OffsetQuery } from '../admin/admin.ts'
-import {
-  type FoundOffset,
-  LATEST_TIMESTAMP,
-  type OffsetOutcomes,
-  requestOffsets,
-} from '../admin/request-offsets.ts'
+import { type FoundOffset, type OffsetOutcomes, requestOffsets } from '../admin/request-offsets.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { FetchedPartition, FollowerUse, Isolation, TopicPartition } from '../client-types.ts'

@@ -2,10 +2,8 @@
 
 import { throwFirstError } from '#broker/client/failures'
 import type { KafkaClient, TopicPartition } from '#broker/client/index'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import { AppError } from '#contract/errors'
-
-const EARLIEST = -2
-const LATEST = -1
 
 /** One offset for each partition of each topic. */
 export type Offsets = ReadonlyMap<string, readonly number[]>
@@ -36,11 +34,11 @@ export class LogReader {
   }
 
   async starts(): Promise<Offsets> {
-    return toOffsets(await this.#list(this.#partitions, EARLIEST))
+    return toOffsets(await this.#list(this.#partitions, EARLIEST_TIMESTAMP))
   }
 
   async ends(isolation: 'readCommitted' | 'readUncommitted'): Promise<Offsets> {
-    return toOffsets(await this.#list(this.#partitions, LATEST, isolation))
+    return toOffsets(await this.#list(this.#partitions, LATEST_TIMESTAMP, isolation))
   }
 
   /** The first offset whose timestamp is at least `timeMs`. A partition without one has -1. */

@@ -9,6 +9,7 @@ import { AbortedTransactionFilter } from '#broker/wire/aborted-transactions'
 import { type LegacyEntry, openLegacyEntry, splitLogEntries } from '#broker/wire/legacy-messages'
 import type { BatchHeader } from '#broker/wire/record-batch'
 import { BatchRecordReader } from '#broker/wire/record-batch-records'
+import { EARLIEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import { Outage } from '../shared/cluster/outage.ts'
 import { SINCE_MARGIN_MS } from './audit-ranges.ts'
 import type { AuditedCluster } from './audited-cluster.ts'
@@ -17,7 +18,6 @@ const FETCH_BYTES = 4 * MIB
 const FETCH_WAIT_MS = 250
 /** A quota, a new leader or a read from the remote tier gives responses without records. */
 const MAX_EMPTY_FETCHES = 20
-const EARLIEST = -2
 
 /** `end` is exclusive. Records that are too old for `sinceMs` and its margin are counted apart. */
 export interface ScannedRange extends TopicPartition {
@@ -107,7 +107,9 @@ function fetchFrom({ topic, partition, start }: ScannedRange, { client, signal }
     })
     if (result?.error === null) return result
     if (result !== undefined && result.error.errorName !== 'OFFSET_OUT_OF_RANGE') throw result.error
-    const [first] = await client.admin.listOffsets([{ topic, partition, timestampMs: EARLIEST }], { signal })
+    const [first] = await client.admin.listOffsets([{ topic, partition, timestampMs: EARLIEST_TIMESTAMP }], {
+      signal,
+    })
     return { records: Buffer.alloc(0), abortedTransactions: [], logStartOffset: first?.offset ?? -1 }
   }
   // The first failure can come from an outdated leader in the cached metadata.

@@ -1,15 +1,17 @@
 /** Decides from the values in effect whether a change of configs lets Kafka delete records, and estimates how many. */
 import { unpack } from '#broker/base/bounded'
 import { partitionKey } from '#broker/base/partition-key'
+import {
+  EARLIEST_LOCAL_TIMESTAMP,
+  EARLIEST_TIMESTAMP,
+  LATEST_TIMESTAMP,
+} from '#broker/wire/special-timestamps'
 import type { ChangeContext } from '../shared/changes/change-handler.ts'
 import type { GroupOffset, GroupWithOffsets } from '../shared/offsets/group-offsets.ts'
-import { EARLIEST, LATEST, STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
+import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
 import { formatNames } from '../shared/runtime/sentence.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 import { readGroups } from './topic-use.ts'
-
-/** The timestamp with which ListOffsets returns the first offset on the broker's disk (KIP-405). */
-const EARLIEST_LOCAL = -4
 
 /** The topic configs that decide which records a topic keeps. */
 export const RETENTION_CONFIGS = [
@@ -163,14 +165,14 @@ async function countRecords(losses: readonly DataLoss[], { client, clock, signal
         return offset
       })
     const [starts, ends, firstKept, logDirs] = await Promise.all([
-      readOffsets(EARLIEST),
-      readOffsets(LATEST),
+      readOffsets(EARLIEST_TIMESTAMP),
+      readOffsets(LATEST_TIMESTAMP),
       readOffsets(
         reason === 'remote'
-          ? EARLIEST_LOCAL
+          ? EARLIEST_LOCAL_TIMESTAMP
           : reason === 'age'
             ? Math.max(0, Math.floor(clock.nowMs() - limit))
-            : LATEST,
+            : LATEST_TIMESTAMP,
       ),
       reason === 'size'
         ? client.admin.describeLogDirs([...new Set(partitions.map(({ leaderId }) => leaderId))], {

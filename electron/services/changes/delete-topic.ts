@@ -1,6 +1,7 @@
 /** Deletes a topic with its records. */
 
 import type { KafkaClient, TopicMetadata } from '#broker'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import type { ClusterChange } from '#contract/changes'
 import { sentOnce } from '../shared/changes/carry-out.ts'
 import type { ChangeContext, ChangeHandler } from '../shared/changes/change-handler.ts'
@@ -9,7 +10,7 @@ import { toOutcome } from '../shared/changes/outcome.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
 import { toTopicOverrides } from '../shared/cluster/config-entries.ts'
 import { normalizeAll } from '../shared/cluster/config-values.ts'
-import { EARLIEST, LATEST, STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
+import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
 import { isRefusal } from '../shared/rights/refusals.ts'
 import { describeOwners, describeTopicUse } from './topic-use.ts'
 
@@ -110,8 +111,8 @@ async function countRecords(
     )
   const options = { signal, timeoutMs: STATS_TIMEOUT_MS }
   const [startOffsets, endOffsets] = await Promise.all([
-    client.admin.listOffsets(offsetQueries(EARLIEST), options),
-    client.admin.listOffsets(offsetQueries(LATEST), options),
+    client.admin.listOffsets(offsetQueries(EARLIEST_TIMESTAMP), options),
+    client.admin.listOffsets(offsetQueries(LATEST_TIMESTAMP), options),
   ])
   const recordCounts = new Map<string, number>()
   for (const [index, end] of endOffsets.entries()) {

@@ -2,10 +2,11 @@
 
 import { partitionKey } from '#broker/base/partition-key'
 import type { Runtime } from '#broker/base/runtime'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import type { ScanRange } from '#contract/messages'
 import { formatItemError } from '../shared/cluster/cluster-access.ts'
 import type { OffsetSource } from '../shared/cluster/outage.ts'
-import { EARLIEST, LATEST, readOffsets } from '../shared/offsets/read-offsets.ts'
+import { readOffsets } from '../shared/offsets/read-offsets.ts'
 import { withoutPartitionWait, withPartitionWait } from '../shared/records/await-partitions.ts'
 
 export interface PlannedTopic {
@@ -102,8 +103,8 @@ async function planPartitions(
       signal,
     )
   const [logStarts, ends, timeStarts] = await Promise.all([
-    readAt(EARLIEST),
-    readAt(LATEST),
+    readAt(EARLIEST_TIMESTAMP),
+    readAt(LATEST_TIMESTAMP),
     fromMs === null ? null : readAt(fromMs),
   ])
   const starts = timeStarts ?? logStarts

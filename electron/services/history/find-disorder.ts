@@ -5,12 +5,12 @@
 
 import { KafkaError, type TopicPartition } from '#broker'
 import { KIB } from '#broker/base/units'
+import { MAX_TIMESTAMP } from '#broker/wire/special-timestamps'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { withFollowers } from '../shared/cluster/followers.ts'
 import { LOOKUP_TIMEOUT_MS } from '../shared/offsets/offsets-at-times.ts'
 import { readNextRecords } from './read-next-records.ts'
 
-const MAX_TIMESTAMP = -3
 /** A bar is a peak if it has this many times the mean of the filled bars, of which there must be some. */
 const PEAK_FACTOR = 1.5
 const MIN_FILLED_BARS = 3

@@ -3,9 +3,10 @@
 import { KafkaError, type RecordSource, type TopicPartition } from '#broker'
 import { groupBy } from '#broker/base/group-by'
 import { partitionKey } from '#broker/base/partition-key'
+import { EARLIEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { withFollowers } from '../shared/cluster/followers.ts'
-import { EARLIEST, readOffsets } from '../shared/offsets/read-offsets.ts'
+import { readOffsets } from '../shared/offsets/read-offsets.ts'
 import { countRecords } from '../shared/records/count-records.ts'
 
 /** What a partition costs in a request and its response, beside its batches. */
@@ -82,7 +83,11 @@ export async function readNextRecords<Row extends Position>(
     const missing = positions.filter((row) => !found.has(row))
     if (missing.length === 0 || shouldStop()) return found
     // Retention can have deleted a record since the start of its log was read.
-    const queries = missing.map(({ topic, partition }) => ({ topic, partition, timestampMs: EARLIEST }))
+    const queries = missing.map(({ topic, partition }) => ({
+      topic,
+      partition,
+      timestampMs: EARLIEST_TIMESTAMP,
+    }))
     const starts = await readOffsets(withFollowers(client), queries, signal)
     const moved = missing.map((row, index) => [row, starts[index]?.offset ?? -1] as const)
     await readFrom(moved.filter(([row, start]) => start > row.offset))

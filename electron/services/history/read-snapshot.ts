@@ -2,12 +2,13 @@
 
 import type { KafkaClient, TopicPartition } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
+import { LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import type { Figure } from '#contract/figure'
 import { sumLags } from '#contract/logic/health/lag'
 import { withFollowers } from '../shared/cluster/followers.ts'
 import { listUnreadGroups } from '../shared/cluster/result-gaps.ts'
 import { computeLag, type GroupWithOffsets, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
-import { LATEST, readEndOffsetsWith, STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
+import { readEndOffsetsWith, STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
 import { findSubscribedTopics, listMemberTopics } from '../shared/offsets/subscriptions.ts'
 import { readLogEnds, readUncommitted, type UncommittedPartition } from '../shared/offsets/uncommitted.ts'
 import type { GroupPartitionSample, GroupReading } from './group-reading.ts'
@@ -174,7 +175,7 @@ async function readStableOffsets(
   const queries = new Map(
     standing.map(({ topic, partition }) => [
       partitionKey({ topic, partition }),
-      { topic, partition, timestampMs: LATEST },
+      { topic, partition, timestampMs: LATEST_TIMESTAMP },
     ]),
   )
   const rows = await withFollowers(client).admin.listOffsets([...queries.values()], {

@@ -5,9 +5,10 @@
  */
 import { KafkaError, type PartitionReader } from '#broker'
 import type { Clock } from '#broker/base/clock'
+import { LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import type { ScanInput } from '#contract/messages'
 import type { OffsetSource } from '../shared/cluster/outage.ts'
-import { LATEST, STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
+import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
 
 /** Minimum time between two ListOffsets requests. */
 const POLL_INTERVAL_MS = 1_000
@@ -50,7 +51,7 @@ export class EndOffsetPoller {
     this.#nextPollAtMs = Number.POSITIVE_INFINITY
     try {
       const results = await client.admin.listOffsets(
-        readers.map(({ topic, partition }) => ({ topic, partition, timestampMs: LATEST })),
+        readers.map(({ topic, partition }) => ({ topic, partition, timestampMs: LATEST_TIMESTAMP })),
         { isolation, signal, timeoutMs: STATS_TIMEOUT_MS },
       )
       this.#polled = readers.flatMap((reader, index) => {

@@ -4,6 +4,7 @@
  * records into a bucket although they are older, the histogram comes from samples instead (`histogram-samples.ts`).
  */
 import type { Clock } from '#broker/base/clock'
+import { MAX_TIMESTAMP } from '#broker/wire/special-timestamps'
 import type { Histogram } from '#contract/histogram'
 import type { HistogramInput, ScanInput } from '#contract/messages'
 import { MAX_DATE_MS } from '#contract/values'
@@ -24,9 +25,6 @@ import {
 
 /** Maximum number of parallel requests to each leader. */
 const MAX_PARALLEL_LOOKUPS = 8
-
-/** The special ListOffsets timestamp that selects the record with the highest timestamp (KIP-734). */
-const MAX_TIMESTAMP = -3
 
 /** If the records fill less than this fraction of the buckets, the time range is narrowed. */
 const MIN_FILLED_FRACTION = 0.25

@@ -7,13 +7,13 @@ import { KafkaError } from '#broker'
 import { int64FromJson } from '#broker/base/int64'
 import { partitionKey } from '#broker/base/partition-key'
 import { MIB } from '#broker/base/units'
+import { MAX_TIMESTAMP } from '#broker/wire/special-timestamps'
 import type { OffsetSource } from '../shared/cluster/outage.ts'
 import type { TopicPlan } from '../shared/records/scan-ranges.ts'
 import type { PartitionCursor } from './scan-cursor.ts'
 
 /** With fewer partitions, the round trip of the lookup costs more than it can save. */
 const MIN_PARTITIONS = 17
-const MAX_TIMESTAMP = -3
 const LOOKUP_TIMEOUT_MS = 4_000
 /** The partitions that are read before the merge needs them: at first, by the size of their batches, and for each that was read. */
 const OPEN_LIMITS = { count: 6, sizeBytes: 3 * MIB, growthFactor: 8 }

@@ -14,9 +14,9 @@ import {
   TopicReplacedError,
 } from '#broker'
 import { delay } from '#broker/base/clock'
-import { LATEST_TIMESTAMP } from '#broker/client/admin/request-offsets'
 import { isKafkaError, MISSING_TOPIC_ERRORS } from '#broker/client/failures'
 import type { Divergence } from '#broker/client/records/log-marks'
+import { LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import { AppError } from '#contract/errors'
 import { shouldWaitFor } from '../shared/cluster/outage.ts'
 import { type PlannedRange, planRecoveredPartition, type ScanPlan } from '../shared/records/scan-ranges.ts'

@@ -2,8 +2,8 @@
 
 import { systemRuntime, type TopicPartition } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
+import { LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import type { ServerFinding } from '#contract/connect'
-import { LATEST } from '../shared/offsets/read-offsets.ts'
 import { describeHeldRanges, waitForTransactions } from '../shared/records/held-records.ts'
 import type { MirrorView } from './mirror-view.ts'
 import { onSide, REQUEST_TIMEOUT_MS, type SideTopics } from './read-sides.ts'
@@ -77,7 +77,7 @@ export async function findOpenTransactions(
   const { memory, signal } = view
   const queries = topics.partitions
     .filter((partition) => bounds.has(partitionKey(partition)))
-    .map(({ topic, partition }) => ({ topic, partition, timestampMs: LATEST }))
+    .map(({ topic, partition }) => ({ topic, partition, timestampMs: LATEST_TIMESTAMP }))
   if (queries.length === 0) return { partitions: [], findings: [] }
   const { admin } = view.client('source')
   const lookUp = (isolation: 'readCommitted' | 'readUncommitted') =>

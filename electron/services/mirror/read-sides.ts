@@ -9,9 +9,9 @@ import {
 import { partitionKey } from '#broker/base/partition-key'
 import { SeededRandom } from '#broker/base/random'
 import type { Isolation } from '#broker/client/index'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import { AppError } from '#contract/errors'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
-import { EARLIEST, LATEST } from '../shared/offsets/read-offsets.ts'
 import type { MirrorView, SideName } from './mirror-view.ts'
 import type { Bounds, GroupOffsets } from './worker-contract.ts'
 
@@ -105,7 +105,11 @@ export async function readBounds(
       { signal: view.signal, timeoutMs: REQUEST_TIMEOUT_MS, isolation },
     )
   const [starts, ends, highWatermarks] = await onSide(view, side, () =>
-    Promise.all([lookUp(EARLIEST), lookUp(LATEST), lookUp(LATEST, 'readUncommitted')]),
+    Promise.all([
+      lookUp(EARLIEST_TIMESTAMP),
+      lookUp(LATEST_TIMESTAMP),
+      lookUp(LATEST_TIMESTAMP, 'readUncommitted'),
+    ]),
   )
   return new Map(
     partitions.flatMap((partition, index) => {
@@ -174,7 +178,7 @@ export async function waitForCoordinators(
   const topic = '__consumer_offsets'
   const queries = metadata.topics
     .get(topic)
-    ?.partitions.map(({ partition }) => ({ topic, partition, timestampMs: LATEST }))
+    ?.partitions.map(({ partition }) => ({ topic, partition, timestampMs: LATEST_TIMESTAMP }))
   if (queries === undefined) return
   await onSide(view, side, () =>
     view.client(side).admin.listOffsets(queries, { signal: view.signal, timeoutMs: REQUEST_TIMEOUT_MS }),

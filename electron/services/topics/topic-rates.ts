@@ -7,9 +7,10 @@
 import type { KafkaClient } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
 import { HOUR_MS } from '#broker/base/units'
+import { LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import { RATE_POINTS, type TopicRates } from '#contract/topics'
 import { withFollowers } from '../shared/cluster/followers.ts'
-import { LATEST, STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
+import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
 
 /** Maximum number of partitions to read for each topic. The other partitions are assumed to have the same rate. */
 const MAX_SAMPLED_PARTITIONS = 4
@@ -52,7 +53,7 @@ export async function readTopicRates(
   const allPartitions = topics.flatMap(({ sampledPartitions }) => sampledPartitions)
   const [hourAgoOffsets, endOffsets] = await Promise.all([
     listOffsetsAt(nowMs - HOUR_MS, allPartitions),
-    listOffsetsAt(LATEST, allPartitions),
+    listOffsetsAt(LATEST_TIMESTAMP, allPartitions),
   ])
   // Most topics of a large cluster are idle, so look up the intermediate offsets only for partitions that received
   // records in the last hour.

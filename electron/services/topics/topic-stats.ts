@@ -4,14 +4,13 @@ import type { ConfigDescription, KafkaClient, TopicMetadata } from '#broker'
 import { BoundedCache } from '#broker/base/bounded-cache'
 import type { Clock } from '#broker/base/clock'
 import { int64ToJson, maxInt64 } from '#broker/base/int64'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP, MAX_TIMESTAMP } from '#broker/wire/special-timestamps'
 import { exactFigure, unknownFigure, withDoubt } from '#contract/figure'
 import type { TopicStats } from '#contract/topics'
 import type { ConnectionId } from '#contract/values'
 import { formatItemError } from '../shared/cluster/cluster-access.ts'
 import { withFollowers } from '../shared/cluster/followers.ts'
-import { EARLIEST, LATEST, STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
-
-const MAX_TIMESTAMP = -3
+import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
 
 const REQUESTED_CONFIGS = ['cleanup.policy', 'retention.ms', 'min.insync.replicas'] as const
 
@@ -106,8 +105,8 @@ export async function readTopicStats(
   const requestOptions = { signal, timeoutMs: STATS_TIMEOUT_MS }
   const [startOffsetResults, endOffsetResults, maxTimestampOffsets, configs, logDirs, producers] =
     await Promise.all([
-      withFollowers(client).admin.listOffsets(offsetQueries(EARLIEST), requestOptions),
-      withFollowers(client).admin.listOffsets(offsetQueries(LATEST), requestOptions),
+      withFollowers(client).admin.listOffsets(offsetQueries(EARLIEST_TIMESTAMP), requestOptions),
+      withFollowers(client).admin.listOffsets(offsetQueries(LATEST_TIMESTAMP), requestOptions),
       withFollowers(client).admin.listOffsets(offsetQueries(MAX_TIMESTAMP), requestOptions),
       client.admin.describeConfigs(
         existingTopics.map(({ name }) => ({

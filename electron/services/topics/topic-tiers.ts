@@ -1,11 +1,8 @@
 import type { KafkaClient } from '#broker'
+import { EARLIEST_LOCAL_TIMESTAMP, LATEST_TIERED_TIMESTAMP } from '#broker/wire/special-timestamps'
 import type { PartitionTiers } from '#contract/topics'
 import { formatItemError } from '../shared/cluster/cluster-access.ts'
 import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
-
-/** Special timestamps of ListOffsets. The second one needs Kafka 3.9. */
-const EARLIEST_LOCAL = -4
-const LATEST_TIERED = -5
 
 /** Returns the tiers of the partitions of one topic, by partition. */
 export async function readPartitionTiers(
@@ -18,7 +15,10 @@ export async function readPartitionTiers(
       partitions.map((partition) => ({ ...partition, timestampMs })),
       { signal, timeoutMs: STATS_TIMEOUT_MS },
     )
-  const [localStarts, lastCopies] = await Promise.all([list(EARLIEST_LOCAL), list(LATEST_TIERED)])
+  const [localStarts, lastCopies] = await Promise.all([
+    list(EARLIEST_LOCAL_TIMESTAMP),
+    list(LATEST_TIERED_TIMESTAMP),
+  ])
   return new Map(
     localStarts.map(({ partition, offset, error }, index) => {
       const lastCopy = lastCopies[index]

@@ -5,6 +5,7 @@
 
 import type { KafkaClient, TopicMetadata } from '#broker'
 import type { Clock } from '#broker/base/clock'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { PartitionDetail, TopicDetail, TopicSummary } from '#contract/topics'
@@ -12,7 +13,7 @@ import { type ClusterAccess, formatItemError, withAppErrors } from '../shared/cl
 import { toConfigEntries } from '../shared/cluster/config-entries.ts'
 import { withFollowers } from '../shared/cluster/followers.ts'
 import { toSizeGaps } from '../shared/cluster/result-gaps.ts'
-import { EARLIEST, LATEST, STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
+import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
 import { deleteRecords } from './delete-records.ts'
 import { readTopicConsumers } from './topic-consumers.ts'
 import { readTopicLags } from './topic-lags.ts'
@@ -117,8 +118,8 @@ async function readTopic(
   // Only the metadata is required. Offsets, sizes and the cleanup policy are null if their requests time out.
   const options = { signal, timeoutMs: STATS_TIMEOUT_MS }
   const [startOffsets, endOffsets, logDirs, configs] = await Promise.all([
-    withFollowers(client).admin.listOffsets(offsetQueries(EARLIEST), options),
-    withFollowers(client).admin.listOffsets(offsetQueries(LATEST), options),
+    withFollowers(client).admin.listOffsets(offsetQueries(EARLIEST_TIMESTAMP), options),
+    withFollowers(client).admin.listOffsets(offsetQueries(LATEST_TIMESTAMP), options),
     client.admin.describeLogDirs([...new Set(partitionsWithLeader.map(({ leaderId }) => leaderId))], {
       ...options,
       partitions: topic.partitions.map(({ partition }) => ({ topic: name, partition })),
@@ -139,7 +140,7 @@ async function readTopic(
     configs[0]?.configs.find((config) => config.name === key)?.value ?? null
   const isOn = (key: DetailConfig) => configValue(key)?.trim().toLowerCase() === 'true'
   const tiers = isOn('remote.storage.enable')
-    ? await readPartitionTiers(client, offsetQueries(EARLIEST), signal)
+    ? await readPartitionTiers(client, offsetQueries(EARLIEST_TIMESTAMP), signal)
     : null
   const sizeByReplica = new Map(
     logDirs.flatMap(({ brokerId, replicas }) =>

@@ -2,7 +2,7 @@
 import { type CoordinatorRecord, encodeRecords, NO_EXPIRY } from '#broker/group/records'
 import { encodeConsumerSubscription } from '#broker/wire/consumer-protocol'
 import { writeBaseOffset } from '#broker/wire/record-batch'
-import { EARLIEST, LATEST } from '../../services/shared/offsets/read-offsets.ts'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import type { SimulatedGroup } from './simulated-group.ts'
 
 export class OffsetsLog {
@@ -63,8 +63,8 @@ export class OffsetsLog {
   }
 
   findOffset(timestampMs: number): number {
-    if (timestampMs === EARLIEST) return 0
-    return timestampMs === LATEST
+    if (timestampMs === EARLIEST_TIMESTAMP) return 0
+    return timestampMs === LATEST_TIMESTAMP
       ? this.endOffset
       : this.#entries.findIndex(({ timeMs }) => timeMs >= timestampMs)
   }

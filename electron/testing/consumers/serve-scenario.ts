@@ -16,7 +16,7 @@ import { offsetFetch } from '#broker/wire/generated/offset-fetch'
 import { errorCode } from '#broker/wire/kafka-error'
 import { writeBaseOffset } from '#broker/wire/record-batch'
 import { encodeBatch } from '#broker/wire/record-batch-records'
-import { EARLIEST, LATEST } from '../../services/shared/offsets/read-offsets.ts'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import type { OffsetsLog } from './offsets-log.ts'
 import type { Scenario } from './scenario.ts'
 import type { SimulatedConsumer } from './simulated-consumer.ts'
@@ -86,7 +86,11 @@ function serveLogs(
           timestamp: second === undefined ? -1 : startMs + (second + (log?.leadSeconds ?? 0)) * 1_000,
           errorCode: log === undefined ? errorCode('NOT_LEADER_OR_FOLLOWER') : 0,
           offset:
-            (timestamp === EARLIEST ? log?.startOffset : timestamp === LATEST ? latest : byTime()) ?? -1,
+            (timestamp === EARLIEST_TIMESTAMP
+              ? log?.startOffset
+              : timestamp === LATEST_TIMESTAMP
+                ? latest
+                : byTime()) ?? -1,
         }
       }),
     })),

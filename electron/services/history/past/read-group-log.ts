@@ -6,10 +6,10 @@
 import { KafkaError, type TopicMetadata } from '#broker'
 import { KIB } from '#broker/base/units'
 import { OFFSETS_TOPIC } from '#broker/group/offsets-topic'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import type { ClusterView } from '../../shared/cluster/cluster-view.ts'
 import { withFollowers } from '../../shared/cluster/followers.ts'
 import { findOffsetsAtTimes } from '../../shared/offsets/offsets-at-times.ts'
-import { EARLIEST, LATEST } from '../../shared/offsets/read-offsets.ts'
 import { joinStretches, parseStretch, type Stretch } from './log-stretch.ts'
 import { findEdges, type GroupLog, listCommits } from './past-commits.ts'
 
@@ -51,7 +51,7 @@ export async function readGroupLog(client: ClusterView, query: LogQuery): Promis
   const { partition, fromMs, neededFromMs, maxBytes, isLate, signal } = query
   const place = { topic: OFFSETS_TOPIC, partition: partition.partition }
   const [startOffset = 0, endOffset = 0, timeOffset = 0] = await Promise.all(
-    [EARLIEST, LATEST, fromMs].map(async (timestampMs) => {
+    [EARLIEST_TIMESTAMP, LATEST_TIMESTAMP, fromMs].map(async (timestampMs) => {
       const options = { signal, isolation: 'readUncommitted' } as const
       const [row] = await withFollowers(client).admin.listOffsets([{ ...place, timestampMs }], options)
       if (row?.error) throw row.error

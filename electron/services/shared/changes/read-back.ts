@@ -3,9 +3,9 @@ import type { KafkaClient } from '#broker'
 import { assertNever } from '#broker/base/assert'
 import { int64FromJson } from '#broker/base/int64'
 import { throwFirstError } from '#broker/client/failures'
+import { EARLIEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import { formatOffsets } from '../offsets/change-offsets.ts'
 import { COORDINATOR_TIMEOUT_MS, readGroupsWithOffsets } from '../offsets/group-offsets.ts'
-import { EARLIEST } from '../offsets/read-offsets.ts'
 import { combineReadings, compareValue, type Reading } from './carry-out.ts'
 import { readSameTopic } from './identity.ts'
 import type { SentRequest } from './sent-request.ts'
@@ -54,7 +54,7 @@ export async function readRecordDeletion(
   const { topic, identity } = request
   if ((await readSameTopic(client, topic, { identity, signal })) === null) return 'unclear'
   const partitions = request.partitions.filter((row) => row.startOffset < row.beforeOffset)
-  const queries = partitions.map(({ partition }) => ({ topic, partition, timestampMs: EARLIEST }))
+  const queries = partitions.map(({ partition }) => ({ topic, partition, timestampMs: EARLIEST_TIMESTAMP }))
   const starts = throwFirstError(await client.admin.listOffsets(queries, { signal }))
   return combineReadings(
     partitions.map(({ beforeOffset }, index) =>

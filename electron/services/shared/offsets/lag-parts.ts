@@ -7,10 +7,11 @@
 import { BoundedCache } from '#broker/base/bounded-cache'
 import { partitionKey } from '#broker/base/partition-key'
 import { MIB, MINUTE_MS } from '#broker/base/units'
+import { EARLIEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import type { ClusterView } from '../cluster/cluster-view.ts'
 import { withFollowers } from '../cluster/followers.ts'
 import { countRecords } from '../records/count-records.ts'
-import { EARLIEST, readOffsets } from './read-offsets.ts'
+import { readOffsets } from './read-offsets.ts'
 
 /** A larger lag is taken to hold records. On a remote cluster, only a few markers are worth a fetch. */
 const MAX_EXAMINED_LAG = { local: 10_000, remote: 8 } as const
@@ -80,7 +81,7 @@ export async function findLagParts(
   const requests = uniqueLookups.map(([, { topic, partition }]) => ({
     topic,
     partition,
-    timestampMs: EARLIEST,
+    timestampMs: EARLIEST_TIMESTAMP,
   }))
   for (const [index, { offset, error }] of (
     await readOffsets(withFollowers(client), requests, signal)

@@ -2,15 +2,12 @@
 
 import { type ClusterMetadata, type KafkaClient, KafkaError } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import { withFollowers } from '../cluster/followers.ts'
 import type { OffsetSource } from '../cluster/outage.ts'
 
 /** Timeout of a ListOffsets request to a leader. If it expires, each partition of that leader gets an error. */
 export const STATS_TIMEOUT_MS = 3_000
-
-/** Special ListOffsets timestamps that request the log start offset and the log end offset. */
-export const EARLIEST = -2
-export const LATEST = -1
 
 interface TopicPartition {
   readonly topic: string
@@ -18,7 +15,7 @@ interface TopicPartition {
 }
 
 interface OffsetRequest extends TopicPartition {
-  /** Unix milliseconds, `EARLIEST` or `LATEST`. */
+  /** Unix milliseconds, `EARLIEST_TIMESTAMP` or `LATEST_TIMESTAMP`. */
   readonly timestampMs: number
 }
 
@@ -64,8 +61,8 @@ export async function readStartAndEndOffsets(
   const requestsAt = (timestampMs: number) =>
     partitions.map((topicPartition) => ({ ...topicPartition, timestampMs }))
   const [starts, ends] = await Promise.all([
-    requestOffsets(client, requestsAt(EARLIEST), { leaderErrors, signal }),
-    requestOffsets(client, requestsAt(LATEST), { leaderErrors, signal }),
+    requestOffsets(client, requestsAt(EARLIEST_TIMESTAMP), { leaderErrors, signal }),
+    requestOffsets(client, requestsAt(LATEST_TIMESTAMP), { leaderErrors, signal }),
   ])
   return partitions.map((_, index) => ({ start: starts[index], end: ends[index] }))
 }
@@ -81,16 +78,20 @@ export async function readEndOffsets(
   )
   const ends = await readOffsets(
     client,
-    [...uniquePartitions.values()].map(({ topic, partition }) => ({ topic, partition, timestampMs: LATEST })),
+    [...uniquePartitions.values()].map(({ topic, partition }) => ({
+      topic,
+      partition,
+      timestampMs: LATEST_TIMESTAMP,
+    })),
     signal,
   )
   return toEndOffsets(ends)
 }
 
 /** Like `readEndOffsets`, for a lag whose caller has just read the metadata of these partitions. Followers can answer. */
-export const readEndOffsetsWith = createReader(LATEST)
+export const readEndOffsetsWith = createReader(LATEST_TIMESTAMP)
 /** Like `readEndOffsetsWith`, for the log start offsets. */
-export const readStartOffsetsWith = createReader(EARLIEST)
+export const readStartOffsetsWith = createReader(EARLIEST_TIMESTAMP)
 
 function createReader(timestampMs: number) {
   return async (

@@ -2,12 +2,11 @@
 
 import { MIRROR_GAP_PHRASES as GAP } from '../../../../base/fixed-phrases.ts'
 import type { TopicPartition } from '../../../../client/index.ts'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '../../../../wire/special-timestamps.ts'
 import type { OffsetFields } from '../../plugin.ts'
 import { LOOKUP_TIMEOUT_MS, type Mirror } from './mirror-sides.ts'
 import { hasDiverged } from './record-mark.ts'
 
-const EARLIEST = -2
-const LATEST = -1
 const MAX_PARALLEL_PROBES = 16
 
 /** A partition of the source whose topic exists on the target. An id is null before Kafka 2.8. */
@@ -50,7 +49,7 @@ export async function findStarts(
     )
   const [starts, ends] = await source.explain(
     'cannot read the offsets of',
-    Promise.all([lookUp(EARLIEST), lookUp(LATEST)]),
+    Promise.all([lookUp(EARLIEST_TIMESTAMP), lookUp(LATEST_TIMESTAMP)]),
   )
   const results = partitions.map((partition, index) => {
     const [start, end] = [starts[index], ends[index]]
