@@ -40,10 +40,7 @@ function Comparison({ before, after }: { readonly before: RecordDetail; readonly
   return (
     <>
       <ChangeTable
-        changes={differences.map((difference) => ({
-          ...difference,
-          change: difference.before === null ? 'added' : difference.after === null ? 'removed' : 'changed',
-        }))}
+        changes={differences}
         headings={[
           plural(differences.length, 'difference'),
           ...[before, after].map((record, index) => (

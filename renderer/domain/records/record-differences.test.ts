@@ -28,8 +28,8 @@ it('finds changed types, array items and repeated headers', () => {
     ['1', '"1"'],
     ['1', '2'],
     [null, '{}'],
+    [null, '2'],
     ['null', null],
-    ['1', '1\n2'],
   ])
 })
 
@@ -37,6 +37,12 @@ it('shows binary values and tombstones as a whole', () => {
   const binary: Payload = { ...json('\u0000\u00ff'), kind: 'binary', text: null }
   const tombstone: Payload = { ...binary, kind: 'null', base64: null }
   expect(findRecordDifferences(record(binary), record(tombstone))).toEqual([
-    { name: 'Value', before: '0x00ff', after: '(null)' },
+    { name: 'Value', change: 'changed', before: '0x00ff', after: '(tombstone)' },
+  ])
+})
+
+it('tells two encodings of the same text apart', () => {
+  expect(findRecordDifferences(record(json('17')), record({ ...json('17'), sizeBytes: 8 }))).toEqual([
+    { name: 'Value size', change: 'changed', before: '2 bytes', after: '8 bytes' },
   ])
 })

@@ -1,59 +1,38 @@
-/** Lists what differs between two records. */
+/** Lists what differs between two stored records, which also have schemas and can be binary. */
 
-import { groupBy } from '#broker/base/group-by'
-import { pathText } from '#contract/logic/filter/condition'
 import type { Payload, RecordDetail } from '#contract/messages'
-import { findJsonDifferences } from './json-differences.ts'
-
-export interface RecordDifference {
-  readonly name: string
-  /** Null if the record does not have this field or header. */
-  readonly before: string | null
-  readonly after: string | null
-}
+import { type FieldChange, listDifferences } from './view/list-changes.ts'
 
 type ComparedRecord = Pick<RecordDetail, 'key' | 'value' | 'headers'>
 
-export function findRecordDifferences(before: ComparedRecord, after: ComparedRecord): RecordDifference[] {
-  const [oldHeaders, newHeaders] = [listHeaders(before), listHeaders(after)]
+export function findRecordDifferences(before: ComparedRecord, after: ComparedRecord): FieldChange[] {
+  const toTextRecord = ({ key, value, headers }: ComparedRecord) => ({
+    key: toText(key),
+    value: toText(value),
+    headers: headers.map((header) => ({ key: header.key, value: toText(header.value) })),
+  })
   return [
-    ...comparePayloads('Key', before.key, after.key),
-    ...comparePayloads('Value', before.value, after.value),
-    ...[...new Set([...oldHeaders.keys(), ...newHeaders.keys()])]
-      .map((name) => ({
-        name: `Header ${name}`,
-        before: oldHeaders.get(name) ?? null,
-        after: newHeaders.get(name) ?? null,
-      }))
-      .filter((header) => header.before !== header.after),
+    ...compareEncodings('Key', before.key, after.key),
+    ...compareEncodings('Value', before.value, after.value),
+    ...listDifferences(toTextRecord(before), toTextRecord(after)),
   ]
 }
 
-function comparePayloads(label: string, before: Payload, after: Payload): RecordDifference[] {
-  const schemaOf = ({ schema }: Payload) => (schema === undefined ? null : `id ${schema.key}`)
-  const schemas = { name: `${label} schema`, before: schemaOf(before), after: schemaOf(after) }
-  const schemaDifferences = schemas.before === schemas.after ? [] : [schemas]
-  if (before.kind === after.kind && before.base64 === after.base64 && before.sizeBytes === after.sizeBytes)
-    return schemaDifferences
-  const isStructured = [before, after].every(({ kind, isPartial }) => kind === 'json' && isPartial !== true)
-  if (!isStructured)
-    return [...schemaDifferences, { name: label, before: toText(before), after: toText(after) }]
-  const prefix = label === 'Key' ? 'Key ' : ''
-  const fields = findJsonDifferences(before.text ?? '', after.text ?? '').map(({ path, ...texts }) => ({
-    name: path.length === 0 ? label : prefix + pathText(path),
-    ...texts,
-  }))
-  return [...schemaDifferences, ...fields]
+/** Lists the differences that the texts do not show, such as the number 17 as a Long and as a string. */
+function compareEncodings(part: string, before: Payload, after: Payload): FieldChange[] {
+  const compare = (name: string, describe: (payload: Payload) => string | null): FieldChange[] => {
+    const [from, to] = [describe(before), describe(after)]
+    const change = from === null ? 'added' : to === null ? 'removed' : 'changed'
+    return from === to ? [] : [{ name: `${part} ${name}`, change, before: from, after: to }]
+  }
+  const schemas = compare('schema', ({ schema }) => (schema === undefined ? null : `id ${schema.key}`))
+  if (schemas.length > 0 || toText(before) !== toText(after)) return schemas
+  return compare('size', ({ sizeBytes }) => `${sizeBytes} bytes`)
 }
 
-/** A repeated header has one line for each value. */
-function listHeaders({ headers }: ComparedRecord): ReadonlyMap<string, string> {
-  const groups = [...groupBy(headers, ({ key }) => key)]
-  return new Map(groups.map(([name, group]) => [name, group.map(({ value }) => toText(value)).join('\n')]))
-}
-
-function toText({ kind, text, base64 }: Payload): string {
-  if (kind === 'null' || kind === 'empty') return `(${kind})`
+function toText({ kind, text, base64 }: Payload): string | null {
+  if (kind === 'null') return null
+  if (kind === 'empty') return ''
   return (
     text ??
     `0x${Array.from(atob(base64 ?? ''), (byte) => byte.charCodeAt(0).toString(16).padStart(2, '0')).join('')}`

@@ -37,11 +37,20 @@ interface Leaf {
   readonly text: string
 }
 
-export function listChanges(before: TextRecord, after: TextRecord): FieldChange[] {
+/** Lists only the fields that differ. A field under another name counts as removed and added. */
+export function listDifferences(before: TextRecord, after: TextRecord): FieldChange[] {
+  return listChanges(before, after, 0).filter(({ change }) => change !== 'same')
+}
+
+export function listChanges(
+  before: TextRecord,
+  after: TextRecord,
+  maxMovedFields = MAX_MOVED_FIELDS,
+): FieldChange[] {
   const [oldLeaves, newLeaves] = [listLeaves(before), listLeaves(after)]
   const removed = new Set([...oldLeaves].flatMap(([id, leaf]) => (newLeaves.has(id) ? [] : leaf)))
   const added = [...newLeaves].flatMap(([id, leaf]) => (oldLeaves.has(id) ? [] : leaf))
-  const origins = Math.max(removed.size, added.length) > MAX_MOVED_FIELDS ? null : takeOrigins(added, removed)
+  const origins = Math.max(removed.size, added.length) > maxMovedFields ? null : takeOrigins(added, removed)
   const changes = [...newLeaves].map(([id, leaf]): FieldChange => {
     const { name, text } = leaf
     const origin = origins?.get(leaf)

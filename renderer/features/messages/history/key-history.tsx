@@ -1,9 +1,8 @@
 /** Lists the newest records that have the same key as the selected record, and shows what changed in each one. */
 import { useEffect, useRef, useState } from 'react'
-import { pathText } from '#contract/logic/filter/condition'
 import { plural } from '#contract/logic/text/format-number'
 import type { RecordDetail, RecordPreview } from '#contract/messages'
-import type { FieldChange } from '../../../domain/records/json-differences.ts'
+import type { FieldChange } from '../../../domain/records/view/list-changes.ts'
 import { readKeyText } from '../../../domain/records/view/record-texts.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { Timestamp } from '../../../domain/values/values.tsx'
@@ -117,19 +116,18 @@ function ChangeText({ change }: { readonly change: RecordValueChange | null }) {
   const moreCount = change.fields.length - MAX_FIELDS
   return (
     <span className="key-history-fields">
-      {change.fields.slice(0, MAX_FIELDS).map((field) => (
-        <FieldText key={JSON.stringify(field.path)} field={field} />
+      {change.fields.slice(0, MAX_FIELDS).map((field, index) => (
+        <FieldText key={index} field={field} />
       ))}
       {moreCount > 0 && <span className="muted">{plural(moreCount, 'more field')}</span>}
     </span>
   )
 }
 
-function FieldText({ field: { path, before, after } }: { readonly field: FieldChange }) {
+function FieldText({ field: { name, before, after } }: { readonly field: FieldChange }) {
   return (
     <span className="truncate mono" title={`${before ?? 'missing'} → ${after ?? 'missing'}`}>
-      <span className="json-key">{pathText(path)}</span> {before ?? <i>missing</i>} →{' '}
-      {after ?? <i>missing</i>}
+      <span className="json-key">{name}</span> {before ?? <i>missing</i>} → {after ?? <i>missing</i>}
     </span>
   )
 }

@@ -14,13 +14,13 @@ describe('the change between two records with the same key', () => {
   it('lists the fields that differ and does not round large numbers', () => {
     const before = jsonPreview('{"id":9007199254740992,"state":{"name":"new"},"old":1,"same":[1,2]}')
     const after = jsonPreview('{"id":9007199254740993,"state":{"name":"paid"},"added":true,"same":[1,2]}')
-    expect(compareRecordValues(before, after)).toEqual({
+    expect(compareRecordValues(before, after)).toMatchObject({
       type: 'fields',
       fields: [
-        { path: ['id'], before: '9007199254740992', after: '9007199254740993' },
-        { path: ['state', 'name'], before: '"new"', after: '"paid"' },
-        { path: ['added'], before: null, after: 'true' },
-        { path: ['old'], before: '1', after: null },
+        { name: 'id', before: '9007199254740992', after: '9007199254740993' },
+        { name: 'state.name', before: '"new"', after: '"paid"' },
+        { name: 'added', before: null, after: 'true' },
+        { name: 'old', before: '1', after: null },
       ],
     })
   })

@@ -4,7 +4,7 @@ import { findJsonRoot } from '#broker/base/paths/json-outline'
 import { findWrappedPath, listChildren, openEnvelope } from '#broker/base/paths/wrappers'
 import { readFieldCell } from '#contract/logic/records/cells'
 import type { PayloadPreview } from '#contract/messages'
-import { type FieldChange, findJsonDifferences } from '../../../domain/records/json-differences.ts'
+import { type FieldChange, listDifferences } from '../../../domain/records/view/list-changes.ts'
 
 /**
  * How the value of a key changed. The type `fields` lists the differences between two JSON values. The type `replaced`
@@ -24,7 +24,8 @@ export function compareRecordValues(before: PayloadPreview | null, after: Payloa
   if (!isComparable) return { type: 'replaced' }
   if (readFieldCell(after, ['op']).text === 'd' && readFieldCell(after, ['before']).type === 'object')
     return { type: 'deleted' }
-  const fields = findJsonDifferences(openWrappers(before.text), openWrappers(after.text))
+  const toRecord = ({ text }: PayloadPreview) => ({ key: null, value: openWrappers(text), headers: [] })
+  const fields = listDifferences(toRecord(before), toRecord(after))
   return fields.length === 0 ? { type: 'same' } : { type: 'fields', fields }
 }
 
