@@ -31,5 +31,6 @@ export async function recoverGroup(client: ClusterView, now: OffsetsSnapshot) {
   }
   // The cast is safe, because the reader calls no other method.
   await reader.read({ ...request, store: store as HistoryStore })
-  return { lags, spans, problem: await reader.findProblem(tracker, now.groups[0]?.groupId ?? '') }
+  const isUnread = snapshot.groups.some((group) => reader.isUnread(tracker, group))
+  return { lags, spans, isUnread, problem: await reader.findProblem(tracker, now.groups[0]?.groupId ?? '') }
 }

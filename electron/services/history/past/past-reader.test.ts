@@ -25,7 +25,7 @@ const PLAIN = {
 async function recover(
   seed: number,
   options: NightOptions,
-  { compactedUntilMs = 0, operations = MAY_READ, leadMs = 0 } = {},
+  { compactedUntilMs = 0, operations = MAY_READ, leadMs = 0, maxFetchBytes = Infinity } = {},
 ) {
   const night = createNight(seed, NOW_MS, options)
   let endOffset = 0
@@ -64,7 +64,7 @@ async function recover(
         parts.push(bytes)
         sizeBytes += bytes.length
       }
-      const records = Buffer.concat(parts).subarray(0, maxBytes)
+      const records = Buffer.concat(parts).subarray(0, Math.min(maxBytes, maxFetchBytes))
       cost.sizeBytes += records.length
       return [{ error: null, records }]
     },
@@ -110,6 +110,11 @@ it('gives no line for a compacted part, although some of its commits are left', 
 
 it('gives no line if the timestamps of the topic are in the future', async () => {
   expect((await recover(1, PLAIN, { leadMs: HOUR_MS })).lags).toEqual([])
+})
+
+it('reports a group as unread only if the end of the log could not be read', async () => {
+  expect((await recover(1, PLAIN)).isUnread).toBe(false)
+  expect(await recover(1, PLAIN, { maxFetchBytes: 2_000 })).toMatchObject({ isUnread: true, lags: [] })
 })
 
 it('sends no request that would be denied', async () => {

@@ -4,6 +4,7 @@
  * and through the rules of the verdict. If anything fails, Loupe watches the group as it does without the right to read.
  */
 import { KafkaError, type TopicMetadata } from '#broker'
+import { unpack } from '#broker/base/bounded'
 import { BoundedCache } from '#broker/base/bounded-cache'
 import type { Clock } from '#broker/base/clock'
 import { groupBy } from '#broker/base/group-by'
@@ -129,31 +130,33 @@ export class PastReader {
     if (!mayRead(topic)) return DENIED
     const count = topic.partitions.length
     const byPartition = groupBy(request.groups, ({ groupId }) => toKafkaPartition(hashKey(groupId), count))
-    const neededFromMs = store === null ? snapshot.timeMs - REPLAY_MS : undefined
+    const neededFromMs = snapshot.timeMs - REPLAY_MS
     const fromMs = snapshot.timeMs - DAY_MS
     const readPartition = async (
       partition: TopicMetadata['partitions'][number],
       groups: readonly GroupSample[],
     ) => {
-      const log = await readGroupLog(client, {
+      const result = await readGroupLog(client, {
         partition,
         groups: new Map(groups.map((group) => [group.groupId, listOffsets(group, snapshot)])),
         fromMs,
         neededFromMs,
+        isEndOnly: store === null,
         runningIds: groups.flatMap(({ groupId, members }) => (members.length > 0 ? groupId : [])),
         maxBytes:
           store === null ? Math.min(MAX_VERDICT_BYTES, MAX_LIST_BYTES / byPartition.size) : MAX_CHART_BYTES,
         isLate: () => this.#clock.monotonicMs() >= lateAtMs,
         signal,
       })
+      const log = unpack(result, () => {
+        for (const { groupId } of groups) gaps.set(groupId, 'limit')
+      })
       const readGroup = async (group: GroupSample) => {
-        const isCut = !log?.isWhole && (log?.stretches.at(-1)?.fromMs ?? 0) > snapshot.timeMs - REPLAY_MS
-        if (isCut) gaps.set(group.groupId, 'limit')
         if (log === null || !isPlacedAsInKafka(log, group.groupId, count)) return
         const past = await readPastGroup(
           client,
           { log, group, now: snapshot },
-          { fromMs: neededFromMs ?? fromMs, signal },
+          { fromMs: store === null ? neededFromMs : fromMs, signal },
         )
         tracker.replay(group.groupId, past)
         if (store !== null) await this.#store(store, { ...request, groupId: group.groupId }, past)

@@ -4,6 +4,7 @@
  */
 
 import { KafkaError, type TopicMetadata } from '#broker'
+import { type Bounded, bounded } from '#broker/base/bounded'
 import { KIB } from '#broker/base/units'
 import { OFFSETS_TOPIC } from '#broker/group/offsets-topic'
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
@@ -36,8 +37,10 @@ export interface LogQuery {
   /** The commits of each wanted group, by `partitionKey`. */
   readonly groups: ReadonlyMap<string, ReadonlyMap<string, number>>
   readonly fromMs: number
-  /** If it is set, only the end of the log is read, and no further back than needed to know this time. */
-  readonly neededFromMs?: number | undefined
+  /** A verdict needs the log from this time on, without a gap. */
+  readonly neededFromMs: number
+  /** If true, only the end of the log is read, and no further back than `neededFromMs` requires. */
+  readonly isEndOnly: boolean
   /** Those of the groups that have members. */
   readonly runningIds: readonly string[]
   readonly maxBytes: number
@@ -46,9 +49,11 @@ export interface LogQuery {
   readonly signal: AbortSignal
 }
 
-/** Returns null if the end of the log is empty, or does not fit. @throws KafkaError. */
-export async function readGroupLog(client: ClusterView, query: LogQuery): Promise<GroupLog | null> {
-  const { partition, fromMs, neededFromMs, maxBytes, isLate, signal } = query
+const END_NOT_READ = 'The most recent commits exceed the limit of the read.'
+
+/** The result is complete if it reaches back to `neededFromMs`. It is null if nothing was read. @throws KafkaError. */
+export async function readGroupLog(client: ClusterView, query: LogQuery): Promise<Bounded<GroupLog | null>> {
+  const { partition, fromMs, neededFromMs, isEndOnly, maxBytes, isLate, signal } = query
   const place = { topic: OFFSETS_TOPIC, partition: partition.partition }
   const [startOffset = 0, endOffset = 0, timeOffset = 0] = await Promise.all(
     [EARLIEST_TIMESTAMP, LATEST_TIMESTAMP, fromMs].map(async (timestampMs) => {
@@ -67,31 +72,31 @@ export async function readGroupLog(client: ClusterView, query: LogQuery): Promis
     const from = Math.max(firstOffset, tailOffset - Math.floor(count))
     const isComplete = await reader.read(from, tailOffset)
     const tail = reader.stretches.at(-1)
-    if (tail?.toOffset !== endOffset) return null
+    if (tail?.toOffset !== endOffset) return bounded(null, END_NOT_READ)
     tailOffset = tail.fromOffset
-    if (!isComplete || tail.compactedUntilMs > 0 || isLate() || coversNeed(tail, query)) break
+    if (!isComplete || tail.compactedUntilMs > 0 || isLate() || (isEndOnly && coversNeed(tail, query))) break
     const fits = (tailOffset - firstOffset) * reader.bytesPerOffset <= 0.9 * reader.freeBytes
-    const freeBytes =
-      neededFromMs !== undefined || fits ? reader.freeBytes : TAIL_SHARE * maxBytes - reader.spentBytes
+    const freeBytes = isEndOnly || fits ? reader.freeBytes : TAIL_SHARE * maxBytes - reader.spentBytes
     if (freeBytes < MIN_STRETCH_BYTES) break
     // A small sample can give a wrong size.
     count = Math.min(count * GROWTH_FACTOR ** (round + 1), (0.9 * freeBytes) / reader.bytesPerOffset)
   }
   const tail = reader.stretches.at(-1)
-  if (tail === undefined) return null
-  if (neededFromMs === undefined && tailOffset > firstOffset && tail.compactedUntilMs === 0 && !isLate())
+  if (tail === undefined) return bounded(null, null)
+  if (!isEndOnly && tailOffset > firstOffset && tail.compactedUntilMs === 0 && !isLate())
     await sampleEarlier(client, reader, { ...query, tail, firstOffset })
   const { stretches } = reader
   const compactedUntilMs = Math.max(...stretches.map((stretch) => stretch.compactedUntilMs))
-  return {
-    stretches,
-    fromMs: Math.max(fromMs, stretches[0]?.fromMs ?? 0, compactedUntilMs),
-    isWhole: stretches.at(-1)?.fromOffset === 0 && compactedUntilMs === 0,
-  }
+  const end = stretches.at(-1) ?? tail
+  const isWhole = end.fromOffset === 0 && compactedUntilMs === 0
+  return bounded(
+    { stretches, fromMs: Math.max(fromMs, stretches[0]?.fromMs ?? 0, compactedUntilMs), isWhole },
+    isWhole || end.fromMs <= neededFromMs ? null : END_NOT_READ,
+  )
 }
 
 /** A member that has been silent for longer may still be a sink, and only its earlier commits show that. */
-function coversNeed({ entries, fromMs }: Stretch, { neededFromMs = 0, runningIds }: LogQuery): boolean {
+function coversNeed({ entries, fromMs }: Stretch, { neededFromMs, runningIds }: LogQuery): boolean {
   const earlier = entries.filter(({ timeMs }) => timeMs < neededFromMs)
   return (
     fromMs < neededFromMs &&
@@ -196,7 +201,7 @@ class RangeReader {
         // An open transaction of any group would hide all that follows it.
         isolation: 'readUncommitted',
         // The small read for a verdict is not worth the round trips of a new connection.
-        ...(this.#query.neededFromMs === undefined ? { isPipelined: true } : { sharesConnection: true }),
+        ...(this.#query.isEndOnly ? { sharesConnection: true } : { isPipelined: true }),
         signal,
       })
       if (response === undefined || response.error)
