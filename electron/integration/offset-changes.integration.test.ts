@@ -223,6 +223,22 @@ describe('an outdated reset plan', () => {
     })
   })
 
+  it('changes no partition after the wait for an empty group if a selected partition cannot be read', async () => {
+    const group = { connectionId: fixture.connectionId, groupId }
+    const selected = [0, 7].map((partition) => ({ topic, partition }))
+    const strategy = { type: 'time', timestampMs: 0 } as const
+    await fixture.service.applyWhenEmpty(
+      { ...group, strategy, topics: [], selected, moved: [], reason: 'Replay' },
+      callContext(),
+    )
+    for await (const { state, error } of fixture.service.waiting(group, callContext())) {
+      if (state === 'waiting') continue
+      expect(error).toContain(`${topic}-7: `)
+      break
+    }
+    expect(await readCommittedOffsets()).toEqual({ [`${topic}-0`]: '4 m0', [`${topic}-1`]: '4 m1' })
+  })
+
   it('uses the new log start offset if records were deleted after planning', async () => {
     const partitions = await planReset({ type: 'earliest' })
     await fixture.client.admin.deleteRecords(topic, [{ partition: 0, offset: 3 }])

@@ -47,7 +47,8 @@ export async function readCopiedOffsets(
 }
 
 /**
- * Returns the reset target of each partition, keyed by `partitionKey`. @throws AppError with code `not-found` or
+ * Returns the reset target of each partition, keyed by `partitionKey`. A partition that cannot be read has a target
+ * too, because a partition without a target counts as not selected. @throws AppError with code `not-found` or
  * `timeout`; KafkaError.
  */
 export async function findTargets(
@@ -92,6 +93,12 @@ function toTargets(
   )
 }
 
+function listUnreadTargets(positions: readonly GroupPosition[]): [string, ResetTarget][] {
+  return positions
+    .filter(({ error }) => error !== null)
+    .map((position) => [partitionKey(position), { type: 'none', note: null }])
+}
+
 function targetsFromOffsets(
   positions: readonly GroupPosition[],
   offsets: CopiedOffsets,
@@ -128,15 +135,16 @@ async function targetsAtTime(
   const keysWithoutTimestamps = new Set(
     firstTimestampedRecords.filter(({ error, offset }) => error === null && offset < 0).map(partitionKey),
   )
-  return new Map(
-    offsetsAtTime.map((row): [string, ResetTarget] => {
+  return new Map([
+    ...listUnreadTargets(positions),
+    ...offsetsAtTime.map((row): [string, ResetTarget] => {
       if (row.error !== null) throw row.error
       const key = partitionKey(row)
       if (keysWithoutTimestamps.has(key)) return [key, { type: 'none', note: 'no-timestamps' }]
       const offset = row.offset < 0 ? null : row.offset
       return [key, { type: 'time', offset, isLater: Number(row.timestampMs) > timestampMs }]
     }),
-  )
+  ])
 }
 
 async function fetchCommittedOffsets({ client, signal }: TargetLookupContext, groupId: string) {
@@ -165,7 +173,7 @@ async function targetsAtFirstMatch(
     ),
   )
   const signal = AbortSignal.any([source.signal, timeoutController.signal])
-  const targets = new Map<string, ResetTarget>()
+  const targets = new Map(listUnreadTargets(positions))
   const searchQueue: GroupPosition[] = []
   for (const position of positions) {
     const { error, startOffset, endOffset } = position

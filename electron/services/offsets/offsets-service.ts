@@ -262,6 +262,13 @@ async function applyWhenEmpty(context: Context, input: InputOf<'applyWhenEmpty'>
         changeRunner.run(input, async () => {
           const { groupState, partitions, command } = await createPlan(context, plan, signal)
           assertGroupIsEmpty(groupState, groupId)
+          // A leader can fail during the wait. Resetting only the other partitions would leave the group at two times.
+          const unread = partitions.find(({ isSelected, error }) => isSelected && error !== null)
+          if (unread !== undefined)
+            throw new AppError(
+              'broker-error',
+              `${unread.topic}-${unread.partition}: ${unread.error} Nothing was changed.`,
+            )
           return {
             reason,
             changes: toOffsetChanges(partitions),
