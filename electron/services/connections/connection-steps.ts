@@ -2,7 +2,7 @@
 
 import dns from 'node:dns/promises'
 import { isIP } from 'node:net'
-import type { ClientAccess, KafkaClientOptions } from '#broker'
+import { type ClientAccess, type KafkaClientOptions, KafkaError } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { KUBERNETES_CONTEXT } from '#broker/base/fixed-phrases'
 import { describeError } from '#broker/base/logger'
@@ -45,12 +45,17 @@ export async function runStep(
     if (unknown !== null)
       return { ...toTestStep('failed', asSentence(unknown.message)), certificate: unknown.certificate }
     const reason = asSentence(describeError(error))
-    // A message that names the setting to change, or that quotes kubectl, needs no general advice.
-    const namesCause = reason.includes('(ssl.') || reason.includes(KUBERNETES_CONTEXT)
+    // A message that names the setting to change or the cause, or that quotes kubectl, needs no general advice.
+    const namesCause = reason.includes('(ssl.') || reason.includes(KUBERNETES_CONTEXT) || isSilentLogin(error)
     const isSilent = HANDSHAKE_STEPS.has(description.step) && / within \d+ ms/.test(reason)
     const advice = isSilent ? SILENCE_ADVICE : ADVICE[description.step]
     return toTestStep('failed', namesCause ? reason : `${reason} ${advice}`.trim())
   }
+}
+
+/** True if a server accepted the connection, and then did not answer the login. */
+export function isSilentLogin(error: unknown): boolean {
+  return error instanceof NetworkError && error.code === 'TIMED_OUT' && error.cause instanceof KafkaError
 }
 
 const MAX_CAUSE_DEPTH = 10

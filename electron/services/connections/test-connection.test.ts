@@ -1,8 +1,11 @@
-import { describe, expect, it } from 'vitest'
+import { once } from 'node:events'
+import { type AddressInfo, createServer } from 'node:net'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { systemRuntime } from '#broker'
 import { NetworkError } from '#broker/base/network'
 import type { TestStep } from '#contract/connection-checks'
 import { PLAINTEXT_SETTINGS } from '../../testing/connections-fixture.ts'
+import { STEP_TIMEOUT_MS } from './connection-steps.ts'
 import { testConnection } from './test-connection.ts'
 
 async function runConnectionTest(connectErrorMessage: string): Promise<readonly TestStep[]> {
@@ -30,4 +33,31 @@ describe('a failed step of the connection test', () => {
       expect(failedStep?.detail).toMatch(/^the connection was refused\. Check the port/)
     },
   )
+})
+
+it('waits only once for a bootstrap server that does not answer the login, and tests the next server', async () => {
+  let connectionCount = 0
+  const server = createServer((socket) => {
+    connectionCount += 1
+    socket.on('error', () => {}).resume()
+  }).listen(0, '127.0.0.1')
+  onTestFinished(() => void server.close())
+  await once(server, 'listening')
+  const address = `127.0.0.1:${(server.address() as AddressInfo).port}` // a TCP server has no pipe name
+  const clock: typeof systemRuntime.clock = Object.create(systemRuntime.clock)
+  clock.after = (delayMs, run) => systemRuntime.clock.after(delayMs * (200 / STEP_TIMEOUT_MS), run)
+  const steps: TestStep[] = []
+  for await (const step of testConnection({
+    ...PLAINTEXT_SETTINGS,
+    bootstrapServers: `${address},${address}`,
+    security: { ...PLAINTEXT_SETTINGS.security, protocol: 'SASL_PLAINTEXT', username: 'billing' },
+    secrets: { password: 'secret' },
+    runtime: { ...systemRuntime, clock },
+    signal: new AbortController().signal,
+  }))
+    steps.push(step)
+  const silentLogin = { step: 'sasl', detail: expect.stringContaining('does not answer') }
+  expect(steps.filter(({ outcome }) => outcome === 'failed')).toMatchObject([silentLogin, silentLogin])
+  // Each server gets one connection for TCP and one for the login.
+  expect(connectionCount).toBe(4)
 })

@@ -36,6 +36,7 @@ import {
   requireAcceptance,
 } from './client-access.ts'
 import {
+  isSilentLogin,
   openAndClose,
   resolveHost,
   runStep,
@@ -192,11 +193,19 @@ async function* testServers(context: TestContext): AsyncGenerator<TestStep, stri
   for (const server of servers) {
     let isReachable = true
     for (const [step, attempt] of steps) {
-      const result = await runStep(context, { step, target: server }, () => attempt(server))
-      yield step === 'sasl' ? await withProtocolAdvice(context, result) : result
+      let isSilent = false
+      const result = await runStep(context, { step, target: server }, () =>
+        attempt(server).catch((error: unknown) => {
+          isSilent = isSilentLogin(error)
+          throw error
+        }),
+      )
+      // A silent server says nothing about the protocol, the credentials or the other servers.
+      const isRefused = step === 'sasl' && result.outcome === 'failed' && !isSilent
+      yield isRefused ? await withProtocolAdvice(context, result) : result
       isReachable = result.outcome !== 'failed'
       // Skip the other servers. Further logins would fail for the same reason, and could lock the account.
-      if (!isReachable && step === 'sasl') return reachableServers
+      if (isRefused) return reachableServers
       if (!isReachable) break
     }
     if (isReachable) reachableServers.push(server)

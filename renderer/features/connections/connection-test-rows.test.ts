@@ -55,6 +55,6 @@ it('reports how many partitions an unreachable broker leads', () => {
     tone: 'bad',
     text: 'Connected, but broker 2 cannot be reached',
     explanation:
-      'It leads 41 of 123 partitions. You cannot read or write these partitions from this machine.',
+      'It leads 41 of 123 partitions. From this machine, you cannot write to these partitions, and can read them only from their followers.',
   })
 })

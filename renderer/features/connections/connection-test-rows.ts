@@ -126,8 +126,8 @@ export function summarizeTest(steps: readonly TestStep[]): TestSummary {
       text: `Connected, but ${isSingleBroker ? `broker ${firstBroker.id}` : `${unreachableBrokers.length} brokers`} cannot be reached`,
       explanation:
         leaderCount === 0
-          ? `${isSingleBroker ? 'This broker leads' : 'These brokers lead'} no partitions. If ${isSingleBroker ? 'it becomes' : 'one of them becomes'} the leader of a partition, you cannot use that partition from this machine.`
-          : `${leaderText} You cannot read or write these partitions from this machine.`,
+          ? `${isSingleBroker ? 'This broker leads' : 'These brokers lead'} no partitions. If ${isSingleBroker ? 'it becomes' : 'one of them becomes'} the leader of a partition, you cannot write to that partition from this machine.`
+          : `${leaderText} From this machine, you cannot write to these partitions, and can read them only from their followers.`,
     }
   }
   if (failedSteps.length > 0)
