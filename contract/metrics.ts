@@ -124,6 +124,8 @@ export const Alert = AlertRule.pick({ name: true, metric: true, severity: true }
   value: z.number(),
   /** Set if `value` includes all records of partitions without a commit. */
   isUpperBound: z.boolean().optional(),
+  /** Set if `value` leaves out partitions that could not be read or have no commit. */
+  isLowerBound: z.boolean().optional(),
   /** Stands for `value` in a message, such as the record at which a group is stuck. */
   detail: z.string().optional(),
   startedAtMs: TimestampMs,
@@ -136,16 +138,29 @@ export type Alert = z.infer<typeof Alert>
 export const RuleState = z.enum(['ok', 'pending', 'firing', 'noData', 'off'])
 export type RuleState = z.infer<typeof RuleState>
 
+/** Returns the words that precede the value of an alert, including their space. An exact value has none. */
+export function describeBound({
+  isUpperBound,
+  isLowerBound,
+}: Pick<Alert, 'isUpperBound' | 'isLowerBound'>): string {
+  if (isUpperBound) return 'up to '
+  return isLowerBound ? 'at least ' : ''
+}
+
 /** The most critical series of a rule that is pending or firing. */
-export const RuleBreach = Alert.pick({ subject: true, value: true, isUpperBound: true, detail: true }).extend(
-  {
-    sinceMs: TimestampMs,
-    /** The other series that are pending or firing. Absent if there are none. */
-    otherCount: z.number().int().optional(),
-    /** Set if the series has no sample now. `value` is then the one with which the alert began. */
-    isPast: z.boolean().optional(),
-  },
-)
+export const RuleBreach = Alert.pick({
+  subject: true,
+  value: true,
+  isUpperBound: true,
+  isLowerBound: true,
+  detail: true,
+}).extend({
+  sinceMs: TimestampMs,
+  /** The other series that are pending or firing. Absent if there are none. */
+  otherCount: z.number().int().optional(),
+  /** Set if the series has no sample now. `value` is then the one with which the alert began. */
+  isPast: z.boolean().optional(),
+})
 export type RuleBreach = z.infer<typeof RuleBreach>
 
 /** The product that receives the alerts, which decides the body. `json` is Loupe's own format. */

@@ -5,7 +5,7 @@ import type { ClusterMap } from '#contract/cluster-map'
 import type { GroupStats } from '#contract/history'
 import type { LocalNode } from '#contract/local-cluster'
 import { resolveMetricDefinition } from '#contract/metric-catalog'
-import type { AlertListing } from '#contract/metrics'
+import { type AlertListing, describeBound } from '#contract/metrics'
 import { approximate, type Caveat } from '../../caveat.ts'
 import { formatFigure, numberOf } from '../../figure.ts'
 import type { AttentionItem } from '../../health.ts'
@@ -129,7 +129,7 @@ function ruleItems(rules: AlertListing['rules']): AttentionItem[] {
       id: `rule-${id}`,
       tone: toneOf({ state, severity }),
       title: name,
-      reason: `${subjectText.replace(/^broker/, 'Broker')}“${definition?.title ?? metric}” ${breach.isPast ? 'was' : 'is'} ${breach.isUpperBound ? 'up to ' : ''}${valueText}, ${comparison} the limit of ${formatExactValue(threshold, unit)}${othersText}. ${stateText}`,
+      reason: `${subjectText.replace(/^broker/, 'Broker')}“${definition?.title ?? metric}” ${breach.isPast ? 'was' : 'is'} ${describeBound(breach)}${valueText}, ${comparison} the limit of ${formatExactValue(threshold, unit)}${othersText}. ${stateText}`,
       since: toSince(breach.sinceMs),
       destination: { page: 'alerts' },
     }

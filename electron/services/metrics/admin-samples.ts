@@ -7,6 +7,7 @@ import type { MetricId } from '#contract/metric-catalog'
 import type { MetricEvent } from '#contract/metrics'
 import { findFullestDisk } from '../shared/cluster/fullest-disk.ts'
 import type { UncommittedPartition } from '../shared/offsets/uncommitted.ts'
+import { isRefusal } from '../shared/rights/refusals.ts'
 import type { Sample } from './sample.ts'
 
 export type Metadata = Awaited<ReturnType<KafkaClient['metadata']>>
@@ -124,6 +125,13 @@ export function sizeSamples(
       const disk = findFullestDisk(directories)
       return disk ? createSample('disk_used', 100 * (1 - disk.usableBytes / disk.totalBytes), { node }) : []
     }),
+    // Without these samples, a rule would vouch for a broker that has not answered.
+    ...brokers
+      .filter(({ error }) => error !== null && !isRefusal(error))
+      .flatMap(({ brokerId: node }) => [
+        createSample('broker_size', 0, { node, isLowerBound: true }),
+        createSample('disk_used', 0, { node, isLowerBound: true }),
+      ]),
   ]
 }
 

@@ -4,6 +4,7 @@ import { listSeeds } from '#broker/testing/case-counts'
 import { exactFigure, unknownFigure } from '#contract/figure'
 import type { GroupStats } from '#contract/history'
 import { AlertRule } from '#contract/metrics'
+import { historySamples } from './admin-samples.ts'
 import { AlertChecker } from './alert-checker.ts'
 import { describeAlerts } from './describe-alerts.ts'
 import { toVerdictSamples } from './verdict-samples.ts'
@@ -103,4 +104,30 @@ it('ends the alert of a group at once when Kafka no longer lists it', () => {
   expect(checker.check([LAG_RULE], [], 2 * STEP_MS)).toMatchObject([
     { endReason: 'Kafka no longer lists the group.' },
   ])
+})
+
+it.each([
+  ['', 'noData'],
+  ['bill*', 'noData'],
+  ['billing', 'ok'],
+])('does not vouch for the groups of a silent coordinator: the rule for %j is %s', (item, state) => {
+  const rule = { ...LAG_RULE, item }
+  const stateWith = (lacksGroups: boolean) => {
+    const row = { groupId: 'billing', topic: '', partition: -1, consumedCount: 0, producedCount: 0 }
+    const round = { seconds: 0, groups: [], samples: [{ ...row, lagRecords: 1 }], rebalancedGroupIds: [] }
+    const checker = new AlertChecker([])
+    checker.check([rule], historySamples({ ...round, lacksGroups }, []), 0)
+    return checker.stateOf(rule)
+  }
+  expect([stateWith(false), stateWith(true)]).toEqual(['ok', state])
+})
+
+it.each([
+  [{ metric: 'group_lag', value: 895 }, '895 records'],
+  [{ metric: 'group_lag', value: 895, uncommittedCount: 3_000 }, 'at least 895 records'],
+  [{ metric: 'group_delay', value: 5_500, isLowerBound: true }, 'at least 1 h'],
+])('says whether the value of an alert is a lower bound: %j', (sample, text) => {
+  const rule = { ...LAG_RULE, metric: sample.metric }
+  const alerts = new AlertChecker([]).check([rule], [{ ...sample, node: '', item: 'billing' }], 0)
+  expect(alerts.map((alert) => describeAlerts(alert, alerts, 'Far').body)).toEqual([`Far, billing: ${text}`])
 })

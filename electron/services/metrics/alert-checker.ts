@@ -8,7 +8,7 @@ import { combineValues, resolveMetricDefinition } from '#contract/metric-catalog
 import type { Alert, AlertRule, RuleBreach, RuleState } from '#contract/metrics'
 import { MAX_SAMPLING_GAP_MS } from './cluster-sampler.ts'
 import { PROBLEMS_METRIC } from './problem-samples.ts'
-import { matchesQuery, type Sample } from './sample.ts'
+import { GROUP_METRICS, isPartial, matchesQuery, mayMissGroups, type Sample } from './sample.ts'
 
 const MAX_ENDED_ALERTS = 200
 /** Further series of a rule fire when others have resolved. */
@@ -20,15 +20,12 @@ const MAX_FIRING_PER_RULE = 1_000
  */
 const MAX_NO_DATA_MS = 300_000
 
-/** Their subject is the id of a group. */
-const GROUP_METRICS = ['group_lag', 'group_delay', 'group_stuck', 'group_records_out', 'group_members']
-
 interface RuleEvaluation {
   /** The series beyond the threshold in the last check, by subject, the worst first. */
   readonly breaches: ReadonlyMap<string, RuleBreach>
   /** For each firing series, when it last had a sample. */
   readonly sampledAtMs: ReadonlyMap<string, number>
-  /** False without samples, or if one does not tell on which side of the threshold it is. */
+  /** False if samples are missing, or if one does not tell on which side of the threshold it is. */
   readonly isDecided: boolean
 }
 
@@ -140,7 +137,7 @@ export class AlertChecker {
     const started = [...breaches.values()]
       .filter(({ subject, sinceMs }) => !sampledAtMs.has(subject) && nowMs - sinceMs >= rule.forMs)
       .slice(0, Math.max(0, MAX_FIRING_PER_RULE - sampledAtMs.size))
-      .map(({ subject, value, isUpperBound, detail }) => ({
+      .map(({ subject, value, isUpperBound, isLowerBound, detail }) => ({
         ruleId: id,
         name,
         metric,
@@ -148,6 +145,7 @@ export class AlertChecker {
         subject,
         value,
         ...(isUpperBound && { isUpperBound }),
+        ...(isLowerBound && { isLowerBound }),
         ...(detail && { detail }),
         startedAtMs: nowMs,
         endedAtMs: null,
@@ -161,7 +159,8 @@ export class AlertChecker {
       this.history = [...started, ...this.history].filter(
         ({ endedAtMs }) => endedAtMs === null || ++endedCount <= MAX_ENDED_ALERTS,
       )
-    const isDecided = series.length > 0 && series.every(({ isBreach }) => isBreach !== null)
+    const isDecided =
+      series.length > 0 && series.every(({ isBreach }) => isBreach !== null) && !mayMissGroups(query, samples)
     this.#evaluationByRuleId.set(id, { breaches, sampledAtMs, isDecided })
     return ended
   }
@@ -197,12 +196,17 @@ function aggregateByScope(metric: string, samples: readonly Sample[]): readonly 
  * `isBreach` is null if the sample does not tell. Records without a commit count for a rule that watches a high lag: a
  * consumer that is stuck at its first record has no other sign.
  */
-function judge({ comparison, threshold }: AlertRule, { value, isLowerBound, uncommittedCount = 0 }: Sample) {
+function judge({ comparison, threshold }: AlertRule, sample: Sample) {
+  const { value, isLowerBound, uncommittedCount = 0 } = sample
   const isAbove = comparison === 'above'
   if (isAbove && value <= threshold && value + uncommittedCount > threshold)
     return { value: value + uncommittedCount, isBreach: true, isUpperBound: true }
   if (isLowerBound && value <= threshold) return { value, isBreach: null }
-  return { value, isBreach: isAbove ? value > threshold : value < threshold }
+  return {
+    value,
+    isBreach: isAbove ? value > threshold : value < threshold,
+    ...(isPartial(sample) && { isLowerBound: true }),
+  }
 }
 
 function describeSubject({ item, node }: Sample): string {

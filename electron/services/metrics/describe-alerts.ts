@@ -1,4 +1,5 @@
 import { formatRoughDuration } from '#contract/logic/health/forecast-text'
+import { describeBound } from '#contract/metrics'
 import type { AlertChange } from './alert-checker.ts'
 import { getMetricDefinition, UNREACHABLE_METRIC } from './sample.ts'
 
@@ -26,10 +27,12 @@ export function describeAlerts(
     return { title: `Resolved: ${name}`, body: `${list(nameOf)} ${state} again.` }
   }
   const { unit } = getMetricDefinition(metric)
-  const amountOf = ({ value, isUpperBound }: AlertChange) =>
-    unit === 's'
-      ? `${isUpperBound ? 'up to ' : ''}${formatRoughDuration(value, isUpperBound ? 'atMost' : 'estimate')}`
-      : `${isUpperBound ? 'up to ' : ''}${Number(Math.abs(value) < 1 ? value.toPrecision(2) : value.toFixed(2))}${unit === 'count' ? '' : ` ${unit}`}${isUpperBound ? ', with those without a commit' : ''}`
+  const amountOf = (alert: AlertChange) => {
+    const { value, isUpperBound, isLowerBound } = alert
+    if (unit === 's')
+      return `${describeBound(alert)}${formatRoughDuration(value, isUpperBound ? 'atMost' : isLowerBound ? 'atLeast' : 'estimate')}`
+    return `${describeBound(alert)}${Number(Math.abs(value) < 1 ? value.toPrecision(2) : value.toFixed(2))}${unit === 'count' ? '' : ` ${unit}`}${isUpperBound ? ', with those without a commit' : ''}`
+  }
   return {
     title: `${severity === 'critical' ? 'Critical' : 'Warning'}: ${name}`,
     body:

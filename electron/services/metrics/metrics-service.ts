@@ -13,7 +13,7 @@ import { createTimeGrid, MAX_EVENTS } from './metric-store.ts'
 import { toPromql } from './promql.ts'
 import { rankOwnLinesFirst } from './rank-lines.ts'
 import { describeRemoteTier } from './remote-tier.ts'
-import { getMetricDefinition, matchesQuery } from './sample.ts'
+import { getMetricDefinition, isPartial, matchesQuery, mayMissGroups } from './sample.ts'
 import { createEndpointReader, mbeanSourcesFor } from './scrape.ts'
 
 type Service = AppServices['metrics']
@@ -46,7 +46,7 @@ export function createMetricsService(collector: Collector, activity: AppServices
       const results: MetricSeries[] = []
       for (const query of queries) {
         const samples = currentSamples.filter((sample) => matchesQuery(query, sample))
-        const isLowerBound = samples.some((sample) => sample.isLowerBound)
+        const isLowerBound = samples.some(isPartial) || mayMissGroups(query, currentSamples)
         const values = samples.map(({ value }) => value)
         const combined = values.length === 0 ? null : combineValues(getMetricDefinition(query.metric), values)
         const { lines, lineCount } = await store.querySeries(connectionId, query, { ...grid, signal })

@@ -22,6 +22,9 @@ export interface Sample {
 
 export const UNREACHABLE_METRIC = 'cluster_unreachable'
 
+/** Their item is the id of a group. */
+export const GROUP_METRICS = ['group_lag', 'group_delay', 'group_stuck', 'group_records_out', 'group_members']
+
 /** For each metric and node, a sampling round stores at most this many items (topics, groups or APIs). */
 export const MAX_ITEMS = 100
 
@@ -44,6 +47,23 @@ export function matchesQuery(
     series.metric === metric &&
     (item === undefined || matchesPattern(series.item, item)) &&
     (nodes?.includes(series.node) ?? true)
+  )
+}
+
+/** True if the value of a sample can be too low. */
+export function isPartial({ isLowerBound = false, uncommittedCount = 0 }: Sample): boolean {
+  return isLowerBound || uncommittedCount > 0
+}
+
+/** True if the query can match a group that has no sample, because its coordinator has not answered. */
+export function mayMissGroups(
+  { metric, item = '*' }: Omit<MetricQuery, 'by'>,
+  samples: readonly Sample[],
+): boolean {
+  return (
+    GROUP_METRICS.includes(metric) &&
+    item.includes('*') &&
+    samples.some((sample) => sample.metric === 'group_states' && sample.isLowerBound)
   )
 }
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
+import { KafkaError } from '#broker'
 import { incomplete } from '#contract/caveat'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { activityToMetricEvents } from './action-events.ts'
@@ -191,6 +192,16 @@ it('samples the fullest disk of a broker', () => {
   const disk = { path: '', error: null, replicas: [], totalBytes: 100, usableBytes: 100 }
   const broker = { ...disk, brokerId: 1, totalBytes: 200, directories: [disk, { ...disk, usableBytes: 0 }] }
   expect(sizeSamples([broker], new Map())).toContainEqual(sample('disk_used', 100))
+})
+
+it('reports the disk of a broker that does not answer as a lower bound, so that no rule vouches for it', () => {
+  const broker = { brokerId: 1, totalBytes: -1, usableBytes: -1, replicas: [], directories: [] }
+  const samplesFor = (error: KafkaError) => sizeSamples([{ ...broker, error }], new Map())
+  expect(samplesFor(new KafkaError('NETWORK_EXCEPTION'))).toContainEqual({
+    ...sample('disk_used', 0),
+    isLowerBound: true,
+  })
+  expect(samplesFor(new KafkaError('CLUSTER_AUTHORIZATION_FAILED'))).toEqual([])
 })
 
 describe('PromQL', () => {

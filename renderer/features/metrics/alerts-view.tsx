@@ -3,7 +3,13 @@ import { useState } from 'react'
 import { formatExactValue, formatValue } from '#contract/logic/health/metric-value'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { resolveMetricDefinition } from '#contract/metric-catalog'
-import type { Alert, AlertListing, AlertRule, RuleState } from '#contract/metrics'
+import {
+  type Alert,
+  type AlertListing,
+  type AlertRule,
+  describeBound,
+  type RuleState,
+} from '#contract/metrics'
 import { nowMs } from '../../lib/now.ts'
 import { Badge, StateDot, type StateDotProps } from '../../ui/badge.tsx'
 import { Button, IconButton, NewButton } from '../../ui/button.tsx'
@@ -18,7 +24,7 @@ const STATE_DOTS: Readonly<Record<RuleState, StateDotProps>> = {
   ok: { tone: 'good', label: 'OK' },
   pending: { tone: 'notice', label: 'Pending' },
   firing: { tone: 'bad', label: 'Firing' },
-  noData: { tone: 'unknown', label: 'No samples' },
+  noData: { tone: 'unknown', label: 'Missing samples' },
   off: { tone: 'unknown', label: 'Off' },
 }
 const SEVERITY_LABELS = { warning: 'Warning', critical: 'Critical' } as const
@@ -220,7 +226,7 @@ function HistoryRow({ alert, chartContext }: { readonly alert: Alert; readonly c
         )}
       </td>
       <td data-wraps>
-        {alert.isUpperBound && 'up to '}
+        {describeBound(alert)}
         {alert.detail ?? formatValue(alert.value, resolveMetricDefinition(alert.metric)?.unit ?? 'count')}
         {subject !== '' && `, ${subject}`}
       </td>
