@@ -63,6 +63,13 @@ it('takes offsets from a file, names a mistyped group, and traces a key', async 
     { offset: 0, key: 'a', passedBy: ['billing'] },
     { offset: 2, awaitedBy: ['billing'] },
   ])
+  await runJson('topics create refunds --partitions 2 --yes')
+  await runJson('produce refunds --partition 1 -K | --yes', 'r-1|{}')
+  await runJson('groups reset refunding --topic refunds:0 --to earliest --yes')
+  expect(await run('trace r-1 --topic refunds')).toMatchObject({
+    status: 0,
+    stderr: expect.stringContaining('unknown whether these groups have read the record: refunding.'),
+  })
   expect(await runJson('topics statistics orders')).toMatchObject({
     recordCount: 3,
     keyCount: 2,

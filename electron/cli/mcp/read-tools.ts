@@ -2,6 +2,7 @@
 
 import { z } from 'zod'
 import { AccessCheckRequest } from '#contract/acls'
+import { incomplete } from '#contract/caveat'
 import { numberOf } from '#contract/figure'
 import { SchemaReference, SchemaType } from '#contract/schemas'
 import {
@@ -125,7 +126,12 @@ export const READ_TOOLS: readonly Tool[] = [
     run: async (input, target) => {
       const { groups, warnings, gaps } = await listGroups(target)
       const matches = groups.filter(({ group }) => contains(group, input.contains))
-      return { groups: matches.sort((a, b) => (b.lag ?? 0) - (a.lag ?? 0)), warnings, gaps }
+      return {
+        groups: matches.sort((a, b) => (b.lag ?? 0) - (a.lag ?? 0)),
+        warnings,
+        gaps,
+        caveats: warnings.map((warning) => incomplete('unknown', warning)),
+      }
     },
   }),
   clusterTool({

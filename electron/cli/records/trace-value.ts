@@ -1,4 +1,4 @@
-import { type Caveat, listMessages, withSubject } from '#contract/caveat'
+import { advice, type Caveat, listMessages, withSubject } from '#contract/caveat'
 import type { TraceEvent } from '#contract/flow'
 import { type ClusterContext, findGaps, listTopics } from '../read-cluster.ts'
 import { parseTimeText } from './read-records.ts'
@@ -31,6 +31,7 @@ export async function traceValue(
   )
   const records = []
   const failures: Caveat[] = []
+  const unknownReaders: Caveat[] = []
   let notes: readonly Caveat[] = []
   for await (const event of client.flow.trace({ connectionId, ...request, topics: names, fromMs }, options)) {
     onEvent?.(event)
@@ -41,6 +42,16 @@ export async function traceValue(
     const isFailure = ({ code, message }: Caveat) =>
       !['held-back', 'deleted', 'masked'].includes(code) && !gaps.some(({ reason }) => reason === message)
     failures.push(...caveats.filter(isFailure).map((caveat) => withSubject(topic, caveat)))
+    const groupIds = readers
+      .filter(({ aheadCounts }) => aheadCounts.includes('unknown'))
+      .map(({ groupId }) => groupId)
+    if (groupIds.length > 0)
+      unknownReaders.push(
+        advice(
+          `${topic}: Without a committed offset in a record's partition, it is unknown whether these groups have read the record: ${groupIds.join(', ')}.`,
+          'unknown',
+        ),
+      )
     for (const [index, record] of event.records.entries()) {
       const groupsWith = (test: (aheadCount: unknown) => boolean) =>
         readers.filter(({ aheadCounts }) => test(aheadCounts[index])).map(({ groupId }) => groupId)
@@ -56,7 +67,7 @@ export async function traceValue(
   }
   return {
     warnings: listMessages(failures),
-    caveats: [...failures, ...notes],
+    caveats: [...failures, ...unknownReaders, ...notes],
     gaps,
     records: records.toSorted((a, b) => Number(a.timestampMs) - Number(b.timestampMs)),
   }
