@@ -8,7 +8,13 @@ import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/connections'
 import { ScanInput } from '#contract/messages'
 import { ConnectionId } from '#contract/values'
-import { CALL_CONTEXT, type CopyFixture, openCopyFixture, wholeTopic } from '../testing/copy-fixture.ts'
+import {
+  CALL_CONTEXT,
+  type CopyFixture,
+  openCopyFixture,
+  readPartitions,
+  wholeTopic,
+} from '../testing/copy-fixture.ts'
 import { startCountingProxy } from '../testing/counting-proxy.ts'
 import { grant, type Listeners, PASSWORD, startLoupeListeners } from '../testing/rights/shared-cluster.ts'
 import { collect } from '../testing/surfaces.ts'
@@ -33,7 +39,9 @@ beforeAll(async () => {
     partition,
     brokerIds: [0, 1, 2].map((index) => ((partition + index) % 3) + 1),
   }))
-  await owner.admin.createTopics([{ name: 'orders', partitionCount: -1, replicationFactor: -1, assignments }])
+  await owner.admin.createTopics(
+    ['orders', 'replayed'].map((name) => ({ name, partitionCount: -1, replicationFactor: -1, assignments })),
+  )
   const records = Array.from({ length: 90 }, (_, index) => ({
     partition: index % 3,
     key: Buffer.from(`order-${1_000 + index}`),
@@ -47,7 +55,10 @@ afterAll(() => resources.disposeAsync())
 
 /** Gives the user a connection with one proxy for each broker. */
 async function connect(username: string) {
-  await grant(owner, username, [['ALLOW', 'READ', 'TOPIC', 'orders']])
+  await grant(owner, username, [
+    ['ALLOW', 'READ', 'TOPIC', 'orders'],
+    ['ALLOW', 'WRITE', 'TOPIC', 'replayed'],
+  ])
   const silentIds = new Set()
   const hold = (brokerId: number) => () => (silentIds.has(brokerId) ? new Promise<void>(() => {}) : undefined)
   const proxies = await Promise.all(
@@ -128,6 +139,17 @@ it('reads from followers while a broker is silent, names it everywhere, and noti
   silentIds.clear()
   await expect.poll(readState, WAIT).not.toHaveProperty('silentBrokers')
   await expect.poll(() => read(connectionId), WAIT).toEqual({ count: 90, caveats: [] })
+})
+
+it('writes each record once if a copy without transactions waits for a silent broker', async () => {
+  const { connectionId, silentIds } = await connect('writer')
+  const source = wholeTopic(await fixture.connect('open', { bootstrap: listeners.open }), 'orders')
+  silentIds.add(2)
+  const id = await fixture.start({ source, target: { type: 'topic', connectionId, topic: 'replayed' } })
+  await fixture.waitFor(id, ({ state }) => state === 'waiting')
+  silentIds.clear()
+  expect(await fixture.waitForEnd(id)).toMatchObject({ state: 'done', progress: { counts: { written: 90 } } })
+  expect(await readPartitions(owner, 'replayed')).toEqual(await readPartitions(owner, 'orders'))
 })
 
 it('stops all logins after a refused password, until the connection is saved', async () => {

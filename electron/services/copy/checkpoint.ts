@@ -33,6 +33,8 @@ const SavedCheckpoints = z.object({
   pending: Checkpoint.nullable(),
   /** The counts of a checkpoint say how many of these records belong to it. */
   skipped: z.array(SkippedRecord),
+  /** Present if a copy without transactions has sent records after `committed`. Lists those that are known to have arrived. */
+  arrivedIds: z.array(z.string()).optional(),
 })
 
 export type CheckpointStore = JsonStore<z.infer<typeof SavedCheckpoints> | null>

@@ -9,6 +9,7 @@ import { systemRandom } from '#broker/node/system/system-random'
 import { listMessages } from '#contract/caveat'
 import { type Copy, type CopyProgress, CopyRemedy, type CopyState } from '#contract/copy'
 import { AppError } from '#contract/errors'
+import { plural } from '#contract/logic/text/format-number'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import type { JobContext, JobRunner } from '../shared/runtime/job-runner.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
@@ -235,7 +236,12 @@ export class CopyJob {
 
   #describeCounts(): string {
     const { read, written, filtered, skipped } = this.#progress.counts
-    return `${formatCount(read)} read: ${formatCount(written)} written, ${formatCount(filtered)} filtered out, ${formatCount(skipped)} skipped.`
+    const counts = `${formatCount(read)} read: ${formatCount(written)} written, ${formatCount(filtered)} filtered out, ${formatCount(skipped)} skipped.`
+    const { arrivedIds, committed } = this.#options.store.checkpoints(this.stored.id).value ?? {}
+    if (arrivedIds === undefined || committed?.isComplete) return counts
+    return arrivedIds.length === 0
+      ? `${counts} Further records can have arrived.`
+      : `${counts} At least ${plural(arrivedIds.length, 'further record')} arrived.`
   }
 
   #describeResult(): string {

@@ -147,9 +147,15 @@ export class Ledger<Output> {
     return toEvent(this.#committed)
   }
 
+  /** Call it when the run has ended, so that the next run does not repeat what arrived after the last commit. */
+  saveArrivals(): void {
+    if (this.#parts.writer.listArrivedIds?.() !== undefined) this.#save(null)
+  }
+
   #save(pending: Checkpoint | null): void {
+    const arrivedIds = this.#parts.writer.listArrivedIds?.()
     try {
-      this.#parts.store.save({ committed: this.#committed, pending, skipped: this.#skipped })
+      this.#parts.store.save({ committed: this.#committed, pending, skipped: this.#skipped, arrivedIds })
     } catch (error) {
       throw toFileError(error, this.#parts.call.checkpointFile, 'written')
     }

@@ -28,7 +28,7 @@ export async function prepareTopicTarget(call: RunCall, options: TargetOptions) 
   } = call
   assert(target.type === 'topic', 'the target is a topic')
   assert(store.value !== null, 'the copy has a checkpoint')
-  const { committed, pending } = store.value
+  const { committed, pending, arrivedIds } = store.value
   const client = clients.of(call.targetAddress)
   const name = target.topic
   let facts = await describeTopic(client, name, signal)
@@ -57,6 +57,7 @@ export async function prepareTopicTarget(call: RunCall, options: TargetOptions) 
     configs: topic.configs,
     committed: { ...committed, targetTopicId: topic.topicId },
     pending,
+    arrivedIds,
     signal,
   })
   const { reader, payloads } = await open(sink.start)

@@ -125,6 +125,7 @@ export class CopyRun {
   ): AsyncGenerator<RunEvent> {
     const { reader, writer, payloads } = parts
     const stopSignal = this.#stopper.signal
+    let ledger: Ledger<Output> | undefined
     try {
       const { spec } = this.#call
       const pipeline = new Pipeline(spec.target.type === 'file' ? maskBeforeScripts(this.#call) : spec, {
@@ -132,7 +133,7 @@ export class CopyRun {
         payloads,
         convert: writer.convert,
       })
-      const ledger = new Ledger({ ...parts, pipeline, call: this.#call, refusals: this.#refusals })
+      ledger = new Ledger({ ...parts, pipeline, call: this.#call, refusals: this.#refusals })
       yield ledger.saveStart()
       let isComplete = writer.start.isComplete
       try {
@@ -152,6 +153,7 @@ export class CopyRun {
       yield last
     } finally {
       await writer.close().catch(() => {}) // the coordinator aborts a transaction that cannot be aborted here
+      ledger?.saveArrivals()
     }
   }
 

@@ -12,6 +12,7 @@ import { RefusedRecordError } from '#broker/client/producer/produce-response'
 import type { CompressionName } from '#broker/wire/compression/codec'
 import { COPY_ID_PREFIX } from '#contract/copy'
 import { asSentence } from '../shared/runtime/sentence.ts'
+import { Arrivals } from './arrivals.ts'
 import { cannotResume } from './cannot-resume.ts'
 import type { Checkpoint } from './checkpoint.ts'
 import type { TopicConfigs } from './target-topic.ts'
@@ -34,6 +35,7 @@ interface TopicWriterOptions {
   readonly hasTransactions: boolean
   readonly committed: Checkpoint
   readonly pending: Checkpoint | null
+  readonly arrivedIds: readonly string[] | undefined
   readonly signal: AbortSignal
 }
 
@@ -58,6 +60,7 @@ export async function openTopicWriter(
   await transaction?.init(callOptions)
   const openWrites: Promise<unknown>[] = []
   const refusals = new Map<string, string>()
+  const arrivals = transaction === null ? new Arrivals(options.arrivedIds) : null
   const awaitWrites = async (count: number) => {
     try {
       await Promise.all(openWrites.slice(0, count))
@@ -71,11 +74,14 @@ export async function openTopicWriter(
   let isInTransaction = false
   return {
     start: await findLastCommit(options, groupId),
-    async write(records, idOf) {
+    async write(outputs, idOfOutput) {
+      const write = { records: outputs, idOf: idOfOutput }
+      const { records, idOf } = arrivals?.omitArrived(write) ?? write
       if (records.length === 0) return
       if (!isInTransaction) await transaction?.begin(callOptions)
       isInTransaction = true
       const sent = producer.sendBatch(topic, records, { timeoutMs: DELIVERY_TIMEOUT_MS })
+      arrivals?.track({ records, idOf }, sent)
       // A later call awaits the promise, and reports any other error.
       sent.catch((error: unknown) => {
         for (const [index, cause] of error instanceof BatchSendError ? error.errorByIndex : [])
@@ -95,8 +101,10 @@ export async function openTopicWriter(
         return { ...checkpoint, lastTransaction: checkpoint.sequence }
       }
       isInTransaction = false
+      await arrivals?.commit()
       return checkpoint
     },
+    listArrivedIds: () => arrivals?.list(),
     async finish() {
       if (transaction === null) return
       // Fencing waits until the last transaction has ended. The group expires by itself if it cannot be deleted.
@@ -107,7 +115,11 @@ export async function openTopicWriter(
         .catch(() => {})
     },
     // Closing aborts an open transaction, which would wait long for a broker that is down.
-    close: () => Promise.race([producer.close(), setTimeout(CLOSE_TIMEOUT_MS, undefined, { ref: false })]),
+    close: () =>
+      Promise.race([
+        producer.close().then(() => arrivals?.whenTracked),
+        setTimeout(CLOSE_TIMEOUT_MS, undefined, { ref: false }),
+      ]),
   }
 }
 

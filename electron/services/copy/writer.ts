@@ -26,6 +26,8 @@ export interface Writer<Output> {
    * calls `savePending` first.
    */
   commit(checkpoint: Checkpoint, savePending: () => void): Promise<Checkpoint>
+  /** The outputs after the last commit that stay in the target. Undefined if none can have arrived. */
+  listArrivedIds?(): string[] | undefined
   /** Completes the target after the last commit of a copy that is done or cancelled. It can run twice. */
   finish(): Promise<void>
   close(): Promise<void>
