@@ -126,8 +126,10 @@ function ChangeText({ change }: { readonly change: RecordValueChange | null }) {
 
 function FieldText({ field: { name, before, after } }: { readonly field: FieldChange }) {
   return (
-    <span className="truncate mono" title={`${before ?? 'missing'} → ${after ?? 'missing'}`}>
-      <span className="json-key">{name}</span> {before ?? <i>missing</i>} → {after ?? <i>missing</i>}
+    <span className="key-history-field mono" title={`${before ?? 'missing'} → ${after ?? 'missing'}`}>
+      <span className="truncate json-key">{name}</span>{' '}
+      <span className="truncate">{before ?? <i>missing</i>}</span>{' '}
+      <span className="truncate">→ {after ?? <i>missing</i>}</span>
     </span>
   )
 }

@@ -17,11 +17,25 @@ describe('the change between two records with the same key', () => {
     expect(compareRecordValues(before, after)).toMatchObject({
       type: 'fields',
       fields: [
-        { name: 'id', before: '9007199254740992', after: '9007199254740993' },
         { name: 'state.name', before: '"new"', after: '"paid"' },
+        { name: 'id', before: '9007199254740992', after: '9007199254740993' },
         { name: 'added', before: null, after: 'true' },
         { name: 'old', before: '1', after: null },
       ],
+    })
+  })
+
+  it('lists the content of an event before its id and its time', () => {
+    const toEvent = (step: number, status: string) =>
+      jsonPreview(
+        JSON.stringify({
+          id: `7c9e6679-7425-40de-944b-e07fc1f90ae${step}`,
+          created: 1_799_089_157 + step,
+          data: { object: { amount: 100 * step, status } },
+        }),
+      )
+    expect(compareRecordValues(toEvent(1, 'open'), toEvent(2, 'paid'))).toMatchObject({
+      fields: ['data.object.status', 'data.object.amount', 'created', 'id'].map((name) => ({ name })),
     })
   })
 

@@ -2,8 +2,9 @@
 
 import { findJsonRoot } from '#broker/base/paths/json-outline'
 import { findWrappedPath, listChildren, openEnvelope } from '#broker/base/paths/wrappers'
-import { readFieldCell } from '#contract/logic/records/cells'
+import { type Cell, readFieldCell } from '#contract/logic/records/cells'
 import type { PayloadPreview } from '#contract/messages'
+import { rankFields } from '../../../domain/records/table/rank-fields.ts'
 import { type FieldChange, listDifferences } from '../../../domain/records/view/list-changes.ts'
 
 /**
@@ -26,7 +27,23 @@ export function compareRecordValues(before: PayloadPreview | null, after: Payloa
     return { type: 'deleted' }
   const toRecord = ({ text }: PayloadPreview) => ({ key: null, value: openWrappers(text), headers: [] })
   const fields = listDifferences(toRecord(before), toRecord(after))
-  return fields.length === 0 ? { type: 'same' } : { type: 'fields', fields }
+  return fields.length === 0 ? { type: 'same' } : { type: 'fields', fields: rankChanges(fields) }
+}
+
+/** Uses the order of the table's columns. The id and the time of an event always change, and would hide its status. */
+function rankChanges(changes: readonly FieldChange[]): FieldChange[] {
+  const fields = changes.map(({ name, before, after }, index) => ({
+    id: String(index),
+    name: name.slice(name.lastIndexOf('.') + 1),
+    cells: [before, after].flatMap((json) => (json === null ? [] : toCell(json))),
+    isConstant: false,
+    isAround: false,
+  }))
+  return rankFields(fields, { rowCount: 1, isKeyAnId: true }).flatMap((id) => changes[Number(id)] ?? [])
+}
+
+function toCell(json: string): Cell {
+  return readFieldCell({ kind: 'json', text: `{"value":${json}}` }, ['value'])
 }
 
 /** Returns the row of a change event, whose other fields differ in every record. */
