@@ -157,7 +157,7 @@ function NoMatch({
           <span className="no-match-conditions">
             {conditions.map((condition, index) => (
               <Button key={conditionText(condition)} onClick={() => onRemoveCondition(index)}>
-                Remove {conditionText(condition)}
+                <span className="truncate">Remove {conditionText(condition)}</span>
               </Button>
             ))}
           </span>
