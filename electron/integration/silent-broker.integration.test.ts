@@ -6,6 +6,7 @@ import { KafkaClient, systemRuntime } from '#broker'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/connections'
+import { ExactCopySpec } from '#contract/exact-copy'
 import { ScanInput } from '#contract/messages'
 import { ConnectionId } from '#contract/values'
 import {
@@ -135,6 +136,16 @@ it('reads from followers while a broker is silent, names it everywhere, and noti
   } as const
   const copy = await fixture.run({ source: wholeTopic(connectionId, 'orders'), target })
   expect(copy).toMatchObject({ state: 'done', counts: { written: 90 } })
+  const openId = await fixture.connect('direct', { bootstrap: listeners.open })
+  expect(
+    await fixture.run({
+      source: wholeTopic(connectionId, 'orders'),
+      target: { type: 'topic', connectionId: openId, topic: 'copied', usesTransactions: false },
+    }),
+  ).toMatchObject({ state: 'done', counts: { written: 90 } })
+  const period = ExactCopySpec.parse({ topics: ['orders'], period: { fromMs: 0, toMs: null } })
+  const exactPlan = await fixture.services.exactCopy.plan({ ...period, sourceId: connectionId }, CALL_CONTEXT)
+  expect(exactPlan.topics).toMatchObject([{ name: 'orders', recordCount: 90 }])
 
   silentIds.clear()
   await expect.poll(readState, WAIT).not.toHaveProperty('silentBrokers')

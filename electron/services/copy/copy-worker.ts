@@ -15,7 +15,7 @@ await runWorker(async (_data: null, port) => {
   const runs = new Map<string, { readonly run: CopyRun; readonly whenEnded: Promise<void> }>()
   const copier: ImplementsArea<typeof workerContract.copier> = {
     plan: async (call, { signal }) => {
-      const clients = new Clients(call)
+      const clients = new Clients()
       const outage = new Outage(() => clients.list(), { signal, maxMs: MAX_OUTAGE_MS })
       const plan = () => outage.outlast(() => planCopy(call, { clients, signal }))
       return withAppErrors('Planning the copy', plan).finally(() => clients.close())

@@ -1,6 +1,6 @@
 /** Opens the source of a copy, with the reader of its payloads. */
 
-import type { KafkaClient, KafkaClientOptions } from '#broker'
+import type { KafkaClient } from '#broker'
 import { assert } from '#broker/base/assert'
 import { ThreadClient } from '../shared/cluster/client-cache.ts'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
@@ -12,16 +12,14 @@ import { openRegistrySchemas } from './source-schemas.ts'
 import { TopicReader } from './topic-source.ts'
 import type { PlanCall, RunCall } from './worker-contract.ts'
 
-/** The clients of one plan or run. Closing them ends all its requests. */
+/** The clients of one plan or run. Closing them ends all its requests. A copy only reads its source, so followers can answer. */
 export class Clients {
   readonly #clients = new Map<ClusterAddress, KafkaClient>()
   readonly #run: RunCall | undefined
-  readonly #followerUse: KafkaClientOptions['followerUse']
 
-  /** The clients of a run accept only the clusters of its plan. An export changes no cluster, so followers can answer it. */
-  constructor({ spec }: PlanCall, run?: RunCall) {
+  /** The clients of a run accept only the clusters of its plan. */
+  constructor(run?: RunCall) {
     this.#run = run
-    this.#followerUse = spec.target.type === 'file' ? 'confirmed' : 'none'
   }
 
   async readClusterId(address: ClusterAddress | null, signal: AbortSignal): Promise<string | undefined> {
@@ -35,7 +33,7 @@ export class Clients {
       this.#run?.decisions[address === this.#run.targetAddress ? 'targetClusterId' : 'sourceClusterId']
     const client =
       this.#clients.get(address) ??
-      new ThreadClient(address, { clusterId, clientId: 'loupe-copy', followerUse: this.#followerUse })
+      new ThreadClient(address, { clusterId, clientId: 'loupe-copy', followerUse: 'confirmed' })
     this.#clients.set(address, client)
     return client
   }

@@ -66,7 +66,7 @@ export class CopyRun {
     const { committed } = store.value
     if (target.type === 'file' && committed.isComplete && !existsSync(partialPath(target.path)))
       return yield toEvent(committed)
-    const clients = new Clients(call, call)
+    const clients = new Clients(call)
     const abort = () => {
       this.steer(null)
       void clients.close()

@@ -9,6 +9,7 @@ import { AppError } from '#contract/errors'
 import type { PayloadFormats } from '#contract/payload-formats'
 import { type ConnectionId, isLocalId, withoutVariant } from '#contract/values'
 import { toAppError } from '../../shared/cluster/cluster-access.ts'
+import { withFollowers } from '../../shared/cluster/followers.ts'
 import { isSameCluster } from '../../shared/cluster/is-same-cluster.ts'
 import { planScan } from '../../shared/records/scan-ranges.ts'
 import type { JobContext, JobRunner } from '../../shared/runtime/job-runner.ts'
@@ -162,7 +163,7 @@ async function copyRecords(
       ranges,
       unreadable: [failure],
     } = await planScan(
-      access.client(id),
+      withFollowers(access.client(id)),
       {
         ...range,
         isolation,

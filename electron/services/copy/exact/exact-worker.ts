@@ -76,7 +76,7 @@ async function read<Result>(
   options: Pick<Reading, 'signal' | 'keepsChunks'>,
   work: (reading: Reading) => Promise<Result>,
 ): Promise<Result> {
-  const client = new ThreadClient(address, { clientId: 'loupe-copy' })
+  const client = new ThreadClient(address, { clientId: 'loupe-copy', followerUse: 'confirmed' })
   try {
     return await work({ ...options, client, notes: new Set() })
   } catch (cause) {

@@ -1,4 +1,4 @@
-/** Reads from in-sync followers while a leader does not answer. Only what is shown may use them, and no change. */
+/** Reads from in-sync followers while a leader does not answer. Only what is shown or copied may use them. */
 
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
