@@ -14,7 +14,7 @@ const PAYLOAD_FORMATS = words(`
   auto registry text hex int16 int32 int64 float32 float64 uuid messagepack cbor protobuf-raw gzip time-window
   session-window window-store consumer-offsets transaction-state mirror-heartbeat mirror-checkpoint
   mirror-offset-sync utf-16 utf-16le utf-16be iso-8859-1 iso-8859-2 iso-8859-15 windows-1250 windows-1251
-  windows-1252 shift_jis euc-kr gbk big5 avro-container
+  windows-1252 shift_jis euc-kr gbk big5 avro-container xml
 `)
   .concat('')
   .flatMap((format) => [`key-format=${format}`, `value-format=${format}`])
@@ -52,10 +52,12 @@ export const COMMAND_FLAGS = {
     ...CLUSTER,
     ...LOGIN,
     ...FORMAT,
+    ...CHANGE,
     ...PAYLOAD_FORMATS,
     ...words(`
       from= to= partition= partition/p limit= limit/n last= follow follow/f filter= where= case-sensitive
-      read-uncommitted key-decoder= value-decoder= format=raw view= read-to-end
+      read-uncommitted key-decoder= value-decoder= format=raw view= read-to-end topic-pattern= format=bytes print=
+      group= group/G
     `),
   ],
   produce: [
@@ -68,7 +70,7 @@ export const COMMAND_FLAGS = {
     ...words(`
       key= key/k key-separator= key-separator/K tombstones header= header/H partition= partition/p compression=
       compression=none compression=gzip compression=snappy compression=lz4 compression=zstd key-decoder=
-      value-decoder= ignore-rule=
+      value-decoder= ignore-rule= timestamp=
     `),
   ],
   trace: [...CLUSTER, ...LOGIN, ...FORMAT, ...words('topic= from= allow-large')],
@@ -78,7 +80,7 @@ export const COMMAND_FLAGS = {
     ...LOGIN,
     ...FORMAT,
     ...CHANGE,
-    ...words('cause= record= to= again keep-timestamps skip-outdated'),
+    ...words('cause= record= to= again keep-timestamps skip-outdated only-newest'),
   ],
   copy: [
     ...CLUSTER,
@@ -403,6 +405,7 @@ export const JSON_FIELDS = {
   'topics alter orders --config retention.ms=86400000 --yes': words(
     '[].action [].object [].property [].after [].result [].error',
   ),
+  'produce orders --key k --dry-run': words('[].action [].object [].key [].value'),
   'produce orders --key k --header a=b --yes': words('[].topic [].written'),
   'topics list': words(`
     [].name [].partitions [].replicationFactor [].underReplicated [].offline [].owner
@@ -417,6 +420,8 @@ export const JSON_FIELDS = {
   `),
   'copy orders copied --dry-run': words('[].action [].object [].records [].bytes [].isEstimate'),
   'copy orders copied --yes': words('[].state [].read [].written [].filtered [].skipped [].id'),
+  'consume orders copied': words('topic partition offset timestamp key headers value'),
+  'consume orders --group reader --dry-run': words('[].action [].object [].topic [].from'),
   'export-records orders orders.ndjson': words('[].state [].read [].written [].filtered [].skipped [].id'),
   'import orders.ndjson copied --dry-run': words('[].action [].object [].records [].bytes [].isEstimate'),
   'import orders.ndjson copied --yes': words('[].state [].read [].written [].filtered [].skipped [].id'),
@@ -433,7 +438,7 @@ export const JSON_FIELDS = {
   'groups describe billing': words(`
     group type state assignor coordinator lag partitions partitions[].topic partitions[].partition
     partitions[].committedOffset partitions[].startOffset partitions[].endOffset partitions[].lag
-    partitions[].clients members
+    partitions[].clients members delaySeconds delayAccuracy verdict
   `),
   'groups reset billing --to latest --yes': words(
     '[].topic [].partition [].previousOffset [].committedOffset [].error',
@@ -455,7 +460,8 @@ export const JSON_FIELDS = {
   `),
   'connectors describe beat': words(`
     connector type state class recordsPerSec lag cause advice failedRecord topics tasks fixes checks config
-    config[].setting config[].value
+    config[].setting config[].value tasks[].task tasks[].state tasks[].worker tasks[].written tasks[].skipped
+    tasks[].restarts tasks[].cause fixes[].fix fixes[].setting fixes[].value
   `),
   'acls check --principal User:ann --operation Read --topic orders': words('isAllowed decidedBy acl'),
   'plan topics.yaml': words('[].action [].object [].property [].before [].after [].source'),

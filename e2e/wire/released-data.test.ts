@@ -5,15 +5,18 @@
 import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type ConsumerRecord, KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
+import { CopySpec } from '#contract/copy'
+import { DEFAULT_MASKING_RULES, EARLIER_MASKING_RULES } from '#contract/default-masking'
 import { ConnectionId, GroupId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { startCluster as startFromFiles } from '../../electron/library.ts'
 import { resolveClusterDirectory } from '../../electron/platform/data-directory.ts'
 import { createHeadlessPlatform } from '../../electron/platform/headless/headless-platform.ts'
+import { SettingsStore } from '../../electron/store/settings-store.ts'
 import { type App, createApp } from '../../electron/wiring/create-app.ts'
 
 const RELEASES_FOLDER = path.join(import.meta.dirname, 'released-data')
@@ -220,9 +223,15 @@ describe.each([
     entryCount: 22,
     queryIds: ['CSAS_LOCATED_6', 'CTAS_PER_PAGE_3', 'CTAS_SPENT_1'],
   },
+  {
+    commit: '0d20f7b14',
+    clusterId: 'B3OY2lFRTISieoJ7XfC8nw',
+    entryCount: 23,
+    queryIds: ['CSAS_LOCATED_6', 'CTAS_PER_PAGE_3', 'CTAS_SPENT_1'],
+  },
 ])('the data of release $commit', ({ commit, clusterId, entryCount, queryIds }) => {
   const dataDirectory = useReleasedData(commit)
-  const hasExactCopy = ['5259485f', '1289d5d8', '1a961a41', '86963be9', '8f889777'].includes(commit)
+  const hasExactCopy = !['92823404', 'c39e5ace'].includes(commit)
   let app: App
   let client: KafkaClient
   const readStatus = () => app.services.localCluster.status({}, CALL_CONTEXT)
@@ -231,7 +240,7 @@ describe.each([
       [key, value].join(' ').trim(),
     )
   beforeAll(async () => {
-    // The archive has no settings, so the broker count comes from `--brokers`.
+    // The broker count is not in the settings of the archive; it came from `--brokers`.
     app = await startApp(dataDirectory(), { isDemoAllowed: false, brokerCount: 1 })
     const bootstrapServers = (await readStatus()).bootstrapServers.split(',')
     client = new KafkaClient({ bootstrapServers, clientId: 'release', runtime: systemRuntime })
@@ -241,7 +250,7 @@ describe.each([
     await app.dispose()
   })
 
-  if (['86963be9', '8f889777'].includes(commit))
+  if (['86963be9', '8f889777', '0d20f7b14'].includes(commit))
     it('has the rule for a stuck group, and a webhook that gets the same alerts as before', async () => {
       const listing = await app.services.metrics.listAlerts(
         { connectionId: LOCAL_CONNECTION_ID },
@@ -258,7 +267,7 @@ describe.each([
       })
     })
 
-  if (['1a961a41', '86963be9', '8f889777'].includes(commit))
+  if (['1a961a41', '86963be9', '8f889777', '0d20f7b14'].includes(commit))
     it("has the user's alert rule", async () => {
       const { rules } = await app.services.metrics.listAlerts(
         { connectionId: LOCAL_CONNECTION_ID },
@@ -295,8 +304,34 @@ describe.each([
       expect(await readLines(topic)).toEqual(['ann {"cents":100}', 'bob {"cents":20}', 'ann {"cents":5}'])
     expect(await readFirst(app.services.copy.watch({}, CALL_CONTEXT))).toMatchObject([
       { title: 'Copy payments to payments-copy', state: 'done' },
+      ...(commit === '0d20f7b14' ? [{ title: 'Copy payments to payments-hashed', state: 'done' }] : []),
     ])
   })
+
+  if (commit === '0d20f7b14') {
+    it('upgrades untouched masking rules, and keeps edited rules and the access of assistants', async () => {
+      const settings = await app.services.settings.get({}, CALL_CONTEXT)
+      expect(settings).toMatchObject({ isMasking: true, maskingRules: DEFAULT_MASKING_RULES })
+      expect(Object.values(settings.assistantAccess)).toEqual(['change', 'read'])
+      const { value } = new SettingsStore(path.join(dataDirectory(), '../edited-rules'), silentLogger)
+      expect(value.maskingRules).toEqual({
+        ...EARLIER_MASKING_RULES,
+        fields: [...EARLIER_MASKING_RULES.fields, 'salary', '!service.name'],
+      })
+    })
+
+    it('repeats a copy with the same hashes', async () => {
+      const { copy } = app.services
+      const [, { id } = expect.fail('no hashed copy')] = await readFirst(copy.watch({}, CALL_CONTEXT))
+      const spec = CopySpec.parse((await copy.get({ id }, CALL_CONTEXT)).spec)
+      if (spec.target.type !== 'topic') return expect.fail('the target is not a topic')
+      const target = { ...spec.target, topic: 'hashed-again' }
+      await copy.start({ ...spec, target, connectionId: LOCAL_CONNECTION_ID }, CALL_CONTEXT)
+      const hashedLines = await readLines('payments-hashed')
+      expect(hashedLines).toHaveLength(3)
+      await expect.poll(() => readLines(target.topic)).toEqual(hashedLines)
+    })
+  }
 
   it('continues the sums of a persistent query', async () => {
     const readSums = async () => Object.fromEntries((await readLines('SPENT')).map((line) => line.split(' ')))
@@ -428,6 +463,33 @@ describe.each([
   })
 })
 
+describe('the metrics and the history of release 0d20f7b14', () => {
+  const dataDirectory = useReleasedData('0d20f7b14')
+  const range = { connectionId: LOCAL_CONNECTION_ID, fromMs: 1_799_074_700_000, toMs: 1_799_074_800_000 }
+
+  it('contain the samples, the lag and the members of that time', async () => {
+    // Loupe summarizes and deletes old samples.
+    vi.setSystemTime(range.toMs)
+    onTestFinished(() => void vi.useRealTimers())
+    const app = await openApp(dataDirectory(), { isDemoAllowed: false })
+    onTestFinished(() => app.dispose())
+    const { metrics, history } = app.services
+    const { rows } = await metrics.samples(range, CALL_CONTEXT)
+    expect(rows).toHaveLength(1_021)
+    expect(rows.filter((row) => row[1] === 'partitions').map((row) => row[4])).toEqual([109, 127, 127, 127])
+    expect(await history.cluster({ ...range, pointCount: 10 }, CALL_CONTEXT)).toContainEqual({
+      timeMs: 1_799_074_760_000,
+      producedPerSecond: 0,
+      consumedPerSecond: 0,
+      lagRecords: 1,
+    })
+    const groupId = GroupId.parse('_loupe-ksql-default-CTAS_SPENT_1')
+    expect(await history.members({ ...range, groupId }, CALL_CONTEXT)).toMatchObject([
+      { fromMs: 1_799_074_727_000, toMs: 1_799_074_757_000, members: [{ clientId: 'ksql-server' }] },
+    ])
+  })
+})
+
 async function expectDiallerCopy(bootstrap: string): Promise<void> {
   const client = new KafkaClient({
     bootstrapServers: bootstrap.split(','),
@@ -442,17 +504,21 @@ async function expectDiallerCopy(bootstrap: string): Promise<void> {
   ])
 }
 
-async function startApp(
+function openApp(
   dataDirectory: string,
   options: { readonly isDemoAllowed: boolean; readonly brokerCount?: number },
 ): Promise<App> {
-  const app = await createApp({
+  return createApp({
     platform: createHeadlessPlatform({ dataDirectory, notice: null }),
     logger: silentLogger,
     clusterPort: 0,
     ...options,
     printNotice: () => {},
   })
+}
+
+async function startApp(...args: Parameters<typeof openApp>): Promise<App> {
+  const app = await openApp(...args)
   await app.startLocalCluster()
   return app
 }

@@ -1,6 +1,7 @@
 /**
  * The names that users' programs and scripts rely on, from the releases at the commits c451160c, 4e2c4201, 92823404,
- * c39e5ace, 5259485f, 1289d5d8, 1a961a41, 86963be9 and 8f889777. `released-commands.ts` and `released-routes.ts` continue the lists.
+ * c39e5ace, 5259485f, 1289d5d8, 1a961a41, 86963be9, 8f889777 and 0d20f7b14. `released-commands.ts` and `released-routes.ts`
+ * continue the lists.
  * Add the names of each new release. Never remove or change a name: keep it working instead.
  */
 

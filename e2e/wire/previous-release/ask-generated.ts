@@ -64,7 +64,7 @@ function parseOutput(output: string, args: readonly string[]): unknown {
   const toRow = (cells: readonly string[]) => Object.fromEntries(cells.entries())
   if (output === '') return null
   if (args.includes('--format=csv')) return Papa.parse<string[]>(output, { delimiter: ',' }).data.map(toRow)
-  if (args.includes('--format=raw')) return output
+  if (args.some((word) => /^--(format=(raw|bytes)$|print=)/.test(word))) return output
   if (!args.includes('--format=json') || !/^[[{]/.test(output))
     return output.split('\n').map((line) => toRow(line.split(/ {2,}/)))
   // As texts, long numbers and the zeros of decimals stay exact.

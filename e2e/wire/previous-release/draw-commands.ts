@@ -132,6 +132,11 @@ const VALUES: Readonly<Record<string, Values>> = {
   to: POSITIONS,
   since: [MIDDLE_TIME],
   'trace from': [MIDDLE_TIME],
+  timestamp: [MIDDLE_TIME],
+  'topic-pattern': words('people|texts customers_f.*'),
+  // `FIXED_LINES` has these, because they exclude other flags.
+  'consume print': [],
+  'consume group': [],
   'audit where': ['in.id = 1'],
   'dead-letters send-back to': ['inbox'],
   partition: words('0 1'),
@@ -181,6 +186,14 @@ const VALUES: Readonly<Record<string, Values>> = {
   prune: ['topic:planned*'],
 }
 
+const FIXED_LINES = [
+  String.raw`consume orders --print=%t,%p,%o,%T,%K,%k,%S,%s,%h\n`,
+  String.raw`consume customers_avro --print=%k=%s\n --filter=id>2`,
+  'consume customers_flat --group=export --dry-run --format=json',
+  'consume customers_flat --group=export --limit=2 --yes --format=json',
+  'consume customers_flat --group=export --yes --format=csv',
+].map(words)
+
 /** A command with more flags gets two in each line, which saves time. */
 const MAX_SINGLE_FLAGS = 10
 
@@ -222,6 +235,7 @@ export function drawCommands(random: Random): string[][] {
     for (const [index, names] of flagSets.entries()) {
       const format = formats[(firstFormat + index) % formats.length]
       const isReset = command === 'groups reset'
+      const isChange = entries.includes('yes') && command !== 'consume'
       lines.push([
         ...words(command),
         ...choices.map((values) => pick(values).replace('$', String(lines.length))),
@@ -229,9 +243,9 @@ export function drawCommands(random: Random): string[][] {
         ...names.map(drawFlag),
         ...(format === undefined ? [] : [`--format=${format}`]),
         ...(format === 'csv' && random.below(2) === 0 ? ['--spreadsheet'] : []),
-        ...(entries.includes('yes') ? [random.below(4) === 0 ? '--dry-run' : '--yes'] : []),
+        ...(isChange ? [random.below(4) === 0 ? '--dry-run' : '--yes'] : []),
       ])
     }
   }
-  return lines
+  return [...lines, ...FIXED_LINES]
 }
