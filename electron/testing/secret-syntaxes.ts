@@ -14,6 +14,8 @@ export const SECRETS = [
   ';',
   '}',
   ')',
+  '), ',
+  '(',
   ']',
   '"',
   "'",
@@ -64,6 +66,8 @@ export const TEXTS: Syntax[] = [
   (n, s) => `{'id': '${OPEN}', 'all': [{'k': '${n}', 'v': ${python(s)}}]}`,
   (n, s) => `{'id': '${OPEN}', 'all': [{'value': ${python(s)}, 'name': '${n}'}]}`,
   (n, s) => `${OPEN} RecordHeader(key = ${n}, value = ${s})`,
+  (n, s) => `${OPEN} Pair(value=${s}, key=${n})`,
+  (n, s) => `Row(id=${OPEN}, pair=Pair(value=${s}, name=${n}))`,
   (n, s) => `level=${OPEN} ${n}=${json(s)} took=3ms`,
   (n, s) => `id=${OPEN};${n}=${s};timeout=3`,
   ...['N', 'user[N]', 'user%5BN%5D'].map(

@@ -6,6 +6,7 @@ import { HIDDEN_QUOTE } from '../mask.ts'
 import {
   findLabels,
   isKeyName,
+  isValueName,
   type Label,
   listLabelNames,
   MAX_LABEL_CHARACTERS,
@@ -134,7 +135,7 @@ type Assignment = Member & { readonly word: Word }
 function findPairValues(text: string, isWanted: IsWanted, depth = 0): TextRange[] {
   if (!/=|->|%3|:(?!\/\/)/.test(text)) return []
   const { objects, quotes } = readObjects(text)
-  const words = objects
+  const words = [...objects, ...joinSplitPairs(text, objects)]
     .flatMap((members) => [...findLabels(members, 'object')])
     .flatMap(([{ word }, labels]) => (labels.some(isWanted) ? word : []))
   const ranges: TextRange[] = []
@@ -158,6 +159,25 @@ function findPairValues(text: string, isWanted: IsWanted, depth = 0): TextRange[
     })),
   )
   return [...ranges, ...innerRanges]
+}
+
+/**
+ * A bracket in a value without quotation marks can split its pair, as in `Pair(value=a), b, key=pin)`. Returns each such value
+ * that lacks a key, together with the next key if that key lacks a value.
+ */
+function joinSplitPairs(text: string, objects: readonly Assignment[][]): Assignment[][] {
+  const halves = objects
+    .flatMap((members) => {
+      const values = members.filter(({ name }) => isValueName(name))
+      const keys = members.filter(({ name }) => isKeyName(name))
+      return values.length === 0 ? keys : keys.length === 0 ? values : []
+    })
+    .sort((a, b) => a.word.start - b.word.start)
+  return halves.flatMap((value, index) => {
+    const key = halves[index + 1]
+    const isSplit = key !== undefined && isKeyName(key.name) && isValueName(value.name)
+    return isSplit && findQuote(text, value.word.valueStart) === null ? [[value, key]] : []
+  })
 }
 
 /** Groups the assignments by their brackets. Where a name is repeated, as in a list of YAML, the next object begins. */
