@@ -231,6 +231,8 @@ function isAssigned(text: string, { name, start, isQuoted, separator, valueStart
   const tag = /(?:&lt;|<)(?:\w{1,20}:)?$/.exec(text.slice(Math.max(0, start - 25), start))?.[0]
   if (tag !== undefined && separator !== ':' && findTagEnd(text, start - tag.length) < 0) return true
   const end = start + name.length
+  // The padding of Base64, whose last letters can spell a short name such as `pw`.
+  if (end === text.length - 2 && text.endsWith('==')) return false
   // A flag, or `PASSWORD 'x'`.
   if (separator === ' ')
     return valueStart > end && (before === '--' || (!isQuoted && /["']/.test(text.charAt(valueStart))))

@@ -60,6 +60,7 @@ it.each([
   'org-7@github.com:shop/cart.git',
   'lodash@4.17.21',
   'logo@2x.png',
+  'i3GZzW0560OtnO3egZ18pw==',
   'https://example.org:8080/@ann',
 ])('shows %s', (text) => {
   expect(masker.mask(text)).toBe(text)
