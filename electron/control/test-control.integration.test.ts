@@ -27,16 +27,19 @@ const callRegistry = async (method: string, route: string, body?: object) =>
   ).json()
 const readValues = async (topic: string) => (await cluster.records(topic)).map(({ value }) => value)
 
-async function startConsumer(topic: string) {
+async function startConsumer(
+  topic: string,
+  { groupId = 'billing', fromBeginning = false, clients = kafka } = {},
+) {
   const values: string[] = []
-  const consumer = kafka.consumer({ groupId: 'billing', maxWaitTimeInMs: 100 })
+  const consumer = clients.consumer({ groupId, maxWaitTimeInMs: 100 })
   onTestFinished(async () => {
     await consumer.disconnect()
     await cluster.reset()
   })
-  await consumer.subscribe({ topic })
+  await consumer.subscribe({ topic, fromBeginning })
   await consumer.run({ eachMessage: async ({ message }) => void values.push(String(message.value)) })
-  await cluster.waitUntilAssigned('billing')
+  await cluster.waitUntilAssigned(groupId)
   return values
 }
 
@@ -132,6 +135,26 @@ it('says where the records are that a wait for an empty topic misses', async () 
     .poll(readError)
     .toMatch(/only aborted records.*committed prices-0 at 2 of 2.*started at the end/s)
 })
+
+it.each(['kafkajs', 'shop'])(
+  'names a late start after other groups of the client %s have read the topic',
+  async (clientId) => {
+    const clients = new kafkajs.Kafka({
+      clientId,
+      brokers: cluster.bootstrap.split(','),
+      logLevel: kafkajs.logLevel.NOTHING,
+    })
+    await cluster.produce('prices', [{ key: 'k', value: 'early' }])
+    for (const groupId of ['first', 'second']) {
+      await startConsumer('prices', { groupId, fromBeginning: true, clients })
+      await cluster.waitUntilCaughtUp(groupId)
+    }
+    await startConsumer('prices', { clients })
+    const readError = () => cluster.waitForRecords('orders', { timeoutMs: 0 }).then(() => '', String)
+    await expect.poll(readError).toContain('The group billing started at the end of prices')
+    expect(await readError()).not.toMatch(/(first|second) started/)
+  },
+)
 
 it('does not take a lookup of the end for a start there', async () => {
   await startConsumer('prices')

@@ -26,14 +26,31 @@ export function* listNotes(ledger: Ledger): Iterable<string> {
 function* findLateStarts({ tallies, parts }: ApplicationRecord, ledger: Ledger): Iterable<string> {
   const origins = new Set([...parts.values()].map(({ identity }) => identity.origin))
   const lookups = [...ledger.endLookups.values()].filter(({ origin }) => origins.has(origin))
+  // A fetch names no group. If several groups share a default client id, their fetches form an application of their own.
+  const fetchers = ledger.applications.all.filter(
+    (each) =>
+      listGroups(each).length === 0 &&
+      [...each.parts.values()].some(({ identity }) => origins.has(identity.origin)),
+  )
   for (const { subject: group, detail: topic, firstAtMs } of tallies.list('subscribed')) {
-    const peers = ledger.applications.all.filter((each) => listGroups(each).includes(group))
+    const members = ledger.applications.all.filter((each) => listGroups(each).includes(group))
+    // Tests often create a new group each. What was read before this group existed was read for another group.
+    const createdAtMs = Math.min(
+      ...members
+        .flatMap((each) => [...each.tallies.list('member', group), ...each.tallies.list('commit', group)])
+        .map((each) => each.firstAtMs),
+    )
+    const fetchedAtMs = Math.max(
+      ...[tallies, ...fetchers.map((each) => each.tallies)].map((each) => each.total('read', topic).lastAtMs),
+    )
     const count = lookups
-      .filter((each) => each.topic === topic && each.atMs >= firstAtMs)
-      .filter(({ atMs }) => atMs <= tallies.total('read', topic).lastAtMs)
+      .filter((each) => each.topic === topic && each.atMs >= firstAtMs && each.atMs <= fetchedAtMs)
       .filter(({ partition, offset, atMs }) =>
-        peers.every(({ progress }) => {
-          const first = progress.partitions.get(`${partition} ${topic}`)?.first
+        [...members, ...fetchers].every((peer) => {
+          const first = peer.progress.findFirst(
+            { topic, partition },
+            listGroups(peer).length === 1 ? 0 : createdAtMs,
+          )
           return first === undefined || (first.offset >= offset && first.atMs >= atMs)
         }),
       )

@@ -60,6 +60,19 @@ export class Progress {
     state.commit = commit
   }
 
+  /** Returns the first event in a partition from this time on. If the events no longer reach that far, it returns the very first. */
+  findFirst(
+    { topic, partition }: Pick<RecordPlace, 'topic' | 'partition'>,
+    fromMs: number,
+  ): ProgressEvent | undefined {
+    const first = this.partitions.get(`${partition} ${topic}`)?.first
+    if (first === undefined || first.atMs >= fromMs || (this.events[0]?.atMs ?? fromMs) >= fromMs)
+      return first
+    return this.events.find(
+      (each) => each.atMs >= fromMs && each.topic === topic && each.partition === partition,
+    )
+  }
+
   /** Where one has only read and the other only committed, nothing says that a commit was short. */
   absorb(other: Progress): void {
     this.events.push(...other.events)
