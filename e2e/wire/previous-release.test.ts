@@ -1,7 +1,7 @@
 /**
  * Programs keep working: this version and the last release get the same data and the same questions, most of them generated.
  * They must give the same exit codes, rows, order and column names, and write the same records. New fields, columns at the end
- * and other sentences in JSON are allowed.
+ * and other sentences are allowed in Loupe's own JSON, but not in a record.
  */
 import fs from 'node:fs'
 import path from 'node:path'
@@ -11,6 +11,7 @@ import { skipUnless } from '#broker/testing/requirements'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { askCopies } from './previous-release/ask-copies.ts'
 import { askCalls, askCommands } from './previous-release/ask-generated.ts'
+import { askMasked } from './previous-release/ask-masked.ts'
 import { askRelease, buildRelease, hasCommit, listExamples, ROOT } from './previous-release/ask-release.ts'
 import { askTables } from './previous-release/ask-tables.ts'
 import { listDifferences } from './previous-release/compare-answers.ts'
@@ -34,6 +35,7 @@ const PARTS = [
   ],
   ['the headings of piped tables', askTables, 'TOPICS'],
   ['copies with rules', askCopies, '••••'],
+  ['ordinary data with the default masking', askMasked, 'Ring twice'],
 ] as const
 
 const corrections = new Map<string, string[]>()

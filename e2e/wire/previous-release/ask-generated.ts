@@ -17,6 +17,7 @@ import {
 import { drawCalls } from './draw-calls.ts'
 import { drawCommands, FILES, INPUT } from './draw-commands.ts'
 import { connectTo, fillCluster } from './fill-cluster.ts'
+import { parseExactJson } from './parse-exact-json.ts'
 
 const COMMANDS = drawCommands(new SeededRandom(pickSeed()))
 const CALLS = drawCalls(new SeededRandom(pickSeed()))
@@ -67,14 +68,7 @@ function parseOutput(output: string, args: readonly string[]): unknown {
   if (args.some((word) => /^--(format=(raw|bytes)$|print=)/.test(word))) return output
   if (!args.includes('--format=json') || !/^[[{]/.test(output))
     return output.split('\n').map((line) => toRow(line.split(/ {2,}/)))
-  // As texts, long numbers and the zeros of decimals stay exact.
-  const exact = output.replaceAll(/"(?:[^"\\]|\\.)*"|(-?\d[\d.e+-]*)/g, (text, number) =>
-    number ? `"#${text}"` : text,
-  )
-  return exact
-    .trim()
-    .split(/(?<=[}\]])\n(?=[{[])/)
-    .map((text) => JSON.parse(text))
+  return parseExactJson(output)
 }
 
 /** Chance places a record without a key, and a copy reads its partitions at once. So only the records of a key have an order. */

@@ -150,19 +150,30 @@ async function askCluster(
   return answers
 }
 
-/** Calls a tool on the cluster of the assistant. */
-type CallTool = (
+export type CallTool = (
   name: string,
   input: object,
 ) => Promise<Answer & { readonly json?: ReturnType<typeof JSON.parse> }>
 
-/** Starts the MCP server of a release, and lets it start a cluster. */
-export async function withAssistant<Result>(
+/** Starts the MCP server of a release, and lets it start a cluster. `call` calls a tool on that cluster. */
+export function withAssistant<Result>(
   folder: string,
   use: (call: CallTool, cluster: Pick<ReleaseCluster, 'bootstrap' | 'schemaRegistry'>) => Promise<Result>,
 ): Promise<Result> {
+  return withTools(folder, createTemporaryFolder(), async (call) => {
+    const { json: cluster } = await call('start_cluster', {})
+    return use((name, input) => call(name, { connection: cluster.connection, ...input }), cluster)
+  })
+}
+
+/** Starts the MCP server of a release with the data directory `home`. */
+export async function withTools<Result>(
+  folder: string,
+  home: string,
+  use: (call: CallTool) => Promise<Result>,
+): Promise<Result> {
   const assistant = new Client({ name: 'test', version: '1' })
-  const env = { ...process.env, LOUPE_HOME: createTemporaryFolder(), TZ: 'UTC' }
+  const env = { ...process.env, LOUPE_HOME: home, TZ: 'UTC' }
   const args = [path.join(folder, 'dist/main/loupe.js'), 'mcp']
   const call: CallTool = async (name, input) => {
     const { content, isError } = await assistant.callTool(
@@ -174,8 +185,7 @@ export async function withAssistant<Result>(
   }
   try {
     await assistant.connect(new StdioClientTransport({ command: process.execPath, args, env }))
-    const { json: cluster } = await call('start_cluster', {})
-    return await use((name, input) => call(name, { connection: cluster.connection, ...input }), cluster)
+    return await use(call)
   } finally {
     await assistant.close()
   }

@@ -1,34 +1,67 @@
 /** Compares the answers of this version with those of a release. */
+import { isDeepStrictEqual } from 'node:util'
 import { isObject } from '#broker/base/objects'
 import type { Answer } from './ask-release.ts'
+import { parseExactJson } from './parse-exact-json.ts'
+import { VARIATIONS } from './variations.ts'
 
-/** These fields differ between two runs of one version, or are sentences for a person. */
-const FREE_FIELD =
-  /^(topicId|port|identity|sizeBytes|bytes|steps|stepMs|checkedAtMs|delaySeconds|warnings|notes?|consequence|summary|problem|fix)$/
-const UUID = /^[\da-f]{8}-[\da-f-]{27}$/
+/** The parts of a user's record, and the rows of a query. Loupe must not add a field to them, or reorder their fields. */
+const USER_DATA = /\.(key|value|rows)\b/
+const MAX_PRINTED_CHARACTERS = 300
+/** Of a long text, the line shows so many characters before the first difference. */
+const CONTEXT_CHARACTERS = 30
 
 type Answers = ReadonlyMap<string, Answer>
 
 /** Returns a line for each difference. It starts with the question. */
 export function listDifferences(before: Answers, now: Answers): string[] {
   return [...new Set([...before.keys(), ...now.keys()])].flatMap((question) =>
-    compare(before.get(question) ?? null, now.get(question), `${question} → `),
+    compare(before.get(question) ?? null, now.get(question), { question, place: '' }),
   )
 }
 
 /** Lists the places at which `now` lacks or has changed a part of `old`. */
-function compare(old: unknown, now: unknown, place: string): string[] {
-  if (Array.isArray(old) && Array.isArray(now) && old.length === now.length)
-    return old.flatMap((item, index) => compare(item, now[index], `${place}[${index}]`))
-  if (isObject(old) && isObject(now) && !Array.isArray(old))
-    return Object.entries(old).flatMap(([name, value]) =>
-      FREE_FIELD.test(name) && name in now ? [] : compare(value, now[name], `${place}.${name}`),
-    )
+function compare(old: unknown, now: unknown, at: Readonly<Record<'question' | 'place', string>>): string[] {
+  const { question, place } = at
+  if (old === undefined || JSON.stringify(old) === JSON.stringify(now)) return []
+  const path = place.replaceAll(/\[\d+\]/g, '').replace(/^\.json\.?/, '')
   if (
-    old === now ||
-    old === undefined ||
-    [old, now].every((each) => typeof each === 'string' && UUID.test(each))
+    VARIATIONS.some(
+      (each) => each.questions.test(question) && each.paths.test(path) && each.isAlike(old, now),
+    )
   )
     return []
-  return [`${place} was ${JSON.stringify(old).slice(0, 300)}, and is ${JSON.stringify(now)?.slice(0, 300)}`]
+  if (Array.isArray(old) && Array.isArray(now) && old.length === now.length)
+    return old.flatMap((item, index) => compare(item, now[index], { question, place: `${place}[${index}]` }))
+  if (isObject(old) && isObject(now) && !Array.isArray(old) && !Array.isArray(now)) {
+    const [oldNames, names] = [Object.keys(old), Object.keys(now)]
+    const isReshaped = USER_DATA.test(place) && !isDeepStrictEqual(oldNames, names)
+    return [
+      ...(isReshaped
+        ? [`${question} → ${place} had the fields ${oldNames.join()}, and has ${names.join()}`]
+        : []),
+      ...oldNames.flatMap((name) => compare(old[name], now[name], { question, place: `${place}.${name}` })),
+    ]
+  }
+  // An assistant gets a value as a text. Its fields are listed separately, so that one correction cannot hide another change.
+  const [oldObject, object] = [parseObject(old), parseObject(now)]
+  const lines = oldObject && object && USER_DATA.test(place) ? compare(oldObject, object, at) : []
+  return lines.length > 0 ? lines : [`${question} → ${place} ${describeChange(old, now)}`]
+}
+
+function parseObject(text: unknown): unknown {
+  try {
+    return typeof text === 'string' && text.startsWith('{') ? parseExactJson(text)[0] : null
+  } catch {
+    return null // other text, and JSON that is cut, is compared as a whole
+  }
+}
+
+function describeChange(old: unknown, now: unknown): string {
+  const [oldText, text] = [JSON.stringify(old), now === undefined ? 'missing' : JSON.stringify(now)]
+  let start = 0
+  if (oldText.length > MAX_PRINTED_CHARACTERS) while (oldText[start] === text[start]) start += 1
+  start = Math.max(0, start - CONTEXT_CHARACTERS)
+  const cut = (whole: string) => (start > 0 ? '…' : '') + whole.slice(start, start + MAX_PRINTED_CHARACTERS)
+  return `was ${cut(oldText)}, and is ${cut(text)}`
 }

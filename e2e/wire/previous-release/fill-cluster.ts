@@ -30,7 +30,7 @@ const TEXTS = [
   Buffer.from([255, 254, 1]),
 ]
 
-/** The topics with two partitions. Each table of the shop has one. */
+/** The topics with two partitions. Any other topic has one. */
 const TOPICS: Readonly<Record<string, readonly Row[]>> = {
   orders: RECORDS,
   mixed: MIXED_RECORDS,
@@ -49,38 +49,43 @@ export async function fillCluster({
   bootstrap,
   schemaRegistry,
 }: Readonly<Record<'bootstrap' | 'schemaRegistry', string>>): Promise<void> {
+  const random = new SeededRandom(pickSeed())
+  const tables: Record<string, readonly Row[]> = {}
+  for (const table of SHOP_TABLES) {
+    const rows = drawRows(table, random)
+    for (const form of FORMS) {
+      const values = await encodeRows(rows, { table, form, registry: schemaRegistry })
+      tables[`${table.name}_${form}`] = values.map((value, index) => ({ key: `c-${index % 7}`, value }))
+    }
+  }
+  await writeTopics(bootstrap, { ...TOPICS, ...tables })
+}
+
+export async function writeTopics(
+  bootstrap: string,
+  topics: Readonly<Record<string, readonly Row[]>>,
+): Promise<void> {
   const client = connectTo(bootstrap)
   const producer = client.producer()
   const toBytes = (text: Row['value'] | undefined) =>
     typeof text === 'string' ? Buffer.from(text) : (text ?? null)
-  // No two topics have the same time, because chance orders a tie in a trace.
-  let topicCount = 0
-  const write = async (topic: string, rows: readonly Row[], partitionCount: number) => {
-    const configs = new Map(topic === 'latest' ? [['cleanup.policy', 'compact']] : [])
-    await client.admin.createTopics([{ name: topic, partitionCount, replicationFactor: 1, configs }])
-    const sends = rows.map(({ key, value, headers = {} }, index) =>
-      producer.send({
-        topic,
-        partition: index % partitionCount,
-        timestampMs: START_MS + index * 60_000 + topicCount,
-        key: toBytes(key),
-        value: toBytes(value),
-        headers: Object.entries(headers).map(([key, value]) => ({ key, value: toBytes(value) })),
-      }),
-    )
-    await Promise.all(sends)
-    topicCount += 1
-  }
   try {
-    for (const [topic, rows] of Object.entries(TOPICS)) await write(topic, rows, 2)
-    const random = new SeededRandom(pickSeed())
-    for (const table of SHOP_TABLES) {
-      const rows = drawRows(table, random)
-      for (const form of FORMS) {
-        const values = await encodeRows(rows, { table, form, registry: schemaRegistry })
-        const keyed = values.map((value, index) => ({ key: `c-${index % 7}`, value }))
-        await write(`${table.name}_${form}`, keyed, 1)
-      }
+    for (const [topicIndex, [topic, rows]] of Object.entries(topics).entries()) {
+      const partitionCount = topic in TOPICS ? 2 : 1
+      const configs = new Map(topic === 'latest' ? [['cleanup.policy', 'compact']] : [])
+      await client.admin.createTopics([{ name: topic, partitionCount, replicationFactor: 1, configs }])
+      const sends = rows.map(({ key, value, headers = {} }, index) =>
+        producer.send({
+          topic,
+          partition: index % partitionCount,
+          // No two topics have the same time, because chance orders a tie in a trace.
+          timestampMs: START_MS + index * 60_000 + topicIndex,
+          key: toBytes(key),
+          value: toBytes(value),
+          headers: Object.entries(headers).map(([key, value]) => ({ key, value: toBytes(value) })),
+        }),
+      )
+      await Promise.all(sends)
     }
   } finally {
     await producer.close()
