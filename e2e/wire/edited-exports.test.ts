@@ -78,7 +78,7 @@ async function exportEdited(
   expect(await app.run({ source, target: { type: 'file', path: file, format: type } })).toMatchObject({
     state: 'done',
   })
-  if (type === 'parquet') await runPeer('edit', file, OLD, edit)
+  if (type === 'parquet') expect(await runPeer('edit', file, OLD, edit)).toBe('')
   else fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replaceAll(OLD, edit))
   return file
 }
