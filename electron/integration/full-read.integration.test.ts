@@ -233,12 +233,18 @@ function listReaders(
         limit: 200,
         readToEnd: isFull,
       }
-      const { records, isComplete } = (await tool.run(tool.input.parse(input), {
-        backend,
-        clusters: new ScratchClusters(),
-        signal,
-      })) as { records: Place[]; isComplete: boolean }
-      return { records, isMarked: !isComplete }
+      const records: Place[] = []
+      // Large records do not fit on one page.
+      for (let cursor: string | undefined; ; ) {
+        const page = (await tool.run(tool.input.parse({ ...input, cursor }), {
+          backend,
+          clusters: new ScratchClusters(),
+          signal,
+        })) as { records: Place[]; isComplete: boolean; nextCursor?: string }
+        records.push(...page.records)
+        cursor = page.nextCursor
+        if (!isFull || cursor === undefined) return { records, isMarked: !page.isComplete }
+      }
     },
     ...(sql && {
       sql: async () => {
@@ -345,8 +351,9 @@ it.each(listSeeds(IS_FULL_RUN ? 6 : 3))(
       for (const [name, read] of Object.entries(listReaders(topic, question))) {
         const answer = await read(false)
         expectAnswer(answer, truth, `${name}: ${description}`)
-        if (!answer.isMarked || (name === 'assistant' && truth.length >= 200)) continue
-        expect(isLarge, `${name} marks a small topic: ${description}`).toBe(true)
+        if (!answer.isMarked) continue
+        const hasPages = name === 'assistant' && truth.length >= 200
+        expect(isLarge || hasPages, `${name} marks a small topic: ${description}`).toBe(true)
         const fullAnswer = await read(true)
         expect(
           { ids: toIds(fullAnswer.records), isMarked: fullAnswer.isMarked },
