@@ -9,6 +9,8 @@ it.each([
   // After a reset, the main group has committed, but its next heartbeat is not due yet.
   [['billing'], ['billing-retry-0'], 'billing'],
   [['billing'], [], undefined],
+  [['billing-server'], ['billing-server', 'nestjs-group-client'], 'billing-server'],
+  [['billing-server'], ['nestjs-group-client'], 'billing-server'],
 ])('with commits in %j and heartbeats in %j, the group is %s', (commits, heartbeats, expected) => {
   const tallies = new Tallies()
   for (const group of commits) tallies.count('commit', group)

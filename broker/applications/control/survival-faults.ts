@@ -140,10 +140,14 @@ export function findGroup(tallies: Tallies): string | undefined {
     .list('member')
     .sort((a, b) => b.lastAtMs - a.lastAtMs)
     .map(({ subject }) => subject)
-  const [last] = groups
+  if (groups.length === 0) return undefined
+  // A client of NestJS joins a group for replies, which has no topics but sends heartbeats.
+  const committed = tallies.subjects('commit')
+  const reading = [...tallies.subjects('subscribed'), ...committed]
+  const last = groups.find((group) => reading.includes(group)) ?? committed[0] ?? groups[0]
   const main = last?.replace(/-(?:retry(?:-\d+)?|dlt)$/, '')
   // A reset clears the tallies, and the next heartbeat of the main group can come seconds after its commits.
-  return [...groups, ...tallies.subjects('commit')].find((each) => each === main) ?? last
+  return [...groups, ...committed].find((each) => each === main) ?? last
 }
 
 function skip(reason: string): never {
