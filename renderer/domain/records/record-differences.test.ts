@@ -28,8 +28,8 @@ it('finds changed types, array items and repeated headers', () => {
     ['1', '"1"'],
     ['1', '2'],
     [null, '{}'],
-    [null, '2'],
     ['null', null],
+    [null, '2'],
   ])
 })
 
@@ -37,12 +37,12 @@ it('shows binary values and tombstones as a whole', () => {
   const binary: Payload = { ...json('\u0000\u00ff'), kind: 'binary', text: null }
   const tombstone: Payload = { ...binary, kind: 'null', base64: null }
   expect(findRecordDifferences(record(binary), record(tombstone))).toEqual([
-    { name: 'Value', change: 'changed', before: '0x00ff', after: '(tombstone)' },
+    { name: 'Value', change: 'changed', before: '0x00ff', after: '(null)' },
   ])
 })
 
-it('tells two encodings of the same text apart', () => {
-  expect(findRecordDifferences(record(json('17')), record({ ...json('17'), sizeBytes: 8 }))).toEqual([
-    { name: 'Value size', change: 'changed', before: '2 bytes', after: '8 bytes' },
-  ])
+it('shows a broken value as a whole, beside the other one', () => {
+  expect(
+    findRecordDifferences(record(json('{"id":2}')), record({ ...json('{"id":'), kind: 'text' })),
+  ).toEqual([{ name: 'Value', change: 'changed', before: '{"id":2}', after: '{"id":' }])
 })

@@ -5,34 +5,41 @@ import { type FieldChange, listDifferences } from './view/list-changes.ts'
 
 type ComparedRecord = Pick<RecordDetail, 'key' | 'value' | 'headers'>
 
+const NO_RECORD = { key: null, value: null, headers: [] }
+
 export function findRecordDifferences(before: ComparedRecord, after: ComparedRecord): FieldChange[] {
-  const toTextRecord = ({ key, value, headers }: ComparedRecord) => ({
-    key: toText(key),
-    value: toText(value),
-    headers: headers.map((header) => ({ key: header.key, value: toText(header.value) })),
+  const toHeaders = ({ headers }: ComparedRecord) => ({
+    ...NO_RECORD,
+    headers: headers.map(({ key, value }) => ({ key, value: toText(value) })),
   })
   return [
-    ...compareEncodings('Key', before.key, after.key),
-    ...compareEncodings('Value', before.value, after.value),
-    ...listDifferences(toTextRecord(before), toTextRecord(after)),
+    ...comparePayloads('key', before.key, after.key),
+    ...comparePayloads('value', before.value, after.value),
+    ...listDifferences(toHeaders(before), toHeaders(after)),
   ]
 }
 
-/** Lists the differences that the texts do not show, such as the number 17 as a Long and as a string. */
-function compareEncodings(part: string, before: Payload, after: Payload): FieldChange[] {
-  const compare = (name: string, describe: (payload: Payload) => string | null): FieldChange[] => {
-    const [from, to] = [describe(before), describe(after)]
-    const change = from === null ? 'added' : to === null ? 'removed' : 'changed'
-    return from === to ? [] : [{ name: `${part} ${name}`, change, before: from, after: to }]
-  }
-  const schemas = compare('schema', ({ schema }) => (schema === undefined ? null : `id ${schema.key}`))
-  if (schemas.length > 0 || toText(before) !== toText(after)) return schemas
-  return compare('size', ({ sizeBytes }) => `${sizeBytes} bytes`)
+/** A payload that is cut or is not JSON has no reliable fields, so both payloads are then shown as a whole. */
+function comparePayloads(part: 'key' | 'value', before: Payload, after: Payload): FieldChange[] {
+  const name = part === 'key' ? 'Key' : 'Value'
+  const [oldSchema = null, schema = null] = [before, after].map(
+    (each) => each.schema && `id ${each.schema.key}`,
+  )
+  const change = oldSchema === null ? 'added' : schema === null ? 'removed' : 'changed'
+  const schemas: FieldChange[] =
+    oldSchema === schema ? [] : [{ name: `${name} schema`, change, before: oldSchema, after: schema }]
+  if (before.kind === after.kind && before.base64 === after.base64 && before.sizeBytes === after.sizeBytes)
+    return schemas
+  if ([before, after].some(({ kind, isPartial }) => kind !== 'json' || isPartial === true))
+    return [...schemas, { name, change: 'changed', before: toText(before), after: toText(after) }]
+  return [
+    ...schemas,
+    ...listDifferences({ ...NO_RECORD, [part]: before.text }, { ...NO_RECORD, [part]: after.text }),
+  ]
 }
 
-function toText({ kind, text, base64 }: Payload): string | null {
-  if (kind === 'null') return null
-  if (kind === 'empty') return ''
+function toText({ kind, text, base64 }: Payload): string {
+  if (kind === 'null' || kind === 'empty') return `(${kind})`
   return (
     text ??
     `0x${Array.from(atob(base64 ?? ''), (byte) => byte.charCodeAt(0).toString(16).padStart(2, '0')).join('')}`
