@@ -2,7 +2,7 @@
 import { beforeAll, expect, it } from 'vitest'
 import { createCommandFixture } from '../../electron/testing/command-fixture.ts'
 import { JSON_FIELDS } from './released-commands.ts'
-import { listFields, writeInputFiles } from './released-output.ts'
+import { DESCRIBE_FAILURE, listFields, writeInputFiles } from './released-output.ts'
 
 const loupe = createCommandFixture()
 
@@ -17,7 +17,9 @@ beforeAll(async () => {
 })
 
 it.each(Object.entries(JSON_FIELDS))('prints the released fields: %s', async (line, fields) => {
-  const { status, stdout, stderr } = await loupe.run([...line.split(' '), '--format', 'json'], 'x\n')
+  const ask = () => loupe.run([...line.split(' '), '--format', 'json'], 'x\n')
+  if (line === DESCRIBE_FAILURE) await expect.poll(async () => (await ask()).stdout).toContain('FAILED')
+  const { status, stdout, stderr } = await ask()
   // A command without fields prepares the next one.
   if (fields.length === 0) return expect(status, stderr).toBe(0)
   expect(stdout, stderr).not.toBe('')

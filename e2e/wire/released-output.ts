@@ -12,6 +12,9 @@ const FILES = {
     'apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaTopic\nmetadata: { name: planned }\nspec: { partitions: 1, replicas: 1 }\n',
 }
 
+/** The connector fails a moment after its start, because its records are not JSON. Wait for that before this command. */
+export const DESCRIBE_FAILURE = 'connectors describe beat'
+
 export function writeInputFiles(folder: string): void {
   for (const [name, text] of Object.entries(FILES)) fs.writeFileSync(path.join(folder, name), text)
 }

@@ -6,7 +6,7 @@ import path from 'node:path'
 import { assert } from '#broker/base/assert'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { JSON_FIELDS } from '../released-commands.ts'
-import { writeInputFiles } from '../released-output.ts'
+import { DESCRIBE_FAILURE, writeInputFiles } from '../released-output.ts'
 import { type Answer, run } from './ask-release.ts'
 
 /** Those that `JSON_FIELDS` lacks. They run after them. */
@@ -38,8 +38,13 @@ export async function askTables(folder: string): Promise<Map<string, Answer>> {
     for (let count = 0; (await run([script, 'brokers', 'list'], options)).status !== 0; count += 1)
       assert(count < START_ATTEMPTS, 'the cluster of the app starts')
     const answers = new Map<string, Answer>()
-    for (const line of [...Object.keys(JSON_FIELDS), ...FURTHER_COMMANDS])
-      answers.set(`loupe ${line} | cat`, toAnswer(await run([script, ...line.split(' ')], options)))
+    for (const line of [...Object.keys(JSON_FIELDS), ...FURTHER_COMMANDS]) {
+      const ask = () => run([script, ...line.split(' ')], options)
+      if (line === DESCRIBE_FAILURE)
+        for (let count = 0; !(await ask()).stdout.includes('FAILED'); count += 1)
+          assert(count < START_ATTEMPTS, 'the connector fails')
+      answers.set(`loupe ${line} | cat`, toAnswer(await ask()))
+    }
     return answers
   } finally {
     app.kill()
