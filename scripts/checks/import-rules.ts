@@ -86,10 +86,10 @@ export const importRules: readonly ImportRule[] = [
   ),
   forbid(
     'contract-imports-only-zod',
-    'contract/ imports only broker/base/, the model of applications, zod, and the parsers of client configs.',
+    'contract/ imports only broker/base/, the model of applications, zod, and libraries that run in a browser too.',
     {
       from: /^contract\//,
-      to: /^(broker|electron|renderer|e2e|scripts)\/|^node:|^package:(?!(zod|yaml|shlex)$)/,
+      to: /^(broker|electron|renderer|e2e|scripts)\/|^node:|^package:(?!(zod|yaml|shlex|chardet|papaparse|csv-parse|jsonc-parser|luxon|parse-duration)$)/,
       allowedTargets: /^broker\/(base|applications\/model)\//,
       allowedSources: TEST_FILE,
     },
