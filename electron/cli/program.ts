@@ -1,13 +1,14 @@
 /** Parses the command line, runs the command, and turns its error into one line and an exit code. */
 import { CommanderError, Option, Command as Parser } from 'commander'
 import { describeError } from '#broker/base/logger'
-import { AppError } from '#contract/errors'
+import { AppError, type AppErrorCode, listChoices } from '#contract/errors'
 import { formatUsageError, UsageError } from '../flags/options.ts'
 import { readVersion } from '../platform/version.ts'
 import type { Command, CommandGroup } from './command.ts'
 import { loadCommands } from './commands.ts'
 import { complete } from './completion.ts'
 import { CONNECTION_FLAGS, DATA_DIRECTORY_FLAGS, FORMAT_FLAGS } from './flags.ts'
+import { formatChoices } from './terminal/format-choices.ts'
 import { EXIT_CODES, Terminal } from './terminal/terminal.ts'
 
 const HELP_FOOTER = `
@@ -24,6 +25,8 @@ Exit codes: 0 done, 1 failed or incomplete, 2 invalid command line, 3 refused or
 
 /** These flags bring a user's patterns or code, which can keep the main thread busy from the start. */
 const USER_CODE_FLAG = /^--(filter|where|view|(key|value)-(decoder|schema))(=|$)/
+
+const REFUSAL_CODES: readonly (AppErrorCode | null)[] = ['read-only', 'confirmation-required', 'refused']
 
 /** Returns the exit code. */
 export async function runCommandLine(args: readonly string[], terminal = new Terminal()): Promise<number> {
@@ -146,7 +149,8 @@ function reportError(error: unknown, terminal: Terminal): number {
       ? 'The app has quit, so the command is incomplete. A change that had started may be only partly applied.'
       : describeError(error),
   )
-  return code === 'read-only' || code === 'confirmation-required' ? EXIT_CODES.refused : EXIT_CODES.failed
+  terminal.printToStderr(formatChoices(listChoices(error)))
+  return REFUSAL_CODES.includes(code) ? EXIT_CODES.refused : EXIT_CODES.failed
 }
 
 /** What replaces the flags of Kafka's own tools. */

@@ -131,8 +131,7 @@ export function addStartHint(
   },
 ): unknown {
   if (!(error instanceof AppError) || error.code !== 'not-connected') return error
-  const withHint = (hint: string) =>
-    new AppError(error.code, `${error.message.replace(/\.?$/, '.')} ${hint}`, { cause: error })
+  const withHint = (hint: string) => error.withMessage(`${error.message.replace(/\.?$/, '.')} ${hint}`)
   if (Reflect.get(call.flags, 'ksql-url') !== undefined)
     return withHint('Start it with `loupe ksql serve --bootstrap HOST:PORT`, or omit --ksql-url.')
   const isDefaultAddress =

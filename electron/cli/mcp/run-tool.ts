@@ -1,5 +1,7 @@
+import { describeError } from '#broker/base/logger'
 import { fieldsOf } from '#broker/base/objects'
 import { Caveats, incomplete, lacksNothing, mergeCaveats } from '#contract/caveat'
+import { listChoices } from '#contract/errors'
 import { Gaps } from '#contract/gaps'
 import { watchCaveats } from '../watch-caveats.ts'
 import type { Tool, ToolContext } from './tool.ts'
@@ -20,4 +22,13 @@ export async function runTool(tool: Tool, input: unknown, context: ToolContext):
     ...result,
     ...(result['isComplete'] === true && { isComplete: lacksNothing(caveats) }),
   }
+}
+
+/** Returns the result of a tool that has failed. Each choice of a refusal has the arguments to add to the same call. */
+export function describeToolError(error: unknown): object {
+  const choices = listChoices(error).map(({ label, option, value }) => ({
+    label,
+    arguments: { [option]: value },
+  }))
+  return { error: describeError(error), ...(choices.length > 0 && { choices }) }
 }

@@ -16,7 +16,7 @@ import { LAB_TOOLS } from './lab-tools.ts'
 import { formatResult } from './limit-result.ts'
 import { READ_TOOLS } from './read-tools.ts'
 import { RECORD_TOOLS } from './record-tools.ts'
-import { runTool } from './run-tool.ts'
+import { describeToolError, runTool } from './run-tool.ts'
 import { ScratchClusters } from './scratch-clusters.ts'
 import type { Tool } from './tool.ts'
 
@@ -64,7 +64,7 @@ export async function serveAssistant(dataDirectory: string, terminal: Terminal):
         } catch (error) {
           return {
             isError: true,
-            content: [{ type: 'text', text: formatResult({ error: describeError(error) }) }],
+            content: [{ type: 'text', text: formatResult(describeToolError(error)) }],
           }
         }
       })

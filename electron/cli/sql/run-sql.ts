@@ -23,7 +23,7 @@ export async function runSql(
     if (!(error instanceof AppError) || typeof offset !== 'number') throw error
     const lines = statement.text.slice(0, offset).split('\n')
     const place = `Line ${lines.length}, column ${(lines.at(-1)?.length ?? 0) + 1}`
-    throw new AppError(error.code, `${place}: ${error.message}`, { cause: error })
+    throw error.withMessage(`${place}: ${error.message}`)
   }
   throw new AppError('cancelled', 'The query was stopped.')
 }

@@ -94,7 +94,7 @@ export async function copyRecords(
         ? 'The record was not skipped.'
         : `${isUnsure ? 'At least ' : ''}${copiedCount} of ${rows.length} records were copied, and none was skipped.`
     const message = `${cause.message} ${outcome}${isLeft ? ` The new topic ${topic} was not deleted.` : ''}${advice}`
-    throw new AppError(cause.code, message, { detail: cause.detail, cause })
+    throw cause.withMessage(message)
   }
 }
 

@@ -50,9 +50,7 @@ export async function loadFile(
     ? loadCsv({ text, fileName: name }, copyFile, signal)
     : loadJson(text, copyFile, signal)
   const table = await loading.catch((error: unknown) => {
-    throw error instanceof AppError
-      ? new AppError(error.code, `${name}: ${error.message}`, { cause: error })
-      : error
+    throw error instanceof AppError ? error.withMessage(`${name}: ${error.message}`) : error
   })
   return {
     ...table,
