@@ -1,6 +1,4 @@
 /** A secret that the masker of an earlier release hides must stay hidden: with the same rules, and with today's defaults. */
-import { execFileSync } from 'node:child_process'
-import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
 import { Masker, type MaskerRules } from '#broker/serde/masker'
@@ -13,7 +11,7 @@ import {
   SECRETS,
   TEXTS,
 } from '../../electron/testing/secret-syntaxes.ts'
-import { hasCommit, ROOT } from './previous-release/ask-release.ts'
+import { extractFiles, hasCommit, ROOT } from './git-history.ts'
 
 const RELEASES = [
   ['0.7.0', '8f889777'],
@@ -41,17 +39,7 @@ const BROKEN_JSON = [
 /** The masker imports only files of these folders, so the release need not be built. */
 async function loadMasker(commit: string): Promise<typeof Masker> {
   const folder = path.join(ROOT, '.loupe', 'releases', `masker-${commit}`)
-  fs.mkdirSync(folder, { recursive: true })
-  const archive = [
-    'archive',
-    '--output',
-    path.join(folder, 'source.tar'),
-    commit,
-    'broker/base',
-    'broker/serde',
-  ]
-  execFileSync('git', [...archive, ':!*.test.ts'], { cwd: ROOT })
-  execFileSync('tar', ['-xf', 'source.tar'], { cwd: folder })
+  extractFiles(commit, ['broker/base', 'broker/serde', ':!*.test.ts'], folder)
   return (await import(path.join(folder, 'broker', 'serde', 'masker.ts'))).Masker
 }
 

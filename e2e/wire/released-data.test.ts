@@ -229,6 +229,12 @@ describe.each([
     entryCount: 23,
     queryIds: ['CSAS_LOCATED_6', 'CTAS_PER_PAGE_3', 'CTAS_SPENT_1'],
   },
+  {
+    commit: 'c3ac826d5',
+    clusterId: '6TC5oNQmTXWirg5ixGIWLA',
+    entryCount: 22,
+    queryIds: ['CSAS_LOCATED_6', 'CTAS_PER_PAGE_3', 'CTAS_SPENT_1'],
+  },
 ])('the data of release $commit', ({ commit, clusterId, entryCount, queryIds }) => {
   const dataDirectory = useReleasedData(commit)
   const hasExactCopy = !['92823404', 'c39e5ace'].includes(commit)
@@ -250,7 +256,7 @@ describe.each([
     await app.dispose()
   })
 
-  if (['86963be9', '8f889777', '0d20f7b14'].includes(commit))
+  if (['86963be9', '8f889777', '0d20f7b14', 'c3ac826d5'].includes(commit))
     it('has the rule for a stuck group, and a webhook that gets the same alerts as before', async () => {
       const listing = await app.services.metrics.listAlerts(
         { connectionId: LOCAL_CONNECTION_ID },
@@ -267,7 +273,7 @@ describe.each([
       })
     })
 
-  if (['1a961a41', '86963be9', '8f889777', '0d20f7b14'].includes(commit))
+  if (['1a961a41', '86963be9', '8f889777', '0d20f7b14', 'c3ac826d5'].includes(commit))
     it("has the user's alert rule", async () => {
       const { rules } = await app.services.metrics.listAlerts(
         { connectionId: LOCAL_CONNECTION_ID },

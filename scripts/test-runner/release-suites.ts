@@ -252,10 +252,6 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
       'electron/control/',
     ],
   },
-  'previous-release': {
-    files: wire('previous-release'),
-    guards: ['contract/logic/', 'electron/cli/', 'electron/control/', ...services('sql')],
-  },
   'write-judges': {
     files: wire('write-judges'),
     guards: ['broker/serde/model/', ...services('producing', 'shared/payloads')],

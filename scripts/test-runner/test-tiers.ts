@@ -26,7 +26,6 @@ const MIN_SLOW_UNIT_SECONDS = 4
 
 /** The fast tier has the other unit tests and these files, which are listed under what they prove. */
 export const FAST_FILES: Readonly<Record<string, readonly string[]>> = {
-  'released programs keep working': ['e2e/wire/released-names.test.ts'],
   'released data opens whole': ['e2e/wire/released-data.test.ts'],
   'the main journey works in a browser': ['e2e/specs/main-tasks.spec.ts'],
   'nothing is lost': ['e2e/wire/durability.test.ts'],
