@@ -5,6 +5,7 @@
  * so a new active controller starts a new session for each registered broker.
  */
 
+import pLimit from 'p-limit'
 import { assert } from '../base/assert.ts'
 import type { CancelTimer } from '../base/clock.ts'
 import type { KafkaRelease } from '../base/kafka-releases.ts'
@@ -72,8 +73,7 @@ export class Controller implements QuorumListener {
   readonly quorum: QuorumDriver
   readonly #runtime: Pick<Runtime, 'clock' | 'random'>
   readonly #logger: Logger
-  #lastCommand: Promise<unknown> = Promise.resolve()
-  #queuedCommandCount = 0
+  readonly #inTurn = pLimit(1)
   #isActive = false
   readonly #cancelTimerFunctions: CancelTimer[] = []
 
@@ -173,21 +173,16 @@ export class Controller implements QuorumListener {
    */
   submit<Response>(command: (image: ClusterImage) => Decision<Response>): Promise<Response> {
     if (!this.#isActive) return Promise.reject(new KafkaError('NOT_CONTROLLER'))
-    if (this.#queuedCommandCount >= MAX_QUEUED_COMMANDS) {
+    if (this.#inTurn.pendingCount >= MAX_QUEUED_COMMANDS) {
       return Promise.reject(
         new KafkaError('BROKER_NOT_AVAILABLE', 'The controller has too many queued commands'),
       )
     }
-    this.#queuedCommandCount += 1
     const stopQueueTimer = this.metrics.queueTimer.start()
-    const commandResult = this.#lastCommand
-      .then(() => {
-        stopQueueTimer()
-        return this.#run(command)
-      })
-      .finally(() => (this.#queuedCommandCount -= 1))
-    this.#lastCommand = commandResult.catch(() => {}) // the caller receives the error
-    return commandResult
+    return this.#inTurn(() => {
+      stopQueueTimer()
+      return this.#run(command)
+    })
   }
 
   async #run<Response>(command: (image: ClusterImage) => Decision<Response>): Promise<Response> {

@@ -3,6 +3,7 @@
  * client, so it sends no request to the schema registry. It reads the topic only when a produced record refers to an
  * unknown schema.
  */
+import pLimit from 'p-limit'
 import type { Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
 import { type CompactedTopicReader, KafkaClient } from '../client/index.ts'
@@ -36,8 +37,7 @@ export class SchemaCache implements SchemaLookup {
   readonly #schemaIdsBySubject = new Map<string, Map<number, number>>()
   readonly #recordNamesBySchemaId = new Map<number, string>()
   readonly #idsByGuid = new Map<string, number>()
-  /** The read that started last. Reads run one after another. */
-  #lastRead: Promise<void> = Promise.resolve()
+  readonly #inTurn = pLimit(1)
   /**
    * The queued read, or null if there is none. All cache misses that occur before this read starts share it.
    */
@@ -58,7 +58,7 @@ export class SchemaCache implements SchemaLookup {
 
   async stop(): Promise<void> {
     await this.#client?.close()
-    await this.#lastRead.catch(() => {}) // the caller of `isRegistered` has already received any read error
+    await this.#inTurn(() => {})
   }
 
   #isInCache(idOrGuid: SchemaIdOrGuid, subjectForRecordName: (recordName: string) => string): boolean {
@@ -74,13 +74,10 @@ export class SchemaCache implements SchemaLookup {
 
   /** Reads the topic up to its current last stable offset. */
   #refresh(): Promise<void> {
-    this.#nextRead ??= this.#lastRead
-      .catch(() => {}) // a failed read must not prevent the next read
-      .then(() => {
-        this.#nextRead = null
-        this.#lastRead = this.#readNewSchemas()
-        return this.#lastRead
-      })
+    this.#nextRead ??= this.#inTurn(() => {
+      this.#nextRead = null
+      return this.#readNewSchemas()
+    })
     return this.#nextRead
   }
 

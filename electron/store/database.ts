@@ -5,9 +5,11 @@
  * It stores the activity log, the history of groups and topics, metrics, saved offsets, and the events of local
  * clusters.
  */
+
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type * as DuckDB from '@duckdb/node-api'
+import pLimit from 'p-limit'
 import { describeError, type Logger } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import {
@@ -64,8 +66,8 @@ export class Database {
   #damage: string | null = null
   #openPromise: Promise<OpenDatabase> | null = null
   #closePromise: Promise<void> = Promise.resolve()
-  #lastStatement: Promise<unknown> = Promise.resolve()
-  #lastScan: Promise<unknown> = Promise.resolve()
+  readonly #statements = pLimit(1)
+  readonly #scans = pLimit(1)
   #idleTimer: NodeJS.Timeout | undefined
 
   constructor(options: DatabaseOptions) {
@@ -147,7 +149,7 @@ export class Database {
   }
 
   async close(): Promise<void> {
-    await Promise.all([this.#lastStatement, this.#lastScan])
+    await Promise.all([this.#statements(() => {}), this.#scans(() => {})])
     clearTimeout(this.#idleTimer)
     await this.#closePromise
     // A database that failed to open needs no closing.
@@ -158,15 +160,11 @@ export class Database {
 
   /** Runs one statement at a time, because DuckDB can cancel a statement when another starts on its connection. */
   #enqueueStatement<Result>(task: (database: OpenDatabase) => Promise<Result>): Promise<Result> {
-    const result = this.#lastStatement.then(() => this.#withDatabase(task))
-    this.#lastStatement = result.catch(() => null) // the caller receives the error
-    return result
+    return this.#statements(() => this.#withDatabase(task))
   }
 
   #enqueueScan<Result>(task: (database: OpenDatabase) => Promise<Result>): Promise<Result> {
-    const result = this.#lastScan.then(() => this.#withDatabase(task))
-    this.#lastScan = result.catch(() => null) // the caller receives the error
-    return result
+    return this.#scans(() => this.#withDatabase(task))
   }
 
   /**

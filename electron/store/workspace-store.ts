@@ -6,6 +6,8 @@
 import { createHash } from 'node:crypto'
 import fs from 'node:fs/promises'
 import path from 'node:path'
+import pLimit from 'p-limit'
+import pMap from 'p-map'
 import { z } from 'zod'
 import { describeError, type Logger } from '#broker/base/logger'
 import { fieldsOf } from '#broker/base/objects'
@@ -44,7 +46,7 @@ export class WorkspaceStore {
   readonly #listeners = new Set<() => void>()
   #version = 0
   #loadPromise: Promise<void> | null = null
-  #lastWrite: Promise<void> = Promise.resolve()
+  readonly #inTurn = pLimit(1)
   visibleWindowCount = 0
 
   constructor(dataDirectory: string, logger: Logger) {
@@ -87,11 +89,9 @@ export class WorkspaceStore {
     for (const name of names) this.#setEntry(name, changes[name] ?? null)
     const removedNames = this.#evictOldestValues()
     for (const listener of this.#listeners) listener()
-    const writePromise = this.#lastWrite.then(async () => {
+    await this.#inTurn(async () => {
       for (const name of new Set([...names, ...removedNames])) await this.#writeFile(name)
     })
-    this.#lastWrite = writePromise.catch(() => {}) // the caller receives the error
-    await writePromise
   }
 
   onChange(listener: () => void): () => void {
@@ -101,7 +101,7 @@ export class WorkspaceStore {
 
   /** Waits for pending writes. */
   async close(): Promise<void> {
-    await this.#lastWrite
+    await this.#inTurn(() => {})
   }
 
   #setEntry(name: string, value: string | null): void {
@@ -150,12 +150,10 @@ export class WorkspaceStore {
       throw new AppError('unsupported', message, { cause })
     })
     const jsonFileNames = fileNames.filter((name) => name.endsWith('.json'))
-    const storedFiles: { readonly name: string; readonly value: string; readonly writtenAtMs: number }[] = []
-    for (let start = 0; start < jsonFileNames.length; start += MAX_PARALLEL_READS) {
-      const batch = jsonFileNames.slice(start, start + MAX_PARALLEL_READS)
-      storedFiles.push(...(await Promise.all(batch.map((file) => this.#readFile(file)))).flat())
-    }
-    for (const { name, value } of storedFiles.sort((a, b) => a.writtenAtMs - b.writtenAtMs))
+    const storedFiles = await pMap(jsonFileNames, (file) => this.#readFile(file), {
+      concurrency: MAX_PARALLEL_READS,
+    })
+    for (const { name, value } of storedFiles.flat().sort((a, b) => a.writtenAtMs - b.writtenAtMs))
       this.#setEntry(name, value)
   }
 

@@ -5,6 +5,7 @@
  * earlier changes. This keeps schema ids unique.
  */
 
+import pLimit from 'p-limit'
 import { backoffMs } from '../../base/backoff.ts'
 import { delay } from '../../base/clock.ts'
 import type { Logger } from '../../base/logger.ts'
@@ -49,8 +50,8 @@ export class SchemaLog {
   readonly #client: KafkaClient
   readonly #reader: CompactedTopicReader
   #producer: TransactionalProducer | null = null
-  /** The promise of the most recently queued write. Writes run sequentially. */
-  #lastWrite: Promise<unknown> = Promise.resolve()
+  /** Writes run sequentially. */
+  readonly #inTurn = pLimit(1)
   /** True after the records that existed at startup have been applied. */
   #isLoaded = false
 
@@ -81,7 +82,7 @@ export class SchemaLog {
   }
 
   async stop(): Promise<void> {
-    await this.#lastWrite.catch(() => {}) // the caller of that write has received its error
+    await this.#inTurn(() => {})
     await this.#producer?.close().catch(() => {}) // the cluster might already be down
     await this.#reader.close()
     await this.#client.close()
@@ -108,10 +109,7 @@ export class SchemaLog {
       readonly changes: readonly RegistryChange[]
     },
   ): Promise<Result> {
-    // The caller of the earlier write has received its error.
-    const task = this.#lastWrite.catch(() => {}).then(() => this.#write(computeChanges))
-    this.#lastWrite = task
-    return task
+    return this.#inTurn(() => this.#write(computeChanges))
   }
 
   async #write<Result>(computeChanges: Parameters<typeof this.write<Result>>[0]): Promise<Result> {

@@ -7,6 +7,7 @@
  */
 
 import { randomUUID } from 'node:crypto'
+import pLimit from 'p-limit'
 import { assert } from '#broker/base/assert'
 import type { CancelTimer, Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
@@ -63,7 +64,7 @@ export class ActivityLog implements UnsettledLog {
   #pendingEntries: StoredEntry[] = []
   #pendingWrite: Promise<void> | null = null
   #cancelRetry: CancelTimer = () => {}
-  #lastIntake: Promise<unknown> = Promise.resolve()
+  readonly #inTurn = pLimit(1)
   #writeProblem: string | null = null
 
   constructor(options: ActivityLogOptions) {
@@ -181,7 +182,7 @@ export class ActivityLog implements UnsettledLog {
 
   /** One intake runs at a time. If it fails, its files stay for the next. */
   #takeInbox(): Promise<void> {
-    const intake = this.#lastIntake.then(async () => {
+    return this.#inTurn(async () => {
       if (this.#inbox.list().length === 0) return
       // The open database is the lock against other processes, so the files are listed again.
       await this.#database.run('SELECT 1')
@@ -190,8 +191,6 @@ export class ActivityLog implements UnsettledLog {
       while (entries.length > 0) await this.#table.write(takeBatch(entries))
       for (const name of names) this.#inbox.remove(name)
     })
-    this.#lastIntake = intake.catch(() => null) // the caller receives the error
-    return intake
   }
 
   /** Waits for queued entries, because an undo of the latest change must not find the one before it. */

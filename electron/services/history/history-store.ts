@@ -1,4 +1,5 @@
 /** Stores the samples of groups and topics in DuckDB. Times are stored as seconds since the epoch, to save space. */
+import pLimit from 'p-limit'
 import { describeError } from '#broker/base/logger'
 import { MAX_MEMBER_SPANS } from '#contract/history'
 import type { ConnectionId } from '#contract/values'
@@ -87,7 +88,7 @@ export class HistoryStore {
   readonly #maxBytes: number
   /** The series ids, keyed by connection and series name. They are loaded on first use. */
   #seriesIds: Promise<Map<string, number>> | null = null
-  #registration: Promise<unknown> = Promise.resolve()
+  readonly #inTurn = pLimit(1)
   #storageProblem: string | null = null
 
   constructor(database: Database, maxBytes = MAX_HISTORY_BYTES) {
@@ -464,10 +465,8 @@ export class HistoryStore {
 
   /** Assigns ids to new series, and returns the ids of all series. */
   #registerSeries(connectionId: ConnectionId, names: readonly SeriesName[]): Promise<Map<string, number>> {
-    // Two callers at the same time would give out the same ids. Each gets its own error.
-    const result = this.#registration.then(() => this.#assignIds(connectionId, names))
-    this.#registration = result.catch(() => {})
-    return result
+    // Two callers at the same time would give out the same ids.
+    return this.#inTurn(() => this.#assignIds(connectionId, names))
   }
 
   async #assignIds(connectionId: ConnectionId, names: readonly SeriesName[]): Promise<Map<string, number>> {

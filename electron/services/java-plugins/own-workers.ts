@@ -1,7 +1,9 @@
 /** Runs Loupe's Connect worker on this machine for the saved connections whose user has turned it on. */
+
 import { randomBytes } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
+import pLimit from 'p-limit'
 import { type ConnectOptions, type HostedService, startConnect } from '#broker'
 import { describeError, type Logger } from '#broker/base/logger'
 import type { ConnectionProfile } from '#contract/connections'
@@ -27,7 +29,7 @@ interface OwnWorkersOptions {
 export class OwnWorkers {
   readonly #options: OwnWorkersOptions
   readonly #services = new Map<ConnectionId, HostedService>()
-  #lastChange: Promise<unknown> = Promise.resolve()
+  readonly #inTurn = pLimit(1)
 
   constructor(options: OwnWorkersOptions) {
     this.#options = options
@@ -56,7 +58,7 @@ export class OwnWorkers {
   }
 
   async dispose(): Promise<void> {
-    await this.#lastChange
+    await this.#inTurn(() => {})
     await Promise.all([...this.#services.values()].map((service) => service.stop()))
   }
 
@@ -71,14 +73,12 @@ export class OwnWorkers {
   }
 
   #update(id: ConnectionId): Promise<void> {
-    const change = this.#lastChange.then(async () => {
+    return this.#inTurn(async () => {
       this.#options.access.ownWorkers.delete(id)
       await this.#services.get(id)?.stop()
       this.#services.delete(id)
       if (fs.existsSync(this.#fileOf(id, 'on.json')) && this.#canRun(id)) await this.#start(id)
     })
-    this.#lastChange = change.catch(() => null) // the caller receives the error
-    return change
   }
 
   async #start(id: ConnectionId): Promise<void> {

@@ -5,6 +5,7 @@
 
 import { randomUUID } from 'node:crypto'
 import path from 'node:path'
+import pLimit from 'p-limit'
 import {
   type ClientAccess,
   type ClusterStall,
@@ -79,8 +80,8 @@ export class ClusterHost {
   #containerProblem: string | null = null
   /** Duration of the last start of the whole cluster. Starting an individual node does not change this value. */
   #startDurationMs: number | null = null
-  /** The last queued operation, such as a start, stop or reset. These operations run one after another. */
-  #lastOperation: Promise<unknown> = Promise.resolve()
+  /** Starts, stops and resets run one after another. */
+  readonly #inTurn = pLimit(1)
   #operationCount = 0
   /** What the cluster needs for a start. Null unless another cluster had one of these ports at the last check. */
   #blockedPorts: WantedPorts | null = null
@@ -412,7 +413,7 @@ export class ClusterHost {
     await this.demo.setEnabled(isEnabled)
     if (isEnabled) {
       // A cluster that is still starting has neither its addresses nor its registry.
-      await this.#lastOperation.catch(() => {}) // its caller handles the error
+      await this.#inTurn(() => {})
       this.demo.start()
     }
     this.#notify()
@@ -430,7 +431,7 @@ export class ClusterHost {
 
   async dispose(): Promise<void> {
     this.#isDisposed = true
-    await this.#lastOperation.catch(() => {}) // the caller of the earlier operation handles the error
+    await this.#inTurn(() => {})
     await this.#closeCluster()
     this.#notify()
   }
@@ -525,22 +526,19 @@ export class ClusterHost {
   #enqueue(task: () => Promise<void>): Promise<void> {
     this.rest.wake()
     this.#operationCount += 1
-    const operation = this.#lastOperation
-      .catch(() => {}) // the caller of the earlier operation handles the error
-      .then(() => {
+    const operation = this.#inTurn(async () => {
+      try {
         if (this.#isDisposed) throw new AppError('cluster-error', 'The cluster is closing.')
-        return withClusterErrors(task)
-      })
-      .catch((error: unknown) => {
+        await withClusterErrors(task)
+      } catch (error) {
         // The status shows a clash only while it lasts.
         if (!(error instanceof AppError && error.detail['isPortClash'])) this.#error = describeError(error)
         throw error
-      })
-      .finally(() => {
+      } finally {
         this.#operationCount -= 1
         this.#notify()
-      })
-    this.#lastOperation = operation
+      }
+    })
     operation.catch(() => {}) // the caller handles the error
     return operation
   }

@@ -3,6 +3,7 @@
  * late timestamp hides all earlier ones that follow it in the log. An import that keeps timestamps has this shape: the
  * marker of its first transaction has the time of the import.
  */
+import pMap from 'p-map'
 import type { OffsetRange } from '#broker'
 import type { Runtime } from '#broker/base/runtime'
 import { KIB, MIB } from '#broker/base/units'
@@ -125,9 +126,7 @@ async function readBatches(
     )
     return points.length === 0 ? null : { ...toEnds(points), sizeBytes }
   }
-  const batches = []
-  for (let start = 0; start < fractions.length; start += MAX_PARALLEL_READS)
-    batches.push(...(await Promise.all(fractions.slice(start, start + MAX_PARALLEL_READS).map(read))))
+  const batches = await pMap(fractions, read, { concurrency: MAX_PARALLEL_READS })
   return batches.filter((batch) => batch !== null)
 }
 

@@ -6,6 +6,7 @@
  * New samples are in `metric_samples`. `cleanUp` summarizes them into `metric_summaries`, and moves the raw samples to
  * `metric_details`. Charts that span a day or more use the summaries, except for totals of gauges.
  */
+import pLimit from 'p-limit'
 import { AppError } from '#contract/errors'
 import { METRICS_INTERVAL_MS, type MetricEvent, type MetricQuery, type MetricSeries } from '#contract/metrics'
 import type { ConnectionId } from '#contract/values'
@@ -74,7 +75,7 @@ export class MetricStore {
   #seriesIndex: Promise<Map<string, StoredSeries>> | null = null
   #timeBounds: Promise<readonly SqlRow[]> | null = null
   #nextSeriesId = 0
-  #lastWrite: Promise<unknown> = Promise.resolve()
+  readonly #inTurn = pLimit(1)
 
   constructor(database: Database, limits = ROW_LIMITS) {
     this.#database = database
@@ -324,9 +325,7 @@ export class MetricStore {
    * bounded, because each connection has at most one pending write.
    */
   #enqueueWrite(task: () => Promise<void>): Promise<void> {
-    const result = this.#lastWrite.then(task)
-    this.#lastWrite = this.#clearCachesOnError(result).catch(() => {}) // the caller receives the error
-    return result
+    return this.#inTurn(() => this.#clearCachesOnError(task()))
   }
 
   #loadSeriesIndex(): Promise<Map<string, StoredSeries>> {

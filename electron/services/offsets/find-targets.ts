@@ -1,4 +1,5 @@
 /** Finds the target offset of each partition for an offset reset strategy. */
+import pMap from 'p-map'
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { clampInt64, type Int64, int64FromJson } from '#broker/base/int64'
@@ -182,31 +183,25 @@ async function targetsAtFirstMatch(
     if (startOffset !== endOffset) searchQueue.push(position)
     else if (endOffset !== null) targets.set(partitionKey(position), { type: 'offset', offset: endOffset })
   }
-  const runSearchWorker = async () => {
-    for (
-      let positionToSearch = searchQueue.shift();
-      positionToSearch !== undefined;
-      positionToSearch = searchQueue.shift()
-    ) {
-      const from: ScanInput['from'] =
-        fromMs === null ? { type: 'earliest' } : { type: 'timestamp', timestampMs: fromMs }
-      const { record, isEachTested } = await findFirstRecord({ ...source, signal }, positionToSearch, {
-        from,
-        filters,
-        predicate,
-      })
-      signal.throwIfAborted()
-      const note = isEachTested ? null : 'undecoded'
-      targets.set(
-        partitionKey(positionToSearch),
-        record === null
-          ? { type: 'none', note: note ?? 'no-match' }
-          : { type: 'offset', offset: record.offset, note },
-      )
-    }
+  const search = async (positionToSearch: (typeof searchQueue)[number]) => {
+    const from: ScanInput['from'] =
+      fromMs === null ? { type: 'earliest' } : { type: 'timestamp', timestampMs: fromMs }
+    const { record, isEachTested } = await findFirstRecord({ ...source, signal }, positionToSearch, {
+      from,
+      filters,
+      predicate,
+    })
+    signal.throwIfAborted()
+    const note = isEachTested ? null : 'undecoded'
+    targets.set(
+      partitionKey(positionToSearch),
+      record === null
+        ? { type: 'none', note: note ?? 'no-match' }
+        : { type: 'offset', offset: record.offset, note },
+    )
   }
   try {
-    await Promise.all(Array.from({ length: MAX_PARALLEL_SEARCHES }, runSearchWorker))
+    await pMap(searchQueue, search, { concurrency: MAX_PARALLEL_SEARCHES })
   } finally {
     cancelTimeout()
   }

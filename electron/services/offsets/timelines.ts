@@ -3,6 +3,7 @@
  * lookups use ListOffsets, so no records are fetched.
  */
 
+import pMap from 'p-map'
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { partitionKey } from '#broker/base/partition-key'
@@ -89,16 +90,12 @@ async function readOffsetsAtTimes(
   lookUpOffsets: TimeLookup,
 ): Promise<ReadonlyMap<string, readonly FoundOffset[]>> {
   const offsetsByKey = new Map<string, FoundOffset[]>()
-  for (let chunkStart = 0; chunkStart < timesMs.length; chunkStart += MAX_PARALLEL_LOOKUPS) {
-    const lookupResults = await Promise.all(
-      timesMs.slice(chunkStart, chunkStart + MAX_PARALLEL_LOOKUPS).map(lookUpOffsets),
-    )
-    for (const row of lookupResults.flat()) {
-      const partitionOffsets = offsetsByKey.get(partitionKey(row))
-      const offset = row.error !== null ? 'unknown' : row.offset < 0 ? 'end' : row.offset
-      if (partitionOffsets === undefined) offsetsByKey.set(partitionKey(row), [offset])
-      else partitionOffsets.push(offset)
-    }
+  const lookupResults = await pMap(timesMs, lookUpOffsets, { concurrency: MAX_PARALLEL_LOOKUPS })
+  for (const row of lookupResults.flat()) {
+    const partitionOffsets = offsetsByKey.get(partitionKey(row))
+    const offset = row.error !== null ? 'unknown' : row.offset < 0 ? 'end' : row.offset
+    if (partitionOffsets === undefined) offsetsByKey.set(partitionKey(row), [offset])
+    else partitionOffsets.push(offset)
   }
   return offsetsByKey
 }

@@ -2,7 +2,9 @@
  * Starts the JVM when a connector or a check needs it, and stops it when none does. Loupe's worker stays the owner of
  * configs, target states and offsets. Starts, stops and transfers of offsets run one at a time.
  */
+
 import path from 'node:path'
+import pLimit from 'p-limit'
 import { assert } from '../../../base/assert.ts'
 import { delay } from '../../../base/clock.ts'
 import { describeError } from '../../../base/logger.ts'
@@ -52,7 +54,7 @@ export class JavaWorker {
   #signature = ''
   #isStarting = false
   #problem: string | null = null
-  #lastStep: Promise<unknown> = Promise.resolve()
+  readonly #enqueue = pLimit(1)
   #userCount = 0
   #usedAtMs = 0
 
@@ -116,12 +118,6 @@ export class JavaWorker {
       return new OffsetFile(path.resolve(path.dirname(markerFile), 'connect-java'))
     this.#scratchFolder ??= createScratchFolder()
     return new OffsetFile(this.#scratchFolder.path)
-  }
-
-  #enqueue<Result>(step: () => Promise<Result>): Promise<Result> {
-    const result = this.#lastStep.then(step)
-    this.#lastStep = result.catch(() => null) // the caller receives the error
-    return result
   }
 
   /** Java reads plugins and offsets only at its start. A user, or the built-in connector, can have changed them since. */

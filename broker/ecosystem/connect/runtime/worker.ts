@@ -2,6 +2,7 @@
  * The Connect worker. The config topic says what should run, and `#reconcile` makes it so. Changes run one at a time.
  * Reading creates no topic and joins no group.
  */
+import pLimit from 'p-limit'
 import { describeError } from '../../../base/logger.ts'
 import { HttpError } from '../../../http/http-error.ts'
 import { explainJavaSteps, validateInJava } from '../java/java-config.ts'
@@ -32,8 +33,7 @@ export class ConnectWorker {
   readonly java: JavaWorker
   readonly #group: WorkerGroup
   readonly #onError: (message: string) => void
-  #lastChange: Promise<unknown> = Promise.resolve()
-  #waitingCount = 0
+  readonly #enqueue = pLimit(1)
   #isStopping = false
 
   constructor(parts: WorkerParts, java: JavaWorker, onError: (message: string) => void) {
@@ -101,7 +101,7 @@ export class ConnectWorker {
 
   /** Runs a change as the active worker, after all earlier changes. @throws HttpError 409 if another worker is active. */
   async change<Result>(run: () => Promise<Result>): Promise<Result> {
-    if (this.#waitingCount >= MAX_WAITING_CHANGES)
+    if (this.#enqueue.pendingCount >= MAX_WAITING_CHANGES)
       throw new HttpError(503, 'Too many changes are waiting. Try again.')
     return this.#enqueue(async () => {
       await Promise.all([this.#group.join(), this.parts.topics.create()])
@@ -155,13 +155,6 @@ export class ConnectWorker {
     )
     await whenJavaEnded
     await this.#group.leave()
-  }
-
-  #enqueue<Result>(run: () => Promise<Result>): Promise<Result> {
-    this.#waitingCount += 1
-    const result = this.#lastChange.then(run).finally(() => (this.#waitingCount -= 1))
-    this.#lastChange = result.catch(() => null) // the caller receives the error
-    return result
   }
 
   #reconcileSoon(): void {

@@ -3,6 +3,7 @@
  * one item, the run goes forward to it, or starts again. Only the input and the results are kept, not the trace.
  */
 
+import pLimit from 'p-limit'
 import { collectInSlices } from '../../../base/background-work.ts'
 import { MIB } from '../../../base/units.ts'
 import type { InputRecord } from '../../streams/index.ts'
@@ -37,7 +38,8 @@ export class DryRun {
   readonly input: ReplayInput
   readonly summary: RunSummary
   readonly #server: KsqlServer
-  #lastTurn: Promise<unknown> = Promise.resolve()
+  /** Runs a function while no other request moves the run. */
+  readonly inTurn = pLimit(1)
 
   private constructor(server: KsqlServer, plan: DryRunPlan, input: ReplayInput) {
     this.#server = server
@@ -91,13 +93,6 @@ export class DryRun {
           }),
       }
     return { run, description }
-  }
-
-  /** Runs `work` while no other request moves the run. */
-  inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
-    const turn = this.#lastTurn.then(work)
-    this.#lastTurn = turn.catch(() => {}) // the caller gets the error
-    return turn
   }
 
   /** Goes to an item. Returns what each stage did with it, and the counts and results up to it. */

@@ -2,6 +2,7 @@
  * Executes statements against the catalog. The engine does no I/O of its own. A statement is checked completely before its topic is
  * created, and its command is stored before the catalog changes. Statements that change the catalog run one at a time.
  */
+import pLimit from 'p-limit'
 import { assertNever } from '../../../base/assert.ts'
 import { BUILT_IN_FUNCTIONS } from '../functions/function-registry.ts'
 import type {
@@ -69,7 +70,7 @@ export class KsqlEngine {
   readonly #catalog: Catalog
   readonly #environment: EngineEnvironment
   #commandCount = 0
-  #lastExecution: Promise<unknown> = Promise.resolve()
+  readonly #inTurn = pLimit(1)
 
   constructor(environment: EngineEnvironment) {
     this.#environment = environment
@@ -97,12 +98,9 @@ export class KsqlEngine {
     { statement, text }: { readonly statement: CatalogStatement; readonly text: string },
     properties: Properties = {},
   ): Promise<Execution> {
-    const execution = this.#lastExecution.then(async () =>
+    return this.#inTurn(async () =>
       this.#carryOut(await check(statement, this.#statementContext(text, properties)), text),
     )
-    // The caller gets the error; the next statement only waits for the end.
-    this.#lastExecution = execution.catch(() => undefined)
-    return execution
   }
 
   /** Checks and plans a persistent query without creating anything, for EXPLAIN. Returns null if IF NOT EXISTS skips the statement. */

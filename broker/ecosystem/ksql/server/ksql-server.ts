@@ -2,6 +2,7 @@
  * The catalog and the queries of one service id. The command topic is the truth: each request first reads it, and the server
  * starts afresh if another server has added to it.
  */
+import pLimit from 'p-limit'
 import type { Logger } from '../../../base/logger.ts'
 import type { Runtime } from '../../../base/runtime.ts'
 import { MIB } from '../../../base/units.ts'
@@ -67,7 +68,7 @@ export class KsqlServer {
   #engine: KsqlEngine
   /** The stored commands that the engine has applied. Null if it must be built again. */
   #appliedCount: number | null = null
-  #lastTurn: Promise<unknown> = Promise.resolve()
+  readonly #inTurn = pLimit(1)
   #isStopped = false
   #logTopic = ''
   readonly #watchedRunners = new WeakSet<object>()
@@ -169,12 +170,6 @@ export class KsqlServer {
     this.#isStopped = true
     for (const query of this.transientQueries.values()) query.stop()
     await this.queries.stopAll()
-  }
-
-  #inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
-    const turn = this.#lastTurn.then(work)
-    this.#lastTurn = turn.catch(() => {}) // the caller gets the error
-    return turn
   }
 
   async #catchUp(): Promise<void> {

@@ -2,6 +2,7 @@
  * A consumer that a caller drives over HTTP. Its position is never past a record that was not put into a response, and
  * an automatic commit covers only the records of earlier requests. So a lost caller repeats records, and misses none.
  */
+import pLimit from 'p-limit'
 import type { Clock } from '../../../base/clock.ts'
 import { partitionName } from '../../../base/partition-key.ts'
 import { SECOND_MS } from '../../../base/units.ts'
@@ -39,8 +40,7 @@ export class ConsumerInstance {
   readonly #clock: Clock
   /** The ids of the topics that the positions belong to. */
   readonly #topicIds = new Map<string, string>()
-  #turn: Promise<unknown> = Promise.resolve()
-  #waitingCount = 0
+  readonly #inTurn = pLimit(1)
   #nextCommitMs = 0
   #isAbandoned = false
 
@@ -56,20 +56,14 @@ export class ConsumerInstance {
   }
 
   get isBusy(): boolean {
-    return this.#waitingCount > 0
+    return this.#inTurn.activeCount > 0
   }
 
   /** Runs `task` after the earlier ones, because a consumer does one thing at a time. @throws HttpError 429 */
   async inTurn<Result>(task: () => Result | Promise<Result>): Promise<Result> {
-    if (this.#waitingCount >= MAX_WAITING_REQUESTS)
+    if (this.#inTurn.activeCount + this.#inTurn.pendingCount >= MAX_WAITING_REQUESTS)
       throw new HttpError(429, `${MAX_WAITING_REQUESTS} requests already wait for this consumer.`)
-    this.#waitingCount += 1
-    const result = this.#turn.then(task).finally(() => {
-      this.#waitingCount -= 1
-    })
-    // The request that the task belongs to reports its error.
-    this.#turn = result.catch(() => {})
-    return result
+    return this.#inTurn(task)
   }
 
   async subscribe(topics: readonly string[] | RegExp): Promise<void> {

@@ -3,8 +3,10 @@
  * trigger is sent, with the webhook that gets it, and stays there until PagerDuty has accepted its end. This outlasts the
  * outbox, the webhook, the connection and the app.
  */
+
 import { createHash } from 'node:crypto'
 import path from 'node:path'
+import pLimit from 'p-limit'
 import { z } from 'zod'
 import type { CancelTimer, Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
@@ -49,7 +51,7 @@ export class OpenIncidents {
   /** Ahead of the file while the disk is full. */
   #entries: readonly Entry[]
   #cancelTimer: CancelTimer | null = null
-  #lastRound = Promise.resolve()
+  readonly #inTurn = pLimit(1)
 
   constructor(options: OpenIncidentsOptions) {
     this.#options = options
@@ -85,11 +87,10 @@ export class OpenIncidents {
 
   /** Sends the ends that are due, and tries again every minute while an incident is open. Never rejects. */
   sendEnds(): Promise<void> {
-    this.#lastRound = this.#lastRound.then(async () => {
+    return this.#inTurn(async () => {
       for (const entry of this.#entries) await this.#sendEndsOf(entry)
       this.#schedule()
     })
-    return this.#lastRound
   }
 
   async #sendEndsOf({ id, connectionId, webhook: stored, dedupKeys, failingSinceMs }: Entry): Promise<void> {

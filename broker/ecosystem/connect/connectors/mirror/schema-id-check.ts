@@ -1,4 +1,5 @@
 /** Warns about schema ids that mean something else on the target. A mirror copies them as they are. */
+import pLimit from 'p-limit'
 import { describeError } from '../../../../base/logger.ts'
 import { basicAuthorization, type HttpEndpoint } from '../../../../http/http-client.ts'
 import { compareSchemaId } from '../../../../registry-client/compare-schema-id.ts'
@@ -15,7 +16,7 @@ const PREFIX_BYTES = 5
 export class SchemaIdCheck {
   readonly #mirror: Mirror
   readonly #idsByTopic = new Map<string, Set<number>>()
-  #lastCheck: Promise<void> = Promise.resolve()
+  readonly #inTurn = pLimit(1)
 
   constructor(mirror: Mirror) {
     this.#mirror = mirror
@@ -32,11 +33,9 @@ export class SchemaIdCheck {
     if (id <= 0 || ids.has(id) || ids.size >= MAX_IDS_PER_TOPIC) return
     this.#idsByTopic.set(topic, ids.add(id))
     if (this.#mirror.names.isHeartbeatsTopic(topic)) return
-    this.#lastCheck = this.#lastCheck
-      .then(() => this.#compare(topic, id))
-      .catch((error: unknown) =>
-        this.#mirror.warn(`The schema ids in ${topic} cannot be compared: ${describeError(error)}`),
-      )
+    this.#inTurn(() => this.#compare(topic, id)).catch((error: unknown) =>
+      this.#mirror.warn(`The schema ids in ${topic} cannot be compared: ${describeError(error)}`),
+    )
   }
 
   async #compare(topic: string, id: number): Promise<void> {

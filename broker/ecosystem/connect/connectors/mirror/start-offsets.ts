@@ -1,5 +1,6 @@
 /** Decides where the copy of a partition continues, and reports what has happened to it since the last record. */
 
+import pMap from 'p-map'
 import { MIRROR_GAP_PHRASES as GAP } from '../../../../base/fixed-phrases.ts'
 import type { TopicPartition } from '../../../../client/index.ts'
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '../../../../wire/special-timestamps.ts'
@@ -73,12 +74,7 @@ export async function findStarts(
     )
     results[index] = { offset: starts[index]?.offset ?? 0, fromOffset: 0, isStored: false }
   }
-  for (let first = 0; first < partitions.length; first += MAX_PARALLEL_PROBES)
-    await Promise.all(
-      partitions
-        .slice(first, first + MAX_PARALLEL_PROBES)
-        .map((partition, index) => check(partition, first + index)),
-    )
+  await pMap(partitions, check, { concurrency: MAX_PARALLEL_PROBES })
   return results
 }
 
