@@ -8,6 +8,7 @@ import path from 'node:path'
 import { describeError } from '../base/logger.ts'
 import { REMOTE_STORAGE_FOLDER } from '../base/object-store.ts'
 import { renameSync } from '../files/held-files.ts'
+import { replaceFileSync } from '../files/replace-file.ts'
 import { DataDirectoryError, lockDirectory } from './directory-lock.ts'
 
 /** Version of the directory layout. A directory with another version is rejected. */
@@ -121,7 +122,7 @@ export class DataDirectory {
 
   /** Stores the first broker's port for the next run. */
   storePort(firstPort: number): void {
-    replaceFileAtomically(path.join(this.path, PORTS_FILE), JSON.stringify({ firstPort }))
+    replaceFileSync(path.join(this.path, PORTS_FILE), JSON.stringify({ firstPort }))
   }
 
   /**
@@ -136,7 +137,7 @@ export class DataDirectory {
 
   /** Stores the broker ids after a broker was added or removed. */
   storeBrokerIds(brokerCount: number, brokerIds: readonly number[]): void {
-    replaceFileAtomically(path.join(this.path, BROKERS_FILE), JSON.stringify({ brokerCount, brokerIds }))
+    replaceFileSync(path.join(this.path, BROKERS_FILE), JSON.stringify({ brokerCount, brokerIds }))
   }
 
   /** Returns the application for each assigned client. A file of another version counts as empty. */
@@ -151,7 +152,7 @@ export class DataDirectory {
   /** Replaces the stored assignments. */
   storeAssignments(assignments: ReadonlyMap<string, string>): void {
     const text = JSON.stringify({ version: APPLICATIONS_VERSION, assignments: [...assignments] })
-    replaceFileAtomically(path.join(this.path, APPLICATIONS_FILE), text)
+    replaceFileSync(path.join(this.path, APPLICATIONS_FILE), text)
   }
 
   /** @deprecated Use `storedPort`. */
@@ -353,7 +354,7 @@ function readOrCreateDescription(directory: string, newClusterId: () => string):
   const file = path.join(directory, DESCRIPTION_FILE)
   if (!fs.existsSync(file)) {
     const newDescription: ClusterDescription = { layoutVersion: LAYOUT_VERSION, clusterId: newClusterId() }
-    replaceFileAtomically(file, JSON.stringify(newDescription, null, 2))
+    replaceFileSync(file, `${JSON.stringify(newDescription, null, 2)}\n`)
     return newDescription
   }
   const { layoutVersion, clusterId, restoreId } = parseObject(fs.readFileSync(file, 'utf8')) ?? {}
@@ -363,12 +364,6 @@ function readOrCreateDescription(directory: string, newClusterId: () => string):
     'INCOMPATIBLE',
     `${file} was not written by this version of Loupe, which reads layout ${LAYOUT_VERSION}. Choose another directory with --data-dir, or move this directory to another location.`,
   )
-}
-
-/** Writes a temporary file and renames it, so that a reader never sees a partly written file. */
-function replaceFileAtomically(file: string, text: string): void {
-  fs.writeFileSync(`${file}.tmp`, `${text}\n`)
-  renameSync(`${file}.tmp`, file)
 }
 
 /** Returns null if the text is not a JSON object. */

@@ -10,7 +10,7 @@ import { isIpAddress } from '../base/ip-address.ts'
 import { DAY_MS } from '../base/units.ts'
 import { SECURITY_FOLDER } from '../cluster/data-directory.ts'
 import type { ClusterSecurity, ScramUser, SecurityProtocol } from '../cluster/node-security.ts'
-import { renameSync } from '../files/held-files.ts'
+import { replaceFileSync } from '../files/replace-file.ts'
 import {
   type CertificateWithKey,
   createAuthority,
@@ -153,8 +153,7 @@ class SecretFiles {
   /** Writes a file that only the owner can read. Returns its path. */
   write(name: string, content: string | Buffer): string {
     const file = path.join(this.#folder, name)
-    fs.writeFileSync(`${file}.tmp`, content, { mode: 0o600 })
-    renameSync(`${file}.tmp`, file)
+    replaceFileSync(file, content, { mode: 0o600 })
     return file
   }
 

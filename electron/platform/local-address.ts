@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
-import { renameSync } from '#broker/files/held-files'
+import { replaceFileSync } from '#broker/files/replace-file'
 import { AppError } from '#contract/errors'
 import { PortOwner } from '#contract/local-cluster'
 import { listProjectDirectories } from './project-clusters.ts'
@@ -43,10 +43,7 @@ export function createLocalAddressWriter(dataDirectory: string): (address: Local
     if (text === lastWrittenText) return
     try {
       if (address === null) fs.rmSync(file, { force: true })
-      else {
-        fs.writeFileSync(`${file}.tmp`, text, { mode: 0o600 })
-        renameSync(`${file}.tmp`, file)
-      }
+      else replaceFileSync(file, text, { mode: 0o600 })
       lastWrittenText = text
     } catch {
       // Ignore the error. The app works without the file, but commands then need `--bootstrap`.

@@ -6,7 +6,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
 import type { Logger } from '#broker/base/logger'
-import { renameSync } from '#broker/files/held-files'
+import { replaceFileSync } from '#broker/files/replace-file'
 import { AppError } from '#contract/errors'
 import { setAside } from './set-aside.ts'
 
@@ -39,10 +39,8 @@ export class JsonStore<T> {
   save(value: T): void {
     const { file, migrations } = this.#options
     fs.mkdirSync(path.dirname(file), { recursive: true })
-    const tempFile = `${file}.${process.pid}.tmp`
     const content = `${JSON.stringify({ version: migrations.length, data: value }, null, 2)}\n`
-    fs.writeFileSync(tempFile, content, { mode: 0o600, flush: true })
-    renameSync(tempFile, file)
+    replaceFileSync(file, content, { mode: 0o600 })
     this.#value = value
   }
 

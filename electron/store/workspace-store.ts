@@ -12,7 +12,7 @@ import { z } from 'zod'
 import { describeError, type Logger } from '#broker/base/logger'
 import { fieldsOf } from '#broker/base/objects'
 import { MIB } from '#broker/base/units'
-import { rename } from '#broker/files/held-files'
+import { replaceFile } from '#broker/files/replace-file'
 import { AppError } from '#contract/errors'
 import { setAside } from './set-aside.ts'
 
@@ -136,11 +136,9 @@ export class WorkspaceStore {
     const value = this.#entries.get(name)?.value ?? null
     if (value === null) return fs.rm(file, { force: true })
     await fs.mkdir(this.#directory, { recursive: true })
-    const tempFile = `${file}.tmp`
-    await fs.writeFile(tempFile, JSON.stringify({ name, value } satisfies z.infer<typeof StoredFile>), {
+    await replaceFile(file, JSON.stringify({ name, value } satisfies z.infer<typeof StoredFile>), {
       mode: 0o600,
     })
-    await rename(tempFile, file)
   }
 
   async #load(): Promise<void> {

@@ -10,7 +10,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
 import type { Logger } from '#broker/base/logger'
-import { renameSync } from '#broker/files/held-files'
+import { replaceFileSync } from '#broker/files/replace-file'
 import { setAside } from '../../store/set-aside.ts'
 import { StoredEntry } from './activity-rows.ts'
 
@@ -57,12 +57,7 @@ export class ActivityInbox {
       })),
     }
     fs.mkdirSync(this.#folder, { recursive: true, mode: 0o700 })
-    try {
-      fs.writeFileSync(`${file}.tmp`, JSON.stringify(content), { mode: 0o600, flush: true })
-      renameSync(`${file}.tmp`, `${file}${FILE_SUFFIX}`)
-    } finally {
-      fs.rmSync(`${file}.tmp`, { force: true })
-    }
+    replaceFileSync(file + FILE_SUFFIX, JSON.stringify(content), { mode: 0o600 })
     return true
   }
 

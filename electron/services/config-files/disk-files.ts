@@ -5,7 +5,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { describeError } from '#broker/base/logger'
 import { MIB } from '#broker/base/units'
-import { rename } from '#broker/files/held-files'
+import { replaceFile } from '#broker/files/replace-file'
 import { MAX_CONFIG_FILES } from '#contract/config-files'
 import { AppError } from '#contract/errors'
 import { decodeTextFile } from '#contract/logic/text/text-file'
@@ -100,7 +100,7 @@ export async function openPath(text: string) {
   }))
 }
 
-/** Writes UTF-8 to a second file first, so that a full disk leaves the file whole. */
+/** Writes UTF-8. A full disk leaves the file whole. */
 export async function saveDiskFile(file: {
   readonly path: string
   readonly hash: string
@@ -113,17 +113,10 @@ export async function saveDiskFile(file: {
       `Another program has changed ${file.path}. Copy your text, and discard your edits to see the change.`,
     )
   const realPath = await fs.realpath(current.path)
-  const temporaryPath = `${realPath}.${process.pid}.tmp`
   try {
     await fs.access(realPath, fs.constants.W_OK)
-    await fs.writeFile(temporaryPath, file.text, {
-      mode: (await fs.stat(realPath)).mode,
-      flag: 'wx',
-      flush: true,
-    })
-    await rename(temporaryPath, realPath)
+    await replaceFile(realPath, file.text, { mode: (await fs.stat(realPath)).mode })
   } catch (error) {
-    await fs.rm(temporaryPath, { force: true })
     refuse(file.path, 'written')(error)
   }
 }

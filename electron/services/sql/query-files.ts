@@ -7,6 +7,7 @@ import fs from 'node:fs/promises'
 import path from 'node:path'
 import { describeError } from '#broker/base/logger'
 import { rename } from '#broker/files/held-files'
+import { replaceFile } from '#broker/files/replace-file'
 import { AppError } from '#contract/errors'
 import { decodeTextFile } from '#contract/logic/text/text-file'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
@@ -59,8 +60,7 @@ export async function writeQuery(
   const file = path.join(folder, `${name}.sql`)
   if (text === null) return fs.rm(file, { force: true })
   await fs.mkdir(path.dirname(file), { recursive: true })
-  await fs.writeFile(`${file}.tmp`, text)
-  await rename(`${file}.tmp`, file)
+  await replaceFile(file, text)
 }
 
 /** Appends a chunk to a temporary file, which gets its name with the last chunk. @throws AppError `invalid-input`. */

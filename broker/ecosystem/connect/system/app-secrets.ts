@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
-import { renameSync } from '../../../files/held-files.ts'
+import { replaceFileSync } from '../../../files/replace-file.ts'
 import { HttpError } from '../../../http/http-error.ts'
 import type { HttpRequest } from '../../../http/http-request.ts'
 import { ConnectError } from '../../../serde/model/data-error.ts'
@@ -123,12 +123,7 @@ export class AppSecrets {
   }
 
   #store(hashes: Map<string, string>): Map<string, string> {
-    if (this.#file !== null) {
-      fs.writeFileSync(`${this.#file}.tmp`, JSON.stringify({ version: 1, hashes: [...hashes] }), {
-        flush: true,
-      })
-      renameSync(`${this.#file}.tmp`, this.#file)
-    }
+    if (this.#file !== null) replaceFileSync(this.#file, JSON.stringify({ version: 1, hashes: [...hashes] }))
     this.#hashByConnector = hashes
     return hashes
   }

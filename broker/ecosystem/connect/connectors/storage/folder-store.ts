@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs'
 import fs from 'node:fs/promises'
 import path from 'node:path'
 import { describeError } from '../../../../base/logger.ts'
-import { rename } from '../../../../files/held-files.ts'
+import { replaceFile } from '../../../../files/replace-file.ts'
 import { ConfigError, RetriableError } from '../../errors.ts'
 import type { PluginContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'
@@ -21,18 +21,16 @@ export function openFolder(settings: Settings, context: PluginContext): PutObjec
   return async (key, bytes) => {
     const file = context.allowPath('folder', path.join(folder, key))
     // Readers of Parquet and JSON folders skip names that start with a dot.
-    const partFile = path.join(path.dirname(file), `.${path.basename(file)}.part`)
+    const temporaryFile = path.join(path.dirname(file), `.${path.basename(file)}.part`)
     try {
       await fs.mkdir(path.dirname(file), { recursive: true })
       await checkSpelling(folder, key)
       const oldSize = existsSync(file) ? (await fs.stat(file)).size : null
       if (oldSize !== null && (oldSize > bytes.length || !(await isStartOf(file, bytes)))) return 'refused'
-      await fs.writeFile(partFile, bytes, { flush: true })
-      await rename(partFile, file)
+      await replaceFile(file, bytes, { temporaryFile })
       return oldSize === null ? 'created' : oldSize === bytes.length ? 'same' : 'extended'
     } catch (cause) {
       if (cause instanceof ConfigError) throw cause
-      await fs.rm(partFile, { force: true }).catch(() => null) // the first error says more
       throw new RetriableError(`${file} cannot be written: ${describeError(cause)}`, { cause })
     }
   }

@@ -13,7 +13,7 @@ import path from 'node:path'
 import { z } from 'zod'
 import { fieldsOf } from '../../../../base/objects.ts'
 import { MIB } from '../../../../base/units.ts'
-import { renameSync } from '../../../../files/held-files.ts'
+import { replaceFileSync } from '../../../../files/replace-file.ts'
 import { ConnectError } from '../../../../serde/model/data-error.ts'
 import { jsonConverter } from '../../converters/json-converter.ts'
 import { REGISTRY_CONVERTERS } from '../../converters/registry/registry-converters.ts'
@@ -70,9 +70,7 @@ export function writeConverterJar(folder: string, classNames: readonly string[])
     )
     .map(([file, base64]) => [file, Buffer.from(base64, 'base64')])
   const services = { 'META-INF/services/org.apache.kafka.connect.storage.Converter': classNames.join('\n') }
-  const partFile = path.join(folder, `${name}.${randomUUID()}`)
-  fs.writeFileSync(partFile, writeJar({ ...Object.fromEntries(classes), ...services }), { flush: true })
-  renameSync(partFile, path.join(folder, name))
+  replaceFileSync(path.join(folder, name), writeJar({ ...Object.fromEntries(classes), ...services }))
   return name
 }
 

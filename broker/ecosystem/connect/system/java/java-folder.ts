@@ -2,11 +2,10 @@
  * The folder with the Java plugins and Kafka's jars. Each of them appears by one rename, and its jars never change, so
  * the app, commands and workers can share the folder.
  */
-import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
-import { renameSync } from '../../../../files/held-files.ts'
+import { replaceFileSync } from '../../../../files/replace-file.ts'
 import { ConnectError } from '../../../../serde/model/data-error.ts'
 import { KAFKA_JARS_BYTES, KAFKA_VERSION } from './kafka-jars.ts'
 
@@ -62,7 +61,7 @@ export class JavaFolder {
   /** Also stores the overrides. */
   saveSettings(): void {
     fs.mkdirSync(this.path, { recursive: true })
-    writeJson(path.join(this.path, 'settings.json'), { version: 1, ...this.settings })
+    replaceFileSync(path.join(this.path, 'settings.json'), JSON.stringify({ version: 1, ...this.settings }))
   }
 
   /** @throws ConnectError if the user's Kafka folder is none. */
@@ -117,7 +116,8 @@ export class JavaFolder {
   }
 
   saveFindings(id: string, findings: PluginFindings): void {
-    if (fs.existsSync(this.pathOf(id))) writeJson(this.pathOf(id, 'findings.json'), findings)
+    if (fs.existsSync(this.pathOf(id)))
+      replaceFileSync(this.pathOf(id, 'findings.json'), JSON.stringify(findings))
   }
 }
 
@@ -131,10 +131,4 @@ function readJson<Value>(schema: z.ZodType<Value>, file: string): Value | undefi
   } catch {
     return undefined // a connector that needs the file names its missing plugin
   }
-}
-
-function writeJson(file: string, value: object): void {
-  const partFile = `${file}.${randomUUID()}`
-  fs.writeFileSync(partFile, JSON.stringify(value), { flush: true })
-  renameSync(partFile, file)
 }

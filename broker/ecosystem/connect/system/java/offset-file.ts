@@ -5,7 +5,7 @@
  */
 import fs from 'node:fs'
 import path from 'node:path'
-import { renameSync } from '../../../../files/held-files.ts'
+import { replaceFileSync } from '../../../../files/replace-file.ts'
 
 type Offsets = ReadonlyMap<string, string | null>
 
@@ -76,11 +76,10 @@ function writeOffsets(file: string, offsets: Offsets): void {
         : [index === 0 ? FIRST_ARRAY : NEXT_ARRAY, int(Buffer.byteLength(text)), Buffer.from(text)],
     )
   fs.mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 })
-  fs.writeFileSync(
-    `${file}.tmp`,
+  replaceFileSync(
+    file,
     Buffer.concat([MAP_START, MAP_SIZES, int(offsets.size), ...arrays, Buffer.of(END_TAG)]),
   )
-  renameSync(`${file}.tmp`, file)
 }
 
 function readOffsets(file: string): Offsets | null {
