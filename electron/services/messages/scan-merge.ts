@@ -1,7 +1,7 @@
 /** Merges the rows of all partitions by timestamp. The rows of one partition keep their order. */
 
 import { type Int64, int64FromJson } from '#broker/base/int64'
-import { MinHeap } from '#broker/base/min-heap'
+import { createMinHeap } from '#broker/base/min-heap'
 import type { RecordPreview } from '#contract/messages'
 import type { Direction, PartitionCursor } from './scan-cursor.ts'
 
@@ -42,7 +42,7 @@ export function takeMergedRows(cursors: readonly PartitionCursor[], options: Mer
     const unknownMs = isForward ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY
     return { cursor, index, timestampMs: cursor.maxTimestampMs ?? unknownMs }
   }
-  const turns = new MinHeap<Turn>(precedes)
+  const turns = createMinHeap<Turn>(precedes)
   for (const [index, cursor] of cursors.entries()) {
     const turn = toTurn(cursor, index)
     if (turn !== null) turns.push(turn)

@@ -1,6 +1,6 @@
 /** Holds back a table's updates. Only the last update of each key is emitted. */
 
-import { MinHeap } from '../../../base/min-heap.ts'
+import { createMinHeap } from '../../../base/min-heap.ts'
 import { storeRecord } from '../operators/table-writer.ts'
 import type { Windowed } from '../records.ts'
 import { tupleSerde } from '../serdes/tuple-serde.ts'
@@ -75,7 +75,7 @@ function readLimits({ closeDelayMs }: TablePlan, options: SuppressOptions): Limi
 
 function suppress(step: Step, spec: StoreSpec, { waitMs, maxRecords, isFinal }: Limits): Receiver {
   const store = step.store(spec)
-  const queue = new MinHeap<{ readonly timeMs: number; readonly id: string }>((left, right) =>
+  const queue = createMinHeap<{ readonly timeMs: number; readonly id: string }>((left, right) =>
     left.timeMs === right.timeMs ? left.id < right.id : left.timeMs < right.timeMs,
   )
   for (const entry of store.entries()) queue.push({ timeMs: asHeld(store.readCopy(entry))[0], id: entry.id })
@@ -84,7 +84,7 @@ function suppress(step: Step, spec: StoreSpec, { waitMs, maxRecords, isFinal }: 
     for (let next = queue.peek(); next !== undefined; next = queue.peek()) {
       if (
         next.timeMs > Math.min(streamTimeMs, step.context.clock.limitMs) - waitMs &&
-        queue.size <= maxRecords
+        queue.length <= maxRecords
       )
         break
       queue.pop()

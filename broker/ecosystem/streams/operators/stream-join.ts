@@ -1,6 +1,6 @@
 /** Joins two streams within a window of time, with the results and the order of Kafka Streams. */
 
-import { MinHeap } from '../../../base/min-heap.ts'
+import { createMinHeap, type MinHeap } from '../../../base/min-heap.ts'
 import type { Joiner } from '../dsl/dsl-types.ts'
 import { type Entry, isEarlier } from '../state/entry.ts'
 import { fromLatin1, type StateStore, type StoreSpec, toId } from '../state/state-store.ts'
@@ -49,7 +49,7 @@ export function joinStreams(step: Step, spec: StreamJoinSpec): readonly Receiver
     isLeft: side === spec.left,
     store: step.store(side.store),
     unmatchedStore: side.unmatchedStore === null ? null : step.store(side.unmatchedStore),
-    waiting: new MinHeap(isEarlier),
+    waiting: createMinHeap(isEarlier),
   })
   const left = openSide(spec.left)
   const right = openSide(spec.right)

@@ -1,4 +1,4 @@
-import { MinHeap } from '../../../base/min-heap.ts'
+import { createMinHeap, type MinHeap } from '../../../base/min-heap.ts'
 import { type Entry, isEarlier } from '../state/entry.ts'
 import { fromLatin1, type StateStore } from '../state/state-store.ts'
 import { windowOf } from '../state/store-reader.ts'
@@ -30,7 +30,7 @@ export class WindowState {
   readonly #options: WindowStateOptions
   readonly #writer: TableWriter
   /** Null unless only final results are emitted. */
-  readonly #openWindows: MinHeap<Entry> | null
+  #openWindows: MinHeap<Entry> | null
   #maxQueueSize = MAX_STALE_WINDOWS
 
   constructor(step: Step, options: WindowStateOptions) {
@@ -40,7 +40,7 @@ export class WindowState {
     this.store = this.#writer.store
     this.#highestMs = this.store.maxTimestampMs
     this.streamTimeMs = Math.min(this.#highestMs, step.context.clock.limitMs)
-    this.#openWindows = options.isSilent ? new MinHeap(isEarlier) : null
+    this.#openWindows = options.isSilent ? createMinHeap(isEarlier) : null
     step.advance = (timeMs) => {
       this.advance(timeMs)
       this.emitClosed()
@@ -89,8 +89,11 @@ export class WindowState {
       const key = { key: fromLatin1(store.spec.key, entry.id), ...windowOf(store, entry) }
       this.#step.forward(key, store.readForUpdate(entry), entry.timestampMs, null)
     }
-    if (queue.size <= this.#maxQueueSize) return
-    queue.retain((entry) => entry.value !== null)
-    this.#maxQueueSize = 2 * queue.size + MAX_STALE_WINDOWS
+    if (queue.length <= this.#maxQueueSize) return
+    this.#openWindows = createMinHeap(
+      isEarlier,
+      queue.data.filter((entry) => entry.value !== null),
+    )
+    this.#maxQueueSize = 2 * this.#openWindows.length + MAX_STALE_WINDOWS
   }
 }

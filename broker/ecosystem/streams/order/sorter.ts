@@ -4,7 +4,7 @@
  * those that have not left before it.
  */
 import { assert } from '../../../base/assert.ts'
-import { MinHeap } from '../../../base/min-heap.ts'
+import { createMinHeap } from '../../../base/min-heap.ts'
 import type { OrderStamp } from './order-header.ts'
 
 /** Offset metadata has at most 4 KiB. Marks pile up only while ever older records come after idle times. */
@@ -36,9 +36,9 @@ export class Sorter<Item extends Place & Pick<OrderStamp, 'watermarkMs'>> {
   watermarkMs = -1
   /** True if records had to leave early, because a limit was reached. */
   hasOverflowed = false
-  readonly #byPlace = new MinHeap<Item>(isBefore)
+  readonly #byPlace = createMinHeap<Item>(isBefore)
   /** It keeps records that have left until they are at its top. */
-  readonly #byOffset = new MinHeap<Item>((left, right) => left.offset < right.offset)
+  readonly #byOffset = createMinHeap<Item>((left, right) => left.offset < right.offset)
   readonly #emit: (item: Item, resumePoint: ResumePoint) => void
   #marks: readonly Mark[]
   /** Nothing leaves until all that the earlier owner had read is read again. */
@@ -52,7 +52,7 @@ export class Sorter<Item extends Place & Pick<OrderStamp, 'watermarkMs'>> {
   }
 
   get size(): number {
-    return this.#byPlace.size
+    return this.#byPlace.length
   }
 
   /** The held record that leaves next. */

@@ -1,6 +1,6 @@
 /** Takes the records of several inputs by their order time (`docs/internals/streams.md`). */
 
-import { MinHeap } from '../../../base/min-heap.ts'
+import { createMinHeap } from '../../../base/min-heap.ts'
 import type { TopicPartition } from '../../../client/index.ts'
 import { type Bound, findLimit, tighten } from '../order/bounds.ts'
 import type { Waiting } from '../order/order-plan.ts'
@@ -141,15 +141,19 @@ export class Lane {
 
   #merge(inputs: readonly ActiveInput[], limits: Limits): boolean {
     const { clock } = this.#parts.run.options.runtime
-    const candidates = new MinHeap<Candidate>(isBefore)
+    const candidates = createMinHeap<Candidate>(isBefore)
     for (const input of inputs) candidates.push({ input, orderMs: input.turnMs })
     let count = 0
-    for (let next = candidates.pop(); next !== undefined; next = candidates.exchange(next)) {
+    for (let next = candidates.pop(); next !== undefined; ) {
       if (!this.#tryToProcess(next, limits)) break
       count += 1
       if (next.input.queue.size === 0 || count === MAX_RECORDS_PER_READ) break
       if (count % RECORDS_PER_CLOCK_CHECK === 0 && clock.monotonicMs() >= limits.deadlineMs) break
       next.orderMs = next.input.turnMs
+      // Among equal times, the current input keeps its turn.
+      if (!isBefore(candidates.peek() ?? next, next)) continue
+      candidates.push(next)
+      next = candidates.pop()
     }
     return count > 0
   }

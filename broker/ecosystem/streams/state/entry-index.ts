@@ -1,6 +1,6 @@
 /** The two ways to find the entries of a store: by key, and by key and time. */
 
-import { MinHeap } from '../../../base/min-heap.ts'
+import { createMinHeap, type MinHeap } from '../../../base/min-heap.ts'
 import type { Entry } from './entry.ts'
 
 /** Finds entries. */
@@ -60,7 +60,7 @@ export class TimeIndex implements EntryIndex {
   readonly #expiryQueue: MinHeap<Series> | null
 
   constructor({ expires }: { readonly expires: boolean }) {
-    this.#expiryQueue = expires ? new MinHeap((left, right) => left.dueMs < right.dueMs) : null
+    this.#expiryQueue = expires ? createMinHeap((left, right) => left.dueMs < right.dueMs) : null
   }
 
   find(id: string, timeMs: number, suffix: number): Entry | undefined {

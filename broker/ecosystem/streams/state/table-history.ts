@@ -3,7 +3,7 @@
  * version byte, the row's timestamp as a double (-1 if the key had no row), and the row.
  */
 
-import { MinHeap } from '../../../base/min-heap.ts'
+import { createMinHeap } from '../../../base/min-heap.ts'
 import type { Entry } from './entry.ts'
 import { isEarlier } from './entry.ts'
 import { lowerBound } from './entry-index.ts'
@@ -22,8 +22,8 @@ export class TableHistory {
   completeFromMs = -1
   readonly #table: StateStore
   readonly #store: StateStore
-  readonly #ahead = new MinHeap<Entry>(isEarlier)
-  readonly #behind = new MinHeap<Entry>(isEarlier)
+  readonly #ahead = createMinHeap<Entry>(isEarlier)
+  readonly #behind = createMinHeap<Entry>(isEarlier)
   #lookups = new Map<string, number>()
   #olderLookups = new Map<string, number>()
   /** The latest time of a lookup that is no longer remembered. */
@@ -38,7 +38,7 @@ export class TableHistory {
 
   /** A further update may be read once the lookups have reached this time. */
   get roomFromMs(): number {
-    return this.#ahead.size < HISTORY_ROWS ? -1 : (this.#ahead.peek()?.timeMs ?? -1)
+    return this.#ahead.length < HISTORY_ROWS ? -1 : (this.#ahead.peek()?.timeMs ?? -1)
   }
 
   /** Keeps a row that is about to be replaced. An update hides all earlier ones of its key that have a later time. */
@@ -113,11 +113,11 @@ export class TableHistory {
   }
 
   #enqueue(entry: Entry): void {
-    if (this.#ahead.size < HISTORY_ROWS) return this.#ahead.push(entry)
-    const passed = this.#ahead.exchange(entry)
-    if (this.#behind.size < HISTORY_ROWS) return this.#behind.push(passed)
-    const oldest = this.#behind.exchange(passed)
-    if (oldest.bytes === null) return
+    this.#ahead.push(entry)
+    const passed = this.#ahead.length > HISTORY_ROWS ? this.#ahead.pop() : undefined
+    if (passed !== undefined) this.#behind.push(passed)
+    const oldest = this.#behind.length > HISTORY_ROWS ? this.#behind.pop() : undefined
+    if (oldest === undefined || oldest.bytes === null) return
     this.completeFromMs = Math.max(this.completeFromMs, oldest.timeMs)
     this.#store.set(oldest, null, oldest.timestampMs)
   }
