@@ -8,7 +8,6 @@ import { parseConfig } from './features/connect/editor/config-text.ts'
 import { parseGroupFilter } from './features/groups/group-filter.ts'
 import { parseTopicFilter } from './features/topics/topic-filter.ts'
 import { parseHex } from './lib/bytes.ts'
-import { fuzzyMatch } from './lib/fuzzy.ts'
 import { formatJson, parseJson, tokenizeJson } from './lib/json-lossless.ts'
 
 const PARSERS: Readonly<Record<string, FuzzedParser>> = {
@@ -21,7 +20,6 @@ const PARSERS: Readonly<Record<string, FuzzedParser>> = {
     parse: (text) => [parseTopicFilter(text), parseGroupFilter(text)],
     samples: ['orders* -"a b" rf:<3 size:>=1.5MB lag:>10k state:empty'],
   },
-  'palette queries': { parse: (query) => fuzzyMatch(query, 'shop.orders-v2'), samples: ['sh ord'] },
   'ACL files': {
     parse: parseAcls,
     samples: [

@@ -39,6 +39,26 @@ describe('findTargetRows', () => {
     expect(targetLabels('order', { recentIds: ['order-lines'] })[0]).toBe('order-lines')
   })
 
+  const rank = (query: string, names: readonly string[], recentIds: readonly string[] = []) =>
+    targetLabels(query, { pages: [], resources: names.map(topicTarget), recentIds })
+
+  it('sorts the exact name first, then prefixes, words and other parts, and scattered letters last', () => {
+    const names = ['order', 'orders', 'shop.order', 'reorder', 'old.reader']
+    expect(rank('order', names.toReversed())).toEqual(names)
+    expect(rank('order', names, ['orders'])[0]).toBe('order')
+    expect(rank('led', ['level.events.dlt', 'prod.orders.cancelled'])[0]).toBe('prod.orders.cancelled')
+  })
+
+  it('finds words in any order, and keeps the order of equal matches', () => {
+    const names = Array.from({ length: 9 }, (_, index) => `prod.eu-west-1.billing.invoice-paid.v${index}`)
+    expect(rank('Invoice billing', [...names, 'prod.eu-west-1.billing.refunds'])).toEqual(names)
+  })
+
+  it('marks the matched letters', () => {
+    const [row] = findTargetRows('ov2', { ...sources, resources: [topicTarget('orders.v2')] })
+    expect(row?.positions).toEqual([0, 7, 8])
+  })
+
   it('returns no rows when nothing matches or the query starts with ">"', () => {
     expect(targetLabels('zzzz')).toEqual([])
     expect(targetLabels('>orders')).toEqual([])

@@ -1,5 +1,5 @@
 /** Computes the rows that the command palette shows for a search query. */
-import { fuzzyMatch, fuzzyRank } from '../../lib/fuzzy.ts'
+import fuzzysort from 'fuzzysort'
 import type { Command, PaletteTarget } from '../../navigation/feature.ts'
 
 export interface PaletteRow {
@@ -32,8 +32,11 @@ const MAX_COMMANDS = 5
 const MAX_RECENT_ROWS = 8
 const MIN_KEYWORD_LENGTH = 3
 
-/** Added to the match score of recently opened pages and resources, so that they rank higher. */
-const RECENT_BONUS = 30
+/** Added to the match score, which is between 0 and 1, of recently opened pages and resources. */
+const RECENT_BONUS = 0.1
+/** A label that contains the query comes before any label that has only its scattered letters. */
+const SUBSTRING_BONUS = 2
+const EXACT_BONUS = 1
 
 const COMMAND_PREFIX = '>'
 
@@ -53,17 +56,21 @@ export function findTargetRows(query: string, sources: TargetSources): readonly 
       .slice(0, MAX_RECENT_ROWS)
     return [...recentResources, ...pages].slice(0, MAX_ROWS).map((item) => toTargetRow(item, []))
   }
-  const recencyBonus = (item: PaletteTarget) => (recentIds.has(item.id) ? RECENT_BONUS : 0)
-  const rows = fuzzyRank([...pages, ...resources], {
-    query: text,
-    limit: MAX_ROWS,
-    textOf: (item) => item.label,
-  })
-    .toSorted(
-      (left, right) =>
-        right.match.score + recencyBonus(right.item) - left.match.score - recencyBonus(left.item),
-    )
-    .map(({ item, match }) => toTargetRow(item, match.positions))
+  const lowerText = text.toLowerCase()
+  const bonusOf = ({ id, label }: PaletteTarget) =>
+    (recentIds.has(id) ? RECENT_BONUS : 0) +
+    (label.toLowerCase().includes(lowerText)
+      ? SUBSTRING_BONUS + (label.length === text.length ? EXACT_BONUS : 0)
+      : 0)
+  // `fuzzysort.go` would not keep the order of equal matches, in which the current connection comes first.
+  const rows = [...pages, ...resources]
+    .flatMap((item) => {
+      const match = fuzzysort.single(text, item.label)
+      return match === null ? [] : [{ item, score: match.score + bonusOf(item) }]
+    })
+    .sort((left, right) => right.score - left.score)
+    .slice(0, MAX_ROWS)
+    .map(({ item }) => toTargetRow(item, fuzzysort.single(text, item.label)?.indexes ?? []))
   const keywordRows = pages
     .filter(
       (page) =>
@@ -83,15 +90,15 @@ export function findCommandRows(query: string, commands: readonly Command[]): re
   return commands
     .flatMap((command) => {
       const words = command.title.startsWith('New ') ? text.replace(/^(create|add) /i, 'new ') : text
-      const match = fuzzyMatch(words, command.title)
+      const match = fuzzysort.single(words, command.title)
       const startsTitle = command.title.toLowerCase().startsWith(words.toLowerCase())
       const matchesKeyword = hasWords(
         { ...command, label: command.title.replace(/^New /, 'New create add ') },
         text,
       )
-      if (match === null && !matchesKeyword) return []
+      if (match === null && !matchesKeyword && text !== '') return []
       return [
-        { command, matchesKeyword, startsTitle, score: match?.score ?? 0, positions: match?.positions ?? [] },
+        { command, matchesKeyword, startsTitle, score: match?.score ?? 0, positions: match?.indexes ?? [] },
       ]
     })
     .sort(
