@@ -1,26 +1,8 @@
 /** The format of `java.util.Properties`. */
-
-const ESCAPES: Readonly<Record<string, string>> = { t: '\t', n: '\n', r: '\r', f: '\f' }
+import { parseLines } from 'dot-properties'
 
 /** Parses a Java properties file, as people save it. */
 export function parseProperties(text: string): Record<string, string> {
-  const lines = text
-    .replace(/^\ufeff/, '')
-    .replace(/\r\n?/g, '\n')
-    .replace(/^[ \t]*[#!].*$/gm, '')
-    .replace(/(?<!\\)((?:\\\\)*)\\\n[ \t]*/g, '$1')
-    .split('\n')
-  return Object.fromEntries(
-    lines.flatMap((line) => {
-      const [, key, value = ''] = /^\s*((?:[^\s=:\\]|\\.)+)\s*[=:]?\s*([^]*)/.exec(line) ?? []
-      return key === undefined ? [] : [[unescapeProperty(key), unescapeProperty(value)]]
-    }),
-  )
-}
-
-/** Resolves the escapes of a key or a value. */
-export function unescapeProperty(text: string): string {
-  return text.replace(/\\(?:u([\da-fA-F]{4})|(.))/gs, (_, hex?: string, character = '') =>
-    hex === undefined ? (ESCAPES[character] ?? character) : String.fromCharCode(Number.parseInt(hex, 16)),
-  )
+  const lines = parseLines(text.replace(/^\ufeff/, '').replaceAll(/\r\n?/g, '\n'))
+  return Object.fromEntries(lines.filter((line) => Array.isArray(line)))
 }

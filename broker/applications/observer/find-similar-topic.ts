@@ -1,4 +1,4 @@
-import { editDistance } from '../../base/edit-distance.ts'
+import { distance as editDistance } from 'fastest-levenshtein'
 
 const MAX_COMPARED_TOPICS = 2_000
 /** Shorter words differ on purpose, like `eu` and `us`. */

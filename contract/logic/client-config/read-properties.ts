@@ -1,7 +1,7 @@
 /** Reads text with one `name=value` in each line: Java properties, librdkafka and INI files, `.env` files and exports. */
 
 import { groupBy } from '#broker/base/group-by'
-import { unescapeProperty } from '#broker/base/java-properties'
+import { parseProperties } from '#broker/base/java-properties'
 import {
   applyProfiles,
   type ConfigEntries,
@@ -74,7 +74,8 @@ function readDocument(text: string): ConfigEntries {
     // A keyword argument whose value is an expression, as in `sasl_plain_password=secret,`.
     if (hasStrings && name.includes('_') && SECRET_NAME.test(name)) return [[name, UNRESOLVED]]
     const isWindowsPath = /^[a-z]:\\[^\\]/i.test(value)
-    const unescapedValue = hasEscapes && !isWindowsPath ? unescapeProperty(value) : value
+    const unescapedValue =
+      hasEscapes && !isWindowsPath ? (parseProperties(`value=${value}`)['value'] ?? '') : value
     return [[sectionPrefix + name, resolve(unescapedValue, name)]]
   })
 }

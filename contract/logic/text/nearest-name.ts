@@ -1,5 +1,5 @@
 /** Finds the name that a user probably meant. */
-import { editDistance } from '#broker/base/edit-distance'
+import { distance as editDistance } from 'fastest-levenshtein'
 
 /** Longer names are not compared, because the time grows with the product of the lengths. */
 const MAX_NAME_CHARACTERS = 1_000

@@ -1,8 +1,8 @@
 /** Implements the `schemas` service in the `schema-reader` thread. */
 
+import { distance as editDistance } from 'fastest-levenshtein'
 import { type KafkaClient, systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
-import { editDistance } from '#broker/base/edit-distance'
 import { groupBy } from '#broker/base/group-by'
 import { listSubjects } from '#broker/registry-client/list-subjects'
 import {

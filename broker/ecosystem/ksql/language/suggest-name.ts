@@ -1,6 +1,6 @@
 /** Finds the name that the user probably meant. */
 
-import { editDistance } from '../../../base/edit-distance.ts'
+import { distance as editDistance } from 'fastest-levenshtein'
 import { RESERVED_WORDS } from './token-reader.ts'
 
 /** Longer names get no suggestion, because the comparison takes quadratic time. */
