@@ -190,8 +190,6 @@ export const sql = {
       scope: SqlScope,
       /** Replace the formats that are selected for each topic of the statement. */
       formats: PayloadFormats.partial().optional(),
-      /** Reads a field that is one value in some records and a list in others as text, and never as a list. */
-      isMixedAsText: z.boolean().optional(),
       /** The folder whose files the statement can read. Default: `filesFolder` of `catalog`. */
       filesFolder: z.string().max(4_096).optional(),
       limits: z

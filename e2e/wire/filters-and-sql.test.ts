@@ -326,41 +326,46 @@ it('sums an XML element that only some documents repeat, and finds it as it is w
     rows: [['1111']],
     notes: [expect.stringContaining('a list in all of them')],
   })
-  const asText = await app.run('SELECT sum(Invoice.Line.Amount::INTEGER) FROM invoices')
-  expect(asText.notes.join()).toMatch(
-    /a list in 1 record.*unnest\(Invoice.Line\).*leaves out the values of 1 record/,
+  await expect(app.run('SELECT sum(Invoice.Line.Amount::INTEGER) FROM invoices')).rejects.toThrow(
+    /Invoice.Line.Amount"? is a list.*unnest/,
   )
-  expect(
-    (await app.run(`SELECT json_extract_string(Invoice.Line, '$..Amount') FROM invoices WHERE _offset = 1`))
-      .rows,
-  ).toEqual([['["10","100"]']])
+  const asText = await app.run(
+    'SELECT Invoice.Line.Amount::VARCHAR FROM invoices WHERE _offset < 2 ORDER BY _offset',
+  )
+  expect(asText.rows).toEqual([['1'], ['["10","100"]']])
 })
 
-it('reads a field that is only sometimes a list as text if the statement needs text, and counts the lists', async () => {
+it('takes a field that is only sometimes a list as one value only after a cast to text', async () => {
   await app.fillTopic('tagged', [
-    '{"tags":"vip","n":1,"line":{"sku":"lamp"}}',
-    '{"tags":["new","vip"],"n":[2],"line":[{"sku":"desk"},{"sku":"lamp"}]}',
+    '{"tags":"vip","n":9007199254740993,"line":{"sku":"lamp"}}',
+    '{"tags":["new","vip"],"n":[2,9007199254740995],"line":[{"sku":"desk"},{"sku":"lamp"}]}',
     '{"tags":["new"],"n":[],"line":[]}',
     '{}',
   ])
   const valuesByExpression = {
-    'upper(tags)': 'VIP ["NEW","VIP"]',
-    "tags IN ('vip', 'new')": 'true false',
-    "tags LIKE '[%'": 'false true',
-    "contains(tags, 'vi')": 'true true',
-    'tags::VARCHAR': 'vip ["new","vip"]',
-    'TRY_CAST(n AS INTEGER)': '1 ',
-    "line ->> 'sku'": 'lamp ',
+    'upper(tags::VARCHAR)': 'VIP|["NEW","VIP"]|NEW|',
+    "tags::VARCHAR = 'vip'": 'true|false|false|',
+    "tags::VARCHAR IN ('vip', 'new')": 'true|false|true|',
+    "tags::VARCHAR LIKE '[%'": 'false|true|false|',
+    "contains(tags::VARCHAR, 'vi')": 'true|true|false|',
+    "n::VARCHAR || ''": '9007199254740993|[2,9007199254740995]|[]|',
+    'TRY_CAST(n::VARCHAR AS BIGINT)': '9007199254740993|||',
+    "line::VARCHAR ->> 'sku'": 'lamp|||',
+    "line.sku::VARCHAR = 'lamp'": 'true|false|false|',
   }
+  const select = (expression: string) => app.run(`SELECT ${expression} FROM tagged ORDER BY _offset`)
   for (const [expression, values] of Object.entries(valuesByExpression)) {
-    const { rows, notes } = await app.run(`SELECT ${expression} FROM tagged ORDER BY _offset LIMIT 2`)
-    expect(rows.join(' '), expression).toBe(values)
-    expect(notes.join(), expression).toMatch(/its type is text. It is a list in 2 records.*unnest/)
+    expect((await select(expression)).rows.join('|'), expression).toBe(values)
+    // `||` joins lists too.
+    if (!expression.includes('||'))
+      await expect(select(expression.replace('::VARCHAR', '')), expression).rejects.toThrow(
+        `write ${/[\w.]+::VARCHAR/.exec(expression)?.[0]}`,
+      )
   }
   const items = '(SELECT unnest(tags) AS tags, unnest(line) AS line FROM tagged)'
-  const { rows } = await app.run(`SELECT line ->> 'sku' FROM ${items} WHERE tags = 'vip'`)
+  const { rows } = await app.run(`SELECT line ->> 'sku' FROM ${items} WHERE tags::VARCHAR = 'vip'`)
   expect(rows).toEqual([['lamp'], ['lamp']])
-  await expect(app.run("SELECT unnest(tags), line ->> 'sku' FROM tagged")).rejects.toThrow('line is a list')
+  expect((await select('len(tags), CAST(tags AS TEXT)')).rows[0]).toEqual(['1', 'vip'])
 })
 
 it('counts the records that a path leaves out because of their shape', async () => {

@@ -19,7 +19,6 @@ const FLAGS = {
   header: switchFlag('add a header row to csv output'),
   param: pairsFlag('the value of :NAME'),
   newest: switchFlag('use only the newest 10,000 records of each topic'),
-  'mixed-as-text': switchFlag('read a field that is a list in only some records as text'),
   memory: integerFlag('memory for DuckDB (default: 1024)', { min: 128, max: 1_048_576, placeholder: 'MIB' }),
   timeout: integerFlag('time limit, excluding the time to read topics (default: 120)', {
     min: 1,
@@ -52,7 +51,6 @@ export const sql = readCommand({
       parameters: Object.fromEntries(flags.param.map(([name, value]) => [name.replace(/^:/, ''), value])),
       scope: flags.newest ? 'newest' : 'all',
       formats: await readFormatFlags(call),
-      isMixedAsText: flags['mixed-as-text'],
       filesFolder: process.cwd(),
       limits: {
         resultRows: MAX_ROWS,

@@ -58,8 +58,6 @@ export interface TopicSource {
   readonly mayBeCompacted: boolean
   /** True if the statement names a size or the schema id. */
   readonly hasSizes?: boolean
-  /** True if a field that is only sometimes a list is read as text. */
-  readonly isMixedAsText?: boolean
   readonly sizeBytes: number | null
 }
 

@@ -12,7 +12,7 @@ export function withItemLists(shape: Shape): Shape {
 }
 
 /** True if a field at any depth is only sometimes a list. */
-export function hasSingleValues(shape: Shape): boolean {
+function hasSingleValues(shape: Shape): boolean {
   return isSometimesList(shape) || listChildren(shape).some(hasSingleValues)
 }
 

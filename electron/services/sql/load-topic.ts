@@ -21,6 +21,7 @@ import { countOffsets } from '../shared/records/scan-ranges.ts'
 import { formatNames } from '../shared/runtime/sentence.ts'
 import type { DuckDbSession } from './duckdb-session.ts'
 import type { SqlLimits, TopicSource } from './engine-contract.ts'
+import { withItemLists } from './item-lists.ts'
 import { readsMaskedPath } from './masked-paths.ts'
 import { ParquetWriter } from './parquet-writer.ts'
 import type { ScanRequirements } from './parse-statement.ts'
@@ -34,7 +35,6 @@ import type { Snapshot, SnapshotStore } from './snapshot-store.ts'
 
 import {
   buildReadNdjsonSql,
-  columnShapeOf,
   columnsOf,
   describeTypeConflicts,
   emptyContent,
@@ -91,7 +91,7 @@ export async function loadTopic(options: LoadTopicOptions): Promise<LoadedTable>
   // DuckDB would report that the column does not exist.
   if (content.wasRegistryFailing && content.shape.fields.length === 0 && needsOtherColumns)
     throw new AppError('not-connected', listMessages(table.caveats).join(' '), { isRetriable: true })
-  const shape = columnShapeOf(content)
+  const shape = withItemLists(content.shape)
   return {
     ...table,
     shape,
@@ -108,7 +108,7 @@ export async function loadTopic(options: LoadTopicOptions): Promise<LoadedTable>
 
 async function describeDefaults(
   { topic, impatientSchemas: schemas, source }: LoadTopicOptions,
-  { schemaCounts = [] }: TopicContent,
+  { schemaCounts }: TopicContent,
 ): Promise<Caveat[]> {
   // A path can start with the alias of its table, and with the name of a branch.
   const paths = (source.requirements.paths ?? []).flatMap((path) => path.map((_, index) => path.slice(index)))
@@ -128,7 +128,7 @@ async function describeDefaults(
 /** `_key` keeps the bytes, so that a result can be produced again. A comparison with a number casts them by itself. */
 function describeIntegerKeys({ topic, statementText }: LoadTopicOptions, content: TopicContent): Caveat[] {
   const hasCast = /_key"?\s*(?:::|AS\s+\w*INT)/i.test(statementText)
-  if (!content.integerCounts?.key || hasCast || !/\b_key\b/i.test(statementText)) return []
+  if (content.integerCounts.key === 0 || hasCast || !/\b_key\b/i.test(statementText)) return []
   return [
     advice(`The keys of ${topic} are binary numbers. _key has their bytes, and _key::BIGINT the number.`),
   ]
@@ -145,7 +145,7 @@ function describeKeyEnvelope({ topic, statementText }: LoadTopicOptions, content
 function describeMasks(
   { masker, topic, source, statementText }: LoadTopicOptions,
   columnNames: readonly string[],
-  { shape, maskedPaths = [] }: TopicContent,
+  { shape, maskedPaths }: TopicContent,
 ): Caveat[] {
   if (masker === null) return []
   const { fields, paths = [] } = source.requirements
@@ -257,10 +257,9 @@ export function chooseReadStrategy(
     reusedSnapshot: null,
     recordCount: Math.min(countOffsets(plan.ranges), source.requirements.limit ?? Number.POSITIVE_INFINITY),
   }
-  // Do not reuse a snapshot that may be outdated: compaction may have removed records, a missing schema may have
-  // become available, or an earlier version wrote it.
-  if (snapshot === null || source.mayBeCompacted || snapshot.content.schemaCounts === undefined)
-    return directScan
+  // Do not reuse a snapshot that may be outdated: compaction may have removed records, or a missing schema may have
+  // become available.
+  if (snapshot === null || source.mayBeCompacted) return directScan
   if (Object.values(snapshot.content.undecoded).some(({ count }) => count > 0)) return directScan
   const wasLogTruncated = snapshot.log.some(({ partition, to }) => to > (plan.logRanges[partition]?.to ?? -1))
   const recordCount = countOffsets(rangesAfterSnapshot(plan.logRanges, snapshot))
@@ -364,12 +363,7 @@ async function refreshSnapshot(
 }
 
 function startContent(source: TopicSource, known: Pick<TopicContent, 'shape' | 'readPaths'>): TopicContent {
-  return {
-    ...emptyContent(),
-    ...known,
-    hasSizes: source.hasSizes === true,
-    hasItemLists: source.isMixedAsText !== true,
-  }
+  return { ...emptyContent(), ...known, hasSizes: source.hasSizes === true }
 }
 
 function tableFromSnapshot(topic: string, snapshot: Snapshot): TableWithContent {
@@ -448,10 +442,7 @@ async function readToFiles(options: TableRead, readOptions: ReadToFilesOptions):
 
 function withSampleColumns(content: TopicContent, sample: TopicContent = content): TopicContent {
   const { undecoded } = content.undecoded.value.count > 0 ? content : sample
-  const integerCounts = {
-    key: 0,
-    value: (content.integerCounts?.value ?? 0) + (sample.integerCounts?.value ?? 0),
-  }
+  const integerCounts = { key: 0, value: content.integerCounts.value + sample.integerCounts.value }
   return { ...content, textCount: content.textCount + sample.textCount, integerCounts, undecoded }
 }
 

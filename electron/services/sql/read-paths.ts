@@ -9,7 +9,6 @@ import type { FieldSelection } from '#broker/serde/field-selection'
 import type { Shape } from '#broker/serde/json-text/shape'
 import { selectPaths } from '../shared/records/select-path.ts'
 import type { TopicSource } from './engine-contract.ts'
-import { hasSingleValues } from './item-lists.ts'
 import type { Snapshot, SnapshotStore } from './snapshot-store.ts'
 import type { ReadPaths } from './topic-content.ts'
 
@@ -42,26 +41,17 @@ export function forgetSelected(shape: Shape, selection: FieldSelection | null): 
   for (const field of keptFields) if (selection?.useOf(field.name)) forgetSelected(field, selection)
 }
 
-/** A snapshot with only some fields has a key of its own, so that no earlier version takes it for a whole one. 2 is the format. */
+/** A snapshot with only some fields has a key of its own. */
 export function toPartialKey({ key }: TopicSource): string {
-  return `${key} partial 2`
+  return `${key} partial`
 }
 
 /** Returns the whole snapshot of a topic, or else a partial one that has all that the statement names. */
 export function findSnapshot(snapshots: SnapshotStore, source: TopicSource): Snapshot | null {
-  const find = (key: string) => {
-    const snapshot = snapshots.find(key)
-    // Up to 0.8.0, such files have other columns than their shape now gives, and XML keeps its CR LF.
-    const isOutdated =
-      snapshot !== null &&
-      snapshot.content.hasItemLists === undefined &&
-      (source.formats.value === 'xml' || hasSingleValues(snapshot.content.shape))
-    return isOutdated ? null : snapshot
-  }
-  const wholeSnapshot = find(source.key)
+  const wholeSnapshot = snapshots.find(source.key)
   const paths = findReadPaths(source)
   if (wholeSnapshot !== null || paths === null) return wholeSnapshot
-  const snapshot = find(toPartialKey(source))
+  const snapshot = snapshots.find(toPartialKey(source))
   const [stored, needed] = [snapshot?.content.readPaths ?? [], paths].map(selectFields)
   return stored && needed && stored.contains(needed) ? snapshot : null
 }

@@ -72,7 +72,7 @@ export class RecordLineWriter {
 
   constructor(options: RecordLineWriterOptions) {
     this.#options = options
-    this.#maskedPathIds = new Set(options.content.maskedPaths?.map((path) => JSON.stringify(path)))
+    this.#maskedPathIds = new Set(options.content.maskedPaths.map((path) => JSON.stringify(path)))
     this.#scanner = new JsonScanner(options.content.shape)
     this.#decoder = new RecordDecoder({ ...options.formats, topic: options.topic }, options.schemas)
     const { readPaths } = options.content
@@ -150,7 +150,7 @@ export class RecordLineWriter {
   }
 
   #notePath(path: readonly string[]): void {
-    const paths = this.#options.content.maskedPaths ?? []
+    const paths = this.#options.content.maskedPaths
     // The keys of a map can give each record new paths. Beyond the limit, only columns are added.
     const listed = paths.length < MAX_MASKED_PATHS ? path : path.slice(0, 1)
     const id = JSON.stringify(listed)
@@ -170,7 +170,7 @@ export class RecordLineWriter {
   #readInteger(part: PayloadPart, hex: string | null): string | null {
     const { integerCounts } = this.#options.content
     const integer = hex?.startsWith('0x') ? readInteger(hex.slice(2)) : null
-    if (integer !== null && integerCounts !== undefined) integerCounts[part] += 1
+    if (integer !== null) integerCounts[part] += 1
     return integer
   }
 
@@ -274,7 +274,7 @@ export class RecordLineWriter {
   }
 
   #countValue(key: number | string): void {
-    const { schemaCounts = [] } = this.#options.content
+    const { schemaCounts } = this.#options.content
     const counted = schemaCounts.find((each) => each.key === key)
     if (counted !== undefined) counted.recordCount += 1
     else if (schemaCounts.length < MAX_COUNTED_SCHEMAS) schemaCounts.push({ key, recordCount: 1 })

@@ -17,12 +17,11 @@ import type { RowSource, RunCall, TopicSource } from './engine-contract.ts'
 import { warnOfIgnoredZones } from './ignored-zones.ts'
 import { loadFile } from './load-file.ts'
 import { type LoadedTable, type LoadTopicOptions, loadTopic, type TopicReader } from './load-topic.ts'
-import { withMixedAsText } from './mixed-as-text.ts'
 import { NodeTokens } from './node-tokens.ts'
 import { warnOfNullInList } from './null-in-list.ts'
 import { bindParameters, parseToSyntaxTree } from './parse-statement.ts'
 import { withShapeCounts } from './shape-notes.ts'
-import { canDependOnTypes, listSometimesLists, refuseListsAsText } from './sometimes-lists.ts'
+import { listSometimesLists, resolveListsAsText } from './sometimes-lists.ts'
 import { OVER_LIMIT_MESSAGE, statementError } from './sql-errors.ts'
 import { selectRows } from './stored-result.ts'
 import { concernsStatement } from './topic-content.ts'
@@ -43,35 +42,9 @@ export interface RunDependencies extends Pick<LoadTopicOptions, 'snapshots' | 's
   readonly onFirstRows: (rows: SqlRow[]) => void
 }
 
-/**
- * A field that is only sometimes a list is a list. Up to version 0.8.0 it was text, so a statement that fails with the list runs
- * again with the text. If that fails too, the first error is thrown.
- */
 export async function runStatement(call: RunCall, dependencies: RunDependencies): Promise<SqlResult> {
-  const tables = new Map<string, LoadedTable>()
-  try {
-    return await loadAndExecute(call, dependencies, tables)
-  } catch (error) {
-    const textSources = Object.entries(call.sources).flatMap(([view, source]) =>
-      'topic' in source && listSometimesLists(tables.get(view)?.caveats ?? []).length > 0
-        ? [[view, withMixedAsText(source)] as const]
-        : [],
-    )
-    if (textSources.length === 0 || !canDependOnTypes(error)) throw error
-    const sources = { ...call.sources, ...Object.fromEntries(textSources) }
-    return loadAndExecute({ ...call, sources }, dependencies, new Map()).catch((textError: unknown) => {
-      throw textError instanceof AppError && textError.code === 'invalid-input' ? error : textError
-    })
-  }
-}
-
-/** Adds each table to `tables` when it is loaded. */
-async function loadAndExecute(
-  call: RunCall,
-  dependencies: RunDependencies,
-  tables: Map<string, LoadedTable>,
-): Promise<SqlResult> {
   const { limits } = call
+  const tables = new Map<string, LoadedTable>()
   const { clock } = systemRuntime
   const workFolder = path.join(call.folder, WORK_FOLDER, randomUUID())
   for (const folder of [call.folder, workFolder, path.dirname(call.resultFile)])
@@ -193,7 +166,7 @@ async function execute(
   const parse = async (text: string) =>
     (await parseToSyntaxTree(text, { session, signal })).statements?.[0]?.node ?? {}
   const tree = await parse(written.text)
-  const loadCaveats = [...tables.values()].flatMap((table) => table.caveats)
+  const listNames = [...tables.values()].flatMap(({ shape }) => (shape ? listSometimesLists(shape) : []))
   /** The text that the position of an error refers to. */
   let statement = written
   const limitController = new AbortController()
@@ -221,9 +194,9 @@ async function execute(
           `SET errors_as_json = true; ${restrictFileAccessSql([call.filesFolder, ...new Set(folders)])}`,
         )
         const declared = await declareShortNames(written, { connection, tables, tree })
-        await refuseListsAsText(declared.statement, { connection, caveats: loadCaveats, parse })
-        const { text } = declared.statement
-        statement = editText(declared.statement, [
+        const resolved = await resolveListsAsText(declared.statement, { connection, listNames, parse })
+        const { text } = resolved
+        statement = editText(resolved, [
           { start: 0, end: 0, text: 'CREATE TABLE result AS FROM (' },
           { start: text.length, end: text.length, text: `\n) LIMIT ${resultRows + 1}` },
         ])
@@ -257,7 +230,8 @@ async function execute(
         ...columnNames,
         ...(shape === undefined ? [] : listWrappedNames(shape)),
       ]),
-      caveats: loadCaveats,
+      listNames,
+      caveats: [...tables.values()].flatMap((table) => table.caveats),
     })
   } finally {
     for (const cancel of timerCancellers) cancel()

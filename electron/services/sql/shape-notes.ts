@@ -1,7 +1,6 @@
 /** Says where the shape of some records changes what a path gives, and counts these records. */
 import type { DuckDBConnection } from '@duckdb/node-api'
 import { countOf } from '#broker/base/count-of'
-import { Kind } from '#broker/serde/json-text/shape'
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import { readJsonPathSql } from './json-path-sql.ts'
 import type { LoadedTable } from './load-topic.ts'
@@ -43,25 +42,21 @@ export async function countBlockedRows(connection: DuckDBConnection, place: Tabl
   ].flat()
 }
 
-/** Adds the numbers of records to the caveat of a column that is text because it has lists or objects, and other values. */
+/** Adds the numbers of records to the caveat of a column that is text because it has objects and other values. */
 export async function withShapeCounts(connection: DuckDBConnection, table: LoadedTable): Promise<Caveat[]> {
   const caveats: Caveat[] = []
   for (const caveat of table.caveats) {
     const { textColumn = [], hasObjects } = caveat.data ?? {}
-    const countStarting = (bracket: string) =>
-      countKinds(
-        connection,
-        { table, path: [...textColumn, ''] },
-        (sql) =>
-          `CASE WHEN ${sql}[1] = '${bracket}' AND json_valid(${sql}) THEN 'a' WHEN ${sql} IS NOT NULL THEN 'b' END`,
-      )
-    const kinds = (table.shape && findSource(table.shape, textColumn)?.shape.kinds) ?? 0
-    const [listCount] = kinds & Kind.list ? await countStarting('[') : [0]
-    const [objectCount, otherCount] = hasObjects ? await countStarting('{') : [0, 0]
+    const [objectCount, otherCount] = hasObjects
+      ? await countKinds(
+          connection,
+          { table, path: [...textColumn, ''] },
+          (sql) =>
+            `CASE WHEN ${sql}[1] = '{' AND json_valid(${sql}) THEN 'a' WHEN ${sql} IS NOT NULL THEN 'b' END`,
+        )
+      : [0, 0]
     let { message } = caveat
-    if (listCount > 0)
-      message += ` It is a list in ${countOf(listCount, 'record')}, where the statement has read the JSON text of the list, so a condition, join or sum can miss its items. To use all items, select unnest(${textColumn.join('.')}) in a subquery.`
-    if (objectCount > 0 && otherCount > listCount)
+    if (objectCount > 0 && otherCount > 0)
       message += ` A cast fails or gives NULL for the objects of ${countOf(objectCount, 'record')}, and a path into it gives NULL for the other values of ${countOf(otherCount, 'record')}.`
     caveats.push({ ...caveat, message })
   }

@@ -9,8 +9,8 @@ import type { OffsetRange } from '#broker'
 import { renameSync } from '#broker/files/held-files'
 import type { TopicContent } from './topic-content.ts'
 
-/** The number in the file name is the format version. */
-const MANIFEST_FILE = 'manifest-3.json'
+/** The number is the format. Raise it if the same records would give other files or content: older snapshots are then read again. */
+const MANIFEST_FILE = 'manifest-4.json'
 
 export interface Snapshot {
   readonly takenAtMs: number

@@ -18,7 +18,6 @@ import { countOffsets } from '../shared/records/scan-ranges.ts'
 import { DuckDbSession, restrictFileAccessSql } from './duckdb-session.ts'
 import type { engineContract, ProduceCall, RunCall, TopicSource } from './engine-contract.ts'
 import { chooseReadStrategy, rangesAfterSnapshot, sampleContent, type TopicReader } from './load-topic.ts'
-import { withMixedAsText } from './mixed-as-text.ts'
 import { bindParameters, parseStatement } from './parse-statement.ts'
 import { planScan } from './plan-scan.ts'
 import { planProduce, produceQueryRows } from './produce-query-rows.ts'
@@ -119,9 +118,7 @@ export class SqlEngine {
     if (this.#openCount >= MAX_OPEN_STATEMENTS)
       throw new AppError('invalid-input', 'Too many queries are waiting. Stop the running query.')
     const names = Object.values(sources).flatMap((source) =>
-      'key' in source
-        ? [source, withMixedAsText(source)].flatMap((each) => [each.key, toPartialKey(each)])
-        : [],
+      'key' in source ? [source.key, toPartialKey(source)] : [],
     )
     this.#openCount += 1
     try {

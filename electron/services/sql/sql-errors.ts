@@ -121,11 +121,14 @@ export function statementError(
   {
     filesFolder,
     columnNames,
+    listNames,
     caveats,
     findOperands,
   }: {
     readonly filesFolder: string
     readonly columnNames: readonly string[]
+    /** The lower-case names of the fields that are only sometimes lists. */
+    readonly listNames: readonly string[]
     readonly caveats: readonly Caveat[]
     /** Takes a position in the user's text. */
     readonly findOperands: (offset: number) => readonly SyntaxNode[]
@@ -138,6 +141,8 @@ export function statementError(
     .replace(/Candidate bindings:[: ]*("[^"]*").*/s, 'Did you mean $1?')
     .replace(/"\n+/g, '". ')
     .replace(/\s+/g, ' ')
+    // Words of DuckDB. A statement cannot change a setting.
+    .replace(/(?:, or|\. Use) SET (?:error_on_division_by_zero|lambda_syntax)=.*/, '.')
     .slice(0, MAX_MESSAGE_LENGTH)
   // DuckDB does not suggest similar column names if the view has an alias, so add a suggestion here.
   const [, table, column = ''] =
@@ -182,13 +187,28 @@ export function statementError(
   else if (textCaveat) message += ` ${textCaveat.message}${needsStruct ? ' Read its fields with ->>.' : ''}`
   if (isTextAsNumber && !maskCaveat && (!textCaveat || textCaveat.code === 'converted'))
     message += ` The value is text. If it holds numbers, cast it, as in TRY_CAST(${textPath?.map(quoteIfNeeded).join('.') ?? '…'} AS DECIMAL(18, 2)).`
-  if (LIST_AS_VALUE.test(message))
-    message = `${asSentence(message.replace(/ You might need to add.*| - an explicit cast is required/, ''))} The value is a list. Expand it with unnest in a subquery, or use a function such as list_contains or list_sum.`
+  if (LIST_AS_VALUE.test(message)) {
+    const listPath = statement.text
+      .match(/(?:"[^"]{0,1000}"|[\w.])+/g)
+      ?.find((path) => path.split(/[".]/).some((each) => listNames.includes(each.toLowerCase())))
+    const advice =
+      listPath === undefined
+        ? 'The value is a list. Expand it with unnest in a subquery, or use a function such as list_contains or list_sum.'
+        : describeSometimesList(listPath)
+    message = `${asSentence(message.replace(/ You might need to add.*| - an explicit cast is required/, ''))} ${advice}`
+  }
   const detail = {
     ...(offset !== null && { offset }),
     ...(isInOtherTable && { table, missingColumn: column }),
   }
   return new AppError('invalid-input', message, { detail, cause: error })
+}
+
+/** Names the two ways to use a field that is only sometimes a list. */
+export function describeSometimesList(sql: string): string {
+  // `declareShortNames` has put quotes around a path.
+  const column = sql.replace(/^"([\w.]+)"$/, '$1')
+  return `${column} is a list, because some records have several values there. Use list_contains, or select unnest(${column}) in a subquery for one row per value. To read it as one text, write ${column}::VARCHAR.`
 }
 
 /** Returns the names of the operand that is text, if it is a column. The message has the types of the operands in their order. */

@@ -52,7 +52,6 @@ import {
 } from './engine-contract.ts'
 import type { TableContext } from './kafka-tables.ts'
 import { KAFKA_TABLES } from './kafka-tables.ts'
-import { withMixedAsText } from './mixed-as-text.ts'
 import { bindParameters } from './parse-statement.ts'
 import { listFiles, readQueries, writeFileChunk, writeQuery } from './query-files.ts'
 import { DATA_FILE_PATTERN, resolveTables, type TopicTable } from './resolve-tables.ts'
@@ -86,7 +85,6 @@ interface RunOptions extends Pick<SqlOptions, 'limits'> {
   readonly scope: SqlScope
   readonly filesFolder: string
   readonly formats?: ChosenFormats
-  readonly isMixedAsText?: boolean | undefined
 }
 
 type ChosenFormats = Parameters<AppServices['sql']['run']>[0]['formats']
@@ -133,10 +131,8 @@ export class SqlService {
     const queriesFolder = path.join(folder, 'queries')
     return {
       explain: (statement, context) => this.#explain(statement, context),
-      run: (
-        { scope, formats, isMixedAsText, limits = {}, filesFolder: folder = filesFolder, ...statement },
-        context,
-      ) => this.#run(statement, { scope, formats, isMixedAsText, filesFolder: folder, limits }, context),
+      run: ({ scope, formats, limits = {}, filesFolder: folder = filesFolder, ...statement }, context) =>
+        this.#run(statement, { scope, formats, filesFolder: folder, limits }, context),
       rows: async ({ runId, offset }, context) =>
         (await this.#getEngine()).rows({ ...this.#getVisibleResult(runId), offset }, context),
       export: async ({ runId, format, file, csvForm = 'spreadsheet' }, context) => {
@@ -281,15 +277,7 @@ export class SqlService {
     const formats = { key: chosen?.key ?? saved.key, value: chosen?.value ?? saved.value }
     const address = this.#dependencies.access.address(connectionId)
     return {
-      key: JSON.stringify([
-        connectionId,
-        topic,
-        topicId,
-        // A snapshot of version 0.8.0 was masked differently, and lacks its masked paths.
-        address.masking && { version: 2, ...address.masking },
-        formats,
-        ...(address.restoreId ? [address.restoreId] : []),
-      ]),
+      key: JSON.stringify([connectionId, topic, topicId, address.masking, formats, address.restoreId]),
       formats,
       address,
       topic,
@@ -378,7 +366,6 @@ export class SqlService {
     {
       scope,
       formats: chosen,
-      isMixedAsText,
       filesFolder,
       limits,
       id,
@@ -412,13 +399,12 @@ export class SqlService {
         })
         sources[view] = { columns: table.state.columns, rows, caveats }
       } else {
-        const source = withSizes(
+        sources[view] = withSizes(
           scope === 'snapshot'
             ? await this.#createTopicSource({ ...table, chosen })
             : await this.#createTopicSourceWithStats({ ...table, chosen }, context),
           statement,
         )
-        sources[view] = isMixedAsText === true ? withMixedAsText(source) : source
       }
     }
     if (maskingId !== this.#currentMaskingId(statement.connectionId))

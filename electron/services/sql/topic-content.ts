@@ -22,8 +22,8 @@ export interface TopicContent {
   readonly shape: Shape
   /** The number of values that are text, but not JSON objects. */
   textCount: number
-  /** The keys and values that are Integers or Longs of Java's serializers. Absent in a snapshot of version 0.4.0. */
-  readonly integerCounts?: Record<'key' | 'value', number>
+  /** The keys and values that are Integers or Longs of Java's serializers. */
+  readonly integerCounts: Record<'key' | 'value', number>
   /** The payloads that could not be decoded, and the location and error of the first one. */
   readonly undecoded: Readonly<Record<'key' | 'value', { count: number; first: string | null }>>
   /** True if a payload was not decoded because the schema registry was unavailable. */
@@ -34,12 +34,10 @@ export interface TopicContent {
   hasSizes?: boolean
   /** Set if only the fields that these paths need were read. */
   readonly readPaths?: ReadPaths | undefined
-  /** The number of values by the id of their Avro or Protobuf schema. Absent up to version 0.6.0, which also missed some declared types. */
-  readonly schemaCounts?: { readonly key: number | string; recordCount: number }[]
-  /** The columns, or the fields in them, in which masking has hidden a value. Absent up to version 0.8.0. */
-  readonly maskedPaths?: (readonly string[])[]
-  /** False if a field that is only sometimes a list is text. Absent in a snapshot up to version 0.8.0, which always has text there. */
-  readonly hasItemLists?: boolean
+  /** The number of values by the id of their Avro or Protobuf schema. */
+  readonly schemaCounts: { readonly key: number | string; recordCount: number }[]
+  /** The columns, or the fields in them, in which masking has hidden a value. */
+  readonly maskedPaths: (readonly string[])[]
 }
 
 /** The lower-case paths in a statement, also those of `_key` and `_headers`. */
@@ -78,7 +76,6 @@ export function emptyContent(): TopicContent {
   return {
     shape: emptyShape(),
     textCount: 0,
-    hasItemLists: true,
     integerCounts: { key: 0, value: 0 },
     maskedPaths: [],
     schemaCounts: [],
@@ -87,19 +84,14 @@ export function emptyContent(): TopicContent {
   }
 }
 
-/** Returns the shape that the columns have. */
-export function columnShapeOf({ shape, hasItemLists }: TopicContent): Shape {
-  return hasItemLists === false ? shape : withItemLists(shape)
-}
-
 export function columnsOf(content: TopicContent): (SqlColumn & { readonly source: string })[] {
   const { shape, textCount, integerCounts, undecoded, hasSizes } = content
-  const hasIntegers = (integerCounts?.value ?? 0) > 0
+  const hasIntegers = integerCounts.value > 0
   const bytesColumns = undecoded.value.count > 0 || hasIntegers ? [BYTES_COLUMN] : []
   const recordColumns = [...RECORD_COLUMNS, ...(hasSizes === true ? SIZE_COLUMNS : [])]
   const isReserved = (name: string) =>
     [...recordColumns, TEXT_COLUMN, ...bytesColumns].some((column) => column.name === name.toLowerCase())
-  const fields = columnShapeOf(content).fields.map((field) => ({
+  const fields = withItemLists(shape).fields.map((field) => ({
     name: isReserved(field.name) ? `value.${field.name}` : field.name,
     type: sqlTypeOf(field),
     source: wrapSingleValuesSql(`v.${quoteIdentifier(field.name)}`, field),
@@ -126,7 +118,7 @@ export function buildReadNdjsonSql(
   const columns = allColumns
     .filter(isUsed)
     .map(({ name, type, source }) => `CAST(${source} AS ${type}) AS ${quoteIdentifier(name)}`)
-  const shape = { ...content.shape, fields: columnShapeOf(content).fields.filter(isUsed) }
+  const shape = { ...content.shape, fields: withItemLists(content.shape).fields.filter(isUsed) }
   const valueType = shape.fields.length === 0 ? 'JSON' : structTypeOf(shape, 'reading')
   // The JSON in this file has already been validated. `ignore_errors` is needed only for objects with duplicate keys.
   return `SELECT ${columns.join(', ')} FROM read_json(${quoteStringLiteral(file)}, format = 'newline_delimited', ignore_errors = true,
@@ -162,7 +154,7 @@ export function concernsStatement({ data }: Caveat, statementText: string): bool
 
 export function listContentCaveats(topic: string, content: TopicContent): Caveat[] {
   const { shape, undecoded } = content
-  const textCount = content.textCount + (content.integerCounts?.value ?? 0)
+  const textCount = content.textCount + content.integerCounts.value
   const caveats: Caveat[] = []
   if (undecoded.value.count > 0)
     caveats.push(
