@@ -192,7 +192,10 @@ describe('findAttentionItems', () => {
 
   it('takes no unknown delay for fine', () => {
     const groups = [
-      group({ delay: delayOf(10, 'atLeast'), verdict: { ...group().verdict, needsAttention: null } }),
+      group({
+        delay: delayOf(10, 'atLeast'),
+        verdict: { ...group().verdict, kind: 'unknown', needsAttention: null },
+      }),
     ]
     expect(attentionItemsWith({ groups })).toEqual([])
     expect(findUnknownDelays(groups)).toHaveLength(1)

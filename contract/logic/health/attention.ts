@@ -15,6 +15,7 @@ import { formatInteger, formatPercent, plural } from '../text/format-number.ts'
 import { joinNames } from '../text/join-names.ts'
 import { findFailedLogDirs, findSilentBrokers } from './broker-problems.ts'
 import { capitalize, formatRoughDuration } from './forecast-text.ts'
+import { createRowRule, rankRow } from './group-rows.ts'
 import type { Absence, Since } from './lag-history.ts'
 import { formatExactValue, formatValue } from './metric-value.ts'
 
@@ -27,12 +28,6 @@ export interface LagHistory {
   readonly absence: Absence | null
 }
 
-/** Says whether a group is a problem. Null while its delay is too unsure to tell. */
-type GroupRule = (group: GroupStats) => boolean | null
-
-const needsAttention: GroupRule = ({ verdict }) => verdict.needsAttention
-const rankStuckFirst = ({ verdict }: GroupStats) => (verdict.kind === 'stuck' ? 0 : 1)
-
 /** The facts that decide which problems a cluster has. */
 export interface HealthFacts {
   readonly summary: ClusterSummary
@@ -41,10 +36,6 @@ export interface HealthFacts {
   /** The controllers that are down, if the quorum has lost its majority. Otherwise empty. */
   readonly lostControllers: readonly LocalNode[]
   readonly groups: readonly GroupStats[]
-  /** Which groups are problems. Default: the released rule of `loupe health`. */
-  readonly groupRule?: GroupRule
-  /** Groups with a lower rank come first, and then those with the longer delay. Default: the stuck ones first. */
-  readonly rankGroup?: (group: GroupStats) => number
   readonly rules: AlertListing['rules']
   /** The answer of `health.services`. */
   readonly services?: { readonly items: readonly AttentionItem[] }
@@ -141,8 +132,9 @@ function toneOf({ state, severity }: Pick<AlertListing['rules'][number], 'state'
 }
 
 /** Names the groups that are neither known to be behind, nor known to keep up. */
-export function findUnknownDelays(groups: readonly GroupStats[], groupRule = needsAttention): Caveat[] {
-  const unknownGroups = groups.filter((group) => groupRule(group) === null)
+export function findUnknownDelays(groups: readonly GroupStats[]): Caveat[] {
+  const hasRow = createRowRule(groups)
+  const unknownGroups = groups.filter((group) => hasRow(group) === null)
   const delay = unknownGroups[0]?.delay
   if (delay === undefined || delay.kind === 'exact') return []
   const names = joinNames(unknownGroups.map(({ groupId }) => groupId))
@@ -254,16 +246,11 @@ export function toGroupItemId(groupId: string): string {
   return `group-${groupId}`
 }
 
-function groupItems({
-  groups,
-  lagHistories,
-  groupRule = needsAttention,
-  rankGroup = rankStuckFirst,
-}: ClusterFacts): AttentionItem[] {
+function groupItems({ groups, lagHistories }: ClusterFacts): AttentionItem[] {
   const byDelay = (a: GroupStats, b: GroupStats) => (numberOf(b.delay) ?? 0) - (numberOf(a.delay) ?? 0)
   return groups
-    .filter(groupRule)
-    .toSorted((a, b) => rankGroup(a) - rankGroup(b) || byDelay(a, b))
+    .filter(createRowRule(groups))
+    .toSorted((a, b) => rankRow(a) - rankRow(b) || byDelay(a, b))
     .map((group) => {
       const { groupId, lag, delay, uncommittedText, verdict } = group
       const lagHistory = lagHistories?.get(groupId)

@@ -1,6 +1,6 @@
 /**
- * Decides which groups the window lists as problems. Most groups of a company have no members and a few unread records,
- * and are no problem. `loupe health` keeps its released rule, `GroupVerdict.needsAttention`.
+ * Decides which groups the Overview and `loupe health` list as problems. Most groups of a company have no members and a few
+ * unread records, and are no problem.
  */
 import { isZero, numberOf } from '../../figure.ts'
 import type { GroupStats } from '../../history.ts'

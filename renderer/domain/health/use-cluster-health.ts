@@ -3,7 +3,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { incomplete } from '#contract/caveat'
 import { findUnknownDelays, type HealthFacts } from '#contract/logic/health/attention'
-import { createRowRule, rankRow } from '#contract/logic/health/group-rows'
 import type { AlertListing } from '#contract/metrics'
 import { isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -23,7 +22,6 @@ export function useClusterHealth() {
   const groupStats = useGroupStats()
   const alerts = useAlerts()
   const services = useServiceHealth({ isComplete: true })
-  const groupRule = createRowRule(groupStats.data ?? [])
   const facts: HealthFacts | undefined =
     summary === undefined || alerts.isPending || services.isPending
       ? undefined
@@ -32,13 +30,11 @@ export function useClusterHealth() {
           nodes,
           lostControllers,
           groups: groupStats.data ?? [],
-          groupRule,
-          rankGroup: rankRow,
           rules: alerts.data?.rules ?? [],
           services: { items: services.data?.items ?? [] },
           caveats: [
             ...(services.data?.caveats ?? []),
-            ...findUnknownDelays(groupStats.data ?? [], groupRule),
+            ...findUnknownDelays(groupStats.data ?? []),
             ...[
               (services.isError || services.data?.isLoading) &&
                 'Connectors and queries have not been checked yet.',
