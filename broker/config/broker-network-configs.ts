@@ -262,6 +262,16 @@ export const brokerNetworkConfigs = [
     'URL of the JSON Web Key Set that the broker uses to verify OAuth tokens. A file URL is allowed.',
     { firstRelease: '3.1' },
   ),
+  boolean(
+    'sasl.oauthbearer.allow.unverified.audience',
+    false,
+    'Whether a broker with a JWKS endpoint may run without an expected audience.',
+  ),
+  boolean(
+    'sasl.oauthbearer.allow.unverified.issuer',
+    false,
+    'Whether a broker with a JWKS endpoint may run without an expected issuer.',
+  ),
   list('sasl.oauthbearer.expected.audience', '', 'Accepted audiences of OAuth tokens.', {
     firstRelease: '3.1',
   }),

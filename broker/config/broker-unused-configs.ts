@@ -321,16 +321,6 @@ export const brokerUnusedConfigs = [
   ),
   long('sasl.login.retry.backoff.max.ms', 10_000, 'Maximum milliseconds before a login is retried.'),
   long('sasl.login.retry.backoff.ms', 100, 'Milliseconds before the first retry of a login.'),
-  boolean(
-    'sasl.oauthbearer.allow.unverified.audience',
-    false,
-    'Whether the broker may run without an expected audience.',
-  ),
-  boolean(
-    'sasl.oauthbearer.allow.unverified.issuer',
-    false,
-    'Whether the broker may run without an expected issuer.',
-  ),
   string(
     'sasl.oauthbearer.assertion.algorithm',
     'RS256',

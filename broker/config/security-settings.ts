@@ -48,6 +48,8 @@ export interface OAuthSettings {
   readonly jwksUrl: string | null
   readonly audiences: readonly string[]
   readonly issuer: string | null
+  readonly allowsAnyAudience: boolean
+  readonly allowsAnyIssuer: boolean
   readonly subjectClaim: string
   readonly clockSkewSeconds: number
 }
@@ -91,6 +93,8 @@ export function securitySettingsFrom(sources: BrokerConfigSources): BrokerSecuri
       jwksUrl: readStringOrNull('sasl.oauthbearer.jwks.endpoint.url'),
       audiences: listItems(readString('sasl.oauthbearer.expected.audience')),
       issuer: readStringOrNull('sasl.oauthbearer.expected.issuer'),
+      allowsAnyAudience: isTrue(readString('sasl.oauthbearer.allow.unverified.audience')),
+      allowsAnyIssuer: isTrue(readString('sasl.oauthbearer.allow.unverified.issuer')),
       subjectClaim: readString('sasl.oauthbearer.sub.claim.name'),
       clockSkewSeconds: Number(readString('sasl.oauthbearer.clock.skew.seconds')),
     },

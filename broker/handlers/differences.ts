@@ -345,8 +345,4 @@ export const DIFFERENCES: readonly Difference[] = [
     apiKey: null,
     text: 'Time in which a node did not run, such as with a closed lid or in a debugger, does not count towards its timeouts. No broker, member or transaction expires because of it. Kafka counts this time.',
   },
-  {
-    apiKey: null,
-    text: 'A broker with a JWKS endpoint starts without an expected audience or issuer, as in earlier versions of Loupe. Kafka refuses to start.',
-  },
 ]

@@ -151,7 +151,7 @@ function createSaslMechanisms(
           toUsername: limitNameRule(parseNameRules(settings.kerberos.nameRules)),
         })
       case 'OAUTHBEARER':
-        return oauthBearerMechanism({ ...settings.oauth, keys: tokenKeysFrom(settings.oauth.jwksUrl) })
+        return oauthBearerMechanism({ ...settings.oauth, keys: tokenKeysFrom(settings.oauth) })
       default:
         throw new KafkaError(
           'INVALID_CONFIG',

@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import type { TlsIdentity } from '../base/network.ts'
-import type { BrokerSecuritySettings } from '../config/security-settings.ts'
+import type { BrokerSecuritySettings, OAuthSettings } from '../config/security-settings.ts'
 import { readKeytab, type ServiceKey } from '../security/kerberos/read-keytab.ts'
 import { KeyStoreError, readKeyStore, readTrustStore } from '../security/key-store.ts'
 import type { TokenKeys } from '../security/sasl/oauthbearer.ts'
@@ -32,8 +32,18 @@ export function tlsFilesFingerprint({ tls }: Pick<BrokerSecuritySettings, 'tls'>
  * Returns the keys that verify OAuth tokens. A `file:` URL is read once. Returns null if no URL is set: the broker then
  * accepts unsecured tokens. @throws KafkaError INVALID_CONFIG.
  */
-export function tokenKeysFrom(url: string | null): TokenKeys {
+export function tokenKeysFrom(settings: OAuthSettings): TokenKeys {
+  const { jwksUrl: url } = settings
   if (url === null) return null
+  for (const [claim, isDecided] of [
+    ['audience', settings.audiences.length > 0 || settings.allowsAnyAudience],
+    ['issuer', settings.issuer !== null || settings.allowsAnyIssuer],
+  ] as const)
+    if (!isDecided)
+      throw new KafkaError(
+        'INVALID_CONFIG',
+        `${JWKS_CONFIG} requires sasl.oauthbearer.expected.${claim}. To accept the tokens of any ${claim}, set sasl.oauthbearer.allow.unverified.${claim}=true`,
+      )
   if (!URL.canParse(url)) throw new KafkaError('INVALID_CONFIG', `${JWKS_CONFIG} is not a URL: ${url}`)
   if (new URL(url).protocol !== 'file:') return { url }
   try {

@@ -48,7 +48,7 @@ export function createServiceSecurity({
   })
   const mapPrincipal = limitNameRule(parsePrincipalMapping(settings.principalMappingRules))
   const createOAuthExchange = settings.saslMechanisms.includes('OAUTHBEARER')
-    ? oauthBearerMechanism({ ...settings.oauth, keys: tokenKeysFrom(settings.oauth.jwksUrl) })
+    ? oauthBearerMechanism({ ...settings.oauth, keys: tokenKeysFrom(settings.oauth) })
     : null
   return {
     certificates: hasTls ? createCertificateReloader(settings) : undefined,

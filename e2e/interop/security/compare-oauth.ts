@@ -40,6 +40,8 @@ export const oauthProgram: Program = {
       configs: {
         'sasl.enabled.mechanisms': 'PLAIN,OAUTHBEARER',
         'sasl.oauthbearer.jwks.endpoint.url': pathToFileURL(jwksFile).href,
+        'sasl.oauthbearer.allow.unverified.audience': 'true',
+        'sasl.oauthbearer.allow.unverified.issuer': 'true',
       },
     })
     try {
