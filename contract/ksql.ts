@@ -39,23 +39,19 @@ export const KsqlQuery = z.object({
   problem: z.string().nullable(),
   /** Records written per second. */
   recordsPerSec: z.number().nullable(),
-  /** Its lag is the lag of the query. The server of an older Loupe does not name it. */
-  groupId: z.string().optional(),
+  /** Its lag is the lag of the query. */
+  groupId: z.string(),
   stateBytes: z.number().nullable(),
-  // The defaults are for the server of an older Loupe.
-  lateCount: z.number().default(0),
-  skippedCount: z.number().default(0),
+  lateCount: z.number(),
+  skippedCount: z.number(),
   /** True if the query has skipped each record since its start, and written none. */
   isSkippingAll: z.boolean().optional(),
   /** Why results can be wrong. */
-  warnings: z.array(z.string()).readonly().default([]),
+  warnings: z.array(z.string()).readonly(),
   /** The partitions for whose older records the query waits. */
-  awaitedPartitions: z
-    .array(z.object({ topic: z.string(), partition: z.number() }))
-    .readonly()
-    .default([]),
+  awaitedPartitions: z.array(z.object({ topic: z.string(), partition: z.number() })).readonly(),
   /** True if processing again from the beginning solves the problem or a warning. */
-  needsReprocessing: z.boolean().default(false),
+  needsReprocessing: z.boolean(),
   errorCount: z.number(),
   lastError: KsqlRecordError.nullable(),
 })

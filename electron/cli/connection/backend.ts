@@ -9,10 +9,13 @@ import type { Backend, BackendUse } from '../call.ts'
 export async function openBackend(dataDirectory: string, use: BackendUse): Promise<Backend> {
   const localAddress = readLocalAddress(dataDirectory)
   const projects = listProjectClusters(dataDirectory)
-  if (localAddress?.sqlPort !== undefined) throw otherVersionError('an older version')
   if (localAddress?.app !== undefined) {
     const { version, ...endpoint } = localAddress.app
-    if (version !== readVersion()) throw otherVersionError(`version ${version}`)
+    if (version !== readVersion())
+      throw new AppError(
+        'unsupported',
+        `The running app is version ${version}, but this command is version ${readVersion()}. Quit the app, or use the command from the same version.`,
+      )
     const { connectToHost } = await import('../../host/web-socket-transport.ts')
     const transport = await connectToHost(endpoint)
     if (transport !== null) {
@@ -34,11 +37,4 @@ export async function openBackend(dataDirectory: string, use: BackendUse): Promi
     projects,
     localAddress: localAddress?.app === undefined ? localAddress : null,
   }
-}
-
-function otherVersionError(appVersion: string): AppError {
-  return new AppError(
-    'unsupported',
-    `The running app is ${appVersion}, but this command is version ${readVersion()}. Quit the app, or use the command from the same version.`,
-  )
 }

@@ -15,8 +15,7 @@ import { readWarnings } from './read-connectors.ts'
 
 const MAX_LABEL_VALUE_CHARACTERS = 25
 
-/** An earlier release of the worker does not name its converters. */
-const WorkerReply = z.object({ converters: z.record(z.string(), z.string()).default({}) })
+const WorkerReply = z.object({ converters: z.record(z.string(), z.string()) })
 
 /** Returns the default converters of Loupe's worker, or null for a Java worker. */
 export async function readWorkerConverters({ rest }: ConnectCall): Promise<ConnectorConfig | null> {

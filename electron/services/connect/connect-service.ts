@@ -69,12 +69,9 @@ export function createConnectService(
       if (connector === undefined) throw new AppError('not-found', `${input.connector} does not exist.`)
       const configuredTopics = connector.config['topics']?.match(/[^\s,]+/g) ?? []
       const names = new Set([...configuredTopics, ...(topics?.[input.connector]?.topics ?? [])])
-      // An earlier release of the worker lacks the route.
       const snapshots =
         worker.isLoupe && connector.type === 'source' && 'database.hostname' in connector.config
-          ? await call.rest
-              .request(Snapshots, { path: connectorPath(input.connector, '/snapshots') })
-              .catch(() => null)
+          ? await call.rest.request(Snapshots, { path: connectorPath(input.connector, '/snapshots') })
           : null
       return {
         ...connector,

@@ -8,6 +8,7 @@ import type { CallContext } from '#contract/define'
 import { KsqlEvent, type KsqlProblem, ksql } from '#contract/ksql'
 import { runLoggedChange } from '../shared/changes/logged-change.ts'
 import { createKsqlRequests } from '../shared/ksql-requests.ts'
+import { otherVersionError } from '../shared/other-version.ts'
 import { ColumnMasker, type SqlCatalog } from '../shared/payloads/column-masker.ts'
 import type { KsqlAccess, KsqlServers } from './ksql-servers.ts'
 import { createFlinkTranslator } from './remote/flink-translator.ts'
@@ -28,8 +29,11 @@ export function createKsqlService(
   const translator = createFlinkTranslator(access, call)
   const readCatalog = async (input: Pick<RemoteScript, 'connectionId' | 'server'>, context: CallContext) => {
     const { connectionId, server } = input
-    if (server === undefined)
-      return ksql.catalog.output.parse(await call('catalog', { connectionId }, context))
+    if (server === undefined) {
+      const { data, error } = ksql.catalog.output.safeParse(await call('catalog', { connectionId }, context))
+      if (data === undefined) throw otherVersionError('The streaming SQL server', error)
+      return data
+    }
     return {
       sources: server === 'ksqlDb' ? await engines.ksqlDb.listSources(connectionId, context.signal) : [],
       queries: [],

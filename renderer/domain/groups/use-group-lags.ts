@@ -9,9 +9,9 @@ import { useConnectionId } from '../connection/connection-context.tsx'
 const REFRESH_INTERVALS_MS = { local: 2_000, remote: 10_000 }
 
 /** Returns the lags of the groups through which queries read, by group id. A group is missing while it loads. */
-export function useGroupLags(ids: readonly (string | undefined)[]): ReadonlyMap<string | undefined, Figure> {
+export function useGroupLags(ids: readonly string[]): ReadonlyMap<string, Figure> {
   const connectionId = useConnectionId()
-  const groupIds = ids.filter((id) => id !== undefined).slice(0, MAX_SUMMARY_GROUPS)
+  const groupIds = ids.slice(0, MAX_SUMMARY_GROUPS)
   const { data, isError } = useQuery({
     ...contractQuery(useClient(), 'groups.summaries', { connectionId, groupIds }),
     enabled: groupIds.length > 0,

@@ -10,6 +10,7 @@ import type { ServiceError } from '#broker/http/service-error'
 import { getJsonProperty, parseJsonNode } from '#broker/serde/json-text/json-node'
 import type { ConnectorConfig, ConnectorOffset, ConnectWorker } from '#contract/connect'
 import { AppError, type AppErrorCode } from '#contract/errors'
+import { otherVersionError } from '../other-version.ts'
 import { asSentence } from '../runtime/sentence.ts'
 import { fromServiceError } from '../runtime/service-failure.ts'
 
@@ -83,7 +84,11 @@ export class ConnectClient {
   }
 
   async request<Reply extends z.ZodType>(schema: Reply, request: ConnectRequest): Promise<z.output<Reply>> {
-    return this.#client.parse(schema, await this.send(request))
+    const text = await this.send(request)
+    if (!request.path?.startsWith('loupe/')) return this.#client.parse(schema, text)
+    const { data, success, error } = schema.safeParse(this.#client.parse(z.unknown(), text))
+    if (success) return data
+    throw otherVersionError(`The worker at ${this.endpoint.url}`, error)
   }
 
   /** Returns the body of a successful response. */
