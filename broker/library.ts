@@ -1,6 +1,7 @@
 /**
- * What `import … from 'loupe'` offers: the cluster (`docs/reference/library.md`) and the client (`docs/guides/client.md`). Every
- * name here is released and must keep working. Loupe's own code imports `index.ts` instead.
+ * What `import … from 'loupe'` offers: the cluster (`docs/reference/library.md`) and the client (`docs/guides/client.md`). A
+ * program that follows the released manual keeps working, unless users gain from a change and the changelog gives the upgrade
+ * step. Loupe's own code imports `index.ts` instead.
  */
 
 export type {
@@ -20,7 +21,6 @@ export {
   type SurvivalRun,
 } from './applications/model/fault.ts'
 export * from './client/index.ts'
-export * from './deprecated-exports.ts'
 export type {
   ConnectRecord,
   ConverterPlugin,

@@ -1,4 +1,7 @@
-/** What `import … from 'loupe/streams'` offers (`docs/guides/streams.md`). Every name here is released and must keep working. */
+/**
+ * What `import … from 'loupe/streams'` offers (`docs/guides/streams.md`). A program that follows the released manual keeps working,
+ * unless users gain from a change and the changelog gives the upgrade step.
+ */
 import path from 'node:path'
 import { createLogger, type LogRecord } from './base/logger.ts'
 import type { TlsIdentity } from './base/network.ts'

@@ -77,16 +77,6 @@ export class ClusterFaults {
     return this.#diskLatencyMsByNode.get(nodeId) ?? 0
   }
 
-  /** @deprecated Use `getDiskLatencyMs`. */
-  diskLatencyMsOf(nodeId: number): number {
-    return this.getDiskLatencyMs(nodeId)
-  }
-
-  /** @deprecated Use `getUnreachableNodeIds`. */
-  cutFrom(nodeId: number): readonly number[] {
-    return this.getUnreachableNodeIds(nodeId)
-  }
-
   /** Returns the ids of the nodes that `nodeId` cannot reach. */
   getUnreachableNodeIds(nodeId: number): readonly number[] {
     const ownGroupIndex = this.#nodeGroups.findIndex((group) => group.includes(nodeId))

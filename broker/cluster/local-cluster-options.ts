@@ -25,8 +25,6 @@ export interface LocalClusterOptions {
   readonly isPortStrict: boolean
   /** Called if the cluster had to fall back to different ports. */
   readonly onPortsChanged?: ((move: PortChange) => void) | undefined
-  /** @deprecated Use `onPortsChanged`. */
-  readonly onPortsMoved?: ((move: PortChange) => void) | undefined
   readonly dataDirectory: string
   /** If true, `dispose` deletes the data directory. */
   readonly isEphemeral: boolean

@@ -190,12 +190,11 @@ export class LocalCluster {
   /**
    * Runs an action on a node. A broker can start only while a majority of the controllers is running. If the whole
    * cluster is stopped, this method starts the controllers first. @throws NodeStartError if the node does not start. If
-   * the error code is NO_SUCH_NODE, NO_SUCH_ACTION or NO_CONTROLLER, the cluster is unchanged. `'thaw'` is the
-   * deprecated name of `'unfreeze'`.
+   * the error code is NO_SUCH_NODE, NO_SUCH_ACTION or NO_CONTROLLER, the cluster is unchanged.
    */
-  async act(nodeId: number, action: NodeAction | 'thaw'): Promise<void> {
+  async act(nodeId: number, action: NodeAction): Promise<void> {
     const node = this.#requireNode(nodeId)
-    if (action === 'unfreeze' || action === 'thaw') return node.unfreeze()
+    if (action === 'unfreeze') return node.unfreeze()
     checkAction(action)
     if (action === 'stop') return node.stop()
     if (action === 'kill') return node.kill()
@@ -309,11 +308,6 @@ export class LocalCluster {
   /** Id of the broker whose removal can be cancelled, or null. */
   get cancellableRemovalId(): number | null {
     return this.#latestRemoval?.state === 'stopping' ? null : (this.#activeRemoval?.nodeId ?? null)
-  }
-
-  /** @deprecated Use `cancellableRemovalId`. */
-  get leavingId(): number | null {
-    return this.cancellableRemovalId
   }
 
   get faults(): Omit<
@@ -512,7 +506,7 @@ export class LocalCluster {
         to: this.#formatPortRange(this.#firstBrokerPort),
       }
       this.#warn('the configured ports are in use; the brokers use other ports', { ...portChange })
-      const { onPortsMoved, onPortsChanged = onPortsMoved } = this.options
+      const { onPortsChanged } = this.options
       onPortsChanged?.(portChange)
     }
     if (this.#firstBrokerPort === this.directory.storedPort()) return

@@ -118,11 +118,6 @@ export class NodeHandle {
     this.stateChangedAtMs = options.clock.nowMs()
   }
 
-  /** @deprecated Use `stateChangedAtMs`. */
-  get sinceMs(): number {
-    return this.stateChangedAtMs
-  }
-
   get isBroker(): boolean {
     return this.role !== 'controller'
   }
@@ -260,16 +255,6 @@ export class NodeHandle {
   /** Applies the current simulated faults. A stopped node receives them when it starts. */
   applyFaults(): void {
     this.#host?.applyFaults({ type: 'faults', ...this.#options.getFaults() })
-  }
-
-  /** @deprecated Use `applyFaults`. */
-  suffer(): void {
-    this.applyFaults()
-  }
-
-  /** @deprecated Use `unfreeze`. */
-  thaw(): void {
-    this.unfreeze()
   }
 
   /** Unfreezes the node, if it is frozen. */

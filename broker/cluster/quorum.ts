@@ -7,8 +7,6 @@ import { type NodeHandle, NodeStartError } from './node-handle.ts'
 export interface QuorumLeader extends QuorumLeadership {
   readonly nodeId: number
   readonly reportedAtMs: number
-  /** @deprecated Use `reportedAtMs`. */
-  readonly atMs: number
 }
 
 /**
@@ -24,7 +22,7 @@ export function findQuorumLeader(
     if (metrics === null || metrics.leadership === null) continue
     const { atMs, leadership } = metrics
     if (leader === null || leadership.epoch > leader.epoch)
-      leader = { nodeId, reportedAtMs: atMs, atMs, ...leadership }
+      leader = { nodeId, reportedAtMs: atMs, ...leadership }
   }
   return leader
 }

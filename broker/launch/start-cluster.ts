@@ -238,8 +238,6 @@ export function openLocalCluster(options: {
   readonly port: number
   readonly isPortStrict: boolean
   readonly onPortsChanged?: ((portChange: PortChange) => void) | undefined
-  /** @deprecated Use `onPortsChanged`. */
-  readonly onPortsMoved?: ((portChange: PortChange) => void) | undefined
   readonly dataDir: string
   readonly ephemeral: boolean
   readonly profile: TimerProfile
@@ -278,7 +276,7 @@ export function openLocalCluster(options: {
     host: '127.0.0.1',
     port: options.port,
     isPortStrict: options.isPortStrict,
-    onPortsChanged: options.onPortsChanged ?? options.onPortsMoved,
+    onPortsChanged: options.onPortsChanged,
     dataDirectory: options.dataDir,
     isEphemeral: options.ephemeral,
     logDirectoryCount: options.logDirs ?? 1,

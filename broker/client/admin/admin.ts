@@ -244,8 +244,6 @@ export interface ScramUser {
 /** The cluster and its brokers. */
 export interface ClusterDescription {
   readonly clusterId: string | null
-  /** @deprecated Use `Admin.findController`. A KRaft broker reports an arbitrary broker here. */
-  readonly controllerId: number
   /** `isFenced` is always false before Kafka 4.0, because older brokers do not report fencing. */
   readonly brokers: readonly (BrokerAddress & { readonly isFenced: boolean })[]
   /** Finalized feature levels; empty before Kafka 2.7. */
@@ -256,8 +254,6 @@ export interface ClusterDescription {
 export interface ClusterPlacement {
   /** Null before Kafka 0.10.1. */
   readonly clusterId: string | null
-  /** @deprecated Use `Admin.findController`. A KRaft broker reports an arbitrary broker here. */
-  readonly controllerId: number
   readonly brokers: readonly (BrokerAddress & { readonly isFenced: boolean })[]
   readonly topics: ClusterMetadata['topics']
 }
@@ -414,8 +410,6 @@ export interface OffsetResult extends TopicPartition {
 export interface GroupListing {
   readonly groups: readonly ListedGroup[]
   readonly failedBrokers: readonly { readonly brokerId: number; readonly error: KafkaError }[]
-  /** @deprecated Use `failedBrokers`. */
-  readonly failed: GroupListing['failedBrokers']
 }
 
 /** A group as returned by ListGroups. `state` and `groupType` are '' if the broker does not report them. */
@@ -484,8 +478,6 @@ export interface ModernMemberDescription {
   readonly memberEpoch: number
   /** The assignment that the member is converging to. In share groups, it equals the current `assignment`. */
   readonly targetAssignment: GroupAssignment
-  /** @deprecated Use `targetAssignment`. */
-  readonly target: GroupAssignment
   /**
    * True if the member uses the classic protocol. Always false before Kafka 4.0, because older brokers do not report
    * the protocol.

@@ -41,7 +41,6 @@ async function requestCluster(
   throwIfError(response.errorCode, response.errorMessage)
   return {
     clusterId: response.clusterId,
-    controllerId: response.controllerId,
     brokers: response.brokers.map(({ brokerId, host, port, rack, isFenced }) => ({
       brokerId,
       host,
@@ -56,6 +55,6 @@ async function describeFromMetadata(
   core: ClientCore,
   scope: CallScope,
 ): Promise<Omit<ClusterDescription, 'features'>> {
-  const { clusterId, controllerId, brokers } = await core.metadata({ topics: [], fresh: true }, scope)
-  return { clusterId, controllerId, brokers: brokers.map((broker) => ({ ...broker, isFenced: false })) }
+  const { clusterId, brokers } = await core.metadata({ topics: [], fresh: true }, scope)
+  return { clusterId, brokers: brokers.map((broker) => ({ ...broker, isFenced: false })) }
 }

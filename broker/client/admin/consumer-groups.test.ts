@@ -80,7 +80,6 @@ describe('administration of consumer groups', () => {
           modern: {
             memberEpoch: 2,
             targetAssignment: [{ topic: 'orders', partitions: [0, 1] }],
-            target: [{ topic: 'orders', partitions: [0, 1] }],
             isClassic: false,
             subscribedTopics: ['orders'],
             subscribedRegex: null,

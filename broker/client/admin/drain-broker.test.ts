@@ -9,7 +9,6 @@ function createPlacement(
   topics: Readonly<Record<string, readonly (readonly number[])[]>>,
 ): ClusterPlacement {
   return {
-    controllerId: 1,
     clusterId: null,
     brokers: brokers.map(([brokerId, rack = null, isFenced = false]) => ({
       brokerId,

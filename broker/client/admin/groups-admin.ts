@@ -83,7 +83,6 @@ export async function listGroups(core: ClientCore, scope: CallScope): Promise<Gr
       })),
     ),
     failedBrokers,
-    failed: failedBrokers,
   }
 }
 
@@ -328,7 +327,6 @@ function toConsumerGroupDescription(
       modern: {
         memberEpoch: member.memberEpoch,
         targetAssignment: toGroupAssignment(member.targetAssignment),
-        target: toGroupAssignment(member.targetAssignment),
         isClassic: member.memberType === CLASSIC_MEMBER_TYPE,
         subscribedTopics: member.subscribedTopicNames,
         subscribedRegex: member.subscribedTopicRegex === '' ? null : member.subscribedTopicRegex,

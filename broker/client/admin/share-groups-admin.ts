@@ -202,7 +202,6 @@ function toShareGroupDescription(
         modern: {
           memberEpoch: member.memberEpoch,
           targetAssignment: assignment, // share groups have no reconciliation, so the target is the current assignment
-          target: assignment,
           isClassic: false,
           subscribedTopics: member.subscribedTopicNames,
           subscribedRegex: null,

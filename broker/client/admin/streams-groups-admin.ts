@@ -110,7 +110,6 @@ function toDescription(
           modern: {
             memberEpoch: member.memberEpoch,
             targetAssignment: target,
-            target,
             isClassic: member.isClassic,
             subscribedTopics: subtopologies.flatMap(inputsOf),
             subscribedRegex: null,

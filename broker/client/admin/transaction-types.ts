@@ -22,8 +22,6 @@ export interface TransactionDescription {
 export interface TransactionListing {
   readonly transactions: readonly TransactionDescription[]
   readonly failedBrokers: readonly { readonly brokerId: number; readonly error: KafkaError }[]
-  /** @deprecated Use `failedBrokers`. */
-  readonly failed: TransactionListing['failedBrokers']
 }
 
 /** The idempotent and transactional producers of a partition, as reported by its leader. */
@@ -43,8 +41,6 @@ export interface PartitionProducer {
   readonly coordinatorEpoch: number
   /** First offset of the open transaction in this partition; -1 if no transaction is open. */
   readonly transactionStartOffset: number
-  /** @deprecated Use `transactionStartOffset`. */
-  readonly openSinceOffset: number
 }
 
 /** A hanging transaction in one partition. `describeProducers` returns its producer id and epochs. */

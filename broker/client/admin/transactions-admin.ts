@@ -53,7 +53,6 @@ export async function listTransactions(
   return {
     transactions: listings.flatMap(({ transactions = [] }) => transactions),
     failedBrokers,
-    failed: failedBrokers,
   }
 }
 
@@ -145,7 +144,6 @@ export async function describeProducers(
           lastTimestampMs: producer.lastTimestamp,
           coordinatorEpoch: producer.coordinatorEpoch,
           transactionStartOffset: producer.currentTxnStartOffset,
-          openSinceOffset: producer.currentTxnStartOffset,
         }))
         return [item, { ...item, error: null, producers }]
       }),

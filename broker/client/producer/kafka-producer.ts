@@ -143,7 +143,7 @@ export class KafkaProducer implements Producer {
         partition,
         input,
         sizeBytes,
-        onWriteStateChange: options.onWriteStateChange ?? options.onDoubt ?? null,
+        onWriteStateChange: options.onWriteStateChange ?? null,
         isSettled: () => call.isSettled(),
         complete: (outcome) => call.complete(outcome),
       }

@@ -92,8 +92,6 @@ export interface SendOptions extends CallOptions {
    * when it is certain that the broker did not write it. The initial state is false.
    */
   readonly onWriteStateChange?: (mayBeWritten: boolean) => void
-  /** @deprecated Use `onWriteStateChange`. */
-  readonly onDoubt?: (mayBeWritten: boolean) => void
 }
 
 /** Sends records. Do not change the buffers of a record before `send` resolves or rejects. */
