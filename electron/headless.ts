@@ -3,7 +3,7 @@ import path from 'node:path'
 import { DataDirectoryError, systemRuntime } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { contract } from '#contract'
-import { APP_HELP, type AppFlags, parseAppFlags } from './flags/app-flags.ts'
+import { type AppFlags, parseAppFlags } from './flags/app-flags.ts'
 import { formatUsageError, USAGE_EXIT_CODE, UsageError } from './flags/options.ts'
 import { type HttpHost, openHttpHost } from './host/http-host.ts'
 import { APP_ROOT } from './platform/app-root.ts'
@@ -11,15 +11,14 @@ import { lockDataDirectory } from './platform/data-directory.ts'
 import { createHeadlessPlatform, openInBrowser } from './platform/headless/headless-platform.ts'
 import { onStopRequest } from './platform/lifetime.ts'
 import { openAppLogger } from './platform/log-file.ts'
-import { readVersion } from './platform/version.ts'
 import { createApp } from './wiring/create-app.ts'
 
 /** The directory that contains the built UI files. */
 const UI_DIRECTORY = path.join(APP_ROOT, 'dist', 'renderer')
 
-async function main(flags: AppFlags): Promise<void> {
-  if (flags.shouldPrintHelp || flags.shouldPrintVersion) {
-    process.stdout.write(flags.shouldPrintHelp ? APP_HELP : `${readVersion()}\n`)
+async function main(flags: AppFlags | string): Promise<void> {
+  if (typeof flags === 'string') {
+    process.stdout.write(flags)
     return
   }
   const releaseDataDirectory = lockDataDirectory(flags.dataDirectory)

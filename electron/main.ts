@@ -6,7 +6,6 @@ import { DataDirectoryError, systemRuntime } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { contract } from '#contract'
 import {
-  APP_HELP,
   type AppFlags,
   extractLoupeArguments,
   isTarget,
@@ -42,9 +41,9 @@ const ICON_PATH = path.join(APP_ROOT, 'resources', 'icons', '256x256.png')
 /** Progress of the shutdown. The app quits only when the state is `disposed`. */
 type ShutdownState = 'no' | 'disposing' | 'disposed'
 
-function start(flags: AppFlags): void {
-  if (flags.shouldPrintHelp || flags.shouldPrintVersion) {
-    process.stdout.write(flags.shouldPrintHelp ? APP_HELP : `${readVersion()}\n`)
+function start(flags: AppFlags | string): void {
+  if (typeof flags === 'string') {
+    process.stdout.write(flags)
     app.quit()
     return
   }

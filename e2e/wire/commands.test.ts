@@ -175,7 +175,7 @@ describe('a command', () => {
   })
 
   it.each([
-    ['the cluster', [CLUSTER_SCRIPT], '--brokers N'],
+    ['the cluster', [CLUSTER_SCRIPT], '--brokers <N>'],
     ['the app', [HEADLESS_SCRIPT], '--headless'],
   ])(
     '%s supports --version and --help, and exits with code 2 for an invalid flag',

@@ -1,8 +1,9 @@
 /** Parses the command line, runs the command, and turns its error into one line and an exit code. */
-import { CommanderError, Option, Command as Parser } from 'commander'
+import { CommanderError, Command as Parser } from 'commander'
 import { describeError } from '#broker/base/logger'
 import { AppError, type AppErrorCode, listChoices } from '#contract/errors'
 import { formatUsageError, UsageError } from '../flags/options.ts'
+import { addFlags, splitParserError } from '../flags/parse-flags.ts'
 import { readVersion } from '../platform/version.ts'
 import type { Command, CommandGroup } from './command.ts'
 import { loadCommands } from './commands.ts'
@@ -89,21 +90,8 @@ function formatOptions(parser: Parser): string {
 }
 
 function addAction(parser: Parser, command: Command, run: Run): void {
-  const textsByName = new Map<string, string[]>()
-  for (const [name, { short, placeholder, description }] of Object.entries(command.flags)) {
-    const names = `${short === undefined ? '' : `-${short}, `}--${name}`
-    parser.addOption(new Option(placeholder === null ? names : `${names} <${placeholder}>`, description))
-    parser.on(`option:${name}`, (text = '') =>
-      textsByName.set(name, [...(textsByName.get(name) ?? []), text]),
-    )
-  }
-  parser.action(() => {
-    const flags = Object.entries(command.flags).map(([name, flag]) => [
-      name,
-      flag.parse(textsByName.get(name) ?? [], name),
-    ])
-    return run(command, { args: parser.args, flags: Object.fromEntries(flags) })
-  })
+  const readFlags = addFlags(parser, command.flags)
+  parser.action(() => run(command, { args: parser.args, flags: readFlags() }))
 }
 
 /** An example is the arguments of `loupe`, or a whole shell command that contains it. */
@@ -135,7 +123,7 @@ export function normalizeArguments(args: readonly string[]): string[] {
 function reportError(error: unknown, terminal: Terminal): number {
   if (error instanceof CommanderError) {
     if (error.exitCode === 0) return 0
-    if (error.code !== 'commander.help') terminal.note(formatParserError(error.message))
+    if (error.code !== 'commander.help') terminal.note(formatParserError(error))
     return EXIT_CODES.usage
   }
   if (error instanceof UsageError) {
@@ -164,9 +152,8 @@ const KAFKA_FLAG_HINTS = new Map([
   ['--by-duration', 'Use --to with the same value.'],
 ])
 
-function formatParserError(message: string): string {
-  const [problem = '', suggestion] = message.replace(/^error: /, '').split('\n')
-  const sentence = `${problem.charAt(0).toUpperCase()}${problem.slice(1).replace(/\.$/, '')}.`
-  const hint = KAFKA_FLAG_HINTS.get(/^unknown option '([^'=]+)/.exec(problem)?.[1] ?? '')
-  return `${sentence} ${hint ?? suggestion?.slice(1, -1) ?? '--help shows the usage.'}`
+function formatParserError(error: CommanderError): string {
+  const [problem, suggestion] = splitParserError(error)
+  const hint = KAFKA_FLAG_HINTS.get(/^Unknown option '([^'=]+)/.exec(problem)?.[1] ?? '')
+  return `${problem} ${hint ?? suggestion ?? '--help shows the usage.'}`
 }

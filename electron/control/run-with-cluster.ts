@@ -8,34 +8,38 @@ import { z } from 'zod'
 import { describeError } from '#broker/base/logger'
 import { isObject } from '#broker/base/objects'
 import { readLines } from '#broker/http/read-lines'
+import { listFlag, switchFlag, textFlag } from '../cli/flags.ts'
 import type { Check } from '../cli/lab/check-findings.ts'
 import { toPrintableText } from '../cli/terminal/terminal.ts'
-import { USAGE_EXIT_CODE } from '../flags/options.ts'
+import { USAGE_EXIT_CODE, UsageError } from '../flags/options.ts'
+import { parseFlags } from '../flags/parse-flags.ts'
 import { LONG_RUNNING_NODE_FLAGS } from '../launcher/run-program.mjs'
 import type { LocalAddress } from '../platform/local-address.ts'
 import type { Baseline } from './baseline.ts'
 import { canExplainFailure, describeFindings, describeNotes } from './describe-findings.ts'
 
-const HELP = `loupe run [options] -- COMMAND [ARGUMENTS]
-
-Starts a temporary cluster with one broker on free ports, runs the command, and exits with the command's exit code.
-
-  --apply FILES     start with the topics, schemas, users and connectors of these YAML files or folders
-  --compose FILE    start the cluster of this Compose file, on its ports; with --port 0, on free ports
-  --from FILE       start with the records, schemas and group offsets of this .loupe file
-  --check           exit with 1 if the command succeeds, but a client has a serious finding
-  --fail-on WHAT    like --check, but for a severity and higher, or for one kind of finding; can be repeated
-  --accept FILE     like --check, but accept the findings in this file
-  --keep-failed DIR after a failure, keep the data in a new folder in DIR, for "loupe app"
-You can also pass the options of "loupe cluster", such as --brokers and --config.
+const RUN_PROGRAM = {
+  name: 'loupe run',
+  usage: '[options] -- COMMAND [ARGUMENTS]',
+  description:
+    "Starts a temporary cluster with one broker on free ports, runs the command, and exits with the command's exit code.",
+  flags: {
+    check: switchFlag('exit with 1 if the command succeeds, but a client has a serious finding'),
+    'fail-on': listFlag('WHAT', 'like --check, but for a severity and higher, or for one kind of finding'),
+    accept: listFlag('FILE', 'like --check, but accept the findings in this file'),
+    'keep-failed': textFlag('DIR', 'after a failure, keep the data in a new folder in DIR, for "loupe app"'),
+  },
+  hasRest: true,
+  footer: `
+You can also pass the options of "loupe cluster", such as --apply, --compose, --from, --brokers and --config.
 
 The command receives KAFKA_BOOTSTRAP_SERVERS, SCHEMA_REGISTRY_URL, KAFKA_CONNECT_URL, KSQL_URL, KAFKA_REST_URL,
 LOUPE_CONTROL_URL and LOUPE_CONTROL_TOKEN; with --security, also KAFKA_CLIENT_PROPERTIES.
 LOUPE_RUN_CLUSTER is also set, so a loupe command that specifies no connection uses this cluster.
 
 Examples:
-  loupe run --apply kafka.yaml --check -- go test ./...
-`
+  loupe run --apply kafka.yaml --check -- go test ./...`,
+}
 /** The variable for each field of the cluster's JSON line. */
 const VARIABLES = {
   bootstrap: 'KAFKA_BOOTSTRAP_SERVERS',
@@ -54,43 +58,25 @@ type Report = Extract<Awaited<ReturnType<Baseline['listFindings']>>, { hasSeenCl
 
 export async function runWithCluster(clusterScript: string, args: readonly string[]): Promise<number> {
   const end = args.includes('--') ? args.indexOf('--') : args.length
-  const flags = args
-    .slice(0, end)
-    .flatMap((arg) => /^(--keep-failed|--fail-on|--accept)=(.*)/s.exec(arg)?.slice(1) ?? arg)
   const command = args.slice(end + 1)
-  if (flags.includes('--help') || flags.includes('-h')) {
-    process.stdout.write(HELP)
-    return 0
-  }
-  const takeValues = (flag: string) => {
-    const values: string[] = []
-    while (flags.includes(flag)) values.push(flags.splice(flags.indexOf(flag), 2)[1] ?? '')
-    return values
-  }
-  const [keepFolder] = takeValues('--keep-failed')
-  if (command.length === 0 || keepFolder === '' || keepFolder?.startsWith('-')) {
-    note(
-      command.length === 0
-        ? 'Put the command after --, as in: loupe run -- go test'
-        : '--keep-failed needs a folder.',
-    )
-    return USAGE_EXIT_CODE
-  }
-  const checkFlags = { 'fail-on': takeValues('--fail-on'), accept: takeValues('--accept') }
-  let check: Check | undefined
+  let options: Awaited<ReturnType<typeof readOptions>>
   try {
-    if (flags.includes('--check') || Object.values(checkFlags).flat().length > 0)
-      check = await (await import('../cli/lab/check-findings.ts')).readCheck(checkFlags)
+    options = await readOptions(args.slice(0, end), command)
   } catch (error) {
     note(describeError(error))
     return USAGE_EXIT_CODE
   }
+  if (typeof options === 'string') {
+    process.stdout.write(options)
+    return 0
+  }
+  const { clusterFlags, check, keepFolder } = options
   const token = randomUUID()
   const env: NodeJS.ProcessEnv = { ...process.env, LOUPE_CONTROL_TOKEN: token }
   // In a process group of its own, the cluster outlasts Ctrl-C until the command has ended, and cleans up after a kill.
   const cluster = spawn(
     process.execPath,
-    [...LONG_RUNNING_NODE_FLAGS, clusterScript, '--for-tests', ...flags.filter((flag) => flag !== '--check')],
+    [...LONG_RUNNING_NODE_FLAGS, clusterScript, '--for-tests', ...clusterFlags],
     { env, detached: true, windowsHide: true, stdio: ['pipe', 'pipe', 'inherit'] },
   )
   const whenEnded = once(cluster, 'exit')
@@ -127,6 +113,18 @@ export async function runWithCluster(clusterScript: string, args: readonly strin
     cluster.stdin?.destroy()
     await whenEnded
   }
+}
+
+/** Returns the text to print for `--help` and `--version`. */
+async function readOptions(argv: readonly string[], command: readonly string[]) {
+  const parsed = parseFlags(argv, RUN_PROGRAM)
+  if (typeof parsed === 'string') return parsed
+  const { values, rest } = parsed
+  if (command.length === 0) throw new UsageError('Put the command after --, as in: loupe run -- go test')
+  if (values['keep-failed'] === '') throw new UsageError('--keep-failed needs a folder.')
+  const isChecked = values.check || values['fail-on'].length + values.accept.length > 0
+  const check = isChecked ? await (await import('../cli/lab/check-findings.ts')).readCheck(values) : undefined
+  return { clusterFlags: rest, check, keepFolder: values['keep-failed'] }
 }
 
 /** `bootstrap` can be a listener of a Compose file with its own logins, so this takes Loupe's own listener. */

@@ -1,6 +1,7 @@
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { describe, expect, it } from 'vitest'
+import { fieldsOf } from '#broker/base/objects'
 import { extractLoupeArguments, parseAppFlags } from './app-flags.ts'
 import { UsageError } from './options.ts'
 
@@ -35,7 +36,7 @@ describe('flags on Electron’s command line', () => {
 
   it('end with a link or a file, as each desktop passes it', () => {
     const targetOf = (...argv: string[]) =>
-      parseAppFlags(extractLoupeArguments(['loupe', ...argv], true)).target
+      fieldsOf(parseAppFlags(extractLoupeArguments(['loupe', ...argv], true)))['target']
     const file = path.resolve('my copy.LOUPE')
     expect(targetOf('--no-sandbox', 'loupe://app/settings')).toBe('loupe://app/settings')
     expect(targetOf('--', 'loupe://app/settings')).toBe('loupe://app/settings')

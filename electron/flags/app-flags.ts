@@ -4,8 +4,10 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { isLink, MAX_LINK_CHARACTERS } from '#contract/logic/app-links'
 import type { OpenRequest } from '#contract/system'
+import { integerFlag, switchFlag, textFlag } from '../cli/flags.ts'
 import { defaultDataDirectory } from '../platform/data-directory.ts'
-import { parseDataDirectoryOption, parseIntegerOption, parseOptions, UsageError } from './options.ts'
+import { parseDataDirectoryOption, UsageError } from './options.ts'
+import { parseFlags } from './parse-flags.ts'
 
 export interface AppFlags {
   /** The port of the app's HTTP server; 0 selects a free port. */
@@ -24,23 +26,7 @@ export interface AppFlags {
   readonly notice: string | null
   /** A link, or the absolute path of a `.loupe` file, that the window shows. */
   readonly target: string | null
-  readonly shouldPrintHelp: boolean
-  readonly shouldPrintVersion: boolean
 }
-
-export const APP_HELP = `loupe app [options] [LINK | FILE]      (in a checkout: npm start -- [options])
-
-  LINK, FILE            a loupe:// link or a .loupe file that the window shows
-  --headless            open neither a window nor a browser; serve the app on 127.0.0.1 and print its address
-  --port PORT           port on which the app is served (default: a free port)
-  --data-dir DIR        directory for settings, connections and the local cluster
-  --brokers N           number of brokers in the local cluster, 1 to 9 (default: as in the settings, initially 3)
-  --cluster-port PORT   port of the local cluster's first broker; 0 picks free ports (default: 9092)
-  --no-demo             no demo data
-  --sample-seconds N    time between two samples of history and metrics, 1 to 10 (default: 10)
-  --version             print the version and exit
-  --help                print this help and exit
-`
 
 const MAX_BROKERS = 9
 
@@ -48,17 +34,38 @@ const MAX_BROKERS = 9
 const MAX_SAMPLE_SECONDS = 10
 
 const FLAGS = {
-  headless: { type: 'boolean', default: false },
-  port: { type: 'string', default: '0' },
-  'data-dir': { type: 'string' },
-  brokers: { type: 'string' },
-  'cluster-port': { type: 'string' },
-  'no-demo': { type: 'boolean', default: false },
-  'sample-seconds': { type: 'string' },
-  notice: { type: 'string' },
-  version: { type: 'boolean', default: false },
-  help: { type: 'boolean', default: false },
-} as const
+  headless: switchFlag(
+    'open neither a window nor a browser; serve the app on 127.0.0.1 and print its address',
+  ),
+  port: integerFlag('port on which the app is served (default: a free port)', {
+    min: 0,
+    max: 65_535,
+    placeholder: 'PORT',
+  }),
+  'data-dir': textFlag('DIR', 'directory for settings, connections and the local cluster'),
+  brokers: integerFlag(
+    'number of brokers in the local cluster, 1 to 9 (default: as in the settings, initially 3)',
+    { min: 1, max: MAX_BROKERS },
+  ),
+  'cluster-port': integerFlag(
+    `port of the local cluster's first broker; 0 picks free ports (default: 9092)`,
+    { min: 0, max: 65_536 - MAX_BROKERS, placeholder: 'PORT' },
+  ),
+  'no-demo': switchFlag('no demo data'),
+  'sample-seconds': integerFlag('time between two samples of history and metrics, 1 to 10 (default: 10)', {
+    min: 1,
+    max: MAX_SAMPLE_SECONDS,
+  }),
+  notice: textFlag('TEXT', ''),
+}
+
+const APP_PROGRAM = {
+  name: 'loupe app',
+  usage: '[options] [LINK | FILE]',
+  description:
+    'Opens the app, and shows a loupe:// link or a .loupe file. In a checkout: npm start -- [options]',
+  flags: FLAGS,
+}
 
 /**
  * Extracts Loupe's flags from Electron's command line. Everything after `--` belongs to Loupe. The packaged app also
@@ -71,39 +78,34 @@ export function extractLoupeArguments(argv: readonly string[], isPackaged: boole
   if (!isPackaged) return []
   const loupeArguments: string[] = []
   for (let index = 1; index < argv.length; index += 1) {
-    const [, name = '', value] = /^--([a-z-]+)(=.*)?$/.exec(argv[index] ?? '') ?? []
-    const flag = Object.entries(FLAGS).find(([flagName]) => flagName === name)
-    if (flag === undefined && isTarget(argv[index] ?? '')) return [...loupeArguments, ...argv.slice(index)]
-    if (flag === undefined) continue
-    const hasSeparateValue = flag[1].type === 'string' && value === undefined
+    const argument = argv[index] ?? ''
+    if (isTarget(argument)) return [...loupeArguments, ...argv.slice(index)]
+    if (![...Object.keys(FLAGS), 'help', 'version'].some((name) => argument.split('=')[0] === `--${name}`))
+      continue
+    const hasSeparateValue = takesValue(argument)
     loupeArguments.push(...argv.slice(index, index + (hasSeparateValue ? 2 : 1)))
     if (hasSeparateValue) index += 1
   }
   return loupeArguments
 }
 
-/** @throws UsageError for an unknown flag or an invalid value. */
-export function parseAppFlags(argv: readonly string[]): AppFlags {
+/** Returns the text to print for `--help` and `--version`. @throws UsageError for an unknown flag or an invalid value. */
+export function parseAppFlags(argv: readonly string[]): AppFlags | string {
   const { flags, target } = splitTarget(argv)
-  const values = parseOptions(flags, FLAGS)
-  const parseOptionalInteger = (
-    name: 'brokers' | 'cluster-port' | 'sample-seconds',
-    min: number,
-    max: number,
-  ) => (values[name] === undefined ? undefined : parseIntegerOption(values[name], { name, min, max }))
-  const sampleSeconds = parseOptionalInteger('sample-seconds', 1, MAX_SAMPLE_SECONDS)
+  const parsed = parseFlags(flags, APP_PROGRAM)
+  if (typeof parsed === 'string') return parsed
+  const { values } = parsed
+  const sampleSeconds = values['sample-seconds']
   return {
-    port: parseIntegerOption(values.port, { name: 'port', min: 0, max: 65_535 }),
+    port: values.port ?? 0,
     dataDirectory: parseDataDirectoryOption(values['data-dir'], defaultDataDirectory),
-    brokerCount: parseOptionalInteger('brokers', 1, MAX_BROKERS),
-    clusterPort: parseOptionalInteger('cluster-port', 0, 65_536 - MAX_BROKERS),
+    brokerCount: values.brokers,
+    clusterPort: values['cluster-port'],
     isDemoAllowed: !values['no-demo'],
     sampleIntervalMs: sampleSeconds === undefined ? undefined : sampleSeconds * 1_000,
     isHeadless: values.headless,
     notice: values.notice ?? null,
     target,
-    shouldPrintHelp: values.help,
-    shouldPrintVersion: values.version,
   }
 }
 
@@ -117,9 +119,13 @@ export function isTarget(argument: string): boolean {
   return isLink(argument) || /^[^-].*[.]loupe$|^file:[/]/i.test(argument)
 }
 
+function takesValue(argument = ''): boolean {
+  return Object.entries(FLAGS).some(
+    ([name, { placeholder }]) => placeholder !== null && argument === `--${name}`,
+  )
+}
+
 function splitTarget(argv: readonly string[]): { flags: readonly string[]; target: string | null } {
-  const takesValue = (argument = '') =>
-    Object.entries(FLAGS).some(([name, { type }]) => type === 'string' && argument === `--${name}`)
   const index = argv.findIndex((argument, position) => isTarget(argument) && !takesValue(argv[position - 1]))
   const target = argv[index]
   if (target === undefined) return { flags: argv, target: null }

@@ -37,8 +37,8 @@ describe('the flags of the cluster command', () => {
   })
 
   it('give `--help` and `--version` priority over the validation of other flags', () => {
-    expect(parseClusterFlags(['--help', '--brokers', 'x'])).toBe('help')
-    expect(parseClusterFlags(['--version'])).toBe('version')
+    expect(parseClusterFlags(['--help', '--brokers', 'x'])).toContain('--brokers <N>')
+    expect(parseClusterFlags(['--version'])).toMatch(/^\d+\.\d+\.\d+\n$/)
   })
 
   it('accept broker configs', () => {
@@ -74,7 +74,8 @@ describe('the flags of the cluster command', () => {
     [['--security=ssl', '--listener=A:SSL:65535'], 'port of listener A'],
     [['--config=inter.broker.listener.name=A'], 'requires the "security" option'],
     [['--racks', ',,,'], '--racks expects comma-separated names such as a,b,c, not ",,,".'],
-    [['--config', 'audit'], 'expects name=value'],
+    [['--racks', '--demo'], '--racks needs a value.'],
+    [['--config', 'audit'], 'must be NAME=VALUE'],
     [['--config', 'audit.log.enable=maybe'], 'audit.log.enable'],
     [['--otlp', 'localhost:4318'], '--otlp expects an address'],
     [['--racks', 'a,,b'], 'not "a,,b".'],

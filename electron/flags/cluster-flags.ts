@@ -1,12 +1,10 @@
-/** The flags of `npm run cluster`. */
+/** Turns the flags of `loupe cluster` into settings, and checks their combinations. */
 import {
   type AdditionalListener,
-  CLUSTER_PROTOCOLS,
   type ClusterProtocol,
   type ConnectOptions,
   type ContainerOptions,
   checkConfigs,
-  ISOLATIONS,
   type Isolation,
   KAFKA_RELEASES,
   KafkaError,
@@ -17,23 +15,18 @@ import {
   planListeners,
   type RestProxyOptions,
   SECURITY_PROTOCOLS,
-  TIMER_PROFILES,
   type TimerProfile,
 } from '#broker'
-import { DIALECTS } from '#broker/ecosystem/rest-proxy/index'
+import type { FlagValues } from '../cli/flags.ts'
 import { defaultDataDirectory } from '../platform/data-directory.ts'
 import { resolveProjectDirectory } from '../platform/project-clusters.ts'
 import type { ServerSettings } from '../services/config-files/server-resources.ts'
 import type { DeploymentSource } from '../services/shared/compose-files/read-deployment.ts'
+import { CLUSTER_PROGRAM } from './cluster-program.ts'
 import { toConnectOptions } from './connect-flags.ts'
 import { toKsqlOptions } from './ksql-flags.ts'
-import {
-  parseDataDirectoryOption,
-  parseFirstPortOption,
-  parseIntegerOption,
-  parseOptions,
-  UsageError,
-} from './options.ts'
+import { parseDataDirectoryOption, parseFirstPortOption, parseIntegerOption, UsageError } from './options.ts'
+import { parseFlags } from './parse-flags.ts'
 
 const MAX_CONTROLLERS = 5
 /** What `--for-tests` stands for. The first group of a test would otherwise wait for 50 new partitions. */
@@ -47,77 +40,7 @@ const TEST_FLAGS = [
   '--config=share.coordinator.state.topic.num.partitions=3',
 ]
 
-export const CLUSTER_HELP = `loupe cluster [options]      (in a checkout: npm run cluster -- [options])
-
-  --brokers N       number of brokers, 1 to 9 (default: 3)
-  --controllers N   number of voters in the KRaft quorum, 1 to 5 (default: 1); 3 voters tolerate one failure, 5 tolerate two
-  --combined        the brokers with the lowest ids are also controllers. If you omit --combined and --controllers, an existing
-                    data directory keeps its controllers
-  --port PORT       port of broker 1; the other brokers use the next ports; 0 picks free ports (default: 9092)
-  --data-dir DIR    data directory; the cluster is stored in its subfolder "cluster" (default: the app's data directory)
-  --ephemeral       use a temporary directory and delete it at the end
-  --for-tests       an ephemeral cluster that stops when stdin ends; by default with one broker, a control port and free ports
-  --profile NAME    "kafka" (default): Kafka's default timeouts; "fast": a failed broker’s partitions have new leaders in about two seconds
-  --isolation HOW   "thread" (default): all nodes run in one process; "process": one process for each node
-  --log-dirs N      number of log directories per broker, 1 to 8 (default: 1)
-  --racks A,B,C     racks, assigned to the brokers round-robin
-  --otlp URL        push the metrics of each node to this OTLP/HTTP address
-  --kafka-version V advertise the API versions and features of this Kafka release, 2.8 to 4.4 (default: 4.4)
-  --security HOW    ssl, sasl_plaintext or sasl_ssl: clients need a certificate or a password; the JSON line contains
-                    "clientProperties", a file with the settings for Kafka's tools
-  --listener L      add a listener: NAME:PROTOCOL[:PORT[:ADVERTISED_HOST]]; repeat the flag for more. Without --security, the
-                    protocol is PLAINTEXT
-  --containers      containers can connect at host.docker.internal:19092, and reach the schema registry at port 18081; see
-                    docs/guides/containers.md. Each of the next three flags implies --containers
-  --container-host HOST  the name under which containers reach this machine (default: host.docker.internal)
-  --container-port PORT  port of broker 1 for containers (default: --port plus 10000; for a file, see the report)
-  --container-bind IP    listen for containers on this address instead of 127.0.0.1. Docker Engine on Linux needs it, usually
-                    with 172.17.0.1. Anyone who can reach this address can access the cluster
-  --config K=V      a broker config, for example audit.log.enable=true; repeat the flag for more configs
-  --apply FILES     start with the topics, schemas, users and connectors of these YAML files or folders. A Strimzi Kafka
-                    resource provides defaults for --brokers, --kafka-version and --config; see docs/guides/config-as-code.md
-  --compose FILE    start the cluster of a Compose file: its brokers, ports, listeners, users, configs, topics and services; see
-                    docs/guides/replace-docker-kafka.md. Repeat the flag for overrides. The cluster is ephemeral unless you
-                    pass --keep-data or --data-dir; --port 0 picks free ports instead of the ports in the file
-  --keep-data       keep the data and the ports of this project for its next start, in "projects" of the app's data directory
-  --compose-service NAME    if the file defines several clusters, start the cluster of this broker (default: the first)
-  --server-properties FILE  like --compose, but for a broker's properties file; repeat the flag for more brokers
-  --bind IP         the listeners of these files bind to this address instead of 127.0.0.1, and advertise the files' host
-                    names unchanged. Anyone who can reach this address can access the cluster
-  --from FILE       start an ephemeral cluster (one broker by default) with the records, schemas and group offsets of this
-                    .loupe file; see docs/guides/reproduce.md
-  --control-port P  HTTP API on 127.0.0.1 to stop, kill, freeze, add and remove nodes, see docs/reference/control-port.md;
-                    0 picks a free port and prints it in the JSON line
-  --control-token T the control port requires the header "Authorization: Bearer T" (default: the environment variable
-                    LOUPE_CONTROL_TOKEN, which other users cannot see in the process list)
-  --no-registry     do not start the schema registry (port 8081, or the next free port)
-  --no-connect      do not start Kafka Connect (port 8083, or the next free port)
-  --connect-folder DIR   a folder whose files connectors may use, besides connect/files in the data directory; can be repeated
-  --connect-plugins DIR  the folder with JavaScript plugins (default: connect/plugins in the data directory)
-  --java-plugin SOURCE   add a Java plugin to Connect: a zip, jar, folder or GROUP:ARTIFACT:VERSION; can be repeated
-  --kafka-home DIR       an Apache Kafka 4 installation to use for Java plugins, instead of downloading it
-  --connect-env NAME     an environment variable that connector configs may use as \${env:NAME}; can be repeated
-  --no-ksql         do not start streaming SQL (port 8088, or the next free port)
-  --ksql-functions DIR   the folder with SQL functions in JavaScript (default: ksql/functions in the data directory)
-  --no-rest-proxy   do not start the REST proxy (port 8082, or the next free port)
-  --rest-proxy-dialect D   confluent (default) or strimzi
-  --demo            create demo topics and produce records continuously
-  --keep-requests   keep the newest requests of applications, for "loupe clients requests"
-  --verbose         print the brokers' logs to stderr
-  --version         print the version and exit
-  --help            print this help and exit
-
-When every broker accepts requests, one JSON line is printed to stdout:
-  {"bootstrap":"127.0.0.1:9092,…","clusterId":"…","readyMs":…,
-   "brokers":[{"id":1,"host":"127.0.0.1","port":9092,"pid":…,"dataDir":"…","metrics":"http://127.0.0.1:…"},…]}
-with "schemaRegistry":"http://…" unless --no-registry is given, with "connect":"http://…" unless --no-connect is given,
-with "ksql":"http://…" unless --no-ksql is given, with "restProxy":"http://…" unless --no-rest-proxy is given,
-with "controlPort" if --control-port is given (and "controlToken" if a secured cluster has generated one), with
-"clientProperties":"…" if --security is given, with "listeners":{"NAME":"127.0.0.1:…"} if --security or --listener is given,
-with "containers":{"bootstrap":"…","schemaRegistry":"…"} if --containers is given, and with
-"report":{"taken":[…],"leftOut":[…],"docker":[…]} if --compose or --server-properties is given.
-The cluster runs until SIGINT or SIGTERM and then stops cleanly.
-`
+type Values = FlagValues<typeof CLUSTER_PROGRAM.flags>
 
 /** The parsed flags of `npm run cluster`. */
 export interface ClusterSettings {
@@ -166,65 +89,19 @@ export interface ClusterSettings {
   readonly verbose: boolean
 }
 
-/** Returns `'help'` or `'version'` if the command should only print the help or the version. @throws UsageError. */
+/** Returns the text to print for `--help` and `--version`. @throws UsageError. */
 export function parseClusterFlags(
   argv: readonly string[],
   environment: NodeJS.ProcessEnv = {},
   project?: ServerSettings & { readonly racks?: readonly string[] },
-): ClusterSettings | 'help' | 'version' {
+): ClusterSettings | string {
   const hasSource = argv.some((text) => /^--(compose|server-properties)(=|$)/.test(text))
   const defaults = (argv.includes('--for-tests') ? TEST_FLAGS : []).filter(
     (flag) => !hasSource || !/^--(brokers|port)=/.test(flag),
   )
-  const values = parseOptions([...defaults, ...repeatApplyFlag(argv)], {
-    'for-tests': { type: 'boolean', default: false },
-    apply: { type: 'string', multiple: true },
-    compose: { type: 'string', multiple: true },
-    'server-properties': { type: 'string', multiple: true },
-    'compose-service': { type: 'string' },
-    'keep-data': { type: 'boolean', default: false },
-    bind: { type: 'string' },
-    from: { type: 'string' },
-    brokers: { type: 'string' },
-    controllers: { type: 'string' },
-    combined: { type: 'boolean', default: false },
-    port: { type: 'string', default: hasSource ? undefined : '9092' },
-    'data-dir': { type: 'string' },
-    ephemeral: { type: 'boolean', default: false },
-    profile: { type: 'string', default: 'kafka' },
-    isolation: { type: 'string', default: 'thread' },
-    'log-dirs': { type: 'string', default: '1' },
-    racks: { type: 'string' },
-    otlp: { type: 'string' },
-    'kafka-version': { type: 'string', default: project?.release ?? NEWEST_RELEASE },
-    security: { type: 'string' },
-    listener: { type: 'string', multiple: true },
-    containers: { type: 'boolean', default: false },
-    'container-host': { type: 'string' },
-    'container-port': { type: 'string' },
-    'container-bind': { type: 'string' },
-    config: { type: 'string', multiple: true },
-    'control-port': { type: 'string' },
-    'control-token': { type: 'string' },
-    'no-registry': { type: 'boolean', default: false },
-    'no-connect': { type: 'boolean', default: false },
-    'connect-folder': { type: 'string', multiple: true },
-    'java-plugin': { type: 'string', multiple: true },
-    'kafka-home': { type: 'string' },
-    'connect-plugins': { type: 'string' },
-    'no-ksql': { type: 'boolean', default: false },
-    'ksql-functions': { type: 'string' },
-    'no-rest-proxy': { type: 'boolean', default: false },
-    'rest-proxy-dialect': { type: 'string', default: 'confluent' },
-    'connect-env': { type: 'string', multiple: true },
-    demo: { type: 'boolean', default: false },
-    'keep-requests': { type: 'boolean' },
-    verbose: { type: 'boolean', default: false },
-    version: { type: 'boolean', default: false },
-    help: { type: 'boolean', default: false },
-  })
-  if (values.help) return 'help'
-  if (values.version) return 'version'
+  const parsed = parseFlags([...defaults, ...argv], CLUSTER_PROGRAM)
+  if (typeof parsed === 'string') return parsed
+  const { values } = parsed
   if (values.ephemeral && values['data-dir'] !== undefined) {
     throw new UsageError('--ephemeral uses a temporary directory and cannot be combined with --data-dir.')
   }
@@ -233,15 +110,14 @@ export function parseClusterFlags(
     throw new UsageError(
       '--from starts a new cluster in a temporary directory and cannot be combined with --data-dir.',
     )
-  const brokers = parseIntegerOption(
-    values.brokers ?? String(project?.brokers ?? (from === undefined ? 3 : 1)),
-    {
+  const brokers =
+    values.brokers ??
+    parseIntegerOption(String(project?.brokers ?? (from === undefined ? 3 : 1)), {
       name: 'brokers',
       min: 1,
       max: 9,
-    },
-  )
-  const port = parseFirstPortOption(values.port ?? '0', brokers)
+    })
+  const port = parseFirstPortOption(values.port ?? (hasSource ? '0' : '9092'), brokers)
   const containers = parseContainerOptions(values)
   const source = parseSourceOptions(values, containers)
   const isEphemeral =
@@ -270,54 +146,39 @@ export function parseClusterFlags(
     combined: values.combined || undefined,
     port,
     dataDir,
-    profile: parseChoiceOption(values.profile, 'profile', TIMER_PROFILES),
-    isolation: parseChoiceOption(values.isolation, 'isolation', ISOLATIONS),
-    logDirs: parseIntegerOption(values['log-dirs'], { name: 'log-dirs', min: 1, max: 8 }),
+    profile: values.profile,
+    isolation: values.isolation,
+    logDirs: values['log-dirs'] ?? 1,
     racks: values.racks === undefined ? (project?.racks ?? []) : parseRacksOption(values.racks),
     otlp: parseOtlpOption(values.otlp),
-    release: parseReleaseOption(values['kafka-version']),
-    security:
-      values.security === undefined
-        ? undefined
-        : parseChoiceOption(values.security, 'security', CLUSTER_PROTOCOLS),
-    listeners: (values.listener ?? []).map(parseListenerOption),
+    release: parseReleaseOption(values['kafka-version'] ?? project?.release ?? NEWEST_RELEASE),
+    security: values.security,
+    listeners: values.listener.map(parseListenerOption),
     containers: hasSource ? undefined : containers,
     source,
     from,
-    configs: { ...project?.configs, ...parseConfigOptions(values.config ?? []) },
-    apply:
-      values.apply === undefined
-        ? null
-        : { paths: values.apply, brokerCount: values.brokers === undefined ? undefined : brokers },
+    configs: { ...project?.configs, ...parseConfigOptions(values.config) },
+    apply: values.apply.length === 0 ? null : { paths: values.apply, brokerCount: values.brokers },
     controlPort: parseControlPortOption(values['control-port'], { port, brokerCount: brokers }),
     controlToken: parseControlToken(values, environment),
     hasRegistry: !values['no-registry'],
     connect: values['no-connect'] ? null : toConnectOptions(connectFlags, dataDir),
     ksql: values['no-ksql'] ? null : toKsqlOptions(values['ksql-functions'], dataDir),
-    restProxy: values['no-rest-proxy']
-      ? null
-      : { dialect: parseChoiceOption(values['rest-proxy-dialect'], 'rest-proxy-dialect', DIALECTS) },
+    restProxy: values['no-rest-proxy'] ? null : { dialect: values['rest-proxy-dialect'] },
     isProject,
     isForTests: values['for-tests'],
     demo: values.demo,
-    keepRequests: values['keep-requests'],
+    keepRequests: values['keep-requests'] || undefined,
     verbose: values.verbose,
   })
 }
 
 /** @throws UsageError. */
 function parseSourceOptions(
-  flags: Readonly<
-    Partial<
-      Record<'compose' | 'server-properties', string[]> &
-        Record<'compose-service' | 'bind' | 'port' | 'brokers' | 'security', string>
-    >
-  > & { readonly listener?: unknown },
+  flags: Values,
   containers: ContainerOptions | undefined,
 ): DeploymentSource | undefined {
-  const [kind, other] = (['compose', 'server-properties'] as const).filter(
-    (name) => flags[name] !== undefined,
-  )
+  const [kind, other] = (['compose', 'server-properties'] as const).filter((name) => flags[name].length > 0)
   if (kind !== 'compose' && flags['compose-service'] !== undefined)
     throw new UsageError('--compose-service requires --compose.')
   if (kind === undefined) {
@@ -326,7 +187,7 @@ function parseSourceOptions(
   }
   const clash =
     other ??
-    (['brokers', 'security', 'listener'] as const).find((name) => flags[name] !== undefined) ??
+    (['brokers', 'security', 'listener'] as const).find((name) => [flags[name] ?? []].flat().length > 0) ??
     (Number(flags.port ?? 0) === 0 ? undefined : 'port')
   if (clash !== undefined)
     throw new UsageError(
@@ -334,21 +195,12 @@ function parseSourceOptions(
     )
   return {
     kind,
-    paths: flags[kind] ?? [],
+    paths: flags[kind],
     hasFreePorts: flags.port !== undefined,
     service: flags['compose-service'],
     bindHost: flags.bind,
     containers,
   }
-}
-
-/** A shell turns `--apply *.yaml` into one flag with several values. */
-function repeatApplyFlag(argv: readonly string[]): string[] {
-  let flagIndex = -1
-  return argv.flatMap((text, index) => {
-    if (text.startsWith('-')) flagIndex = index
-    return argv[flagIndex] === '--apply' && index > flagIndex + 1 ? ['--apply', text] : [text]
-  })
 }
 
 /** @throws UsageError. */
@@ -361,23 +213,10 @@ function parseListenerOption(text: string): AdditionalListener {
   return { name, protocol, port: Number(port), ...(advertisedHost === undefined ? {} : { advertisedHost }) }
 }
 
-/** @throws UsageError. */
-function parseContainerOptions(flags: {
-  readonly containers: boolean
-  readonly 'container-host'?: string | undefined
-  readonly 'container-port'?: string | undefined
-  readonly 'container-bind'?: string | undefined
-}): ContainerOptions | undefined {
+function parseContainerOptions(flags: Values): ContainerOptions | undefined {
   const { 'container-host': advertisedHost, 'container-port': port, 'container-bind': bindHost } = flags
   if (!flags.containers && (advertisedHost ?? port ?? bindHost) === undefined) return undefined
-  return {
-    advertisedHost,
-    bindHost,
-    port:
-      port === undefined
-        ? undefined
-        : parseIntegerOption(port, { name: 'container-port', min: 0, max: 65_535 }),
-  }
+  return { advertisedHost, bindHost, port }
 }
 
 /** @throws UsageError. */
@@ -390,17 +229,6 @@ function checkListeners(settings: ClusterSettings): ClusterSettings {
     throw error instanceof KafkaError ? new UsageError(`${error.message}.`) : error
   }
   return settings
-}
-
-/** @throws UsageError. */
-function parseChoiceOption<Choice extends string>(
-  text: string,
-  name: string,
-  choices: readonly Choice[],
-): Choice {
-  const choice = choices.find((candidate) => candidate === text)
-  if (choice === undefined) throw new UsageError(`--${name} must be ${choices.join(' or ')}, not "${text}".`)
-  return choice
 }
 
 /** @throws UsageError. */
@@ -427,17 +255,14 @@ function parseControllersOption(
 }
 
 /** @throws UsageError. */
-function parseConfigOptions(pairs: readonly string[]): Readonly<Record<string, string>> {
-  const entries = pairs.map((pair) => {
-    const separatorIndex = pair.indexOf('=')
-    if (separatorIndex < 1) throw new UsageError(`--config expects name=value, not "${pair}".`)
+function parseConfigOptions(pairs: Values['config']): Readonly<Record<string, string>> {
+  const entries = pairs.map(([name, text]) => {
     // A variable keeps a secret out of the list of processes.
-    const text = pair.slice(separatorIndex + 1)
     const variable = /^\$\{env:(\w+)\}$/.exec(text)?.[1]
     const value = variable === undefined ? text : process.env[variable]
     if (value === undefined)
       throw new UsageError(`--config: the environment variable ${variable} is not set.`)
-    return [pair.slice(0, separatorIndex), value] as const
+    return [name, value] as const
   })
   const configs = Object.fromEntries(entries)
   try {
@@ -477,10 +302,7 @@ function parseRacksOption(text: string): readonly string[] {
  * An empty token is an error, because it usually comes from an unset shell variable and would leave the port open.
  * @throws UsageError.
  */
-function parseControlToken(
-  flags: { readonly 'control-port'?: string | undefined; readonly 'control-token'?: string | undefined },
-  environment: NodeJS.ProcessEnv,
-): string | undefined {
+function parseControlToken(flags: Values, environment: NodeJS.ProcessEnv): string | undefined {
   const flagToken = flags['control-token']
   if (flags['control-port'] === undefined) {
     if (flagToken === undefined) return undefined
@@ -494,11 +316,10 @@ function parseControlToken(
 
 /** Returns null if `--control-port` is not given. @throws UsageError if a broker uses this port. */
 function parseControlPortOption(
-  text: string | undefined,
+  controlPort: number | undefined,
   brokerPorts: { readonly port: number; readonly brokerCount: number },
 ): number | null {
-  if (text === undefined) return null
-  const controlPort = parseIntegerOption(text, { name: 'control-port', min: 0, max: 65_535 })
+  if (controlPort === undefined) return null
   const brokerId = controlPort - brokerPorts.port + 1
   if (controlPort > 0 && brokerPorts.port > 0 && brokerId >= 1 && brokerId <= brokerPorts.brokerCount) {
     throw new UsageError(

@@ -1,12 +1,8 @@
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import {
-  formatUsageError,
-  parseDataDirectoryOption,
-  parseFirstPortOption,
-  parseOptions,
-  UsageError,
-} from './options.ts'
+import { textFlag } from '../cli/flags.ts'
+import { formatUsageError, parseDataDirectoryOption, parseFirstPortOption, UsageError } from './options.ts'
+import { parseFlags } from './parse-flags.ts'
 
 describe('the port of the first broker', () => {
   it('is accepted if the ports of all other brokers are also valid', () => {
@@ -31,7 +27,12 @@ describe('the port of the first broker', () => {
 describe('an invalid command line', () => {
   const usageErrorMessage = (...argv: string[]): string => {
     try {
-      parseOptions(argv, { port: { type: 'string' } })
+      parseFlags(argv, {
+        name: 'loupe',
+        usage: '',
+        description: '',
+        flags: { port: textFlag('PORT', 'a port') },
+      })
     } catch (error) {
       if (error instanceof UsageError) return formatUsageError(error)
     }

@@ -1,7 +1,5 @@
-/** Parses command-line options with Node's `parseArgs` and validates their values. */
+/** The errors of a command line, and the values that several programs take. */
 import path from 'node:path'
-import { type ParseArgsConfig, parseArgs } from 'node:util'
-import { findNearestName } from '#contract/logic/text/nearest-name'
 import { asSentence } from '../services/shared/runtime/sentence.ts'
 
 /** Exit code for an invalid command line. */
@@ -21,23 +19,7 @@ export class UsageError extends Error {
   }
 }
 
-/** Parses `argv` strictly. @throws UsageError for unknown options and unexpected arguments. */
-export function parseOptions<T extends NonNullable<ParseArgsConfig['options']>>(
-  argv: readonly string[],
-  options: T,
-) {
-  try {
-    return parseArgs({ args: [...argv], options, strict: true, allowPositionals: false }).values
-  } catch (error) {
-    const message = error instanceof Error ? error.message : String(error)
-    // Words of Node.
-    const [, unknownName] = /^Unknown option '--([^']+)'$/.exec(message) ?? []
-    const nearestName = unknownName === undefined ? null : findNearestName(unknownName, Object.keys(options))
-    throw new UsageError(nearestName === null ? message : `${message}. Did you mean --${nearestName}?`)
-  }
-}
-
-/** Formats a usage error as a single line. Some messages from `parseArgs` have several lines. */
+/** Formats a usage error as a single line. */
 export function formatUsageError({ message }: UsageError): string {
   return `${asSentence(message.replace(/(?<!\s)\s*\n\s*/g, ' '))} --help shows the flags.`
 }

@@ -32,17 +32,11 @@ import type { Demo } from '../../resources/demo/demo.ts'
 import { type ControlServer, openControlPort, openLabPort } from '../control/control-port.ts'
 import { type OpenTestControl, openTestControl } from '../control/open-test-control.ts'
 import { createTestRoutes } from '../control/test-routes.ts'
-import {
-  CLUSTER_HELP,
-  type ClusterSettings,
-  evenQuorumHint,
-  parseClusterFlags,
-} from '../flags/cluster-flags.ts'
+import { type ClusterSettings, evenQuorumHint, parseClusterFlags } from '../flags/cluster-flags.ts'
 import { formatUsageError, USAGE_EXIT_CODE, UsageError } from '../flags/options.ts'
 import { lockDataDirectory, resolveClusterDirectory } from '../platform/data-directory.ts'
 import { onInputEnd, onStopRequest } from '../platform/lifetime.ts'
 import type { LocalAddress } from '../platform/local-address.ts'
-import { readVersion } from '../platform/version.ts'
 import { listPortUses } from '../services/local-cluster/kept-ports.ts'
 import type { Deployment } from '../services/shared/compose-files/read-deployment.ts'
 import { attachAuditor } from '../wiring/attach-auditor.ts'
@@ -56,8 +50,8 @@ async function main(): Promise<void> {
   const { project, deployment, defaults, copy } = await readFiles(typeof flags === 'string' ? {} : flags)
   const settings =
     defaults === undefined ? flags : parseClusterFlags(process.argv.slice(2), process.env, defaults)
-  if (settings === 'help' || settings === 'version') {
-    process.stdout.write(settings === 'help' ? CLUSTER_HELP : `${readVersion()}\n`)
+  if (typeof settings === 'string') {
+    process.stdout.write(settings)
     return
   }
   const { dataDir } = settings
