@@ -4,6 +4,7 @@
  * interval.
  */
 
+import pMap from 'p-map'
 import type { KafkaClient } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
 import { HOUR_MS } from '#broker/base/units'
@@ -61,18 +62,13 @@ export async function readTopicRates(
     const key = partitionKey({ topic, partition })
     return offsetOrEnd(hourAgoOffsets.get(key), endOffsets.get(key)) !== endOffsets.get(key)
   })
-  const intermediateOffsets: ReadonlyMap<string, number>[] = []
-  for (let point = 1; point < RATE_POINTS; point += MAX_PARALLEL_LOOKUPS) {
-    const lookupCount =
-      activePartitions.length === 0 ? 0 : Math.min(MAX_PARALLEL_LOOKUPS, RATE_POINTS - point)
-    const timestampsMs = Array.from(
-      { length: lookupCount },
-      (_, index) => nowMs - HOUR_MS + ((point + index) * HOUR_MS) / RATE_POINTS,
-    )
-    intermediateOffsets.push(
-      ...(await Promise.all(timestampsMs.map((timeMs) => listOffsetsAt(timeMs, activePartitions)))),
-    )
-  }
+  const timestampsMs = Array.from(
+    { length: activePartitions.length === 0 ? 0 : RATE_POINTS - 1 },
+    (_, index) => nowMs - HOUR_MS + ((index + 1) * HOUR_MS) / RATE_POINTS,
+  )
+  const intermediateOffsets = await pMap(timestampsMs, (timeMs) => listOffsetsAt(timeMs, activePartitions), {
+    concurrency: MAX_PARALLEL_LOOKUPS,
+  })
   return topics.map(({ name, sampledPartitions, scaleFactor }) => {
     const partitionOffsets = sampledPartitions.flatMap(({ partition }) => {
       const key = partitionKey({ topic: name, partition })
