@@ -1,6 +1,7 @@
 /**
  * The HTTP client for schema registries, token endpoints, metrics and webhooks. Unlike `fetch`, it can use the proxy, the SSH tunnel and
  * the certificates that are configured for a Kafka connection.
+ * It builds on `node:http`, because `undici` adds at least 24 ms and 14 MB to the first request of a process (ADR 40).
  */
 import type http from 'node:http'
 import { unescape } from 'node:querystring'

@@ -1,6 +1,7 @@
 /**
  * A histogram for metrics. Kafka's histograms keep a random sample of 1,028 values. Loupe counts values in logarithmic
  * buckets, because this is faster. The relative error of a percentile is at most 3.2 %.
+ * Node's `createHistogram` has neither weights nor decay.
  */
 import type { Clock } from '../base/clock.ts'
 import { SECOND_MS } from '../base/units.ts'

@@ -1,4 +1,7 @@
-/** The app's log: JSON lines in a file that is rotated when it is full. Errors are also written to stderr. */
+/**
+ * The app's log: JSON lines in a file that is rotated when it is full. Errors are also written to stderr.
+ * Writes are synchronous, because a stream loses the last lines before a crash (ADR 40).
+ */
 import fs from 'node:fs'
 import path from 'node:path'
 import { createLogger, type Logger, type LogRecord } from '#broker/base/logger'

@@ -1,4 +1,7 @@
-/** Reads durations, both those that users type and those in records. As texts, `9s` would be longer than `100s`. */
+/**
+ * Reads durations, both those that users type and those in records. As texts, `9s` would be longer than `100s`.
+ * Values are exact to the nanosecond. `parse-duration` rounds, and finds a duration in any text with a digit (ADR 40).
+ */
 
 /** How Protobuf's `Duration` is shown. */
 export const SECONDS_PATTERN = /^-?\d+(?:\.\d+)?s$/

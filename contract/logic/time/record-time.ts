@@ -1,4 +1,7 @@
-/** Reads an absolute time: a date with or without a clock and a zone, or an epoch number. Every other reader of times builds on it. */
+/**
+ * Reads an absolute time: a date with or without a clock and a zone, or an epoch number. Every other reader of times builds on it.
+ * A filter calls it for each record, and luxon and Temporal's polyfill take more than twice as long (ADR 40).
+ */
 import { type DateHints, toIsoForm } from './time-forms.ts'
 
 /** The nanoseconds of one millisecond. */

@@ -1,4 +1,7 @@
-/** Lets tasks that need the same thing run one after another, in the order of their arrival. Other tasks do not wait for them. */
+/**
+ * Lets tasks that need the same thing run one after another, in the order of their arrival. Other tasks do not wait for them.
+ * Unlike with `p-limit`, a task can wait for several names, and can leave the queue.
+ */
 export class Turns {
   /** The end of the last task that has asked for each name. */
   readonly #lastEnds = new Map<string, Promise<unknown>>()

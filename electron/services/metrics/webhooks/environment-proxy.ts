@@ -1,4 +1,7 @@
-/** Chooses the proxy for a webhook from the variables that curl and most other programs read. */
+/**
+ * Chooses the proxy for a webhook from the variables that curl and most other programs read.
+ * The agent of `undici` knows neither SOCKS nor subnets in `NO_PROXY`.
+ */
 import net from 'node:net'
 import { unescape } from 'node:querystring'
 import type { ProxyServer } from '#broker/base/network'
