@@ -12,7 +12,7 @@ describe.each([replaceFile, replaceFileSync])('$name', (replace) => {
   it('replaces the content and the mode, and leaves no other file', async () => {
     const file = path.join(createTemporaryFolder(), 'secret')
     fs.writeFileSync(file, 'a longer old content', { mode: 0o644 })
-    await replace(file, 'new', { mode: 0o600 })
+    await Promise.resolve(replace(file, 'new', { mode: 0o600 }))
     expect(fs.readFileSync(file, 'utf8')).toBe('new')
     expect(fs.readdirSync(path.dirname(file))).toEqual(['secret'])
     if (isPosix) expect(fs.statSync(file).mode & 0o777).toBe(0o600)
