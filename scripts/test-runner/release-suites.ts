@@ -252,6 +252,10 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
       'electron/control/',
     ],
   },
+  'released-manual': {
+    fullFiles: wire('released-manual/commands', 'released-manual/programs'),
+    guards: ['electron/cli/', 'electron/control/', 'electron/flags/', 'electron/standalone/', 'kits/jvm/'],
+  },
   'write-judges': {
     files: wire('write-judges'),
     guards: ['broker/serde/model/', ...services('producing', 'shared/payloads')],

@@ -26,6 +26,9 @@ const MIN_SLOW_UNIT_SECONDS = 4
 
 /** The fast tier has the other unit tests and these files, which are listed under what they prove. */
 export const FAST_FILES: Readonly<Record<string, readonly string[]>> = {
+  'the released manual keeps working': ['commands', 'sentences', 'upgrade-steps'].map(
+    (name) => `e2e/wire/released-manual/${name}.test.ts`,
+  ),
   'released data opens whole': ['e2e/wire/released-data.test.ts'],
   'the main journey works in a browser': ['e2e/specs/main-tasks.spec.ts'],
   'nothing is lost': ['e2e/wire/durability.test.ts'],

@@ -1,0 +1,22 @@
+/** With each release, name its commit here and empty the list. */
+export const RELEASE_COMMIT = 'c3ac826d5'
+
+interface UpgradeStep {
+  readonly page: string
+  /** The whole text of the example or the name, as its test has it. */
+  readonly example: string
+  /** Words that `CHANGELOG.md` or `docs/upgrading.md` must have gained since the release. */
+  readonly step: string
+}
+
+/** The examples of the released manual that no longer work. */
+export const UPGRADE_STEPS: readonly UpgradeStep[] = [
+  {
+    page: 'reference/sql',
+    example: 'loupe sql --mixed-as-text',
+    step: 'Replace `--mixed-as-text` with a cast',
+  },
+  { page: 'reference/sql', example: 'upper(tags)', step: '`upper(tags::VARCHAR)`' },
+  { page: 'reference/sql', example: "tags = 'vip'", step: "`tags::VARCHAR = 'vip'`" },
+  { page: 'reference/sql', example: "line ->> 'sku'", step: "`line::VARCHAR ->> 'sku'`" },
+]
