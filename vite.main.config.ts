@@ -85,7 +85,8 @@ export default defineConfig({
       external: [...externalPackages],
       // Imports have no side effects (STYLE.md). Without this, one name from `#broker` would load the modules of all names.
       treeshake: {
-        moduleSideEffects: (id) => (path.normalize(id).startsWith(BROKER_FOLDER) ? false : undefined),
+        moduleSideEffects: (id) =>
+          path.normalize(id).startsWith(BROKER_FOLDER) || id.includes('jsonc-parser') ? false : undefined,
       },
       output: {
         // Every thread keeps the text of its modules, and one character beyond Latin-1 doubles the size of a file's text.

@@ -29,16 +29,18 @@ describe('parseJson', () => {
 
   it.each([
     ['', 'A JSON value is expected here.'],
-    ['{', 'A key in double quotes is expected here.'],
-    ['{a:1}', 'A key in double quotes is expected here.'],
+    ['{', 'A closing } is expected here.'],
+    ['{a:1}', 'This is not valid JSON. Keys and strings need double quotes.'],
+    ['{"a":1,}', 'A key in double quotes is expected here.'],
+    ['1 // one', 'JSON does not allow comments.'],
     ['[1,]', 'A JSON value is expected here.'],
-    ['[1 2]', 'A comma or ] is expected here.'],
-    ['01', 'A JSON value is expected here.'],
-    ['1.', 'A JSON value is expected here.'],
+    ['[1 2]', 'A comma or a closing bracket is expected here.'],
+    ['01', 'The JSON document must end here.'],
+    ['1.', 'This number is not valid JSON.'],
     ['"\u0001"', 'This string is not valid JSON.'],
     ['"abc', 'This string is not valid JSON.'],
     ['1 2', 'The JSON document must end here.'],
-    ['tru', 'A JSON value is expected here.'],
+    ['tru', 'This is not valid JSON. Keys and strings need double quotes.'],
   ])('reports a problem for %j', (text, message) => {
     expect(roundTrip(text)).toBe(message)
   })

@@ -2,6 +2,8 @@
  * Reads JSON text one level at a time: it finds the children of an object or array without parsing their content. A
  * tree view of a very large document therefore parses only the expanded levels. In invalid JSON, only the children
  * before the first error are found.
+ *
+ * Searches call this scanner for each record. That of `jsonc-parser` takes three times as long, because it decodes each string (ADR 39).
  */
 
 /** The types of JSON values. */

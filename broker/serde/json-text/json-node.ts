@@ -1,8 +1,9 @@
 /**
  * The exact JSON parser of the encoders, the schema editor and the UI. Unlike `JSON.parse`, it preserves the original
- * text of numbers and strings, the order of keys, and the position of each value. The UI bundles this file, so it
- * imports nothing but its error.
+ * text of numbers and strings, the order of keys, and the position of each value. `jsonc-parser` reads the grammar.
+ * The UI bundles this file, so it must not import Node's modules.
  */
+import { printParseErrorCode, visit } from 'jsonc-parser'
 import type { PlacedProperty } from '../../base/paths/is-envelope.ts'
 import { PayloadError } from '../payload-error.ts'
 
@@ -34,17 +35,97 @@ export interface JsonEntry {
 /** Maximum nesting depth of objects and arrays. */
 export const MAX_JSON_DEPTH = 500
 
-const WHITESPACE = /[ \t\r\n]*/y
-// oxlint-disable-next-line no-control-regex -- JSON does not allow control characters in strings
-const STRING = /"(?:[^"\\\u0000-\u001f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"/y
-const SCALAR = /(?:-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)(?![\w.+-])/y
+const VALUE_EXPECTED = 'A JSON value is expected here.'
+const INVALID_STRING = 'This string is not valid JSON.'
+const SYNTAX_ERRORS: Readonly<Record<string, string>> = {
+  PropertyNameExpected: 'A key in double quotes is expected here.',
+  ColonExpected: 'A colon is expected here.',
+  CommaExpected: 'A comma or a closing bracket is expected here.',
+  CloseBraceExpected: 'A closing } is expected here.',
+  CloseBracketExpected: 'A closing ] is expected here.',
+  EndOfFileExpected: 'The JSON document must end here.',
+  InvalidSymbol: 'This is not valid JSON. Keys and strings need double quotes.',
+  InvalidCommentToken: 'JSON does not allow comments.',
+  UnexpectedEndOfNumber: 'This number is not valid JSON.',
+  UnexpectedEndOfString: INVALID_STRING,
+  InvalidUnicode: INVALID_STRING,
+  InvalidEscapeCharacter: INVALID_STRING,
+  InvalidCharacter: INVALID_STRING,
+}
 
 /** Parses JSON text into a tree of nodes. @throws PayloadError with the position of the first syntax error. */
 export function parseJsonNode(text: string, { allowsDuplicateKeys = false } = {}): JsonNode {
-  const parser = new Parser(text, allowsDuplicateKeys)
-  const node = parser.readValue(0)
-  parser.expectEnd()
-  return node
+  const parents: OpenNode[] = []
+  let current = openNode(0, false)
+  const add = (value: JsonNode) =>
+    current.isObject
+      ? current.entries.push({ key: current.key, keyText: current.keyText, value })
+      : current.items.push(value)
+  const checkDepth = (start: number) => {
+    if (parents.length > MAX_JSON_DEPTH)
+      fail(`JSON can be nested at most ${MAX_JSON_DEPTH} levels deep.`, start)
+  }
+  const begin = (start: number) => {
+    checkDepth(start)
+    parents.push(current)
+    current = openNode(start, text[start] === '{')
+  }
+  const finish = (last: number) => {
+    const { isObject, start, entries, items } = current
+    const end = last + 1
+    current = parents.pop() ?? current
+    add(isObject ? { kind: 'object', entries, start, end } : { kind: 'array', items, start, end })
+  }
+  visit(
+    text,
+    {
+      onObjectBegin: begin,
+      onArrayBegin: begin,
+      onObjectEnd: finish,
+      onArrayEnd: finish,
+      onObjectProperty(key, start, length) {
+        if (current.keys?.has(key)) fail(`The key ${key} occurs twice.`, start, length)
+        if (!allowsDuplicateKeys) (current.keys ??= new Set()).add(key)
+        current.key = key
+        current.keyText = text.slice(start, start + length)
+      },
+      onLiteralValue(value: unknown, start, length) {
+        checkDepth(start)
+        const end = start + length
+        if (typeof value === 'string')
+          add({ kind: 'string', value, text: text.slice(start, end), start, end })
+        else if (typeof value === 'number') add({ kind: 'number', text: text.slice(start, end), start, end })
+        else
+          add(
+            typeof value === 'boolean'
+              ? { kind: 'boolean', value, start, end }
+              : { kind: 'null', start, end },
+          )
+      },
+      onError: (code, start) => fail(SYNTAX_ERRORS[printParseErrorCode(code)] ?? VALUE_EXPECTED, start),
+    },
+    { disallowComments: true },
+  )
+  return current.items[0] ?? fail(VALUE_EXPECTED, 0)
+}
+
+/** An object or array whose end is still to come. `key` belongs to its next value. */
+interface OpenNode {
+  readonly start: number
+  readonly isObject: boolean
+  readonly items: JsonNode[]
+  readonly entries: JsonEntry[]
+  keys: Set<string> | null
+  key: string
+  keyText: string
+}
+
+function openNode(start: number, isObject: boolean): OpenNode {
+  return { start, isObject, items: [], entries: [], keys: null, key: '', keyText: '' }
+}
+
+function fail(message: string, start: number, length = 1): never {
+  throw new PayloadError(message, { start, end: start + length })
 }
 
 /** Returns the line and the column of a character offset. Both start at 1. */
@@ -104,100 +185,6 @@ function childContaining(node: JsonNode, { start, end }: Range): { step: string;
   if (entry === undefined) return null
   const isIdentifier = /^[A-Za-z_$][\w$]*$/.test(entry.key)
   return { step: isIdentifier ? `.${entry.key}` : `[${JSON.stringify(entry.key)}]`, node: entry.value }
-}
-
-class Parser {
-  readonly #text: string
-  readonly #allowsDuplicateKeys: boolean
-  #offset = 0
-
-  constructor(text: string, allowsDuplicateKeys: boolean) {
-    this.#allowsDuplicateKeys = allowsDuplicateKeys
-    this.#text = text
-  }
-
-  readValue(depth: number): JsonNode {
-    this.#consume(WHITESPACE)
-    const start = this.#offset
-    if (depth > MAX_JSON_DEPTH) this.#fail(`JSON can be nested at most ${MAX_JSON_DEPTH} levels deep.`)
-    const firstChar = this.#text[start]
-    if (firstChar === '{') {
-      const entries = this.#readEntries(depth)
-      return { kind: 'object', entries, start, end: this.#offset }
-    }
-    if (firstChar === '[') {
-      const items: JsonNode[] = []
-      this.#readList(']', () => items.push(this.readValue(depth + 1)))
-      return { kind: 'array', items, start, end: this.#offset }
-    }
-    if (firstChar === '"') return { kind: 'string', ...this.#readString(), start, end: this.#offset }
-    const scalar = this.#consume(SCALAR)
-    if (scalar === null) return this.#fail('A JSON value is expected here.')
-    const range = { start, end: this.#offset }
-    if (scalar === 'null') return { kind: 'null', ...range }
-    if (scalar === 'true' || scalar === 'false')
-      return { kind: 'boolean', value: scalar === 'true', ...range }
-    return { kind: 'number', text: scalar, ...range }
-  }
-
-  expectEnd(): void {
-    this.#consume(WHITESPACE)
-    if (this.#offset < this.#text.length) this.#fail('The JSON document must end here.')
-  }
-
-  #readEntries(depth: number): readonly JsonEntry[] {
-    const entries: JsonEntry[] = []
-    const keys = new Set<string>()
-    this.#readList('}', () => {
-      if (this.#text[this.#offset] !== '"') this.#fail('A key in double quotes is expected here.')
-      const start = this.#offset
-      const { value: key, text: keyText } = this.#readString()
-      if (keys.has(key)) throw new PayloadError(`The key ${key} occurs twice.`, { start, end: this.#offset })
-      if (!this.#allowsDuplicateKeys) keys.add(key)
-      this.#consume(WHITESPACE)
-      if (this.#text[this.#offset] !== ':') this.#fail('A colon is expected here.')
-      this.#offset += 1
-      entries.push({ key, keyText, value: this.readValue(depth + 1) })
-    })
-    return entries
-  }
-
-  /** Reads a comma-separated list in brackets. */
-  #readList(closingBracket: '}' | ']', readElement: () => void): void {
-    this.#offset += 1
-    this.#consume(WHITESPACE)
-    if (this.#text[this.#offset] === closingBracket) {
-      this.#offset += 1
-      return
-    }
-    for (;;) {
-      this.#consume(WHITESPACE)
-      readElement()
-      this.#consume(WHITESPACE)
-      const nextChar = this.#text[this.#offset]
-      if (nextChar !== ',' && nextChar !== closingBracket)
-        this.#fail(`A comma or ${closingBracket} is expected here.`)
-      this.#offset += 1
-      if (nextChar === closingBracket) return
-    }
-  }
-
-  #readString(): { value: string; text: string } {
-    const source = this.#consume(STRING)
-    if (source === null) return this.#fail('This string is not valid JSON.')
-    return { value: JSON.parse(source) as string, text: source } // `STRING` matches only string literals
-  }
-
-  #consume(pattern: RegExp): string | null {
-    pattern.lastIndex = this.#offset
-    const matchedText = pattern.exec(this.#text)?.[0] ?? null
-    this.#offset += matchedText?.length ?? 0
-    return matchedText
-  }
-
-  #fail(message: string): never {
-    throw new PayloadError(message, { start: this.#offset, end: this.#offset + 1 })
-  }
 }
 
 /** Returns the names of an object with the places of their values, and nothing for any other node. */

@@ -1,4 +1,7 @@
-/** Finds the ends of JSON values in a text that arrives in pieces. It does not check the values. */
+/**
+ * Finds the ends of JSON values in a text that arrives in pieces. It does not check the values. `@streamparser/json` takes more
+ * than twice as long, and cannot continue after a broken record (ADR 39).
+ */
 
 /** One value, and the line in which it starts. */
 export interface SplitValue {
