@@ -5,6 +5,7 @@ import { Caveats } from './caveat.ts'
 import { mutation, query, stream } from './define.ts'
 import { Figure } from './figure.ts'
 import { CsvForm } from './logic/text/csv-text.ts'
+import { ENCODINGS } from './logic/text/text-encoding.ts'
 import { ExportFormat, RangeInput, ScanInput, SchemaKey } from './messages.ts'
 import { PayloadFormats } from './payload-formats.ts'
 import { FieldPath } from './record-filter.ts'
@@ -69,6 +70,7 @@ export type ColumnType = z.infer<typeof ColumnType>
 export const FileLayout = z.object({
   format: ImportFormat,
   isGzip: z.boolean().optional(),
+  encoding: z.enum(ENCODINGS).optional(),
   /** The program whose export the file looks like. */
   tool: z.string().optional(),
   /** The line with the names of the columns. Null for a table without one. */
@@ -99,7 +101,11 @@ export const FileSource = z.object({
   type: z.literal('file'),
   path: FilePath,
   format: ImportFormat.optional(),
+  encoding: z.enum(ENCODINGS).optional(),
   hasHeader: z.boolean().optional(),
+  /** What the row below the first one contains. Units are skipped, and names replace those of the first row. */
+  secondRow: z.enum(['data', 'units', 'names']).optional(),
+  decimalMark: z.enum(['.', ',']).optional(),
   /** `\t` stands for a tab. */
   separator: z.string().min(1).optional(),
   sheet: z.string().max(255).optional(),

@@ -1,4 +1,7 @@
-/** Text in character sets other than UTF-8. */
+/**
+ * Text in character sets other than UTF-8. `TextDecoder` decodes it. The encoders invert that decoder, because the tables of
+ * `iconv-lite` would add 320 kB to what each command loads (ADR 39).
+ */
 import { PayloadError } from '../payload-error.ts'
 import { readText } from '../text-decoder.ts'
 import type { FormatCodec } from './format-codec.ts'

@@ -58,7 +58,7 @@ const MAX_NAMED_OFFSETS = 3
 /** Returns the offsets, or why the text has none. Of a file with several groups, it returns those of `groupId`. */
 export function parseOffsetsFile(text: string, groupId = ''): ParsedOffsets | { readonly problem: string } {
   try {
-    return /^\s*[[{]/.test(unwrapText(text))
+    return /^\s*([[{]|\/[/*])/.test(unwrapText(text))
       ? toOffsets(readJsonEntries(text), [])
       : readTableOffsets(text, groupId)
   } catch (error) {

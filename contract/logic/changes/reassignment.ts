@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { Assignment, type BalanceRequest, type Move, type Pace } from '../../balancer.ts'
 import { AppError } from '../../errors.ts'
+import { parseJsonFile } from '../text/text-file.ts'
 
 /** A wave also has the moves that copy nothing, up to this many partitions in all. */
 const MAX_WAVE_PARTITIONS = 1_000
@@ -75,12 +76,7 @@ const ReassignmentFile = z.object({
 export function readReassignmentFile(text: string): Assignment[] {
   const refuse = (reason: string) =>
     new AppError('invalid-input', `This is not a kafka-reassign-partitions file. ${reason}`)
-  let json: unknown
-  try {
-    json = JSON.parse(text.replace(/[^]*^Proposed partition reassignment configuration/my, '').trim())
-  } catch (error) {
-    throw refuse(error instanceof Error ? error.message : '')
-  }
+  const json = parseJsonFile(text.replace(/[^]*^Proposed partition reassignment configuration/my, ''))
   const { data, error } = ReassignmentFile.safeParse(json)
   if (error !== undefined)
     throw refuse(`At ${error.issues[0]?.path.join('.') || 'its start'}: ${error.issues[0]?.message}.`)

@@ -20,6 +20,7 @@ const MAX_NAMED_TYPES = 12
 export function describeLayout({
   format,
   isGzip,
+  encoding,
   tool,
   headerLine,
   separator,
@@ -30,6 +31,7 @@ export function describeLayout({
   const facts = [
     FORMAT_LABELS[format],
     isGzip && 'compressed with gzip',
+    encoding !== 'utf-8' && encoding && `encoded as ${encoding}`,
     tool && `as ${tool} writes it`,
     separator && `separated by ${separator === '\t' ? 'tabs' : `“${separator}”`}`,
     sheet && `sheet “${sheet}”`,

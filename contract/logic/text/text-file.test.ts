@@ -31,11 +31,16 @@ it('decodes Windows-1252, and says that the encoding is a guess', () => {
 it.each([
   ['is a workbook', [0x50, 0x4b, 3, 4, 20, 0]],
   ['is not a text file', [0x89, 0x50, 0x4e, 0x47, 13, 10, 26, 10, 0, 0]],
-  ['mixes encodings', [...utf8('Mühle\nM'), 0xfc]],
-  ['is not valid UTF-16', [0xff, 0xfe, 65]],
+  ['is not UTF-8, and its encoding is not clear', [...utf8('Mühle\nM'), 0xfc]],
+  ['has bytes that are not valid in UTF-8', [...utf8('Иванов из Москвы и Петрова из Казани\nM'), 0xfc]],
+  ['has bytes that are not valid in UTF-16LE', [0xff, 0xfe, 65]],
   ['is encoded as UTF-32', [0xff, 0xfe, 0, 0]],
 ])('rejects a file that %s', (reason, bytes) => {
   expect(() => decode(bytes)).toThrow(`a.csv ${reason}`)
+})
+
+it('reads a properties file in an unclear encoding as Java does', () => {
+  expect(decodeTextFile('client.properties', Uint8Array.of(97, 61, 0xe8, 10)).text).toBe('a=è\n')
 })
 
 it('names the line of a JSON error, and does not quote the text', () => {

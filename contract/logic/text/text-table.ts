@@ -1,6 +1,9 @@
 /**
  * Reads CSV as people and spreadsheets write it: with any common separator, mixed line ends, spaces around cells, empty
  * rows and a title above the table. Every place that reads a table uses `readTable`.
+ *
+ * No library splits the rows (ADR 39). `papaparse` cannot tell `""` from a missing cell, which is a tombstone in an export, and
+ * `csv-parse` takes ten times as long.
  */
 
 import { groupBy } from '#broker/base/group-by'
@@ -23,6 +26,8 @@ export interface TextTable {
   readonly isDecimalColumn: boolean
   /** The rows above the table that are not empty, such as a title or a comment. */
   readonly titleRows: readonly TableRow[]
+  /** The first rows below the title that are not empty. */
+  readonly sample: readonly TableRow[]
   /**
    * Returns all rows below the title, including the header and empty rows.
    * @throws AppError with code `invalid-input` if a quote is not closed.
@@ -50,14 +55,16 @@ export function readTable(fileText: string, separators = SEPARATORS): TextTable 
   const layouts = (knownSeparator === undefined ? separators : [knownSeparator]).map((separator) =>
     measureLayout(text, separator),
   )
-  const { separator, titleRows, firstLine } =
+  const { separator, titleRows, sample } =
     layouts.filter(({ fit }) => fit > 0).toSorted((a, b) => b.fit - a.fit)[0] ??
     measureLayout(text, knownSeparator ?? (separators.length === 1 ? separators[0] : undefined) ?? ',')
   return {
     separator,
     isDecimalColumn,
     titleRows,
+    sample,
     *rows() {
+      const firstLine = sample[0]?.line ?? 1
       for (const row of splitRows(text, separator)) if (row.line >= firstLine) yield row
     },
   }
@@ -130,7 +137,7 @@ function measureLayout(text: string, separator: string) {
   return {
     separator,
     titleRows,
-    firstLine: sample[titleRows.length]?.line ?? 1,
+    sample: sample.slice(titleRows.length),
     fit: isTable ? matchingRows.length ** 2 / sample.length : 0,
   }
 }

@@ -17,6 +17,7 @@ import { numberOf } from '#contract/figure'
 import { describeLayout } from '#contract/logic/copies/file-layout'
 import { parseRuleTarget } from '#contract/logic/copies/rule-target'
 import { describeUnknownFields } from '#contract/logic/records/unknown-fields'
+import { ENCODINGS } from '#contract/logic/text/text-encoding'
 import { ExportFormat } from '#contract/messages'
 import { FormatName } from '#contract/payload-formats'
 import { TopicName } from '#contract/values'
@@ -157,7 +158,10 @@ export const importRecords = changeCommand({
       ImportFormat.options,
       undefined,
     ),
+    encoding: choiceFlag('the encoding of the text', ENCODINGS, undefined),
     'first-row': choiceFlag('what the first row of a table contains', ['names', 'data'], undefined),
+    'second-row': choiceFlag('the same for the second row', ['data', 'units', 'names'], undefined),
+    'decimal-mark': choiceFlag('the mark before the fraction of a number', ['.', ','], undefined),
     separator: textFlag('TEXT', 'the column separator; \\t is a tab'),
     'key-separator': textFlag('TEXT', 'split each line into a key and a value at this text'),
     sheet: textFlag('NAME', 'the sheet of a workbook (default: the first)'),
@@ -198,6 +202,9 @@ export const importRecords = changeCommand({
       type: 'file' as const,
       format: keySeparator === undefined ? flags['file-format'] : ('console' as const),
       hasHeader: flags['first-row'] === undefined ? undefined : flags['first-row'] === 'names',
+      encoding: flags.encoding,
+      secondRow: flags['second-row'],
+      decimalMark: flags['decimal-mark'],
       separator: keySeparator ?? flags.separator,
       sheet: flags.sheet,
       columns,

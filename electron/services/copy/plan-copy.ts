@@ -227,7 +227,7 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
     ...(topicPlan?.decisions ?? { partitioning: 'same', hasTransactions: false, newTopic: null }),
     partitions: toPositions(source.ranges),
     sourceId: 'fingerprint' in reader ? reader.fingerprint : (source.sourceTopic?.topicId ?? null),
-    layoutVersion: 4,
+    layoutVersion: 5,
     fileLayout: plan.file ?? undefined,
     newSubjects: subjects.schemas,
     caveats: source.caveats,

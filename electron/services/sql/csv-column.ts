@@ -2,6 +2,7 @@
  * Chooses the type of a CSV column from all its values. A column gets a type only if that type keeps every value, and
  * only if the values can be read in one way. Otherwise it stays text.
  */
+import { TYPED_NUMBERS } from '#contract/logic/text/typed-number'
 
 /** One way to read the values of a column. */
 interface Reading {
@@ -28,8 +29,6 @@ const MAX_BIGINT = '9223372036854775807'
 /** A leading zero or plus sign makes a value text, because it belongs to a postal code or a phone number. */
 const PLAIN_NUMBER = /^-?(?:(0|[1-9]\d*)(?:\.(\d+))?|\.(\d+))$/
 const DOUBLE_ONLY = /^-?(\d(\.\d+)?[eE][+-]?\d{1,3}|inf|Infinity|nan|NaN)$/
-const GROUPED_WITH_POINT = /^-?(0|[1-9]\d*|[1-9]\d{0,2}([,'’ \u00a0\u202f]\d{3})+)(\.\d+)?$/
-const GROUPED_WITH_COMMA = /^-?(0|[1-9]\d*|[1-9]\d{0,2}([.'’ \u00a0\u202f]\d{3})+)(,\d+)?$/
 
 const CLOCK = String.raw`(?:[01]?\d|2[0-3]):[0-5]\d(?::[0-5]\d(?:\.\d{1,6})?)?`
 const ISO_DATE = String.raw`(?<year>\d{4})[-/.](?<month>\d\d?)[-/.](?<day>\d\d?)`
@@ -64,7 +63,7 @@ const parseLocalDate = (format: string, type: string) => (column: string) =>
   `strptime(translate(${column}, '-.', '//'), [${CLOCK_FORMATS.map((clock) => `'${format}${clock}'`).join(', ')}])::${type}`
 
 const removeGrouping = (column: string, decimalMark: string) =>
-  `replace(regexp_replace(${column}, '[^\\d${decimalMark}-]', '', 'g'), ',', '.')`
+  `translate(regexp_replace(${column}, '[^\\d${decimalMark}−-]', '', 'g'), ',−', '.-')`
 
 const READINGS = {
   boolean: matching(/^(true|false)$/i, (column) => `${column}::BOOLEAN`),
@@ -84,8 +83,8 @@ const READINGS = {
     fits: (value) => PLAIN_NUMBER.test(value) || (DOUBLE_ONLY.test(value) && isExactDouble(value)),
     convert: (column) => column,
   },
-  decimalPoint: matching(GROUPED_WITH_POINT, (column) => removeGrouping(column, '.')),
-  decimalComma: matching(GROUPED_WITH_COMMA, (column) => removeGrouping(column, ',')),
+  decimalPoint: matching(TYPED_NUMBERS['.'], (column) => removeGrouping(column, '.')),
+  decimalComma: matching(TYPED_NUMBERS[','], (column) => removeGrouping(column, ',')),
 } satisfies Record<string, Reading>
 
 export class CsvColumn {
@@ -95,18 +94,11 @@ export class CsvColumn {
   #example: string | null = null
   readonly #numbers = { integerDigits: 0, scale: 0, fitsBigint: true, fitsDouble: true, needsDouble: false }
   #hasLongNumber = false
+  /** The last value that has ruled out a reading of a column with fractions. */
+  #misfit: string | null = null
   readonly #seenValues = new Set<string>()
   /** The `strptime` formats of the times that follow dates in a local order. */
   readonly #clockFormats = new Set<string>()
-
-  /** True if the column has values, and all of them are numbers, dates or truth values. */
-  get isTyped(): boolean {
-    return this.#example !== null && this.#readings.length > 0
-  }
-
-  fits(value: string): boolean {
-    return this.#readings.some(({ fits }) => fits(value))
-  }
 
   add(value: string): void {
     if (this.#readings.length === 0 || this.#seenValues.has(value)) return
@@ -116,8 +108,10 @@ export class CsvColumn {
       this.#numbers.integerDigits = Math.max(this.#numbers.integerDigits, value.length)
       return
     }
-    if (!this.#readings.every(({ fits }) => fits(value)))
+    if (!this.#readings.every(({ fits }) => fits(value))) {
+      if (this.#numbers.scale > 0) this.#misfit = value
       this.#readings = this.#readings.filter(({ fits }) => fits(value))
+    }
     if (this.#example === null || (!isInteger(value) && isInteger(this.#example))) this.#example = value
     this.#hasLongNumber ||=
       value.length > DOUBLE_DIGITS &&
@@ -132,6 +126,8 @@ export class CsvColumn {
   chooseType(column: string, separator: string): ColumnType {
     const [reading] = this.#readings
     const asText = (note: string | null = null) => ({ expression: column, note })
+    if (reading === undefined && this.#misfit !== null)
+      return asText(`stays text, because “${this.#misfit.slice(0, 40)}” is not a number.`)
     if (reading === undefined || this.#example === null) return asText()
     const example = `“${this.#example}”`
     const dateAdvice = (dateFormat: string) => {
@@ -179,7 +175,7 @@ export class CsvColumn {
       }
     }
     // In a file with commas, `1,2` is more likely a list. Digits in groups can also be a phone number or an id.
-    const isNumber = fitsPoint ? /[.,]/.test(example) : separator !== ','
+    const isNumber = fitsPoint ? /[.,−]/.test(example) : separator !== ',' || /\..*,/.test(example)
     if (!isNumber || this.#hasLongNumber) return { expression: column, note: null }
     return {
       expression: `${(fitsPoint ? READINGS.decimalPoint : READINGS.decimalComma).convert(nullIfEmpty(column))}::DOUBLE`,

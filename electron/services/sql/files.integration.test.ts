@@ -39,6 +39,9 @@ it.each([
   ['1.250|7.5', 'DOUBLE', '1.25|7.5', null],
   ['1.250,50|7', 'DOUBLE', '1250.5|7.0', 'decimal comma'],
   ['1,250.50|7', 'DOUBLE', '1250.5|7.0', 'decimal point'],
+  ['−5.5|7', 'DOUBLE', '-5.5|7.0', 'decimal point'],
+  ['1.5|(5.50)', 'VARCHAR', null, '“(5.50)” is not a number'],
+  ['192.168.100.200|10.100.100.100', 'VARCHAR', null, null],
   ['3/4/2024|11/2/2024', 'VARCHAR', null, 'strptime("v", \'%m/%d/%Y\')'],
   ['03/04/24|11/02/24', 'VARCHAR', null, 'order and century are ambiguous'],
   ['3/4/2024|11/22/2024', 'DATE', '2024-03-04|2024-11-22', null],
@@ -79,10 +82,18 @@ it.each([
   })
 })
 
-it('warns of a total below the rows, and of a header in two lines', async () => {
-  expect((await query('item,price\na,1\nTotal,1')).notes).toEqual([
-    expect.stringContaining('Line 3 looks like a total'),
-  ])
+it('names the encoding for a file that it cannot read without one', async () => {
+  const content = Buffer.from('id;name\n1;\xcc\xee\xf1\xea\xe2\xe0\n', 'latin1')
+  await expect(query(content)).rejects.toThrow("read_csv('a.csv', encoding = '")
+  expect(await query(content, "FROM read_csv('a.csv', encoding = 'Windows-1251') t")).toMatchObject({
+    rows: [['1', 'Москва']],
+    notes: [],
+  })
+})
+
+it('refuses a total and a row of units, and warns of a header with gaps', async () => {
+  await expect(query('item,price\na,1\nTotal,1')).rejects.toThrow('Line 3 looks like a total')
+  await expect(query('item,price\n,EUR\na,1\nb,2')).rejects.toThrow('Line 2 has “EUR” above a column')
   expect((await query('Item,,Sale\nid,name,price\n1,a,2')).notes).toEqual([
     expect.stringContaining('empty cells'),
   ])

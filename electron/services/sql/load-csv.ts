@@ -8,6 +8,7 @@ import { approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import { restoreCsvText } from '#contract/logic/text/csv-text'
+import { DATA_CELL, describeLabelRow, judgeFirstRow } from '#contract/logic/text/table-header'
 import {
   checkRowWidth,
   describeTitleRows,
@@ -31,29 +32,22 @@ export async function loadCsv(
   signal: AbortSignal,
 ): Promise<LoadedTable> {
   const table = readTable(text)
-  const rows = table.rows()
-  const firstRow = rows.next().value
-  if (firstRow === undefined || firstRow.cells.every((cell) => cell === null))
-    throw new AppError('invalid-input', 'The file is empty.')
+  const { sample } = table
+  const [firstRow] = sample
+  if (firstRow === undefined) throw new AppError('invalid-input', 'The file is empty.')
   if (firstRow.cells.length > MAX_COLUMNS)
     throw new AppError('invalid-input', `The file has more than ${MAX_COLUMNS} columns.`)
+  const hasHeader = judgeFirstRow(sample) !== 'data'
+  const readWith = (header: boolean) => `write read_csv(${quoteStringLiteral(fileName)}, header = ${header})`
+  const refuse = (problem: string) =>
+    new AppError('invalid-input', `${problem} Delete the line, or ${readWith(hasHeader)} to read it as data.`)
+  const labelProblem = hasHeader ? describeLabelRow(sample.slice(1)) : null
+  if (labelProblem !== null) throw refuse(labelProblem)
   const copy = new TableCopy(firstRow.cells.length)
-  await fs.writeFile(copyFile, copy.formatRows(rows), { signal })
+  await fs.writeFile(copyFile, copy.formatRows(table.rows(), hasHeader ? firstRow.line : 0), { signal })
   const { lastRow } = copy
-  // As in DuckDB, the first row is data if it has the types of the other rows.
-  const typedCells = firstRow.cells.flatMap((cell, index) => {
-    const column = copy.columns[index]
-    return column?.isTyped && cell !== null ? [column.fits(cell)] : []
-  })
-  // A single row has no other rows to compare with.
-  const isSingleDataRow = lastRow === null && firstRow.cells.some((cell) => /^-?\d[\d.,]*$/.test(cell ?? ''))
-  const looksLikeData = isSingleDataRow || (typedCells.length > 0 && !typedCells.includes(false))
-  const hasYearHeader = looksLikeData && isYearHeader(firstRow, copy)
-  const hasHeader = !looksLikeData || hasYearHeader
-  const override = `write read_csv(${quoteStringLiteral(fileName)}, header = ${!hasHeader})`
-  const firstLine = hasHeader ? '' : copy.formatRow(firstRow)
-  const firstFile = `${copyFile}-first`
-  await fs.writeFile(firstFile, firstLine)
+  if (lastRow !== null && filledWidth(lastRow) > 1 && isTotalRow(lastRow))
+    throw refuse(`Line ${lastRow.line} looks like a total of the rows above it.`)
   const names = uniqueNames(firstRow.cells.map((cell) => (hasHeader ? cell : null)))
   // A spreadsheet can add empty columns at the right.
   const columnNames = names.slice(0, Math.max(filledWidth(firstRow), copy.filledWidth))
@@ -61,23 +55,20 @@ export async function loadCsv(
     name,
     ...copy.columns[index]?.chooseType(quoteIdentifier(name), table.separator),
   }))
-  const source = `read_csv([${[firstFile, copyFile].map(quoteStringLiteral).join(', ')}], auto_detect = false, header = false,
+  const source = `read_csv(${quoteStringLiteral(copyFile)}, auto_detect = false, header = false,
     delim = ',', quote = '"', escape = '"', new_line = '\\n', allow_quoted_nulls = false, hive_partitioning = false,
     max_line_size = ${copy.maxLineBytes}, buffer_size = ${copy.maxLineBytes * 4},
     columns = {${names.map((name) => `${quoteStringLiteral(name)}: 'VARCHAR'`).join(', ')}})`
   const notes = [
     describeLayout(table, firstRow),
-    hasYearHeader
-      ? `Line ${firstRow.line} was read as a header with years. If it is data, ${override}.`
+    hasHeader && names.some((name) => DATA_CELL.test(name))
+      ? `Line ${firstRow.line} was read as a header. If it is data, ${readWith(false)}.`
       : null,
     hasHeader
       ? null
-      : `Line ${firstRow.line} looks like data, not like a header. The columns are named column0, column1 and so on. If it is the header, ${override}.`,
+      : `Line ${firstRow.line} looks like data, not like a header. The columns are named column0, column1 and so on. If it is the header, ${readWith(true)}.`,
     hasHeader && firstRow.cells.slice(1, columnNames.length).includes(null)
       ? `The header in line ${firstRow.line} has empty cells. If it continues in the next line, join the two lines.`
-      : null,
-    lastRow !== null && isTotalRow(lastRow)
-      ? `Line ${lastRow.line} looks like a total, but counts as a row.`
       : null,
     ...copy.describeChanges(),
   ]
@@ -112,19 +103,6 @@ function describeLayout(
     : titleNote
 }
 
-/** True for a row such as `sku,2023,2024`: its numbers are different years, unlike those of the last row. */
-function isYearHeader({ cells }: TableRow, { columns, lastRow }: TableCopy): boolean {
-  const indexes = [...cells.keys()].filter((index) => columns[index]?.isTyped && cells[index] !== null)
-  const areYears = (row: TableRow['cells']) =>
-    indexes.every((index) => /^(19|20)\d\d$/.test(row[index] ?? ''))
-  return (
-    indexes.length > 1 &&
-    new Set(indexes.map((index) => cells[index])).size === indexes.length &&
-    areYears(cells) &&
-    !areYears(lastRow?.cells ?? [])
-  )
-}
-
 /** Formats the rows for the copy, and collects what their values say about the columns. */
 class TableCopy {
   readonly columns: readonly CsvColumn[]
@@ -138,10 +116,11 @@ class TableCopy {
     this.columns = Array.from({ length: columnCount }, () => new CsvColumn())
   }
 
-  *formatRows(rows: Iterable<TableRow>): Generator<string> {
+  *formatRows(rows: Iterable<TableRow>, headerLine: number): Generator<string> {
     let piece = ''
     for (const row of rows) {
-      if (row.cells.some((cell) => cell !== null)) piece += this.formatRow(row)
+      if (row.line <= headerLine) continue
+      if (row.cells.some((cell) => cell !== null)) piece += this.#formatRow(row)
       else if (row.cells.length === this.columns.length) this.#count('Rows without values were skipped', row)
       if (piece.length < WRITE_CHARACTERS) continue
       yield piece
@@ -150,7 +129,7 @@ class TableCopy {
     yield piece
   }
 
-  formatRow(row: TableRow): string {
+  #formatRow(row: TableRow): string {
     checkRowWidth(row, this.columns.length)
     if (row.cells.length < this.columns.length)
       this.#count('Rows with too few cells were filled with NULL', row)

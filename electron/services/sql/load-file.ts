@@ -6,6 +6,7 @@ import { OutputTooLargeError } from '#broker/wire/compression/malformed'
 import { approximate, withSubject } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { quoteStringLiteral } from '#contract/logic/sql/sql-text'
+import type { Encoding } from '#contract/logic/text/text-encoding'
 import { decodeTextFile } from '#contract/logic/text/text-file'
 import { isExactDouble } from './csv-column.ts'
 import type { FileSource } from './engine-contract.ts'
@@ -19,6 +20,10 @@ const MAX_FILE_BYTES = MAX_FILE_MIB * 1024 ** 2
 
 export const CSV_FILE_PATTERN = /\.(csv|tsv)(\.(gz|zst))?$/i
 
+export interface TextFileSource extends FileSource {
+  readonly encoding?: Encoding | undefined
+}
+
 /** Returns the warning for a file that DuckDB reads without explicit types. */
 export function describeGuessedTypes(name: string): string {
   return `DuckDB guessed the column types of ${name} from a sample, so it can round long numbers and swap day and month. To be sure, pass types = {…} or all_varchar = true to read_csv.`
@@ -29,12 +34,14 @@ export function describeGuessedTypes(name: string): string {
  * @throws AppError with code `invalid-input` if the file is not text, or not a table.
  */
 export async function loadFile(
-  { file, name }: FileSource,
+  { file, name, encoding }: TextFileSource,
   copyFile: string,
   signal: AbortSignal,
 ): Promise<LoadedTable> {
   const isCsv = CSV_FILE_PATTERN.test(name)
   const bytes = await readContent(file, signal)
+  if (bytes === null && encoding !== undefined)
+    throw new AppError('invalid-input', `${name} is larger than ${MAX_FILE_MIB} MiB, so it must be UTF-8.`)
   if (bytes === null)
     return {
       select: `FROM ${buildReaderCall(file, name, name.includes('=') ? '' : NO_PARTITIONS) ?? quoteStringLiteral(file)}`,
@@ -45,7 +52,7 @@ export async function loadFile(
         ...(isCsv ? [describeGuessedTypes(name)] : []),
       ].map((message) => approximate('assumed', message)),
     }
-  const { text, note } = decodeTextFile(name, bytes)
+  const { text, note } = isCsv ? decodeCsv(name, bytes, encoding) : decodeTextFile(name, bytes)
   const loading = isCsv
     ? loadCsv({ text, fileName: name }, copyFile, signal)
     : loadJson(text, copyFile, signal)
@@ -58,6 +65,19 @@ export async function loadFile(
       ...(note === null ? [] : [approximate('assumed', note)]),
       ...table.caveats.map((caveat) => withSubject(name, caveat)),
     ],
+  }
+}
+
+function decodeCsv(name: string, bytes: Buffer, encoding: Encoding | undefined) {
+  try {
+    return decodeTextFile(name, bytes, encoding)
+  } catch (error) {
+    if (!(error instanceof AppError) || [undefined, 'utf-8'].includes(error.detail['encoding']?.toString()))
+      throw error
+    const call = `read_csv(${quoteStringLiteral(name)}, encoding = '${error.detail['encoding']}')`
+    throw error.withMessage(
+      `${error.message} You can also name the encoding: ${call} reads it as ${error.detail['example']}`,
+    )
   }
 }
 

@@ -1,4 +1,5 @@
 /** Parses a statement with DuckDB, and finds the tables and files that it reads. */
+
 import { AppError } from '#contract/errors'
 import {
   findSqlParameters,
@@ -7,6 +8,7 @@ import {
   splitSqlStatements,
   tokenizeSql,
 } from '#contract/logic/sql/sql-text'
+import { ENCODINGS, type Encoding } from '#contract/logic/text/text-encoding'
 import type { SqlStatement } from '#contract/sql'
 import type { DuckDbSession } from './duckdb-session.ts'
 import { byteToCharOffset, type EditedText, editText } from './edited-text.ts'
@@ -61,8 +63,10 @@ export interface ScanRequirements {
 export interface FileArgument extends SqlSpan {
   /** The position at which the call can get more options, or null if it is no reader of tables. */
   readonly optionsStart: number | null
-  /** The whole call if it is `read_csv` without options, otherwise null. */
+  /** The whole call if it is `read_csv` without options other than `encoding`, otherwise null. */
   readonly plainCsvCall: Omit<SqlSpan, 'text'> | null
+  /** The option of that call, if it names an encoding that DuckDB lacks. */
+  readonly encoding: Encoding | undefined
   /** True if the call is `read_csv`, and its options leave the column types to DuckDB. */
   readonly guessesCsvTypes: boolean
 }
@@ -186,13 +190,22 @@ export async function parseStatement(statement: EditedText, context: ParseContex
       if (node.literal?.kind !== 'STRING') return []
       const span = spanOf(node, 1)
       const index = tokens.findIndex(({ end }) => end === span.end)
-      const [nameToken, , , closingToken] = tokens.slice(index - 2)
+      const [nameToken, , , ...rest] = tokens.slice(index - 2)
+      const option = /^,encoding:?='(?!utf-8)([\w-]+)'\)/.exec(
+        rest
+          .slice(0, 6)
+          .map((token) => token.text.toLowerCase())
+          .join(''),
+      )
+      const encoding = ENCODINGS.find((name) => name === option?.[1])
+      const closingToken = encoding === undefined ? rest[0] : rest.find((token) => token.text === ')')
       const isPlain = isCsv && nameToken?.text.toLowerCase() === functionName && closingToken?.text === ')'
       return {
         ...span,
         text: node.literal.text ?? '',
         optionsStart,
         plainCsvCall: isPlain ? { start: nameToken.start, end: closingToken.end } : null,
+        encoding,
         guessesCsvTypes: isCsv && !options.some(setsTypes),
       }
     })

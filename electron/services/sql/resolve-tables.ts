@@ -10,7 +10,7 @@ import type { EditedText } from './edited-text.ts'
 import type { FileSource, RunCall } from './engine-contract.ts'
 import { avoidOuterPartitions } from './folder-partitions.ts'
 import { KAFKA_TABLES, type KafkaTable, type TableContext } from './kafka-tables.ts'
-import { CSV_FILE_PATTERN, describeGuessedTypes } from './load-file.ts'
+import { CSV_FILE_PATTERN, describeGuessedTypes, type TextFileSource } from './load-file.ts'
 import type { ParsedStatement, ScanRequirements, TableReference } from './parse-statement.ts'
 import { buildReaderCall } from './reader-options.ts'
 import { errorAt, suggestName } from './sql-errors.ts'
@@ -55,13 +55,15 @@ export async function resolveTables(
   const toPathLiteral = (file: string) => quoteStringLiteral(toPath(file))
   const edits = [...parsed.insertions]
   const caveats: Caveat[] = []
-  const files = new Map<string, FileSource>()
+  const files = new Map<string, TextFileSource>()
   /** Returns the name of the view for a file that Loupe reads, or null if DuckDB reads the file. */
-  const addFileView = async (name: string) => {
+  const addFileView = async (name: string, encoding?: TextFileSource['encoding']) => {
     const file = await findTextFile(name, context.filesFolder)
     if (file === null) return null
-    const view = [...files].find(([, source]) => source.file === file)?.[0] ?? `loupe_file_${files.size}`
-    files.set(view, { file, name })
+    const view =
+      [...files].find(([, source]) => source.file === file && source.encoding === encoding)?.[0] ??
+      `loupe_file_${files.size}`
+    files.set(view, { file, name, encoding })
     return view
   }
   const parquetFiles: string[][] = []
@@ -74,8 +76,17 @@ export async function resolveTables(
     return partitions.options
   }
   const namesByOptionsStart = new Map<number, string[]>()
-  for (const { start, end, text: name, optionsStart, plainCsvCall, guessesCsvTypes } of parsed.files) {
-    const view = plainCsvCall !== null && CSV_FILE_PATTERN.test(name) ? await addFileView(name) : null
+  for (const {
+    start,
+    end,
+    text: name,
+    optionsStart,
+    plainCsvCall,
+    encoding,
+    guessesCsvTypes,
+  } of parsed.files) {
+    const view =
+      plainCsvCall !== null && CSV_FILE_PATTERN.test(name) ? await addFileView(name, encoding) : null
     edits.push(
       view === null
         ? { start, end, text: toPathLiteral(name) }

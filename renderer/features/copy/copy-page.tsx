@@ -3,6 +3,7 @@ import { keepPreviousData, skipToken, useMutation, useQuery } from '@tanstack/re
 import { Play } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
 import type { Copy, CopyPlan, CopySpec } from '#contract/copy'
+import { listChoices } from '#contract/errors'
 import { formatFigure } from '#contract/figure'
 import { plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -16,11 +17,13 @@ import { useCopies } from '../../domain/copy/use-copies.ts'
 import { useFileUpload } from '../../domain/copy/use-file-upload.ts'
 import { useMaskingKey } from '../../domain/records/use-masking.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { FailureNotice } from '../../domain/requests/failure-notice.tsx'
 import { nowMs } from '../../lib/now.ts'
 import { useCurrentPage } from '../../navigation/navigation.tsx'
 import { usePageState } from '../../navigation/page-state.ts'
 import { Button } from '../../ui/button.tsx'
 import { EmptyState, ErrorState } from '../../ui/empty-state.tsx'
+import { applyChoice } from './apply-choice.ts'
 import { CopyLayout } from './copy-layout.tsx'
 import { toSpec } from './draft-spec.ts'
 import { PlanPane } from './plan-pane.tsx'
@@ -107,6 +110,13 @@ function DraftCopy({ id, draft, copies, onChange }: DraftCopyProps) {
       <FileDrop label="Drop the file to use it as the source" onDrop={upload.open} />
       {upload.status !== null || typeof previewSpec === 'string' ? (
         <EmptyState title="No preview yet">{upload.status ?? (typeof spec === 'string' && spec)}</EmptyState>
+      ) : listChoices(planQuery.error).length > 0 ? (
+        <div className="copy-refusal">
+          <FailureNotice
+            error={planQuery.error}
+            onChoose={(choice) => onChange({ file: applyChoice(draft.file, choice) })}
+          />
+        </div>
       ) : planQuery.isError ? (
         <ErrorState
           title="The copy cannot be previewed"

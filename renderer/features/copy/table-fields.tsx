@@ -1,6 +1,7 @@
 /** The controls that change how the rows and columns of a file are read. */
 import { useState } from 'react'
 import { ColumnType, type FileLayout, type FileSource } from '#contract/copy'
+import { ENCODING_LABELS, ENCODINGS } from '#contract/logic/text/text-encoding'
 import { Button } from '../../ui/button.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'
@@ -36,6 +37,23 @@ export function TableFields({ file, layout, onChange }: FieldsProps) {
   const chosenRow = file.hasHeader ? 'names' : 'data'
   return (
     <>
+      {(file.encoding ?? layout?.encoding) !== undefined && (
+        <SelectField
+          label="Encoding"
+          value={file.encoding ?? 'auto'}
+          options={[
+            {
+              value: 'auto',
+              label:
+                !file.encoding && layout?.encoding
+                  ? `${ENCODING_LABELS[layout.encoding]} (detected)`
+                  : 'Detect',
+            },
+            ...ENCODINGS.map((value) => ({ value, label: ENCODING_LABELS[value] })),
+          ]}
+          onChange={(choice) => change({ encoding: choice === 'auto' ? undefined : choice })}
+        />
+      )}
       {sheet !== undefined && (
         <SelectField
           label="Sheet"
@@ -73,6 +91,29 @@ export function TableFields({ file, layout, onChange }: FieldsProps) {
             { value: 'data', label: 'Data' },
           ]}
           onChange={(choice) => change({ hasHeader: choice === 'auto' ? undefined : choice === 'names' })}
+        />
+      )}
+      {file.secondRow !== undefined && (
+        <SelectField
+          label="Second row"
+          value={file.secondRow}
+          options={[
+            { value: 'units', label: 'Units, which are skipped' },
+            { value: 'names', label: 'Names' },
+            { value: 'data', label: 'Data' },
+          ]}
+          onChange={(secondRow) => change({ secondRow })}
+        />
+      )}
+      {file.decimalMark !== undefined && (
+        <SelectField
+          label="Decimal mark"
+          value={file.decimalMark}
+          options={[
+            { value: '.', label: 'Point: 1,250.50' },
+            { value: ',', label: 'Comma: 1.250,50' },
+          ]}
+          onChange={(decimalMark) => onChange({ file: { ...file, decimalMark } })}
         />
       )}
     </>

@@ -1,9 +1,8 @@
 /** Splits CSV of any size into rows. The layout and the types of the columns come from the beginning of the file. */
-import type { FileSource } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import { filledWidth, readTable, SEPARATORS, splitRows, type TableRow } from '#contract/logic/text/text-table'
 import type { FileRow } from './file-rows.ts'
-import { TableColumns } from './table-columns.ts'
+import { type TableChoices, TableColumns } from './table-columns.ts'
 import { checkRowLength, type TextReader } from './text-reader.ts'
 
 export class CsvReader {
@@ -12,7 +11,7 @@ export class CsvReader {
   readonly #reader: TextReader
   readonly #columns: TableColumns
 
-  constructor(reader: TextReader, choices: Pick<FileSource, 'hasHeader' | 'separator' | 'types'>) {
+  constructor(reader: TextReader, choices: TableChoices) {
     if (choices.separator !== undefined && !/^[^"\r\n]$/.test(choices.separator))
       throw new AppError('invalid-input', 'The column separator must be one character, or \\t for a tab.')
     const { separator, rows, titleRows } = sampleTable(reader.head, choices.separator)

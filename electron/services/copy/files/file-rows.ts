@@ -31,7 +31,10 @@ export type GoodRow = Exclude<FileRow, { readonly problem: string }>
 export type Cells = GoodRow['cells']
 
 export interface FileRows {
-  readonly layout?: Pick<FileLayout, 'isGzip' | 'headerLine' | 'separator' | 'sheet' | 'sheetNames'>
+  readonly layout?: Pick<
+    FileLayout,
+    'isGzip' | 'encoding' | 'headerLine' | 'separator' | 'sheet' | 'sheetNames'
+  >
   /** Reads the file from its start. Empty rows are left out. */
   chunks(): AsyncIterable<readonly FileRow[]>
   /** The part of the file that `chunks` has yielded, from 0 to 1. */
@@ -40,7 +43,8 @@ export interface FileRows {
   readonly notes: readonly string[]
 }
 
-export const INVALID_TEXT_PROBLEM = 'The line has bytes that are not valid text. Save the file as UTF-8.'
+export const INVALID_TEXT_PROBLEM =
+  'The line has bytes that are not valid text. Choose the encoding, or save the file as UTF-8.'
 
 export function toJsonObject(cells: Iterable<readonly [string, Cell]>): string {
   const entries = [...cells].map(([name, cell]) => `${JSON.stringify(name)}:${toCellJson(cell)}`)

@@ -49,10 +49,11 @@ describe('the schema of the target', () => {
     ['19786', { type: 'int', logicalType: 'date' }, '2024-03-04'],
     ['007', 'int', 7],
     ['7.0', 'long', 7],
+    ['1.250,50', 'double', 1250.5],
+    ['1.250,50', 'string', '1.250,50'],
     ['0', 'boolean', false],
     ['[1]', { type: 'array', items: 'int' }, [1]],
     ['', 'int', expect.stringContaining('near ⟦null⟧')],
-    ['1.000', 'double', expect.stringContaining('near')],
   ])('reads the cell %j for %j', async (cell, type, expected) => {
     expect(await fit(`id;a\n5;${cell}\n`, type)).toEqual(expected)
   })

@@ -2,8 +2,9 @@
 import path from 'node:path'
 import { isJson } from '#broker/serde/text-decoder'
 import type { FileSource, ImportFormat } from '#contract/copy'
-import { AppError } from '#contract/errors'
+import { AppError, listChoices } from '#contract/errors'
 import { FORMAT_LABELS } from '#contract/logic/copies/file-layout'
+import { judgeFirstRow } from '#contract/logic/text/table-header'
 import { openAvroRows } from './avro-rows.ts'
 import { isConsoleOutput, openConsoleRows } from './console-rows.ts'
 import { CsvReader, sampleTable } from './csv-rows.ts'
@@ -11,7 +12,7 @@ import type { FileRows } from './file-rows.ts'
 import type { InputFile } from './input-file.ts'
 import { readJsonDocuments, readLines } from './json-rows.ts'
 import { readParquet } from './parquet.ts'
-import { judgeFirstRow } from './table-columns.ts'
+import type { TableChoices } from './table-columns.ts'
 import { TextReader } from './text-reader.ts'
 
 /** The first bytes of the binary formats, as hex digits. */
@@ -41,6 +42,7 @@ export async function openRows(
   const reject = (what: string) => new AppError('invalid-input', `${input.name} is ${what}.`)
   const start = input.head.toString('hex', 0, 512)
   for (const [pattern, what] of REFUSALS) if (pattern.test(start)) throw reject(what)
+  const isStartedEarlier = layoutVersion !== undefined && layoutVersion < 5
   const signed = SIGNATURES.get(start.slice(0, 8))
   const known = source.format ?? signed
   if (known === 'parquet' || known === 'avro' || known === 'xlsx') {
@@ -49,11 +51,12 @@ export async function openRows(
     if (known !== 'xlsx')
       return { format: known, rows: known === 'avro' ? openAvroRows(input) : readParquet(input.path) }
     const { openXlsxRows } = await import('./xlsx/xlsx-rows.ts')
-    return { format: known, rows: await openXlsxRows(input, source, signal) }
+    return { format: known, rows: await openXlsxRows(input, { ...source, isStartedEarlier }, signal) }
   }
-  const reader = new TextReader(input)
+  const reader = openReader(input, source, isStartedEarlier)
   const choices = {
     ...source,
+    isStartedEarlier,
     separator: source.separator?.replaceAll('\\t', '\t'),
     hasHeader: layoutVersion === 1 || source.hasHeader,
   }
@@ -68,7 +71,7 @@ export async function openRows(
       : detectColumnFormat(plainFormat, { input, head: reader.head, choices })
   const text = openText(reader, format, { ...choices, layoutVersion })
   const rows: FileRows = {
-    layout: { ...text.layout, isGzip: input.isGzip },
+    layout: { ...text.layout, isGzip: input.isGzip, encoding: reader.encoding },
     chunks: () => text.chunks(),
     fraction: () => reader.readBytes / (input.sizeBytes || 1),
     get notes() {
@@ -78,10 +81,19 @@ export async function openRows(
   return { format, rows }
 }
 
+function openReader(input: InputFile, { encoding }: FileSource, isStartedEarlier: boolean): TextReader {
+  try {
+    return new TextReader(input, encoding)
+  } catch (error) {
+    if (!isStartedEarlier || listChoices(error).length === 0) throw error
+    return new TextReader(input, /[\u0080-\ufffc]/.test(input.head.toString()) ? 'utf-8' : 'windows-1252')
+  }
+}
+
 function openText(
   reader: TextReader,
   format: ImportFormat,
-  { layoutVersion, ...choices }: FileSource & { readonly layoutVersion: number | undefined },
+  { layoutVersion, ...choices }: TableChoices & { readonly layoutVersion: number | undefined },
 ): Omit<FileRows, 'fraction'> {
   if (format === 'csv') return new CsvReader(reader, choices)
   if (format === 'console') return openConsoleRows(reader, choices.separator)

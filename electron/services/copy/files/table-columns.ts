@@ -1,8 +1,8 @@
 /** Finds the header and the types of a table in its first rows, for CSV and for workbooks. */
 import type { FileSource } from '#contract/copy'
-import { AppError } from '#contract/errors'
-import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
+import { AppError, refusal } from '#contract/errors'
 import { restoreCsvText } from '#contract/logic/text/csv-text'
+import { DATA_CELL, describeLabelRow, judgeFirstRow } from '#contract/logic/text/table-header'
 import {
   describeTitleRows,
   filledWidth,
@@ -10,20 +10,22 @@ import {
   normalizeColumnName,
   type TableRow,
 } from '#contract/logic/text/text-table'
+import { type CellType, chooseCellType, isTypedText } from './cell-type.ts'
 import { ColumnSums } from './column-sums.ts'
 import { type Cell, type FileRow, INVALID_TEXT_PROBLEM } from './file-rows.ts'
+import { detectColumns } from './row-record.ts'
 
 /** The mark in these numbers can be decimal or separate thousands. */
 const AMBIGUOUS_NUMBER = /^-?[1-9]\d{0,2}([.,])\d{3}$/
 /** A spreadsheet saves a long id in this form. */
 const ROUNDED_NUMBER = /^\d([.,]\d+)?E\+1[1-9]$/
-const DECIMAL_COMMA = /^-?(0|[1-9]\d*)(,\d+)?$/
-/** Numbers, times, booleans, JSON, UUIDs and mail addresses are rarely the names of columns. */
-const DATA_CELL =
-  /^([-+]?\d[\d.,:/ TZe+-]*$|(true|false)$|\{\s*["}]|\[\s*[\d"{\]]|[\da-f]{8}-[\da-f]{4}-|[\w.+-]+@\w)/i
 const TOTAL_NOTE =
   'A row begins with a word like Total, but is not the sum of the rows above it. It is read as data.'
-const PERIOD = /^(19|20)\d\d(-\d\d){0,2}$/
+const SECOND_ROW_CHOICES = [
+  { label: 'Skip it as units', option: 'secondRow', value: 'units' },
+  { label: 'Take the names from it', option: 'secondRow', value: 'names' },
+  { label: 'Import it as data', option: 'secondRow', value: 'data' },
+]
 
 export interface SheetRow extends TableRow {
   /** Only in a workbook: the indexes of the cells that are text, even if they look like numbers. */
@@ -31,14 +33,12 @@ export interface SheetRow extends TableRow {
   readonly problem?: string | undefined
 }
 
-/** Returns the JSON for a cell, or null if the cell is text. */
-type CellType = (text: string) => string | null
+export interface TableChoices extends Omit<FileSource, 'type' | 'path'> {
+  /** True for a copy from before layout version 5, which continues as it has begun. */
+  readonly isStartedEarlier?: boolean
+}
 
-const toNumber: CellType = (text) => (JSON_NUMBER_PATTERN.test(text) ? text : null)
-const toBoolean: CellType = (text) => (/^(true|false)$/i.test(text) ? text.toLowerCase() : null)
-const fromDecimalComma: CellType = (text) => (DECIMAL_COMMA.test(text) ? text.replace(',', '.') : null)
-
-interface TableOptions extends Pick<FileSource, 'hasHeader' | 'types'> {
+interface TableOptions extends Omit<TableChoices, 'separator'> {
   readonly titleRows: readonly TableRow[]
   /** Null for a workbook. */
   readonly separator: string | null
@@ -56,16 +56,16 @@ export class TableColumns {
   readonly #isAmbiguous: (text: string) => boolean
   readonly #sums = new ColumnSums()
 
-  /** `sample` has no empty rows. @throws AppError with code `invalid-input`. */
-  constructor(
-    sample: readonly SheetRow[],
-    { hasHeader, titleRows, separator, types: chosenTypes }: TableOptions,
-  ) {
-    const header = (hasHeader ?? judgeFirstRow(sample) !== 'data') ? sample[0] : undefined
+  /** `sample` has no empty rows. @throws AppError with code `invalid-input` or `refused`. */
+  constructor(sample: readonly SheetRow[], options: TableOptions) {
+    const { hasHeader, secondRow, titleRows, separator, types: chosenTypes, isStartedEarlier } = options
+    const hasNames = hasHeader ?? (secondRow !== undefined || judgeFirstRow(sample) !== 'data')
+    const topRows = sample.slice(0, hasNames ? ((secondRow ?? 'data') === 'data' ? 1 : 2) : 0)
+    const header = topRows[secondRow === 'names' ? 1 : 0]
     // Without a header, a row with one cell is no title.
     const skippedRows = hasHeader === false ? [] : titleRows
     const rows: readonly SheetRow[] =
-      hasHeader === false ? [...titleRows, ...sample] : sample.slice(header ? 1 : 0)
+      hasHeader === false ? [...titleRows, ...sample] : sample.slice(topRows.length)
     const width = header
       ? filledWidth(header)
       : Math.min(
@@ -76,6 +76,10 @@ export class TableColumns {
       { length: width },
       (_, index) => header?.cells[index]?.trim() || `column${index + 1}`,
     )
+    // The cells of an export are payloads, which keep their text.
+    const mayRefuse = !isStartedEarlier && detectColumns(names).value === null
+    const labelProblem = mayRefuse && header && secondRow === undefined ? describeLabelRow(rows) : null
+    if (labelProblem !== null) throw refusal(labelProblem, SECOND_ROW_CHOICES)
     const repeatedName = names.find((name, index) => names.indexOf(name) < index)
     if (repeatedName !== undefined)
       throw new AppError(
@@ -92,33 +96,29 @@ export class TableColumns {
         !(this.#detectsSums && isTotalRow(row)) &&
         row.cells.join() !== header?.cells.join(),
     )
-    const hasDecimalCommas = separator !== null && separator !== ','
-    const allTypes = [toNumber, toBoolean, ...(hasDecimalCommas ? [fromDecimalComma] : [])]
-    const isAmbiguous = (text: string) => {
+    this.#isAmbiguous = (text) => {
       const mark = AMBIGUOUS_NUMBER.exec(text)?.[1]
-      return mark === ',' ? hasDecimalCommas : mark === '.' && separator === ';'
+      return mark === ',' ? separator !== null : mark === '.' && separator === ';'
     }
-    this.#isAmbiguous = isAmbiguous
-    const certainTypes = allTypes.map(
-      (type): CellType =>
-        (text) =>
-          isAmbiguous(text) ? null : type(text),
-    )
     this.#settledNames = new Set(chosenTypes?.map(({ name }) => name))
     this.#columns = names.map((name, index) => {
       const filledRows = dataRows.filter(({ cells }) => cells[index])
       if (filledRows.length === 0) return { name, type: undefined }
       const texts = filledRows.map(({ cells }) => cells[index] ?? '')
-      const isMarkKnown =
-        findChosenType(name) === 'number' || texts.some((text) => /[.,]/.test(text) && !isAmbiguous(text))
-      const types = isMarkKnown ? allTypes : certainTypes
-      const fits = (candidate: CellType) => filledRows.every((row) => toJson(row, index, candidate) !== null)
-      const type = types.find(fits)
-      if (type === undefined && allTypes.some(fits))
-        this.#noteOnce(
-          name,
-          `is read as text, because the mark in ${texts.find(isAmbiguous)} can be decimal or separate thousands. With the type number, it is decimal.`,
-        )
+      const chosenType = findChosenType(name)
+      const isText = (row: SheetRow) => row.textIndexes?.has(index) === true
+      const type =
+        filledRows.some(isText) || (isStartedEarlier && texts.some(isNewNumber))
+          ? undefined
+          : chooseCellType(texts, {
+              name,
+              separator,
+              decimalMark: options.decimalMark,
+              isNumber: chosenType === 'number',
+              mayRefuse:
+                mayRefuse &&
+                (chosenType === 'number' || (chosenType === undefined && !options.columns?.value)),
+            })
       const roundedText = separator === null ? undefined : texts.find((text) => ROUNDED_NUMBER.test(text))
       if (roundedText !== undefined)
         this.notes.push(
@@ -126,13 +126,13 @@ export class TableColumns {
         )
       const textRows = type
         ? []
-        : filledRows.filter((row) => types.every((candidate) => toJson(row, index, candidate) === null))
+        : filledRows.filter((row) => isText(row) || !isTypedText(row.cells[index] ?? ''))
       if (textRows.length > 0 && 2 * textRows.length <= filledRows.length)
         this.#noteOnce(name, `is read as text, because line ${textRows[0]?.line} has no plain number in it.`)
       return { name, type }
     })
     this.headerLine = header?.line ?? null
-    this.#firstLine = header ? header.line + 1 : (rows[0]?.line ?? 1)
+    this.#firstLine = header ? (topRows.at(-1) ?? header).line + 1 : (rows[0]?.line ?? 1)
     const titleNote = describeTitleRows(skippedRows)
     if (titleNote !== null) this.notes.push(titleNote)
     if (hasHeader === undefined && names.some((name) => DATA_CELL.test(name)))
@@ -195,21 +195,9 @@ export class TableColumns {
   }
 }
 
-/** Compares the first row with those below it. */
-export function judgeFirstRow([first, ...rows]: readonly TableRow[]): 'names' | 'data' | 'unknown' {
-  const verdicts = (first?.cells ?? []).map((cell, index) => {
-    const below = rows.flatMap(({ cells }) => cells[index] || [])
-    if (!cell) return 'unknown'
-    if (/^(id|name|key|value|type|email|status|timestamp|\w+_id)$/i.test(cell) && !below.includes(cell))
-      return 'names'
-    if (!below.every((text) => DATA_CELL.test(text))) return 'unknown'
-    if (!DATA_CELL.test(cell)) return below.length > 0 ? 'names' : 'unknown'
-    // As in `sku,2023,2024`.
-    return PERIOD.test(cell) && !below.some((text) => PERIOD.test(text)) ? 'unknown' : 'data'
-  })
-  const count = (wanted: string) => verdicts.filter((verdict) => verdict === wanted).length
-  if (count('data') > count('names')) return 'data'
-  return count('names') > 0 ? 'names' : 'unknown'
+/** True for the numbers that were text before layout version 5. */
+function isNewNumber(text: string): boolean {
+  return /^−|\d[\s'’]\d|[.,]\d+[.,]/.test(text)
 }
 
 function toJson({ cells, textIndexes }: SheetRow, index: number, type: CellType): string | null {

@@ -1,7 +1,7 @@
-/** Reads a text file of any size in pieces, in the encodings that `decodeTextFile` accepts. */
-import { isUtf8 } from 'node:buffer'
+/** Reads a text file of any size in pieces, in the chosen or the detected encoding. */
 import { AppError } from '#contract/errors'
-import { detectEncoding } from '#contract/logic/text/text-file'
+import { detectEncoding } from '#contract/logic/text/detect-encoding'
+import type { Encoding } from '#contract/logic/text/text-encoding'
 import { decodeWithEscapes } from './escaped-bytes.ts'
 import type { InputFile } from './input-file.ts'
 
@@ -11,7 +11,7 @@ const KCAT_LINE =
 /** Maximum length of a row. A longer row ends the import, because the reader cannot tell where the next one begins. */
 const MAX_ROW_CHARACTERS = 64 * 1024 * 1024
 
-/** Stands for an incomplete character. No valid text contains half a surrogate pair, so `isWellFormed` finds it. */
+/** Stands for invalid bytes. No valid text contains half a surrogate pair, so `isWellFormed` finds it. */
 const INVALID_MARK = '\udfff'
 
 export class TextReader {
@@ -21,41 +21,32 @@ export class TextReader {
   readBytes = 0
   /** True for the output of `kcat -J`, whose strings contain any bytes. */
   readonly hasRawBytes: boolean
+  readonly encoding: Encoding
   readonly #file: InputFile
-  readonly #encoding: string
 
-  /** @throws AppError with code `invalid-input` if the file is not text. */
-  constructor(file: InputFile) {
-    const headBytes = file.head
-    this.hasRawBytes = KCAT_LINE.test(headBytes.toString('latin1'))
-    // A few damaged lines in UTF-8 are skipped like other broken lines, instead of rejecting the file.
-    const lines = headBytes
-      .toString('latin1')
-      .split('\n')
-      .map((line) => Buffer.from(line, 'latin1'))
-    const validLines = lines.filter((line) => isUtf8(line))
-    const isDamagedUtf8 =
-      !headBytes.includes(0) && validLines.some((line) => line.some((byte) => byte >= 0x80))
-    const { text, note, encoding } =
-      isDamagedUtf8 || this.hasRawBytes
-        ? { text: headBytes.toString().replace(/^\ufeff/, ''), note: null, encoding: 'utf-8' }
-        : detectEncoding(file.name, headBytes)
-    this.head = text
+  /** @throws The errors of `detectEncoding`. */
+  constructor(file: InputFile, chosenEncoding?: Encoding) {
+    this.hasRawBytes = KCAT_LINE.test(file.head.toString('latin1'))
+    const knownEncoding = chosenEncoding ?? (this.hasRawBytes ? 'utf-8' : undefined)
+    const { encoding, text, note } = detectEncoding(file.name, file.head, { isWhole: false, knownEncoding })
+    this.encoding = encoding
+    this.head = text ?? new TextDecoder(encoding).decode(file.head, { stream: true })
     this.note = note
     this.#file = file
-    this.#encoding = encoding
   }
 
   /** Yields the text without its byte order mark. A piece can end anywhere. */
   async *pieces(): AsyncGenerator<string> {
-    const decoder = new TextDecoder(this.#encoding)
+    const decoder = new TextDecoder(this.encoding)
     let rest: Buffer = Buffer.alloc(0)
     this.readBytes = 0
     for await (const piece of this.#file.pieces()) {
       const isFirst = this.readBytes === 0
       this.readBytes += piece.length
-      if (this.#encoding !== 'utf-8') {
-        yield decoder.decode(piece, { stream: true })
+      if (this.encoding !== 'utf-8') {
+        const text = decoder.decode(piece, { stream: true })
+        // Only Unicode can contain the replacement character itself.
+        yield this.encoding.startsWith('utf') ? text : text.replaceAll('\ufffd', INVALID_MARK)
         continue
       }
       const bytes = Buffer.concat([rest, piece])
@@ -69,7 +60,7 @@ export class TextReader {
       const text = decodeWithEscapes(bytes.subarray(0, end))
       yield isFirst ? text.replace(/^\ufeff/, '') : text
     }
-    yield this.#encoding === 'utf-8'
+    yield this.encoding === 'utf-8'
       ? decodeWithEscapes(rest)
       : decoder.decode().replace('\ufffd', INVALID_MARK)
   }

@@ -88,7 +88,7 @@ function readAcls(text: string): Omit<ParsedAcls, 'problem'> {
     )
   const fromObjects = (objects: readonly unknown[]) =>
     collectAcls(objects.map((object, index) => toAcl(Object.entries(object ?? {}), `ACL ${index + 1}`)))
-  if (/^\s*[[{]/.test(text)) return fromObjects([parseJsonFile(text)].flat())
+  if (/^\s*([[{]|\/[/*])/.test(text)) return fromObjects([parseJsonFile(text)].flat())
   if (/^[ \t]*[^\s,#]*kafka-acls(\.\w+)?\s/m.test(text)) return fromObjects(parseAclCommands(text))
   return readAclTable(text)
 }

@@ -1,9 +1,8 @@
 /** Reads one sheet of an .xlsx workbook as a table. */
-import type { FileSource } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import type { FileRows } from '../file-rows.ts'
 import { type InputFile, toDamageError } from '../input-file.ts'
-import { type SheetRow, TableColumns } from '../table-columns.ts'
+import { type SheetRow, type TableChoices, TableColumns } from '../table-columns.ts'
 import { SheetParser } from './sheet-parser.ts'
 import { readWorkbook } from './workbook.ts'
 import { openWorkbookArchive } from './workbook-archive.ts'
@@ -15,7 +14,7 @@ const MAX_TITLE_ROWS = 20
 /** @throws AppError with code `invalid-input`. */
 export async function openXlsxRows(
   input: InputFile,
-  source: FileSource,
+  source: TableChoices,
   signal: AbortSignal,
 ): Promise<FileRows> {
   const fail = (cause: unknown): never => {

@@ -1,0 +1,145 @@
+/** Writes known values as spreadsheets save them, and checks that an import gives these values or offers the right choice. */
+import fc from 'fast-check'
+import iconv from 'iconv-lite'
+import Papa from 'papaparse'
+import { describe, expect, it } from 'vitest'
+import { listSeeds } from '#broker/testing/case-counts'
+import { createTemporaryFolder } from '#broker/testing/temporary-folder'
+import { listChoices } from '#contract/errors'
+import { createRowReader } from '../../../testing/row-reader.ts'
+
+const read = createRowReader(createTemporaryFolder())
+const choicesOf = (...args: Parameters<typeof read>) =>
+  read(...args).then(
+    (): string[] => [],
+    (error: unknown) => listChoices(error).map(({ option, value }) => `${option} ${value}`),
+  )
+
+const NAMES = [
+  ['utf-8', 'Zoë Иванов 東京'],
+  ['utf-16le', 'Müller Иванов 東京'],
+  ['windows-1252', 'Müller Köln Groß 5€'],
+  ['windows-1252', 'Lefèvre Orléans Muñoz São'],
+  ['windows-1250', 'Łódź Dvořák Wiśniewski Győr'],
+  ['windows-1251', 'Иванов Москва Ольга Київ'],
+  ['windows-1253', 'Αθήνα Μαρία Νίκος'],
+  ['windows-1254', 'İstanbul Yılmaz Şahin'],
+  ['windows-1255', 'ירושלים כהן חיפה'],
+  ['shift_jis', '東京 さくら 高橋'],
+  ['gbk', '北京 王伟 深圳'],
+  ['euc-kr', '서울 김민준 부산'],
+] as const
+
+const tables = fc.constantFrom(...NAMES).chain(([encoding, names]) =>
+  fc.record({
+    encoding: fc.constant(encoding),
+    rows: fc.array(
+      fc.tuple(fc.constantFrom(...names.split(' ')), fc.bigInt({ min: -(10n ** 19n), max: 10n ** 19n })),
+      {
+        minLength: 2,
+      },
+    ),
+    locale: fc.constantFrom('en-US', 'de-DE', 'de-CH', 'sv-SE'),
+    delimiter: fc.constantFrom(',', ';', '\t'),
+    hasUnits: fc.boolean(),
+  }),
+)
+
+it.each(listSeeds(2))('gives the saved values, at once or after its choices, with seed %i', async (seed) => {
+  const property = fc.asyncProperty(tables, async ({ encoding, rows, locale, delimiter, hasUnits }) => {
+    const format = new Intl.NumberFormat(locale)
+    const decimalMark = format.format(0.5).charAt(1)
+    // Only Unicode has the minus sign of Swedish.
+    const write = (amount: bigint) =>
+      `${format.format(amount)}${decimalMark}50`.replace('−', encoding.startsWith('utf') ? '−' : '-')
+    const cells = [
+      ['name', 'amount'],
+      ...(hasUnits ? [['', 'EUR']] : []),
+      ...rows.map(([name, amount]) => [name, write(amount).replaceAll(/\s/g, ' ').replaceAll('’', "'")]),
+    ]
+    const content = iconv.encode(Papa.unparse(cells, { delimiter }), encoding, {
+      addBOM: encoding === 'utf-16le',
+    })
+    const rightChoices = { encoding, secondRow: 'units', decimalMark }
+    const chosen = {}
+    for (const [option, value] of Object.entries(rightChoices))
+      if ((await choicesOf('a.csv', content, chosen)).includes(`${option} ${value}`))
+        Object.assign(chosen, { [option]: value })
+    expect((await read('a.csv', content, chosen)).values).toEqual(
+      rows.map(([name, amount]) => `{"name":"${name}","amount":${amount}.50}`),
+    )
+  })
+  await fc.assert(property, { seed, numRuns: 40 })
+})
+
+describe('a column of digits', () => {
+  const table = (separator: string, values: string) =>
+    Papa.unparse([['id', 'n'], ...values.split('|').map((value) => ['a', value])], { delimiter: separator })
+
+  it.each([
+    [',', '1,250.50|7', 1250.5],
+    [',', '1,250,000|35,000', 1_250_000],
+    [',', '1.250,50|7', 1250.5],
+    [',', '1.250|7', 1.25],
+    [';', '1,250|0,750', 1.25],
+    [';', '−5|7', -5],
+    [';', '192.168.100.200', '192.168.100.200'],
+    [';', '49 301 234', '49 301 234'],
+    [',', '01,250.50', '01,250.50'],
+  ])('separated by %s reads %s as %j', async (separator, values, first) => {
+    expect(JSON.parse((await read('a.csv', table(separator, values))).values[0] ?? '').n).toBe(first)
+  })
+
+  it.each([
+    ['\t', '1,200|7', ['.', ',']],
+    [';', '1.200', ['.', ',']],
+    [',', '1,5|2,25', [',']],
+    [',', '100,200,300', ['.']],
+  ])('separated by %j is refused with %s', async (separator, values, marks) => {
+    const content = table(separator, values)
+    expect(await choicesOf('a.csv', content)).toEqual([
+      ...marks.map((mark) => `decimalMark ${mark}`),
+      'columnType n=text',
+    ])
+    expect((await read('a.csv', content, { types: [{ name: 'n', type: 'text' }] })).values[0]).toBe(
+      `{"id":"a","n":"${values.split('|')[0]}"}`,
+    )
+  })
+
+  it.each([
+    ['.', '1200'],
+    [',', '1.200'],
+  ] as const)('follows the decimal mark %s', async (decimalMark, json) => {
+    expect((await read('a.csv', table(';', '1,200'), { decimalMark })).values).toEqual([
+      `{"id":"a","n":${json}}`,
+    ])
+  })
+})
+
+it.each([
+  ['units', ['{"Item":"a","Sale":1}', '{"Item":"b","Sale":2}']],
+  ['names', ['{"id":"a","price":1}', '{"id":"b","price":2}']],
+  ['data', ['{"Item":"id","Sale":"price"}', '{"Item":"a","Sale":"1"}', '{"Item":"b","Sale":"2"}']],
+] as const)('reads a second row of words as %s', async (secondRow, values) => {
+  const content = 'Item,Sale\nid,price\na,1\nb,2\n'
+  expect(await choicesOf('a.csv', content)).toContain(`secondRow ${secondRow}`)
+  expect((await read('a.csv', content, { secondRow })).values).toEqual(values)
+})
+
+it.each([
+  ['a missing number', 'id,n\na,n/a\nb,1\nc,2\n'],
+  ['one word beside numbers', 'id,n\n1,many\n2,1\n3,2\n'],
+  ['the payloads of an export', 'key;value\nk;hello\na;1,200\nb;2,200\n'],
+])('asks nothing about %s', async (_, content) => {
+  expect((await read('a.csv', content)).values).toHaveLength(3)
+})
+
+it('continues a copy of layout version 4 with the same rows and types', async () => {
+  const content = Buffer.from('name;kg;n\n;kg;1,250.50\n\xe8;1;2\n\xe8;2;3\n', 'latin1')
+  expect((await read('a.csv', content, { layoutVersion: 4, rowCount: 2 })).values).toEqual([
+    '{"name":"è","kg":"2","n":"3"}',
+  ])
+  expect((await read('a.csv', 'id,n\n,kg\na,1\nb,2\n', { layoutVersion: 4, rowCount: 2 })).values).toEqual([
+    '{"id":"b","n":"2"}',
+  ])
+})
