@@ -2,6 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
+import iconv from 'iconv-lite'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
@@ -187,4 +188,25 @@ test('exports during a live tail, and imports the chosen file', { tag: '@electro
   expect(fs.existsSync(path.join(dataDirectory, 'copies', 'files'))).toBe(
     test.info().project.name !== 'electron',
   )
+})
+
+test('asks for the encoding, the second row and the decimal mark of a file', async ({
+  loupe: { page, dataDirectory },
+}) => {
+  await waitForLocalCluster(page)
+  await withKafkaClient(await readBrokerAddress(page), (client) =>
+    createTopic(client, { name: 'stock', values: [] }),
+  )
+  const file = path.join(dataDirectory, 'prod.eu-west-1.billing.customer-account-created.v1-2024-03.csv')
+  fs.writeFileSync(file, iconv.encode('city;weight\n;кг\nМосква;1,250\nКазань;2,500\n', 'windows-1251'))
+  await goToRoute(page, '#/c/local/topics/stock')
+  await click(page, 'Topic actions')
+  await page.getByRole('menuitem', { name: 'Import a file…' }).click()
+  await page.locator('input[type=file]').setInputFiles(file)
+  for (const name of ['Cyrillic: кг Москва Казань', 'Skip it as units', 'Read it as a whole number']) {
+    await click(page, name)
+  }
+  await expect(page.getByText('Казань').first()).toBeVisible()
+  await startCopying(page)
+  await expect(section(page, 'Progress')).toContainText('2 read: 2 written')
 })

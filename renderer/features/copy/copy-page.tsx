@@ -111,12 +111,10 @@ function DraftCopy({ id, draft, copies, onChange }: DraftCopyProps) {
       {upload.status !== null || typeof previewSpec === 'string' ? (
         <EmptyState title="No preview yet">{upload.status ?? (typeof spec === 'string' && spec)}</EmptyState>
       ) : listChoices(planQuery.error).length > 0 ? (
-        <div className="copy-refusal">
-          <FailureNotice
-            error={planQuery.error}
-            onChoose={(choice) => onChange({ file: applyChoice(draft.file, choice) })}
-          />
-        </div>
+        <FailureNotice
+          error={planQuery.error}
+          onChoose={(choice) => onChange({ file: applyChoice(draft.file, choice) })}
+        />
       ) : planQuery.isError ? (
         <ErrorState
           title="The copy cannot be previewed"

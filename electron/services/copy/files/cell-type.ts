@@ -61,7 +61,7 @@ export function chooseCellType(allTexts: readonly string[], column: ColumnFacts)
   if (!column.mayRefuse) return undefined
   throw refusal(`The column ${name} has values such as “${example}”, which can be read in several ways.`, [
     ...marks.map((value) => ({
-      label: `Read it as ${NUMBER_TYPES[value](example)}`,
+      label: example.includes(value) ? 'Read it as a fraction' : 'Read it as a whole number',
       option: 'decimalMark',
       value,
     })),

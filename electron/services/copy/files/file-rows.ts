@@ -47,8 +47,9 @@ export const INVALID_TEXT_PROBLEM =
   'The line has bytes that are not valid text. Choose the encoding, or save the file as UTF-8.'
 
 export function toJsonObject(cells: Iterable<readonly [string, Cell]>): string {
-  const entries = [...cells].map(([name, cell]) => `${JSON.stringify(name)}:${toCellJson(cell)}`)
-  return `{${entries.join(',')}}`
+  let fields = ''
+  for (const [name, cell] of cells) fields += `${fields && ','}${JSON.stringify(name)}:${toCellJson(cell)}`
+  return `{${fields}}`
 }
 
 export function toCellJson(cell: Cell): string {

@@ -144,13 +144,14 @@ export class TableColumns {
   toRow(row: SheetRow, lacksLineEnd = false): FileRow | [] {
     const { line, cells } = row
     if (line < this.#firstLine || (filledWidth(row) === 0 && row.problem === undefined)) return []
-    const problem = row.problem ?? this.#findProblem(row, lacksLineEnd)
+    const values = this.#columns.map(({ type }, index) => (type ? toJson(row, index, type) : ''))
+    const problem = row.problem ?? this.#findProblem(row, lacksLineEnd) ?? this.#checkSum(row, values)
     if (problem !== null) return { line, problem }
     const entries = this.#columns.map(({ name, type }, index): [string, Cell] => {
       const text = cells[index] ?? null
       if (text === null) return [name, null]
-      const json = type ? toJson(row, index, type) : null
-      if (json !== null) return [name, { text, json, isUntyped: true }]
+      const json = values[index]
+      if (json) return [name, { text, json, isUntyped: true }]
       if (type && text !== '')
         this.#noteOnce(name, `has text in line ${line}, unlike the first rows. Such cells stay text.`)
       return [
@@ -173,11 +174,12 @@ export class TableColumns {
       return `The row has ${width} cells, but the table has ${columns.length} columns. ${isCsv ? 'Put double quotes around a value that contains the separator.' : 'Give each column a name.'}`
     if (isCsv && cells.length < columns.length)
       return `The row has only ${cells.length} of ${columns.length} cells.${lacksLineEnd ? ' The file is probably truncated.' : ''}`
-    return this.#detectsSums && columns.some(({ type }) => type !== undefined) ? this.#checkSum(row) : null
+    return null
   }
 
-  #checkSum(row: SheetRow): string | null {
-    const values = this.#columns.map(({ type }, index) => (type ? toJson(row, index, type) : ''))
+  /** `values` has the JSON of each cell. It is empty in a column of text, and null for text in another column. */
+  #checkSum(row: SheetRow, values: readonly (string | null)[]): string | null {
+    if (!this.#detectsSums || values.every((json) => json === '')) return null
     const numbers = values.map((json) => (json ? Number(json) : Number.NaN))
     this.#sums.moveTo(row.line)
     if (isTotalRow(row)) {
