@@ -29,7 +29,6 @@ describe('findQuorumLeader', () => {
     expect(findQuorumLeader(voters)).toEqual({
       nodeId: 102,
       reportedAtMs: 5_102,
-      atMs: 5_102,
       epoch: 4,
       fencedBrokers: [2],
     })
