@@ -1,4 +1,5 @@
 /** Determines the brokers of a local cluster from the requested count and the data directory. */
+import { formatNames } from '../base/format-names.ts'
 import { FIRST_CONTROLLER_ID } from './controller-layout.ts'
 import type { DataDirectory } from './data-directory.ts'
 
@@ -27,7 +28,7 @@ export function describeLeftOutBrokers(cluster: {
   const idsWithData = listIdsWithData(cluster.directory)
   const leftOutIds = idsWithData.filter((id) => !cluster.hasNode(id))
   if (leftOutIds.length === 0) return null
-  const names = new Intl.ListFormat('en').format(leftOutIds.map(String))
+  const names = formatNames(leftOutIds)
   return `The cluster has data of ${idsWithData.length} brokers, but was started without ${leftOutIds.length === 1 ? 'broker' : 'brokers'} ${names}. Partitions that exist only there are offline. To use this data, start the cluster with ${idsWithData.length} brokers.`
 }
 

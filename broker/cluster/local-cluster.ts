@@ -5,6 +5,7 @@
  * does not access their partition logs. All operations on nodes are in this one class, because their order matters.
  */
 import { assert } from '../base/assert.ts'
+import { formatNames } from '../base/format-names.ts'
 import { describeError, type LogRecord } from '../base/logger.ts'
 import { findFreePorts, portsToTry } from '../ports/free-ports.ts'
 import {
@@ -562,7 +563,7 @@ export class LocalCluster {
     const node = this.#nodes.get(nodeId)
     if (node !== undefined) return node
     const ids = [...this.#nodes.keys()].sort((a, b) => a - b)
-    const knownIds = new Intl.ListFormat('en').format(ids.map(String))
+    const knownIds = formatNames(ids, { maxCount: ids.length })
     throw new NodeStartError('NO_SUCH_NODE', `There is no node ${nodeId}; the nodes are ${knownIds}`)
   }
 

@@ -1,4 +1,5 @@
 /** Reads what the waits need to know of a group. */
+import { formatNames } from '#broker/base/format-names'
 import { throwFirstError } from '#broker/client/failures'
 import type { ClusterMetadata, GroupDescription, KafkaClient, TopicPartition } from '#broker/client/index'
 import { compileTopicRegex } from '#broker/group/consumer/topic-regex'
@@ -6,7 +7,6 @@ import { decodeSubscribedTopics } from '#broker/wire/consumer-protocol'
 import { describeGroups } from '#broker/wire/generated/describe-groups'
 import { AppError } from '#contract/errors'
 import { plural } from '#contract/logic/text/format-number'
-import { formatNames } from '../services/shared/runtime/sentence.ts'
 import { runOnBrokers, type TestCluster } from './test-cluster.ts'
 
 export const MAX_NAMED_ITEMS = 10

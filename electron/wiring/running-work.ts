@@ -1,5 +1,6 @@
 /** Lists what stops with the app. The demo does not count, and neither does a cluster that nobody uses. */
 import { once } from 'node:events'
+import { formatNames } from '#broker/base/format-names'
 import type { AppServices } from '#contract'
 import { DEMO_CONNECTORS, DEMO_TABLE, isDemoClient } from '#contract/logic/demo-shop'
 import type { ConnectionId } from '#contract/values'
@@ -50,7 +51,7 @@ async function listWorkOf(connectionId: ConnectionId, core: Core, parts: Parts):
   const ask = (what: string, list: () => Promise<string[]>) =>
     Promise.race([list(), once(context.signal, 'abort').then(() => null)])
       .catch(() => null)
-      .then((names) => (names === null ? [`${what} (Loupe cannot list them now)`] : formatNames(what, names)))
+      .then((names) => (names === null ? [`${what} (Loupe cannot list them now)`] : toLines(what, names)))
   const runsSql = host?.services.isThreadRunning('ksql') || ksqlServers.isRunningFor(connectionId)
   const answers = await Promise.all([
     ask('the cluster, with the clients', listClients),
@@ -69,10 +70,9 @@ function isDemoConnector(name: string): boolean {
 }
 
 /** Returns no line if there are no names. */
-function formatNames(what: string, names: readonly string[]): string[] {
-  const texts = [...new Set(names)].map(
+function toLines(what: string, names: readonly string[]): string[] {
+  const texts = names.map(
     (name) => name.replace(/\p{C}/gu, ' ').slice(0, MAX_NAME_CHARACTERS) || '(no client id)',
   )
-  const more = texts.length > MAX_NAMES ? ' and more' : ''
-  return texts.length === 0 ? [] : [`${what} ${texts.slice(0, MAX_NAMES).join(', ')}${more}`]
+  return texts.length === 0 ? [] : [`${what} ${formatNames(texts, { maxCount: MAX_NAMES })}`]
 }

@@ -1,4 +1,5 @@
 import { countOf } from '../../base/count-of.ts'
+import { formatNames } from '../../base/format-names.ts'
 import { MINUTE_MS, SECOND_MS } from '../../base/units.ts'
 import { type Draft, type View } from './draft.ts'
 
@@ -130,5 +131,5 @@ function* checkCommits({ application, ledger, nowMs }: View, subject: string): I
 }
 
 function quote(names: readonly string[]): string {
-  return `${names.slice(0, MAX_QUOTED_NAMES).join(', ')}${names.length > MAX_QUOTED_NAMES ? ' and more' : ''}`
+  return formatNames(names, { maxCount: MAX_QUOTED_NAMES })
 }

@@ -2,6 +2,7 @@
  * Finds the changes of ACLs that lock somebody out: a denial for all users, and the loss of the right to change ACLs.
  * With `allow.everyone.if.no.acl.found`, the first ACL of a resource does so too, and deleting the last lets everyone in.
  */
+import { formatNames } from '#broker/base/format-names'
 import { ACL_WILDCARD, type Acl, aclKey, type ListedAcls, resourceText } from '../../acls.ts'
 
 const SETTING = 'allow.everyone.if.no.acl.found'
@@ -92,8 +93,6 @@ function nameResources(acls: readonly Acl[]): string {
   return listNames(acls.map(nameResource))
 }
 
-function listNames(allNames: readonly string[]): string {
-  const names = [...new Set(allNames)]
-  const otherCount = names.length - MAX_NAMES
-  return `${names.slice(0, MAX_NAMES).join(', ')}${otherCount > 0 ? ` and ${otherCount} more` : ''}`
+function listNames(names: readonly string[]): string {
+  return formatNames(names, { maxCount: MAX_NAMES })
 }

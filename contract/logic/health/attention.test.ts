@@ -4,7 +4,6 @@ import type { ClusterMap } from '#contract/cluster-map'
 import { exactFigure, withDoubt } from '#contract/figure'
 import type { GroupStats } from '#contract/history'
 import { fakeLocalNode } from '../../../renderer/testing/fake-local-node.ts'
-import { joinNames } from '../text/join-names.ts'
 import {
   type ClusterFacts,
   describePartitionHealth,
@@ -231,17 +230,6 @@ describe('describePartitionHealth', () => {
     [{ partitionCount: 0 }, '2 brokers up, no partitions yet'],
   ])('describes a cluster with %j', (overrides, text) => {
     expect(describePartitionHealth(summary(overrides))).toBe(text)
-  })
-})
-
-describe('joinNames', () => {
-  it.each([
-    [['a'], 'a'],
-    [['a', 'b'], 'a and b'],
-    [['a', 'b', 'c'], 'a, b and c'],
-    [['a', 'b', 'c', 'd'], 'a, b and 2 more'],
-  ])('joins %j', (names, text) => {
-    expect(joinNames(names)).toBe(text)
   })
 })
 

@@ -1,5 +1,6 @@
 /** Decides which problems of a cluster need attention. */
 
+import { formatNames } from '#broker/base/format-names'
 import type { Broker, ClusterSummary } from '#contract/brokers'
 import type { ClusterMap } from '#contract/cluster-map'
 import type { GroupStats } from '#contract/history'
@@ -12,7 +13,6 @@ import type { AttentionItem } from '../../health.ts'
 import { formatBytes } from '../text/format-bytes.ts'
 import { formatDuration } from '../text/format-duration.ts'
 import { formatInteger, formatPercent, plural } from '../text/format-number.ts'
-import { joinNames } from '../text/join-names.ts'
 import { findFailedLogDirs, findSilentBrokers } from './broker-problems.ts'
 import { capitalize, formatRoughDuration } from './forecast-text.ts'
 import { createRowRule, rankRow } from './group-rows.ts'
@@ -137,7 +137,10 @@ export function findUnknownDelays(groups: readonly GroupStats[]): Caveat[] {
   const unknownGroups = groups.filter((group) => hasRow(group) === null)
   const delay = unknownGroups[0]?.delay
   if (delay === undefined || delay.kind === 'exact') return []
-  const names = joinNames(unknownGroups.map(({ groupId }) => groupId))
+  const names = formatNames(
+    unknownGroups.map(({ groupId }) => groupId),
+    { maxCount: 2 },
+  )
   return [approximate('unknown', `The delay of ${names} is not known yet. ${delay.reason}`)]
 }
 
@@ -152,7 +155,7 @@ function controllerItems({ lostControllers }: ClusterFacts): AttentionItem[] {
       title:
         ids.length === 1
           ? `Controller ${firstController.id} is down`
-          : `Controllers ${joinNames(ids)} are down`,
+          : `Controllers ${formatNames(ids)} are down`,
       reason: 'Topics cannot be created or changed, and no leaders are elected',
       since: toSince(Math.min(...lostControllers.map(({ sinceMs }) => sinceMs))),
       destination: { page: 'localCluster' },
@@ -177,7 +180,9 @@ function leaderlessItems({ summary, map }: ClusterFacts): AttentionItem[] {
       tone: 'bad',
       title: `${plural(count, 'partition has', 'partitions have')} no leader`,
       reason:
-        names.length === 0 ? 'Reads and writes fail' : `Reads and writes fail: ${joinNames(names, count)}`,
+        names.length === 0
+          ? 'Reads and writes fail'
+          : `Reads and writes fail: ${formatNames(names, { maxCount: 2, totalCount: count })}`,
       since: toSince(unavailableSinceMs ?? null),
       destination: { page: 'partitions' },
     },
@@ -224,7 +229,7 @@ function outOfSyncItems({ summary, map, outOfSyncSinceMs, services }: ClusterFac
   const names = partitionNames(map, ({ replicas, inSync }) =>
     replicas.some((id) => laggingBrokerIds.has(id) && !inSync.includes(id)),
   )
-  const brokersText = `${laggingBrokers.length === 1 ? 'on broker' : 'on brokers'} ${joinNames([...laggingBrokerIds])}`
+  const brokersText = `${laggingBrokers.length === 1 ? 'on broker' : 'on brokers'} ${formatNames([...laggingBrokerIds])}`
   const title =
     names.length === 0
       ? `${plural(replicaCount, 'replica is', 'replicas are')} out of sync`
@@ -234,7 +239,10 @@ function outOfSyncItems({ summary, map, outOfSyncSinceMs, services }: ClusterFac
       id: 'out-of-sync',
       tone: 'notice',
       title,
-      reason: names.length === 0 ? capitalize(brokersText) : `${joinNames(names)}, ${brokersText}`,
+      reason:
+        names.length === 0
+          ? capitalize(brokersText)
+          : `${formatNames(names, { maxCount: 2 })}, ${brokersText}`,
       since: toSince(outOfSyncSinceMs ?? null),
       destination: { page: 'partitions' },
     },
@@ -324,7 +332,7 @@ function diskItems(brokers: readonly Broker[]): AttentionItem[] {
   return [...byDisk.values()].map(({ ids, usableBytes, usedRatio, path }) => ({
     id: `disk-${ids[0]}`,
     tone: usedRatio >= DISK_CRITICAL_RATIO ? 'bad' : 'notice',
-    title: `Disk of ${ids.length === 1 ? 'broker' : 'brokers'} ${joinNames(ids)} is ${formatPercent(usedRatio)} full`,
+    title: `Disk of ${ids.length === 1 ? 'broker' : 'brokers'} ${formatNames(ids)} is ${formatPercent(usedRatio)} full`,
     reason: `${formatBytes(usableBytes)} free${path === undefined ? '' : ` in ${path}`}`,
     since: null,
     destination: ids.length === 1 ? { page: 'broker', brokerId: ids[0] ?? 0 } : { page: 'brokers' },

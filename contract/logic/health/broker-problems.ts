@@ -1,8 +1,8 @@
 /** The problems of brokers that the cluster reports as up. Every page, the command and MCP describe them with these words. */
+import { formatNames } from '#broker/base/format-names'
 import type { Broker, SilentBroker } from '../../brokers.ts'
 import type { AttentionItem } from '../../health.ts'
 import { plural } from '../text/format-number.ts'
-import { joinNames } from '../text/join-names.ts'
 import { capitalize } from './forecast-text.ts'
 
 /** The start of the id of each problem from `findSilentBrokers`. Its title can be continued with "since 13:40". */
@@ -39,11 +39,16 @@ export function findSilentBrokers(
     const [first] = affected
     if (first === undefined) return []
     const isOne = affected.length === 1
-    const ids = joinNames(affected.map(({ brokerId }) => brokerId))
+    const ids = formatNames(affected.map(({ brokerId }) => brokerId))
     const causes =
       kind === 'refusing'
         ? 'Other brokers accept it'
-        : capitalize(joinNames([...new Set(affected.map(({ reason }) => reason))]))
+        : capitalize(
+            formatNames(
+              affected.map(({ reason }) => reason),
+              { maxCount: 2 },
+            ),
+          )
     const leaderCount = affected.reduce((sum, each) => sum + (each.leaderCount ?? 0), 0)
     const role =
       first.leaderCount === undefined
@@ -69,7 +74,7 @@ export function findFailedLogDirs(brokers: readonly Broker[]): AttentionItem[] {
           id: `log-dir-${id}`,
           tone: 'bad',
           title: `${plural(failedLogDirs.length, 'log directory', 'log directories')} of broker ${id} ${failedLogDirs.length === 1 ? 'has' : 'have'} failed`,
-          reason: `The replicas in ${joinNames(failedLogDirs)} are offline`,
+          reason: `The replicas in ${formatNames(failedLogDirs, { maxCount: 2 })} are offline`,
           since: null,
           destination: { page: 'broker', brokerId: id },
         },

@@ -1,3 +1,4 @@
+import { formatNames } from '#broker/base/format-names'
 import type { SendBackPlan } from '../../recovery.ts'
 
 const MAX_NAMED_TOPICS = 10
@@ -7,10 +8,6 @@ export function describeSearch(
   { topics, atMs }: NonNullable<SendBackPlan['search']>,
   formatTime: (timeMs: number) => string,
 ): string {
-  const otherCount = topics.length - MAX_NAMED_TOPICS
-  const names = new Intl.ListFormat('en').format([
-    ...topics.slice(0, MAX_NAMED_TOPICS),
-    ...(otherCount > 0 ? [`${otherCount} more`] : []),
-  ])
+  const names = formatNames(topics, { maxCount: MAX_NAMED_TOPICS })
   return `At ${formatTime(atMs)}, Loupe searched ${names} for newer records of these keys. It searches again before it writes, but cannot lock a topic.`
 }

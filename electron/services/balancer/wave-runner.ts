@@ -6,12 +6,12 @@
 
 import type { KafkaClient } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'
+import { formatNames } from '#broker/base/format-names'
 import { describeError } from '#broker/base/logger'
 import { KafkaError } from '#broker/wire/kafka-error'
 import type { Move } from '#contract/balancer'
 import { AppError } from '#contract/errors'
 import { addedBy, bytesToCopy, takeWave } from '#contract/logic/changes/reassignment'
-import { formatNames } from '../shared/runtime/sentence.ts'
 import { planRollback } from './plan-rollback.ts'
 import { nameOf } from './planner/placement.ts'
 import { isActive, type Progress, type StoredPlan, type StoredRun } from './stored-run.ts'

@@ -5,7 +5,6 @@ import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import type { Broker, ClusterSummary } from '#contract/brokers'
 import { AppError } from '#contract/errors'
-import { MAX_NAMES } from '#contract/logic/text/join-names'
 import { type ClusterAccess, formatItemError, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { toConfigEntries } from '../shared/cluster/config-entries.ts'
 import { findFullestDisk } from '../shared/cluster/fullest-disk.ts'
@@ -123,6 +122,9 @@ const LOG_DIRS_TIMEOUT_MS = 4_000
 /** Timeout of DescribeQuorum. It is short, because the UI polls the quorum state. */
 const QUORUM_TIMEOUT_MS = 3_000
 
+/** The Overview names this many partitions without a leader. */
+const MAX_LEADERLESS_NAMES = 3
+
 const NO_REPLICAS = { partitionCount: 0, leaderCount: 0, outOfSyncCount: 0 }
 
 /**
@@ -143,7 +145,7 @@ export function countReplicas(
     for (const partition of topic.partitions) {
       totals.partitionCount += 1
       if (partition.leaderId < 0) totals.leaderlessCount += 1
-      if (partition.leaderId < 0 && leaderlessNames.length < MAX_NAMES)
+      if (partition.leaderId < 0 && leaderlessNames.length < MAX_LEADERLESS_NAMES)
         leaderlessNames.push(`${topic.name}-${partition.partition}`)
       if (partition.inSyncReplicas.length < partition.replicas.length) totals.underReplicatedCount += 1
       for (const brokerId of partition.replicas) {

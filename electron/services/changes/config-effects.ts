@@ -1,11 +1,11 @@
 /** Reads the values that are in effect for a topic or for brokers, before and after a set of config changes. */
+import { formatNames } from '#broker/base/format-names'
 import { topicConfigs } from '#broker/config/topic-configs'
 import type { ConfigEntry } from '#contract/brokers'
 import { AppError } from '#contract/errors'
 import type { ChangeContext } from '../shared/changes/change-handler.ts'
 import { toConfigEntries, toTopicOverrides } from '../shared/cluster/config-entries.ts'
 import { findBrokerValue } from '../shared/cluster/config-values.ts'
-import { formatNames } from '../shared/runtime/sentence.ts'
 import { type DataLoss, findDataLoss, HIDDEN_TOPICS, RETENTION_CONFIGS } from './data-loss.ts'
 
 /** Null removes an override. */

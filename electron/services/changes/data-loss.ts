@@ -1,5 +1,6 @@
 /** Decides from the values in effect whether a change of configs lets Kafka delete records, and estimates how many. */
 import { unpack } from '#broker/base/bounded'
+import { formatNames } from '#broker/base/format-names'
 import { partitionKey } from '#broker/base/partition-key'
 import {
   EARLIEST_LOCAL_TIMESTAMP,
@@ -9,7 +10,6 @@ import {
 import type { ChangeContext } from '../shared/changes/change-handler.ts'
 import type { GroupOffset, GroupWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
-import { formatNames } from '../shared/runtime/sentence.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 import { readGroups } from './topic-use.ts'
 

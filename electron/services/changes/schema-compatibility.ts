@@ -1,4 +1,5 @@
 /** Sets or removes the compatibility level of a subject or of the schema registry. */
+import { formatNames } from '#broker/base/format-names'
 import { listSubjects } from '#broker/registry-client/list-subjects'
 import { listLostFields } from '#broker/registry-client/open-fields'
 import {
@@ -12,7 +13,6 @@ import { compareValue } from '../shared/changes/carry-out.ts'
 import { type ChangeHandler, toPropertyState } from '../shared/changes/change-handler.ts'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
-import { formatNames } from '../shared/runtime/sentence.ts'
 import {
   createRegistryReader,
   describeRegistryChanges,

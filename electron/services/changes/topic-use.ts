@@ -1,6 +1,7 @@
 /** Finds the signs that topics are in use: groups that read them, and recent records. */
 import type { TopicMetadata } from '#broker'
 import { type Bounded, bounded, unpack } from '#broker/base/bounded'
+import { formatNames } from '#broker/base/format-names'
 import { DAY_MS } from '#broker/base/units'
 import { formatInteger } from '#contract/logic/text/format-number'
 import type { ChangeContext } from '../shared/changes/change-handler.ts'
@@ -8,7 +9,6 @@ import { abortAfter } from '../shared/cluster/link.ts'
 import { type GroupWithOffsets, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
 import { findTopicOwner, formatOwner } from '../shared/owners/owners.ts'
-import { formatNames } from '../shared/runtime/sentence.ts'
 
 const MAX_GROUPS = 1_000
 const UNREAD_GROUPS = 'not all groups can be read'

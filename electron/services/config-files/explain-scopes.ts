@@ -1,6 +1,6 @@
 /** Says where a scope selects less than it seems to. Without this, a mistyped scope looks like equal clusters. */
+import { formatNames } from '#broker/base/format-names'
 import type { ObjectScope } from '#contract/config-files'
-import { formatNames } from '../shared/runtime/sentence.ts'
 import { matchesParts } from './cluster-state.ts'
 import type { LiveState } from './read-live-state.ts'
 

@@ -1,5 +1,6 @@
 /** Reads the latest version and the settings of each subject, and names what files and promotions do not carry. */
 
+import { formatNames } from '#broker/base/format-names'
 import { groupBy } from '#broker/base/group-by'
 import { describeError } from '#broker/base/logger'
 import { fieldsOf } from '#broker/base/objects'
@@ -11,7 +12,6 @@ import { AppError } from '#contract/errors'
 import { describeLeftSettings } from '../shared/payloads/left-settings.ts'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
-import { formatNames } from '../shared/runtime/sentence.ts'
 import { type ReferencedVersion, type SchemaState, toVersionName } from './cluster-state.ts'
 
 const MAX_PARALLEL_REQUESTS = 8

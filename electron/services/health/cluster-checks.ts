@@ -2,11 +2,11 @@
 
 import { KafkaError } from '#broker'
 import type { Clock } from '#broker/base/clock'
+import { formatNames } from '#broker/base/format-names'
 import { describeError } from '#broker/base/logger'
 import type { AttentionItem } from '#contract/health'
 import { REASSIGNMENT_ID } from '#contract/logic/health/attention'
 import { plural } from '#contract/logic/text/format-number'
-import { joinNames } from '#contract/logic/text/join-names'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { readController } from '../shared/cluster/read-controller.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
@@ -85,18 +85,19 @@ export async function findUnwritablePartitions(client: ClusterView, signal: Abor
     ]),
   )
   const failures = results.filter(({ error }) => error !== null)
-  const gaps = failures
-    .slice(0, 1)
-    .map(
-      ({ error }) =>
-        `In-sync replicas were not checked for ${joinNames(failures.map(({ name }) => name))}: ${asSentence(describeError(error))}`,
-    )
+  const gaps = failures.slice(0, 1).map(
+    ({ error }) =>
+      `In-sync replicas were not checked for ${formatNames(
+        failures.map(({ name }) => name),
+        { maxCount: 2 },
+      )}: ${asSentence(describeError(error))}`,
+  )
   const names = shrunkPartitions
     .filter(({ topic, inSyncCount }) => inSyncCount < (minimums.get(topic) ?? 1))
     .map(({ topic, partition }) => `${topic}-${partition}`)
   if (names.length === 0) return { items: [], gaps }
   const title = `${plural(names.length, 'partition is', 'partitions are')} below min.insync.replicas`
-  const reason = `Writes with acks=all fail: ${joinNames(names)}`
+  const reason = `Writes with acks=all fail: ${formatNames(names, { maxCount: 2 })}`
   return { items: [{ id: 'min-isr', tone: 'bad', title, reason, destination: { page: 'partitions' } }], gaps }
 }
 
@@ -121,7 +122,10 @@ export async function findReassignments(client: ClusterView, signal: AbortSignal
   if (!replicas.every(({ name, id }) => addedIds.get(name)?.includes(id))) return { items: [] }
   const names = [...new Set(replicas.map(({ name }) => name))]
   const title = `${plural(names.length, 'partition is', 'partitions are')} being reassigned`
-  const reason = `The new replicas are not in sync yet: ${joinNames(replicas.map(({ name, id }) => `${name} on broker ${id}`))}`
+  const reason = `The new replicas are not in sync yet: ${formatNames(
+    replicas.map(({ name, id }) => `${name} on broker ${id}`),
+    { maxCount: 2 },
+  )}`
   return {
     items: [{ id: REASSIGNMENT_ID, tone: 'notice', title, reason, destination: { page: 'partitions' } }],
   }

@@ -2,12 +2,12 @@
 
 import { TopicReplacedError } from '#broker'
 import { countOf } from '#broker/base/count-of'
+import { formatNames } from '#broker/base/format-names'
 import { advice, approximate, type Caveat, incomplete } from '#contract/caveat'
 import { describeUnreadableTime } from '#contract/logic/filter/time-value'
 import { describeUnreadTail } from '#contract/logic/records/range'
 import type { ScanEvent, ScanInput } from '#contract/messages'
 import { describeDeleted, describeReplaced, describeUnreadable } from '../shared/records/omissions.ts'
-import { formatNames } from '../shared/runtime/sentence.ts'
 import type { ScanRun } from './scan-run.ts'
 import { TRUNCATED_ERROR } from './topic-cursors.ts'
 

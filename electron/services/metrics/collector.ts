@@ -3,10 +3,10 @@
 import { setMaxListeners } from 'node:events'
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
+import { formatNames } from '#broker/base/format-names'
 import { describeError, type Logger } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import type { GroupStats } from '#contract/history'
-import { joinNames } from '#contract/logic/text/join-names'
 import { METRICS_INTERVAL_MS } from '#contract/metrics'
 import { type ConnectionId, isLocalId } from '#contract/values'
 import type { Platform } from '../../platform/platform.ts'
@@ -162,7 +162,7 @@ export class Collector {
     )
     if (nodes[0] === undefined || !needsEndpoints || sampler.currentSamples.length === 0) return []
     return [
-      `Alert rules that need a metrics endpoint were not checked for ${nodes.length === 1 ? 'node' : 'nodes'} ${joinNames(nodes)}: ${sampler.endpoints.problems.get(nodes[0])}`,
+      `Alert rules that need a metrics endpoint were not checked for ${nodes.length === 1 ? 'node' : 'nodes'} ${formatNames(nodes)}: ${sampler.endpoints.problems.get(nodes[0])}`,
     ]
   }
 

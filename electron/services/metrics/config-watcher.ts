@@ -3,6 +3,7 @@
  * DescribeConfigs and compares the results.
  */
 import { getDynamicConfigs, type KafkaClient } from '#broker'
+import { formatNames } from '#broker/base/format-names'
 import type { Metadata, UntimedEvent } from './admin-samples.ts'
 
 /** Maximum number of brokers and topics per check. The next check continues with the rest. */
@@ -60,7 +61,7 @@ export class ConfigWatcher {
     return [
       {
         tone: 'neutral',
-        text: `${formatShortList(changedConfigNames)} changed for ${formatShortList(changedResourceLabels)}`,
+        text: `${formatNames(changedConfigNames, { maxCount: 1 })} changed for ${formatNames(changedResourceLabels, { maxCount: 1 })}`,
       },
     ]
   }
@@ -68,8 +69,4 @@ export class ConfigWatcher {
 
 function resourceLabel({ type, name }: { readonly type: string; readonly name: string }): string {
   return `${type} ${name}`
-}
-
-function formatShortList([first = '', ...others]: ReadonlySet<string>): string {
-  return others.length === 0 ? first : `${first} and ${others.length} more`
 }

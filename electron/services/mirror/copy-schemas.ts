@@ -3,6 +3,7 @@
 import { z } from 'zod'
 import { assert } from '#broker/base/assert'
 import type { Clock } from '#broker/base/clock'
+import { formatNames } from '#broker/base/format-names'
 import { describeError } from '#broker/base/logger'
 import { nullIfNotFound, nullIfStatus } from '#broker/http/service-error'
 import { compareSchemaId } from '#broker/registry-client/compare-schema-id'
@@ -21,7 +22,7 @@ import { AppError } from '#contract/errors'
 import { carryOut, combineReadings, compareValue, type Reading } from '../shared/changes/carry-out.ts'
 import { APPLIED, describeOutcome, findDoubt, mayHaveEffect } from '../shared/changes/outcome.ts'
 import { describeLeftSettings } from '../shared/payloads/left-settings.ts'
-import { asSentence, formatNames } from '../shared/runtime/sentence.ts'
+import { asSentence } from '../shared/runtime/sentence.ts'
 
 const MAX_VERSIONS = 1_000
 const Mode = z.object({ mode: z.string() })

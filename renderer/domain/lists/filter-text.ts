@@ -4,6 +4,7 @@
  * keywords, and operators such as `size:>10MB`.
  */
 
+import { formatNames } from '#broker/base/format-names'
 import { parseBytes } from '#contract/logic/text/format-bytes'
 import { matchesFilter } from '#contract/logic/text/list-filter'
 
@@ -84,7 +85,7 @@ function parseToken<Row, Condition extends FilterCondition<Row>>(
   const name = (operatorMatch[1] ?? '').toLowerCase().replace('-', '')
   const createCondition = ownValue(operators, name)
   if (createCondition !== undefined) return createCondition(operatorMatch[2] ?? '')
-  return { problem: `Unknown operator ${name}. Use ${joinNames(Object.keys(operators))}.` }
+  return { problem: `Unknown operator ${name}. Use ${formatNames(Object.keys(operators))}.` }
 }
 
 function ownValue<T>(record: Readonly<Record<string, T>>, key: string): T | undefined {
@@ -147,9 +148,4 @@ function parseComparison(text: string): ((value: number) => boolean) | null {
     default:
       return (value) => value === operand
   }
-}
-
-/** Returns a list such as `a, b and c`. */
-function joinNames(names: readonly string[]): string {
-  return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
 }

@@ -1,6 +1,7 @@
 /** Actions for a node of the local cluster. A dialog explains the consequences of each action. */
 import { useMutation } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
+import { formatNames } from '#broker/base/format-names'
 import { type LocalNode, MAX_FREEZE_SECONDS } from '#contract/local-cluster'
 import { plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -175,8 +176,7 @@ function OnlyReplicaWarning({ nodeId }: { readonly nodeId: number }) {
   return (
     <Notice role="status">
       {plural(names.length, 'partition has', 'partitions have')} no other in-sync replica and will be offline
-      until this broker is back: {names.slice(0, MAX_NAMED_PARTITIONS).join(', ')}
-      {names.length > MAX_NAMED_PARTITIONS && ', …'}
+      until this broker is back: {formatNames(names, { maxCount: MAX_NAMED_PARTITIONS })}
     </Notice>
   )
 }

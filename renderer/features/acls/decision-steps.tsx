@@ -1,3 +1,4 @@
+import { formatNames } from '#broker/base/format-names'
 import { type AccessCheckRequest, type AccessCheckResult, type Acl, aclCommand } from '#contract/acls'
 import { getClientConfigFolder } from '#contract/connections'
 import { commandConfigArgs, formatShellCommand } from '#contract/logic/shell/shell-command'
@@ -61,17 +62,13 @@ function ReadableGroups({
   readonly allowsWithoutAcl: boolean
 }) {
   const names = allowsWithoutAcl ? [...groups, 'groups without ACLs'] : groups
-  const overflowText = names.length > MAX_LISTED_GROUPS ? ` and ${names.length - MAX_LISTED_GROUPS} more` : ''
   return (
     <>
       <h2>A consumer also needs Read on its group</h2>
       {names.length === 0 ? (
         <StateDot tone="notice" label="No ACL allows Read on any group" />
       ) : (
-        <StateDot
-          tone="good"
-          label={`Allowed on ${names.slice(0, MAX_LISTED_GROUPS).join(', ')}${overflowText}`}
-        />
+        <StateDot tone="good" label={`Allowed on ${formatNames(names, { maxCount: MAX_LISTED_GROUPS })}`} />
       )}
     </>
   )

@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { formatNames } from '#broker/base/format-names'
 import { type PastedSettings, readSettings } from '#contract/logic/client-config/read-settings'
 import { NOT_NEEDED_REASON } from '#contract/logic/client-config/setting-readers'
 import { StateDot } from '../../ui/badge.tsx'
@@ -94,7 +95,6 @@ function PasteResult({ settings }: { readonly settings: PastedSettings }) {
   const { unused } = settings
   const problems = unused.filter(({ reason }) => reason !== NOT_NEEDED_REASON)
   const unneededNames = unused.filter(({ reason }) => reason === NOT_NEEDED_REASON).map(({ name }) => name)
-  const hiddenCount = unneededNames.length - MAX_LISTED_SETTINGS
   return (
     <dl className="paste-result">
       <dt>Understood</dt>
@@ -110,8 +110,7 @@ function PasteResult({ settings }: { readonly settings: PastedSettings }) {
         <>
           <dt>Not needed</dt>
           <dd className="secondary" title={unneededNames.join(', ')}>
-            <span className="mono">{unneededNames.slice(0, MAX_LISTED_SETTINGS).join(', ')}</span>
-            {hiddenCount > 0 && ` and ${hiddenCount} more`}
+            <span className="mono">{formatNames(unneededNames, { maxCount: MAX_LISTED_SETTINGS })}</span>
           </dd>
         </>
       )}

@@ -1,7 +1,8 @@
 /** Builds the sentences that describe a planned offset reset. */
 
+import { formatNames } from '#broker/base/format-names'
 import { warnOfRepartitions } from '#contract/logic/changes/repartition-warning'
-import { formatInteger, plural } from '#contract/logic/text/format-number'
+import { plural } from '#contract/logic/text/format-number'
 import type { PlannedOffset } from '#contract/offsets'
 import { type PartitionId, partitionKey } from './draft.ts'
 
@@ -10,17 +11,8 @@ const MAX_NAMES = 3
 /** Longer names would push the rest of their sentence out of sight. The table below lists them. */
 const MAX_NAMES_CHARACTERS = 50
 
-/** Joins names and abbreviates a long list, for example `t0, t1, t2 and 6 more`. */
-export function joinNames(names: readonly string[]): string {
-  if (names.length <= MAX_NAMES) {
-    const lastName = names.at(-1) ?? ''
-    return names.length < 2 ? lastName : `${names.slice(0, -1).join(', ')} and ${lastName}`
-  }
-  return `${names.slice(0, MAX_NAMES).join(', ')} and ${formatInteger(names.length - MAX_NAMES)} more`
-}
-
 function joinOrCount(names: readonly string[], noun: string): string {
-  const text = joinNames(names)
+  const text = formatNames(names, { maxCount: MAX_NAMES })
   return names.length > 1 && text.length > MAX_NAMES_CHARACTERS ? plural(names.length, noun) : text
 }
 

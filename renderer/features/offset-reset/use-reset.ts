@@ -3,6 +3,7 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useEffect } from 'react'
 import { z } from 'zod'
+import { formatNames } from '#broker/base/format-names'
 import { AppError } from '#contract/errors'
 import { type Figure, formatFigure, isZero } from '#contract/figure'
 import { requireResetResult, toResetInput } from '#contract/logic/changes/single-change'
@@ -20,7 +21,6 @@ import { usePageState } from '../../navigation/page-state.ts'
 import { describeReset, missingValueText, partitionKey, type ResetDraft } from './draft.ts'
 import { describePartialUndo } from './partial-undo.ts'
 import { calculateTotals } from './plan-rows.ts'
-import { joinNames } from './plan-text.ts'
 import { type PlanQuery, planQuery } from './use-plan.ts'
 
 /** The result of an applied reset, together with the plan that it was based on. */
@@ -226,7 +226,7 @@ function assertCommittedOffsetsUnchanged(
   if (changedPartitions.length === 0) return
   throw new AppError(
     'invalid-input',
-    `The plan for ${joinNames(changedPartitions.map(partitionKey))} was out of date. Check the new plan, and apply it again.`,
+    `The plan for ${formatNames(changedPartitions.map(partitionKey), { maxCount: 3 })} was out of date. Check the new plan, and apply it again.`,
   )
 }
 

@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
+import { formatNames } from '#broker/base/format-names'
 import { plural } from '#contract/logic/text/format-number'
 import type { SubjectDetails } from '#contract/schemas'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -143,10 +144,7 @@ function UsageItem(props: {
       <StateDot tone={tone} label={tone === 'bad' ? 'Prevents the deletion' : 'Affected'} isLabelHidden />
       <span>
         {children}
-        <span className="mono muted">
-          {names.slice(0, MAX_LISTED_NAMES).join(', ')}
-          {names.length > MAX_LISTED_NAMES && `, and ${names.length - MAX_LISTED_NAMES} more`}
-        </span>
+        <span className="mono muted">{formatNames(names, { maxCount: MAX_LISTED_NAMES })}</span>
       </span>
     </li>
   )

@@ -1,5 +1,6 @@
 /** Requests, lists and cancels snapshots of single tables. Java workers do not have these routes. */
 import { randomUUID } from 'node:crypto'
+import { formatNames } from '../../../base/format-names.ts'
 import { HttpError } from '../../../http/http-error.ts'
 import { jsonReply } from '../../../http/http-reply.ts'
 import type { HttpRequest } from '../../../http/http-request.ts'
@@ -93,8 +94,7 @@ function findTable(captured: readonly string[], name: string): string {
     : captured.filter((id) => `.${id}`.toLowerCase().endsWith(`.${name.toLowerCase()}`))
   const [match] = matches
   if (match !== undefined && matches.length === 1) return match
-  const list = (ids: readonly string[]) =>
-    ids.slice(0, MAX_NAMED_TABLES).join(', ') + (ids.length > MAX_NAMED_TABLES ? ', …' : '')
+  const list = (ids: readonly string[]) => formatNames(ids, { maxCount: MAX_NAMED_TABLES })
   throw new HttpError(
     400,
     match === undefined

@@ -4,6 +4,7 @@
  * one gets a problem instead of moves. Only the task `balance` copies replicas for the other goals.
  */
 
+import { formatNames } from '#broker/base/format-names'
 import { groupBy } from '#broker/base/group-by'
 import {
   type BalancePlan,
@@ -128,8 +129,7 @@ function findUnknownNames(
 
 function describePartitions(names: readonly string[]): string {
   if (names.length === 1) return `The partition ${names[0]}`
-  const listed = names.toSorted().slice(0, MAX_NAMED_PARTITIONS).join(', ')
-  return `Each of ${names.length} partitions (${listed}${names.length > MAX_NAMED_PARTITIONS ? ', …' : ''})`
+  return `Each of ${names.length} partitions (${formatNames(names.toSorted(), { maxCount: MAX_NAMED_PARTITIONS })})`
 }
 
 function describeGoals(

@@ -1,11 +1,11 @@
 /** Reads the same objects of two clusters. A kind that one side cannot give is left out of both, because it would look deleted. */
 
+import { formatNames } from '#broker/base/format-names'
 import { describeError } from '#broker/base/logger'
 import { ObjectKind, type ObjectScope } from '#contract/config-files'
 import { toAppError, withAppErrors } from '../../shared/cluster/cluster-access.ts'
 import { isRefusal } from '../../shared/rights/refusals.ts'
 import { ROLES_DENIED } from '../../shared/rights/role-topic.ts'
-import { formatNames } from '../../shared/runtime/sentence.ts'
 import { toScopeFilter } from '../cluster-state.ts'
 import { explainScopes } from '../explain-scopes.ts'
 import {

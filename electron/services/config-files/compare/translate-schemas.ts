@@ -1,6 +1,6 @@
 /** Describes the schemas of the source in the terms of the target's registry. */
+import { formatNames } from '#broker/base/format-names'
 import { haveSameFields, type OpenFields } from '#broker/registry-client/open-fields'
-import { formatNames } from '../../shared/runtime/sentence.ts'
 import type { ClusterState, SchemaState } from '../cluster-state.ts'
 import { sortByReferences } from '../diff-states.ts'
 import { type LiveCluster, openRegistry } from '../read-live-state.ts'

@@ -1,5 +1,6 @@
 /** Collects the subjects that the topics and the records of a copy use, with all versions and references. */
 import { z } from 'zod'
+import { formatNames } from '#broker/base/format-names'
 import { fieldsOf } from '#broker/base/objects'
 import { LONG_BYTES } from '#broker/base/units'
 import { findServiceError, nullIfNotFound } from '#broker/http/service-error'
@@ -97,7 +98,7 @@ export class CopiedSchemas {
       for (const note of leftSettings) this.#notes.add(note)
     }
     const missingIds = listUnknown().filter((id) => this.#seenIds.get(id) === false)
-    const listed = `${missingIds.slice(0, MAX_LISTED_IDS).join(', ')}${missingIds.length > MAX_LISTED_IDS ? ' and more' : ''}`
+    const listed = formatNames(missingIds, { maxCount: MAX_LISTED_IDS })
     const cause =
       this.#registry === null ? 'The connection has no schema registry' : 'The registry does not give them'
     return {

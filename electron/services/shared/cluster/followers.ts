@@ -2,8 +2,8 @@
 
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
+import { formatNames } from '#broker/base/format-names'
 import { advice, type Caveat, incomplete } from '#contract/caveat'
-import { joinNames } from '#contract/logic/text/join-names'
 import type { OffsetSource } from './outage.ts'
 
 /**
@@ -37,7 +37,7 @@ export function watchBypass(
     const subject =
       brokerIds.length === 1
         ? `Broker ${brokerIds[0]} did not answer, so its`
-        : `Brokers ${joinNames(brokerIds)} did not answer, so their`
+        : `Brokers ${formatNames(brokerIds)} did not answer, so their`
     const text = `${subject} partitions were read from in-sync followers.`
     return mayLackRecords
       ? [

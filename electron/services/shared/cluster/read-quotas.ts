@@ -1,7 +1,7 @@
 import type { KafkaClient } from '#broker'
+import { formatNames } from '#broker/base/format-names'
 import { gapsOfList } from '#contract/gaps'
 import { EntityQuotas, QuotaName } from '#contract/quotas'
-import { formatNames } from '../runtime/sentence.ts'
 
 /** Returns the quotas of Apache Kafka's types, and a sentence about those of a vendor's own types, if there are any. */
 export async function listQuotas(

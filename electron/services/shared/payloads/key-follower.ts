@@ -3,10 +3,10 @@
  * both from the newest value of its key. A value gets the bytes if only the version of the key's schema would make them differ.
  */
 import { unpack } from '#broker/base/bounded'
+import { formatNames } from '#broker/base/format-names'
 import { findEnvelope } from '#broker/base/paths/wrappers'
 import { readSchemaFrame } from '#broker/serde/schema-frame'
 import { advice, approximate } from '#contract/caveat'
-import { formatNames } from '../runtime/sentence.ts'
 import type { StoredKey } from './key-index.ts'
 import { KEPT_KEY } from './key-placer.ts'
 import type { KeyHistory, SearchGoal, StoredKeys } from './stored-keys.ts'

@@ -1,11 +1,11 @@
 /** Names the settings of a registry that belong to no version, and that therefore move with no schema. */
+import { formatNames } from '#broker/base/format-names'
 import { nullIfStatus } from '#broker/http/service-error'
 import { haveSameFields } from '#broker/registry-client/open-fields'
 import type { RegistryClient } from '#broker/registry-client/registry-client'
 import { DEFAULT_CONTEXT, parseSubject } from '#broker/registry-client/subject-name'
 import { NO_SETTINGS, readSubjectSettings } from '#broker/registry-client/subject-settings'
 import { inParallel } from '../runtime/in-parallel.ts'
-import { formatNames } from '../runtime/sentence.ts'
 
 const MAX_PARALLEL_REQUESTS = 8
 

@@ -6,10 +6,10 @@
 import { type KafkaClient, KafkaError, type OffsetRange } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { countOf } from '#broker/base/count-of'
+import { formatNames } from '#broker/base/format-names'
 import { waitUntil } from '#broker/base/wait-until'
 import { LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import { type Caveat, incomplete } from '#contract/caveat'
-import { formatNames } from '../runtime/sentence.ts'
 import { countOffsets } from './scan-ranges.ts'
 
 /** A transaction that ends within this time is not reported. Kafka Streams commits every 100 ms. */

@@ -1,10 +1,10 @@
 /** The sentences for what a read has left out. Every reader uses them; `held-records.ts` has that of an open transaction. */
 import { countOf } from '#broker/base/count-of'
+import { formatNames } from '#broker/base/format-names'
 import { groupBy } from '#broker/base/group-by'
 import { MINUTE_MS } from '#broker/base/units'
 import { type Caveat, incomplete } from '#contract/caveat'
 import { MAX_CLUSTER_OUTAGE_MS } from '../cluster/outage.ts'
-import { formatNames } from '../runtime/sentence.ts'
 
 /** `offsetCount` is an upper bound of the records, because markers and compacted records have offsets too. */
 export function describeDeleted(topic: string, offsetCount: number): Caveat[] {

@@ -1,4 +1,5 @@
 /** Finds ACLs that are too broad, that contradict each other, or that are unused. */
+import { formatNames } from '#broker/base/format-names'
 import { coversHost } from '#broker/base/host-ranges'
 import {
   ACL_WILDCARD,
@@ -149,9 +150,5 @@ export function fullyOverrides(deny: Acl, allow: Acl): boolean {
 }
 
 function formatNameList(texts: readonly string[]): string {
-  const names = [...new Set(texts)]
-  const namesText = names.slice(0, MAX_LISTED_NAMES).join(', ')
-  return names.length > MAX_LISTED_NAMES
-    ? `${namesText} and ${names.length - MAX_LISTED_NAMES} more`
-    : namesText
+  return formatNames(texts, { maxCount: MAX_LISTED_NAMES })
 }

@@ -1,5 +1,6 @@
 /** Formats the status messages of a scan: the result count, and the partitions and batches that could not be read. */
 
+import { formatNames } from '#broker/base/format-names'
 import { exactFigure, type Figure, withDoubt } from '#contract/figure'
 import { formatPartitions } from '#contract/logic/records/partition-text'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
@@ -72,9 +73,8 @@ export function countRange(
 /** Returns a list such as `0, 3, 6, 9, 12 and 328 more`. Short lists are not abbreviated. */
 export function abbreviatePartitions(partitions: readonly number[]): string {
   const fullList = formatPartitions(partitions)
-  const moreCount = partitions.length - MAX_LISTED_PARTITIONS
-  if (moreCount <= 0 || fullList.split(', ').length <= MAX_LISTED_PARTITIONS) return fullList
-  return `${partitions.slice(0, MAX_LISTED_PARTITIONS).join(', ')} and ${formatInteger(moreCount)} more`
+  if (fullList.split(', ').length <= MAX_LISTED_PARTITIONS) return fullList
+  return formatNames(partitions, { maxCount: MAX_LISTED_PARTITIONS })
 }
 
 /**

@@ -1,3 +1,4 @@
+import { formatNames } from '#broker/base/format-names'
 import { columnName } from '#contract/logic/records/cells'
 import { looksLikeXml } from '#contract/logic/records/xml-text'
 import { formatInteger } from '#contract/logic/text/format-number'
@@ -70,14 +71,12 @@ export function FieldNotes({ messages: { savedView, scan }, table }: TableNotePr
   const names = (savedView?.columns ?? [])
     .filter((id) => table.fields.get(id)?.isKnown === false)
     .map(columnName)
-  const moreCount = names.length - MAX_NAMED_FIELDS
   return (
     <>
       {isSettled && names.length > 0 && (
         <Notice tone="neutral" role="status">
           The view has {names.length === 1 ? 'a field' : 'fields'} that Loupe has not found in the loaded
-          records: {names.slice(0, MAX_NAMED_FIELDS).join(', ')}
-          {moreCount > 0 && ` and ${formatInteger(moreCount)} more`}.
+          records: {formatNames(names, { maxCount: MAX_NAMED_FIELDS })}.
         </Notice>
       )}
       {table.isTable && table.hasOmittedFields && (

@@ -1,4 +1,5 @@
 /** Checks that a database is ready for change capture, and reports the WAL that the slot retains. */
+import { formatNames } from '../../../../base/format-names.ts'
 import { MIB } from '../../../../base/units.ts'
 import type { Finding } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'
@@ -82,7 +83,7 @@ export async function checkPostgres(session: PostgresSession, settings: Settings
   if (keyless.length > 0)
     findings.push({
       level: 'warning',
-      text: `While they are published, PostgreSQL refuses updates and deletes of tables without a key: ${keyless.slice(0, MAX_NAMED_TABLES).join(', ')}${keyless.length > MAX_NAMED_TABLES ? ' and more' : ''}.`,
+      text: `While they are published, PostgreSQL refuses updates and deletes of tables without a key: ${formatNames(keyless, { maxCount: MAX_NAMED_TABLES })}.`,
       fix: 'Add a primary key or REPLICA IDENTITY FULL, or leave them out with table.exclude.list and publication.autocreate.mode=filtered.',
     })
   for (const text of await findIdlePostgresPatterns(session, settings))

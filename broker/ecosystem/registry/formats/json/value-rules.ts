@@ -1,5 +1,6 @@
 /** Rules for strings, numbers, `enum` and `const`. */
 
+import { formatNames } from '../../../../base/format-names.ts'
 import { pointerTo } from '../../../../serde/json/json-reader.ts'
 import { describeDifference } from '../schema-format.ts'
 import type { RuleContext } from './compatibility-rules.ts'
@@ -60,10 +61,7 @@ export function compareEnums(
 
 /** Names the values, as JSON text, that an `enum` has lost. */
 export function describeForbiddenValues(removedValues: readonly string[]): string {
-  const overflowText =
-    removedValues.length > MAX_LISTED_VALUES ? ` and ${removedValues.length - MAX_LISTED_VALUES} more` : ''
-  const valueListText = `${removedValues.slice(0, MAX_LISTED_VALUES).join(', ')}${overflowText}`
-  return `The reader schema does not allow ${valueListText}.`
+  return `The reader schema does not allow ${formatNames(removedValues, { maxCount: MAX_LISTED_VALUES })}.`
 }
 
 function isInteger({ shape }: SchemaNode): boolean {
