@@ -1,8 +1,9 @@
 /** What the login of a connection may do, and what Loupe therefore cannot show. */
+
 import { z } from 'zod'
 import { AclOperation } from './acls.ts'
+import { Caveats, ListSubject } from './caveat.ts'
 import { mutation, query } from './define.ts'
-import { Gaps, ListSubject } from './gaps.ts'
 import { ConnectionId, TimestampMs } from './values.ts'
 
 /** An operation on resources. The name `*` stands for all resources of the type. */
@@ -41,7 +42,7 @@ export const AccessReport = z.object({
   clusterOperations: z.array(AclOperation).nullable(),
   topics: z.array(AccessRow),
   groups: z.array(AccessRow),
-  gaps: Gaps,
+  caveats: Caveats,
   limits: z.array(AccessLimit),
 })
 export type AccessReport = z.infer<typeof AccessReport>
@@ -68,10 +69,10 @@ const Cluster = z.object({ connectionId: ConnectionId })
 
 /** The `access` service. It changes nothing in a cluster, and relies on a missing right for ten minutes. */
 export const access = {
-  gaps: query({
-    doc: 'A gap for each of these lists from which Kafka may omit entries, and for the sizes if the login may not read them.',
+  hidden: query({
+    doc: 'A caveat for each of these lists from which Kafka may omit entries, and for the sizes if the login may not read them.',
     input: Cluster.extend({ subjects: z.array(z.enum([...ListSubject.options, 'sizes'])).max(10) }),
-    output: Gaps,
+    output: z.object({ caveats: Caveats }),
   }),
   check: query({
     doc: 'Asks the brokers which of these permissions the login lacks. `problem` is null if they report none as missing.',

@@ -1,8 +1,8 @@
 /** The ACLs of a cluster, and permission checks against them. */
 
 import { z } from 'zod'
+import { Caveats } from './caveat.ts'
 import { query } from './define.ts'
-import { Gaps } from './gaps.ts'
 import { ConnectionId } from './values.ts'
 
 /** Kafka's ACL resource types. */
@@ -73,7 +73,7 @@ export const AclListing = z.discriminatedUnion('state', [
     /** Sorted by principal, resource and operation. */
     acls: z.array(Acl),
     /** `acls` lacks those whose operation or resource type Loupe does not know. */
-    gaps: Gaps,
+    caveats: Caveats,
     /** Principals that bypass all ACL checks (`super.users`); null if the cluster does not report them. */
     superUsers: z.array(z.string()).nullable(),
     /** `allow.everyone.if.no.acl.found`; null if the cluster does not report it. */
@@ -223,19 +223,16 @@ export function hasLiteralStar({ resourceName, pattern }: Pick<Acl, 'resourceNam
   return pattern === 'LITERAL' && resourceName !== ACL_WILDCARD && resourceName.includes('*')
 }
 
-/** `released` is the form that scripts read. It does not mark a literal star. */
-export type AclTextForm = 'shown' | 'released'
-
 /** Describes the resources that an ACL applies to, for example `topic orders.eu`, `topics orders*` or `all topics`. */
-export function resourceText(
-  { resourceType, resourceName, pattern }: Pick<Acl, 'resourceType' | 'resourceName' | 'pattern'>,
-  form: AclTextForm = 'shown',
-): string {
+export function resourceText({
+  resourceType,
+  resourceName,
+  pattern,
+}: Pick<Acl, 'resourceType' | 'resourceName' | 'pattern'>): string {
   const noun = resourceNoun(resourceType)
   if (resourceType === 'CLUSTER') return noun
   if (pattern === 'PREFIXED') return `${noun}s ${resourceName}*`
-  if (form === 'shown' && hasLiteralStar({ resourceName, pattern }))
-    return `${noun} "${resourceName}" (literal, no prefix)`
+  if (hasLiteralStar({ resourceName, pattern })) return `${noun} "${resourceName}" (literal, no prefix)`
   return resourceName === ACL_WILDCARD ? `all ${noun}s` : `${noun} ${resourceName}`
 }
 
@@ -275,9 +272,9 @@ export function aclCommand(action: '--add' | '--remove', acl: Acl): readonly str
 }
 
 /** Describes an ACL without its principal and permission type, for example `Read on topics orders*, from any host`. */
-export function aclText(acl: Acl, form?: AclTextForm): string {
+export function aclText(acl: Acl): string {
   const host = acl.host === ACL_WILDCARD ? 'any host' : acl.host
-  return `${toKafkaCliName(acl.operation)} on ${resourceText(acl, form)}, from ${host}`
+  return `${toKafkaCliName(acl.operation)} on ${resourceText(acl)}, from ${host}`
 }
 
 /** Returns the sorted list of all principals that appear in an ACL or are super users. */

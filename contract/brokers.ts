@@ -1,9 +1,9 @@
 /** The brokers of a cluster and their configs. */
 
 import { z } from 'zod'
+import { Caveats } from './caveat.ts'
 import { ClusterEvent, ClusterMap, ElectionResult } from './cluster-map.ts'
 import { mutation, query, stream } from './define.ts'
-import { Gaps } from './gaps.ts'
 import { Quorum } from './quorum.ts'
 import { BrokerId, Confirmation, ConnectionId, SizeBytes, TimestampMs } from './values.ts'
 
@@ -61,8 +61,8 @@ export const ClusterSummary = z.object({
   /** The first partitions without a leader, such as `orders-2`. */
   leaderlessNames: z.array(z.string()).optional(),
   underReplicatedCount: z.number().int(),
-  /** With a gap in `topics`, all counts of topics, partitions and replicas are lower bounds. */
-  gaps: Gaps,
+  /** With a caveat about `topics`, all counts of topics, partitions and replicas are lower bounds. */
+  caveats: Caveats,
 })
 export type ClusterSummary = z.infer<typeof ClusterSummary>
 

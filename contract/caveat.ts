@@ -1,68 +1,39 @@
 /** What a user must know about a result. A service decides it; the UI, the command and MCP only show it. */
+
 import { z } from 'zod'
+import { CAVEAT_CODES, CAVEAT_EFFECTS } from '#broker/base/caveat'
+import { fieldsOf } from '#broker/base/objects'
 
 /** The reason for a caveat. */
-export const CaveatCode = z.enum([
-  /** An open transaction hides records from a committed read. */
-  'held-back',
-  /** A partition was not read to its end. */
-  'unreadable',
-  /** Batches were skipped. */
-  'damaged',
-  /** Records of a time range can lie in a part of the log that was not read. */
-  'late',
-  /** Keys or values do not fit their schema or format. */
-  'undecoded',
-  /** A condition could not read a value as a time. */
-  'unreadable-time',
-  /** Older Avro or Protobuf records lack a field, for which an application reads the default of the latest schema. */
-  'default',
-  /** Conditions saw masked records. */
-  'masked',
-  /** Retention or a user deleted records before the read reached them. */
-  'deleted',
-  /** The topic was deleted and created again during the read. */
-  'replaced',
-  /** A log was truncated or restored during the read, so other records can have the offsets of those that were read. */
-  'truncated',
-  /** The result was cut at a limit. */
-  'limited',
-  /** A part is not known: the login may not see it, a server did not answer, or there are no samples yet. */
-  'unknown',
-  /** The input did not say which of several meanings is right, so Loupe chose one. */
-  'assumed',
-  /** A write follows the topic's records in its key, its value or its partition. The user can turn each off. */
-  'guessed-key',
-  'guessed-value',
-  'guessed-partitioner',
-  /** A part of the input has no effect. */
-  'ignored',
-  /** A value was converted, and is no longer the same. */
-  'converted',
-  /** The same input has another result on another system. */
-  'differs',
-  /** A change is valid, but can do harm. */
-  'risk',
-  /** A server has sent this warning, or an earlier release has stored it. */
-  'reported',
-  /** A leader did not answer, so its in-sync followers were read. */
-  'bypassed',
-  /** A fact that explains the result, or the next step. */
-  'hint',
-])
+export const CaveatCode = z.enum(CAVEAT_CODES)
 export type CaveatCode = z.infer<typeof CaveatCode>
+
+/** The lists from which Kafka silently omits entries. */
+export const ListSubject = z.enum(['topics', 'groups', 'transactions'])
+export type ListSubject = z.infer<typeof ListSubject>
+
+/** The part of a result that a caveat is about. */
+export const CaveatSubject = z.enum([
+  ...ListSubject.options,
+  ...(['partitions', 'sizes', 'configs', 'controller', 'acls', 'quotas', 'subjects'] as const),
+])
+export type CaveatSubject = z.infer<typeof CaveatSubject>
 
 /** One way in which a result can differ from the truth. */
 export const Caveat = z.object({
   code: CaveatCode,
-  /**
-   * `incomplete`: something can be missing. `approximate`: what is there can differ from the truth, or from what the user
-   * meant. `advice`: the result is right, so this is shown quietly and never fails a command.
-   */
-  effect: z.enum(['incomplete', 'approximate', 'advice']),
-  /** One or more sentences. */
+  effect: z.enum(CAVEAT_EFFECTS),
+  /** One or more sentences for a person. Code uses the other fields. */
   message: z.string(),
-  /** What code needs to know of the caveat. No code reads the message. */
+  subject: CaveatSubject.optional(),
+  topic: z.string().optional(),
+  partitions: z.array(z.int()).readonly().optional(),
+  groupId: z.string().optional(),
+  /** The brokers that did not answer. */
+  brokerIds: z.array(z.int()).readonly().optional(),
+  /** Set if a search has matched nothing or decoded nothing. The records that it could not decode can be the whole answer. */
+  isBlind: z.literal(true).optional(),
+  /** The fields that only one service uses. */
   data: z
     .object({
       /** The path of an SQL column, or of a field in one, that is text although its values look like another type. */
@@ -82,19 +53,36 @@ export type Caveat = z.infer<typeof Caveat>
 /** The caveats of a result. Without any but advice, the result is known to be complete and exact. */
 export const Caveats = z.array(Caveat).readonly()
 
+/** The result of a read, a search or a cache that can stop at a limit or at a failure. It is complete without caveats. */
+export interface WithCaveats<Value> {
+  readonly value: Value
+  readonly caveats: readonly Caveat[]
+}
+
+/** What a caveat is about. */
+export type CaveatFields = Omit<Caveat, 'code' | 'effect' | 'message'>
+
 /** Says that something can be missing from a result. */
-export function incomplete(code: CaveatCode, message: string): Caveat {
-  return { code, effect: 'incomplete', message }
+export function incomplete(code: CaveatCode, message: string, fields?: CaveatFields): Caveat {
+  return { code, effect: 'incomplete', message, ...fields }
 }
 
 /** Says that a result can differ from the truth, or from what the user meant. */
-export function approximate(code: CaveatCode, message: string): Caveat {
-  return { code, effect: 'approximate', message }
+export function approximate(code: CaveatCode, message: string, fields?: CaveatFields): Caveat {
+  return { code, effect: 'approximate', message, ...fields }
 }
 
 /** Says something useful about a result that is right. */
 export function advice(message: string, code: CaveatCode = 'hint'): Caveat {
   return { code, effect: 'advice', message }
+}
+
+/** Says what is missing because of a `KafkaError` or an `AppError`. A missing permission or an old server is no failure. */
+export function toFailureCaveat(error: unknown, message: string, fields?: CaveatFields): Caveat {
+  const { errorName, detail } = fieldsOf(error)
+  const name = String(errorName ?? fieldsOf(detail)['kafkaError'])
+  if (name.endsWith('_AUTHORIZATION_FAILED')) return incomplete('hidden', message, fields)
+  return incomplete(name === 'UNSUPPORTED_VERSION' ? 'unsupported' : 'unreadable', message, fields)
 }
 
 /** Returns the caveats in their order, with equal ones only once. */
@@ -107,14 +95,40 @@ export function lacksNothing(caveats: readonly Caveat[]): boolean {
   return caveats.every(({ effect }) => effect !== 'incomplete')
 }
 
-/** Returns the sentences, for released fields that are lists of text. */
+/** Loupe should have read what is missing. Every other gap follows from the login's rights, the data or the request. */
+const FAILURES: readonly CaveatCode[] = ['unreadable', 'damaged', 'replaced', 'truncated', 'limited']
+
+/** True if the result is incomplete because a read has failed or has stopped early. Every command then exits with 1. */
+export function hasFailed(caveats: readonly Caveat[]): boolean {
+  return caveats.some(
+    ({ code, effect, isBlind }) => effect === 'incomplete' && (isBlind || FAILURES.includes(code)),
+  )
+}
+
+/** Returns the caveats about these parts of a result. */
+export function selectCaveats(
+  caveats: readonly Caveat[] | undefined,
+  ...subjects: CaveatSubject[]
+): Caveat[] {
+  return (caveats ?? []).filter(({ subject }) => subject !== undefined && subjects.includes(subject))
+}
+
+/** Returns why these parts of a result are incomplete, as the reason of a `Figure`, or null. */
+export function explainCaveats(
+  caveats: readonly Caveat[] | undefined,
+  ...subjects: CaveatSubject[]
+): string | null {
+  return listMessages(selectCaveats(caveats, ...subjects)).join(' ') || null
+}
+
+/** Returns the sentences, for a place that holds only text, such as an error or a log. */
 export function listMessages(caveats: readonly Caveat[]): string[] {
   return mergeCaveats(caveats).map(({ message }) => message)
 }
 
 /** Names the file, table or topic that a caveat is about, unless its sentence does. */
 export function withSubject(subject: string, caveat: Caveat): Caveat {
-  const isNamed = ['held-back', 'bypassed', 'deleted', 'replaced', 'truncated', 'masked'].includes(
+  const isNamed = ['hidden', 'held-back', 'bypassed', 'deleted', 'replaced', 'truncated', 'masked'].includes(
     caveat.code,
   )
   return isNamed ? caveat : { ...caveat, message: `${subject}: ${caveat.message}` }

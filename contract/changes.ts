@@ -279,7 +279,7 @@ export const ChangePreview = z.object({
   property: z.string(),
   before: z.string().nullable(),
   after: z.string().nullable(),
-  /** For people, these lines replace the three fields above, which scripts read. For example one line for each setting. */
+  /** The details that the three fields above sum up for the activity log, for example one line for each setting. */
   lines: z.array(ChangeLine).optional(),
   consequence: z.string(),
   /** True when the change cannot be undone. */

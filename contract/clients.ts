@@ -1,4 +1,5 @@
 /** The applications of a cluster, and the faults that a local cluster causes for them. */
+
 import { z } from 'zod'
 import type {
   ApplicationDetail,
@@ -16,12 +17,24 @@ import {
   type SurvivalRun,
 } from '#broker/applications/model/fault'
 import { isObject } from '#broker/base/objects'
+import { type Caveat, incomplete } from './caveat.ts'
 import { mutation, query } from './define.ts'
 import { Confirmation, ConnectionId } from './values.ts'
 
 /** The files that allow exactly what an application has done. */
 export const AclFileKind = z.enum(['KafkaUser', 'Role'])
 export type AclFileKind = z.infer<typeof AclFileKind>
+
+/** A result of a cluster's lab. Its control port names what is missing in `gaps`, and the contract in `caveats`. */
+export type Observed<Result> = Omit<Result, 'gaps'> & { readonly caveats: readonly Caveat[] }
+
+/** Returns the result of a lab as the contract has it. A lab lacks only what a broker has not delivered, or what it has dropped. */
+export function toObserved<Result extends { readonly gaps: readonly string[] }>({
+  gaps,
+  ...result
+}: Result): Observed<Result> {
+  return { ...result, caveats: gaps.map((message) => incomplete('unreadable', message)) }
+}
 
 const Cluster = z.object({ connectionId: ConnectionId })
 const OfClient = Cluster.extend({ client: z.string() })
@@ -34,12 +47,12 @@ export const clients = {
   list: query({
     doc: 'The applications and findings of the period. Without `isObserved`, it has only the members of groups.',
     input: Cluster.extend({ periodMs: PeriodMs }),
-    output: z.custom<ClientList & { readonly isObserved: boolean }>(),
+    output: z.custom<Observed<ClientList> & { readonly isObserved: boolean }>(),
   }),
   describe: query({
     doc: 'One application, with a timeline of the period.',
     input: OfClient.extend({ periodMs: PeriodMs }),
-    output: z.custom<ApplicationDetail>(),
+    output: z.custom<Observed<ApplicationDetail>>(),
   }),
   requests: query({
     doc: 'The newest requests of an application, or with `id` one decoded request. Masking hides the bytes.',
@@ -49,7 +62,7 @@ export const clients = {
       hasProblem: z.boolean().optional(),
       id: z.string().optional(),
     }),
-    output: z.custom<RequestList>(),
+    output: z.custom<Observed<RequestList>>(),
   }),
   deriveAcls: query({
     doc: 'The YAML file with the least permissions that the application has used.',

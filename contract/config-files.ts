@@ -1,7 +1,6 @@
 /** Compares a cluster with YAML files or with another cluster, and writes it as YAML. `changes.ts` applies a plan. */
 
 import { z } from 'zod'
-import { aclText } from './acls.ts'
 import { Caveats } from './caveat.ts'
 import { ChangePreview, ClusterChange } from './changes.ts'
 import { ConnectUrlChoice } from './connect.ts'
@@ -117,14 +116,14 @@ export const configFiles = {
     output: z.object({}),
   }),
   compare: query({
-    doc: 'The differences, in the order in which their changes must be applied. `gaps` names what could not be read, and `caveats` what one side does not offer.',
+    doc: 'The differences, in the order in which their changes must be applied. An `incomplete` caveat names what could not be read, and advice what one side does not offer.',
     input: Clusters.extend({
       /** True if the caller applies no removal, so that their owners need not be read. */
       ignoresRemovals: z.boolean().optional(),
     }),
     output: z.object({
       differences: z.array(ClusterDifference),
-      gaps: z.array(z.string()),
+
       caveats: Caveats,
     }),
   }),
@@ -161,12 +160,4 @@ export function fillPlaceholders(
 /** Prepares a text for the quotes of a JAAS option. */
 export function escapeJaas(text: string): string {
   return text.replaceAll(/["\\]/g, '\\$&')
-}
-
-/** Returns the property of a difference as people read it. */
-export function describeProperty({
-  property,
-  change,
-}: Pick<ClusterDifference, 'property' | 'change'>): string {
-  return change !== null && 'acl' in change ? aclText(change.acl) : property
 }

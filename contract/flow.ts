@@ -80,7 +80,7 @@ export const FlowMap = z.object({
   nodes: z.array(FlowNode),
   edges: z.array(FlowEdge),
   /** One sentence for each part that is missing or out of date. */
-  gaps: z.array(z.string()),
+  caveats: Caveats,
   /** The period of the rates. After a pause of the sampling, it includes the pause. */
   periodSeconds: z.number(),
   /** True while a slow source, such as a Connect worker, has not given its first answer. */
@@ -143,7 +143,7 @@ export const TraceEvent = z.discriminatedUnion('type', [
   z.object({ type: z.literal('matches'), topic: z.string(), records: z.array(TracedRecord) }),
   /** The trace has spent its budget. The events `topic` that follow say what it has not read. */
   z.object({ type: z.literal('budget') }),
-  /** Sent for each topic with a match, a gap or a caveat. */
+  /** Sent for each topic with a match or a caveat. */
   TracedTopic.extend({ type: z.literal('topic') }),
 ])
 export type TraceEvent = z.infer<typeof TraceEvent>
@@ -151,7 +151,7 @@ export type TraceEvent = z.infer<typeof TraceEvent>
 /** The `flow` service. It only reads, and starts neither Connect nor streaming SQL. */
 export const flow = {
   map: query({
-    doc: 'The nodes and edges of a cluster, with the rates of the last minute. A source that fails is named in `gaps`.',
+    doc: 'The nodes and edges of a cluster, with the rates of the last minute. A source that fails is named in `caveats`.',
     input: z.object({ connectionId: ConnectionId }),
     output: FlowMap,
   }),

@@ -4,7 +4,6 @@ import { z } from 'zod'
 import { Caveats } from './caveat.ts'
 import { mutation, query, stream } from './define.ts'
 import { Figure } from './figure.ts'
-import { Gaps } from './gaps.ts'
 import { OwnerLabel } from './topics.ts'
 import { BrokerId, Confirmation, ConnectionId, GroupId, Int64, Offset, PartitionIndex } from './values.ts'
 
@@ -32,8 +31,8 @@ export const GroupSummary = z.object({
   worstTopic: z.string().optional(),
   /** Unknown if the group has no offsets. A lower bound if a partition cannot be read or lacks a commit, or Kafka may hide topics. */
   lag: Figure,
-  /** With a gap, `topics` can lack entries too. */
-  gaps: Gaps,
+  /** They say why the lag is incomplete. `topics` can then lack entries too. */
+  caveats: Caveats,
   coordinatorId: BrokerId.nullable(),
   error: z.string().nullable(),
 })
@@ -150,7 +149,7 @@ export const GroupDetail = z.object({
   partitions: z.array(GroupPartition),
   lag: Figure,
   /** Kafka omits the offsets of the topics that it hides. */
-  gaps: Gaps,
+  caveats: Caveats,
   /** Time at which the offsets were read. */
   sampledAtMs: z.number().int(),
 })
@@ -165,9 +164,9 @@ const GroupIdentityFields = { connectionId: ConnectionId, groupId: GroupId }
 /** The `groups` service: consumer groups and share groups. */
 export const groups = {
   list: query({
-    doc: 'The groups of all coordinators, sorted by id. `unreachable` lists the brokers whose groups might be missing. Such a broker either did not respond, or is down and its `__consumer_offsets` partitions have no new leader yet.',
+    doc: 'The groups of all coordinators, sorted by id. A caveat with `brokerIds` names the brokers whose groups might be missing. Such a broker either did not respond, or is down and its `__consumer_offsets` partitions have no new leader yet.',
     input: z.object({ connectionId: ConnectionId }),
-    output: z.object({ groups: z.array(GroupListing), unreachable: z.array(BrokerId), gaps: Gaps }),
+    output: z.object({ groups: z.array(GroupListing), caveats: Caveats }),
   }),
   summaries: query({
     doc: 'Members, topics and lag of the requested groups, in the requested order. If a group could not be read, its summary has an error.',

@@ -7,7 +7,6 @@ import { z } from 'zod'
 import { Caveats } from './caveat.ts'
 import { query } from './define.ts'
 import { Figure } from './figure.ts'
-import { Gaps } from './gaps.ts'
 import { ConnectionId, GroupId, PartitionIndex, TimestampMs } from './values.ts'
 import { GroupVerdict, PartitionVerdict } from './verdict.ts'
 import { MAX_WRITTEN_TOPICS, Written } from './written.ts'
@@ -104,7 +103,7 @@ export const history = {
     output: z.array(GroupStats),
   }),
   verdicts: query({
-    doc: 'Like `groups`, but from a recent sample, and also in a command, where each call takes a sample. `gaps` says why groups are missing, unless `health.services` reports it.',
+    doc: 'Like `groups`, but from a recent sample, and also in a command, where each call takes a sample. A caveat about `groups` says why some are missing, unless `health.services` reports it.',
     input: z.object({
       connectionId: ConnectionId,
       /** If it is set, only this group is read, and `partitions` has its partitions, the worst first. */
@@ -113,8 +112,7 @@ export const history = {
     output: z.object({
       groups: z.array(GroupStats),
       partitions: z.array(PartitionVerdict),
-      gaps: Gaps,
-      caveats: Caveats.optional(),
+      caveats: Caveats,
     }),
   }),
   busiestTopics: query({

@@ -1,5 +1,7 @@
 /** Streaming SQL: the server of the local cluster, one that the app runs for a connection from its first use, ksqlDB or Flink. */
+
 import { z } from 'zod'
+import { Caveats } from './caveat.ts'
 import { mutation, query, stream } from './define.ts'
 import { OpenWindows, Stage } from './query-stages.ts'
 import { SqlColumn, SqlFunction, SqlRow } from './sql.ts'
@@ -47,10 +49,10 @@ export const KsqlQuery = z.object({
   /** True if the query has skipped each record since its start, and written none. */
   isSkippingAll: z.boolean().optional(),
   /** Why results can be wrong. */
-  warnings: z.array(z.string()).readonly(),
+  caveats: Caveats,
   /** The partitions for whose older records the query waits. */
   awaitedPartitions: z.array(z.object({ topic: z.string(), partition: z.number() })).readonly(),
-  /** True if processing again from the beginning solves the problem or a warning. */
+  /** True if processing again from the beginning solves the problem or a caveat. */
   needsReprocessing: z.boolean(),
   errorCount: z.number(),
   lastError: KsqlRecordError.nullable(),
@@ -101,8 +103,7 @@ export const KsqlEvent = z.discriminatedUnion('type', [
     /** Until the first row, to explain where the records stop. */
     stages: z.array(Stage).optional(),
     openWindows: OpenWindows.nullable().optional(),
-    /** Why the result may be incomplete. */
-    warning: z.string().optional(),
+    caveats: Caveats.optional(),
     errorCount: z.number(),
     lastError: KsqlRecordError.nullable(),
   }),

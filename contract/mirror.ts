@@ -1,7 +1,7 @@
 /** Mirrors: the three connectors of MirrorMaker 2 on a Connect cluster, seen as one. `changes.ts` pauses and deletes them. */
 
 import { z } from 'zod'
-import { Caveats } from './caveat.ts'
+import { Caveat, Caveats } from './caveat.ts'
 import { ConnectorConfig, ConnectorName, ConnectUrlChoice, ServerFinding } from './connect.ts'
 import { mutation, query, stream } from './define.ts'
 import { Confirmation, ConnectionId, TimestampMs } from './values.ts'
@@ -106,8 +106,8 @@ export type GroupPosition = z.infer<typeof GroupPosition>
 export const MirrorStatus = z.object({
   readAtMs: TimestampMs,
   heartbeatMs: z.number().nullable(),
-  /** False for Java, which reports its position only now and then. The lag is then an upper bound. */
-  isLagExact: z.boolean(),
+  /** Java reports its position only now and then, so its lag is an upper bound. */
+  caveats: Caveats,
   topics: z.array(
     z.object({ topic: z.string(), remoteTopic: z.string(), partitions: z.array(PartitionLag) }),
   ),
@@ -119,7 +119,7 @@ export const MirrorStatus = z.object({
       positions: z.array(GroupPosition),
     }),
   ),
-  /** Gaps, sides that do not answer, schema ids, and limits that were reached. */
+  /** Gaps in the copy, sides that do not answer, and schema ids. */
   findings: z.array(ServerFinding.extend({ missingSchemaIds: z.array(z.int()).optional() })),
 })
 export type MirrorStatus = z.infer<typeof MirrorStatus>
@@ -156,8 +156,8 @@ export const Verification = z.object({
   ),
   differences: z.array(Difference),
   findings: z.array(ServerFinding),
-  /** Why the result is incomplete. */
-  omissions: z.array(z.string()),
+
+  caveats: z.array(Caveat),
 })
 export type Verification = z.infer<typeof Verification>
 
@@ -186,7 +186,7 @@ export const Drill = z.object({
     }),
   ),
   findings: z.array(ServerFinding),
-  omissions: z.array(z.string()),
+  caveats: z.array(Caveat),
 })
 export type Drill = z.infer<typeof Drill>
 
@@ -250,7 +250,7 @@ export const mirror = {
     }),
     label: (_input, objectName) => ({ action: 'copy the schemas', objectName }),
     /** `caveats` say what the target lacks of the schemas and of their subjects. */
-    output: z.object({ versionCount: z.int(), caveats: Caveats }),
+    output: z.object({ versionCount: z.int(), caveats: z.array(Caveat) }),
   }),
   status: query({
     doc: 'The lag of each partition and the positions of each group. A side that does not answer becomes a finding.',

@@ -4,7 +4,6 @@ import { z } from 'zod'
 import { Caveats } from './caveat.ts'
 import { mutation, query, stream } from './define.ts'
 import { exactFigure, Figure, withDoubt } from './figure.ts'
-import { Gaps } from './gaps.ts'
 import { RecordPreview } from './messages.ts'
 import { RecordFilter } from './record-filter.ts'
 import {
@@ -188,10 +187,11 @@ export const offsets = {
       file: z.string().nullable(),
       /** Members of the group. Kafka rejects an offset reset while the group has members. */
       members: z.array(z.object({ clientId: z.string(), host: z.string() })),
-      /** Kafka omits the offsets of topics that the login may not describe, so the reset leaves them as they are. */
-      gaps: Gaps,
-      /** Says if a consumer that is no member commits, or may commit, and would overwrite the reset. */
-      caveats: Caveats.optional(),
+      /**
+       * Kafka omits the offsets of topics that the login may not describe, so the reset leaves them as they are. A consumer
+       * that is no member can commit, and would overwrite the reset.
+       */
+      caveats: Caveats,
       /** The cluster and the topics, for the `boundTo` of the reset. */
       identity: Identity.optional(),
     }),

@@ -1,8 +1,8 @@
 /** The client quotas of a cluster. */
 
 import { z } from 'zod'
+import { Caveats } from './caveat.ts'
 import { query } from './define.ts'
-import { Gaps } from './gaps.ts'
 import { ConnectionId } from './values.ts'
 
 /** Kafka's quota types. `connection_creation_rate` is for IP addresses; the others are for users and client ids. */
@@ -32,8 +32,8 @@ export const quotas = {
   list: query({
     doc: 'All entities with quotas. Requires the DescribeConfigs permission on the cluster.',
     input: z.object({ connectionId: ConnectionId }),
-    /** `gaps` names the quotas of a vendor's own types, which `entities` lacks. */
-    output: z.object({ entities: z.array(EntityQuotas), gaps: Gaps }),
+    /** `caveats` names the quotas of a vendor's own types, which `entities` lacks. */
+    output: z.object({ entities: z.array(EntityQuotas), caveats: Caveats }),
   }),
 } as const
 

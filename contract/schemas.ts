@@ -4,7 +4,6 @@ import { z } from 'zod'
 import { COMPATIBILITY_LEVELS } from '#broker/base/compatibility-levels'
 import { Caveats } from './caveat.ts'
 import { query, stream } from './define.ts'
-import { Gaps } from './gaps.ts'
 import { ConnectionId, GroupId } from './values.ts'
 
 /** Maximum number of characters of a schema. */
@@ -249,7 +248,7 @@ export const schemas = {
     input: z.object({ connectionId: ConnectionId, withDeleted: z.boolean() }),
     output: z.object({
       subjects: z.array(SubjectName),
-      gaps: Gaps,
+      caveats: Caveats,
       compatibility: CompatibilityLevel.nullable(),
       url: z.string(),
     }),

@@ -73,8 +73,7 @@ export type TopicScan = z.infer<typeof TopicScan>
 export const SqlResult = z.object({
   columns: z.array(SqlColumn),
   rowCount: z.number(),
-  /** True if the statement returned more rows than a result can store. */
-  isTruncated: z.boolean(),
+
   /** Records and bytes that were read from Kafka. */
   readRecords: z.number(),
   readBytes: z.number(),

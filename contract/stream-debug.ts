@@ -1,5 +1,7 @@
 /** The page of a persistent query, and dry runs. Times are milliseconds since 1970; a stream time of -1 means that no record has set it. */
+
 import { z } from 'zod'
+import { Caveats } from './caveat.ts'
 import { mutation, query, stream } from './define.ts'
 import { KsqlProblem, KsqlQuery } from './ksql.ts'
 import { Bounds, DropType, OpenWindows, Stage } from './query-stages.ts'
@@ -128,8 +130,8 @@ export type DryRunItem = z.infer<typeof DryRunItem>
 export const DryRunSummary = z.object({
   runId: z.string(),
   ranges: DryRunRequest.shape.ranges,
-  /** What is incomplete. */
-  notes: z.array(z.string()),
+
+  caveats: Caveats,
   /** The records of joined tables that were loaded before the first item. */
   tableRecordCount: z.number(),
   stages: z.array(Stage),
@@ -203,14 +205,14 @@ export const streamDebug = {
     output: z.array(Drop.extend({ id: z.number() })),
   }),
   miss: query({
-    doc: 'Looks for the partner of a record without a match in the current state. `isComplete` is false if the state cannot tell.',
+    doc: 'Looks for the partner of a record without a match in the current state. A caveat says if the state cannot tell.',
     input: Query.extend({ ...Cluster, dropId: z.int() }),
-    output: z.object({ miss: JoinMiss.nullable(), isComplete: z.boolean() }),
+    output: z.object({ miss: JoinMiss.nullable(), caveats: Caveats }),
   }),
   state: query({
     doc: 'Up to 200 committed rows of a store, or of one whole key. The columns of a key are joined with a comma and a space.',
     input: Store.extend({ key: z.string().nullable() }),
-    output: z.object({ rows: z.array(StateRow), isComplete: z.boolean() }),
+    output: z.object({ rows: z.array(StateRow), caveats: Caveats }),
   }),
   exportState: mutation({
     doc: 'Writes a store to a new file in the folder of snapshot SQL, and returns a query that reads it.',
@@ -240,7 +242,7 @@ export const streamDebug = {
       text: z.string(),
       recordCount: z.number(),
       failure: z.string().nullable(),
-      notes: z.array(z.string()),
+      caveats: Caveats,
     }),
   }),
 } as const

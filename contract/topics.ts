@@ -2,9 +2,9 @@
 
 import { z } from 'zod'
 import { ConfigEntry } from './brokers.ts'
+import { Caveats } from './caveat.ts'
 import { mutation, query } from './define.ts'
 import { Figure } from './figure.ts'
-import { Gaps } from './gaps.ts'
 import {
   BrokerId,
   Confirmation,
@@ -128,7 +128,7 @@ export const TopicDetail = z.object({
   /** Omitted for a topic without tiered storage. A `read-only` remote tier receives no more segments. */
   tiering: z.enum(['copying', 'read-only']).optional(),
   partitions: z.array(PartitionDetail),
-  gaps: Gaps,
+  caveats: Caveats,
   readAtMs: TimestampMs,
 })
 export type TopicDetail = z.infer<typeof TopicDetail>
@@ -153,7 +153,7 @@ const TopicIdentityFields = { connectionId: ConnectionId, name: z.string() }
 /** The `topics` service. */
 export const topics = {
   list: query({
-    doc: 'The topics of a connection, including internal topics, sorted by name. Returns at most 50,000 topics. `access.gaps` says whether Kafka may hide others.',
+    doc: 'The topics of a connection, including internal topics, sorted by name. Returns at most 50,000 topics. `access.hidden` says whether Kafka may hide others.',
     input: z.object({
       connectionId: ConnectionId,
       /** If true, the list of a large remote cluster can be as old as the current round. */
@@ -169,7 +169,7 @@ export const topics = {
   lags: query({
     doc: 'For each topic that has consumers, returns the group with the highest lag.',
     input: z.object({ connectionId: ConnectionId }),
-    output: z.object({ lags: z.array(TopicLag), gaps: Gaps }),
+    output: z.object({ lags: z.array(TopicLag), caveats: Caveats }),
   }),
   rates: query({
     doc: 'The produce rates of the requested topics in the last hour, in the requested order. They are estimated from the timestamps of the records.',
@@ -193,7 +193,7 @@ export const topics = {
       /** Reads only these groups. Finding the groups of a topic needs all groups of the cluster. */
       groupIds: z.array(GroupId).max(MAX_CONSUMER_GROUPS).optional(),
     }),
-    output: z.object({ groups: z.array(TopicConsumer), gaps: Gaps }),
+    output: z.object({ groups: z.array(TopicConsumer), caveats: Caveats }),
   }),
   deleteRecords: mutation({
     doc: 'Permanently deletes the records before the given offset of each partition. The offset -1 deletes all records.',

@@ -1,8 +1,8 @@
 /** Transactions of a cluster and the producers of its partitions. */
 
 import { z } from 'zod'
+import { Caveats } from './caveat.ts'
 import { mutation, query } from './define.ts'
-import { Gaps } from './gaps.ts'
 import {
   BrokerId,
   Confirmation,
@@ -65,14 +65,10 @@ export const TransactionOverview = z.object({
   /** Sorted by topic and partition. */
   producers: z.array(Producer),
   /**
-   * Brokers whose transactions could not be read. If this list is not empty, Loupe reports no hanging transactions,
-   * because one of these brokers might be the coordinator of a transaction that appears to hang.
+   * While a broker does not list its transactions, or Kafka may hide some, none is reported as hanging, because Loupe may
+   * not see the coordinator of a transaction that appears to hang.
    */
-  unreachable: z.array(BrokerId),
-  /** Number of partitions that were skipped, or whose producers could not be read although the login may. */
-  unreadCount: z.number().int(),
-  /** While Kafka may hide transactions, none is reported as hanging. */
-  gaps: Gaps,
+  caveats: Caveats,
 })
 export type TransactionOverview = z.infer<typeof TransactionOverview>
 

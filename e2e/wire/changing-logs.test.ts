@@ -321,7 +321,11 @@ it.for(listSeeds(12))(
         const events = await collect(world.messages.read(next, world.controller))
         const [progress, done] = events.slice(-2)
         assert(progress?.type === 'progress' && done?.type === 'done')
-        const { records, rest, gapWarning } = cutPage(
+        const {
+          records,
+          rest,
+          caveats: pageCaveats,
+        } = cutPage(
           events.flatMap((event) => (event.type === 'records' ? event.records : [])),
           done,
           input,
@@ -330,7 +334,7 @@ it.for(listSeeds(12))(
         notes.push(...toNotes(progress.caveats))
         for (const { timestampMs } of records) unseenMs.delete(Number(timestampMs))
         const lastMs = Number(records.at(-1)?.timestampMs ?? Number.POSITIVE_INFINITY)
-        if (gapWarning === null && notes.length === 0 && world.changed.size === 0)
+        if (pageCaveats.length === 0 && notes.length === 0 && world.changed.size === 0)
           expect.soft([...unseenMs].filter((timeMs) => timeMs > lastMs)).toEqual([])
         if (progress.caveats.some(({ code }) => code === 'unreadable')) world.changed.add(topic) // it ended while a broker was away
         const cursor = formatCursor(topic, progress.topicId ?? null, rest)

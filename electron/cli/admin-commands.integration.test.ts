@@ -88,7 +88,9 @@ it('leaves out an ordinary event with a newer record only with --only-newest', a
   for (const topic of ['clicks', 'clicks-dlt']) await runJson(`topics create ${topic} --partitions 1 --yes`)
   await runJson('produce clicks -K = --yes', 'k=old\nk=new')
   await runJson('produce clicks-dlt -K = -H original.topic=clicks --yes', 'k=old')
-  expect(await runJson('dead-letters send-back clicks-dlt --only-newest --yes')).toEqual({ sentCount: 0 })
+  expect(await runJson('dead-letters send-back clicks-dlt --only-newest --yes')).toMatchObject({
+    sentCount: 0,
+  })
   const { stdout, stderr } = await run('dead-letters send-back clicks-dlt --skip-outdated --yes')
   expect(stderr).toContain('The key of 1 letter has a newer record in clicks (letter 0:0).')
   expect(stdout).toMatch(/\b1\b/)

@@ -1,5 +1,7 @@
 /** What a running command receives. */
+
 import type { AppClient } from '#contract'
+import { type Caveat } from '#contract/caveat'
 import type { ConnectionProfile } from '#contract/connections'
 import type { ConnectionId } from '#contract/values'
 import type { LocalAddress, ProjectCluster } from '../platform/local-address.ts'
@@ -36,6 +38,8 @@ export interface BackendCall<F extends Flags> extends Call<F & typeof DATA_DIREC
   readonly backend: Backend
   /** The caveats of its results are printed when the command ends. Those of `backend.client` are not. */
   readonly client: AppClient
+  /** Returns the caveats of the results that `client` has received. */
+  readonly listCaveats: () => readonly Caveat[]
   /** The options of a contract call that Ctrl-C cancels. */
   readonly options: { readonly signal: AbortSignal }
 }

@@ -14,7 +14,6 @@ import {
   type FlagValues,
   FORMAT_FLAGS,
 } from './flags.ts'
-import { reportCaveats } from './terminal/output.ts'
 import { watchCaveats } from './watch-caveats.ts'
 
 interface Description {
@@ -77,9 +76,9 @@ export function backendCommand<F extends Flags>(
         void printLoginPrompts(backend.client, call.terminal)
         const { client, listCaveats } = watchCaveats(backend.client)
         const options = { signal: call.terminal.signal }
-        const exitCode = await definition.run({ ...call, backend, client, options })
-        const readExitCode = reportCaveats(call, listCaveats())
-        return exitCode || readExitCode
+        const exitCode = await definition.run({ ...call, backend, client, listCaveats, options })
+        call.terminal.report(listCaveats())
+        return exitCode
       } finally {
         const warning = await backend.close()
         if (warning !== null) call.terminal.note(warning)

@@ -38,7 +38,10 @@ export async function runCommandLine(args: readonly string[], terminal = new Ter
       const words = normalizeArguments(args)
       if (words.some((word) => USER_CODE_FLAG.test(word))) terminal.deadline.watch()
       const parser = createParser(await loadCommands(words[0]), async (command, call) => {
-        exitCode = (await command.run({ ...call, terminal })) ?? 0
+        const ownCode = await command.run({ ...call, terminal })
+        // A difference that was found in an incomplete result can be wrong.
+        exitCode =
+          ownCode === EXIT_CODES.drift ? terminal.caveatCode || ownCode : ownCode || terminal.caveatCode
       })
       await parser.parseAsync(words, { from: 'user' })
     }

@@ -1,17 +1,19 @@
-/** The facts about topics, groups and schemas that both the commands and the tools for assistants report. */
+/**
+ * The facts about topics, groups and schemas that both the commands and the tools for assistants report. The caveats of
+ * the results reach the user through `watchCaveats`.
+ */
 
+import pMap from 'p-map'
 import type { AppClient } from '#contract'
 import type { AccessCheckRequest } from '#contract/acls'
-import { listMessages } from '#contract/caveat'
+import { type Caveat, incomplete, type ListSubject, toFailureCaveat } from '#contract/caveat'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
-import { type Figure, numberOf } from '#contract/figure'
-import type { Gap, ListSubject } from '#contract/gaps'
+import { numberOf } from '#contract/figure'
 import { MAX_SUMMARY_GROUPS } from '#contract/groups'
 import type { GroupStats } from '#contract/history'
 import { foldFieldChanges } from '#contract/logic/changes/fold-field-changes'
 import { SILENCE_ID_PREFIX } from '#contract/logic/health/broker-problems'
-import { UNKNOWN_LAG_REASON } from '#contract/logic/health/lag'
 import { listLeftOverTopics } from '#contract/logic/health/left-over-offsets'
 import type { ResetStrategy } from '#contract/offsets'
 import type { DraftCheck, SchemaText, SchemaType } from '#contract/schemas'
@@ -27,8 +29,12 @@ export interface ClusterContext {
 
 const MAX_DETAILS_SUBJECTS = 200
 
-export function findGaps({ client, connectionId, options }: ClusterContext, ...subjects: ListSubject[]) {
-  return client.access.gaps({ connectionId, subjects }, options)
+/** Asks what Kafka hides from the login. The caveats of the answer are reported with those of the command or tool. */
+export async function checkHidden(
+  { client, connectionId, options }: ClusterContext,
+  ...subjects: ListSubject[]
+) {
+  await client.access.hidden({ connectionId, subjects }, options)
 }
 
 export async function listTopics({ client, connectionId, options }: ClusterContext, withInternal: boolean) {
@@ -50,16 +56,16 @@ export async function describeTopic(context: ClusterContext, name: string, withD
   const topic = await withTopicSuggestion({ ...context, ...options, topic: name }, () =>
     client.topics.get({ connectionId, name }, options),
   )
-  const warnings: string[] = []
+  const caveats: Caveat[] = []
   const configs = await client.topics.configs({ connectionId, name }, options).catch((error: unknown) => {
     if (!(error instanceof AppError) || error.code !== 'broker-error') throw error
-    warnings.push(error.message)
+    caveats.push(toFailureCaveat(error, error.message, { subject: 'configs' }))
     return []
   })
   const { topicId, replicationFactor, cleanupPolicy, tiering } = topic
-  const gaps: Gap[] = warnings.map((reason) => ({ subject: 'configs', extent: 'unknown', reason }))
+
   return {
-    gaps: [...gaps, ...topic.gaps],
+    caveats,
     facts: { name, topicId, replicationFactor, cleanupPolicy, ...(tiering && { tiering }) },
     partitions: topic.partitions.map(({ partition, leaderId, replicas, inSyncReplicas, ...log }) => ({
       partition,
@@ -74,16 +80,6 @@ export async function describeTopic(context: ClusterContext, name: string, withD
     configs: configs
       .filter(({ source }) => withDefaults || source === 'topic')
       .map(({ name: config, value, source }) => ({ config, value, source })),
-    warnings: [
-      ...warnings,
-      ...topic.partitions.flatMap(({ partition, error, tiers }) => {
-        if (error !== null) return `Partition ${partition}: ${error}`
-        // Before Kafka 3.9, brokers report only the local start. This must not fail the command.
-        return tiers?.error && tiers.localStartOffset === null
-          ? `The tiers of partition ${partition} are unknown: ${tiers.error}`
-          : []
-      }),
-    ],
   }
 }
 
@@ -104,53 +100,32 @@ export async function listGroups(context: ClusterContext) {
     )
     return { ...listing, summaries }
   }
-  const [{ groups, unreachable, gaps, summaries }, topicGaps, verdicts] = await Promise.all([
-    readGroups(),
-    findGaps(context, 'topics'),
-    client.history.verdicts({ connectionId }, options).catch((error: unknown) => {
-      if (!(error instanceof AppError)) throw error
-      return { groups: [], problem: `The delays are unknown. ${error.message}` }
-    }),
-  ])
+  const [{ groups, summaries }, verdicts] = await Promise.all([readGroups(), readVerdicts(context)])
   const statsById = new Map(verdicts.groups.map((stats) => [stats.groupId, stats]))
   return {
-    gaps: [...gaps, ...topicGaps],
-    lags: summaries.map(({ lag }) => lag),
-    delays: summaries.map(({ groupId }) => statsById.get(groupId)?.delay),
-    groups: summaries.map(({ groupId, memberCount, lag, error, topics }, index) => ({
+    caveats: verdicts.caveats,
+    groups: summaries.map(({ groupId, memberCount, lag, topics }, index) => ({
       group: groupId,
       type: groups[index]?.kind ?? null,
       state: groups[index]?.state ?? null,
       members: memberCount,
-      lag: numberOf(lag),
-      isLagPartial: lag.kind === 'atLeast' || lacksPartitions(lag) || error !== null || topicGaps.length > 0,
+      lag,
       topics,
       owner: groups[index]?.owner?.label ?? null,
-      ...toVerdictFields(statsById.get(groupId)),
+      stats: statsById.get(groupId),
     })),
-    warnings: [
-      ...('problem' in verdicts ? [verdicts.problem] : []),
-      ...unreachable.map(
-        (brokerId) => `The groups of broker ${brokerId} are missing, because it does not answer.`,
-      ),
-      ...summaries.flatMap(({ groupId, error, lag }) =>
-        error !== null || lacksPartitions(lag)
-          ? `Group ${groupId}: ${error ?? 'the lag of some partitions is unknown.'}`
-          : [],
-      ),
-    ],
   }
 }
 
-/** Returns undefined if the group could not be judged. Its verdict is then unknown. */
-export async function readGroupVerdict({ client, connectionId, options }: ClusterContext, groupId: string) {
-  const { groups } = await client.history
-    .verdicts({ connectionId, groupId }, options)
-    .catch((error: unknown) => {
-      if (!(error instanceof AppError)) throw error
-      return { groups: [] }
-    })
-  return groups.at(0)
+/** Judges one group, or all. A group that could not be judged is missing, and its verdict is unknown. */
+export async function readVerdicts({ client, connectionId, options }: ClusterContext, groupId?: string) {
+  try {
+    const { groups } = await client.history.verdicts({ connectionId, groupId }, options)
+    return { groups, caveats: [] }
+  } catch (error) {
+    if (!(error instanceof AppError)) throw error
+    return { groups: [], caveats: [toFailureCaveat(error, `The delays are unknown. ${error.message}`)] }
+  }
 }
 
 /** `stats` is undefined for a group that is newer than the last sample, or that could not be read. */
@@ -161,10 +136,6 @@ export function toVerdictFields(stats: GroupStats | undefined) {
     delayAccuracy: stats?.delay.kind ?? 'unknown',
     verdict: stats?.verdict.kind ?? 'unknown',
   }
-}
-
-export function lacksPartitions(lag: Figure): boolean {
-  return lag.kind !== 'exact' && lag.reason.includes(UNKNOWN_LAG_REASON)
 }
 
 export async function describeGroup({ client, connectionId, options }: ClusterContext, groupId: string) {
@@ -178,7 +149,7 @@ export async function describeGroup({ client, connectionId, options }: ClusterCo
       state: group.state,
       assignor: group.protocolName || null,
       coordinator: group.coordinatorId,
-      lag: numberOf(group.lag),
+      lag: group.lag,
       ...(leftOverTopics.length > 0 && { leftOverTopics }),
     },
     detail: group,
@@ -209,10 +180,6 @@ export async function describeGroup({ client, connectionId, options }: ClusterCo
         outputs: each.sinkTopics,
       })),
     }),
-    gaps: group.gaps,
-    warnings: group.partitions.flatMap(({ topic, partition, error }) =>
-      error === null ? [] : `${topic}-${partition}: ${error}`,
-    ),
   }
 }
 
@@ -224,7 +191,7 @@ export function parseResetTarget(text: string): ResetStrategy {
 }
 
 export async function listSubjects({ client, connectionId, options }: ClusterContext) {
-  const { subjects, gaps } = await client.schemas.list({ connectionId, withDeleted: false }, options)
+  const { subjects } = await client.schemas.list({ connectionId, withDeleted: false }, options)
   const details = await inBatches(subjects, MAX_DETAILS_SUBJECTS, (batch) =>
     client.schemas.details({ connectionId, subjects: batch }, options),
   )
@@ -234,10 +201,9 @@ export async function listSubjects({ client, connectionId, options }: ClusterCon
         ? { subject, type, version: latestVersion, id: latestId, compatibility }
         : { subject, type: null, version: null, id: null, compatibility: null },
     ),
-    warnings: [
-      ...gaps.map(({ reason }) => reason),
-      ...details.flatMap(({ subject, error }) => (error === null ? [] : `${subject}: ${error}`)),
-    ],
+    caveats: details.flatMap(({ subject, error }) =>
+      error === null ? [] : incomplete('unreadable', `${subject}: ${error}`, { subject: 'subjects' }),
+    ),
   }
 }
 
@@ -347,11 +313,7 @@ export async function listAcls(
     )
   if (listing.state === 'denied')
     throw new AppError('broker-error', 'Listing ACLs needs the Describe permission on the cluster.')
-  const { acls, gaps } = listing
-  return {
-    acls: acls.filter((acl) => principal === undefined || acl.principal === principal),
-    warnings: gaps.map(({ reason }) => reason),
-  }
+  return listing.acls.filter((acl) => principal === undefined || acl.principal === principal)
 }
 
 /** A cluster without an authorizer allows everything. That is an answer, whereas the service reports an error. */
@@ -373,15 +335,11 @@ async function inBatches<Item, Result>(
   size: number,
   read: (batch: Item[]) => Promise<readonly Result[]>,
 ): Promise<Result[]> {
-  const results: Result[] = []
-  for (let start = 0; start < items.length; start += 2 * size) {
-    // Two calls at a time halve the round trips, and add little load.
-    const batches = [start, start + size]
-      .map((from) => items.slice(from, from + size))
-      .filter(({ length }) => length > 0)
-    results.push(...(await Promise.all(batches.map(read))).flat())
-  }
-  return results
+  const batches = Array.from({ length: Math.ceil(items.length / size) }, (_, index) =>
+    items.slice(index * size, (index + 1) * size),
+  )
+  // Two calls at a time halve the round trips, and add little load.
+  return (await pMap(batches, read, { concurrency: 2 })).flat()
 }
 
 /** Returns the local time of day, with the date if it is not today's. */
@@ -405,7 +363,7 @@ export async function checkHealth({ client, connectionId, options }: ClusterCont
   ]
   return {
     problems,
-    notes: listMessages(caveats.filter(({ effect }) => effect !== 'incomplete')),
+
     isComplete: caveats.every(({ effect }) => effect === 'advice'),
   }
 }

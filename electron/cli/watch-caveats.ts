@@ -58,15 +58,10 @@ function findCaveats(value: unknown): readonly Caveat[] {
   return type === 'topic' ? list.map((caveat) => withSubject(String(topic), caveat)) : list
 }
 
-/** Returns the sentence of a caveat, with the next step. `readToEnd` names the flag or argument that reads late records. */
-export function describeCaveat({ code, message }: Caveat, readToEnd = '--read-to-end'): string {
-  if (code === 'late') return `${message} ${readToEnd} reads them.`
+/** Returns the sentence of a caveat, with the next step in the command. */
+export function describeCaveat({ code, message }: Caveat): string {
+  if (code === 'late') return `${message} --read-to-end reads them.`
   const offFlag = OFF_FLAGS[code]
   if (offFlag !== undefined) return `${message} ${offFlag} turns this off.`
   return code === 'held-back' ? `${message} "loupe transactions list" shows the open transactions.` : message
-}
-
-/** Only a read that has failed makes a command fail. Scripts expect that an open transaction or retention hides records. */
-export function hasFailedRead(caveats: readonly Caveat[]): boolean {
-  return caveats.some(({ code }) => ['unreadable', 'damaged', 'replaced', 'truncated'].includes(code))
 }

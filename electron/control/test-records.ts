@@ -63,7 +63,7 @@ async function findRecords(
 ): Promise<FoundRecords> {
   if (filter) checkFilter(filter)
   const filters = parseFilters(filter ? [filter] : [], true)
-  const { records, isAtEnd, warnings, findUnknownFields } = await readRecords(await test.reachApp(signal), {
+  const { records, isAtEnd, caveats, findUnknownFields } = await readRecords(await test.reachApp(signal), {
     ...WHOLE_TOPIC,
     topic,
     filters,
@@ -71,9 +71,9 @@ async function findRecords(
   if (records.length > MAX_RECORDS)
     throw new AppError('invalid-input', `More than ${MAX_RECORDS} records of ${topic} match. Use a filter.`)
   // Without a filter, a record that cannot be decoded comes as its bytes, as a test of dead letters needs.
-  if (!isAtEnd || (filters.some(({ target }) => /field/i.test(target.type)) && warnings.length > 0))
-    throw new AppError('cluster-error', `The result would be incomplete. ${warnings.join(' ')}`)
-  const notes = await findUnknownFields()
+  if (!isAtEnd || (filters.some(({ target }) => /field/i.test(target.type)) && caveats.length > 0))
+    throw new AppError('cluster-error', `The result would be incomplete. ${listMessages(caveats).join(' ')}`)
+  const notes = listMessages(await findUnknownFields())
   return {
     records: records.map((record) => toTextRecord(record, Number.POSITIVE_INFINITY)),
     ...(notes.length > 0 && { warnings: notes }),

@@ -107,7 +107,7 @@ describe('the list of ACLs', () => {
     expect(await listAcls(adminConnectionId)).toEqual({
       state: 'listed',
       acls: [acl({ permission: 'DENY' })],
-      gaps: [],
+      caveats: [],
       superUsers: ['User:admin'],
       allowsWithoutAcl: false,
     })

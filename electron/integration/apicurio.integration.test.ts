@@ -216,11 +216,14 @@ describe.each(['2', '3'])(
       await register(names[0] ?? '', avro())
       await inParallel(names, 4, (name) => register(name, avro()))
       await callRegistry(`${url}/subjects/${names.pop()}`, 'DELETE')
-      const { subjects, gaps } = await app.services.schemas.list(
+      const { subjects, caveats } = await app.services.schemas.list(
         { connectionId, withDeleted: false },
         context,
       )
-      expect({ names: subjects.filter((name) => name.startsWith('many')), gaps }).toEqual({ names, gaps: [] })
+      expect({ names: subjects.filter((name) => name.startsWith('many')), caveats }).toEqual({
+        names,
+        caveats: [],
+      })
     })
   },
 )

@@ -66,7 +66,7 @@ describe('a cluster with a broker that is down', () => {
   it('reports the broker as unreachable in the group list, because its groups might be missing', async () => {
     const groupsService = createGroupsService(connections, clock)
     await expect(groupsService.list({ connectionId }, context())).resolves.toMatchObject({
-      unreachable: [KILLED_BROKER_ID],
+      caveats: [{ code: 'unreadable', subject: 'groups', brokerIds: [KILLED_BROKER_ID] }],
     })
   })
 

@@ -314,7 +314,7 @@ it('shows no canary in any query or stream', async () => {
   const mirror = { connector: readField(await call('mirror.create', spec), 'connector') }
   onTestFinished(async () => void (await prepare('connections.remove', { connectionId: sourceId })))
   const inputs: Record<string, object> = {
-    'access.gaps': { subjects: ['topics'] },
+    'access.hidden': { subjects: ['topics'] },
     'mirror.plan': { spec },
     ...Object.fromEntries(
       ['describe', 'status', 'verify', 'drill'].map((name) => [`mirror.${name}`, mirror]),

@@ -307,7 +307,7 @@ it('derives ACLs for each login on its own, with prefixes for generated names', 
     permissionsByPrincipal,
     permissions: Object.values(permissionsByPrincipal).flat(),
   }
-  const [hr, shop] = formatPermissions(application, 'KafkaUser').split('---')
+  const [hr, shop] = formatPermissions({ ...application, caveats: [] }, 'KafkaUser').split('---')
   expect([hr, shop].map((text) => [text?.includes('salaries'), text?.includes('tally')])).toEqual([
     [true, false],
     [false, true],

@@ -21,6 +21,7 @@ import { offsetFetch } from '#broker/wire/generated/offset-fetch'
 import { saslAuthenticate } from '#broker/wire/generated/sasl-authenticate'
 import { errorCode } from '#broker/wire/kafka-error'
 import { errors } from '#broker/wire/schema/errors'
+import { toObserved } from '#contract/clients'
 import { openControlPort } from '../control/control-port.ts'
 import { listGroupClients } from '../services/clients/list-group-clients.ts'
 import { formatPermissions } from '../services/config-files/format-permissions.ts'
@@ -297,7 +298,7 @@ it('keeps requests without their values, and derives the permissions', async () 
   expect(application.permissions).toEqual([
     { resourceType: 'TOPIC', resourceName: 'kept', operation: 'WRITE' },
   ])
-  expect(formatPermissions(application, 'Role')).toMatch(/name: kept-write[^]*Write[^]*User:kept/)
+  expect(formatPermissions(toObserved(application), 'Role')).toMatch(/name: kept-write[^]*Write[^]*User:kept/)
 })
 
 it('reports an accepted config that Apache Kafka would refuse', async () => {
@@ -481,7 +482,7 @@ describe('Does it survive?', () => {
       .poll(async () => (await cluster.clients.describe('typed')).reads[0]?.recordCount, WAIT)
       .toBeGreaterThan(0)
     const asRemote = await listGroupClients(
-      { admin: own.admin, findGaps: async () => [] },
+      { admin: own.admin, findHidden: async () => [] },
       AbortSignal.timeout(WAIT_TIMEOUT_MS),
     )
     expect(asRemote.clients.find(({ name }) => name === 'typed')).toMatchObject({

@@ -1,10 +1,12 @@
 /** The map and the trace on a real cluster. */
+
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { createClientRuntime, KafkaClient, systemRuntime } from '#broker'
 import { OPERATION, PATTERN, PERMISSION, RESOURCE } from '#broker/security/acl'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
+import { listMessages } from '#contract/caveat'
 import { ClusterChange } from '#contract/changes'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/connections'
 import type { TraceEvent } from '#contract/flow'
@@ -104,9 +106,9 @@ it('maps producers, topics and groups, and starts neither Connect nor streaming 
         'topic:orders > group:slow',
       ]),
     )
-  const { edges, gaps } = await readMap()
+  const { edges, caveats } = await readMap()
   expect(edges.find(({ to }) => to === 'group:fast')?.lag).toMatchObject({ kind: 'exact', value: 2 })
-  expect(gaps).toEqual([])
+  expect(caveats).toEqual([])
   const remoteId = await saveConnection('remote')
   await expect
     .poll(() => listEdges(remoteId), POLL)
@@ -339,6 +341,8 @@ it('keeps the map when a Connect worker is down, and says so', async () => {
   // The cluster's own port answers, but not in HTTP.
   const security = { ...NO_CONNECTION_SECURITY, connectUrls: `http://${bootstrapServers}` }
   const id = await saveConnection('no worker', { security })
-  await expect.poll(async () => (await readMap(id)).gaps.join(), POLL).toMatch(/^Connectors are missing: /)
+  await expect
+    .poll(async () => listMessages((await readMap(id)).caveats).join(), POLL)
+    .toMatch(/^Connectors are missing: /)
   expect(await listEdges(id)).toContain('topic:orders > group:fast')
 })

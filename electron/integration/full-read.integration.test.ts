@@ -459,7 +459,7 @@ it('explains a lag after an open transaction was aborted, and an offset beyond t
     const tool = READ_TOOLS.find(({ name }) => name === 'describe_topic') ?? expect.fail('no tool')
     const context = { backend, clusters: new ScratchClusters(), signal }
     expect(await tool.run(tool.input.parse({ connection: connectionId, topic }), context)).toMatchObject({
-      groups: [{ groupId, lagRecords: 3, isLagPartial: false }],
+      groups: [{ groupId, lagRecords: 3, lagAccuracy: 'exact' }],
     })
     await commit('50')
     expect((await loupe('groups', 'describe', groupId)).stderr).toContain('beyond the end of the log')

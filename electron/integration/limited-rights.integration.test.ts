@@ -7,11 +7,12 @@ import { scaleTimeout } from '#broker/testing/time-limits'
 import { alterUserScramCredentials } from '#broker/wire/generated/alter-user-scram-credentials'
 import { describeUserScramCredentials } from '#broker/wire/generated/describe-user-scram-credentials'
 import type { AppClient } from '#contract'
-import { listMessages } from '#contract/caveat'
+import { listMessages, selectCaveats } from '#contract/caveat'
 import type { ConnectionId } from '#contract/values'
 import type { Backend } from '../cli/call.ts'
 import { openBackend } from '../cli/connection/backend.ts'
 import { READ_TOOLS } from '../cli/mcp/read-tools.ts'
+import { runTool } from '../cli/mcp/run-tool.ts'
 import { ScratchClusters } from '../cli/mcp/scratch-clusters.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import { type CountingProxy, startCountingProxy } from '../testing/counting-proxy.ts'
@@ -59,8 +60,8 @@ it('does not call a topic unused whose only reader is hidden', async () => {
     changes: [{ type: 'deleteTopic', topic: 'team.audit' }],
   })
   expect(preview?.consequence).toMatch(/Not (checked.*|all )groups/)
-  expect((await client.topics.consumers({ connectionId, name: 'team.audit' })).gaps).toMatchObject([
-    { subject: 'groups', extent: 'partial' },
+  expect((await client.topics.consumers({ connectionId, name: 'team.audit' })).caveats).toMatchObject([
+    { subject: 'groups', code: 'hidden' },
   ])
 })
 
@@ -94,7 +95,7 @@ async function connectObserver(user: string) {
   return { connectionId: await saveConnection(client, user, proxy, user) }
 }
 
-const PARTIAL_TOPICS = [{ subject: 'topics', extent: 'partial' }]
+const PARTIAL_TOPICS = [{ subject: 'topics', code: 'hidden' }]
 const HIDE_PAYMENTS: Rule = ['DENY', 'DESCRIBE', 'TOPIC', 'other.payments']
 
 it.each([
@@ -103,14 +104,14 @@ it.each([
 ])('marks a lag at once when a topic is hidden from a group that it %s', async (_, firstGroupId) => {
   const input = await connectObserver(`after-${firstGroupId}`)
   const readFirstGroup = () => client.groups.get({ ...input, groupId: firstGroupId })
-  expect((await readFirstGroup()).gaps).toEqual([])
+  expect((await readFirstGroup()).caveats).toEqual([])
   proxy.take()
   await readFirstGroup()
   expect(proxy.take().map(({ api }) => api)).not.toContain('DescribeAcls')
   await grant(owner, `after-${firstGroupId}`, [HIDE_PAYMENTS])
   expect(await client.groups.get({ ...input, groupId: 'team.reports' })).toMatchObject({
     lag: { kind: 'atLeast', roughValue: 3 },
-    gaps: PARTIAL_TOPICS,
+    caveats: PARTIAL_TOPICS,
   })
   await client.connections.disconnect(input)
 })
@@ -119,8 +120,8 @@ it('marks the groups and the transactions at once when one of them is hidden', a
   const input = await connectObserver('lister')
   const readSubjects = async () =>
     [await client.groups.list(input), await client.transactions.overview(input)]
-      .flatMap(({ gaps }) => gaps)
-      .flatMap(({ subject, reason }) => (reason.startsWith('You see only') ? subject : []))
+      .flatMap(({ caveats }) => caveats)
+      .flatMap(({ subject, message }) => (message.startsWith('You see only') ? subject : []))
   expect(await readSubjects()).toEqual([])
   await grant(owner, 'lister', [['DENY', 'DESCRIBE', 'TRANSACTIONAL_ID', 'other.']])
   expect(await readSubjects()).toEqual(['transactions'])
@@ -144,10 +145,10 @@ it('plans a reset with the rights of this moment', async () => {
   await expect(plan()).rejects.toThrow(/authoriz/i)
   await grant(owner, 'planner', [['ALLOW', 'READ', 'GROUP', 'team.']])
   await expect(plan(true)).rejects.toThrow(/authoriz/i)
-  expect((await plan()).gaps).toEqual([])
+  expect(selectCaveats((await plan()).caveats, 'topics')).toEqual([])
   await grant(owner, 'planner', [HIDE_PAYMENTS])
-  expect((await plan(true)).gaps).toMatchObject(PARTIAL_TOPICS)
-  expect((await plan()).gaps).toMatchObject(PARTIAL_TOPICS)
+  expect(selectCaveats((await plan(true)).caveats, 'topics')).toMatchObject(PARTIAL_TOPICS)
+  expect(selectCaveats((await plan()).caveats, 'topics')).toMatchObject(PARTIAL_TOPICS)
   await client.connections.disconnect(input)
 })
 
@@ -158,10 +159,10 @@ it('answers each call of a tool with the rights of that moment', async () => {
   await app.services.settings.update({ assistantAccess: { [id]: 'read' } }, { signal })
   const tool = READ_TOOLS.find(({ name }) => name === 'list_topics')
   const context = { backend, clusters: new ScratchClusters(), signal }
-  const listTopics = () => tool?.run(tool.input.parse({ connection: 'Assisted' }), context)
-  expect(await listTopics()).toMatchObject({ gaps: PARTIAL_TOPICS })
+  const listTopics = () => tool && runTool(tool, tool.input.parse({ connection: 'Assisted' }), context)
+  expect(await listTopics()).toMatchObject({ caveats: PARTIAL_TOPICS })
   await grant(owner, 'assisted', [['ALLOW', 'DESCRIBE', 'CLUSTER', 'kafka-cluster']])
-  expect(await listTopics()).toMatchObject({ gaps: [] })
+  expect(await listTopics()).not.toHaveProperty('caveats')
   await client.connections.disconnect({ connectionId: id })
 })
 

@@ -1,7 +1,9 @@
 /** Asks what every page asks, and in a full run every reading command, through an imitation of each managed service, and compares it with the full cluster. */
+
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { IS_FULL_RUN } from '#broker/testing/full-run'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { hasFailed } from '#contract/caveat'
 import { openBackend } from '../cli/connection/backend.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import { startCountingProxy } from '../testing/counting-proxy.ts'
@@ -86,8 +88,8 @@ it.each(Object.entries(MANAGED_PROFILES))(
       ),
     )
     expect.soft(untruths.filter((text) => !EXPECTED_DIFFERENCES.some((each) => each.test(text)))).toEqual([])
-    const { unreachable } = await client.transactions.overview({ connectionId })
-    expect(unreachable).toEqual([])
+    const { caveats } = await client.transactions.overview({ connectionId })
+    expect(hasFailed(caveats)).toBe(false)
     await expect(client.brokers.quorum({ connectionId })).rejects.toThrow(
       /does not support DescribeQuorum|AUTHORIZATION/,
     )

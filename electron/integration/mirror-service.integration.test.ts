@@ -218,7 +218,7 @@ it('shows the lag and the positions of a group on both sides, and finds the side
     isDone: true,
     topics: [{ equal: 90, missing: 0 }],
     differences: [],
-    omissions: [],
+    caveats: [],
   })
 })
 
@@ -271,7 +271,7 @@ it('counts lost, repeated and skipped records in a drill, and changes nothing', 
       { groupId: 'unknown', lostCount: 7 },
     ],
     findings: [{ text: expect.stringContaining('unknown has no offset') }],
-    omissions: [],
+    caveats: [],
   })
   expect((await status()).groups).toEqual(before.groups)
 })
@@ -302,7 +302,7 @@ it('stops the source in a drill, and starts it again also after a cancel', async
   await cancelled
   expect(await sourceState()).toBe('running')
   const drill = await readLast(app.services.mirror.drill({ ...address, stopSeconds: 0 }, context))
-  expect(drill).toMatchObject({ hasStoppedSource: true, topics: [{ lostCount: 7 }], omissions: [] })
+  expect(drill).toMatchObject({ hasStoppedSource: true, topics: [{ lostCount: 7 }], caveats: [] })
   expect(drill?.groups).toMatchObject([{ repeatedCount: 40 }, { skippedCount: 5 }, { groupId: 'unknown' }])
 })
 
@@ -365,7 +365,7 @@ it('finds no difference and no loss in an exactly-once mirror of transactions, a
       readLast(app.services.mirror.drill(tx, context)),
       writing,
     ])
-    expect(report).toMatchObject({ differences: [], omissions: [] })
+    expect(report).toMatchObject({ differences: [], caveats: [] })
     expect(drill?.groups).toMatchObject([{ repeatedCount: 0, skippedCount: 0 }])
   }
   await producer.close()
@@ -416,9 +416,9 @@ it('accounts for replaced topics, skipped topics, and records behind an open tra
     readLast(app.services.mirror.drill(x, context)),
   ])
   const held = expect.stringContaining('in x.held-0 holds back up to 8 records')
-  expect(report).toMatchObject({ topics: topics.map((topic) => ({ topic })), omissions: [] })
+  expect(report).toMatchObject({ topics: topics.map((topic) => ({ topic })), caveats: [] })
   expect(report?.topics[2]).toMatchObject({ equal: 3, pending: 3 })
-  expect(drill).toMatchObject({ topics: [3, 0, 3, 3].map((lostCount) => ({ lostCount })), omissions: [] })
+  expect(drill).toMatchObject({ topics: [3, 0, 3, 3].map((lostCount) => ({ lostCount })), caveats: [] })
   expect(drill?.findings.map(({ text }) => text)).toContainEqual(held)
   expect(await lags()).toEqual([3, 0, 8, 3])
   expect((await status(x)).findings.map(({ text }) => text)).toEqual([

@@ -6,7 +6,7 @@ import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { loadCommands } from '../cli/commands.ts'
 import { TOOLS } from '../cli/mcp/server.ts'
 import { KAFKA_TABLES } from '../services/sql/kafka-tables.ts'
-import { EXCUSED, listWindowCaveats, QUESTIONS, type Question, SCHEMA } from '../testing/answers/questions.ts'
+import { EXCUSED, QUESTIONS, type Question, SCHEMA } from '../testing/answers/questions.ts'
 import { createTestClient } from '../testing/copy-fixture.ts'
 import {
   fillCluster,
@@ -57,11 +57,11 @@ async function compare({ window, command, sql, tool, asksMore = [] }: Question, 
     codes: new Set(caveats.filter(({ effect }) => effect !== 'advice').map(({ code }) => code)),
   })
   const seen = await window(app.client, { connectionId })
-  const expected = summarize(seen.rows, listWindowCaveats(seen))
+  const expected = summarize(seen.rows, seen.caveats ?? [])
   expect(expected.rows).not.toEqual([])
   const check = (place: (typeof asksMore)[number], rows: unknown[][], caveats: readonly Caveat[]) => {
     const answer = summarize(rows, caveats)
-    if (asksMore.includes(place) && !expected.codes.has('unknown')) answer.codes.delete('unknown')
+    if (asksMore.includes(place) && !expected.codes.has('hidden')) answer.codes.delete('hidden')
     expect(answer, place).toEqual(expected)
   }
   if (command !== undefined) {

@@ -5,6 +5,7 @@ import type { KafkaClient } from '#broker'
 import { SeededRandom } from '#broker/base/random'
 import { listSeeds } from '#broker/testing/case-counts'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { type Caveat, listMessages } from '#contract/caveat'
 import type { ScanInput } from '#contract/messages'
 import type { ConnectionId } from '#contract/values'
 import type { Backend } from '../cli/call.ts'
@@ -54,8 +55,7 @@ async function callTool(name: string, input: object) {
   const context = { backend, clusters: new ScratchClusters(), signal }
   return (await runTool(tool, tool.input.parse({ connection: connectionId, ...input }), context)) as {
     records: object[]
-    warnings: string[]
-    caveats: { code: string; message: string }[]
+    caveats?: Caveat[]
     isComplete: boolean
   }
 }
@@ -83,9 +83,9 @@ const READERS: Record<string, (topic: string) => Promise<{ text: string; notes: 
   trace: (topic) => runCommand('trace', ORDER_ID, '--topic', topic),
   'dead letters': (topic) => runCommand('dead-letters', 'list', topic),
   assistant: async (topic) => {
-    const { records, warnings, isComplete } = await callTool('search_records', { topic, limit: 200 })
-    expect(isComplete).toBe(warnings.length === 0)
-    return { text: JSON.stringify(records), notes: warnings.join() }
+    const { records, caveats = [], isComplete } = await callTool('search_records', { topic, limit: 200 })
+    expect(isComplete).toBe(caveats.length === 0)
+    return { text: JSON.stringify(records), notes: listMessages(caveats).join() }
   },
 }
 
@@ -185,18 +185,18 @@ it('tells an assistant that its search saw masked values, whether or not the val
   expect(answer).toMatchObject({
     records: [],
     isComplete: false,
-    warnings: [expect.stringContaining('masked')],
+    caveats: [{ code: 'masked' }],
   })
   expect(await search('signups', 'email = lee@example.org')).toEqual(answer)
   expect(await callTool('trace_key', { topics: ['signups'], value: 'kim@example.org' })).toMatchObject({
     caveats: [{ code: 'masked' }],
   })
-  expect(await search('signups', 'id = 1')).toMatchObject({ isComplete: true, warnings: [] })
+  expect(await search('signups', 'id = 1')).toMatchObject({ isComplete: true })
   for (const filter of ['key = k2', 'id = 2', 'id = 2 and email = kim@example.org', 'header trace = 1'])
     expect(await search('signups', filter), filter).toMatchObject({ records: [], isComplete: true })
   for (const filter of ['kim', 'address.city = Oslo', 'address.zip exists', 'id = 2 or email = x'])
     expect(await search('signups', filter), filter).toMatchObject({ records: [], isComplete: false })
-  expect(await search('lamps', 'id = 2')).toMatchObject({ isComplete: true, warnings: [] })
+  expect(await search('lamps', 'id = 2')).not.toHaveProperty('caveats')
 })
 
 it('prints the time of a traced record in a table, and its timestamp in JSON', async () => {

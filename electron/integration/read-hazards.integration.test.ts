@@ -131,7 +131,7 @@ const READERS: Record<string, (topic: string) => Promise<Answer>> = {
   run_sql: (topic) => tool(({ rows }) => rows.length, 'run_sql', { query: `SELECT item FROM "${topic}"` }),
   audit: async (topic) => {
     const context = { client: app.client, connectionId, options: { signal: new AbortController().signal } }
-    const { inputCount, notes } = await runAudit(context, {
+    const { inputCount, caveats } = await runAudit(context, {
       from: [topic],
       to: ['outputs'],
       match: 'item',
@@ -140,7 +140,7 @@ const READERS: Record<string, (topic: string) => Promise<Answer>> = {
     return {
       count: inputCount,
       caveats: [],
-      notes: notes.filter((note) => !/not yet out|share their id/.test(note)),
+      notes: listMessages(caveats).filter((note) => !/not yet out|share their id/.test(note)),
     }
   },
 }

@@ -381,7 +381,7 @@ describe('clusters', () => {
     await expect(
       errorCodeOrDone(groupsService.get({ connectionId, groupId: 'unknown' }, context())),
     ).resolves.toBe('not-found')
-    await expect(groupsService.list({ connectionId }, context())).resolves.toMatchObject({ unreachable: [] })
+    await expect(groupsService.list({ connectionId }, context())).resolves.toMatchObject({ caveats: [] })
   })
 
   it('get a result for each step of the connection test', async () => {

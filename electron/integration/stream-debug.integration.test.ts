@@ -176,7 +176,7 @@ describe('a running query', () => {
     const read = (input: { key: string; store?: string }) =>
       app.services.streamDebug.state({ ...store, ...input }, context)
     expect((await read({ key: 'eve' })).rows).toMatchObject([{ partition: 1 }])
-    expect(await read({ key: 'Lyon', store: 'aggregate' })).toEqual({ rows: [], isComplete: true })
+    expect(await read({ key: 'Lyon', store: 'aggregate' })).toEqual({ rows: [], caveats: [] })
     expect(textOf((await read({ key: 'Porto', store: 'aggregate' })).rows[0]?.record.value)).toBe(
       'ORDERS=1 TOTAL=2.00',
     )
@@ -229,7 +229,7 @@ describe('a dry run', () => {
     })
     expect((await run.show(2)).rows.map(({ value }) => textOf(value))).toEqual(['CUSTOMER=ann N=2'])
     const test = await run.test(2)
-    expect(test).toMatchObject({ recordCount: 2, failure: null, notes: [] })
+    expect(test).toMatchObject({ recordCount: 2, failure: null, caveats: [] })
     expect(await runTestScript(test.text.replace(/--@stream.time.*/, ''))).toMatchObject([
       { failure: expect.stringContaining('does not exist') },
     ])
@@ -261,7 +261,7 @@ describe('a dry run', () => {
     await produce('kinds', [['7', value, 0]])
     const run = await dryRun('SELECT * FROM kinds;')
     const test = await run.test(0)
-    expect(test).toMatchObject({ recordCount: 1, failure: null, notes: [] })
+    expect(test).toMatchObject({ recordCount: 1, failure: null, caveats: [] })
     for (const literal of [
       '-9223372036854775808',
       '9007199254740993',

@@ -265,7 +265,7 @@ it('the plan of a deletion names the limit of Loupe for groups', async () => {
     client.admin.alterGroupOffsets(groupId, [{ topic: 'busy', partition: 0, offset: 0, metadata: '' }]),
   )
   expect((await preview({ type: 'deleteTopic', topic: 'quiet' }))?.use).toMatch(
-    /^It may be in use, because Loupe checks only the first 1.000 of the 1.00\d groups.$/,
+    /^It may be in use. Loupe checks only the first 1.000 of the 1.00\d groups.$/,
   )
   await client.producer().send({
     topic: 'busy',

@@ -148,7 +148,7 @@ export function createOverviews(
     readLag: (connectionId, signal) => services().history.verdicts({ connectionId }, { signal }),
     maskingFor: (id) => connections.maskingFor(id),
     readBalanceRun: (id, signal) => balancer.readRun(id, signal),
-    listUnsampledGroups: (id) => (isLocalId(id) ? [] : (historySources.latestSnapshot(id)?.gaps ?? [])),
+    listUnsampledGroups: (id) => (isLocalId(id) ? [] : (historySources.latestSnapshot(id)?.caveats ?? [])),
     sampleAfterRest: async (id) => {
       const hasRested = isLocalId(id) && parts.collector.getOrCreateSampler(id).sampledAtMs !== null
       if (hasRested && connections.connectedIds().includes(id)) await parts.collector.sample(id)

@@ -191,7 +191,7 @@ export class RunAuditor {
       counts: calm.counts,
       steps: [],
       stepMs: 0,
-      notes: [],
+      caveats: [],
     }
     if (calm.verdict === 'failed')
       this.#calmNotes = [`Before the first fault, the audit already found: ${calm.summary}`]
@@ -218,7 +218,10 @@ export class RunAuditor {
       counts,
       steps,
       stepMs: report.stepMs,
-      notes: [...this.#calmNotes, ...report.notes],
+      caveats: [
+        ...this.#calmNotes.map((message) => ({ code: 'unknown', effect: 'approximate', message }) as const),
+        ...report.caveats,
+      ],
     }
   }
 }

@@ -1,3 +1,4 @@
+import { type PlainCaveat } from '../../base/caveat.ts'
 /** An audit compares the committed input of an application with its committed output. */
 
 /** What became of an input. Each input has exactly one outcome. */
@@ -115,7 +116,7 @@ export interface AuditReport {
   readonly stepMs: number
   readonly steps: readonly AuditStep[]
   /** Why something is unknown, and what the counts cannot show. */
-  readonly notes: readonly string[]
+  readonly caveats: readonly PlainCaveat[]
 }
 
 /** A rule that fits the records that an application has processed so far, or why there is none. */

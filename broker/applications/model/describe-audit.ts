@@ -105,7 +105,7 @@ export function hideRecordContent(run: SurvivalRun): SurvivalRun {
     ...run,
     audit: audit && {
       ...audit,
-      notes: [],
+      caveats: [],
       rule: { ...audit.rule, where: audit.rule.where?.replace(/'(?:[^']|'')*'/g, "'…'") },
     },
     rows: run.rows.map((row) => ({

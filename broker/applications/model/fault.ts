@@ -121,7 +121,7 @@ export interface LossExplanation {
 }
 
 /** The audit of a whole run. */
-export interface RunAudit extends Pick<AuditReport, 'counts' | 'steps' | 'stepMs' | 'notes'> {
+export interface RunAudit extends Pick<AuditReport, 'counts' | 'steps' | 'stepMs' | 'caveats'> {
   readonly rule: AuditRule
   /** The number of calm inputs that the rule explains. Null if the caller has given the match. */
   readonly learnedFromCount: number | null

@@ -33,7 +33,7 @@ const broker = (id: number, overrides: Partial<Broker> = {}): Broker => ({
 
 const summary = (overrides: Partial<ClusterSummary> = {}): ClusterSummary => ({
   clusterId: null,
-  gaps: [],
+  caveats: [],
   controllerId: 1,
   brokers: [broker(1), broker(2)],
   topicCount: 1,

@@ -47,7 +47,7 @@ export function findWorstProblem(connectors: readonly Connector[]): FlowProblem 
 
 /** What decides the health of a query. */
 export type QueryHealth = Pick<KsqlQuery, 'state' | 'problem' | 'errorCount'> & {
-  readonly [Field in 'lateCount' | 'skippedCount' | 'warnings' | 'isSkippingAll']?:
+  readonly [Field in 'lateCount' | 'skippedCount' | 'caveats' | 'isSkippingAll']?:
     | KsqlQuery[Field]
     | undefined
 }
@@ -59,7 +59,7 @@ export function findQueryProblem({
   errorCount,
   lateCount = 0,
   skippedCount = 0,
-  warnings = [],
+  caveats = [],
   isSkippingAll,
 }: QueryHealth): FlowProblem | null {
   if (state === 'failed') return { tone: 'bad', label: 'Failed', text: problem ?? 'The query has failed.' }
@@ -71,7 +71,8 @@ export function findQueryProblem({
       label: 'Skips every record',
       text: `It has skipped ${plural(skippedCount, 'faulty record')} and written 0.`,
     }
-  if (warnings.length > 0) return { tone: 'notice', label: 'May be wrong', text: warnings.join(' ') }
+  if (caveats.length > 0)
+    return { tone: 'notice', label: 'May be wrong', text: listMessages(caveats).join(' ') }
   if (lateCount + skippedCount > 0)
     return {
       tone: 'notice',

@@ -1,4 +1,5 @@
 /** Finds the fields of a filter that no record has. A typing error would otherwise look like a valid answer. */
+import { advice, type Caveat } from '../../caveat.ts'
 import type { CallOptions } from '../../define.ts'
 import type { RecordPreview, ScanInput, TopicsScan } from '../../messages.ts'
 import type { FilterTarget, RecordFilter } from '../../record-filter.ts'
@@ -121,7 +122,7 @@ export async function checkField(
   }
 }
 
-/** Returns a note for each field of a finished scan's filter that no record has, and for a near match. */
+/** Returns advice for each field of a finished scan's filter that no record has, and for a near match. */
 export async function describeUnknownFields(
   scan: Scan,
   {
@@ -129,14 +130,14 @@ export async function describeUnknownFields(
     hasMatch,
     ...options
   }: CallOptions & { readonly input: ScanInput | TopicsScan; readonly hasMatch: boolean },
-): Promise<string[]> {
-  const notes: string[] = []
+): Promise<Caveat[]> {
+  const caveats: Caveat[] = []
   for (const target of listUnprovenTargets(input.filters, hasMatch)) {
     const unknownField = await checkField(scan, { ...options, input, target })
-    if (unknownField !== null) notes.push(unknownField.note)
+    if (unknownField !== null) caveats.push(advice(unknownField.note))
   }
   const nearMatch = hasMatch ? null : await findNearMatch(scan, { ...options, input })
-  return nearMatch === null ? notes : [...notes, nearMatch.note]
+  return nearMatch === null ? caveats : [...caveats, advice(nearMatch.note)]
 }
 
 function findNearest(

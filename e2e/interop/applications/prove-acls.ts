@@ -1,7 +1,9 @@
 /** Runs a framework with all rights, derives its ACLs, and runs it again with only those, in a new process and a new cluster. */
+
 import fs from 'node:fs'
 import path from 'node:path'
 import { parse, stringify } from 'yaml'
+import { toObserved } from '#contract/clients'
 import { MINUTE_MS } from '../../../broker/base/units.ts'
 import { startCluster } from '../../../electron/library.ts'
 import { formatPermissions } from '../../../electron/services/config-files/format-permissions.ts'
@@ -113,7 +115,7 @@ async function runWithAcls(run: RunContext, work: Work, acls: unknown): Promise<
       findings.flatMap(({ kind, message }) => (kind === 'denied' ? message : [])),
       [],
     )
-    const text = formatPermissions(await cluster.clients.describe(names[0] ?? ''), 'KafkaUser')
+    const text = formatPermissions(toObserved(await cluster.clients.describe(names[0] ?? '')), 'KafkaUser')
     run.commands.log(`${names.join()}\n${text}`)
     return parse(text).spec.authorization.acls
   } finally {

@@ -7,14 +7,7 @@ import { AppError } from '#contract/errors'
 import { toReviewedChange } from '#contract/logic/changes/change-batches'
 import { summarizeProblems } from '#contract/logic/changes/change-results'
 import type { ChangeCall } from '../call.ts'
-import {
-  formatTable,
-  isForPeople,
-  MAX_PLAN_CELL_LINES,
-  type OutputCall,
-  printRows,
-  type Row,
-} from '../terminal/output.ts'
+import { formatTable, MAX_PLAN_CELL_LINES, type OutputCall, printRows, type Row } from '../terminal/output.ts'
 import { EXIT_CODES } from '../terminal/terminal.ts'
 
 export interface Plan {
@@ -69,33 +62,55 @@ async function showPlan(
   { rows, previews, notes = [], caveats = [] }: Omit<Plan, 'objectName'>,
 ): Promise<void> {
   const { flags, terminal, connection } = call
-  const format = () => formatPlan(call, { rows, ...(previews && { previews }) })
-  if (!flags['dry-run']) terminal.printToStderr(`Plan for ${connection.name}:\n${format()}`)
-  else if (flags.format === 'table') await terminal.print(format())
-  else await printRows(call, Object.keys(rows[0] ?? {}), rows)
+  const plan = { rows, ...(previews && { previews }) }
+  if (flags['dry-run']) await printPlan(call, plan)
+  else terminal.printToStderr(`Plan for ${connection.name}:\n${await formatPlan(plan)}`)
   terminal.report([...notes.map((note) => advice(note)), ...caveats])
   if (flags['dry-run']) terminal.note('This is a dry run. Nothing was changed.')
 }
 
-/** In a terminal, a change gets one row for each of its lines, and no name or reason is cut. */
-export function formatPlan(
-  call: Pick<OutputCall, 'flags'>,
-  { rows, previews = [] }: Pick<Plan, 'rows' | 'previews'>,
-): string {
-  const fields = Object.keys(rows[0] ?? {})
-  const blankRow = Object.fromEntries(fields.map((field) => [field, '']))
-  const toLines = (row: Row, index: number) =>
-    previews[index]?.lines?.map((line, position) => ({ ...(position === 0 ? row : blankRow), ...line })) ??
-    row
-  return formatTable(fields, isForPeople(call) ? rows.flatMap<Row>(toLines) : rows, MAX_PLAN_CELL_LINES)
+type PlanRows = Pick<Plan, 'rows' | 'previews'>
+
+/** Prints a plan as the result of a command. */
+export async function printPlan(
+  call: OutputCall,
+  plan: PlanRows,
+  fields: readonly string[] = Object.keys(plan.rows[0] ?? {}),
+): Promise<void> {
+  if (call.flags.format === 'table') await call.terminal.print(await formatPlan(plan))
+  else await printRows(call, fields, listLines(plan, { repeatsRow: true }))
 }
 
-/** In a terminal, the result of a change with many lines does not repeat them. */
-export function toResultCells(
-  call: Pick<OutputCall, 'flags'>,
-  { lines, property }: Partial<Pick<ChangePreview, 'lines' | 'property'>> = {},
-): Row {
-  if (lines === undefined || !isForPeople(call)) return {}
+/** Returns a plan as a table in which no name or reason is cut. */
+export function formatPlan(plan: PlanRows): Promise<string> {
+  return formatTable(
+    Object.keys(plan.rows[0] ?? {}),
+    listLines(plan, { repeatsRow: false }),
+    MAX_PLAN_CELL_LINES,
+  )
+}
+
+/** A change gets one row for each of its lines, such as the settings of a connector. */
+function listLines(
+  { rows, previews = [] }: PlanRows,
+  { repeatsRow }: { readonly repeatsRow: boolean },
+): Row[] {
+  const blankRow = Object.fromEntries(Object.keys(rows[0] ?? {}).map((field) => [field, '']))
+  return rows.flatMap<Row>(
+    (row, index) =>
+      previews[index]?.lines?.map((line, position) => ({
+        ...(repeatsRow || position === 0 ? row : blankRow),
+        ...line,
+      })) ?? row,
+  )
+}
+
+/** The result of a change with many lines does not repeat them. */
+export function toResultCells({
+  lines,
+  property,
+}: Partial<Pick<ChangePreview, 'lines' | 'property'>> = {}): Row {
+  if (lines === undefined) return {}
   const [line] = lines
   // The first line of a schema has its version, and the others have its fields.
   return line !== undefined && (lines.length === 1 || line.property === 'schema')
@@ -139,7 +154,7 @@ export async function applyChanges(
   )
   const resultRows = rows.map((row, index) => ({
     ...row,
-    ...toResultCells(call, previews[index]),
+    ...toResultCells(previews[index]),
     result: results[index]?.state ?? null,
     error: results[index]?.error ?? null,
   }))
@@ -160,7 +175,7 @@ async function showNewPlan(call: ChangeCall, changes: ClusterChange[]): Promise<
   if (changes.length === 0) return
   const previews = await client.changes.preview({ connectionId, changes }, call.options)
   const { rows, notes } = toPlan(previews)
-  terminal.printToStderr(`The plan is now:\n${formatPlan(call, { rows, previews })}`)
+  terminal.printToStderr(`The plan is now:\n${await formatPlan({ rows, previews })}`)
   for (const note of new Set(notes)) terminal.note(note)
 }
 

@@ -3,7 +3,7 @@ import { AppError } from '#contract/errors'
 import type { GroupDetail } from '#contract/groups'
 import { findDeletionProblem } from '#contract/logic/health/left-over-offsets'
 import type { ChangeCall } from '../call.ts'
-import { printRows, reportWarnings } from '../terminal/output.ts'
+import { printRows, reportFailures } from '../terminal/output.ts'
 import { confirmPlan } from './confirm-plan.ts'
 import { requirePermissions } from './plan-changes.ts'
 
@@ -52,7 +52,7 @@ export async function deleteOffsets(
       await printRows(call, ['topic', 'partition', 'previousOffset', 'committedOffset', 'error'], results)
   }
   const failedCount = results.filter(({ error }) => error !== null).length
-  return reportWarnings(
+  return reportFailures(
     call,
     failedCount === 0 ? [] : [`${failedCount} of ${results.length} offsets were not deleted.`],
   )

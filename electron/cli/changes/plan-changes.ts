@@ -1,6 +1,7 @@
 /** Turns requests of commands and of assistants into changes. */
 
 import { listResetPermissions, type Permission } from '#contract/access'
+import { selectCaveats } from '#contract/caveat'
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { numberOf } from '#contract/figure'
@@ -106,7 +107,7 @@ export async function planReset({ client, connectionId, options }: ClusterContex
   if (offsets.length === 0)
     throw new AppError(
       'not-found',
-      `Group ${groupId} has no offsets to reset${plan.gaps.length > 0 ? ' in the topics that you are authorized to describe' : ''}. To create offsets, specify a topic and a position.`,
+      `Group ${groupId} has no offsets to reset${selectCaveats(plan.caveats, 'topics').length > 0 ? ' in the topics that you are authorized to describe' : ''}. To create offsets, specify a topic and a position.`,
     )
   const resetTopics = offsets.map(({ topic }) => topic)
   await requirePermissions({ client, connectionId, options }, listResetPermissions(groupId, resetTopics))
@@ -114,13 +115,10 @@ export async function planReset({ client, connectionId, options }: ClusterContex
     plan.members.length === 0 && plan.partitions.every(({ committedOffset }) => committedOffset === null)
   return {
     identity: plan.identity,
-    caveats: plan.caveats ?? [],
-    notes: [
-      ...(isNew
-        ? [await describeNewGroup({ client, connectionId, options }, request)]
-        : warnOfRepartitions(rows)),
-      ...(selections.length === 0 ? plan.gaps.map(({ reason }) => reason) : []),
-    ],
+    caveats: plan.caveats,
+    notes: isNew
+      ? [await describeNewGroup({ client, connectionId, options }, request)]
+      : warnOfRepartitions(rows),
     offsets,
     memberCount: plan.members.length,
     rows: rows.map((row) => ({

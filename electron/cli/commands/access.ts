@@ -9,7 +9,7 @@ import {
 import { UsageError } from '../../flags/options.ts'
 import { readCommand } from '../command.ts'
 import { choiceFlag, listFlag } from '../flags.ts'
-import { printObject, reportGaps, toGapList } from '../terminal/output.ts'
+import { printObject } from '../terminal/output.ts'
 
 export const access = readCommand({
   usage: 'access',
@@ -27,7 +27,7 @@ export const access = readCommand({
   },
   run: async (call) => {
     const { client, connection, connectionId, flags, options, terminal } = call
-    const { principal, limits, gaps, ...report } = await client.access.report({ connectionId }, options)
+    const { principal, limits, ...report } = await client.access.report({ connectionId }, options)
     if (flags.request.length > 0) {
       const unknownId = flags.request.find((id) => id !== 'all' && !limits.some((limit) => limit.id === id))
       if (unknownId !== undefined)
@@ -55,7 +55,7 @@ export const access = readCommand({
         type,
         name: formatPattern(row),
         count: row.names.length,
-        ...(flags.format !== 'table' && { operations: row.operations }),
+        ...(flags.format === 'json' && { operations: row.operations }),
         youMay: row.operations && describeAbilities(type, row.operations),
       })),
     )
@@ -65,9 +65,7 @@ export const access = readCommand({
       {
         rights,
         limits: limits.map(({ id, right, effect }) => ({ limit: id, needs: describeRight(right), effect })),
-        ...toGapList(call, gaps),
       },
     )
-    return reportGaps(call, { gaps })
   },
 })

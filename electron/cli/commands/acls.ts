@@ -7,7 +7,7 @@ import { applyChanges } from '../changes/confirm-plan.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { type FlagValues, listFlag, parseChoice, switchFlag, textFlag } from '../flags.ts'
 import { checkAccess, listAcls } from '../read-cluster.ts'
-import { isForPeople, printObject, printRows, reportWarnings } from '../terminal/output.ts'
+import { printObject, printRows, reportFailures } from '../terminal/output.ts'
 
 const ACCESS_FLAGS = {
   principal: textFlag('NAME', 'the principal, such as User:billing'),
@@ -25,13 +25,12 @@ const list = readCommand({
   examples: ['acls list --principal User:billing'],
   flags: { principal: ACCESS_FLAGS.principal },
   run: async (call) => {
-    const { acls: rows, warnings } = await listAcls(call, call.flags.principal)
+    const rows = await listAcls(call, call.flags.principal)
     await printRows(
       call,
       ['principal', 'permission', 'operation', 'resourceType', 'resourceName', 'pattern', 'host'],
       rows,
     )
-    return reportWarnings(call, warnings)
   },
 })
 
@@ -60,15 +59,13 @@ const check = readCommand({
       {
         isAllowed,
         decidedBy,
-        acl:
-          acl &&
-          `${acl.permission} ${acl.principal}: ${aclText(acl, isForPeople(call) ? 'shown' : 'released')}`,
+        acl: acl && `${acl.permission} ${acl.principal}: ${aclText(acl)}`,
       },
       {},
     )
     const maySkipAcls = decidedBy !== 'no-authorizer' && result.isSuperUser === null
     const doubt = maySkipAcls ? ', unless it is a super user, which the cluster does not report' : ''
-    return reportWarnings(call, isAllowed ? [] : [`${question.principal} is denied${doubt}.`])
+    return reportFailures(call, isAllowed ? [] : [`${question.principal} is denied${doubt}.`])
   },
 })
 

@@ -68,7 +68,7 @@ export const audit = readCommand({
       onProgress: ({ step, doneRecords, totalRecords }) =>
         terminal.progress(totalRecords === 0 ? step : `${step}: ${doneRecords} of ${totalRecords} records`),
     })
-    const { records, summary, counts, notes } = report
+    const { records, summary, counts, caveats } = report
     if (flags.format === 'json') await terminal.print(`${JSON.stringify(report, null, 2)}\n`)
     else {
       const rows = records.map((record) => ({
@@ -91,7 +91,8 @@ export const audit = readCommand({
           `The list shows ${listedCount} of the ${counts[outcome]} records that are ${outcome}. See --limit.`,
         )
     }
-    for (const note of [...describeOffsets(report.partitions), ...notes]) terminal.note(note)
+    for (const note of describeOffsets(report.partitions)) terminal.note(note)
+    terminal.report(caveats)
     return report.verdict === 'accounted-for' ? 0 : EXIT_CODES.failed
   },
 })

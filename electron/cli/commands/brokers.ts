@@ -4,7 +4,7 @@ import { UsageError } from '../../flags/options.ts'
 import { applyChanges, confirmPlan } from '../changes/confirm-plan.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { listFlag, pairsFlag, switchFlag } from '../flags.ts'
-import { printObject, printRows, reportGaps, reportWarnings } from '../terminal/output.ts'
+import { printObject, printRows, reportFailures } from '../terminal/output.ts'
 
 export const brokers: CommandGroup = {
   usage: 'brokers',
@@ -16,7 +16,7 @@ export const brokers: CommandGroup = {
       examples: ['brokers list'],
       flags: {},
       run: async (call) => {
-        const { brokers: rows, gaps } = await call.client.brokers.summary(
+        const { brokers: rows } = await call.client.brokers.summary(
           { connectionId: call.connectionId },
           call.options,
         )
@@ -35,12 +35,6 @@ export const brokers: CommandGroup = {
           ],
           rows,
         )
-        return reportGaps(call, {
-          gaps: gaps.filter(({ subject }) => subject === 'topics'),
-          warnings: rows.flatMap(({ id, logDirError }) =>
-            logDirError === null ? [] : `Broker ${id}: ${logDirError}`,
-          ),
-        })
       },
     }),
     readCommand({
@@ -97,7 +91,7 @@ export const brokers: CommandGroup = {
           client.brokers.electPreferred({ connectionId, confirmation }),
         )
         await printObject(call, { electedCount }, {})
-        return reportWarnings(
+        return reportFailures(
           call,
           failed.map(({ topic, partition, error }) => `${topic}-${partition}: ${error}`),
         )

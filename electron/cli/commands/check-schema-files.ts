@@ -6,7 +6,7 @@ import { MAX_CHECKED_FILES, type SchemaFile, type SchemaType } from '#contract/s
 import { UsageError } from '../../flags/options.ts'
 import type { ClusterCall } from '../call.ts'
 import { describeCheck, guessSchemaType } from '../read-cluster.ts'
-import { type OutputCall, printRows, reportWarnings } from '../terminal/output.ts'
+import { type OutputCall, printRows, reportFailures } from '../terminal/output.ts'
 import { readUserFile } from '../terminal/read-input.ts'
 
 type CheckCall = Pick<ClusterCall, 'args' | 'client' | 'connectionId' | 'options'> &
@@ -88,7 +88,7 @@ export async function checkSchemaFiles(call: CheckCall): Promise<number> {
   else await printRows(call, ['file', 'subject', 'result', 'compatibility', 'decidedBy'], rows)
   for (const { file, warnings } of rows)
     for (const warning of warnings) terminal.note(`Warning: ${file}: ${warning}`)
-  return reportWarnings(
+  return reportFailures(
     call,
     rows.flatMap(({ file, subject, isCompatible, problems }) => {
       if (isCompatible) return []

@@ -1,6 +1,8 @@
 /** `loupe clients` */
+
 import type { Application, Finding } from '#broker/applications/model/application'
 import { describeLibrary } from '#broker/applications/model/describe-fault'
+import { advice, lacksNothing } from '#contract/caveat'
 import { AclFileKind } from '#contract/clients'
 import { AppError } from '#contract/errors'
 import { UsageError } from '../../flags/options.ts'
@@ -8,7 +10,7 @@ import { type CommandGroup, clusterCommand, readCommand } from '../command.ts'
 import { choiceFlag, listFlag, switchFlag, textFlag } from '../flags.ts'
 import { CHECK_FLAGS, readCheck } from '../lab/check-findings.ts'
 import { LAB_FLAGS, labOfCall } from '../lab/lab-flags.ts'
-import { printObject, printRows, reportWarnings } from '../terminal/output.ts'
+import { printObject, printRows } from '../terminal/output.ts'
 import { EXIT_CODES } from '../terminal/terminal.ts'
 import { survive } from './survive.ts'
 
@@ -30,14 +32,15 @@ const list = readCommand({
       call.flags['control-port'] === undefined
     )
       throw new AppError('not-connected', `${name} is not running, so nothing was checked.`)
-    const { clients, findings, gaps, isObserved = true } = await labOfCall(call).clients.list()
+    const { clients, findings, caveats, isObserved = true } = await labOfCall(call).clients.list()
+    call.terminal.report(caveats)
     const rows = clients.filter(({ isOwn }) => !isOwn).map((each) => toRow(each, isObserved))
     await printObject(
       call,
       { applicationCount: rows.length },
       { clients: rows, findings: findings.map(toFindingRow) },
     )
-    const exitCode = reportWarnings(call, gaps)
+
     if (!isObserved)
       call.terminal.note('For `loupe cluster --ephemeral`, pass --control-port to both commands.')
     if (!call.flags.check && !check.isRequested) return 0
@@ -47,7 +50,8 @@ const list = readCommand({
       )
     const { hasFailed, notes } = check.judge(findings)
     for (const note of notes) call.terminal.note(note)
-    return hasFailed ? EXIT_CODES.failed : exitCode
+    // A check passes only what it has seen.
+    return hasFailed || !lacksNothing(caveats) ? EXIT_CODES.failed : 0
   },
 })
 
@@ -64,7 +68,8 @@ export const clients: CommandGroup = {
       flags: LAB_FLAGS,
       run: async (call) => {
         const application = await labOfCall(call).clients.describe(call.args[0] ?? '')
-        const { principals, settings, findings, errors, events, parts, caveat, gaps } = application
+        const { principals, settings, findings, errors, events, parts, caveat, caveats } = application
+        call.terminal.report(caveat === null ? caveats : [...caveats, advice(caveat)])
         await printObject(
           call,
           { ...toRow(application, true), principals, ...settings },
@@ -79,8 +84,6 @@ export const clients: CommandGroup = {
             parts: parts.map((part) => ({ ...part })),
           },
         )
-        if (caveat !== null) call.terminal.note(caveat)
-        return reportWarnings(call, gaps)
       },
     }),
     readCommand({
@@ -89,13 +92,13 @@ export const clients: CommandGroup = {
       examples: ['clients requests billing'],
       flags: LAB_FLAGS,
       run: async (call) => {
-        const { requests, gaps } = await labOfCall(call).clients.requests({ client: call.args[0] ?? '' })
+        const { requests, caveats } = await labOfCall(call).clients.requests({ client: call.args[0] ?? '' })
         await printRows(
           call,
           ['time', 'brokerId', 'api', 'topic', 'group', 'recordCount', 'problem', 'durationMs'],
           requests.map((request) => ({ ...request, time: new Date(request.atMs).toISOString() })),
         )
-        return reportWarnings(call, gaps)
+        call.terminal.report(caveats)
       },
     }),
     clusterCommand({
@@ -108,7 +111,7 @@ export const clients: CommandGroup = {
         const application = await labOfCall(call).clients.describe(call.args[0] ?? '')
         await call.terminal.print(formatPermissions(application, call.flags.as))
         if (application.caveat !== null) call.terminal.note(application.caveat)
-        return reportWarnings(call, application.gaps)
+        call.terminal.report(application.caveats)
       },
     }),
     clusterCommand({

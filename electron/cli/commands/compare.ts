@@ -1,7 +1,7 @@
 /** `loupe compare`, `loupe promote` and `loupe local-copy` */
 
-import { advice, incomplete } from '#contract/caveat'
-import { describeProperty, MAX_LOCAL_COPY_RECORDS } from '#contract/config-files'
+import { advice, listMessages } from '#contract/caveat'
+import { MAX_LOCAL_COPY_RECORDS } from '#contract/config-files'
 import { BootstrapServers, type ConnectionProfile } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { describeMaskingRules } from '#contract/logic/copies/describe-masking-rules'
@@ -14,12 +14,10 @@ import { findRunningCluster, selectConnection } from '../connection/select-conne
 import { copyExactly, EXACT_FLAGS, listExactFlags, openCopy, startAgain } from '../copies/exact-copy.ts'
 import { CHANGE_FLAGS, FORMAT_FLAGS, integerFlag, NO_LOGIN_FLAGS, switchFlag } from '../flags.ts'
 import { keepDifferingParts } from '../terminal/keep-differing-parts.ts'
-import { formatTable, isForPeople, MAX_PLAN_CELL_LINES, printRows } from '../terminal/output.ts'
+import { formatTable, MAX_PLAN_CELL_LINES, printRows } from '../terminal/output.ts'
 import { EXIT_CODES } from '../terminal/terminal.ts'
 import { confirmAndApply, PASSWORD_FLAGS, refuseProblems, scopeFlag } from './config-files.ts'
 
-/** For a table in a pipe. */
-const MAX_CELL_CHARACTERS = 60
 const FIELDS = ['kind', 'name', 'property', 'source', 'target', 'note'] as const
 const FLAGS = { only: scopeFlag('only this scope'), ...FORMAT_FLAGS }
 
@@ -30,36 +28,21 @@ export const compare = backendCommand({
   flags: { ...FLAGS, 'exit-code': switchFlag(`exit with ${EXIT_CODES.drift} if there is a difference`) },
   run: async (call) => {
     const { client, flags, terminal } = call
-    const { differences, gaps, caveats } = await client.configFiles.compare(
+    const { differences } = await client.configFiles.compare(
       { ...(await selectSides(call)).input, ignoresRemovals: true },
       call.options,
     )
-    const toCell = (text: string | null) => {
-      if (text === null || flags.format !== 'table') return text
-      const line = text.replaceAll(/\s+/g, ' ')
-      return line.length > MAX_CELL_CHARACTERS ? `${line.slice(0, MAX_CELL_CHARACTERS)}…` : line
-    }
-    const rows = differences.map(({ kind, name, property, source, target, note }) => ({
-      kind,
-      name,
-      property,
-      source: toCell(source),
-      target: toCell(target),
-      note,
-    }))
-    if (isForPeople(call)) {
-      const shownRows = differences.map(({ kind, name, source, target, note, ...rest }) => ({
+    if (flags.format === 'table') {
+      const shownRows = differences.map(({ kind, name, property, source, target, note }) => ({
         kind,
         name,
-        property: describeProperty(rest),
+        property,
         ...(kind === 'schema' ? keepDifferingParts({ source, target }) : { source, target }),
         note,
       }))
-      await terminal.print(formatTable(FIELDS, shownRows, MAX_PLAN_CELL_LINES))
-    } else await printRows(call, FIELDS, rows)
-    terminal.report([...caveats, ...gaps.map((gap) => incomplete('unknown', gap))])
-    if (gaps.length > 0) return EXIT_CODES.failed
-    return flags['exit-code'] && rows.length > 0 ? EXIT_CODES.drift : 0
+      await terminal.print(await formatTable(FIELDS, shownRows, MAX_PLAN_CELL_LINES))
+    } else await printRows(call, FIELDS, differences)
+    return flags['exit-code'] && differences.length > 0 ? EXIT_CODES.drift : 0
   },
 })
 
@@ -85,11 +68,11 @@ export const promote = backendCommand({
       throw new UsageError('Pass either --broker-configs or --only.')
     const { input, source, connection } = await selectSides(call)
     const { connectionId } = input
-    const { differences, gaps, caveats } = await client.configFiles.compare(
+    const { differences, caveats } = await client.configFiles.compare(
       { ...input, ignoresRemovals: !flags.prune },
       options,
     )
-    refuseProblems(call, gaps)
+    refuseProblems(call, listMessages(caveats.filter(({ effect }) => effect === 'incomplete')))
     const { steps, notes } = await planPromotion({ ...call, connectionId }, differences, {
       prunes: flags.prune,
       hasBrokerConfigs: flags['broker-configs'],

@@ -12,7 +12,7 @@ import { UsageError } from '../../flags/options.ts'
 import { listConfigFiles } from '../../services/config-files/disk-files.ts'
 import type { ChangeCall, ClusterCall } from '../call.ts'
 import { applySteps, type Step } from '../changes/apply-steps.ts'
-import { confirmPlan, formatPlan, listClusterWideNotes, toResultCells } from '../changes/confirm-plan.ts'
+import { confirmPlan, listClusterWideNotes, printPlan, toResultCells } from '../changes/confirm-plan.ts'
 import { fillSecrets, savePasswords } from '../changes/fill-secrets.ts'
 import { changeCommand, clusterCommand, readCommand } from '../command.ts'
 import { type Flag, listFlag, switchFlag, textFlag } from '../flags.ts'
@@ -47,10 +47,8 @@ export const plan = readCommand({
   flags: { 'exit-code': switchFlag(`exit with ${EXIT_CODES.drift} if there is a difference`), ...PLAN_FLAGS },
   run: async (call) => {
     const { steps, manualSteps } = await readPlan(call)
-    const rows = steps.map(toRow)
-    if (call.flags.format !== 'table') await printRows(call, FIELDS, rows)
-    else if (rows.length > 0)
-      await call.terminal.print(formatPlan(call, { rows, previews: steps.map(({ preview }) => preview) }))
+    if (steps.length > 0 || call.flags.format !== 'table')
+      await printPlan(call, { rows: steps.map(toRow), previews: steps.map(({ preview }) => preview) }, FIELDS)
     return call.flags['exit-code'] && steps.length + manualSteps.length > 0 ? EXIT_CODES.drift : 0
   },
 })
@@ -163,7 +161,7 @@ export async function confirmAndApply(
   const results = await terminal.withoutInterruption(() => applySteps(call, steps))
   const rows = steps.map((step, index) => ({
     ...toRow(step),
-    ...toResultCells(call, step.preview),
+    ...toResultCells(step.preview),
     result: results[index]?.state ?? 'skipped',
     error: results[index]?.error ?? null,
   }))

@@ -22,7 +22,7 @@ import {
   KUBERNETES_FLAGS,
   textFlag,
 } from '../flags.ts'
-import { printRows, reportWarnings } from '../terminal/output.ts'
+import { printRows, reportFailures } from '../terminal/output.ts'
 
 const GUARDS = { allow: 'open', confirm: 'ask', 'type-name': 'typed', 'read-only': 'readOnly' } as const
 const GUARD_NAMES = { open: 'allow', ask: 'confirm', typed: 'type-name', readOnly: 'read-only' } as const
@@ -118,7 +118,7 @@ const test = backendCommand({
       call.terminal.progress(`${step.step} ${step.target}: ${step.outcome}`)
     }
     await printRows(call, ['step', 'target', 'outcome', 'detail'], steps)
-    return reportWarnings(
+    return reportFailures(
       call,
       steps.flatMap(({ outcome, detail }) => (outcome === 'failed' ? detail : [])).slice(0, 1),
     )
@@ -154,7 +154,7 @@ const discover = backendCommand({
     )
     for (const { name, listeners } of clusters)
       if (listeners.length === 0) call.terminal.note(`${name} has no ready listener.`)
-    return reportWarnings(call, problems)
+    return reportFailures(call, problems)
   },
 })
 

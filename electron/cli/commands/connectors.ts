@@ -9,7 +9,7 @@ import { applyChanges } from '../changes/confirm-plan.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { integerFlag, pairsFlag, switchFlag, textFlag } from '../flags.ts'
 import { explainConnector, listConnectors } from '../read-connectors.ts'
-import { printObject, printRows, reportCaveats, reportWarnings } from '../terminal/output.ts'
+import { printObject, printRows, reportFailures } from '../terminal/output.ts'
 import { readUserFile } from '../terminal/read-input.ts'
 import { toPrintableText } from '../terminal/terminal.ts'
 import { addPlugin, removePlugin } from './connector-plugins.ts'
@@ -93,7 +93,7 @@ const preview = readCommand({
     const input = { ...clusterOf(call), config: await readConfig(call) }
     const { records, note, suggestion } = await call.client.connect.preview(input, call.options)
     // A mask that its own settings turn off leaves no trace in the records.
-    reportCaveats(call, (await call.client.connect.validate(input, call.options)).caveats)
+    call.terminal.report((await call.client.connect.validate(input, call.options)).caveats)
     const rows = records.flatMap((steps, index) =>
       steps.map(({ label: step, outcome, topic = null, key = null, value = null, error = null }) => ({
         record: index + 1,
@@ -112,7 +112,7 @@ const preview = readCommand({
       call.terminal.note(`${suggestion.label} Use ${settings.join(', ')}.`)
     }
     const [error] = rows.flatMap((row) => row.error ?? [])
-    return reportWarnings(
+    return reportFailures(
       call,
       rows.length === 0 ? ['No record was previewed.'] : error === undefined ? [] : [error],
     )
@@ -140,7 +140,7 @@ const saveCommand = (name: 'create' | 'apply', summary: string) =>
         { connectionId, connectUrl, config },
         options,
       )
-      reportCaveats(call, caveats) // before the question, and before an error
+      terminal.report(caveats) // before the question, and before an error
       for (const offer of offers) {
         const flags = Object.entries(maskSecrets(offer.settings)).map((pair) => `--set ${pair.join('=')}`)
         const reason = caveats.some(({ message }) => message === offer.reason) ? '' : `${offer.reason} `

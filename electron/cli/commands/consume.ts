@@ -34,8 +34,8 @@ import {
   withTopicSuggestion,
 } from '../records/read-records.ts'
 import { applyView, findView } from '../records/read-view.ts'
-import { createLineFormatter, reportCaveats } from '../terminal/output.ts'
-import { EXIT_CODES, toPrintableText } from '../terminal/terminal.ts'
+import { createLineFormatter } from '../terminal/output.ts'
+import { toPrintableText } from '../terminal/terminal.ts'
 import { CONSUME_FLAGS } from './consume-flags.ts'
 
 type ConsumeCall = ClusterCall<typeof CONSUME_FLAGS>
@@ -196,21 +196,15 @@ async function printRecords(call: ConsumeCall, { choice, toScan, view }: Source)
   if (progress === null) return 0
   // A tail continues behind a transaction, and reports it for as long as it is open.
   const caveats = progress.caveats.filter(({ code }) => !flags.follow || code !== 'held-back')
-  const exitCode = reportCaveats(call, caveats) || (isBlindSearch(progress) ? EXIT_CODES.failed : 0)
+  terminal.report(caveats)
   // After an incomplete read, it is unknown whether the range is empty.
   if (progress.matchedRecords === 0 && lacksNothing(caveats) && !flags.follow)
     terminal.note(describeEmptyResult(flags, scan, progress))
   const hasMatch = progress.matchedRecords > 0
-  const fieldNotes = await describeUnknownFields(client.messages.scan, { ...options, input: scan, hasMatch })
-  for (const note of [...fieldNotes, ...(viewFormatter?.listNotes() ?? [])]) terminal.note(note)
+  terminal.report(await describeUnknownFields(client.messages.scan, { ...options, input: scan, hasMatch }))
+  for (const note of viewFormatter?.listNotes() ?? []) terminal.note(note)
   if (flags.follow && remainingCount > 0) await followRecords(call, tail, progress)
-  return exitCode
-}
-
-/** True if the filters could look into no record, or found nothing while some were closed to them. A script must not take that for "no match". */
-function isBlindSearch({ caveats, undecoded, scannedRecords, matchedRecords }: ReadProgress): boolean {
-  const hasMissed = caveats.some(({ code, effect }) => code === 'undecoded' && effect === 'incomplete')
-  return hasMissed && (matchedRecords === 0 || undecoded?.count === scannedRecords)
+  return 0
 }
 
 function describeEmptyResult(

@@ -13,7 +13,6 @@ import {
   type TopicTarget,
 } from '#contract/copy'
 import { AppError } from '#contract/errors'
-import { numberOf } from '#contract/figure'
 import { describeLayout } from '#contract/logic/copies/file-layout'
 import { parseRuleTarget } from '#contract/logic/copies/rule-target'
 import { describeUnknownFields } from '#contract/logic/records/unknown-fields'
@@ -283,10 +282,10 @@ async function toTopicSource(call: ClusterCall<typeof RANGE_FLAGS & typeof PIPEL
     topic,
   )
   const { client, options, terminal } = call
-  const notes = await withTopicSuggestion({ ...call, ...options, topic }, () =>
+  const caveats = await withTopicSuggestion({ ...call, ...options, topic }, () =>
     describeUnknownFields(client.messages.scan, { ...options, input: scan, hasMatch: false }),
   )
-  for (const note of notes) terminal.note(note)
+  terminal.report(caveats)
   return { ...scan, type: 'topic' as const }
 }
 
@@ -346,9 +345,8 @@ async function copyToTopic(
     plan === null
       ? row('Resume', topic)
       : row('Write records', topic, {
-          records: numberOf(plan.recordCount),
-          bytes: numberOf(plan.sizeBytes),
-          isEstimate: plan.recordCount.kind !== 'exact',
+          records: plan.recordCount,
+          bytes: plan.sizeBytes,
         }),
   ]
   const notes = [

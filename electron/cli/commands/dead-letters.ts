@@ -2,7 +2,7 @@
 
 import { countOf } from '#broker/base/count-of'
 import { groupBy } from '#broker/base/group-by'
-import { advice, type Caveat, mergeCaveats } from '#contract/caveat'
+import { advice, type Caveat, incomplete, mergeCaveats } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { describeSearch } from '#contract/logic/records/describe-search'
 import { PREVIEW_CHARACTERS, type ScanRange } from '#contract/messages'
@@ -11,7 +11,7 @@ import type { ChangeCall, ClusterCall } from '../call.ts'
 import { confirmPlan, formatPlan } from '../changes/confirm-plan.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { listFlag, switchFlag, textFlag } from '../flags.ts'
-import { printObject, printRows, reportCaveats, reportWarnings } from '../terminal/output.ts'
+import { printObject, printRows, reportFailures } from '../terminal/output.ts'
 
 type Page = Awaited<ReturnType<ClusterCall['client']['recovery']['deadLetters']>>
 
@@ -43,7 +43,7 @@ export const deadLetters: CommandGroup = {
       examples: ['dead-letters list orders-dlt'],
       flags: SELECTION_FLAGS,
       run: async (call) => {
-        const { letters, gaps, caveats } = await readLetters(call)
+        const { letters, caveats } = await readLetters(call)
         await printRows(
           call,
           ['partition', 'offset', 'key', 'originalTopic', 'cause', 'message', 'sentTo'],
@@ -53,7 +53,7 @@ export const deadLetters: CommandGroup = {
             sentTo: letter.sent?.topic ?? null,
           })),
         )
-        return Math.max(reportCaveats(call, caveats), reportWarnings(call, gaps))
+        call.terminal.report(caveats)
       },
     }),
     changeCommand({
@@ -64,7 +64,7 @@ export const deadLetters: CommandGroup = {
       run: async (call) => {
         const { connectionId, flags, terminal } = call
         const [topic = ''] = call.args
-        const { letters, gaps, caveats } = await readLetters(call)
+        const { letters, caveats } = await readLetters(call)
         const waiting = letters
           .filter(({ sent }) => sent === null || flags.again)
           .toReversed()
@@ -83,12 +83,13 @@ export const deadLetters: CommandGroup = {
           )
         let records = waiting
         let sentCount = 0
+        const failures: string[] = []
         for (let isFirstPlan = true; records.length > 0; isFirstPlan = false) {
           const { id = '', kept, ...plan } = await planSend(call, { ...source, records })
           if (!isFirstPlan && !isAsked(call)) {
-            terminal.printToStderr(`The plan is now:\n${formatPlan(call, plan)}`)
+            terminal.printToStderr(`The plan is now:\n${await formatPlan(plan)}`)
             terminal.report(plan.caveats)
-            gaps.push(`Not sent, because the plan has changed: ${records.length}. Run the command again.`)
+            failures.push(`Not sent, because the plan has changed: ${records.length}. Run the command again.`)
             break
           }
           if (kept.length === 0) {
@@ -98,18 +99,19 @@ export const deadLetters: CommandGroup = {
           const confirmation = await confirmPlan(call, {
             rows: plan.rows,
             caveats: [...caveats, ...plan.caveats],
-            notes: [...describeTombstones(kept, letters), ...gaps],
+            notes: describeTombstones(kept, letters),
             objectName: topic,
           })
           if (confirmation === null) return 0
           const choices = { id, ...chooseForNewerRecords(call, isFirstPlan) }
           const result = await sendLetters(call, { ...source, records: kept, plan: choices, confirmation })
           sentCount += result.sentCount
-          gaps.push(...result.problems)
+          failures.push(...result.problems)
           records = result.unsent
         }
         await printObject(call, { sentCount }, {})
-        return Math.max(reportCaveats(call, caveats), reportWarnings(call, gaps))
+        terminal.report(caveats)
+        return reportFailures(call, failures)
       },
     }),
   ],
@@ -207,7 +209,7 @@ async function readLetters({
   flags,
 }: ClusterCall<typeof SELECTION_FLAGS>) {
   const letters: DeadLetter[] = []
-  const gaps = new Set<string>()
+
   const caveats: Caveat[] = []
   let ranges: ScanRange[] | undefined
   let topicId: string | null = null
@@ -222,12 +224,14 @@ async function readLetters({
       if (flags.record.length > 0 && !flags.record.includes(placeOf(letter))) continue
       if ([letter.cause, letter.message].join(' ').includes(flags.cause ?? '')) letters.push(letter)
       else if ((letter.message?.length ?? 0) >= PREVIEW_CHARACTERS)
-        gaps.add(
-          `--cause searched only the first ${countOf(PREVIEW_CHARACTERS, 'character')} of longer messages.`,
+        caveats.push(
+          incomplete(
+            'limited',
+            `--cause searched only the first ${countOf(PREVIEW_CHARACTERS, 'character')} of longer messages.`,
+          ),
         )
     }
-    // Without knowing what was sent back, a script could send a letter twice.
-    for (const { code, message } of page.caveats) if (code === 'unknown') gaps.add(message)
+
     caveats.push(...page.caveats)
     ranges = page.rest
     topicId = page.letters[0]?.topicId ?? null
@@ -235,8 +239,9 @@ async function readLetters({
     if (page.letters.length === 0) break
   } while (ranges.length > 0 && readCount < MAX_LETTERS)
   terminal.progress('')
-  if (ranges.length > 0) gaps.add(`Only the newest ${countOf(readCount, 'letter')} were read.`)
+  if (ranges.length > 0)
+    caveats.push(incomplete('limited', `Only the newest ${countOf(readCount, 'letter')} were read.`))
   const missing = flags.record.find((place) => !letters.some((letter) => placeOf(letter) === place))
   if (missing !== undefined) throw new AppError('not-found', `${topic} has no such letter at ${missing}.`)
-  return { letters, gaps: [...gaps], caveats: mergeCaveats(caveats) }
+  return { letters, caveats: mergeCaveats(caveats) }
 }

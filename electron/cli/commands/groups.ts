@@ -1,8 +1,10 @@
 /** `loupe groups` */
 
 import { countOf } from '#broker/base/count-of'
+import { selectCaveats } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { ACCURACY_MARKS, type Figure, numberOf } from '#contract/figure'
+import { type GroupStats } from '#contract/history'
 import { parseOffsetsFile } from '#contract/logic/changes/offsets-file'
 import { requireResetResult, toResetInput } from '#contract/logic/changes/single-change'
 import { formatRoughDuration } from '#contract/logic/health/forecast-text'
@@ -19,20 +21,10 @@ import {
   describeGroup,
   listGroups,
   parseResetTarget,
-  readGroupVerdict,
+  readVerdicts,
   toVerdictFields,
 } from '../read-cluster.ts'
-import {
-  isForPeople,
-  listJsonFields,
-  listOwnerField,
-  printObject,
-  printRows,
-  reportGaps,
-  reportWarnings,
-  toFigureCell,
-  toGapList,
-} from '../terminal/output.ts'
+import { type OutputCall, printObject, printRows, reportFailures } from '../terminal/output.ts'
 import { readUserFile } from '../terminal/read-input.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 
@@ -42,51 +34,41 @@ const list = readCommand({
   examples: ['groups list'],
   flags: {},
   run: async (call) => {
-    const { groups: rows, lags, delays, warnings, gaps } = await listGroups(call)
-    const isTable = call.flags.format === 'table'
+    const { groups: rows, caveats } = await listGroups(call)
+    const verdictFields =
+      call.flags.format === 'json' ? (['delaySeconds', 'delayAccuracy'] as const) : (['delay'] as const)
     await printRows(
       call,
-      [
-        'group',
-        'type',
-        'state',
-        'members',
-        'lag',
-        // A list of topics can be wider than its column, so a terminal shows it last. Scripts count the columns.
-        ...(isTable && process.stdout.isTTY
-          ? (['delay', 'verdict', 'owner', 'topics'] as const)
-          : ([
-              'topics',
-              ...listOwnerField(call),
-              ...(isTable ? (['delay', 'verdict'] as const) : []),
-            ] as const)),
-        ...listJsonFields(call, 'isLagPartial', 'delaySeconds', 'delayAccuracy', 'verdict'),
-      ],
-      rows.map((row, index) => ({
+      // A list of topics can be wider than its column, so it is the last.
+      ['group', 'type', 'state', 'members', 'lag', ...verdictFields, 'verdict', 'owner', 'topics'],
+      rows.map(({ stats, ...row }) => ({
         ...row,
-        lag: lags[index] ? toFigureCell(call, lags[index]) : null,
-        delay: toDelayCell(delays[index]),
-        verdict: isTable ? VERDICT_LABELS[row.verdict].toLowerCase() : row.verdict,
+        ...toVerdictFields(stats),
+        ...toVerdictCells(call, stats),
       })),
     )
-    return reportGaps(call, { warnings, gaps })
+    call.terminal.report(caveats)
   },
 })
 
 const describe = readCommand({
   usage: 'describe <group>',
-  summary: 'show the offsets, lag and members of a group; in a terminal and as JSON, also its verdict',
+  summary: 'show the offsets, lag, verdict and members of a group',
   examples: ['groups describe billing'],
   flags: {},
   run: async (call) => {
-    const { facts, detail, warnings, gaps, ...lists } = await describeGroup(call, call.args[0] ?? '')
-    const lag = toFigureCell(call, detail.lag)
-    const stats = await readGroupVerdict(call, facts.group)
-    const fields = toVerdictFields(stats)
-    const words = { delay: toDelayCell(stats?.delay), verdict: VERDICT_LABELS[fields.verdict].toLowerCase() }
-    // In a pipe, further lines would move the released ones.
-    const verdict = call.flags.format === 'table' ? isForPeople(call) && words : fields
-    await printObject(call, { ...facts, lag, ...verdict }, { ...lists, ...toGapList(call, gaps) })
+    const { facts, detail, ...lists } = await describeGroup(call, call.args[0] ?? '')
+    const {
+      groups: [stats],
+      caveats,
+    } = await readVerdicts(call, facts.group)
+    const { delay, verdict } = toVerdictCells(call, stats)
+    call.terminal.report(caveats)
+    await printObject(
+      call,
+      { ...facts, ...(call.flags.format === 'json' ? toVerdictFields(stats) : { delay, verdict }) },
+      lists,
+    )
     const { stuckAt, reason = '' } = stats?.verdict ?? {}
     if (stuckAt)
       call.terminal.note(
@@ -98,7 +80,6 @@ const describe = readCommand({
       : null
     for (const note of [uncommitted, describeLagParts(detail.partitions), leftOver])
       if (note !== null) call.terminal.note(note)
-    return reportGaps(call, { warnings, gaps })
   },
 })
 
@@ -158,7 +139,7 @@ const reset = changeCommand({
     )
     await printRows(call, ['topic', 'partition', 'previousOffset', 'committedOffset', 'error'], partitions)
     const failedCount = partitions.filter(({ error }) => error !== null).length
-    return reportWarnings(
+    return reportFailures(
       call,
       failedCount === 0 ? [] : [`${failedCount} of ${partitions.length} partitions were not reset.`],
     )
@@ -178,7 +159,11 @@ const remove = changeCommand({
   run: async (call) => {
     const { client, connectionId, terminal } = call
     const [groupId = ''] = call.args
-    const { partitions, members, gaps, detail } = await describeGroup(call, groupId)
+    // The plan says what the caveats mean for the deletion.
+    const { partitions, members, detail } = await describeGroup(
+      { ...call, client: call.backend.client },
+      groupId,
+    )
     if (call.flags.topic.length > 0) return deleteOffsets(call, detail, call.flags.topic)
     if (members.length > 0)
       throw new AppError(
@@ -187,8 +172,11 @@ const remove = changeCommand({
       )
     await requirePermissions(call, [{ operation: 'Delete', group: groupId }])
     const row = { action: 'Delete group', object: groupId, partitions: partitions.length }
-    const notes = gaps.map(({ reason }) => `${reason} The group also loses its offsets in the other topics.`)
-    const confirmation = await confirmPlan(call, { rows: [row], notes, objectName: groupId })
+    const caveats = selectCaveats(detail.caveats, 'topics').map((caveat) => ({
+      ...caveat,
+      message: `${caveat.message} The group also loses its offsets in the other topics.`,
+    }))
+    const confirmation = await confirmPlan(call, { rows: [row], caveats, objectName: groupId })
     if (confirmation === null) return 0
     await terminal.withoutInterruption(() =>
       client.groups.delete({ connectionId, groupId, expectedOffsets: partitions, confirmation }),
@@ -202,6 +190,15 @@ export const groups: CommandGroup = {
   usage: 'groups',
   summary: 'list, describe, reset and delete consumer groups',
   commands: [list, describe, reset, remove],
+}
+
+/** JSON has the verdict's code, and the other formats have its words. */
+function toVerdictCells({ flags }: OutputCall, stats: GroupStats | undefined) {
+  const kind = stats?.verdict.kind ?? 'unknown'
+  return {
+    delay: toDelayCell(stats?.delay),
+    verdict: flags.format === 'json' ? kind : VERDICT_LABELS[kind].toLowerCase(),
+  }
 }
 
 /** Every delay is an estimate, so only a bound is marked. */

@@ -10,7 +10,7 @@ import type { BackendCall, ChangeCall } from '../call.ts'
 import { confirmPlan } from '../changes/confirm-plan.ts'
 import { backendCommand, type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { choiceFlag, FORMAT_FLAGS, integerFlag, switchFlag, textFlag } from '../flags.ts'
-import { isForPeople, printRows } from '../terminal/output.ts'
+import { listJsonFields, printRows } from '../terminal/output.ts'
 
 type ConnectionFlags = { readonly connection: string | undefined; readonly bootstrap: string | undefined }
 type AppCall = BackendCall<typeof FORMAT_FLAGS>
@@ -130,7 +130,7 @@ export const snapshots: CommandGroup = {
         const rows = await serviceOf(call).snapshots({ connectionId: call.connectionId }, call.options)
         await printRows(
           call,
-          ['name', isForPeople(call) ? 'created' : 'createdAtMs', 'brokerCount', 'sizeBytes', 'problem'],
+          ['name', 'created', ...listJsonFields(call, 'createdAtMs'), 'brokerCount', 'sizeBytes', 'problem'],
           rows.map((row) => ({ ...row, created: new Date(row.createdAtMs).toISOString() })),
         )
       },

@@ -5,7 +5,7 @@ import { UsageError } from '../../flags/options.ts'
 import { applyChanges } from '../changes/confirm-plan.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { listFlag, pairsFlag, parseChoice, textFlag } from '../flags.ts'
-import { printRows, reportWarnings } from '../terminal/output.ts'
+import { printRows } from '../terminal/output.ts'
 
 export const quotas: CommandGroup = {
   usage: 'quotas',
@@ -17,10 +17,7 @@ export const quotas: CommandGroup = {
       examples: ['quotas list'],
       flags: {},
       run: async (call) => {
-        const { entities, gaps } = await call.client.quotas.list(
-          { connectionId: call.connectionId },
-          call.options,
-        )
+        const { entities } = await call.client.quotas.list({ connectionId: call.connectionId }, call.options)
         await printRows(
           call,
           ['entity', 'quota', 'value'],
@@ -31,10 +28,6 @@ export const quotas: CommandGroup = {
               value,
             })),
           ),
-        )
-        return reportWarnings(
-          call,
-          gaps.map(({ reason }) => reason),
         )
       },
     }),

@@ -7,7 +7,7 @@ import { applyChanges } from '../changes/confirm-plan.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { choiceFlag, integerFlag, pairsFlag, parseChoice, switchFlag } from '../flags.ts'
 import { checkSchema, getSchema, guessSchemaType, listSubjects } from '../read-cluster.ts'
-import { isForPeople, printObject, printRows, reportWarnings } from '../terminal/output.ts'
+import { printObject, printRows, reportFailures } from '../terminal/output.ts'
 import { readUserFile } from '../terminal/read-input.ts'
 import { checkSchemaFiles, isSubjectAndFile } from './check-schema-files.ts'
 
@@ -28,9 +28,9 @@ const list = readCommand({
   flags: {},
   needsBrokers: false,
   run: async (call) => {
-    const { subjects, warnings } = await listSubjects(call)
+    const { subjects, caveats } = await listSubjects(call)
     await printRows(call, ['subject', 'type', 'version', 'id', 'compatibility'], subjects)
-    return reportWarnings(call, warnings)
+    call.terminal.report(caveats)
   },
 })
 
@@ -64,21 +64,21 @@ const check = readCommand({
     const { facts, warnings, ...lists } = await checkSchema(call, await readDraft(call), {
       listsEveryField: call.flags.format !== 'table',
     })
-    if (isForPeople(call)) lists.changes = foldDocChanges(lists.changes)
+    if (call.flags.format === 'table') lists.changes = foldDocChanges(lists.changes)
     const { isNewSubject, ...columns } = facts
     const table = isNewSubject ? { ...columns, isCompatible: 'new subject' } : columns
     await printObject(call, { json: { ...facts, warnings }, table, csv: columns }[call.flags.format], lists)
     noteWarnings(call, warnings)
     const { isCompatible, compatibility: level } = facts
     if (isCompatible === null)
-      return reportWarnings(call, [
+      return reportFailures(call, [
         'The schema is not checked: the registry tells this login neither its verdict nor the compatibility level.',
       ])
     const refusal =
       level === null || level === 'NONE'
         ? 'The registry refuses the schema.'
         : `The schema is not ${level} compatible.`
-    return reportWarnings(call, isCompatible ? [] : [refusal])
+    return reportFailures(call, isCompatible ? [] : [refusal])
   },
 })
 
@@ -160,7 +160,7 @@ function foldDocChanges(changes: readonly FieldChange[]): FieldChange[] {
     : [...others, { path: `${docCount} fields`, change: 'doc', before: null, after: null }]
 }
 
-/** Unlike `reportWarnings`, it leaves the exit code alone. */
+/** Unlike `reportFailures`, it leaves the exit code alone. */
 function noteWarnings(
   { terminal }: Pick<Call<typeof DRAFT_FLAGS>, 'terminal'>,
   warnings: readonly string[],

@@ -90,7 +90,7 @@ function printSummary(terminal: Terminal, { audit, summary, unknowns }: Survival
         ? ''
         : `, learned from ${audit.learnedFromCount} records without faults. Change it with --match`
     terminal.note(`The audit paired ${describeAuditRule(audit.rule)}${origin}.`)
-    for (const note of audit.notes) terminal.note(note)
+    terminal.report(audit.caveats)
   }
   terminal.note(summary)
   terminal.note(`Loupe cannot know: ${unknowns.join(' ')}`)

@@ -11,7 +11,7 @@ import { confirmPlan } from '../changes/confirm-plan.ts'
 import { changeCommand, readCommand } from '../command.ts'
 import { integerFlag, listFlag } from '../flags.ts'
 import { runSql } from '../sql/run-sql.ts'
-import { printObject, printRows, reportWarnings } from '../terminal/output.ts'
+import { printObject, printRows, reportFailures } from '../terminal/output.ts'
 
 export const deleteRecords = changeCommand({
   usage: 'delete-records <topic>',
@@ -74,7 +74,7 @@ export const deleteRecords = changeCommand({
       client.topics.deleteRecords({ connectionId, name, topicId, partitions: rows, confirmation }),
     )
     await printRows(call, ['partition', 'startOffset', 'error'], results)
-    return reportWarnings(call, [...new Set(results.flatMap(({ error }) => error ?? []))])
+    return reportFailures(call, [...new Set(results.flatMap(({ error }) => error ?? []))])
   },
 })
 

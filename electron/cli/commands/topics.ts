@@ -7,8 +7,8 @@ import { applyChanges } from '../changes/confirm-plan.ts'
 import { planTopicChanges } from '../changes/plan-changes.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { integerFlag, listFlag, pairsFlag, parseAsUsage, switchFlag } from '../flags.ts'
-import { describeTopic, findGaps, listTopics } from '../read-cluster.ts'
-import { listOwnerField, printObject, printRows, reportGaps, toGapList } from '../terminal/output.ts'
+import { checkHidden, describeTopic, listTopics } from '../read-cluster.ts'
+import { printObject, printRows } from '../terminal/output.ts'
 import { deleteRecords, statistics } from './topic-records.ts'
 
 const PARTITION_LIMITS = { min: 1, max: 10_000 }
@@ -19,21 +19,20 @@ const list = readCommand({
   examples: ['topics list', 'topics list --bootstrap localhost:9092 --format json'],
   flags: { internal: switchFlag('include internal topics') },
   run: async (call) => {
-    const { internal, format } = call.flags
-    const [topics, gaps] = await Promise.all([listTopics(call, internal), findGaps(call, 'topics')])
-    // Scripts have always got the state of services, so only a table for a person folds it away.
-    const isFolded = !internal && format === 'table' && process.stdout.isTTY
+    const { internal } = call.flags
+    const [topics] = await Promise.all([listTopics(call, internal), checkHidden(call, 'topics')])
+    // A person does not want to see the state of services among the topics. A script that lists topics must get them all.
+    const isFolded = !internal && call.flags.format === 'table' && process.stdout.isTTY
     const rows = topics.filter(({ isServiceState }) => !isFolded || !isServiceState)
     await printRows(
       call,
-      ['name', 'partitions', 'replicationFactor', 'underReplicated', 'offline', ...listOwnerField(call)],
+      ['name', 'partitions', 'replicationFactor', 'underReplicated', 'offline', 'owner'],
       rows,
     )
     if (rows.length < topics.length)
       call.terminal.note(
         `${plural(topics.length - rows.length, 'topic')} of services not shown. Add --internal.`,
       )
-    return reportGaps(call, { gaps })
   },
 })
 
@@ -43,13 +42,13 @@ const describe = readCommand({
   examples: ['topics describe orders'],
   flags: { 'all-configs': switchFlag('include the configs that the topic does not override') },
   run: async (call) => {
-    const { facts, warnings, gaps, ...lists } = await describeTopic(
+    const { facts, caveats, ...lists } = await describeTopic(
       call,
       call.args[0] ?? '',
       call.flags['all-configs'],
     )
-    await printObject(call, facts, { ...lists, ...toGapList(call, gaps) })
-    return reportGaps(call, { warnings, gaps })
+    call.terminal.report(caveats)
+    await printObject(call, facts, lists)
   },
 })
 

@@ -1,13 +1,13 @@
 /** `loupe trace` */
 
 import { countOf } from '#broker/base/count-of'
-import { lacksNothing } from '#contract/caveat'
+import { hasFailed } from '#contract/caveat'
 import type { TraceEvent } from '#contract/flow'
 import { readCommand } from '../command.ts'
 import { createWaitReporter } from '../connection/wait-for-registry.ts'
 import { listFlag, switchFlag, textFlag } from '../flags.ts'
 import { traceValue } from '../records/trace-value.ts'
-import { printRows, reportGaps } from '../terminal/output.ts'
+import { listJsonFields, printRows } from '../terminal/output.ts'
 
 export const trace = readCommand({
   usage: 'trace <value>',
@@ -36,7 +36,7 @@ export const trace = readCommand({
           `Found in ${event.topic}: ${event.records.map(({ partition, offset }) => `${partition}@${offset}`).join(', ')}`,
         )
     }
-    const { records, caveats, ...omissions } = await traceValue(call, {
+    const { records, caveats } = await traceValue(call, {
       value: call.args[0] ?? '',
       topics,
       from,
@@ -44,10 +44,21 @@ export const trace = readCommand({
       onEvent,
     })
     terminal.progress('')
-    const time = call.flags.format === 'table' ? 'time' : 'timestampMs'
+
     await printRows(
       call,
-      [time, 'topic', 'partition', 'offset', 'place', 'passedBy', 'awaitedBy', 'key', 'value'],
+      [
+        'time',
+        ...listJsonFields(call, 'timestampMs'),
+        'topic',
+        'partition',
+        'offset',
+        'place',
+        'passedBy',
+        'awaitedBy',
+        'key',
+        'value',
+      ],
       records.map((record) => ({
         ...record,
         time: new Date(Number(record.timestampMs ?? Number.NaN)).toJSON(),
@@ -55,11 +66,10 @@ export const trace = readCommand({
     )
     if (records.length === 0)
       terminal.note(
-        `No key, header or field equals ${call.args[0]}${lacksNothing(caveats) ? '' : ' in the records that were read'}.`,
+        `No key, header or field equals ${call.args[0]}${hasFailed(call.listCaveats()) ? ' in the records that were read' : ''}.`,
       )
-    terminal.report(caveats)
+    terminal.report([...call.listCaveats(), ...caveats])
     if (isOverBudget)
       terminal.note('To read all records, pass --allow-large. To read fewer records, use --topic or --from.')
-    return reportGaps(call, omissions)
   },
 })

@@ -1,11 +1,10 @@
 /** `loupe transactions` */
 
-import { countOf } from '#broker/base/count-of'
+import { explainCaveats } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import { explainGaps } from '#contract/gaps'
 import { confirmPlan } from '../changes/confirm-plan.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
-import { printObject, printRows, reportGaps, toGapList } from '../terminal/output.ts'
+import { printObject, printRows } from '../terminal/output.ts'
 
 export const transactions: CommandGroup = {
   usage: 'transactions',
@@ -42,18 +41,8 @@ export const transactions: CommandGroup = {
               openSinceOffset,
               isHanging,
             })),
-            ...toGapList(call, overview.gaps),
           },
         )
-        return reportGaps(call, {
-          gaps: overview.gaps,
-          warnings: [
-            ...overview.unreachable.map((id) => `Broker ${id} did not list its transactions.`),
-            ...(overview.unreadCount > 0
-              ? [`The producers of ${countOf(overview.unreadCount, 'partition')} were not read.`]
-              : []),
-          ],
-        })
       },
     }),
     changeCommand({
@@ -63,7 +52,7 @@ export const transactions: CommandGroup = {
       flags: {},
       run: async (call) => {
         const { client, connectionId, terminal } = call
-        const { producers, gaps } = await client.transactions.overview({ connectionId }, call.options)
+        const { producers, caveats } = await client.transactions.overview({ connectionId }, call.options)
         const found = producers.find(
           (each) =>
             each.isHanging && [each.topic, each.partition, each.producerId].join() === call.args.join(),
@@ -71,9 +60,9 @@ export const transactions: CommandGroup = {
         if (found === undefined)
           throw new AppError(
             'not-found',
-            gaps.length === 0
+            caveats.length === 0
               ? 'This producer has no hanging transaction in this partition. See loupe transactions list.'
-              : `Loupe sees no hanging transaction of this producer there. ${explainGaps(gaps, 'topics', 'transactions')}`,
+              : `Loupe sees no hanging transaction of this producer there. ${explainCaveats(caveats, 'topics', 'transactions')}`,
           )
         const { topic, partition, producerId, openSinceOffset } = found
         const confirmation = await confirmPlan(call, {

@@ -264,7 +264,7 @@ async function showPlan(
   const fields = ['topic', 'partition', 'firstOffset', 'lastOffset', 'position'] as const
   const lists = listJsonFields(call, 'maskedFields', 'unmaskedFields', 'partlyMaskedFields', 'keptNames')
   if (flags['dry-run']) await printRows(call, [...fields, ...lists], rows)
-  else terminal.printToStderr(formatTable(fields, rows))
+  else terminal.printToStderr(await formatTable(fields, rows))
   terminal.note(
     `The copy contains about ${countOf(plan.recordCount, 'record')}, ${formatBytes(plan.sizeBytes)}. Loupe only reads from ${sourceName}.`,
   )

@@ -59,11 +59,7 @@ async function printRow(call: OutputCall, row: SurvivalRow, isFirst: boolean): P
     ),
     explanation: row.loss && `${row.loss.sentence} ${row.loss.advice}`,
   }
-  // Scripts read CSV by position.
-  const numbers = [
-    ...NUMBER_FIELDS,
-    ...(flags.format === 'csv' ? [] : (['inputCount', 'lostCount'] as const)),
-  ]
+  const numbers = [...NUMBER_FIELDS, 'inputCount', 'lostCount'] as const
   const fields = ['fault', 'verdict', ...numbers, 'done', 'seen'] as const
   const cells = fields.map((field) => report[field])
   if (flags.format === 'json') {

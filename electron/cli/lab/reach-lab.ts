@@ -1,13 +1,15 @@
 /** Reaches the lab of a cluster: through the app, or through the control port of `loupe cluster`. */
+
 import { z } from 'zod'
 import { systemRuntime } from '#broker'
-import type { ClientList } from '#broker/applications/model/application'
+import type { ApplicationDetail, ClientList, RequestList } from '#broker/applications/model/application'
 import type { Clients, Faults } from '#broker/applications/model/application-lab'
 import type { FaultRule, SurvivalRun } from '#broker/applications/model/fault'
 import { isObject } from '#broker/base/objects'
 import { HOUR_MS } from '#broker/base/units'
 import { ServiceClient, type ServiceRequest } from '#broker/http/service-client'
 import type { ServiceError } from '#broker/http/service-error'
+import { type Observed, toObserved } from '#contract/clients'
 import { AppError } from '#contract/errors'
 import { type ConnectionId, LOCAL_CONNECTION_ID, withoutVariant } from '#contract/values'
 import { readRunCluster } from '../../platform/local-address.ts'
@@ -16,8 +18,10 @@ import type { Backend } from '../call.ts'
 const MAX_RUN_MS = 6 * HOUR_MS
 
 export interface ReachedLab {
-  readonly clients: Pick<Clients, 'describe' | 'requests' | 'survive' | 'assign'> & {
-    list(): Promise<ClientList & { readonly isObserved?: boolean }>
+  readonly clients: Pick<Clients, 'survive' | 'assign'> & {
+    list(): Promise<Observed<ClientList> & { readonly isObserved?: boolean }>
+    describe(client: string): Promise<Observed<ApplicationDetail>>
+    requests(query: { readonly client: string }): Promise<Observed<RequestList>>
     runs(client: string): readonly SurvivalRun[] | Promise<readonly SurvivalRun[]>
     confirmCrash(client: string): Promise<unknown>
   }
@@ -67,6 +71,25 @@ export function reachLab(
   }
 }
 
+/** Returns the lab of a cluster that runs in this process. */
+export function reachOwnLab({
+  clients,
+  faults,
+}: {
+  readonly clients: Clients
+  readonly faults: Faults
+}): ReachedLab {
+  return {
+    faults,
+    clients: {
+      ...clients,
+      list: () => clients.list().then(toObserved),
+      describe: (client) => clients.describe(client).then(toObserved),
+      requests: (query) => clients.requests(query).then(toObserved),
+    },
+  }
+}
+
 interface ControlPort {
   readonly port: number
   readonly token: string | undefined
@@ -90,9 +113,9 @@ function reachControlPort(controlPort: ControlPort, options: LabAddress['options
   const pathOf = (client: string) => `clients/${encodeURIComponent(client)}`
   return {
     clients: {
-      list: () => call('clients'),
-      describe: (client) => call(pathOf(client)),
-      requests: ({ client }) => call(`${pathOf(client)}/requests`),
+      list: () => call<ClientList>('clients').then(toObserved),
+      describe: (client) => call<ApplicationDetail>(pathOf(client)).then(toObserved),
+      requests: ({ client }) => call<RequestList>(`${pathOf(client)}/requests`).then(toObserved),
       assign: async (body) => void (await call('assignments', { body })),
       survive: (client, body = {}) => call(`${pathOf(client)}/survive`, { body, timeoutMs: MAX_RUN_MS }),
       runs: async (client) => (await call<{ runs: SurvivalRun[] }>(`${pathOf(client)}/runs`)).runs,

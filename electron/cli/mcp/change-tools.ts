@@ -2,6 +2,7 @@
 
 import { z } from 'zod'
 import { MASK } from '#broker/base/mask'
+import { advice, approximate } from '#contract/caveat'
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { toReviewedChange, toStagedChange } from '#contract/logic/changes/change-batches'
@@ -92,7 +93,7 @@ export const CHANGE_TOOLS: readonly Tool[] = [
           options,
         )),
         partitions: rows,
-        ...(notes.length > 0 && { notes }),
+        caveats: notes.map((note) => advice(note)),
       }
     },
   }),
@@ -205,7 +206,12 @@ export async function submitChanges(
       next: `Nothing has changed yet. Ask the user to open ${name} in the Loupe app and review the staged changes.`,
       ...(replaced.length > 0 &&
         !includesStaged && {
-          warning: `This takes the place of what was staged before, which will not be applied: ${replaced.join(', ')}. Tell the user.`,
+          caveats: [
+            approximate(
+              'risk',
+              `This takes the place of what was staged before, which will not be applied: ${replaced.join(', ')}.`,
+            ),
+          ],
         }),
       plan,
     }

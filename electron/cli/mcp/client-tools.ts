@@ -1,11 +1,12 @@
 /** The tools that see and break the applications of a local or throw-away cluster. */
+
 import { z } from 'zod'
 import { hideRecordContent } from '#broker/applications/model/describe-audit'
 import { describeSurvivalEffects, SURVIVAL_FAULTS } from '#broker/applications/model/fault'
 import { parseFaultAction, parseFaultRule } from '#broker/applications/model/parse-fault'
 import { AppError } from '#contract/errors'
 import { withFaultErrors } from '../../services/shared/cluster/with-fault-errors.ts'
-import { type ReachedLab, reachLab } from '../lab/reach-lab.ts'
+import { type ReachedLab, reachLab, reachOwnLab } from '../lab/reach-lab.ts'
 import { clusterTool, type Target, type Tool } from './tool.ts'
 
 export const CLIENT_TOOLS: readonly Tool[] = [
@@ -82,8 +83,9 @@ function withLab(
   { clusters, name, backend, writableId, signal }: Target,
   task: (lab: ReachedLab) => Promise<object>,
 ): Promise<object> {
+  const own = clusters.find(name)
   return withFaultErrors(() =>
-    task(clusters.find(name) ?? reachLab(backend, { connectionId: writableId, options: { signal } })),
+    task(own ? reachOwnLab(own) : reachLab(backend, { connectionId: writableId, options: { signal } })),
   )
 }
 

@@ -1,5 +1,7 @@
 /** The tools for Kafka Connect. */
+
 import { z } from 'zod'
+import { approximate } from '#contract/caveat'
 import type { ClusterChange } from '#contract/changes'
 import { type ConnectorConfig, ConnectorName } from '#contract/connect'
 import { AppError } from '#contract/errors'
@@ -106,8 +108,11 @@ export const CONNECTOR_TOOLS: readonly Tool[] = [
       return change.type === 'saveConnector' && result.state !== 'applied'
         ? {
             ...result,
-            notes: [
-              'The settings are not validated yet. The worker can refuse them when the change is applied.',
+            caveats: [
+              approximate(
+                'unknown',
+                'The settings are not validated yet. The worker can refuse them when the change is applied.',
+              ),
             ],
           }
         : result

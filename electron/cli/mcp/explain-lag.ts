@@ -10,6 +10,7 @@ import { capitalize, forecastText } from '#contract/logic/health/forecast-text'
 import { describeLagParts } from '#contract/logic/health/lag'
 import { type PartitionVerdict, VERDICT_LABELS } from '#contract/verdict'
 import { type ClusterContext, describeGroup, toVerdictFields } from '../read-cluster.ts'
+import { toJsonRow } from '../terminal/output.ts'
 
 /** Number of partitions that a finding names. */
 const MAX_NAMED_PARTITIONS = 10
@@ -24,12 +25,12 @@ export async function explainLag(context: ClusterContext, groupId: string, secon
     await client.history.verdicts(input, options)
     await sleep(Math.min(leftSeconds, SAMPLE_SECONDS) * 1_000, null, options)
   }
-  const { facts, detail, partitions, members, warnings, gaps } = await describeGroup(context, groupId)
+  const { facts, detail, partitions, members } = await describeGroup(context, groupId)
   const { groups, partitions: verdicts } = await client.history.verdicts(input, options)
   const [stats] = groups
   const kinds = new Map(verdicts.map((row) => [partitionKey(row), row.kind]))
   return {
-    ...facts,
+    ...toJsonRow(facts),
     ...toVerdictFields(stats),
     findings: [
       `${VERDICT_LABELS[stats?.verdict.kind ?? 'unknown']}. The lag is ${formatFigure(detail.lag, String)}.`,
@@ -41,8 +42,6 @@ export async function explainLag(context: ClusterContext, groupId: string, secon
       .map((row) => ({ ...row, verdict: kinds.get(partitionKey(row)) ?? 'unknown' }))
       .sort((a, b) => (b.lag ?? -1) - (a.lag ?? -1)),
     members,
-    warnings,
-    gaps,
   }
 }
 

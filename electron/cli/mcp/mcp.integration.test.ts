@@ -5,6 +5,7 @@ import { z } from 'zod'
 import { type RunningCluster } from '#broker'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { scaleTimeout } from '#broker/testing/time-limits'
+import { type Caveat, listMessages } from '#contract/caveat'
 import { ConnectionId } from '#contract/values'
 import { createCommandFixture } from '../../testing/command-fixture.ts'
 import { commandScript } from '../../testing/command-script.ts'
@@ -93,7 +94,7 @@ it('starts, uses, breaks and stops a throw-away cluster without the app', async 
   expect((await call('search_records', { ...topic, from: '1h ago', to: '2h ago' })).error).toContain(
     'is after',
   )
-  expect((await call('search_records', { ...topic, filters: ['email:a'] })).warnings).toEqual([
+  expect(listMessages((await call('search_records', { ...topic, filters: ['email:a'] })).caveats)).toEqual([
     expect.stringContaining('searched for as text'),
   ])
   await call('reset_group_offsets', { connection, group: 'billing', to: 'earliest', topics: ['orders'] })
@@ -163,7 +164,9 @@ describe('a remote cluster', () => {
   it('masks records and SQL, and keeps SQL from other connections and from files', async () => {
     const { records } = await call('search_records', { ...topic, filters: ['id = 7'] })
     expect(JSON.parse(records[0].value)).toMatchObject({ id: 7, email: expect.not.stringContaining('ann') })
-    expect((await call('search_records', { ...topic, filters: ['emial exists'] })).warnings).toEqual([
+    expect(
+      listMessages((await call('search_records', { ...topic, filters: ['emial exists'] })).caveats),
+    ).toEqual([
       expect.stringContaining('masked values'),
       'No record has the field emial. Did you mean email?',
     ])
@@ -177,8 +180,10 @@ describe('a remote cluster', () => {
   })
 
   it('says when it cuts a result', async () => {
-    const { cut, records } = await call('search_records', { ...topic, limit: 100 })
-    expect(cut).toContain(`Only the first ${records.length} of 100 records fit.`)
+    const { caveats, records } = await call('search_records', { ...topic, limit: 100 })
+    expect(caveats.find(({ code }: Caveat) => code === 'limited').message).toContain(
+      `Only the first ${records.length} of 100 records fit.`,
+    )
   })
 
   it('continues a search without a gap or a repetition, also after a page that was cut', async () => {
@@ -213,9 +218,9 @@ describe('a remote cluster', () => {
 
   it('says when a change takes the place of a staged one', async () => {
     const stage = (value: string) => call('change_topic', { ...topic, configs: { 'segment.ms': value } })
-    expect(await stage('900000')).not.toHaveProperty('warning')
-    expect(await stage('900000')).not.toHaveProperty('warning')
-    expect((await stage('800000')).warning).toContain('people/segment.ms')
+    expect(await stage('900000')).not.toHaveProperty('caveats')
+    expect(await stage('900000')).not.toHaveProperty('caveats')
+    expect(listMessages((await stage('800000')).caveats).join()).toContain('people/segment.ms')
   })
 
   it('names the write protection if that forbids a change which assistants may make', async () => {

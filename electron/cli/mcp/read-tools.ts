@@ -2,23 +2,23 @@
 
 import { z } from 'zod'
 import { AccessCheckRequest } from '#contract/acls'
-import { incomplete } from '#contract/caveat'
 import { numberOf } from '#contract/figure'
 import { SchemaReference, SchemaType } from '#contract/schemas'
 import {
   checkAccess,
   checkHealth,
+  checkHidden,
   checkSchema,
   describeTopic,
-  findGaps,
   getSchema,
   guessSchemaType,
-  lacksPartitions,
   listAcls,
   listGroups,
   listSubjects,
   listTopics,
+  toVerdictFields,
 } from '../read-cluster.ts'
+import { toJsonRow } from '../terminal/output.ts'
 import { explainLag } from './explain-lag.ts'
 import { clusterTool, listAllowedConnections, SETTINGS_HINT, type Tool, tool } from './tool.ts'
 
@@ -85,12 +85,11 @@ export const READ_TOOLS: readonly Tool[] = [
     description: 'Lists topics with their partition counts, replication factors and unhealthy partitions.',
     effect: 'read',
     input: { contains: NameFilter, includeInternal: z.boolean().default(false) },
-    run: async (input, target) => ({
-      topics: (await listTopics(target, input.includeInternal)).filter(({ name }) =>
-        contains(name, input.contains),
-      ),
-      gaps: await findGaps(target, 'topics'),
-    }),
+    run: async (input, target) => {
+      const topics = await listTopics(target, input.includeInternal)
+      await checkHidden(target, 'topics')
+      return { topics: topics.filter(({ name }) => contains(name, input.contains)) }
+    },
   }),
   clusterTool({
     name: 'describe_topic',
@@ -103,7 +102,7 @@ export const READ_TOOLS: readonly Tool[] = [
     },
     run: async ({ topic, includeDefaults }, target) => {
       const { facts, ...lists } = await describeTopic(target, topic, includeDefaults)
-      const { groups, gaps } = await target.client.topics.consumers(
+      const { groups } = await target.client.topics.consumers(
         { connectionId: target.connectionId, name: topic },
         target.options,
       )
@@ -111,10 +110,10 @@ export const READ_TOOLS: readonly Tool[] = [
         groupId,
         state,
         lagRecords: numberOf(lag),
-        isLagPartial: lag.kind === 'atLeast' || lacksPartitions(lag),
+        lagAccuracy: lag.kind,
         memberCount,
       }))
-      return { ...facts, ...lists, groups: consumers, gaps: [...lists.gaps, ...gaps] }
+      return { ...facts, ...lists, groups: consumers }
     },
   }),
   clusterTool({
@@ -124,13 +123,13 @@ export const READ_TOOLS: readonly Tool[] = [
     effect: 'read',
     input: { contains: NameFilter },
     run: async (input, target) => {
-      const { groups, warnings, gaps } = await listGroups(target)
+      const { groups, caveats } = await listGroups(target)
       const matches = groups.filter(({ group }) => contains(group, input.contains))
       return {
-        groups: matches.sort((a, b) => (b.lag ?? 0) - (a.lag ?? 0)),
-        warnings,
-        gaps,
-        caveats: warnings.map((warning) => incomplete('unknown', warning)),
+        groups: matches
+          .sort((a, b) => (numberOf(b.lag) ?? 0) - (numberOf(a.lag) ?? 0))
+          .map(({ stats, ...row }) => ({ ...toJsonRow(row), ...toVerdictFields(stats) })),
+        caveats,
       }
     },
   }),
@@ -157,8 +156,8 @@ export const READ_TOOLS: readonly Tool[] = [
     effect: 'read',
     input: { contains: NameFilter },
     run: async (input, target) => {
-      const { subjects, warnings } = await listSubjects(target)
-      return { subjects: subjects.filter(({ subject }) => contains(subject, input.contains)), warnings }
+      const { subjects, caveats } = await listSubjects(target)
+      return { subjects: subjects.filter(({ subject }) => contains(subject, input.contains)), caveats }
     },
   }),
   clusterTool({
@@ -187,19 +186,14 @@ export const READ_TOOLS: readonly Tool[] = [
     description: 'Lists the ACLs of a cluster.',
     effect: 'read',
     input: { principal: z.string().optional().describe('Such as User:billing') },
-    run: ({ principal }, target) => listAcls(target, principal),
+    run: async ({ principal }, target) => ({ acls: await listAcls(target, principal) }),
   }),
   clusterTool({
     name: 'describe_my_access',
     description:
-      "Shows what the connection's login may do, and which permissions are missing. Use it when a result has gaps: Kafka hides resources that a login is not authorized to describe.",
+      "Shows what the connection's login may do, and which permissions are missing. Use it when a result has a caveat with the code hidden: Kafka hides resources that a login is not authorized to describe.",
     effect: 'read',
-    input: {
-      checkAgain: z
-        .boolean()
-        .default(false)
-        .describe('Has no effect, because every call queries the cluster'),
-    },
+    input: {},
     run: async (_input, { client, connectionId, options }) => {
       const { topics, groups, ...report } = await client.access.report({ connectionId }, options)
       const withCounts = (rows: typeof topics) =>

@@ -6,7 +6,7 @@ import path from 'node:path'
 import { z } from 'zod'
 import { describeOffsets } from '#broker/applications/model/describe-audit'
 import { AUDIT_FIELDS, AUDIT_RULE_FIELDS } from '#contract/audit'
-import { incomplete, listMessages } from '#contract/caveat'
+import { advice, incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { withLogEnd } from '#contract/logic/records/range'
 import { runAudit } from '../lab/run-audit.ts'
@@ -92,33 +92,40 @@ export const RECORD_TOOLS: readonly Tool[] = [
           'invalid-input',
           `from (${from}) is after to (${to}). from is the older end, in either order.`,
         )
-      const { records, findUnknownFields, examinedCount, isComplete, ...outcome } = await readRecords(
-        target,
-        {
-          topic,
-          ...range,
-          ...(cursor !== undefined && parseCursor(cursor, topic)),
-          filters: parseFilters(filters, false),
-          // A lower limit asks for a small read.
-          ...(readLimit >= DEFAULT_READ_LIMIT && { likelyFirst: {} }),
-        },
-      )
-      const warnings = [
-        ...outcome.warnings,
+      const { records, findUnknownFields, examinedCount, ...outcome } = await readRecords(target, {
+        topic,
+        ...range,
+        ...(cursor !== undefined && parseCursor(cursor, topic)),
+        filters: parseFilters(filters, false),
+        // A lower limit asks for a small read.
+        ...(readLimit >= DEFAULT_READ_LIMIT && { likelyFirst: {} }),
+      })
+      const caveats = [
         ...(await findUnknownFields()),
-        ...(records.length === 0 ? describeTextSearches(filters) : []),
+        ...(records.length === 0 ? describeTextSearches(filters).map((text) => advice(text)) : []),
+        ...(outcome.caveats.some(({ code }) => code === 'late')
+          ? [advice('readToEnd reads late records.')]
+          : []),
       ]
       // The page is cut here and not by `limitResult`, because its cursor must cover the records that do not fit.
       for (let count = records.length; ; ) {
-        const { gapWarning, nextCursor, ...page } = outcome.toPage(count)
+        const { nextCursor, ...page } = outcome.toPage(count)
         const isCut = count < records.length
         const result = {
-          ...(isCut && {
-            cut: `Only the first ${count} of ${records.length} records fit. Use a filter, or nextCursor.`,
-          }),
           examinedCount,
-          warnings: gapWarning === null ? warnings : [...warnings, gapWarning],
-          isComplete: isComplete && !isCut,
+          caveats: [
+            ...caveats,
+            ...page.caveats,
+            ...(isCut
+              ? [
+                  incomplete(
+                    'limited',
+                    `Only the first ${count} of ${records.length} records fit. Use a filter, or nextCursor.`,
+                  ),
+                ]
+              : []),
+          ],
+          isComplete: outcome.isAtEnd,
           ...(nextCursor !== null && { nextCursor }),
           records: page.records.map((record) => toTextRecord(record, LISTED_CHARACTERS)),
         }
@@ -144,19 +151,19 @@ export const RECORD_TOOLS: readonly Tool[] = [
         readLimit: null,
         filters: [],
       }
-      const { records, warnings } = await readRecords(target, input)
+      const { records, caveats } = await readRecords(target, input)
       const [record] = records
-      if (record !== undefined) return { ...toTextRecord(record, Number.POSITIVE_INFINITY), warnings }
+      if (record !== undefined) return toTextRecord(record, Number.POSITIVE_INFINITY)
       throw new AppError(
         'not-found',
-        warnings[0] ?? `${topic}-${partition} has no committed record at offset ${offset}.`,
+        caveats[0]?.message ?? `${topic}-${partition} has no committed record at offset ${offset}.`,
       )
     },
   }),
   clusterTool({
     name: 'trace_key',
     description:
-      'Follows one id through the topics: the records whose key, header or field equals it, oldest first, and the groups that have passed each. It reads the newest records, stops after 1 GiB or one minute, and warns if records remain unread.',
+      'Follows one id through the topics: the records whose key, header or field equals it, oldest first, and the groups that have passed each. It reads the newest records, stops after 1 GiB or one minute, and has a caveat if records remain unread.',
     effect: 'read',
     input: {
       value: z.string(),
@@ -204,7 +211,7 @@ export const RECORD_TOOLS: readonly Tool[] = [
         const cut = incomplete('limited', `The result was cut after ${rows.length} rows.`)
         const caveats = [...result.caveats, ...(rows.length < result.rowCount ? [cut] : [])]
         const { columns, readRecords: readCount } = result
-        return { columns, readRecords: readCount, scope, caveats, notes: listMessages(caveats), rows }
+        return { columns, readRecords: readCount, scope, caveats, rows }
       } finally {
         await fs.rm(filesFolder, { recursive: true, force: true })
       }

@@ -1,22 +1,17 @@
 import { describeError } from '#broker/base/logger'
 import { fieldsOf } from '#broker/base/objects'
-import { Caveats, incomplete, lacksNothing, mergeCaveats } from '#contract/caveat'
+import { Caveats, lacksNothing, mergeCaveats } from '#contract/caveat'
 import { listChoices } from '#contract/errors'
-import { Gaps } from '#contract/gaps'
 import { watchCaveats } from '../watch-caveats.ts'
 import type { Tool, ToolContext } from './tool.ts'
 
-/** Runs a tool, and adds the caveats of all its calls and of its gaps to the result. They also decide `isComplete`. */
+/** Runs a tool, and adds the caveats of all its calls  to the result. They also decide `isComplete`. */
 export async function runTool(tool: Tool, input: unknown, context: ToolContext): Promise<object> {
   const { client, listCaveats } = watchCaveats(context.backend.client)
   const { caveats: ownCaveats, ...result } = fieldsOf(
     await tool.run(input, { ...context, backend: { ...context.backend, client } }),
   )
-  const caveats = mergeCaveats([
-    ...listCaveats(),
-    ...(Caveats.safeParse(ownCaveats).data ?? []),
-    ...(Gaps.safeParse(result['gaps']).data ?? []).map(({ reason }) => incomplete('unknown', reason)),
-  ])
+  const caveats = mergeCaveats([...listCaveats(), ...(Caveats.safeParse(ownCaveats).data ?? [])])
   return {
     ...(caveats.length > 0 && { caveats }),
     ...result,

@@ -7,7 +7,6 @@ import { UsageError } from '../../flags/options.ts'
 import type { ClusterCall } from '../call.ts'
 import { confirmPlan } from '../changes/confirm-plan.ts'
 import type { CONSUME_FLAGS } from '../commands/consume-flags.ts'
-import { reportCaveats } from '../terminal/output.ts'
 import { EXIT_CODES } from '../terminal/terminal.ts'
 import { TrackedOutput } from '../terminal/tracked-output.ts'
 import type { TopicChoice } from './choose-topics.ts'
@@ -29,15 +28,14 @@ export async function consumeInGroup(call: ConsumeCall, groupId: string, { choic
   const { flags, terminal } = call
   const start = chooseStart(flags, groupId)
   const { names, missingNames } = choice
-  const missingCode = reportCaveats(
-    call,
+  terminal.report(
     missingNames.map((name) =>
       incomplete('unreadable', `The topic ${name} does not exist, or you do not have permission to see it.`),
     ),
   )
   const findMore = async (signal: AbortSignal) => (await choice.waitForNew(signal)).map(({ name }) => name)
   const topics = names.filter((name) => !missingNames.includes(name))
-  if (topics.length === 0 && !flags.follow) return missingCode
+  if (topics.length === 0 && !flags.follow) return 0
   if (topics.length === 0) topics.push(...(await findMore(terminal.signal)))
   const confirmation = await confirmJoin(call, { groupId, topics, start })
   if (confirmation === null) return 0
@@ -56,8 +54,7 @@ export async function consumeInGroup(call: ConsumeCall, groupId: string, { choic
       )
     const member = { groupId, start, confirmation, printer, output, limit, growth: growth.signal }
     const exitCode = await readAsMember(call, member).finally(() => search.abort())
-    if (!growth.signal.aborted || terminal.signal.aborted || limit.remainingCount === 0)
-      return exitCode || missingCode
+    if (!growth.signal.aborted || terminal.signal.aborted || limit.remainingCount === 0) return exitCode
   }
 }
 
@@ -88,7 +85,8 @@ async function readAsMember(call: ConsumeCall, member: Member): Promise<number> 
     const denials = result.deniedTopics.map((topic) =>
       incomplete('unreadable', `${topic}: Nothing is committed, because you may not read this topic.`),
     )
-    return { isCommitted: result.isCommitted, deniedCode: reportCaveats(call, denials) }
+    terminal.report(denials)
+    return result
   }
   const readAssignments = async () => {
     for (let next = stream.next(); limit.remainingCount > 0 && !stop.aborted; ) {
@@ -126,9 +124,9 @@ async function readAsMember(call: ConsumeCall, member: Member): Promise<number> 
     await leave().catch(() => {}) // the first error is the cause
     throw error
   })
-  const { isCommitted, deniedCode } = await leave()
-  const exitCode = reportCaveats(call, current?.reader.caveats ?? []) || deniedCode
-  if (isCommitted) return exitCode
+  const { isCommitted } = await leave()
+  terminal.report(current?.reader.caveats ?? [])
+  if (isCommitted) return 0
   terminal.note(`The group ${groupId} rebalanced before the last commit, so it will read some records again.`)
   return EXIT_CODES.failed
 }

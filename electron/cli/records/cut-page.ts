@@ -1,6 +1,8 @@
 /** Makes a page of the rows of a scan. A search that reads likely places first can send more than its limit, and from beyond a gap. */
+
 import { countOf } from '#broker/base/count-of'
 import { groupBy } from '#broker/base/group-by'
+import { type Caveat, incomplete } from '#contract/caveat'
 import { spanAll } from '#contract/logic/records/offset-set'
 import { toScanOrder } from '#contract/logic/records/scan-order'
 import type { ReadEvent, ScanInput, ScanRange, WholeRecord } from '#contract/messages'
@@ -9,8 +11,8 @@ interface Page {
   readonly records: WholeRecord[]
   /** Each match that is not in `records` lies in these ranges. */
   readonly rest: ScanRange[]
-  /** Set if unread matches can belong between the records. */
-  readonly gapWarning: string | null
+  /** Says if unread matches can belong between the records. */
+  readonly caveats: readonly Caveat[]
 }
 
 export function cutPage(
@@ -30,11 +32,12 @@ export function cutPage(
     index === 0
       ? 'before and between these records'
       : `after the first ${countOf(index, 'record')}, between the others`
-  const gapWarning =
-    index < 0
-      ? null
-      : `This list can have gaps: matches that were not examined can belong ${place}. To get them, repeat the call with nextCursor as cursor. Do not continue from the last record.`
-  return { records, rest: addRows(rest, sorted.slice(limit), order), gapWarning }
+  const message = `This list can have gaps: matches that were not examined can belong ${place}. To get them, repeat the call with nextCursor as cursor. Do not continue from the last record.`
+  return {
+    records,
+    rest: addRows(rest, sorted.slice(limit), order),
+    caveats: index < 0 ? [] : [incomplete('limited', message)],
+  }
 }
 
 /** No record of the page follows a row that was left out in its partition, so one range covers everything from that row on. */

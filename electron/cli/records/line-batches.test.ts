@@ -12,7 +12,7 @@ const fitter = new TopicFitter(
 )
 const follower = new KeyFollower(fitter, {
   add: () => {},
-  find: async () => () => ({ isComplete: true, value: [] }),
+  find: async () => () => ({ value: [], caveats: [] }),
 })
 const LINES = ['', 'a→', 'é→😀→', '\ufeffb→b', '→c\rd', `long→${'x'.repeat(50)}`]
 const FAULTS = [

@@ -2,7 +2,7 @@
 
 import { randomUUID } from 'node:crypto'
 import { z } from 'zod'
-import { lacksNothing } from '#contract/caveat'
+import { approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { describeUnknownFields } from '#contract/logic/records/unknown-fields'
 import type { ReadEvent, ScanInput, WholeRecord } from '#contract/messages'
@@ -10,7 +10,6 @@ import type { PayloadInput } from '#contract/producing'
 import { type PartitionerChoice, withPartitioner } from '#contract/write-plan'
 import { asSentence } from '../../services/shared/runtime/sentence.ts'
 import type { ClusterContext } from '../read-cluster.ts'
-import { describeCaveat } from '../watch-caveats.ts'
 import { cutPage } from './cut-page.ts'
 import { findTopicEncoding, type TopicEncoding, toPayloadInput } from './encode-records.ts'
 import { formatCursor } from './page-cursor.ts'
@@ -38,6 +37,11 @@ export const RecordInput = z.strictObject({
   partition: z.int().min(0).nullable().default(null),
   timestampMs: z.int().min(0).nullable().default(null),
 })
+
+const BASE64_AS_TEXT = approximate(
+  'assumed',
+  'Text that starts with base64: was written as text. To write bytes, list the part in binaryParts.',
+)
 
 /** Writes nothing if a record cannot be encoded. */
 export async function produceTextRecords(
@@ -75,16 +79,13 @@ export async function produceTextRecords(
   const hasBase64Text = batch.records
     .flatMap(({ key, value, headers }) => [key, value, ...headers.map((header) => header.value)])
     .some((part) => part.type === 'text' && part.text.startsWith('base64:'))
-  const warnings = [
-    'Text that starts with base64: was written as text. To write bytes, list the part in binaryParts.',
-  ]
+
   if (problem === null)
     return {
       writtenCount,
       valueEncoding: encoding.value.description,
       partitioner: batch.plan.placement.partitioner,
-      ...(hasBase64Text && { warnings }),
-      ...(caveats.length > 0 && { caveats }),
+      caveats: hasBase64Text ? [...caveats, BASE64_AS_TEXT] : caveats,
     }
   throw new AppError(
     'invalid-input',
@@ -112,17 +113,16 @@ export async function readRecords(
     return last
   })
   const toPage = (limit: number) => {
-    const { records, rest, gapWarning } = cutPage(rows, done ?? { rest: [] }, { ...input, limit })
+    const { records, rest, caveats } = cutPage(rows, done ?? { rest: [] }, { ...input, limit })
     const nextCursor = rest.length === 0 ? null : formatCursor(input.topic, progress?.topicId ?? null, rest)
-    return { records, gapWarning, nextCursor }
+    return { records, caveats, nextCursor }
   }
   const { records, nextCursor } = toPage(input.limit)
   const caveats = progress?.caveats ?? []
   const isAtEnd = done?.reason === 'end' && nextCursor === null
   return {
     examinedCount: progress?.scannedRecords ?? 0,
-    warnings: caveats.map((caveat) => describeCaveat(caveat, 'readToEnd')),
-    isComplete: isAtEnd && lacksNothing(caveats),
+    caveats,
     isAtEnd,
     records,
     /** Returns the first records, and how to get the others. */

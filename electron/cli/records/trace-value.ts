@@ -1,6 +1,6 @@
-import { advice, type Caveat, listMessages, withSubject } from '#contract/caveat'
+import { advice, type Caveat } from '#contract/caveat'
 import type { TraceEvent } from '#contract/flow'
-import { type ClusterContext, findGaps, listTopics } from '../read-cluster.ts'
+import { type ClusterContext, checkHidden, listTopics } from '../read-cluster.ts'
 import { parseTimeText } from './read-records.ts'
 
 interface TraceRequest {
@@ -24,24 +24,20 @@ export async function traceValue(
       : (await listTopics({ client, connectionId, options }, false))
           .filter(({ isServiceState }) => !isServiceState)
           .map(({ name }) => name)
-  const gaps = await findGaps(
+  await checkHidden(
     { client, connectionId, options },
     'groups',
     ...(topics.length > 0 ? [] : ['topics' as const]),
   )
   const records = []
-  const failures: Caveat[] = []
+
   const unknownReaders: Caveat[] = []
-  let notes: readonly Caveat[] = []
+
   for await (const event of client.flow.trace({ connectionId, ...request, topics: names, fromMs }, options)) {
     onEvent?.(event)
-    if (event.type === 'progress') notes = event.caveats ?? []
+
     if (event.type !== 'topic') continue
-    const { topic, caveats, readers } = event
-    // Hidden groups are among the gaps, and are no failure of a topic.
-    const isFailure = ({ code, message }: Caveat) =>
-      !['held-back', 'deleted', 'masked'].includes(code) && !gaps.some(({ reason }) => reason === message)
-    failures.push(...caveats.filter(isFailure).map((caveat) => withSubject(topic, caveat)))
+    const { topic, readers } = event
     const groupIds = readers
       .filter(({ aheadCounts }) => aheadCounts.includes('unknown'))
       .map(({ groupId }) => groupId)
@@ -66,9 +62,7 @@ export async function traceValue(
     }
   }
   return {
-    warnings: listMessages(failures),
-    caveats: [...failures, ...unknownReaders, ...notes],
-    gaps,
+    caveats: unknownReaders,
     records: records.toSorted((a, b) => Number(a.timestampMs) - Number(b.timestampMs)),
   }
 }

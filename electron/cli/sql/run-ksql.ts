@@ -10,7 +10,6 @@ import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { readRunCluster } from '../../platform/local-address.ts'
 import type { ChangeCall } from '../call.ts'
 import { confirmPlan } from '../changes/confirm-plan.ts'
-import { createWaitReporter } from '../connection/wait-for-registry.ts'
 import { pairsFlag, switchFlag, textFlag } from '../flags.ts'
 import { createLineFormatter } from '../terminal/output.ts'
 
@@ -96,7 +95,7 @@ async function printEvents(
   let columns: readonly SqlColumn[] | null = null
   let formatRow: ((row: SqlRow) => string) | null = null
   let errorCount = 0
-  const reportWarning = createWaitReporter(terminal)
+
   const start = (firstRows: readonly SqlRow[]) => {
     const { header, format } = createFormatter(flags, columns ?? [], firstRows)
     formatRow = format
@@ -113,7 +112,7 @@ async function printEvents(
       const header = formatRow === null ? start(rows) : ''
       await terminal.print(header + rows.map((row) => formatRow?.(row)).join(''))
     }
-    if (event.type === 'progress') reportWarning(event.warning)
+    if (event.type === 'progress') terminal.report(event.caveats ?? [])
     if (event.type === 'progress' && event.lastError !== null && event.errorCount > errorCount) {
       const { topic, partition, offset, message } = event.lastError
       ;({ errorCount } = event)

@@ -48,7 +48,7 @@ it('marks a cell that it cuts, and keeps its end', () => {
   expect(lines.at(-1)).toMatch(/^….*orders-499=1200$/)
 })
 
-it('keeps a time whole, and gives the room of an empty column to the others', () => {
+it('keeps a time whole, and keeps an empty column', () => {
   const cells = [
     '2027-01-01T08:17:49.440Z',
     't'.repeat(60),
@@ -59,8 +59,17 @@ it('keeps a time whole, and gives the room of an empty column to the others', ()
   ]
   const rows = [['TIME', 'TOPIC', 'PASSED-BY', 'KEY', 'PLACE', 'VALUE'], cells]
   const lines = fitTable(rows, Array(6).fill(false), { width: 120 }).trimEnd().split('\n')
-  expect(lines[0]).not.toContain('PASSED-BY')
+  expect(lines[0]).toContain('PASSED-BY')
   expect(lines[1]).toMatch(/^2027-01-01T08:17:49.440Z {2}t/)
   expect(lines).toHaveLength(5)
   expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(120)
+})
+
+it('aligns the columns after names in scripts whose characters are two columns wide', () => {
+  const rows = [
+    ['NAME', 'LAG'],
+    ['注文', '1'],
+    ['café', '20'],
+  ]
+  expect(fitTable(rows, [false, true], { width: 80 })).toBe('NAME  LAG\n注文    1\ncafé   20\n')
 })

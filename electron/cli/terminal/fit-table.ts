@@ -1,7 +1,9 @@
 /** Lays a table out for a terminal. A cell that is too long continues on the next lines of its own column. */
+import stringWidth from 'string-width'
+import wrapAnsi from 'wrap-ansi'
+import { COLUMN_GAP, measureColumns, padCells } from './pad-cells.ts'
 import { toPrintableText } from './terminal.ts'
 
-const COLUMN_GAP = '  '
 /** A narrower column cannot be read, so a table with very many columns is wider than the terminal instead. */
 const MIN_WRAPPED_WIDTH = 16
 /**
@@ -13,45 +15,30 @@ const DATA_HEADINGS = ['VALUE', 'TOPICS']
 /** A column of times in ISO 8601 has this width. Such a column, or a narrower one, is never wrapped. */
 const MAX_WHOLE_WIDTH = 24
 
-/** The first of `rows` has the headings. If the table is too wide, it leaves out the columns that are empty in every row. */
+/** The first of `rows` has the headings. */
 export function fitTable(
   rows: readonly (readonly string[])[],
-  alignments: readonly boolean[],
+  isRightAligned: readonly boolean[],
   {
     width: terminalWidth,
     maxCellLines = MAX_CELL_LINES,
   }: { readonly width: number; readonly maxCellLines?: number | undefined },
 ): string {
-  const measure = (index: number) =>
-    rows.reduce((width, cells) => Math.max(width, cells[index]?.length ?? 0), 1)
-  const isTooWide =
-    alignments.reduce((sum, _, index) => sum + measure(index) + COLUMN_GAP.length, 0) >
-    terminalWidth + COLUMN_GAP.length
-  const isShown = alignments.map(
-    (_, index) =>
-      !isTooWide || rows.length === 1 || rows.slice(1).some((cells) => !/^-?$/.test(cells[index] ?? '')),
-  )
-  const select = <Item>(items: readonly Item[]) => items.filter((_, index) => isShown[index])
-  const isRightAligned = select(alignments)
-  const texts = rows.map((cells) => select(cells).map(toPrintableText))
+  const texts = rows.map((cells) => cells.map(toPrintableText))
   const lastMaxLineCount = DATA_HEADINGS.includes(texts[0]?.at(-1) ?? '') ? maxCellLines : Infinity
-  const widths = chooseWidths(
-    isRightAligned.map((_, index) =>
-      texts.reduce((width, cells) => Math.max(width, cells[index]?.length ?? 0), 1),
-    ),
-    terminalWidth - COLUMN_GAP.length * (isRightAligned.length - 1),
-  )
+  const roomWidth = terminalWidth - COLUMN_GAP.length * (isRightAligned.length - 1)
+  const widths = chooseWidths(measureColumns(texts, stringWidth), roomWidth)
   return texts
     .flatMap((cells) => {
       const columns = widths.map((width, index) =>
         wrap(cells[index] ?? '', width, index === widths.length - 1 ? lastMaxLineCount : maxCellLines),
       )
-      return Array.from({ length: Math.max(...columns.map(({ length }) => length)) }, (_, line) => {
-        const padded = columns.map((lines, index) =>
-          (lines[line] ?? '')[isRightAligned[index] ? 'padStart' : 'padEnd'](widths[index] ?? 0),
-        )
-        return `${padded.join(COLUMN_GAP).trimEnd()}\n`
-      })
+      return Array.from({ length: Math.max(...columns.map(({ length }) => length)) }, (_, line) =>
+        padCells(
+          columns.map((lines) => lines[line] ?? ''),
+          { widths, isRightAligned, measure: stringWidth },
+        ),
+      )
     })
     .join('')
 }
@@ -66,18 +53,11 @@ function chooseWidths(fullWidths: readonly number[], roomWidth: number): number[
   return limitTo(limit)
 }
 
-/** Breaks after a space or a separator in the second half of a line, and otherwise at its end. */
 function wrap(text: string, width: number, maxLineCount: number): string[] {
-  const lines: string[] = []
-  let rest = text
-  while (rest.length > width) {
-    const start = rest.slice(0, width)
-    if (lines.length === maxLineCount - 1)
-      return [...lines, `…${rest.slice(1 - width).replace(/^[\uDC00-\uDFFF]/, '')}`]
-    const breakIndex = Math.max(...[' ', ',', '.', '-'].map((separator) => start.lastIndexOf(separator))) + 1
-    const end = breakIndex > width / 2 ? breakIndex : width - (/[\uD800-\uDBFF]$/.test(start) ? 1 : 0)
-    lines.push(rest.slice(0, end))
-    rest = rest.slice(end)
-  }
-  return [...lines, rest]
+  if (stringWidth(text) <= width) return [text]
+  const lines = wrapAnsi(text.slice(0, 2 * width * maxLineCount), width, { hard: true }).split('\n')
+  if (lines.length <= maxLineCount) return lines
+  const end = Array.from(text.slice(-2 * width))
+  while (stringWidth(end.join('')) >= width) end.shift()
+  return [...lines.slice(0, maxLineCount - 1), `…${end.join('')}`]
 }

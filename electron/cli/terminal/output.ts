@@ -1,79 +1,113 @@
-/** Prints results as a table, as JSON or as CSV. The field names of JSON and CSV are part of the released interface. */
+/** Prints results as a table, as JSON or as CSV. A list has the same columns in a terminal, in a pipe and in CSV. */
 
+import { countOf } from '#broker/base/count-of'
+import { isObject } from '#broker/base/objects'
 import { SENTENCE_FIELD, showQuotes } from '#broker/base/quoted-text'
-import { type Caveat, incomplete } from '#contract/caveat'
+import { approximate, type Caveat, mergeCaveats } from '#contract/caveat'
 import { ACCURACY_MARKS, type Figure, numberOf } from '#contract/figure'
-import type { Gap } from '#contract/gaps'
 import { formatCsvText } from '#contract/logic/text/csv-text'
-import type { Call } from '../call.ts'
+import type { BackendCall, Call } from '../call.ts'
 import type { FORMAT_FLAGS } from '../flags.ts'
-import { hasFailedRead } from '../watch-caveats.ts'
-import { fitTable } from './fit-table.ts'
+
+import { COLUMN_GAP, measureColumns, padCells } from './pad-cells.ts'
 import { EXIT_CODES, toPrintableText } from './terminal.ts'
 
 /** Outside a terminal, a longer value is printed in full, but does not widen its column. */
 const MAX_COLUMN_WIDTH = 60
 /** For a table that the user approves. Only a list of hundreds of partitions or a large schema is longer. */
 export const MAX_PLAN_CELL_LINES = 40
-const MARKED_NUMBER = /^[≥≤≈]\d+$/
+const NOT_ASCII = /[^ -~]/
 
-type Cell = string | number | boolean | null | readonly (string | number)[]
+/** A figure is a marked number in a table. JSON has its kind in a further field, such as `lagAccuracy`. */
+type Cell = string | number | boolean | null | readonly (string | number)[] | Figure
 export type Row = Readonly<Record<string, Cell>>
-export type OutputCall = Pick<Call<typeof FORMAT_FLAGS>, 'flags' | 'terminal'>
+export type OutputCall = Pick<Call<typeof FORMAT_FLAGS>, 'flags' | 'terminal'> &
+  Partial<Pick<BackendCall<typeof FORMAT_FLAGS>, 'listCaveats'>>
 
 /** Prints the given fields of each row. JSON is an array. */
-export function printRows<Field extends string>(
+export async function printRows<Field extends string>(
   { flags, terminal }: OutputCall,
   fields: readonly Field[],
   rows: readonly Readonly<Record<Field, Cell>>[],
 ): Promise<void> {
-  if (flags.format === 'table') return terminal.print(formatTable(fields, rows))
+  if (flags.format === 'table') return terminal.print(await formatTable(fields, rows))
   if (flags.format === 'json') {
-    const objects = rows.map((row) => Object.fromEntries(fields.map((field) => [field, row[field]])))
+    const objects = rows.map((row) =>
+      toJsonRow(Object.fromEntries(fields.map((field) => [field, row[field]]))),
+    )
     return terminal.print(`${JSON.stringify(objects, null, 2)}\n`)
   }
   const lines = [fields, ...rows.map((row) => fields.map((field) => row[field]))]
-  return terminal.print(lines.map((cells) => formatCsvLine({ flags }, cells)).join(''))
+  await terminal.print(lines.map((cells) => formatCsvLine({ flags }, cells)).join(''))
+  terminal.report(
+    fields.flatMap((field) =>
+      describeRoughCells(
+        field,
+        rows.map((row) => row[field]),
+      ),
+    ),
+  )
+}
+
+/** A number in CSV has no mark, because programs add it up. */
+function describeRoughCells(field: string, cells: readonly Cell[]): Caveat[] {
+  const figures = cells.flatMap((cell) => (isFigure(cell) && 'roughValue' in cell ? cell : []))
+  const message = `The ${field} is not exact in ${countOf(figures.length, 'row')}. ${figures[0]?.reason}`
+  return figures.length === 0 ? [] : [approximate('unknown', message)]
 }
 
 export function formatCsvLine({ flags }: Pick<OutputCall, 'flags'>, cells: readonly Cell[]): string {
   const form = flags.spreadsheet ? 'spreadsheet' : 'raw'
-  return `${cells.map((cell) => (typeof cell === 'number' ? cell : formatCsvText(toText(cell, ''), form))).join(',')}\n`
+  const values = cells.map((cell) => (isFigure(cell) ? numberOf(cell) : cell))
+  return `${values.map((value) => (typeof value === 'number' ? value : formatCsvText(String(value ?? ''), form))).join(',')}\n`
 }
 
-/** Prints one object: its facts, and its lists as tables. CSV has only the first list. */
-export function printObject(call: OutputCall, facts: Row, lists: Readonly<Record<string, readonly Row[]>>) {
+/** Prints one object: its facts, and its lists as tables. CSV has only the first list, and JSON also has the `caveats`. */
+export async function printObject(
+  call: OutputCall,
+  facts: Row,
+  lists: Readonly<Record<string, readonly Row[]>>,
+) {
   const { flags, terminal } = call
   const fieldsOf = (rows: readonly Row[]) => Object.keys(rows[0] ?? {})
-  if (flags.format === 'json') return terminal.print(`${JSON.stringify({ ...facts, ...lists }, null, 2)}\n`)
+  if (flags.format === 'json') {
+    const caveats = mergeCaveats([...(call.listCaveats?.() ?? []), ...terminal.caveats])
+    const object = { ...toJsonRow(facts), ...lists, ...(caveats.length > 0 && { caveats }) }
+    return terminal.print(`${JSON.stringify(object, null, 2)}\n`)
+  }
   if (flags.format === 'csv') {
     const [rows = [facts]] = Object.values(lists)
     return printRows(call, fieldsOf(rows), rows)
   }
   const factRows = Object.entries(facts).map(([name, cell]) => [toHeading(name), toShownText(name, cell)])
   const formatFact = createLineFormatter(factRows, [])
-  const tables = Object.values(lists).flatMap((rows) =>
-    rows.length === 0 ? [] : formatTable(fieldsOf(rows), rows),
+  const tables = await Promise.all(
+    Object.values(lists).flatMap((rows) => (rows.length === 0 ? [] : formatTable(fieldsOf(rows), rows))),
   )
   return terminal.print([factRows.map(formatFact).join(''), ...tables].join('\n'))
 }
 
-export function formatTable<Field extends string>(
+export async function formatTable<Field extends string>(
   fields: readonly Field[],
   rows: readonly Readonly<Record<Field, Cell>>[],
   maxCellLines?: number,
-): string {
+): Promise<string> {
   const lines = [
     fields.map(toHeading),
     ...rows.map((row) => fields.map((field) => toShownText(field, row[field]))),
   ]
   const isNumber = fields.map((field) =>
-    rows.some((row) => typeof row[field] === 'number' || MARKED_NUMBER.test(String(row[field]))),
+    rows.some((row) => typeof row[field] === 'number' || isFigure(row[field])),
   )
   // A script that reads a table through a pipe expects one line for each row.
-  return isTerminal() && fields.length > 0
-    ? fitTable(lines, isNumber, { width: process.stdout.columns, maxCellLines })
-    : lines.map(createLineFormatter(lines, isNumber)).join('')
+  if (!isTerminal()) return lines.map(createLineFormatter(lines, isNumber)).join('')
+  const { columns: width } = process.stdout
+  const widths = measureColumns(lines)
+  const fits = widths.reduce((sum, each) => sum + each + COLUMN_GAP.length, 0) <= width + COLUMN_GAP.length
+  // The libraries that measure and wrap text take about 15 ms to load, and most tables need neither.
+  if (fits && !lines.some((cells) => cells.some((cell) => NOT_ASCII.test(cell))))
+    return lines.map((cells) => padCells(cells, { widths, isRightAligned: isNumber })).join('')
+  return (await import('./fit-table.ts')).fitTable(lines, isNumber, { width, maxCellLines })
 }
 
 /** Returns a function that pads cells to the column widths of `sampleLines`. */
@@ -81,18 +115,9 @@ export function createLineFormatter(
   sampleLines: readonly (readonly string[])[],
   isRightAligned: readonly boolean[],
 ) {
-  const widths = (sampleLines[0] ?? []).map((_, index) =>
-    Math.min(
-      MAX_COLUMN_WIDTH,
-      sampleLines.reduce((width, cells) => Math.max(width, cells[index]?.length ?? 0), 0),
-    ),
-  )
-  const formatLine = (cells: readonly string[]) => {
-    const paddedCells = cells.map((cell, index) =>
-      toPrintableText(cell)[isRightAligned[index] ? 'padStart' : 'padEnd'](widths[index] ?? 0),
-    )
-    return `${paddedCells.join('  ').trimEnd()}\n`
-  }
+  const widths = measureColumns(sampleLines).map((width) => Math.min(MAX_COLUMN_WIDTH, width))
+  const formatLine = (cells: readonly string[]) =>
+    padCells(cells.map(toPrintableText), { widths, isRightAligned })
   return Object.assign(formatLine, { widths })
 }
 
@@ -100,77 +125,44 @@ function isTerminal(): boolean {
   return process.stdout.isTTY && process.stdout.columns > 0
 }
 
-/** True if the output is a table in a terminal. Any other output keeps its released form. */
-export function isForPeople({ flags }: Pick<OutputCall, 'flags'>): boolean {
-  return flags.format === 'table' && isTerminal()
-}
-
 function toShownText(field: string, cell: Cell | undefined): string {
-  const text = toText(cell, '-')
+  const mark = isFigure(cell) && 'roughValue' in cell ? ACCURACY_MARKS[cell.kind].sign : ''
+  const text = `${mark}${(isFigure(cell) ? numberOf(cell) : cell) ?? '-'}`
   return isTerminal() && SENTENCE_FIELD.test(field) ? showQuotes(text) : text
 }
 
-function toText(cell: Cell | undefined, nullText: string): string {
-  return cell === null || cell === undefined ? nullText : String(cell)
+function isFigure(cell: unknown): cell is Figure {
+  return isObject(cell) && 'kind' in cell && 'readAtMs' in cell
+}
+
+/** Replaces each figure with its number and its accuracy, for JSON output and for assistants. */
+export function toJsonRow(row: object): Record<string, unknown> {
+  return Object.fromEntries(
+    Object.entries(row).flatMap(([field, cell]) =>
+      isFigure(cell)
+        ? [
+            [field, numberOf(cell)],
+            [`${field}Accuracy`, cell.kind],
+          ]
+        : [[field, cell]],
+    ),
+  )
 }
 
 export function toHeading(field: string): string {
   return field.replace(/[A-Z]/g, '-$&').toUpperCase()
 }
 
-/** Prints why a result is incomplete, and returns the exit code. */
-export function reportWarnings(
+/** Prints why a change or a check has failed, and returns the exit code. What a result lacks is a caveat instead. */
+export function reportFailures(
   { terminal }: Pick<OutputCall, 'terminal'>,
-  warnings: readonly string[],
+  failures: readonly string[],
 ): number {
-  terminal.report(warnings.map((message) => incomplete('unreadable', message)))
-  return warnings.length === 0 ? 0 : EXIT_CODES.failed
+  for (const failure of new Set(failures)) terminal.note(failure)
+  return failures.length === 0 ? 0 : EXIT_CODES.failed
 }
 
-/**
- * Prints what an answer lacks, and returns the exit code. A part that the login may not see, or that the cluster does
- * not offer, is no failure.
- */
-export function reportGaps(
-  call: Pick<OutputCall, 'terminal'>,
-  { warnings = [], gaps = [] }: { readonly warnings?: readonly string[]; readonly gaps?: readonly Gap[] },
-): number {
-  const isOptional = (warning: string) => /\((\w+_AUTHORIZATION_FAILED|UNSUPPORTED_VERSION)\)$/.test(warning)
-  const reasons = [...gaps.map(({ reason }) => reason), ...warnings.filter(isOptional)]
-  call.terminal.report(reasons.map((reason) => incomplete('unknown', reason)))
-  return reportWarnings(
-    call,
-    warnings.filter((warning) => !isOptional(warning)),
-  )
-}
-
-/** Scripts read CSV by position, so a released list gets no further column there. */
-export function listOwnerField({ flags }: OutputCall): 'owner'[] {
-  return flags.format === 'csv' ? [] : ['owner']
-}
-
-/** Marks a figure that is not exact in a table. JSON and CSV keep the number, as released. */
-export function toFigureCell({ flags }: OutputCall, figure: Figure): Cell {
-  return flags.format === 'table' && 'roughValue' in figure
-    ? `${ACCURACY_MARKS[figure.kind].sign}${figure.roughValue}`
-    : numberOf(figure)
-}
-
-/** Fields that only JSON has, because a table says the same in a note. */
+/** Fields that only JSON has, because they are long lists. */
 export function listJsonFields<Field extends string>({ flags }: OutputCall, ...fields: Field[]): Field[] {
   return flags.format === 'json' ? fields : []
-}
-
-/** Returns the field `gaps` for `printObject`, if the format is JSON and the result has gaps. */
-export function toGapList({ flags }: OutputCall, gaps: readonly Gap[]): Record<string, readonly Gap[]> {
-  return flags.format === 'json' && gaps.length > 0 ? { gaps } : {}
-}
-
-/** Prints caveats that no result of the contract has, and returns the exit code. */
-export function reportCaveats(
-  { terminal }: Pick<OutputCall, 'terminal'>,
-  caveats: readonly Caveat[],
-): number {
-  terminal.report(caveats)
-  return hasFailedRead(caveats) ? EXIT_CODES.failed : 0
 }

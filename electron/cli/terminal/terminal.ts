@@ -3,7 +3,7 @@
 import readline from 'node:readline/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { showQuotes } from '#broker/base/quoted-text'
-import type { Caveat } from '#contract/caveat'
+import { type Caveat, hasFailed, mergeCaveats } from '#contract/caveat'
 import { onStopRequest } from '../../platform/lifetime.ts'
 import { describeCaveat } from '../watch-caveats.ts'
 import { StopDeadline } from './stop-deadline.ts'
@@ -29,6 +29,8 @@ export class Terminal {
   readonly deadline = new StopDeadline(() => this.#reportCutOff())
   #isChanging = false
   #hasProgressLine = false
+  #caveats: readonly Caveat[] = []
+
   readonly #reportedMessages = new Set<string>()
   /** Set by a shell, which owns stdin. */
   readAnswer: ((question: string) => Promise<string>) | null = null
@@ -58,6 +60,16 @@ export class Terminal {
     return this.#stop === null ? null : EXIT_CODES[this.#stop.reason]
   }
 
+  /** All caveats that were reported. */
+  get caveats(): readonly Caveat[] {
+    return this.#caveats
+  }
+
+  /** The exit code that follows from the caveats that were reported. No command has a rule of its own. */
+  get caveatCode(): number {
+    return hasFailed(this.#caveats) ? EXIT_CODES.failed : 0
+  }
+
   /** True if a person watches. A CI job can have a pseudo-terminal, but nobody who answers. */
   get isWatched(): boolean {
     return process.stderr.isTTY && !process.env['CI']
@@ -82,6 +94,7 @@ export class Terminal {
   /** Waits for pending output, which `process.exit` would cut off in a pipe. */
   async flush(): Promise<void> {
     this.#reportedMessages.clear()
+    this.#caveats = []
     this.#clearProgress()
     for (const stream of [process.stdout, process.stderr])
       if (stream.writableLength > 0) await new Promise((resolve) => stream.write('', resolve))
@@ -106,6 +119,7 @@ export class Terminal {
 
   /** Prints the caveats that it has not printed yet, each with the next step. */
   report(caveats: readonly Caveat[]): void {
+    this.#caveats = mergeCaveats([...this.#caveats, ...caveats])
     for (const caveat of caveats) {
       if (!this.#reportedMessages.has(caveat.message)) this.note(describeCaveat(caveat))
       this.#reportedMessages.add(caveat.message)

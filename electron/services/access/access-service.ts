@@ -1,11 +1,14 @@
 /** The `access` service: the rights of a connection's login, from what the brokers report (KIP-430). */
+
 import type { KafkaError } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import type { AccessReport } from '#contract/access'
 import { AclOperation } from '#contract/acls'
+import { incomplete } from '#contract/caveat'
 import { type ClusterAccess, type ClusterAddress, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
+import { describeSilentCoordinators } from '../shared/cluster/result-caveats.ts'
 import { findMissingPermissions } from '../shared/rights/missing-permissions.ts'
 import { isRefusal } from '../shared/rights/refusals.ts'
 import { toOperations } from '../shared/rights/rights.ts'
@@ -27,19 +30,19 @@ export function createAccessService({
   findPrincipalNames,
 }: AccessDependencies): AppServices['access'] {
   return {
-    gaps: async ({ connectionId, subjects }, { signal }) => {
+    hidden: async ({ connectionId, subjects }, { signal }) => {
       const client = access.client(connectionId)
-      const gaps = await client.findGaps(
+      const caveats = await client.findHidden(
         subjects.filter((subject) => subject !== 'sizes'),
         signal,
       )
-      if (!subjects.includes('sizes')) return gaps
+      if (!subjects.includes('sizes')) return { caveats }
       // The pages that need the sizes report a cluster that does not answer.
       const operations = await client.rights.readClusterOperations(signal).catch(() => null)
-      const reason = 'Showing sizes requires the Describe permission on the cluster.'
-      return operations?.includes('DESCRIBE') === false
-        ? [...gaps, { subject: 'sizes', extent: 'unknown', reason }]
-        : gaps
+      const message = 'Showing sizes requires the Describe permission on the cluster.'
+      if (operations?.includes('DESCRIBE') === false)
+        caveats.push(incomplete('hidden', message, { subject: 'sizes' }))
+      return { caveats }
     },
     check: async ({ connectionId, permissions }, { signal }) => {
       const [problem = null] = await findMissingPermissions(
@@ -72,11 +75,11 @@ async function readRights(
   client: ClusterView,
   signal: AbortSignal,
 ): Promise<Omit<AccessReport, 'principal' | 'checkedAtMs'>> {
-  const [metadata, listing, clusterOperations, gaps, hasAuthorizer] = await Promise.all([
+  const [metadata, listing, clusterOperations, caveats, hasAuthorizer] = await Promise.all([
     client.metadata({ fresh: true, signal }),
     client.admin.listGroups({ signal }),
     client.rights.readClusterOperations(signal),
-    client.findGaps(['topics', 'groups'], signal),
+    client.findHidden(['topics', 'groups'], signal),
     client.rights.hasAuthorizer(signal),
   ])
   const groupIds = listing.groups.map(({ groupId }) => groupId)
@@ -109,20 +112,13 @@ async function readRights(
     groups: groupByPrefix(
       groupIds.map((name, index) => ({ name, operations: operationsOf(descriptions[index]) })),
     ),
-    gaps,
+    caveats,
   }
   return {
     ...facts,
-    gaps: [
-      ...gaps,
-      ...listing.failedBrokers.map(
-        ({ brokerId }) =>
-          ({
-            subject: 'groups',
-            extent: 'partial',
-            reason: `Broker ${brokerId} did not list its groups.`,
-          }) as const,
-      ),
+    caveats: [
+      ...caveats,
+      ...describeSilentCoordinators(listing.failedBrokers.map(({ brokerId }) => brokerId)),
     ],
     allowsEverything: hasAuthorizer === false,
     brokerCount: metadata.brokers.length,

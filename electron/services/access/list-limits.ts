@@ -1,8 +1,9 @@
 import type { AccessLimit, AccessReport, Right } from '#contract/access'
+import { type ListSubject, selectCaveats } from '#contract/caveat'
 import { formatPattern } from '#contract/logic/access/access-text'
 import { plural } from '#contract/logic/text/format-number'
 
-type Facts = Pick<AccessReport, 'topics' | 'groups' | 'gaps' | 'clusterOperations'> & {
+type Facts = Pick<AccessReport, 'topics' | 'groups' | 'caveats' | 'clusterOperations'> & {
   readonly areBrokerConfigsRefused: boolean
 }
 
@@ -10,7 +11,7 @@ type Facts = Pick<AccessReport, 'topics' | 'groups' | 'gaps' | 'clusterOperation
 export function listLimits({
   topics,
   groups,
-  gaps,
+  caveats,
   clusterOperations,
   areBrokerConfigsRefused,
 }: Facts): AccessLimit[] {
@@ -20,7 +21,7 @@ export function listLimits({
     name: '*',
     isPrefix: false,
   })
-  const hasGap = (subject: string) => gaps.some((gap) => gap.subject === subject)
+  const isHidden = (subject: ListSubject) => selectCaveats(caveats, subject).length > 0
   const lacksCluster = clusterOperations?.includes('DESCRIBE') === false
   const doubt = lacksCluster ? ' Loupe can confirm this right only with Describe on the cluster.' : ''
   const limits: AccessLimit[] = []
@@ -49,14 +50,14 @@ export function listLimits({
       effect: 'Loupe cannot show or compare the configs of brokers, or the quotas.',
       right: onAll('DescribeConfigs', 'cluster'),
     })
-  if (hasGap('groups') || groups.some(({ operations }) => operations?.length === 0))
+  if (isHidden('groups') || groups.some(({ operations }) => operations?.length === 0))
     limits.push({
       id: 'groups',
       title: 'The lag of other groups',
       effect: `A topic can look unused although another team reads it.${doubt}`,
       right: onAll('Describe', 'group'),
     })
-  if (hasGap('topics'))
+  if (isHidden('topics'))
     limits.push({
       id: 'topics',
       title: 'Totals for the whole cluster',

@@ -3,8 +3,8 @@
 import { type KafkaClient, KafkaError } from '#broker'
 import type { AppServices } from '#contract'
 import { type Acl, type AclListing, aclKey, type ListedAcls } from '#contract/acls'
+import { incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import { gapsOfList } from '#contract/gaps'
 import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { fromKafkaAcl } from '../shared/rights/acl-values.ts'
 import { readAuthorizerSettings } from '../shared/rights/authorizer-settings.ts'
@@ -46,7 +46,7 @@ async function listAcls(client: KafkaClient, signal: AbortSignal): Promise<AclLi
     return {
       state: 'listed',
       acls: sortAcls(acls),
-      gaps: gapsOfList('acls', unknownCount === 0 ? null : reason),
+      caveats: unknownCount === 0 ? [] : [incomplete('unreadable', reason, { subject: 'acls' })],
       ...settings,
     }
   } catch (error) {

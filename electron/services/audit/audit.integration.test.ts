@@ -5,6 +5,7 @@ import type { AuditOptions, AuditReport } from '#broker/applications/model/audit
 import { SeededRandom } from '#broker/base/random'
 import { listSeeds } from '#broker/testing/case-counts'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { listMessages } from '#contract/caveat'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'
 
 let cluster: RunningCluster
@@ -135,7 +136,7 @@ describe('what counts as lost', () => {
       inputs: withIds(1, 2, 3),
       outputs: ['{"id":1.0}', '{"id":2.00}', '{"id":3}'],
     })
-    expect(await audit(rule)).toMatchObject({ verdict: 'accounted-for', summary: '3 once.', notes: [] })
+    expect(await audit(rule)).toMatchObject({ verdict: 'accounted-for', summary: '3 once.', caveats: [] })
     expect(await app.services.sql.history({}, CALL_CONTEXT)).toEqual([])
   })
 
@@ -213,7 +214,7 @@ describe('what counts as lost', () => {
       match: undefined,
     })
     expect(report.summary).toBe('1 lost, 1 twice, 3 once.')
-    expect(report.notes.join()).toContain('5 inputs share their id')
+    expect(listMessages(report.caveats).join()).toContain('5 inputs share their id')
   })
 
   it('follows each element of a list', async () => {

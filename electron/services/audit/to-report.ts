@@ -14,7 +14,7 @@ import { countPart, summarizeAudit } from '#broker/applications/model/describe-a
 import { assert } from '#broker/base/assert'
 import { countOf } from '#broker/base/count-of'
 import { MINUTE_MS } from '#broker/base/units'
-import { type Caveat, listMessages } from '#contract/caveat'
+import { approximate, type Caveat, mergeCaveats } from '#contract/caveat'
 import { countDeleted, SINCE_MARGIN_MS } from './audit-ranges.ts'
 import { type AuditQuery, type AuditRows, RAW_OUTCOMES, type RawOutcome, UNNEST } from './audit-statement.ts'
 import { type Offsets, offsetOf } from './read-logs.ts'
@@ -121,13 +121,15 @@ export function toReport(rows: AuditRows, circumstances: Circumstances): AuditRe
     records,
     stepMs: rows.step[0]?.width ?? 1_000,
     steps: toSteps(rows, judge),
-    notes: [
-      ...doubts.map(
-        ([outcome, reason]) =>
+    caveats: [
+      ...doubts.map(([outcome, reason]) =>
+        approximate(
+          'unknown',
           `${countOf(countRaw(outcome), IN_DOUBT[outcome] === 'unknown-output' ? 'output' : 'input')} ${reason}`,
+        ),
       ),
-      ...listLimits(rows, { counts, partitions }, circumstances),
-      ...listMessages(circumstances.caveats),
+      ...listLimits(rows, { counts, partitions }, circumstances).map((text) => approximate('unknown', text)),
+      ...mergeCaveats(circumstances.caveats),
     ],
   }
 }

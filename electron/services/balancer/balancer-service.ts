@@ -9,10 +9,9 @@ import type { Logger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import type { BalanceRun, Move } from '#contract/balancer'
 import { BalanceRequest, type Reassignment } from '#contract/balancer'
-import { incomplete } from '#contract/caveat'
+import { explainCaveats, incomplete } from '#contract/caveat'
 import type { ConnectionProfile } from '#contract/connections'
 import { AppError } from '#contract/errors'
-import { explainGaps } from '#contract/gaps'
 import { bytesToCopy, estimateMs } from '#contract/logic/changes/reassignment'
 import type { ConnectionId } from '#contract/values'
 import type { ChangeContext } from '../shared/changes/change-handler.ts'
@@ -81,8 +80,8 @@ export class BalancerService implements Service {
       { address: access.address(connectionId), request },
       options,
     )
-    const hidden = explainGaps(
-      await access.client(connectionId).findGaps(['topics'], options.signal),
+    const hidden = explainCaveats(
+      await access.client(connectionId).findHidden(['topics'], options.signal),
       'topics',
     )
     if (hidden === null) return plan
@@ -100,15 +99,15 @@ export class BalancerService implements Service {
           ...plan,
           caveats: [
             ...plan.caveats,
-            incomplete('unknown', `The plan does not count other topics. ${hidden}`),
+            incomplete('hidden', `The plan does not count other topics. ${hidden}`, { subject: 'topics' }),
           ],
         }
   }
 
   readonly checkStop: Service['checkStop'] = async ({ connectionId, brokerId }, options) => {
     const { access } = this.#parts
-    const hidden = explainGaps(
-      await access.client(connectionId).findGaps(['topics'], options.signal),
+    const hidden = explainCaveats(
+      await access.client(connectionId).findHidden(['topics'], options.signal),
       'topics',
     )
     if (hidden !== null)

@@ -4,12 +4,14 @@ import type { ClusterMetadata } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import type { Broker, ClusterSummary } from '#contract/brokers'
+import { incomplete, toFailureCaveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { type ClusterAccess, formatItemError, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { toConfigEntries } from '../shared/cluster/config-entries.ts'
 import { findFullestDisk } from '../shared/cluster/fullest-disk.ts'
 import { readController } from '../shared/cluster/read-controller.ts'
-import { toSizeGaps } from '../shared/cluster/result-gaps.ts'
+import { describeHiddenSizes } from '../shared/cluster/result-caveats.ts'
+import { isRefusal } from '../shared/rights/refusals.ts'
 import type { ClusterWatches } from './cluster-watches.ts'
 import { electLeaders } from './elect-leaders.ts'
 import { toQuorum, toQuorumError } from './quorum.ts'
@@ -33,7 +35,7 @@ export function createBrokersService(
         const { admin } = client
         const nodes = watches.getNodes(connectionId)
         const cluster = await readPlacement(admin, { nodes, signal })
-        const gaps = await client.findGaps(['topics'], signal)
+        const caveats = await client.findHidden(['topics'], signal)
         const whenController = readController(client, { clock, signal })
         const frozenIds = new Set(nodes.filter(({ state }) => state === 'frozen').map(({ id }) => id))
         const logDirs = await admin.describeLogDirs(
@@ -51,12 +53,20 @@ export function createBrokersService(
         )
         const { controllerId, refusal } = await whenController
         if (refusal)
-          gaps.push({
-            subject: 'controller',
-            extent: 'unknown',
-            reason: `The controller is unknown. ${refusal.message}`,
-          })
-        gaps.push(...toSizeGaps(logDirs))
+          caveats.push(
+            incomplete('hidden', `The controller is unknown. ${refusal.message}`, { subject: 'controller' }),
+          )
+        caveats.push(...describeHiddenSizes(logDirs))
+        const describeDirError = (brokerId: number) =>
+          frozenIds.has(brokerId)
+            ? 'The broker is frozen and does not respond.'
+            : formatItemError(dirsByBroker.get(brokerId)?.error ?? null)
+        for (const { brokerId } of cluster.brokers) {
+          const [error, reason] = [dirsByBroker.get(brokerId)?.error, describeDirError(brokerId)]
+          const message = `The sizes on broker ${brokerId} are unknown: ${reason}`
+          if (reason !== null && !isRefusal(error))
+            caveats.push(toFailureCaveat(error, message, { subject: 'sizes', brokerIds: [brokerId] }))
+        }
         const { silentBrokers } = client
         return {
           clusterId: cluster.clusterId,
@@ -85,14 +95,12 @@ export function createBrokersService(
               ...(fullestDisk && { fullestDisk }),
               ...(failedLogDirs.length > 0 && { failedLogDirs }),
               ...(silence && { silence }),
-              logDirError: frozenIds.has(broker.brokerId)
-                ? 'The broker is frozen and does not respond.'
-                : formatItemError(dirs?.error ?? null),
+              logDirError: describeDirError(broker.brokerId),
             }
           }),
           ...counts.totals,
           ...(counts.leaderlessNames.length > 0 && { leaderlessNames: counts.leaderlessNames }),
-          gaps,
+          caveats,
         }
       }),
     quorum: ({ connectionId }, { signal }) =>

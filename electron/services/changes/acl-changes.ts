@@ -1,16 +1,7 @@
 /** The change handlers that create or delete one ACL. */
 
 import { CLUSTER_RESOURCE_NAME } from '#broker/security/acl'
-import {
-  ACL_WILDCARD,
-  type Acl,
-  type AclTextForm,
-  aclCommand,
-  aclKey,
-  hasLiteralStar,
-  resourceText,
-  toKafkaCliName,
-} from '#contract/acls'
+import { ACL_WILDCARD, type Acl, aclCommand, aclKey, resourceText, toKafkaCliName } from '#contract/acls'
 import type { ClusterChange } from '#contract/changes'
 import { type AclChanges, createLockoutCheck } from '#contract/logic/access/acl-lockout'
 import { compareValue, sentOnce } from '../shared/changes/carry-out.ts'
@@ -101,16 +92,13 @@ function describeAclChange(
     ? earlierChange.type === 'createAcl'
     : typeof aclKeysOrError !== 'string' && aclKeysOrError.has(aclKey(acl))
   const permission = toKafkaCliName(acl.permission)
-  const toLine = (form: AclTextForm) => ({
-    property: `${toKafkaCliName(acl.operation)} on ${resourceText(acl, form)}${acl.host === ACL_WILDCARD ? '' : ` from ${acl.host}`}`,
-    before: exists ? permission : null,
-    after: isCreation ? permission : 'none', // not null, because scripts read this text
-  })
+
   return {
     action: isCreation ? 'Create ACL' : 'Delete ACL',
     objectName: acl.principal,
-    ...toLine('released'),
-    ...(hasLiteralStar(acl) && { lines: [toLine('shown')] }),
+    property: `${toKafkaCliName(acl.operation)} on ${resourceText(acl)}${acl.host === ACL_WILDCARD ? '' : ` from ${acl.host}`}`,
+    before: exists ? permission : null,
+    after: isCreation ? permission : 'none',
     consequence: describeConsequence(isCreation, acl),
     isPermanent: false,
     command: formatKafkaCommand(address, aclCommand(isCreation ? '--add' : '--remove', acl)),

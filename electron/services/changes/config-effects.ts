@@ -91,7 +91,7 @@ export async function readBrokerEffects(
   const topics =
     inheritedConfigs.length === 0 ? [] : await readTopicOverrides(brokerId, inheritedConfigs, context)
   const [hidden] =
-    inheritedConfigs.length === 0 ? [] : await context.client.findGaps(['topics'], context.signal)
+    inheritedConfigs.length === 0 ? [] : await context.client.findHidden(['topics'], context.signal)
   const hiddenTopics =
     hidden === undefined ? [] : [{ name: HIDDEN_TOPICS, overrides: new Map<string, string>() }]
   const losses = [...topics, ...hiddenTopics].flatMap(({ name, overrides }) =>

@@ -1,12 +1,13 @@
 /** Decides from the values in effect whether a change of configs lets Kafka delete records, and estimates how many. */
-import { unpack } from '#broker/base/bounded'
 import { formatNames } from '#broker/base/format-names'
+
 import { partitionKey } from '#broker/base/partition-key'
 import {
   EARLIEST_LOCAL_TIMESTAMP,
   EARLIEST_TIMESTAMP,
   LATEST_TIMESTAMP,
 } from '#broker/wire/special-timestamps'
+import { listMessages } from '#contract/caveat'
 import type { ChangeContext } from '../shared/changes/change-handler.ts'
 import type { GroupOffset, GroupWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
@@ -110,10 +111,11 @@ interface PartitionLoss {
 
 /** Names the groups whose committed offset is before the first record that stays, or that have none there. */
 async function describeUnread(losses: ReadonlyMap<string, PartitionLoss>, context: ChangeContext) {
-  let gapText = ''
-  const readers = unpack(await readGroups(context), (gap) => {
-    gapText = ` Loupe cannot check that all groups have read them, because ${gap}.`
-  })
+  const { value: readers, caveats } = await readGroups(context)
+  const gapText =
+    caveats.length === 0
+      ? ''
+      : ` Loupe cannot check that all groups have read them. ${listMessages(caveats).join(' ')}`
   const isBehind = ({ offset, ...partition }: GroupOffset) => {
     const { startOffset = 0, lostCount = 0 } = losses.get(partitionKey(partition)) ?? {}
     return lostCount > 0 && offset !== null && Number(offset) < startOffset + lostCount

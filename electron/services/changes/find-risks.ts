@@ -1,7 +1,7 @@
 /** Finds changes that Kafka accepts, but that do harm or do not do what the user means. It blocks none of them. */
+
 import { KafkaError } from '#broker'
-import { type Bounded, bounded } from '#broker/base/bounded'
-import { advice, approximate, type Caveat, mergeCaveats } from '#contract/caveat'
+import { advice, approximate, type Caveat, mergeCaveats, type WithCaveats } from '#contract/caveat'
 import type { ClusterChange } from '#contract/changes'
 import { checkTopicName } from '#contract/logic/changes/topic-name'
 import { expandRole } from '#contract/roles'
@@ -44,25 +44,18 @@ export function findRisks(context: ChangeContext, steps: readonly Step[]): Promi
     each.type === 'topicConfig' && each.config === MIN_IN_SYNC ? each.topic : [],
   )
   let metadata: ReturnType<typeof client.metadata> | undefined
-  let ownNames: Promise<Bounded<readonly string[]>> | undefined
+  let ownNames: Promise<WithCaveats<readonly string[]>> | undefined
   const descriptions = new Map(steps.map(({ change, description }) => [change, description]))
 
   const find = async (change: ClusterChange): Promise<Caveat[]> => {
     const losers = listLosers(change, descriptions.get(change)?.undo)
     if (losers.length > 0) {
       const own = await (ownNames ??= readOwnNames(context))
-      const principals = ['*', ...(own.isComplete ? own.value : own.partial)].map((name) => `User:${name}`)
+      const principals = ['*', ...own.value].map((name) => `User:${name}`)
       const loser = losers.find((each) => principals.includes(each))
       if (loser !== undefined)
         return [toRisk(`This takes access from ${loser}, which can lock this connection out.`)]
-      return own.isComplete
-        ? []
-        : [
-            advice(
-              `Loupe cannot check whether this takes access from this connection, because ${own.gap}.`,
-              'unknown',
-            ),
-          ]
+      return [...own.caveats]
     }
     if (change.type === 'createAcl') return listAclMistakes(change.acl).map(toRisk)
     if (change.type === 'quota' && change.value !== null && /^user:/i.test(change.entity.user ?? ''))
@@ -131,7 +124,7 @@ async function readOwnNames({
   client,
   address: { access },
   signal,
-}: ChangeContext): Promise<Bounded<readonly string[]>> {
+}: ChangeContext): Promise<WithCaveats<readonly string[]>> {
   const hasRules = access !== null && (access.sasl === null || access.sasl.mechanism === 'OAUTHBEARER')
   const [broker] = hasRules ? (await client.metadata({ topics: [], signal })).brokers : []
   const [result] = broker
@@ -145,7 +138,9 @@ async function readOwnNames({
     new Map(result?.configs.map(({ name, value }) => [name, value])),
   )
   const usesRules = hasRules && (access.sasl ?? access.tls) !== null
-  return bounded(names, usesRules || names.length === 0 ? doubt : null)
+  const message = `Loupe cannot check whether this takes access from this connection, because ${doubt}.`
+  const isUnsure = doubt !== null && (usesRules || names.length === 0)
+  return { value: names, caveats: isUnsure ? [advice(message, 'unknown')] : [] }
 }
 
 function checkMinInSync(topic: string, minCount: number, replicaCount: number): Caveat[] {

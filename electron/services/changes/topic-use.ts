@@ -1,8 +1,9 @@
 /** Finds the signs that topics are in use: groups that read them, and recent records. */
+
 import type { TopicMetadata } from '#broker'
-import { type Bounded, bounded, unpack } from '#broker/base/bounded'
 import { formatNames } from '#broker/base/format-names'
 import { DAY_MS } from '#broker/base/units'
+import { incomplete, listMessages, type WithCaveats } from '#contract/caveat'
 import { formatInteger } from '#contract/logic/text/format-number'
 import type { ChangeContext } from '../shared/changes/change-handler.ts'
 import { abortAfter } from '../shared/cluster/link.ts'
@@ -11,31 +12,31 @@ import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
 import { findTopicOwner, formatOwner } from '../shared/owners/owners.ts'
 
 const MAX_GROUPS = 1_000
-const UNREAD_GROUPS = 'not all groups can be read'
+const UNREAD_GROUPS = incomplete('unknown', 'Not all groups can be read.', { subject: 'groups' })
 
-/** Reads the first `MAX_GROUPS` groups with their offsets. A failure gives no group. The gap is a clause, not a sentence. */
+/** Reads the first `MAX_GROUPS` groups with their offsets. A failure gives no group. */
 export async function readGroups({
   client,
   signal,
-}: Pick<ChangeContext, 'client' | 'signal'>): Promise<Bounded<readonly GroupWithOffsets[]>> {
+}: Pick<ChangeContext, 'client' | 'signal'>): Promise<WithCaveats<readonly GroupWithOffsets[]>> {
   const options = { signal, timeoutMs: STATS_TIMEOUT_MS }
   try {
     const [{ groups, failedBrokers }, hidden] = await Promise.all([
       client.admin.listGroups(options),
-      client.findGaps(['groups'], signal),
+      client.findHidden(['groups'], signal),
     ])
     const groupIds = groups.slice(0, MAX_GROUPS).map(({ groupId }) => groupId)
     const readers = await readGroupsWithOffsets(client, groupIds, options)
     const isRead =
       hidden.length === 0 && failedBrokers.length === 0 && readers.every(({ error }) => error === null)
-    const gaps = isRead ? [] : [UNREAD_GROUPS]
-    if (groups.length > MAX_GROUPS)
-      gaps.push(
-        `Loupe checks only the first ${formatInteger(MAX_GROUPS)} of the ${formatInteger(groups.length)} groups`,
-      )
-    return bounded(readers, gaps.join(', and ') || null)
+    const limit = `Loupe checks only the first ${formatInteger(MAX_GROUPS)} of the ${formatInteger(groups.length)} groups.`
+    const caveats = [
+      ...(isRead ? [] : [UNREAD_GROUPS]),
+      ...(groups.length > MAX_GROUPS ? [incomplete('limited', limit)] : []),
+    ]
+    return { value: readers, caveats }
   } catch {
-    return bounded([], UNREAD_GROUPS)
+    return { value: [], caveats: [UNREAD_GROUPS] }
   }
 }
 
@@ -59,9 +60,7 @@ export async function describeTopicUse(
     recentOffsets.filter(({ error, offset }) => error === null && offset >= 0).map(({ topic }) => topic),
   )
   const unreadTopics = new Set(recentOffsets.filter(({ error }) => error !== null).map(({ topic }) => topic))
-  const groupGaps: string[] = []
-  const readers = unpack(groups, (gap) => groupGaps.push(gap))
-  const subscriptions = readers.map(({ group, offsets }) => ({
+  const subscriptions = groups.value.map(({ group, offsets }) => ({
     groupId: group.groupId,
     names: new Set(
       [...offsets, ...group.members.flatMap(({ assignment }) => assignment)].map(({ topic }) => topic),
@@ -74,11 +73,17 @@ export async function describeTopicUse(
         ...(groupIds.length > 0 ? [`read by ${formatNames(groupIds)}`] : []),
         ...(writtenTopics.has(name) ? ['written in the last 24 hours'] : []),
       ]
-      const partitionGaps = unreadTopics.has(name) ? ['not all partitions can be read'] : []
-      const doubts = [...groupGaps, ...partitionGaps].join(', and ')
-      if (signs.length === 0) return doubts === '' ? [] : [[name, `It may be in use, because ${doubts}.`]]
-      const doubtSentence = doubts && ` ${doubts.charAt(0).toUpperCase()}${doubts.slice(1)}.`
-      return [[name, `In use: ${signs.join('; ')}.${doubtSentence}`]]
+      const reasons = [
+        ...listMessages(groups.caveats),
+        ...(unreadTopics.has(name) ? ['Not all partitions can be read.'] : []),
+      ]
+      if (signs.length + reasons.length === 0) return []
+      return [
+        [
+          name,
+          [signs.length === 0 ? 'It may be in use.' : `In use: ${signs.join('; ')}.`, ...reasons].join(' '),
+        ],
+      ]
     }),
   )
 }
@@ -97,7 +102,7 @@ export async function describeOwners(
       const owner = facts && findTopicOwner(name, facts)
       if (owner)
         return [[name, `${name} ${owner.isGuess ? 'may belong' : 'belongs'} to ${formatOwner(owner)}.`]]
-      return facts === null || facts?.gaps.length
+      return facts === null || facts?.caveats.length
         ? [[name, 'It may belong to a service that does not answer.']]
         : []
     }),

@@ -8,6 +8,7 @@ import { setLabAuditor } from '#broker/launch/cluster-lab'
 import { Masker } from '#broker/serde/masker'
 import type { AppServices } from '#contract'
 import type { AclFileKind } from '#contract/clients'
+import { type Observed, toObserved } from '#contract/clients'
 import { AppError } from '#contract/errors'
 import { type ConnectionId, isLocalId } from '#contract/values'
 import { runLoggedChange } from '../shared/changes/logged-change.ts'
@@ -21,7 +22,7 @@ interface ClientsDependencies {
   /** Returns null unless this process runs the cluster. */
   readonly findLab: (id: ConnectionId) => ApplicationLab | null
   readonly services: () => Pick<AppServices, 'audit'>
-  readonly formatPermissions: (application: ApplicationDetail, kind: AclFileKind) => string
+  readonly formatPermissions: (application: Observed<ApplicationDetail>, kind: AclFileKind) => string
 }
 
 export function createClientsService({
@@ -61,11 +62,14 @@ export function createClientsService({
             )),
             isObserved: false,
           }
-        : { ...(await withLab(connectionId, ({ clients }) => clients.list({ periodMs }))), isObserved: true },
+        : {
+            ...toObserved(await withLab(connectionId, ({ clients }) => clients.list({ periodMs }))),
+            isObserved: true,
+          },
     describe: ({ connectionId, client, periodMs }) =>
-      withLab(connectionId, ({ clients }) => clients.describe(client, { periodMs })),
+      withLab(connectionId, ({ clients }) => clients.describe(client, { periodMs })).then(toObserved),
     requests: async ({ connectionId, ...query }) => {
-      const list = await withLab(connectionId, ({ clients }) => clients.requests(query))
+      const list = toObserved(await withLab(connectionId, ({ clients }) => clients.requests(query)))
       const { masking } = access.address(connectionId)
       if (masking === undefined) return list
       const masker = new Masker(masking)
@@ -83,7 +87,9 @@ export function createClientsService({
       }
     },
     deriveAcls: ({ connectionId, client, kind }) =>
-      withLab(connectionId, async ({ clients }) => formatPermissions(await clients.describe(client), kind)),
+      withLab(connectionId, async ({ clients }) =>
+        formatPermissions(toObserved(await clients.describe(client)), kind),
+      ),
     assign: ({ connectionId, assignment }) => run(connectionId, ({ clients }) => clients.assign(assignment)),
     forget: ({ connectionId }) => run(connectionId, ({ clients }) => clients.forget()),
     rules: async ({ connectionId }) => findLab(connectionId)?.faults.list() ?? [],

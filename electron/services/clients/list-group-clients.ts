@@ -1,7 +1,10 @@
 import type { ClientList } from '#broker/applications/model/application'
 import { isDefaultName, toApplicationName } from '#broker/applications/model/client-name'
 import { groupBy } from '#broker/base/group-by'
+import { incomplete } from '#contract/caveat'
+import { type Observed } from '#contract/clients'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
+import { describeSilentCoordinators } from '../shared/cluster/result-caveats.ts'
 
 const MAX_GROUPS = 500
 const REMOTE_GAP =
@@ -9,12 +12,12 @@ const REMOTE_GAP =
 
 /** Returns what any Kafka cluster can tell about its applications. */
 export async function listGroupClients(
-  client: Pick<ClusterView, 'admin' | 'findGaps'>,
+  client: Pick<ClusterView, 'admin' | 'findHidden'>,
   signal: AbortSignal,
-): Promise<ClientList> {
+): Promise<Observed<ClientList>> {
   const { admin } = client
   const { groups, failedBrokers } = await admin.listGroups({ signal })
-  const hidden = await client.findGaps(['groups'], signal)
+  const hidden = await client.findHidden(['groups'], signal)
   const groupIds = groups.filter(({ state }) => state !== 'Empty').map(({ groupId }) => groupId)
   const descriptions = await admin.describeGroups(groupIds.slice(0, MAX_GROUPS), { signal })
   const unreadCount = groupIds.length - descriptions.filter(({ error }) => error === null).length
@@ -52,11 +55,17 @@ export async function listGroupClients(
   return {
     clients: clients.sort((a, b) => a.name.localeCompare(b.name)),
     findings: [],
-    gaps: [
-      REMOTE_GAP,
-      ...hidden.map(({ reason }) => reason),
-      ...failedBrokers.map(({ brokerId }) => `Broker ${brokerId} did not list its groups.`),
-      ...(unreadCount > 0 ? [`${unreadCount} of ${groupIds.length} groups were not read.`] : []),
+    caveats: [
+      incomplete('unsupported', REMOTE_GAP),
+      ...hidden,
+      ...describeSilentCoordinators(failedBrokers.map(({ brokerId }) => brokerId)),
+      ...(unreadCount > 0
+        ? [
+            incomplete('unreadable', `${unreadCount} of ${groupIds.length} groups were not read.`, {
+              subject: 'groups',
+            }),
+          ]
+        : []),
     ],
   }
 }

@@ -30,16 +30,22 @@ export async function exportCluster(
       lacksUsers = true
     },
   })
-  const gaps = [
+  const caveats = [
     ...(state.hiddenTopics === null ? [] : [state.hiddenTopics]),
     ...describeRefusedTopics(state),
-  ].map((reason) => `This export can lack topics. ${reason}`)
-  if (lacksUsers) gaps.push(`This export lacks users, ACLs and roles. ${ACLS_DENIED}`)
+  ].map((reason) => incomplete('hidden', `This export can lack topics. ${reason}`, { subject: 'topics' }))
+  if (lacksUsers)
+    caveats.push(
+      incomplete('hidden', `This export lacks users, ACLs and roles. ${ACLS_DENIED}`, { subject: 'acls' }),
+    )
   const referenced =
     state.schema.size === 0
-      ? { versions: [], gaps: [] }
+      ? { versions: [], caveats: [] }
       : await readReferencedVersions(openRegistry(cluster), state.schema, cluster.context.signal)
-  gaps.push(...state.leftOut.toSorted(), ...referenced.gaps)
+  caveats.push(
+    ...state.leftOut.toSorted().map((text) => incomplete('unsupported', text)),
+    ...referenced.caveats,
+  )
   const warnings = [...new Set(state.warnings), ...explainScopes(scopes, [state])]
   for (const [name, topic] of state.topic)
     if (topic.minReplicationFactor !== undefined)
@@ -59,10 +65,10 @@ export async function exportCluster(
     for (const { level, message } of checkConfig(config))
       if (level === 'warning') warnings.push(`Connector ${name}: ${message}`)
   const text = formatState(state, referenced.versions)
-  const caveats = [
-    ...gaps.map((gap) => incomplete('unknown', gap)),
-    ...warnings.map((each) => approximate('differs', each)),
-  ]
-  // The file outlives the warning.
-  return { text: text && gaps.map((gap) => `# ${gap}\n`).join('') + text, caveats }
+  // The file outlives the caveats.
+  const comments = caveats.map(({ message }) => `# ${message}\n`).join('')
+  return {
+    text: text && comments + text,
+    caveats: [...caveats, ...warnings.map((each) => approximate('differs', each))],
+  }
 }

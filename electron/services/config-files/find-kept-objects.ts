@@ -1,4 +1,5 @@
 /** Finds the topics, and their subjects, that pruning must keep because a service owns them. */
+import { incomplete } from '#contract/caveat'
 import type { ClusterChange } from '#contract/changes'
 import { splitConnectUrls } from '#contract/connections'
 import { findTopicOwner, formatOwner, type OwnerFacts } from '../shared/owners/owners.ts'
@@ -12,7 +13,7 @@ export async function findKeptObjects(
   workers: OwnerFacts['workers'] = [],
 ) {
   const owners = new Map<ClusterChange, string>()
-  if (!changes.some((change) => getPrunedTopic(change) !== null)) return { owners, gaps: [] }
+  if (!changes.some((change) => getPrunedTopic(change) !== null)) return { owners, caveats: [] }
   const { access, services, connectionId, connectUrl, context, kinds } = cluster
   const savedUrls = splitConnectUrls(access.profileOf(connectionId).security.connectUrls)
   const urls = savedUrls.length > 0 ? savedUrls : [connectUrl]
@@ -52,7 +53,9 @@ export async function findKeptObjects(
   }
   return {
     owners,
-    gaps: current.gaps.map((gap) => `Pruning needs to know which topics belong to a service. ${gap}`),
+    caveats: current.caveats.map(({ message }) =>
+      incomplete('unreadable', `Pruning needs to know which topics belong to a service. ${message}`),
+    ),
   }
 }
 

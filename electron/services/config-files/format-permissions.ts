@@ -3,6 +3,7 @@ import { STREAMS_TOPIC } from '#broker/applications/model/client-name'
 import { groupBy } from '#broker/base/group-by'
 import { ACL_WILDCARD, Acl } from '#contract/acls'
 import type { AclFileKind } from '#contract/clients'
+import { type Observed } from '#contract/clients'
 import { AppError } from '#contract/errors'
 import { createEmptyState } from './cluster-state.ts'
 import { formatState } from './format-state.ts'
@@ -15,7 +16,7 @@ const STREAMS_OPERATIONS = ['CREATE', 'DELETE', 'DESCRIBE_CONFIGS', 'READ', 'WRI
 
 /** Writes the permissions that an application has used as a file for `loupe apply`, for each login on its own. @throws AppError if it has none. */
 export function formatPermissions(
-  { name, permissionsByPrincipal, permissions, gaps }: ApplicationDetail,
+  { name, permissionsByPrincipal, permissions, caveats }: Observed<ApplicationDetail>,
   kind: AclFileKind,
 ): string {
   const safeName = toSafeName(name)
@@ -41,7 +42,7 @@ export function formatPermissions(
   }
   if (state.user.size + state.role.size === 0)
     throw new AppError('not-found', `${name} has done nothing yet that needs a permission.`)
-  const isComplete = gaps.length === 0 && permissions.every(isNameable)
+  const isComplete = caveats.length === 0 && permissions.every(isNameable)
   return `# Only what the application has done so far.${isComplete ? '' : ' INCOMPLETE: some of its permissions are missing.'}\n${formatState(state)}`
 }
 

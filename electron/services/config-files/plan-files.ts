@@ -120,12 +120,12 @@ export async function planFiles(
         changes.push(difference)
     }
   }
-  const { owners, gaps } = await findKeptObjects(
+  const { owners, caveats } = await findKeptObjects(
     cluster,
     changes.map(({ change }) => change),
     files.workers,
   )
-  plan.problems.push(...gaps)
+  plan.problems.push(...caveats.map(({ message }) => message))
   for (const { change, kind, name } of changes)
     if (owners.has(change))
       warnings.push(`The ${kind} ${name} is not deleted, because it belongs to ${owners.get(change)}.`)

@@ -8,6 +8,7 @@ import { listSubjects } from '#broker/registry-client/list-subjects'
 import { type OpenFields, withoutFields } from '#broker/registry-client/open-fields'
 import { readSubjectSettings, readUnusualMode } from '#broker/registry-client/subject-settings'
 import { listUnknownFields } from '#broker/registry-client/whole-schema'
+import { incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { describeLeftSettings } from '../shared/payloads/left-settings.ts'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
@@ -58,7 +59,7 @@ export async function readReferencedVersions(
   signal: AbortSignal,
 ) {
   const versions: ReferencedVersion[] = []
-  const gaps: string[] = []
+  const failures: string[] = []
   const seen = new Set([...schemas].map(([subject, { version = 0 }]) => toVersionName({ subject, version })))
   for (let referrers: Pick<SchemaState, 'references'>[] = [...schemas.values()]; referrers.length > 0; ) {
     const missing = referrers
@@ -81,7 +82,7 @@ export async function readReferencedVersions(
         })
       } catch (error) {
         signal.throwIfAborted()
-        gaps.push(
+        failures.push(
           `This export lacks version ${version} of ${subject}, so a reference to it can bind to another schema. ${describeError(error)}`,
         )
       }
@@ -89,7 +90,10 @@ export async function readReferencedVersions(
     referrers = versions.slice(firstIndex)
   }
   versions.sort((a, b) => (a.subject === b.subject ? a.version - b.version : a.subject < b.subject ? -1 : 1))
-  return { versions, gaps: gaps.sort() }
+  return {
+    versions,
+    caveats: failures.sort().map((text) => incomplete('unreadable', text, { subject: 'subjects' })),
+  }
 }
 
 /** Returns the rules and the metadata, without the version number that tagging stores. Another registry has its own. */

@@ -7,10 +7,10 @@ import { formatNames } from '#broker/base/format-names'
 import { groupBy } from '#broker/base/group-by'
 import type { AppServices } from '#contract'
 import { type Acl, aclKey } from '#contract/acls'
+import { explainCaveats } from '#contract/caveat'
 import type { ObjectKind } from '#contract/config-files'
 import type { ConnectionProfile } from '#contract/connections'
 import { AppError } from '#contract/errors'
-import { explainGaps } from '#contract/gaps'
 import type { EntityQuotas } from '#contract/quotas'
 import { countRoleDrift, type Role } from '#contract/roles'
 import type { ConnectionId } from '#contract/values'
@@ -162,8 +162,8 @@ const readTopics: Reader = async ({ access, services, connectionId, context }, s
   state.serviceTopics = allTopics.map(({ name }) => name).filter((name) => findOwnerByName(name) !== null)
   const { counts, warnings } = await readReplicaCounts(access.client(connectionId), topics, context.signal)
   state.warnings.push(...warnings)
-  state.hiddenTopics = explainGaps(
-    await access.client(connectionId).findGaps(['topics'], context.signal),
+  state.hiddenTopics = explainCaveats(
+    await access.client(connectionId).findHidden(['topics'], context.signal),
     'topics',
   )
   for (let start = 0; start < topics.length; start += MAX_TOPICS_PER_REQUEST) {
@@ -242,8 +242,8 @@ const readUsers: Reader = async (cluster, state, isSelected) => {
   ])
   const users = listedUsers ?? []
   const quotas = listedQuotas?.entities ?? []
-  const gaps = [...(listedQuotas?.gaps ?? []), ...(listing.state === 'listed' ? listing.gaps : [])]
-  state.leftOut.push(...gaps.map(({ reason }) => reason))
+  const caveats = [...(listedQuotas?.caveats ?? []), ...(listing.state === 'listed' ? listing.caveats : [])]
+  state.leftOut.push(...caveats.map(({ message }) => message))
   state.hasAuthorizer = listing.state === 'listed'
   state.acls = listing.state === 'listed' ? listing.acls : []
   const roles = state.hasAuthorizer ? await services.roles.list({ connectionId }, context) : []

@@ -18,7 +18,7 @@ import type { FlowConnector, FlowProducer } from './read-sources.ts'
 
 export interface FlowFacts {
   readonly topics: readonly FlowTopic[]
-  readonly traffic: Omit<Traffic, 'gaps'>
+  readonly traffic: Omit<Traffic, 'caveats'>
   readonly connectors: readonly FlowConnector[]
   readonly catalog: {
     readonly sources: readonly Pick<KsqlSource, 'name' | 'topic'>[]

@@ -4,9 +4,11 @@
  * It joins groups, connectors, queries and producers into the map of the page Data flow, and traces keys. The UI lays
  * the map out in a web worker.
  */
+
 import type { ApplicationLab } from '#broker/applications/model/application-lab'
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
+import { toFailureCaveat } from '#contract/caveat'
 import type { FlowMap } from '#contract/flow'
 import type { PayloadFormats } from '#contract/payload-formats'
 import { isPlumbing } from '#contract/topics'
@@ -73,9 +75,14 @@ export function createFlowService(dependencies: FlowDependencies): AppServices['
         const failedGroup = groups.find(({ error }) => error !== null)
         return {
           value: groups,
-          gap: failedGroup
-            ? `The topology of ${failedGroup.groupId} cannot be read: ${failedGroup.error?.message}`
-            : null,
+          caveats: failedGroup
+            ? [
+                toFailureCaveat(
+                  failedGroup.error,
+                  `The topology of ${failedGroup.groupId} cannot be read: ${failedGroup.error?.message}`,
+                ),
+              ]
+            : [],
         }
       }),
       producerSources.get({ key, round, what: 'Producers' }, (signal) =>
@@ -84,7 +91,7 @@ export function createFlowService(dependencies: FlowDependencies): AppServices['
       dependencies.isKsqlRunning(connectionId)
         ? querySources.get({ key, what: 'Queries' }, async (signal) => ({
             value: await ksql.catalog({ connectionId }, { signal }),
-            gap: null,
+            caveats: [],
           }))
         : null,
       Promise.all(
@@ -115,7 +122,7 @@ export function createFlowService(dependencies: FlowDependencies): AppServices['
     return {
       nodes,
       edges,
-      gaps: [...traffic.gaps, ...readings.flatMap((reading) => reading?.gap ?? [])],
+      caveats: [...traffic.caveats, ...readings.flatMap((reading) => reading?.caveats ?? [])],
       periodSeconds: traffic.periodSeconds ?? 0,
       isLoading: readings.some((reading) => reading?.isLoading),
     }

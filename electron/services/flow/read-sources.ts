@@ -4,9 +4,9 @@ import { z } from 'zod'
 import { groupBy } from '#broker/base/group-by'
 import { MirrorNames } from '#broker/ecosystem/connect/index'
 import type { AppServices } from '#contract'
+import { incomplete, selectCaveats, toFailureCaveat, type WithCaveats } from '#contract/caveat'
 import type { ConnectorConfig } from '#contract/connect'
 import type { FlowProblem } from '#contract/flow'
-import { explainGaps } from '#contract/gaps'
 import type { ConnectionId } from '#contract/values'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
@@ -14,7 +14,6 @@ import { connectorPath } from '../shared/connect/connect-client.ts'
 import { listWorkloads } from '../shared/connect/list-workloads.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
-import type { Reading } from '../shared/runtime/slow-sources.ts'
 
 /** Connect reports the topics of one connector per request. Beyond this many sources, the map uses their configs. */
 const MAX_ASKED_SOURCES = 200
@@ -48,7 +47,7 @@ export async function readConnectors(
   }: { readonly access: ClusterAndConnectAccess } & Pick<AppServices, 'connect' | 'mirror'>,
   cluster: { readonly connectionId: ConnectionId; readonly connectUrl: string | undefined },
   signal: AbortSignal,
-): Promise<Reading<FlowConnector[]>> {
+): Promise<WithCaveats<FlowConnector[]>> {
   const connectors = await listWorkloads(services, cluster, signal)
   const rest = access.connect(cluster.connectionId).open(cluster.connectUrl, signal)
   const sourceNames = connectors.filter(({ type }) => type !== 'sink').map(({ name }) => name)
@@ -60,10 +59,15 @@ export async function readConnectors(
   const metadata = await access.client(cluster.connectionId).metadata({ signal })
   const unknownCount = sourceNames.filter((name) => !activeTopics.has(name)).length
   return {
-    gap:
+    caveats:
       unknownCount === 0
-        ? null
-        : `Connect did not report the topics of ${unknownCount} of ${sourceNames.length} sources.`,
+        ? []
+        : [
+            incomplete(
+              'unreadable',
+              `Connect did not report the topics of ${unknownCount} of ${sourceNames.length} sources.`,
+            ),
+          ],
     value: connectors.map(({ name, type, state, problem, mirror, config, groupId }) => {
       const isSink = type === 'sink'
       const configuredTopics = isSink ? config['topics'] : (config['topic'] ?? config['kafka.topic'])
@@ -126,23 +130,26 @@ export async function readProducers(
   }: { readonly client: ClusterView; readonly transactions: AppServices['transactions'] },
   connectionId: ConnectionId,
   signal: AbortSignal,
-): Promise<Reading<FlowProducer[]>> {
+): Promise<WithCaveats<FlowProducer[]>> {
   // Without transactions, there is no reason to ask each partition for its producers.
   const listing = await client.admin.listTransactions({ signal })
-  const [failure] = listing.failedBrokers
-  const listingGap =
-    failure && `Loupe could not read all transactional producers: ${asSentence(failure.error.message)}`
-  if (listing.transactions.length === 0)
+  if (listing.transactions.length === 0) {
+    const failures = listing.failedBrokers
+      .slice(0, 1)
+      .map(({ error }) =>
+        toFailureCaveat(
+          error,
+          `Loupe could not read all transactional producers: ${asSentence(error.message)}`,
+        ),
+      )
     return {
       value: [],
-      gap: listingGap ?? explainGaps(await client.findGaps(['transactions'], signal), 'transactions'),
+      caveats: failures.length > 0 ? failures : await client.findHidden(['transactions'], signal),
     }
-  const { producers, unreadCount, gaps } = await transactions.overview({ connectionId }, { signal })
+  }
+  const { producers, caveats } = await transactions.overview({ connectionId }, { signal })
   return {
-    gap:
-      unreadCount === 0
-        ? (listingGap ?? explainGaps(gaps, 'transactions'))
-        : `The producers of some partitions (${unreadCount}) could not be read.`,
+    caveats: selectCaveats(caveats, 'transactions'),
     value: [...groupBy(producers, ({ transactionalId }) => transactionalId)].flatMap(
       ([transactionalId, rows]) =>
         transactionalId === null

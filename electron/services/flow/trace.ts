@@ -20,7 +20,7 @@ import { describeError } from '#broker/base/logger'
 import type { Runtime } from '#broker/base/runtime'
 import { SilentBrokerError } from '#broker/client/failures'
 import type { AppServices } from '#contract'
-import { type Caveat, incomplete, mergeCaveats } from '#contract/caveat'
+import { type Caveat, incomplete, mergeCaveats, selectCaveats, toFailureCaveat } from '#contract/caveat'
 import type { TracedRecord, TracedTopic, TraceEvent } from '#contract/flow'
 import { toScanOrder } from '#contract/logic/records/scan-order'
 import { type ReadEvent, type ScanInput } from '#contract/messages'
@@ -387,10 +387,10 @@ class TraceRun {
   async #readGroups(outage: Outage): Promise<Traffic> {
     const { client, readGroups, signal } = this.#context
     if (client.link === null) return readGroups(signal)
-    // `readGroups` reports a failed check of the rights, or a broker that is away, as a gap, and does not wait.
+    // `readGroups` reports a failed check of the rights, or a broker that is away, as a caveat, and does not wait.
     const mayHide = await outage.outlast(() => client.rights.checkList('groups', signal)).catch(() => true)
     const traffic = await outage.outlast(() => readGroups(signal))
-    if ((traffic.groupGaps?.length ?? 0) <= Number(mayHide)) return traffic
+    if (selectCaveats(traffic.caveats, 'groups').length <= Number(mayHide)) return traffic
     await outage.outlast(
       () => client.admin.listGroups({ signal }),
       ({ failedBrokers }) => listPassingErrors(failedBrokers),
@@ -410,7 +410,7 @@ class TraceRun {
     try {
       this.#groups ??= this.#readGroups(outage)
       const traffic = await this.#groups
-      caveats.push(...(traffic.groupGaps ?? []).map((reason) => incomplete('unknown', reason)))
+      caveats.push(...selectCaveats(traffic.caveats, 'groups'))
       const groupIds = traffic.groups
         .filter(({ topics }) => topics.some((each) => each.topic === topic))
         .map(({ groupId }) => groupId)
@@ -424,7 +424,7 @@ class TraceRun {
       )
       const unread = groups.find(({ error }) => error instanceof SilentBrokerError)?.error
       if (unread)
-        caveats.push(incomplete('unknown', `Some of its groups could not be read: ${unread.message}`))
+        caveats.push(incomplete('unreadable', `Some of its groups could not be read: ${unread.message}`))
       return groups.map(({ group, offsets }) => {
         const byPartition = groupBy(
           offsets.filter((row) => row.topic === topic),
@@ -440,7 +440,7 @@ class TraceRun {
         return { groupId: group.groupId, aheadCounts: records.map(countAhead) }
       })
     } catch (error) {
-      caveats.push(incomplete('unknown', `Its groups could not be read: ${describeError(error)}`))
+      caveats.push(toFailureCaveat(error, `Its groups could not be read: ${describeError(error)}`))
       return []
     }
   }

@@ -23,13 +23,13 @@ export async function deleteGroup(
 ) {
   const client = access.client(connectionId)
   client.forget()
-  const [state, gaps] = await Promise.all([
+  const [state, caveats] = await Promise.all([
     readPositions(client, { groupId, additionalPartitions: [] }, signal).catch((error: unknown) => {
       // A user who may delete a group need not be allowed to read its offsets.
       if (isRefusal(error)) return null
       throw error
     }),
-    client.findGaps(['topics'], signal),
+    client.findHidden(['topics'], signal),
   ])
   const offsets =
     state === null ? [] : toSavedOffsets(state, state.positions).filter(({ offset }) => offset !== null)
@@ -59,7 +59,7 @@ export async function deleteGroup(
       : {
           ...toOffsetsChange(groupId, { from: [], to: offsets }),
           boundTo: identity,
-          ...(gaps.length > 0 && { caveat: HIDDEN_TOPICS_CAVEAT }),
+          ...(caveats.length > 0 && { caveat: HIDDEN_TOPICS_CAVEAT }),
         }
   const command = formatKafkaCommand(access.address(connectionId), [
     'kafka-consumer-groups.sh',

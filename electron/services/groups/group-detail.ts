@@ -4,14 +4,15 @@ import type { GroupDescription } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { int64ToJson } from '#broker/base/int64'
 import { partitionKey } from '#broker/base/partition-key'
+import { explainCaveats } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { withDoubt } from '#contract/figure'
-import { explainGaps } from '#contract/gaps'
 import type { GroupDetail, GroupListing, GroupMember, GroupPartition } from '#contract/groups'
 import { sumPartitionLags } from '#contract/logic/health/lag'
 import { formatItemError } from '../shared/cluster/cluster-access.ts'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { withFollowers } from '../shared/cluster/followers.ts'
+import { describeUnreadPartitions } from '../shared/cluster/result-caveats.ts'
 import { COORDINATOR_TIMEOUT_MS, computeLag, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { findLagParts } from '../shared/offsets/lag-parts.ts'
 import { readStartAndEndOffsets } from '../shared/offsets/read-offsets.ts'
@@ -44,7 +45,7 @@ export async function readGroup(
     signal,
     timeoutMs: COORDINATOR_TIMEOUT_MS,
   })
-  const gaps = await client.findGaps(['topics'], signal)
+  const caveats = await client.findHidden(['topics'], signal)
   if (groupWithOffsets === undefined) throw new AppError('not-found', `Group ${groupId} does not exist.`)
   const { group, error, offsets } = groupWithOffsets
   if (error !== null) throw error
@@ -65,6 +66,11 @@ export async function readGroup(
   ].map(([key, { topic, partition }]) => ({ key, topic, partition }))
   const offsetRanges = await readStartAndEndOffsets(withFollowers(client), groupPartitions, signal)
   const subscribedTopics = findSubscribedTopics(group)
+  const errors = groupPartitions.map(({ key, topic, partition }, index) => ({
+    topic,
+    partition,
+    error: offsetsByKey.get(key)?.error ?? offsetRanges[index]?.end?.error ?? null,
+  }))
   const partitions = groupPartitions
     .map(({ key, topic, partition }, index): GroupPartition => {
       const groupOffset = offsetsByKey.get(key)
@@ -81,7 +87,7 @@ export async function readGroup(
         metadata: groupOffset?.metadata ?? '',
         memberIds: ownersByPartition.get(key)?.memberIds ?? [],
         ...(subscribedTopics?.has(topic) === false && { isLeftOver: true }),
-        error: formatItemError(groupOffset?.error ?? end?.error ?? null),
+        error: formatItemError(errors[index]?.error ?? null),
       }
     })
     .sort((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1))
@@ -115,8 +121,8 @@ export async function readGroup(
       group.kind === 'share'
         ? partitions
         : await withLagParts(client, partitions, { isStanding: group.members.length === 0, nowMs, signal }),
-    lag: withDoubt(sumPartitionLags(partitions, nowMs), 'atLeast', explainGaps(gaps, 'topics')),
-    gaps,
+    lag: withDoubt(sumPartitionLags(partitions, nowMs), 'atLeast', explainCaveats(caveats, 'topics')),
+    caveats: [...caveats, ...describeUnreadPartitions('offsets', errors)],
     sampledAtMs: nowMs,
   }
 }

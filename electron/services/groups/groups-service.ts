@@ -2,10 +2,11 @@
 
 import { type Clock, delay } from '#broker/base/clock'
 import type { AppServices } from '#contract'
+import { explainCaveats, incomplete, toFailureCaveat } from '#contract/caveat'
 import { unknownFigure, withDoubt } from '#contract/figure'
-import { explainGaps } from '#contract/gaps'
 import type { GroupSummary } from '#contract/groups'
 import { computeGroupDetailMs } from '#contract/logic/connections/refresh-pace'
+import { UNKNOWN_LAG_REASON } from '#contract/logic/health/lag'
 import {
   type ClusterAccess,
   formatItemError,
@@ -13,6 +14,7 @@ import {
   withAppErrors,
 } from '../shared/cluster/cluster-access.ts'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
+import { describeSilentCoordinators } from '../shared/cluster/result-caveats.ts'
 import {
   COORDINATOR_TIMEOUT_MS,
   findWorstTopic,
@@ -47,11 +49,15 @@ export function createGroupsService(access: ClusterAccess, clock: Clock): AppSer
               kind: toGroupKind(groupType),
             }))
             .sort((a, b) => (a.groupId < b.groupId ? -1 : 1)),
-          unreachable: findUnreachableCoordinators(
-            failedBrokers.map(({ brokerId }) => brokerId),
-            offsetsTopicMetadata,
-          ),
-          gaps: await client.findGaps(['groups'], signal),
+          caveats: [
+            ...describeSilentCoordinators(
+              findUnreachableCoordinators(
+                failedBrokers.map(({ brokerId }) => brokerId),
+                offsetsTopicMetadata,
+              ),
+            ),
+            ...(await client.findHidden(['groups'], signal)),
+          ],
         }
       }),
     summaries: ({ connectionId, groupIds }, { signal }) =>
@@ -96,13 +102,20 @@ async function readSummaries(
     signal,
     timeoutMs: COORDINATOR_TIMEOUT_MS,
   })
-  const [gaps, results] = await Promise.all([
-    client.findGaps(['topics'], signal),
+  const [caveats, results] = await Promise.all([
+    client.findHidden(['topics'], signal),
     readLags(client, groupsWithOffsets, { nowMs: () => clock.nowMs(), signal }),
   ])
   return results.map(({ group, error, lag, partitions }): GroupSummary => {
     const assignments = group.members.flatMap(({ assignment }) => assignment)
     const subscribedTopics = findSubscribedTopics(group)
+    const fields = { subject: 'partitions', groupId: group.groupId } as const
+    const failures =
+      error !== null
+        ? [toFailureCaveat(error, `Group ${group.groupId}: ${formatItemError(error)}`, fields)]
+        : partitions.some(({ lagRecords }) => lagRecords === null)
+          ? [incomplete('unreadable', `Group ${group.groupId}: ${UNKNOWN_LAG_REASON}`, fields)]
+          : []
     return {
       groupId: group.groupId,
       memberCount: group.error === null ? group.members.length : null,
@@ -110,9 +123,9 @@ async function readSummaries(
       ...findWorstTopic(partitions.filter(({ topic }) => subscribedTopics?.has(topic) !== false)),
       lag:
         error === null
-          ? withDoubt(lag, 'atLeast', explainGaps(gaps, 'topics'))
+          ? withDoubt(lag, 'atLeast', explainCaveats(caveats, 'topics'))
           : unknownFigure(asSentence(error.message), clock.nowMs()),
-      gaps,
+      caveats: [...caveats, ...failures],
       coordinatorId: group.coordinatorId < 0 ? null : group.coordinatorId,
       error: formatItemError(error),
     }

@@ -4,6 +4,7 @@ import { KafkaError } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { formatNames } from '#broker/base/format-names'
 import { describeError } from '#broker/base/logger'
+import { type Caveat, incomplete, toFailureCaveat } from '#contract/caveat'
 import type { AttentionItem } from '#contract/health'
 import { REASSIGNMENT_ID } from '#contract/logic/health/attention'
 import { plural } from '#contract/logic/text/format-number'
@@ -21,7 +22,7 @@ type Problem = Omit<AttentionItem, 'since'>
 
 export interface Findings {
   readonly items: readonly Problem[]
-  readonly gaps?: readonly string[]
+  readonly caveats?: readonly Caveat[]
 }
 
 /**
@@ -85,20 +86,25 @@ export async function findUnwritablePartitions(client: ClusterView, signal: Abor
     ]),
   )
   const failures = results.filter(({ error }) => error !== null)
-  const gaps = failures.slice(0, 1).map(
-    ({ error }) =>
-      `In-sync replicas were not checked for ${formatNames(
-        failures.map(({ name }) => name),
-        { maxCount: 2 },
-      )}: ${asSentence(describeError(error))}`,
-  )
+  const failedNames = failures.map(({ name }) => name)
+  const caveats = failures
+    .slice(0, 1)
+    .map(({ error }) =>
+      toFailureCaveat(
+        error,
+        `In-sync replicas were not checked for ${formatNames(failedNames)}: ${asSentence(describeError(error))}`,
+      ),
+    )
   const names = shrunkPartitions
     .filter(({ topic, inSyncCount }) => inSyncCount < (minimums.get(topic) ?? 1))
     .map(({ topic, partition }) => `${topic}-${partition}`)
-  if (names.length === 0) return { items: [], gaps }
+  if (names.length === 0) return { items: [], caveats }
   const title = `${plural(names.length, 'partition is', 'partitions are')} below min.insync.replicas`
   const reason = `Writes with acks=all fail: ${formatNames(names, { maxCount: 2 })}`
-  return { items: [{ id: 'min-isr', tone: 'bad', title, reason, destination: { page: 'partitions' } }], gaps }
+  return {
+    items: [{ id: 'min-isr', tone: 'bad', title, reason, destination: { page: 'partitions' } }],
+    caveats,
+  }
 }
 
 /** Returns a problem only if each replica that is out of sync on a running broker is one that a reassignment adds. */
@@ -135,13 +141,22 @@ export async function findReassignments(client: ClusterView, signal: AbortSignal
 export async function findUnchecked(client: ClusterView, signal: AbortSignal): Promise<Findings> {
   if (client.link === null) return { items: [] }
   const [hidden, operations] = await Promise.all([
-    client.findGaps(['topics', 'groups'], signal),
+    client.findHidden(['topics', 'groups'], signal),
     client.rights.readClusterOperations(signal),
   ])
-  const gaps = hidden.map(({ subject, reason }) => `Other ${subject} were not checked: ${reason}`)
+  const caveats = hidden.map(
+    (caveat): Caveat => ({
+      ...caveat,
+      message: `Other ${caveat.subject} were not checked: ${caveat.message}`,
+    }),
+  )
   if (operations?.includes('DESCRIBE') === false)
-    gaps.push(
-      'Disks were not checked: The user of this connection needs the operation Describe on the cluster.',
+    caveats.push(
+      incomplete(
+        'hidden',
+        'Disks were not checked: The user of this connection needs the operation Describe on the cluster.',
+        { subject: 'sizes' },
+      ),
     )
-  return { items: [], gaps }
+  return { items: [], caveats }
 }

@@ -11,7 +11,13 @@ it('says that the groups of a broker were not checked if it cannot list them', a
   }
   expect(await findGroupProblems({ admin }, signal)).toEqual({
     items: [],
-    gaps: [expect.stringMatching(/^The Streams and share groups of broker 2 were not checked: /)],
+    caveats: [
+      expect.objectContaining({
+        code: 'unreadable',
+        brokerIds: [2],
+        message: expect.stringMatching(/^The Streams and share groups of broker 2 were not checked: /),
+      }),
+    ],
   })
 })
 

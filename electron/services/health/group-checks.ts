@@ -1,6 +1,7 @@
 /** Groups that have members and little lag, but do not work: Streams groups that wait, and share groups that drop dead letters. */
 
 import type { Admin, KafkaError } from '#broker'
+import { mergeCaveats, toFailureCaveat } from '#contract/caveat'
 import type { AttentionItem } from '#contract/health'
 import { findStreamsProblem } from '#contract/logic/health/workload-problems'
 import { COORDINATOR_TIMEOUT_MS } from '../shared/offsets/group-offsets.ts'
@@ -18,14 +19,15 @@ export async function findGroupProblems({ admin }: GroupReader, signal: AbortSig
   const { groups, failedBrokers } = await admin
     .listGroups(options)
     .catch(() => ({ groups: [], failedBrokers: [] }))
-  const gaps = new Set(
-    failedBrokers.map(
-      ({ brokerId, error }) =>
-        `The Streams and share groups of broker ${brokerId} were not checked: ${asSentence(error.message)}`,
+  const caveats = failedBrokers.map(({ brokerId, error }) =>
+    toFailureCaveat(
+      error,
+      `The Streams and share groups of broker ${brokerId} were not checked: ${asSentence(error.message)}`,
+      { brokerIds: [brokerId] },
     ),
   )
   const noteRefusal = (error: KafkaError) =>
-    gaps.add(`Some Streams or share groups were not checked: ${error.message}`)
+    caveats.push(toFailureCaveat(error, `Some Streams or share groups were not checked: ${error.message}`))
   const problems: Problem[] = []
   const add = (groupId: string, problem: Pick<Problem, 'tone' | 'title' | 'reason'>) =>
     problems.push({ ...problem, id: `setup-${groupId}`, destination: { page: 'group', groupId } })
@@ -84,5 +86,5 @@ export async function findGroupProblems({ admin }: GroupReader, signal: AbortSig
         reason: `The topic ${name} is compacted. It refuses records without a key, and keeps only the last one of each key.`,
       })
   }
-  return { items: problems, gaps: [...gaps] }
+  return { items: problems, caveats: mergeCaveats(caveats) }
 }

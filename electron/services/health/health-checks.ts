@@ -6,6 +6,7 @@ import { describeError } from '#broker/base/logger'
 import { HOUR_MS } from '#broker/base/units'
 import type { AppServices } from '#contract'
 import type { BalanceRun } from '#contract/balancer'
+import { type Caveat, toFailureCaveat } from '#contract/caveat'
 import type { FlowProblem } from '#contract/flow'
 import type { AttentionItem, Workload } from '#contract/health'
 import { queryNameOf } from '#contract/ksql'
@@ -39,8 +40,8 @@ export interface HealthSources extends ServiceSources {
   readonly readTraffic: (id: ConnectionId, signal: AbortSignal) => Promise<Traffic>
   readonly readBalanceRun: (id: ConnectionId, signal: AbortSignal) => Promise<BalanceRun | null>
   /** Returns why groups are missing from the latest sample of a remote cluster. */
-  readonly listUnsampledGroups: (id: ConnectionId) => readonly string[]
-  readonly listAlertGaps: (id: ConnectionId) => readonly string[]
+  readonly listUnsampledGroups: (id: ConnectionId) => readonly Caveat[]
+  readonly listAlertGaps: (id: ConnectionId) => readonly Caveat[]
   readonly listSamples: (
     id: ConnectionId,
   ) => readonly { readonly metric: string; readonly item: string; readonly value: number }[]
@@ -53,7 +54,7 @@ export interface HealthSources extends ServiceSources {
 export interface CheckResult {
   readonly items: readonly Omit<AttentionItem, 'since'>[]
   readonly workloads?: readonly Workload[]
-  readonly gaps?: readonly string[]
+  readonly caveats?: readonly Caveat[]
 }
 
 type CheckCall = HealthSources & {
@@ -70,9 +71,9 @@ export const HEALTH_CHECKS: Readonly<
   Rights: askCluster(findUnchecked),
   Lag: ({ connectionId, listUnsampledGroups }) => ({
     items: [],
-    gaps: listUnsampledGroups(connectionId).map(describeLagGap),
+    caveats: listUnsampledGroups(connectionId).map(describeLagGap),
   }),
-  Alerts: ({ connectionId, listAlertGaps }) => ({ items: [], gaps: listAlertGaps(connectionId) }),
+  Alerts: ({ connectionId, listAlertGaps }) => ({ items: [], caveats: listAlertGaps(connectionId) }),
   Controllers: checkControllers,
   'In-sync replicas': askCluster(findUnwritablePartitions),
   Reassignments: askCluster(findReassignments),
@@ -119,14 +120,14 @@ async function checkControllers({ access, connectionId, clock, signal }: CheckCa
 async function checkConnectors(call: CheckCall): Promise<CheckResult> {
   const { connectionId, signal } = call
   const { connectUrls: urls } = await findRunningServices(call, connectionId, signal)
-  const gaps: string[] = []
+  const caveats: Caveat[] = []
   const lists = urls.map(async (connectUrl) => {
     const connectors = await listWorkloads(
       call.services(),
       { connectionId: call.viewId, connectUrl },
       signal,
     ).catch((error: unknown) => {
-      gaps.push(describeGap('Connectors', error))
+      caveats.push(describeGap('Connectors', error))
       return []
     })
     return connectors.map(({ name, state, mirror, problem }) => {
@@ -147,7 +148,7 @@ async function checkConnectors(call: CheckCall): Promise<CheckResult> {
       } as const
     })
   })
-  return { ...toResult((await Promise.all(lists)).flat()), gaps }
+  return { ...toResult((await Promise.all(lists)).flat()), caveats }
 }
 
 async function checkQueries(call: CheckCall): Promise<CheckResult> {
@@ -277,12 +278,12 @@ function checkLocalClusters({ listLocalClusters, connectionId, viewId }: CheckCa
   }
 }
 
-export function describeLagGap(reason: string): string {
-  return `Lag was not checked for all groups: ${reason}`
+export function describeLagGap(caveat: Caveat): Caveat {
+  return { ...caveat, message: `Lag was not checked for all groups: ${caveat.message}` }
 }
 
-export function describeGap(what: string, error: unknown): string {
-  return `${what} were not checked: ${asSentence(describeError(error))}`
+export function describeGap(what: string, error: unknown): Caveat {
+  return toFailureCaveat(error, `${what} were not checked: ${asSentence(describeError(error))}`)
 }
 
 function toResult(entries: readonly (Workload & { readonly problem: FlowProblem | null })[]): CheckResult {

@@ -1,8 +1,7 @@
 /** The `health` service. It reads only while a page, a command or an alert rule asks. */
 
 import type { AppServices } from '#contract'
-import { advice, incomplete } from '#contract/caveat'
-import type { Gap } from '#contract/gaps'
+import { advice, type Caveat } from '#contract/caveat'
 import type { GroupStats } from '#contract/history'
 import { findAttentionItems, findUnknownDelays } from '#contract/logic/health/attention'
 import { downControllersIfQuorumLost, markDownBrokers } from '#contract/logic/health/down-nodes'
@@ -30,7 +29,7 @@ interface HealthDependencies extends HealthSources {
   readonly readLag: (
     id: ConnectionId,
     signal: AbortSignal,
-  ) => Promise<{ readonly groups: readonly GroupStats[]; readonly gaps: readonly Gap[] }>
+  ) => Promise<{ readonly groups: readonly GroupStats[]; readonly caveats: readonly Caveat[] }>
   readonly maskingFor: (id: ConnectionId) => ClusterAddress['masking']
 }
 
@@ -47,13 +46,13 @@ export function createHealthService(dependencies: HealthDependencies): AppServic
           signal,
         })
       } catch (error) {
-        return { items: [], gaps: [describeGap(what, error)] }
+        return { items: [], caveats: [describeGap(what, error)] }
       }
     },
   }))
   const join = (results: readonly CheckResult[]) => ({
     items: results.flatMap(({ items }) => items).map((item) => ({ ...item, since: null })),
-    caveats: results.flatMap(({ gaps = [] }) => gaps.map(toFailedCheck)),
+    caveats: results.flatMap(({ caveats = [] }) => caveats),
   })
   return {
     services: async ({ connectionId, isBrief = false }) => {
@@ -68,7 +67,7 @@ export function createHealthService(dependencies: HealthDependencies): AppServic
               { key: `${what} ${view}`, what, round: BROKER_CHECKS.has(what) ? round : undefined },
               async (signal) => ({
                 value: await run(connectionId, signal),
-                gap: null,
+                caveats: [],
               }),
             ),
           ),
@@ -85,7 +84,7 @@ export function createHealthService(dependencies: HealthDependencies): AppServic
       if (dependencies.listSamples(connectionId).length === 0)
         await dependencies.sampleAfterRest?.(connectionId)
       const whenRead = readClusterFacts(dependencies, connectionId, signal)
-      const [results, { facts, gaps }] = await Promise.all([
+      const [results, { facts, caveats }] = await Promise.all([
         Promise.all(
           checks.map(async ({ what, run }) => {
             // Reading the lag can take a new sample, and this check names the groups that the latest sample lacks.
@@ -99,7 +98,7 @@ export function createHealthService(dependencies: HealthDependencies): AppServic
       return {
         items: facts === null ? services.items : [...findAttentionItems({ ...facts, services })],
         caveats: [
-          ...gaps.map(toFailedCheck),
+          ...caveats,
           ...services.caveats,
           ...findUnknownDelays(facts?.groups ?? []),
           ...(dependencies.listSamples(connectionId).length === 0
@@ -111,31 +110,33 @@ export function createHealthService(dependencies: HealthDependencies): AppServic
   }
 }
 
-const toFailedCheck = (message: string) => incomplete('unknown', message)
-
 async function readClusterFacts(
   { services, hasSamples, listLocalClusters, readLag }: HealthDependencies,
   connectionId: ConnectionId,
   signal: AbortSignal,
 ) {
   const { brokers, metrics } = services()
-  const gaps: string[] = []
-  const noteGap = (what: string) => (error: unknown) => void gaps.push(describeGap(what, error))
+  const caveats: Caveat[] = []
+  const noteGap = (what: string) => (error: unknown) => void caveats.push(describeGap(what, error))
   const [summary, lag, alerts] = await Promise.all([
     brokers.summary({ connectionId }, { signal }).catch(noteGap('Brokers')),
     readLag(connectionId, signal).catch((error: unknown) => describeGap('Groups', error)),
     hasSamples ? metrics.listAlerts({ connectionId }, { signal }).catch(noteGap('Alerts')) : undefined,
   ])
-  if (summary === undefined) return { facts: null, gaps }
+  if (summary === undefined) return { facts: null, caveats }
   // A cluster that does not answer at all is reported once.
-  gaps.push(...(typeof lag === 'string' ? [lag] : lag.gaps.map(({ reason }) => describeLagGap(reason))))
+  caveats.push(
+    ...('groups' in lag
+      ? lag.caveats.filter(({ subject }) => subject === 'groups').map(describeLagGap)
+      : [lag]),
+  )
   const nodes = listLocalClusters().find((cluster) => cluster.connectionId === connectionId)?.nodes ?? []
   const facts = {
     summary: markDownBrokers(summary, nodes).summary,
     nodes,
     lostControllers: downControllersIfQuorumLost(nodes),
-    groups: typeof lag === 'string' ? [] : lag.groups,
+    groups: 'groups' in lag ? lag.groups : [],
     rules: alerts?.rules ?? [],
   }
-  return { facts, gaps }
+  return { facts, caveats }
 }

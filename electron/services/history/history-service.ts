@@ -3,7 +3,7 @@
 import { assert } from '#broker/base/assert'
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
-import { approximate } from '#contract/caveat'
+import { approximate, type Caveat } from '#contract/caveat'
 import { numberOf, unknownFigure } from '#contract/figure'
 import type { GroupHistoryPoint, GroupStats } from '#contract/history'
 import { describeUncommitted, maxDelay } from '#contract/logic/health/lag'
@@ -162,10 +162,9 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
           return {
             ...withCaveats(await service.groups({ connectionId }, { signal })),
             partitions: [],
-            gaps: [],
           }
         const { stats, partitions = [] } = (await readSampledGroup(connectionId, groupId)) ?? {}
-        return { ...withCaveats(stats ? [stats] : []), partitions, gaps: [] }
+        return { ...withCaveats(stats ? [stats] : []), partitions }
       }
       return withAppErrors('Reading the lag', async () => {
         const tracker = trackers.get(client) ?? new CommitTracker()
@@ -183,11 +182,11 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
         )
         const results = await judgeGroups({ store: null, connectionId, snapshot, client }, tracker)
         return {
-          ...withCaveats(results.map(({ stats }) => stats)),
-          partitions: groupId === undefined ? [] : results.flatMap(({ partitions }) => partitions),
-          gaps: (snapshot.gaps ?? []).map(
-            (reason) => ({ subject: 'groups', extent: 'unknown', reason }) as const,
+          ...withCaveats(
+            results.map(({ stats }) => stats),
+            snapshot.caveats,
           ),
+          partitions: groupId === undefined ? [] : results.flatMap(({ partitions }) => partitions),
         }
       })
     },
@@ -295,13 +294,13 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
 }
 
 /** Adds a caveat that names the groups whose past was not read. */
-function withCaveats(groups: GroupStats[]) {
+function withCaveats(groups: GroupStats[], caveats: readonly Caveat[] = []) {
   const ids = groups.flatMap(({ groupId, isPastUnread }) => (isPastUnread ? groupId : []))
-  if (ids.length === 0) return { groups }
+  if (ids.length === 0) return { groups, caveats }
   const names = ids.length > MAX_NAMED_GROUPS ? `${ids.length} groups` : ids.join(', ')
   const hint = groups.length > 1 ? ' Describing a single group reads more of its past.' : ''
   const message = `Loupe has not read the recent past of ${names}, because of a limit or a failed read, so a crash loop or a hang can be missed.${hint}`
-  return { groups, caveats: [approximate('limited', message)] }
+  return { groups, caveats: [...caveats, approximate('limited', message)] }
 }
 
 async function readGroupPoints(

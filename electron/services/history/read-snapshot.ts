@@ -3,10 +3,11 @@
 import type { KafkaClient, TopicPartition } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
 import { LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
+import { type Caveat } from '#contract/caveat'
 import type { Figure } from '#contract/figure'
 import { sumLags } from '#contract/logic/health/lag'
 import { withFollowers } from '../shared/cluster/followers.ts'
-import { listUnreadGroups } from '../shared/cluster/result-gaps.ts'
+import { listUnreadGroups } from '../shared/cluster/result-caveats.ts'
 import { computeLag, type GroupWithOffsets, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { readEndOffsetsWith, STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
 import { findSubscribedTopics, listMemberTopics } from '../shared/offsets/subscriptions.ts'
@@ -57,8 +58,8 @@ export interface OffsetsSnapshot {
   readonly isIncomplete?: boolean
   /** True if groups are missing because of a failure. A login that may not read them is no failure. */
   readonly lacksGroups?: boolean
-  /** One sentence for each reason why groups are missing. */
-  readonly gaps?: readonly string[]
+  /** Why groups are missing. */
+  readonly caveats?: readonly Caveat[]
   /** Set by the sampler. The stored counts have a hole before this time, so older ones cannot tell the age of a lag. */
   countedSinceMs?: number
 }
@@ -90,7 +91,7 @@ export async function readOffsetsSnapshot(
     readStableOffsets(client, groups, { endOffsets, memory, signal }),
   ])
   return {
-    gaps: listUnreadGroups(listing, groups).map(({ reason }) => reason),
+    caveats: listUnreadGroups(listing, groups),
     isIncomplete: listing.failedBrokers.length > 0 || groups.some(({ error }) => error !== null),
     lacksGroups: listing.failedBrokers.length > 0 || groups.some(({ error }) => error?.isRetriable),
     timeMs,

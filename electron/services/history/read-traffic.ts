@@ -4,6 +4,7 @@ import { groupBy } from '#broker/base/group-by'
 import { describeError } from '#broker/base/logger'
 import { partitionKey } from '#broker/base/partition-key'
 import type { AppServices } from '#contract'
+import { approximate, incomplete } from '#contract/caveat'
 import type { GroupStats } from '#contract/history'
 import { createRowRule } from '#contract/logic/health/group-rows'
 import type { ConnectionId } from '#contract/values'
@@ -35,16 +36,17 @@ export function createTrafficReader(sources: TrafficSources) {
     const snapshot =
       (isFresh ? null : sources.latestSnapshot(connectionId)) ??
       (await readOffsetsSnapshot(sources.client(connectionId), { nowMs, signal }))
-    const hidden = await sources.client(connectionId).findGaps(['topics', 'groups'], signal)
-    const gaps = [...hidden.map(({ reason }) => reason), ...(snapshot.gaps ?? [])]
+    const hidden = await sources.client(connectionId).findHidden(['topics', 'groups'], signal)
+    const caveats = [...hidden, ...(snapshot.caveats ?? [])]
     const ageMs = nowMs() - snapshot.timeMs
-    if (ageMs > OLD_SNAPSHOT_MS) gaps.push(`Groups, rates and lag are ${Math.round(ageMs / 60_000)} min old.`)
+    if (ageMs > OLD_SNAPSHOT_MS)
+      caveats.push(approximate('unknown', `Groups, rates and lag are ${Math.round(ageMs / 60_000)} min old.`))
     const sinceSeconds = Math.round(snapshot.timeMs / 1_000) - RATE_WINDOW_SECONDS
     const [countsOf, stats] = await Promise.all([
       store.readRecentCounts(connectionId, sinceSeconds),
       history().groups({ connectionId }, { signal }),
     ]).catch((error: unknown) => {
-      gaps.push(`Rates are unknown: ${asSentence(describeError(error))}`)
+      caveats.push(incomplete('unknown', `Rates are unknown: ${asSentence(describeError(error))}`))
       return [() => undefined, NO_STATS] as const
     })
     // An idle topic has no samples, so its period is that of the cluster.
@@ -93,11 +95,7 @@ export function createTrafficReader(sources: TrafficSources) {
       topics,
       groups,
       periodSeconds: seconds,
-      gaps,
-      groupGaps: [
-        ...hidden.filter(({ subject }) => subject === 'groups').map(({ reason }) => reason),
-        ...(snapshot.gaps ?? []),
-      ],
+      caveats,
     }
   }
 }

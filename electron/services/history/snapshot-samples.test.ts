@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { incomplete } from '#contract/caveat'
 import type { OffsetsSnapshot } from './read-snapshot.ts'
 import { computeSamples } from './snapshot-samples.ts'
 
@@ -35,7 +36,10 @@ describe('the sample of the cluster', () => {
 
   it('has no lag if the lagging group could not be read, but has one if that group was deleted', () => {
     const withoutGroup = { ...complete, groups: complete.groups.slice(0, 1) }
-    expect(computeSamples(complete, { ...withoutGroup, gaps: ['Timeout'] })[0]?.lagRecords).toBeNull()
+    expect(
+      computeSamples(complete, { ...withoutGroup, caveats: [incomplete('unreadable', 'Timeout')] })[0]
+        ?.lagRecords,
+    ).toBeNull()
     expect(computeSamples(complete, withoutGroup)[0]?.lagRecords).toBe(0)
   })
 })

@@ -106,7 +106,7 @@ export function computeSamples(
     consumedCount:
       isFirstSnapshot || missesConsumption
         ? null
-        : (sum(groupSamples.map(({ total }) => total.consumedCount)) ?? (current.gaps?.length ? null : 0)),
+        : (sum(groupSamples.map(({ total }) => total.consumedCount)) ?? (current.caveats?.length ? null : 0)),
     producedCount: isFirstSnapshot || producedCounts.includes(null) ? null : (sum(producedCounts) ?? 0),
   }
   return [
@@ -124,7 +124,7 @@ function missesGroups(previous: OffsetsSnapshot | null, current: OffsetsSnapshot
   if (current.lacksGroups) return true
   const groupIds = new Set(current.groups.map(({ groupId }) => groupId))
   return (
-    Boolean(current.gaps?.length) && (previous?.groups ?? []).some(({ groupId }) => !groupIds.has(groupId))
+    Boolean(current.caveats?.length) && (previous?.groups ?? []).some(({ groupId }) => !groupIds.has(groupId))
   )
 }
 

@@ -28,7 +28,8 @@ export function listScanCaveats(
     unreadTailOffsets,
     matchedRecords,
     skippedOffsets,
-  }: Omit<ScanProgress, 'elapsedMs' | 'logs'>,
+    isBlind,
+  }: Omit<ScanProgress, 'elapsedMs' | 'logs'> & { readonly isBlind: boolean },
   run: Pick<ScanRun, 'hasMissedMaskedRecord' | 'hasFoundMaskedRecord' | 'partitions'>,
 ): Caveat[] {
   const { topic, filters, predicate } = input
@@ -57,12 +58,17 @@ export function listScanCaveats(
       )
   if (undecoded !== null) {
     const message = `${countOf(undecoded.count, 'record')} could not be decoded, so output and filters used the raw bytes. ${undecoded.reason}`
-    caveats.push((filters.length > 0 || predicate !== '' ? incomplete : approximate)('undecoded', message))
+    const isSearch = filters.length > 0 || predicate !== ''
+    caveats.push(
+      isSearch
+        ? incomplete('undecoded', message, isBlind ? { isBlind } : {})
+        : approximate('undecoded', message),
+    )
   }
   if (skippedOffsets !== undefined)
     caveats.push(
       incomplete(
-        'limited',
+        'sampled',
         `The tail has skipped up to ${countOf(skippedOffsets, 'record')} to stay at the newest ones.`,
       ),
     )

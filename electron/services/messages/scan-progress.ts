@@ -28,14 +28,20 @@ export function measureScan(
     }),
   }))
   const waitingFor = describeWait(topics)
-  const parts = topics.map((each) => {
-    const { input, run } = each
+  const measures = topics.map((each) => ({ ...each, measure: measureTopic(each, earlyRowCount) }))
+  const isBlind =
+    measures.every(({ measure }) => measure.matchedRecords === 0) ||
+    measures.every(({ measure }) => (measure.undecoded?.count ?? 0) === measure.scannedRecords)
+  const parts = measures.map(({ input, run, measure }) => {
     const progress = {
-      ...measureTopic(each, earlyRowCount),
+      ...measure,
       logs,
       ...(waitingFor !== undefined && { waitingFor }),
     }
-    const caveats = [...listScanCaveats(input, progress, run), ...(run.defaultsWatch?.caveats ?? [])]
+    const caveats = [
+      ...listScanCaveats(input, { ...progress, isBlind }, run),
+      ...(run.defaultsWatch?.caveats ?? []),
+    ]
     return { topic: input.topic, progress: { ...progress, caveats } }
   })
   const [first] = parts

@@ -5,6 +5,7 @@ import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { formatNames } from '#broker/base/format-names'
 import { describeError, type Logger } from '#broker/base/logger'
+import { type Caveat, incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { GroupStats } from '#contract/history'
 import { METRICS_INTERVAL_MS } from '#contract/metrics'
@@ -153,7 +154,7 @@ export class Collector {
   }
 
   /** Says which nodes the rules miss because of a failed endpoint. A local endpoint fails with its node, which is reported. */
-  listAlertGaps(id: ConnectionId): string[] {
+  listAlertGaps(id: ConnectionId): Caveat[] {
     const { endpoints, rules } = this.settings.get(id)
     const sampler = this.getOrCreateSampler(id)
     const nodes = endpoints.map(({ node }) => node).filter((node) => sampler.endpoints.problems.has(node))
@@ -162,7 +163,10 @@ export class Collector {
     )
     if (nodes[0] === undefined || !needsEndpoints || sampler.currentSamples.length === 0) return []
     return [
-      `Alert rules that need a metrics endpoint were not checked for ${nodes.length === 1 ? 'node' : 'nodes'} ${formatNames(nodes)}: ${sampler.endpoints.problems.get(nodes[0])}`,
+      incomplete(
+        'unreadable',
+        `Alert rules that need a metrics endpoint were not checked for ${nodes.length === 1 ? 'node' : 'nodes'} ${formatNames(nodes)}: ${sampler.endpoints.problems.get(nodes[0])}`,
+      ),
     ]
   }
 

@@ -1,8 +1,9 @@
 /** Finds schema ids that mean something else on the target. A mirror copies them as they are. */
-import { type Bounded, bounded, unpack } from '#broker/base/bounded'
+
 import { describeError } from '#broker/base/logger'
 import { partitionKey } from '#broker/base/partition-key'
 import { compareSchemaId } from '#broker/registry-client/compare-schema-id'
+import { incomplete, type WithCaveats } from '#contract/caveat'
 import type { MirrorStatus } from '#contract/mirror'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
 import type { MirrorView } from './mirror-view.ts'
@@ -30,8 +31,7 @@ export async function checkSchemaIds(
     const registries = { source: openRegistry(from), target: to ? openRegistry(to) : null }
     const usesByProblem = new Map<string, string[]>()
     const missingSchemaIds: number[] = []
-    const gaps: MirrorStatus['findings'] = []
-    const ids = unpack(await sampleIds(view, topics), (text) => gaps.push({ level: 'warning', text }))
+    const { value: ids, caveats } = await sampleIds(view, topics)
     for (const [id, topic] of [...ids].sort(([a], [b]) => a - b)) {
       const difference = await compareSchemaId(id, registries)
       if (difference === null) continue
@@ -48,7 +48,7 @@ export async function checkSchemaIds(
       fix: 'Ids are copied as they are. Readers need a registry with the ids of the source.',
       ...(subject.endsWith(LACKS_ID) && { missingSchemaIds }),
     }))
-    return [...findings, ...gaps]
+    return [...findings, ...caveats.map(({ message: text }) => ({ level: 'warning', text }) as const)]
   } catch (error) {
     return [{ level: 'warning', text: `The schema ids cannot be compared: ${describeError(error)}` }]
   }
@@ -58,7 +58,7 @@ export async function checkSchemaIds(
 async function sampleIds(
   view: MirrorView,
   topics: SideTopics,
-): Promise<Bounded<ReadonlyMap<number, string>>> {
+): Promise<WithCaveats<ReadonlyMap<number, string>>> {
   const partitions = topics.partitions
     .toSorted((a, b) => a.partition - b.partition)
     .slice(0, MAX_SAMPLED_PARTITIONS)
@@ -81,10 +81,13 @@ async function sampleIds(
       })
   const countTopics = (list: typeof partitions) => new Set(list.map(({ topic }) => topic)).size
   const [sampledCount, topicCount] = [countTopics(partitions), countTopics([...topics.partitions])]
-  const gaps = [
+  const limits = [
     sampledCount < topicCount &&
       `The schema ids of only ${sampledCount} of the ${topicCount} topics were compared.`,
     hasMoreIds && `Only the first ${MAX_IDS} schema ids were compared.`,
   ]
-  return bounded(ids, gaps.filter(Boolean).join(' ') || null)
+  return {
+    value: ids,
+    caveats: limits.flatMap((text) => (typeof text === 'string' ? incomplete('limited', text) : [])),
+  }
 }

@@ -1,5 +1,7 @@
 /** One side of a mirror is read with a login that sees only some topics. With kept names, one cluster is both sides. */
+
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { listMessages } from '#contract/caveat'
 import type { Drill } from '#contract/mirror'
 import {
   fillCluster,
@@ -67,11 +69,11 @@ beforeAll(async () => {
 afterAll(() => resources.disposeAsync())
 
 it('says that topics of the source may be hidden, unless it sees all that the mirror names', async () => {
-  const readFindings = async (topics: string) =>
-    JSON.stringify((await readStatus(openView('source', topics))).findings)
-  expect(await readFindings('.*')).toContain(HIDDEN)
-  expect(await readFindings('team.orders,other.payments')).toContain(HIDDEN)
-  expect(await readFindings('team.orders, team.audit')).not.toContain(HIDDEN)
+  const readCaveats = async (topics: string) =>
+    JSON.stringify((await readStatus(openView('source', topics))).caveats)
+  expect(await readCaveats('.*')).toContain(HIDDEN)
+  expect(await readCaveats('team.orders,other.payments')).toContain(HIDDEN)
+  expect(await readCaveats('team.orders, team.audit')).not.toContain(HIDDEN)
 })
 
 it('lists only the topics that it has copied while the source is down', async () => {
@@ -93,7 +95,12 @@ it('does not call the records of a hidden copy missing', async () => {
   expect(report).toMatchObject({
     topics: [{ topic: 'team.orders', equal: 6 }],
     findings: [],
-    omissions: [expect.stringMatching(/^other.payments is not compared: .* not authorized/)],
+    caveats: [
+      {
+        code: 'hidden',
+        message: expect.stringMatching(/^other.payments is not compared: .* not authorized/),
+      },
+    ],
   })
 })
 
@@ -108,11 +115,11 @@ it('does not call the records of a hidden copy lost', async () => {
     topics: [],
     groups: [],
     findings: [],
-    omissions: [],
+    caveats: [],
   }
   const result = await readLast(runDrill(view, { ...view.call, note: null, groupIds: [], report }))
   expect(result?.topics).toEqual([])
-  expect(result?.omissions).toContainEqual(
+  expect(listMessages(result?.caveats ?? [])).toContainEqual(
     expect.stringMatching(/^other.payments is not counted: .* not authorized/),
   )
 })

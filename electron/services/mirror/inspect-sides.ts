@@ -1,6 +1,7 @@
 /** Checks both clusters before a mirror starts. */
 
 import type { ClusterMetadata } from '#broker'
+import { listMessages } from '#contract/caveat'
 import type { ServerFinding } from '#contract/connect'
 import { isSameCluster } from '../shared/cluster/is-same-cluster.ts'
 import { checkSchemaIds } from './check-schema-ids.ts'
@@ -30,8 +31,7 @@ export async function inspectSides(view: MirrorView): Promise<Inspection> {
       ? [`No topic of ${call.source.name} matches yet.`]
       : names.explainAbsentTopics(source.metadata.topics)),
     ...names.explainSkippedTopics(source.metadata.topics, target.metadata.topics),
-    ...source.omissions,
-    ...target.omissions,
+    ...listMessages([...source.caveats, ...target.caveats]),
   ]
   return {
     topics,

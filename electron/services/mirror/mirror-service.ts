@@ -7,6 +7,7 @@ import { describeError } from '#broker/base/logger'
 import { partitionKey } from '#broker/base/partition-key'
 import { toSiblingConfig } from '#broker/ecosystem/connect/index'
 import type { AppServices } from '#contract'
+import { advice, incomplete, mergeCaveats } from '#contract/caveat'
 import { type ClusterChange, getConfirmationText } from '#contract/changes'
 import type { ServerFinding } from '#contract/connect'
 import type { ConnectionProfile } from '#contract/connections'
@@ -34,6 +35,10 @@ import { type FoundMirror, findMirrors } from './find-mirrors.ts'
 import { draftMirror, findConflicts, readNames } from './plan-mirror.ts'
 import type { MirrorCall, SideAddress, TargetNote, workerContract } from './worker-contract.ts'
 
+const JAVA_LAG = advice(
+  'The Java connector reports its position only periodically, so the actual lag may be lower.',
+  'differs',
+)
 const MAX_FINDINGS = 50
 const LEVELS = ['error', 'warning', 'ok']
 
@@ -167,7 +172,8 @@ export function createMirrorService(dependencies: MirrorDependencies): AppServic
         ...ofConnectors,
         ...gaps.map(({ text }) => ({ level: 'warning', text }) as const),
       ]
-      return { ...status, isLagExact: isLoupe, findings: limitFindings(findings) }
+      const caveats = [...status.caveats, ...(isLoupe ? [] : [JAVA_LAG])]
+      return { ...status, caveats, findings: limitFindings(findings) }
     },
     verify: async function* (input, context) {
       const { call } = await openMirror(dependencies, input, context)
@@ -378,7 +384,7 @@ async function* runDrill(
     topics: [],
     groups: [],
     findings: [],
-    omissions: [],
+    caveats: [],
   }
   let note: TargetNote | null = null
   let groupIds: string[] = []
@@ -415,7 +421,9 @@ function limitFindings(all: readonly ServerFinding[]): ServerFinding[] {
     : [...findings, { level: 'warning', text: `There are ${restCount} more findings.` }]
 }
 
-function limitReport<Report extends Pick<Drill, 'findings' | 'omissions'>>(report: Report): Report {
-  const omissions = limitFindings(report.omissions.map((text) => ({ level: 'warning', text })))
-  return { ...report, findings: limitFindings(report.findings), omissions: omissions.map(({ text }) => text) }
+function limitReport<Report extends Pick<Drill, 'findings' | 'caveats'>>(report: Report): Report {
+  const caveats = mergeCaveats(report.caveats)
+  const restCount = caveats.splice(MAX_FINDINGS).length
+  if (restCount > 0) caveats.push(incomplete('limited', `There are ${restCount} more notes.`))
+  return { ...report, findings: limitFindings(report.findings), caveats }
 }

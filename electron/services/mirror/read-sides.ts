@@ -1,4 +1,5 @@
 /** Reads the topics, offsets and groups that a mirror selects on one side. Results use the topic names of the source. */
+
 import {
   type ClusterMetadata,
   type PartitionRange,
@@ -10,6 +11,7 @@ import { partitionKey } from '#broker/base/partition-key'
 import { SeededRandom } from '#broker/base/random'
 import type { Isolation } from '#broker/client/index'
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
+import { type Caveat, incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
 import type { MirrorView, SideName } from './mirror-view.ts'
@@ -32,7 +34,7 @@ export interface SideTopics {
   readonly partitions: readonly TopicPartition[]
   /** True if a topic that is absent can exist, because the login may not describe it. */
   readonly mayHideTopics: boolean
-  readonly omissions: readonly string[]
+  readonly caveats: readonly Caveat[]
 }
 
 /** Starts the message of an error with the name of the side. */
@@ -54,7 +56,7 @@ export async function readTopics(view: MirrorView, side: SideName): Promise<Side
   const [metadata, hidden] = await onSide(view, side, () =>
     Promise.all([
       view.client(side).metadata({ fresh: true, signal, timeoutMs: REQUEST_TIMEOUT_MS }),
-      view.client(side).rights.findGaps(['topics'], signal),
+      view.client(side).rights.findHidden(['topics'], signal),
     ]),
   )
   view.listings[side] = { topics: metadata.topics, mayHideTopics: hidden.length > 0 }
@@ -75,12 +77,15 @@ export async function readTopics(view: MirrorView, side: SideName): Promise<Side
   const { name } = view.call[side]
   // A mirror that names its topics lacks none if all of them are visible.
   const seesAll = (view.call.config['topics'] ?? '.*').split(',').every((topic) => counts.has(topic.trim()))
-  const omissions = seesAll ? [] : hidden.map(({ reason }) => `${name}: ${reason}`)
+  const caveats = seesAll ? [] : hidden.map(({ code, message }) => incomplete(code, `${name}: ${message}`))
   if (omittedCount > 0)
-    omissions.push(
-      `${omittedCount} topics of ${name} are left out. Loupe reads at most ${MAX_PARTITIONS} partitions of a mirror.`,
+    caveats.push(
+      incomplete(
+        'limited',
+        `${omittedCount} topics of ${name} are left out. Loupe reads at most ${MAX_PARTITIONS} partitions of a mirror.`,
+      ),
     )
-  return { metadata, counts, partitions, mayHideTopics: hidden.length > 0, omissions }
+  return { metadata, counts, partitions, mayHideTopics: hidden.length > 0, caveats }
 }
 
 /** Says why a topic that the target does not list is not called missing. */
@@ -137,7 +142,7 @@ export function readGroups(view: MirrorView, side: SideName, knownIds: readonly 
     const { admin } = view.client(side)
     const [listing, hidden] = await Promise.all([
       admin.listGroups(options),
-      view.client(side).rights.findGaps(['groups'], signal),
+      view.client(side).rights.findHidden(['groups'], signal),
     ])
     const groups = listing.groups.filter(
       ({ groupId, protocolType }) => /^(consumer|streams|)$/.test(protocolType) && names.copiesGroup(groupId),
@@ -160,10 +165,12 @@ export function readGroups(view: MirrorView, side: SideName, knownIds: readonly 
       activeGroupIds: groups
         .filter(({ state }) => !/^(empty|dead|)$/i.test(state))
         .map(({ groupId }) => groupId),
-      omissions: [
-        ...hidden.map(({ reason }) => `${name}: ${reason}`),
-        ...(groupIds.length > MAX_GROUPS ? [`Only the first ${MAX_GROUPS} groups of ${name} are read.`] : []),
-        ...(failedCount > 0 ? [`Some groups of ${name} cannot be read.`] : []),
+      caveats: [
+        ...hidden.map(({ code, message }) => incomplete(code, `${name}: ${message}`)),
+        ...(groupIds.length > MAX_GROUPS
+          ? [incomplete('limited', `Only the first ${MAX_GROUPS} groups of ${name} are read.`)]
+          : []),
+        ...(failedCount > 0 ? [incomplete('unreadable', `Some groups of ${name} cannot be read.`)] : []),
       ],
     }
   })

@@ -1,10 +1,12 @@
 /** Reads the lag of a mirror and the positions of its groups. What one side cannot tell is null. */
+
 import { systemRuntime, type TopicPartition } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { partitionKey } from '#broker/base/partition-key'
 import { MINUTE_MS } from '#broker/base/units'
 import type { Isolation } from '#broker/client/index'
 import { decodeHeartbeat, HEARTBEATS_TOPIC } from '#broker/ecosystem/connect/index'
+import { incomplete } from '#contract/caveat'
 import type { ServerFinding } from '#contract/connect'
 import type { GroupPosition, MirrorStatus, PartitionLag } from '#contract/mirror'
 import { readEndOffsets } from '../shared/offsets/read-offsets.ts'
@@ -30,7 +32,7 @@ const SCHEMA_CHECK_INTERVAL_MS = MINUTE_MS
 
 type Side = Awaited<ReturnType<typeof readSide>>
 
-export async function readStatus(view: MirrorView): Promise<Omit<MirrorStatus, 'isLagExact'>> {
+export async function readStatus(view: MirrorView): Promise<MirrorStatus> {
   const findings: ServerFinding[] = []
   const tolerate = <Result>(request: Promise<Result>) =>
     request.catch((error: unknown) => {
@@ -62,9 +64,8 @@ export async function readStatus(view: MirrorView): Promise<Omit<MirrorStatus, '
       onSide(view, 'source', () => addHeldLag(view, lags, { ...source, partitions: held?.partitions ?? [] })),
     )
   }
-  for (const text of [source, target].flatMap((side) => side?.omissions ?? []))
-    findings.push({ level: 'warning', text })
   return {
+    caveats: [source, target].flatMap((side) => side?.caveats ?? []),
     readAtMs: Math.floor(systemRuntime.clock.nowMs()),
     heartbeatMs,
     topics: [...counts].map(([topic, length]) => ({
@@ -87,8 +88,10 @@ async function readSide(view: MirrorView, side: SideName) {
   ])
   const silentCount = topics.partitions.length - bounds.size
   const silence =
-    silentCount > 0 ? [`${silentCount} partitions of ${view.call[side].name} do not answer.`] : []
-  return { topics, bounds, groups, omissions: [...topics.omissions, ...groups.omissions, ...silence] }
+    silentCount > 0
+      ? [incomplete('unreadable', `${silentCount} partitions of ${view.call[side].name} do not answer.`)]
+      : []
+  return { topics, bounds, groups, caveats: [...topics.caveats, ...groups.caveats, ...silence] }
 }
 
 /** A copy that keeps the name of its source looks like any other topic of the target. Only a position proves it. */

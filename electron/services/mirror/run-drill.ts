@@ -2,10 +2,12 @@
  * The fail-over drill. It notes where both sides and all groups are, reads the target as each group would, and compares
  * that with what the group has yet to read on the source. It joins no group and commits nothing.
  */
+
 import type { TopicPartition } from '#broker'
 import { assert } from '#broker/base/assert'
 import { describeError } from '#broker/base/logger'
 import { partitionKey } from '#broker/base/partition-key'
+import { approximate, incomplete } from '#contract/caveat'
 import type { ServerFinding } from '#contract/connect'
 import type { Drill } from '#contract/mirror'
 import { checkSchemaIds } from './check-schema-ids.ts'
@@ -52,14 +54,14 @@ export async function noteTarget(view: MirrorView): Promise<TargetNote> {
     ),
   ])
   const bounds = await readBounds(view, 'target', partitions)
-  const { offsets: committed, activeGroupIds, omissions } = groups
+  const { offsets: committed, activeGroupIds, caveats } = groups
   return {
     bounds: Object.fromEntries(partitions.map(partitionKey).map((key) => [key, bounds.get(key) ?? null])),
     committed,
     checkpoints,
     activeGroupIds,
     mayHideTopics,
-    omissions,
+    caveats,
   }
 }
 
@@ -89,7 +91,7 @@ export async function* runDrill(view: MirrorView, call: DrillCall): AsyncGenerat
     ...(await findOpenTransactions(view, { topics, bounds }, { waits: true })).findings,
     ...groups.offsets.flatMap((group) => adviseGroup(view, group, { note, partitions: topics.partitions })),
   ]
-  report.omissions = [...topics.omissions, ...groups.omissions, ...note.omissions]
+  report.caveats = [...topics.caveats, ...groups.caveats, ...note.caveats]
   report = withStep(report, 'Read as each group would, and compare with the source')
   const names = [...topics.counts.keys()]
   const remoteNames = names.filter((topic) => partitionKey({ topic, partition: 0 }) in note.bounds)
@@ -100,7 +102,9 @@ export async function* runDrill(view: MirrorView, call: DrillCall): AsyncGenerat
     const { topic } = partition
     if (note.mayHideTopics && !(partitionKey({ topic, partition: 0 }) in note.bounds)) {
       if (partition.partition === 0)
-        report.omissions.push(`${topic} is not counted: ${explainUnseenCopy(view, topic)}`)
+        report.caveats.push(
+          incomplete('hidden', `${topic} is not counted: ${explainUnseenCopy(view, topic)}`),
+        )
       continue
     }
     if (partition.partition === 0) report.topics.push({ topic, lostCount: 0, firstLost: null })
@@ -112,10 +116,13 @@ export async function* runDrill(view: MirrorView, call: DrillCall): AsyncGenerat
         ? []
         : [{ counts, committedOffset, resumeOffset: resumeOffsets[key] }]
     })
-    const { omissions } = report
+
+    const current = report
     const omit = (reason: string) => {
       view.signal.throwIfAborted()
-      omissions.push(`${topic}-${partition.partition} is not counted: ${reason}`)
+      current.caveats.push(
+        incomplete('unreadable', `${topic}-${partition.partition} is not counted: ${reason}`),
+      )
     }
     if (ownBounds === undefined || remote === null) omit('its leader does not answer.')
     else
@@ -127,8 +134,11 @@ export async function* runDrill(view: MirrorView, call: DrillCall): AsyncGenerat
   yield report
   report.findings.push(...(await checkSchemaIds(view, topics)))
   if (view.call.config['transforms']?.trim())
-    report.omissions.push(
-      'The mirror has transforms. A record that they change or drop can count as skipped or repeated.',
+    report.caveats.push(
+      approximate(
+        'converted',
+        'The mirror has transforms. A record that they change or drop can count as skipped or repeated.',
+      ),
     )
   yield withStep(report, null)
 }
@@ -171,8 +181,11 @@ async function rehearse(view: MirrorView, rehearsal: Rehearsal, report: Drill): 
     confirmed,
   )
   if (to < end)
-    report.omissions.push(
-      `In ${topic}-${partition}, the lost records after the first ${MAX_COMPARED_OFFSETS} are counted by their offsets.`,
+    report.caveats.push(
+      approximate(
+        'limited',
+        `In ${topic}-${partition}, the lost records after the first ${MAX_COMPARED_OFFSETS} are counted by their offsets.`,
+      ),
     )
   const counts = report.topics.at(-1)
   assert(counts?.topic === topic, 'the partitions of a topic follow each other')
@@ -185,8 +198,11 @@ async function rehearse(view: MirrorView, rehearsal: Rehearsal, report: Drill): 
       after(lost, reader.committedOffset).length + Math.max(0, end - Math.max(to, reader.committedOffset))
   for (const { counts: ofGroup, committedOffset, resumeOffset } of placed) {
     if (Math.max(start, committedOffset) < from || resumeOffset < remoteFrom) {
-      report.omissions.push(
-        `${ofGroup.groupId} is not counted in ${topic}-${partition}: it is more than ${MAX_COMPARED_OFFSETS} offsets behind the mirror.`,
+      report.caveats.push(
+        incomplete(
+          'limited',
+          `${ofGroup.groupId} is not counted in ${topic}-${partition}: it is more than ${MAX_COMPARED_OFFSETS} offsets behind the mirror.`,
+        ),
       )
       continue
     }

@@ -1,8 +1,10 @@
 /** Compares the records of both sides of a mirror, one partition after another. */
+
 import type { TopicPartition } from '#broker'
 import { assert } from '#broker/base/assert'
 import { describeError } from '#broker/base/logger'
 import { partitionKey } from '#broker/base/partition-key'
+import { incomplete } from '#contract/caveat'
 import type { Difference, Verification } from '#contract/mirror'
 import { checkSchemaIds } from './check-schema-ids.ts'
 import { findGaps, findOpenTransactions } from './find-gaps.ts'
@@ -15,7 +17,7 @@ import type { Bounds } from './worker-contract.ts'
 
 /** The counts go on beyond it. */
 const MAX_DIFFERENCES = 1_000
-const TOO_MANY = `Only the first ${MAX_DIFFERENCES} differences are listed.`
+const TOO_MANY = incomplete('limited', `Only the first ${MAX_DIFFERENCES} differences are listed.`)
 
 interface Comparison extends TopicPartition, TopicTraits {
   readonly source: Bounds
@@ -43,7 +45,7 @@ export async function* verifyMirror(view: MirrorView): AsyncGenerator<Verificati
       ...(await checkSchemaIds(view, source)),
       ...(await findOpenTransactions(view, { topics: source, bounds }, { waits: true })).findings,
     ],
-    omissions: [...source.omissions],
+    caveats: [...source.caveats],
   }
   if (view.call.config['transforms']?.trim())
     report.findings.push({
@@ -54,7 +56,7 @@ export async function* verifyMirror(view: MirrorView): AsyncGenerator<Verificati
   let doneCount = 0
   for (const [topic, partitionCount] of source.counts) {
     if (target.mayHideTopics && !target.counts.has(topic)) {
-      report.omissions.push(`${topic} is not compared: ${explainUnseenCopy(view, topic)}`)
+      report.caveats.push(incomplete('hidden', `${topic} is not compared: ${explainUnseenCopy(view, topic)}`))
       doneCount += partitionCount
       continue
     }
@@ -84,7 +86,7 @@ export async function* verifyMirror(view: MirrorView): AsyncGenerator<Verificati
       }
       const omit = (reason: string) => {
         view.signal.throwIfAborted()
-        report.omissions.push(`${topic}-${partition} is not compared: ${reason}`)
+        report.caveats.push(incomplete('unreadable', `${topic}-${partition} is not compared: ${reason}`))
       }
       if (sides.source === undefined || sides.target === undefined) omit('its leader does not answer.')
       else
@@ -123,8 +125,11 @@ async function comparePartition(
   })
   const isLimited = from > start || remoteFrom > comparison.target.start
   if (isLimited)
-    report.omissions.push(
-      `Of ${topic}-${partition}, only the newest ${MAX_COMPARED_OFFSETS} copied offsets are compared.`,
+    report.caveats.push(
+      incomplete(
+        'limited',
+        `Of ${topic}-${partition}, only the newest ${MAX_COMPARED_OFFSETS} copied offsets are compared.`,
+      ),
     )
   const verdicts = judgeRecords(
     { source, target },
@@ -150,7 +155,7 @@ async function comparePartition(
         report.differences.push(open)
       } else {
         open = undefined
-        if (!report.omissions.includes(TOO_MANY)) report.omissions.push(TOO_MANY)
+        if (!report.caveats.includes(TOO_MANY)) report.caveats.push(TOO_MANY)
       }
     }
   }

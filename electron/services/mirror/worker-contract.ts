@@ -1,5 +1,7 @@
 /** The methods of the thread that reads both sides of mirrors. It comes from the same build, so nothing is validated. */
+
 import { z } from 'zod'
+import { type Caveat } from '#contract/caveat'
 import type { ConnectorConfig } from '#contract/connect'
 import { query, stream } from '#contract/define'
 import type { Drill, MirrorPlan, MirrorStatus, Verification } from '#contract/mirror'
@@ -49,7 +51,7 @@ export interface TargetNote {
   readonly checkpoints: GroupOffsets
   readonly activeGroupIds: readonly string[]
   readonly mayHideTopics: boolean
-  readonly omissions: readonly string[]
+  readonly caveats: readonly Caveat[]
 }
 
 export interface DrillCall extends MirrorCall {
@@ -77,7 +79,7 @@ export const workerContract = {
     status: query({
       doc: 'Reads the lag and the groups.',
       input: Call,
-      output: z.custom<Omit<MirrorStatus, 'isLagExact'>>(),
+      output: z.custom<MirrorStatus>(),
     }),
     noteTarget: query({
       doc: 'Reads only the target.',

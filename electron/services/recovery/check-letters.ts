@@ -148,8 +148,8 @@ async function readLetter(
     if (bytes === null) return null
     await identities.load(bytes)
     const decoded = identities.decode(bytes)
-    isDecoded &&= decoded.isComplete
-    return decoded.isComplete ? decoded.value : decoded.partial
+    isDecoded &&= decoded.caveats.length === 0
+    return decoded.value
   }
   const valueText = (await decode(value, values))?.text ?? ''
   const isValueDecoded = isDecoded && !(schemas === null && value !== null && readSchemaFrame(value) !== null)

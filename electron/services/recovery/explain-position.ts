@@ -1,7 +1,7 @@
 /** Reads the records that wait from a commit on, and marks those that stand out. */
-import { type Bounded, bounded, unpack } from '#broker/base/bounded'
+
 import { MIB } from '#broker/base/units'
-import { type Caveat, incomplete } from '#contract/caveat'
+import { type Caveat, incomplete, type WithCaveats } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { formatBytes } from '#contract/logic/text/format-bytes'
 import { PREVIEW_CHARACTERS, type RecordPreview } from '#contract/messages'
@@ -41,9 +41,8 @@ export async function explainPosition(
     ),
     read(context, { ...selection, from: position, limit, ignoresTransactions: false }, { maxBytes, signal }),
   ])
-  const cuts: Caveat[] = []
-  const processed = unpack(processedRead, () => {}) // they are only a sample to compare with
-  const waiting = unpack(waitingRead, (gap) => cuts.push(incomplete('unknown', gap)))
+  // The processed records are only a sample to compare with.
+  const [{ value: processed }, { value: waiting, caveats: cuts }] = [processedRead, waitingRead]
   if (waiting.problems[0] !== undefined && waiting.previews[0]?.offset !== offset)
     throw new AppError('broker-error', waiting.problems[0])
   const marks = markRecords(processed.outlines, waiting.outlines)
@@ -79,7 +78,7 @@ async function read(
   context: RecoveryContext,
   selection: RowSelection,
   { maxBytes, signal }: { readonly maxBytes: number; readonly signal: AbortSignal },
-): Promise<Bounded<ReadRecords>> {
+): Promise<WithCaveats<ReadRecords>> {
   const previews: RecordPreview[] = []
   const outlines: Outline[] = []
   let [sizeBytes, problems, caveats]: [number, string[], readonly Caveat[]] = [0, [], []]
@@ -99,5 +98,8 @@ async function read(
     }
   }
   signal.throwIfAborted()
-  return bounded({ previews, outlines, problems, caveats }, gap)
+  return {
+    value: { previews, outlines, problems, caveats },
+    caveats: gap === null ? [] : [incomplete('sampled', gap)],
+  }
 }

@@ -1,7 +1,12 @@
 import { expect, it } from 'vitest'
-import { bounded } from '#broker/base/bounded'
+import { incomplete } from '#contract/caveat'
+import { type KeyHistory } from '../shared/payloads/stored-keys.ts'
 import { judgeLetter } from './judge-letter.ts'
 
+const toHistory = (value: KeyHistory['value'], gap: string | null) => ({
+  value,
+  caveats: gap === null ? [] : [incomplete('limited', gap)],
+})
 const LETTER = {
   valueDigest: 'letter',
   timestampMs: 50,
@@ -68,7 +73,7 @@ it.for([
   ],
   ['no record', LETTER, [], 'gone', 'unknown'],
 ] as const)('judges after a complete and an incomplete read: %s', ([, letter, places, ...expected]) => {
-  expect([null, 'Cut.'].map((gap) => judgeLetter(letter, bounded(places, gap)).type)).toEqual(expected)
+  expect([null, 'Cut.'].map((gap) => judgeLetter(letter, toHistory(places, gap)).type)).toEqual(expected)
 })
 
 it.for([
@@ -77,10 +82,10 @@ it.for([
   [at(6, 'whole'), null],
 ] as const)('knows whether a record with a placeholder can need the letter: %j', ([lastWhole, doubt]) => {
   const places = [at(7, 'new', { isPartial: true, lastWhole })]
-  expect(judgeLetter(LETTER, bounded(places, null))).toMatchObject({ type: 'followed', doubt })
+  expect(judgeLetter(LETTER, toHistory(places, null))).toMatchObject({ type: 'followed', doubt })
 })
 
 it('has a doubt about the tombstone after a letter that it cannot decode', () => {
-  const history = bounded([at(6, null, { lastValue: at(5, 'letter') })], null)
+  const history = toHistory([at(6, null, { lastValue: at(5, 'letter') })], null)
   expect(judgeLetter({ ...LETTER, isDeletion: null }, history)).toMatchObject({ doubt: 'deletion' })
 })

@@ -1,4 +1,5 @@
 /** Decides from the records of its key whether a dead letter is still the last word on that key. */
+import { listMessages } from '#contract/caveat'
 import type { StoredKey, StoredRecord } from '../shared/payloads/key-index.ts'
 import type { KeyHistory } from '../shared/payloads/stored-keys.ts'
 
@@ -27,13 +28,13 @@ export type Judgement =
   | { readonly type: 'unknown'; readonly gap: string }
 
 export function judgeLetter(letter: JudgedLetter, history: KeyHistory): Judgement {
-  const places = history.isComplete ? history.value : history.partial
-  const withoutNewer: Judgement = history.isComplete
+  const { value: places, caveats } = history
+  const isComplete = caveats.length === 0
+  const withoutNewer: Judgement = isComplete
     ? { type: 'current' }
-    : { type: 'unknown', gap: history.gap }
+    : { type: 'unknown', gap: listMessages(caveats).join(' ') }
   const [newest] = places
-  if (newest === undefined)
-    return history.isComplete && letter.origin !== null ? { type: 'gone' } : withoutNewer
+  if (newest === undefined) return isComplete && letter.origin !== null ? { type: 'gone' } : withoutNewer
   if (isSame(newest, letter)) return withoutNewer
   // Debezium follows a deletion with a tombstone. Both say that the row is gone, unless it came back between them.
   const { lastValue } = newest
@@ -42,7 +43,7 @@ export function judgeLetter(letter: JudgedLetter, history: KeyHistory): Judgemen
     (lastValue === undefined || isSame(lastValue, letter) || !isAfter(lastValue, letter))
   if (mayOwnTombstone && letter.isDeletion === true) return withoutNewer
   // The original was in this topic, so any other last record of its key came after it. An incomplete read can have missed it.
-  const isNewer = (history.isComplete && !letter.isForeign) || isAfter(newest, letter)
+  const isNewer = (isComplete && !letter.isForeign) || isAfter(newest, letter)
   if (!isNewer) return withoutNewer
   if (mayOwnTombstone && letter.isDeletion === null)
     return { type: 'followed', newer: newest, doubt: 'deletion' }

@@ -106,8 +106,8 @@ export class KeyWatch {
     watched.ends = keys.ends ?? watched.ends
     for (const letter of letters) {
       const history = lookUp(letter.key)
-      if (!history.isComplete) gap ??= history.gap
-      const [record] = history.isComplete ? history.value : history.partial
+      gap ??= history.caveats[0]?.message ?? null
+      const [record] = history.value
       if (record !== undefined) arrivals.push({ letter, topic, record })
     }
     return { arrivals, gap }

@@ -6,7 +6,7 @@ import { describeError } from '#broker/base/logger'
 import { MASK } from '#broker/base/mask'
 import { openEnvelope } from '#broker/base/paths/wrappers'
 import type { AppServices } from '#contract'
-import { approximate } from '#contract/caveat'
+import { incomplete } from '#contract/caveat'
 import { isStackTraceHeader, readRootCause } from '#contract/logic/records/stack-trace'
 import { type PayloadPreview, PREVIEW_CHARACTERS } from '#contract/messages'
 import { DEAD_LETTER_PAGE_RECORDS, type DeadLetter } from '#contract/recovery'
@@ -113,7 +113,8 @@ async function* readDeadLetters(
   const sent = await readSent(context.database, { ...source, topicId: rows[0]?.topicId ?? null }, rows).catch(
     (error: unknown) =>
       void caveats.push(
-        approximate('unknown', `It is unknown which records were sent back. ${describeError(error)}`),
+        // Without this knowledge, a script could send a letter twice.
+        incomplete('unreadable', `It is unknown which records were sent back. ${describeError(error)}`),
       ),
   )
   const letters = rows.map((row): DeadLetter => {

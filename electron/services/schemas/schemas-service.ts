@@ -7,8 +7,8 @@ import { ServiceError } from '#broker/http/service-error'
 import { findSubject } from '#broker/registry-client/find-subject'
 import { listSubjects } from '#broker/registry-client/list-subjects'
 import type { AppServices } from '#contract'
+import { incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import { gapsOfList } from '#contract/gaps'
 import type { ConnectionId } from '#contract/values'
 import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import type { ServiceThread } from '../shared/runtime/service-thread.ts'
@@ -38,7 +38,7 @@ export function createSchemasService(
       ])
       return {
         subjects,
-        gaps: gapsOfList('subjects', gap),
+        caveats: gap === null ? [] : [incomplete('unreadable', gap, { subject: 'subjects' })],
         compatibility,
         url: address.schemaRegistry?.url ?? '',
       }

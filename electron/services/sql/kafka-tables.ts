@@ -1,11 +1,17 @@
 /** The `kafka.*` SQL tables, which expose the state of a cluster. To add a table, add an entry to `KAFKA_TABLES`. */
 
 import type { AppServices } from '#contract'
-import { advice, type Caveat, incomplete } from '#contract/caveat'
+import {
+  advice,
+  type Caveat,
+  incomplete,
+  type ListSubject,
+  selectCaveats,
+  toFailureCaveat,
+} from '#contract/caveat'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { numberOf } from '#contract/figure'
-import type { ListSubject } from '#contract/gaps'
 import { resolveMetricDefinition } from '#contract/metric-catalog'
 import { type ConnectionId, withoutVariant } from '#contract/values'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
@@ -97,9 +103,9 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
     },
     readRows: async (context) =>
       readRowsPerResource(context, await listTopicNames(context), async (name) => {
-        const { partitions } = await context.services.topics.get(
-          { connectionId: context.connectionId, name },
+        const { partitions } = await withCaveatsAdded(
           context,
+          context.services.topics.get({ connectionId: context.connectionId, name }, context),
         )
         return partitions.map((entry) => [
           name,
@@ -165,9 +171,8 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       size_bytes: 'BIGINT',
     },
     readRows: async ({ services, connectionId, signal, addCaveat }) => {
-      const { brokers, gaps } = await services.brokers.summary({ connectionId }, { signal })
-      for (const { subject, reason } of gaps)
-        if (subject === 'topics') addCaveat(incomplete('unknown', reason))
+      const { brokers, caveats } = await services.brokers.summary({ connectionId }, { signal })
+      selectCaveats(caveats, 'topics', 'sizes').forEach(addCaveat)
       return brokers.map((entry) => [
         entry.id,
         entry.host,
@@ -195,9 +200,9 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       readRowsPerGroup(
         context,
         async (groupId) => {
-          const group = await context.services.groups.get(
-            { connectionId: context.connectionId, groupId },
+          const group = await withCaveatsAdded(
             context,
+            context.services.groups.get({ connectionId: context.connectionId, groupId }, context),
           )
           return [
             [
@@ -226,9 +231,9 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
     },
     readRows: (context) =>
       readRowsPerGroup(context, async (groupId) => {
-        const { partitions } = await context.services.groups.get(
-          { connectionId: context.connectionId, groupId },
+        const { partitions } = await withCaveatsAdded(
           context,
+          context.services.groups.get({ connectionId: context.connectionId, groupId }, context),
         )
         return partitions.map((entry) => [
           groupId,
@@ -322,7 +327,7 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
     readRows: async ({ services, connectionId, signal, addCaveat }) => {
       const listing = await services.acls.list({ connectionId }, { signal })
       if (listing.state === 'listed') {
-        for (const { reason } of listing.gaps) addCaveat(incomplete('unknown', reason))
+        listing.caveats.forEach(addCaveat)
         return listing.acls.map((entry) => [
           entry.principal,
           entry.host,
@@ -335,7 +340,9 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       }
       addCaveat(
         listing.state === 'denied'
-          ? incomplete('unknown', 'The user of this connection is not authorized to list ACLs.')
+          ? incomplete('hidden', 'The user of this connection is not authorized to list ACLs.', {
+              subject: 'acls',
+            })
           : advice('The cluster has no authorizer.'),
       )
       return []
@@ -355,9 +362,12 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
     },
     readRows: async ({ services, connectionId, signal, addCaveat }) => {
       const listing = await services.schemas.list({ connectionId, withDeleted: false }, { signal })
-      for (const { reason } of listing.gaps) addCaveat(incomplete('unknown', reason))
+      listing.caveats.forEach(addCaveat)
       return readRowsInBatches(listing.subjects, async (subjects) => {
         const details = await services.schemas.details({ connectionId, subjects }, { signal })
+        for (const { subject, error } of details)
+          if (error !== null)
+            addCaveat(incomplete('unreadable', `${subject}: ${error}`, { subject: 'subjects' }))
         return details.map((entry) => [
           entry.subject,
           entry.type,
@@ -372,19 +382,29 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
   },
 ]
 
-async function warnOfGaps(
+/** Returns a result, and adds its caveats to those of the table. */
+async function withCaveatsAdded<Result extends { readonly caveats: readonly Caveat[] }>(
+  { addCaveat }: TableContext,
+  whenRead: Promise<Result>,
+): Promise<Result> {
+  const result = await whenRead
+  result.caveats.forEach(addCaveat)
+  return result
+}
+
+async function addHidden(
   { services, connectionId, signal, addCaveat }: TableContext,
   subjects: ListSubject[],
 ) {
-  for (const { reason } of await services.access.gaps({ connectionId, subjects }, { signal }))
-    addCaveat(incomplete('unknown', reason))
+  const { caveats } = await services.access.hidden({ connectionId, subjects }, { signal })
+  caveats.forEach(addCaveat)
 }
 
 async function listTopics(context: TableContext) {
   const { services, connectionId, signal } = context
   const [topics] = await Promise.all([
     services.topics.list({ connectionId }, { signal }),
-    warnOfGaps(context, ['topics']),
+    addHidden(context, ['topics']),
   ])
   return topics
 }
@@ -398,18 +418,12 @@ async function readRowsPerGroup(
   readRows: (groupId: string) => Promise<Rows>,
   toUnknownRows?: (groupId: string) => Rows,
 ): Promise<Rows> {
-  const { groups, unreachable } = await context.services.groups.list(
+  const { groups, caveats } = await context.services.groups.list(
     { connectionId: context.connectionId },
     context,
   )
-  await warnOfGaps(context, ['groups', 'topics'])
-  if (unreachable.length > 0)
-    context.addCaveat(
-      incomplete(
-        'unknown',
-        `Groups may be missing, because these brokers do not respond: ${unreachable.join(', ')}.`,
-      ),
-    )
+  caveats.forEach(context.addCaveat)
+  await addHidden(context, ['topics'])
   return readRowsPerResource(
     context,
     groups.map(({ groupId }) => groupId),
@@ -418,28 +432,31 @@ async function readRowsPerGroup(
   )
 }
 
-/** Reads the rows of each named resource. One that cannot be read gets `toUnknownRows`, and the result a warning. */
+/** Reads the rows of each named resource. One that cannot be read gets `toUnknownRows`, and the result a caveat. */
 async function readRowsPerResource(
   context: TableContext,
   names: readonly string[],
   readRows: (name: string) => Promise<Rows>,
   toUnknownRows: (name: string) => Rows = () => [],
 ): Promise<Rows> {
-  const errorMessages: string[] = []
+  const errors: AppError[] = []
   const rows = await inParallel(names, MAX_PARALLEL_REQUESTS, (name) =>
     readRows(name).catch((error: unknown) => {
       if (context.signal.aborted || !(error instanceof AppError)) throw error
-      errorMessages.push(error.message)
+      errors.push(error)
       return error.code === 'not-found' ? [] : toUnknownRows(name)
     }),
   )
-  if (errorMessages.length > 0)
-    context.addCaveat(
-      incomplete(
-        'unknown',
-        `The data of ${errorMessages.length} of ${names.length} resources is missing. ${errorMessages[0]}`,
-      ),
-    )
+  // A resource that was deleted after the listing is not missing.
+  const failures = errors
+    .filter(({ code }) => code !== 'not-found')
+    .map((error) => toFailureCaveat(error, error.message))
+  const worst = failures.find(({ code }) => code === 'unreadable') ?? failures[0]
+  if (worst !== undefined)
+    context.addCaveat({
+      ...worst,
+      message: `The data of ${failures.length} of ${names.length} resources is missing. ${worst.message}`,
+    })
   return rows.flat()
 }
 

@@ -230,7 +230,7 @@ async function loadPlannedTable(
   const truncation = isLimitedToNewest
     ? [
         incomplete(
-          'limited',
+          'sampled',
           `Only the newest ${NEWEST_RECORD_COUNT.toLocaleString('en')} of ${countOffsets(plan.ranges).toLocaleString('en')} records of ${topic} were used.`,
         ),
       ]

@@ -200,7 +200,8 @@ async function findTable(tableReference: TableReference, context: ResolveContext
           connections.map((candidate) => candidate.name),
         )
       : '')
-  const mayBeHidden = (await services.access.gaps({ connectionId, subjects: ['topics'] }, context)).length > 0
+  const mayBeHidden =
+    (await services.access.hidden({ connectionId, subjects: ['topics'] }, context)).caveats.length > 0
   const doubt = mayBeHidden ? ', or your user is not authorized to describe it' : ''
   throw errorAt(
     context.statement.originalOffset(tableReference.start),

@@ -159,7 +159,7 @@ async function execute(
   call: RunCall,
   tables: ReadonlyMap<string, LoadedTable>,
   { session, signal, onFirstRows }: RunDependencies & Pick<LoadTopicOptions, 'session'>,
-): Promise<Pick<SqlResult, 'columns' | 'rowCount' | 'isTruncated' | 'caveats'>> {
+): Promise<Pick<SqlResult, 'columns' | 'rowCount' | 'caveats'>> {
   const { resultRows, timeoutMs, diskBytes } = call.limits
   const { clock } = systemRuntime
   const written = editText(bindParameters(call.statement), call.edits)
@@ -219,7 +219,7 @@ async function execute(
           ...(await warnOfNullInList(connection, text)),
           ...(isTruncated ? [cut] : []),
         ]
-        return { columns, rowCount, isTruncated, caveats }
+        return { columns, rowCount, caveats }
       },
     )
   } catch (error) {

@@ -358,7 +358,7 @@ describe('bad input', () => {
       }),
     ).rejects.toMatchObject({ code: 'cancelled' })
     const queryResult = await app.run('SELECT a.n FROM events a, events b, events c')
-    expect(queryResult).toMatchObject({ rowCount: 15_000, isTruncated: true })
+    expect(queryResult).toMatchObject({ rowCount: 15_000, caveats: [{ code: 'limited' }] })
     expect(
       await app.services.sql.rows({ runId: queryResult.runId, offset: 14_998 }, CALL_CONTEXT),
     ).toHaveLength(2)

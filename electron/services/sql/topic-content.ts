@@ -180,7 +180,7 @@ export function listContentCaveats(topic: string, content: TopicContent): Caveat
   if (shape.hasOtherFields)
     caveats.push(
       incomplete(
-        'limited',
+        'unsupported',
         `Some fields of ${topic} have no column: there are too many fields, or some field names are empty or differ only in case. For records with such a field, the _value column contains the JSON text.`,
       ),
     )

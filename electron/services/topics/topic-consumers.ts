@@ -1,11 +1,11 @@
 /** Finds the groups that read a topic: groups with committed offsets or with a member that subscribes to it. */
 
 import type { Clock } from '#broker/base/clock'
+import { type Caveat } from '#contract/caveat'
 import { numberOf } from '#contract/figure'
-import type { Gap } from '#contract/gaps'
 import { MAX_CONSUMER_GROUPS, type TopicConsumer } from '#contract/topics'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
-import { listUnreadGroups } from '../shared/cluster/result-gaps.ts'
+import { listUnreadGroups } from '../shared/cluster/result-caveats.ts'
 import { readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { readLags } from '../shared/offsets/read-lags.ts'
 import { findSubscribedTopics, listMemberTopics } from '../shared/offsets/subscriptions.ts'
@@ -16,7 +16,7 @@ export async function readTopicConsumers(
   client: ClusterView,
   { name: topic, groupIds }: { readonly name: string; readonly groupIds?: readonly string[] | undefined },
   { clock, signal }: { readonly clock: Clock; readonly signal: AbortSignal },
-): Promise<{ groups: TopicConsumer[]; gaps: Gap[] }> {
+): Promise<{ groups: TopicConsumer[]; caveats: Caveat[] }> {
   const [listing, { topics }] = await Promise.all([
     groupIds === undefined
       ? client.admin.listGroups({ signal })
@@ -51,6 +51,6 @@ export async function readTopicConsumers(
       ...(leftOverIds.has(groupId) && { isLeftOver: true }),
     }))
     .sort((a, b) => (numberOf(b.lag) ?? -1) - (numberOf(a.lag) ?? -1))
-  const hidden = await client.findGaps(['groups'], signal)
-  return { groups, gaps: [...hidden, ...listUnreadGroups(listing, groupsWithOffsets)] }
+  const hidden = await client.findHidden(['groups'], signal)
+  return { groups, caveats: [...hidden, ...listUnreadGroups(listing, groupsWithOffsets)] }
 }

@@ -2,12 +2,11 @@
 
 import type { Clock } from '#broker/base/clock'
 import { groupBy } from '#broker/base/group-by'
+import { type Caveat, explainCaveats } from '#contract/caveat'
 import { numberOf, withDoubt } from '#contract/figure'
-import type { Gap } from '#contract/gaps'
-import { explainGaps } from '#contract/gaps'
 import type { TopicLag } from '#contract/topics'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
-import { listUnreadGroups } from '../shared/cluster/result-gaps.ts'
+import { listUnreadGroups } from '../shared/cluster/result-caveats.ts'
 import { readOffsetsOfGroups } from '../shared/offsets/group-offsets.ts'
 import { readLags } from '../shared/offsets/read-lags.ts'
 
@@ -21,9 +20,9 @@ export type GroupLag = Omit<TopicLag, 'groupCount'>
 export async function readTopicLags(
   client: ClusterView,
   { clock, signal }: { readonly clock: Clock; readonly signal: AbortSignal },
-): Promise<{ readonly lags: TopicLag[]; readonly gaps: Gap[] }> {
+): Promise<{ readonly lags: TopicLag[]; readonly caveats: Caveat[] }> {
   const listing = await client.admin.listGroups({ signal })
-  const hidden = await client.findGaps(['groups'], signal)
+  const hidden = await client.findHidden(['groups'], signal)
   const checkedGroups = listing.groups.slice(0, MAX_GROUPS)
   const filterGroupIds = (isShare: boolean) =>
     checkedGroups.filter(({ groupType }) => isShareType(groupType) === isShare).map(({ groupId }) => groupId)
@@ -44,11 +43,11 @@ export async function readTopicLags(
   })
   const results = await readLags(client, readers, { nowMs: () => clock.nowMs(), signal })
   const lags = results.map(({ topic, groupId, lag }): GroupLag => ({ topic, groupId, lag }))
-  const gaps = [...hidden, ...listUnreadGroups(listing, [...groupOffsets.values()])]
-  const reason = explainGaps(gaps, 'groups')
+  const caveats = [...hidden, ...listUnreadGroups(listing, [...groupOffsets.values()])]
+  const reason = explainCaveats(caveats, 'groups')
   return {
     lags: highestLagPerTopic(lags).map((row) => ({ ...row, lag: withDoubt(row.lag, 'atLeast', reason) })),
-    gaps,
+    caveats,
   }
 }
 

@@ -1,7 +1,9 @@
 import type { KafkaClient } from '#broker'
 import { EARLIEST_LOCAL_TIMESTAMP, LATEST_TIERED_TIMESTAMP } from '#broker/wire/special-timestamps'
+import { type Caveat } from '#contract/caveat'
 import type { PartitionTiers } from '#contract/topics'
 import { formatItemError } from '../shared/cluster/cluster-access.ts'
+import { describeUnreadPartitions } from '../shared/cluster/result-caveats.ts'
 import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
 
 /** Returns the tiers of the partitions of one topic, by partition. */
@@ -9,7 +11,7 @@ export async function readPartitionTiers(
   client: KafkaClient,
   partitions: readonly { readonly topic: string; readonly partition: number }[],
   signal: AbortSignal,
-): Promise<Map<number, PartitionTiers>> {
+): Promise<{ byPartition: Map<number, PartitionTiers>; caveats: Caveat[] }> {
   const list = (timestampMs: number) =>
     client.admin.listOffsets(
       partitions.map((partition) => ({ ...partition, timestampMs })),
@@ -19,7 +21,7 @@ export async function readPartitionTiers(
     list(EARLIEST_LOCAL_TIMESTAMP),
     list(LATEST_TIERED_TIMESTAMP),
   ])
-  return new Map(
+  const byPartition = new Map(
     localStarts.map(({ partition, offset, error }, index) => {
       const lastCopy = lastCopies[index]
       const tiers = {
@@ -30,4 +32,6 @@ export async function readPartitionTiers(
       return [partition, tiers]
     }),
   )
+  // Before Kafka 3.9, brokers report only the local start, which is no failure.
+  return { byPartition, caveats: describeUnreadPartitions('tiers', localStarts) }
 }

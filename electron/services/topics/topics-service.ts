@@ -12,7 +12,7 @@ import type { PartitionDetail, TopicDetail, TopicSummary } from '#contract/topic
 import { type ClusterAccess, formatItemError, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { toConfigEntries } from '../shared/cluster/config-entries.ts'
 import { withFollowers } from '../shared/cluster/followers.ts'
-import { toSizeGaps } from '../shared/cluster/result-gaps.ts'
+import { describeHiddenSizes, describeUnreadPartitions } from '../shared/cluster/result-caveats.ts'
 import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
 import { deleteRecords } from './delete-records.ts'
 import { readTopicConsumers } from './topic-consumers.ts'
@@ -149,33 +149,47 @@ async function readTopic(
         .map((replica) => [`${brokerId}/${replica.partition}`, replica.sizeBytes] as const),
     ),
   )
+  const rows = topic.partitions
+    .toSorted((a, b) => a.partition - b.partition)
+    .map((partition) => {
+      const start = startOffsets.find((listedOffset) => listedOffset.partition === partition.partition)
+      const end = endOffsets.find((listedOffset) => listedOffset.partition === partition.partition)
+      return {
+        ...partition,
+        topic: name,
+        start,
+        end,
+        error: partition.error ?? start?.error ?? end?.error ?? null,
+      }
+    })
   return {
     name,
     topicId: topic.topicId,
     isInternal: topic.isInternal,
     replicationFactor: replicationFactorOf(topic),
     cleanupPolicy: configValue('cleanup.policy'),
-    gaps: toSizeGaps(logDirs),
+    caveats: [
+      ...describeHiddenSizes(logDirs),
+      ...describeUnreadPartitions('offsets', rows),
+      ...(tiers?.caveats ?? []),
+    ],
     ...(tiers && { tiering: isOn('remote.log.copy.disable') ? 'read-only' : 'copying' }),
-    partitions: [...topic.partitions]
-      .sort((a, b) => a.partition - b.partition)
-      .map((partition): PartitionDetail => {
-        const start = startOffsets.find((listedOffset) => listedOffset.partition === partition.partition)
-        const end = endOffsets.find((listedOffset) => listedOffset.partition === partition.partition)
-        const error = partition.error ?? start?.error ?? end?.error ?? null
-        return {
-          partition: partition.partition,
-          leaderId: partition.leaderId,
-          leaderEpoch: partition.leaderEpoch,
-          replicas: [...partition.replicas],
-          inSyncReplicas: [...partition.inSyncReplicas],
-          offlineReplicas: [...partition.offlineReplicas],
-          startOffset: start?.error === null ? start.offset : null,
-          endOffset: end?.error === null ? end.offset : null,
-          sizeBytes: sizeByReplica.get(`${partition.leaderId}/${partition.partition}`) ?? null,
-          ...(tiers?.has(partition.partition) && { tiers: tiers.get(partition.partition) }),
-          error: formatItemError(error),
-        }
+    partitions: rows.map(
+      ({ start, end, error, ...partition }): PartitionDetail => ({
+        partition: partition.partition,
+        leaderId: partition.leaderId,
+        leaderEpoch: partition.leaderEpoch,
+        replicas: [...partition.replicas],
+        inSyncReplicas: [...partition.inSyncReplicas],
+        offlineReplicas: [...partition.offlineReplicas],
+        startOffset: start?.error === null ? start.offset : null,
+        endOffset: end?.error === null ? end.offset : null,
+        sizeBytes: sizeByReplica.get(`${partition.leaderId}/${partition.partition}`) ?? null,
+        ...(tiers?.byPartition.has(partition.partition) && {
+          tiers: tiers.byPartition.get(partition.partition),
+        }),
+        error: formatItemError(error),
       }),
+    ),
   }
 }

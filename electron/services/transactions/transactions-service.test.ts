@@ -44,9 +44,8 @@ describe('the transactions service with a real cluster', () => {
     expect(await service.overview({ connectionId }, context)).toEqual({
       transactions: [],
       producers: [],
-      unreachable: [],
-      unreadCount: 0,
-      gaps: [],
+
+      caveats: [],
     })
     const kafka = new Kafka({ brokers: [cluster.bootstrap], logLevel: logLevel.NOTHING })
     const producer = kafka.producer({ transactionalId: 'copy-1', maxInFlightRequests: 1, idempotent: true })
@@ -104,7 +103,7 @@ describe('a transaction', () => {
     const openOffsets = [...options.openOffsets]
     const partitions = [{ partition: 0, leaderId: 1 }]
     const client = {
-      findGaps: async () => [],
+      findHidden: async () => [],
       metadata: async () => ({ topics: new Map([['orders', { name: 'orders', partitions }]]) }),
       admin: {
         listTransactions: async () => options.listing,

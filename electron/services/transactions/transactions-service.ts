@@ -5,6 +5,7 @@ import type { Clock } from '#broker/base/clock'
 import { int64FromJson, int64ToJson } from '#broker/base/int64'
 import { SECOND_MS } from '#broker/base/units'
 import type { AppServices } from '#contract'
+import { incomplete, toFailureCaveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { plural } from '#contract/logic/text/format-number'
 import { MAX_PRODUCER_PARTITIONS, type Producer } from '#contract/transactions'
@@ -21,6 +22,8 @@ import { isRefusal } from '../shared/rights/refusals.ts'
  */
 const OVERDUE_GRACE_MS = 15 * SECOND_MS
 
+const SUBJECT = { subject: 'transactions' } as const
+
 const OPEN_STATES: ReadonlySet<string> = new Set(['Ongoing', 'PrepareCommit', 'PrepareAbort'])
 
 type TransactionListing = Awaited<ReturnType<KafkaClient['admin']['listTransactions']>>
@@ -33,24 +36,41 @@ export function createTransactionsService(access: ClusterAccess, clock: Clock): 
         const client = access.client(connectionId)
         const { producers, unreadCount, refusedCount, missingApi } = await readProducers(client, signal)
         const { transactions, failedBrokers } = await client.admin.listTransactions({ signal })
-        const gaps = await client.findGaps(['topics', 'transactions'], signal)
-        const mayHideTransactions = gaps.some(({ subject }) => subject === 'transactions')
+        const caveats = await client.findHidden(['topics', 'transactions'], signal)
+        const mayHideTransactions = caveats.some(({ subject }) => subject === 'transactions')
         if (refusedCount > 0)
-          gaps.push({
-            subject: 'transactions',
-            extent: 'partial',
-            reason: `The producers of ${plural(refusedCount, 'partition')} are unknown, because your user may not read their topics.`,
-          })
+          caveats.push(
+            incomplete(
+              'hidden',
+              `The producers of ${plural(refusedCount, 'partition')} are unknown, because your user may not read their topics.`,
+              SUBJECT,
+            ),
+          )
+        if (unreadCount > 0)
+          caveats.push(
+            incomplete(
+              'unreadable',
+              `The producers of ${plural(unreadCount, 'partition')} were not read.`,
+              SUBJECT,
+            ),
+          )
         for (const [items, error] of [
           ['transactions', failedBrokers.map(({ error }) => error).find(isMissingApi)],
           ['producers', missingApi],
         ] as const)
           if (error)
-            gaps.push({
-              subject: 'transactions',
-              extent: 'partial',
-              reason: `The ${items} are unknown. ${error.message}.`,
-            })
+            caveats.push(toFailureCaveat(error, `The ${items} are unknown. ${error.message}.`, SUBJECT))
+        const brokerIds = failedBrokers.flatMap(({ brokerId, error }) =>
+          isMissingApi(error) ? [] : brokerId,
+        )
+        if (brokerIds.length > 0)
+          caveats.push(
+            incomplete(
+              'unreadable',
+              `No response from broker ${brokerIds.join(', ')}. The transactions coordinated there are missing, and hanging transactions cannot be detected.`,
+              { ...SUBJECT, brokerIds },
+            ),
+          )
         const producersWithTransactions = joinTransactions(producers, transactions)
         const hangingCandidates =
           failedBrokers.length > 0 || mayHideTransactions
@@ -66,11 +86,8 @@ export function createTransactionsService(access: ClusterAccess, clock: Clock): 
             ...producer,
             isHanging: hangingKeys.has(transactionKey(producer)),
           })),
-          unreachable: failedBrokers
-            .filter(({ error }) => !isMissingApi(error))
-            .map(({ brokerId }) => brokerId),
-          unreadCount,
-          gaps,
+
+          caveats,
         }
       }),
     abort: (input, { signal }) =>
@@ -145,7 +162,7 @@ async function readProducers(
     allPartitions.slice(0, MAX_PRODUCER_PARTITIONS),
     { signal },
   )
-  const failedCount = partitionProducers.filter(({ error }) => error !== null).length
+  const failedCount = partitionProducers.filter(({ error }) => error !== null && !isMissingApi(error)).length
   const refusedCount = partitionProducers.filter(({ error }) => isRefusal(error)).length
   return {
     refusedCount,

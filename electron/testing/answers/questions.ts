@@ -2,10 +2,9 @@
 
 import { DAY_MS } from '#broker/base/units'
 import type { AppClient } from '#contract'
-import { type Caveat, incomplete } from '#contract/caveat'
+import { type Caveat } from '#contract/caveat'
 import type { ClusterChange } from '#contract/changes'
 import { numberOf } from '#contract/figure'
-import type { Gap } from '#contract/gaps'
 import type { ConnectionId } from '#contract/values'
 import { DEFAULT_SCAN_INPUT } from '../scan-fixture.ts'
 import { collect, type Json } from '../surfaces.ts'
@@ -16,7 +15,6 @@ type ToRows = (json: Json) => unknown[][]
 interface WindowAnswer {
   readonly rows: unknown[][]
   readonly caveats?: readonly Caveat[]
-  readonly gaps?: readonly Gap[]
 }
 
 export interface Question {
@@ -26,7 +24,7 @@ export interface Question {
   readonly tool?: readonly [name: string, input: object, toRows: ToRows]
   /** True if the question needs the registry or the samples of the local cluster. */
   readonly isLocal?: boolean
-  /** The places that may also have the code `unknown`, because they show or list more than the question asks. */
+  /** The places that may also have the code `hidden`, because they show or list more than the question asks. */
   readonly asksMore?: readonly ('command' | 'sql' | 'tool')[]
 }
 
@@ -69,7 +67,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
         'name',
         'partitionCount',
       )((await client.topics.list(ids)).filter(({ isInternal }) => !isInternal)),
-      gaps: await client.access.gaps({ ...ids, subjects: ['topics'] }),
+      ...(await client.access.hidden({ ...ids, subjects: ['topics'] })),
     }),
     command: ['topics list', pick('', 'name', 'partitions')],
     sql: 'SELECT topic, partitions FROM kafka.topics WHERE NOT is_internal',
@@ -78,7 +76,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
   'Where does each partition end?': {
     window: async (client, ids) => {
       const topic = await client.topics.get({ ...ids, name: TOPIC })
-      return { rows: pick('partitions', 'partition', 'endOffset')(topic), gaps: topic.gaps }
+      return { rows: pick('partitions', 'partition', 'endOffset')(topic), caveats: topic.caveats }
     },
     command: [`topics describe ${TOPIC}`, pick('partitions', 'partition', 'endOffset')],
     sql: `SELECT partition, end_offset FROM kafka.partitions WHERE topic = '${TOPIC}'`,
@@ -101,7 +99,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
   'How many partitions does each broker lead?': {
     window: async (client, ids) => {
       const summary = await client.brokers.summary(ids)
-      return { rows: pick('brokers', 'id', 'leaderCount')(summary), gaps: summary.gaps }
+      return { rows: pick('brokers', 'id', 'leaderCount')(summary), caveats: summary.caveats }
     },
     command: ['brokers list', pick('', 'id', 'leaderCount')],
     sql: 'SELECT id, leaders FROM kafka.brokers',
@@ -109,15 +107,15 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
   },
   'How far behind is each group?': {
     window: async (client, ids) => {
-      const { groups, gaps } = await client.groups.list(ids)
+      const { groups, caveats } = await client.groups.list(ids)
       const summaries = await client.groups.summaries({
         ...ids,
         groupIds: groups.map(({ groupId }) => groupId),
       })
-      const doubts = await client.access.gaps({ ...ids, subjects: ['topics'] })
+      const doubts = await client.access.hidden({ ...ids, subjects: ['topics'] })
       return {
         rows: summaries.map(({ groupId, lag }) => [groupId, numberOf(lag)]),
-        gaps: [...gaps, ...doubts],
+        caveats: [...caveats, ...doubts.caveats],
       }
     },
     command: ['groups list', pick('', 'group', 'lag')],
@@ -127,7 +125,10 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
   'What has the group committed?': {
     window: async (client, ids) => {
       const group = await client.groups.get({ ...ids, groupId: GROUP })
-      return { rows: pick('partitions', 'topic', 'committedOffset', 'lagRecords')(group), gaps: group.gaps }
+      return {
+        rows: pick('partitions', 'topic', 'committedOffset', 'lagRecords')(group),
+        caveats: group.caveats,
+      }
     },
     command: [`groups describe ${GROUP}`, pick('partitions', 'topic', 'committedOffset', 'lag')],
     sql: `SELECT topic, committed_offset, lag FROM kafka.group_offsets WHERE group_id = '${GROUP}'`,
@@ -228,10 +229,10 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
   'Which subjects are there?': {
     isLocal: true,
     window: async (client, ids) => {
-      const { subjects, gaps } = await client.schemas.list({ ...ids, withDeleted: false })
+      const { subjects, caveats } = await client.schemas.list({ ...ids, withDeleted: false })
       return {
         rows: pick('', 'subject', 'latestId')(await client.schemas.details({ ...ids, subjects })),
-        gaps,
+        caveats,
       }
     },
     command: ['schemas list', pick('', 'subject', 'id')],
@@ -263,10 +264,6 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
     },
     sql: 'SELECT DISTINCT metric FROM kafka.metrics',
   },
-}
-
-export function listWindowCaveats({ caveats = [], gaps = [] }: WindowAnswer): Caveat[] {
-  return [...caveats, ...gaps.map(({ reason }) => incomplete('unknown', reason))]
 }
 
 /** The commands and tools that are not in the table, by the reason. A new one fails the test until it is in either. */

@@ -115,12 +115,15 @@ async function checkSeed(seed: number, { source, target }: Record<'source' | 'ta
   await checkPlan(target, random, () => planFiles(target, files, prunesFiles))
   const prunes = random.below(2) === 0
   await checkPlan(target, random, async () => {
-    const { differences, gaps } = await target.client.configFiles.compare({
+    const { differences, caveats } = await target.client.configFiles.compare({
       sourceId: source.connectionId,
       connectionId: target.connectionId,
       scopes: target.scopes,
     })
-    assert.deepEqual(gaps, [])
+    assert.deepEqual(
+      caveats.filter(({ effect }) => effect === 'incomplete'),
+      [],
+    )
     const { steps } = await planPromotion(target, differences, {
       prunes,
       hasBrokerConfigs: false,

@@ -13,7 +13,6 @@ const ADMISSION =
   /authoriz|does not support|not checked|could not (check|read)|not all \w+ can be read|needs the (operation|\w+ permission)|^"denied"$|Unknown producers/i
 /** Fields in which a result speaks about itself. */
 const REMARKS = new Set([
-  'gaps',
   'error',
   'errors',
   'problem',
@@ -25,7 +24,7 @@ const REMARKS = new Set([
   'rest',
   'nextCursor',
 ])
-const FLAGS = new Set(['isPartial', 'isLagPartial', 'unreadCount'])
+const FLAGS = new Set(['isPartial'])
 /** Fields that describe the call, its connection or the axis of a chart, and not the cluster. */
 const VOLATILE = /^(elapsedMs|durationMs|runId|command|connectionId|port|fromMs|toMs)$/
 /** What Loupe concludes from the entries that it sees: the worst of them, or that a group reads only plumbing. */
@@ -45,7 +44,7 @@ const IDENTITY = [
   'target',
 ]
 
-/** What encloses a value has admitted: the subjects of its gaps, or `any` for words and flags. */
+/** What encloses a value has admitted: the subjects of its caveats, or `any` for words and flags. */
 type Admissions = ReadonlySet<string>
 
 export function findUntruths(mine: Answer, truth: Answer): string[] {
@@ -57,10 +56,10 @@ export function findUntruths(mine: Answer, truth: Answer): string[] {
   return compare(mine.value, truth.value, { path: '', admitted: new Set() })
 }
 
-/** Returns the reasons of the gaps anywhere in a value. */
+/** Returns the messages of the caveats about a subject, anywhere in a value. */
 export function listGaps(value: unknown): string[] {
   if (!isObject(value)) return []
-  if ('extent' in value) return [String(value['reason'])]
+  if ('effect' in value && 'subject' in value) return [String(value['message'])]
   return Object.values(value).flatMap(listGaps)
 }
 
@@ -85,6 +84,7 @@ function compare(mine: unknown, truth: unknown, place: Place): string[] {
   if (isObject(mine) && isObject(truth)) {
     if (isRefused(mine, truth)) return []
     if ('delayAccuracy' in mine) return compare(withDelayFigure(mine), withDelayFigure(truth), place)
+    if ('lagAccuracy' in mine) return compare(withLagFigure(mine), withLagFigure(truth), place)
     const admitted = new Set([...place.admitted, ...listAdmissions(mine, truth)])
     return Object.keys(mine)
       .filter((key) => !REMARKS.has(key) && !FLAGS.has(key) && !VOLATILE.test(key))
@@ -112,6 +112,10 @@ function isTrueFigure(mine: Figure, truth: Figure): boolean {
 /** The command and MCP give a delay as two fields. */
 function withDelayFigure({ delayAccuracy: kind, delaySeconds: value, ...fields }: Fields): Fields {
   return { ...fields, delay: { kind, value, roughValue: value, reason: '', readAtMs: 0 } }
+}
+
+function withLagFigure({ lagAccuracy: kind, lag, lagRecords: value = lag, ...fields }: Fields): Fields {
+  return { ...fields, lag: { kind, value, roughValue: value, reason: '', readAtMs: 0 } }
 }
 
 /** A row of a SQL result, or a list with one entry for each question, in which null is unknown. */
@@ -144,9 +148,12 @@ function compareLists(
   return [...untruths, ...invented.map((entry) => `${path} has ${show(entry)}, which does not exist`)]
 }
 
-/** A missing entry needs a gap of its own subject: that sizes are unknown does not excuse a missing group. */
+/** A missing entry needs a caveat of its own subject: that sizes are unknown does not excuse a missing group. */
 function listExcuses(entry: unknown): string[] {
   if (!isObject(entry)) return ['any', 'topics', 'groups']
+  // The producers that Kafka knows are those of transactions.
+  if ('producerId' in entry || /^producer:/.test(String(entry['id'] ?? entry['from'])))
+    return ['any', 'transactions', ...('state' in entry ? [] : ['topics'])]
   if ('transactionalId' in entry && 'state' in entry) return ['any', 'transactions']
   if ('groupId' in entry || 'group' in entry)
     return ['any', 'groups', ...('topic' in entry ? ['topics'] : [])]
@@ -164,8 +171,8 @@ function isRefused(mine: Fields, truth: Fields): boolean {
 function listAdmissions(mine: Fields, truth: Fields): string[] {
   return Object.entries(mine).flatMap(([key, value]) => {
     if (show(value) === show(truth[key])) return []
-    if (key === 'gaps' && Array.isArray(value))
-      return value.map((gap) => (isObject(gap) ? String(gap['subject']) : 'any'))
+    if (key === 'caveats' && Array.isArray(value))
+      return value.flatMap(({ subject, message }) => subject ?? (ADMISSION.test(message) ? 'any' : []))
     if (FLAGS.has(key)) return value ? 'any' : []
     return (REMARKS.has(key) || typeof value === 'string') && ADMISSION.test(show(value)) ? 'any' : []
   })

@@ -125,9 +125,9 @@ async function callMethod(
     connectionId,
     ...('sourceId' in input && { sourceId }),
   })
-  // Kafka does not mark this list, so its callers ask for the gaps.
+  // Kafka does not mark this list, so its callers ask what is hidden.
   return name === 'topics.list'
-    ? { result, gaps: await client.access.gaps({ connectionId, subjects: ['topics'] }) }
+    ? { result, ...(await client.access.hidden({ connectionId, subjects: ['topics'] })) }
     : result
 }
 

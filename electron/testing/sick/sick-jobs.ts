@@ -142,7 +142,10 @@ export const JOBS = {
     const groupIds = listing.groups.map(({ groupId }) => groupId)
     for (const groupId of GROUP_IDS.filter((id) => !groupIds.includes(id)))
       assert(
-        isSilent(groupId) && listing.unreachable.includes(truth.coordinatorIds.get(groupId) ?? -1),
+        isSilent(groupId) &&
+          listing.caveats
+            .flatMap(({ brokerIds = [] }) => brokerIds)
+            .includes(truth.coordinatorIds.get(groupId) ?? -1),
         groupId,
       )
     const lag = sum(truth.endOffsets.map((end) => end - COMMITTED_OFFSET))

@@ -3,7 +3,7 @@ import { PageLink, useCurrentPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { ErrorState, type ErrorStateProps } from '../../ui/empty-state.tsx'
 import { useConnectionId } from '../connection/connection-context.tsx'
-import { useCheckAgain } from './use-gaps.ts'
+import { useCheckAgain } from './use-hidden.ts'
 
 /** An error that the cluster has refused a request. Only a retry from here makes Loupe ask again at once. */
 export function RefusalState({ onRetry, ...props }: ErrorStateProps) {

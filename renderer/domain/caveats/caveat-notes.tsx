@@ -1,9 +1,10 @@
-import { useState } from 'react'
-import { type Caveat, mergeCaveats } from '#contract/caveat'
+import { type ReactNode, useState } from 'react'
+import { type Caveat, listMessages, mergeCaveats } from '#contract/caveat'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { Button } from '../../ui/button.tsx'
 import { Notice } from '../../ui/notice.tsx'
+import { toVisibleText } from '../clients/client-links.tsx'
 import { useConnectionId } from '../connection/connection-context.tsx'
 import './caveat-notes.css'
 
@@ -11,20 +12,36 @@ import './caveat-notes.css'
 const MAX_COLLAPSED_CAVEATS = 4
 const EFFECT_ORDER: readonly Caveat['effect'][] = ['incomplete', 'approximate', 'advice']
 
+export interface CaveatNotesProps {
+  readonly caveats: readonly Caveat[] | undefined
+  /** Returns the buttons that only this page can offer for a caveat. */
+  readonly renderActions?: (caveat: Caveat) => ReactNode
+}
+
 /** Shows the caveats of a result, the gravest first, each with the way to its cause if there is one. Advice is grey. */
-export function CaveatNotes({ caveats }: { readonly caveats: readonly Caveat[] }) {
+export function CaveatNotes({ caveats = [], renderActions }: CaveatNotesProps) {
   const [isExpanded, setIsExpanded] = useState(false)
-  const list = mergeCaveats(caveats).sort(
-    (a, b) => EFFECT_ORDER.indexOf(a.effect) - EFFECT_ORDER.indexOf(b.effect),
-  )
+  const hidden = caveats.filter(({ code }) => code === 'hidden')
+  // A login with few rights always has several hidden parts, so they share one line.
+  const list = mergeCaveats(
+    caveats.map((caveat) =>
+      caveat.code === 'hidden' ? { ...caveat, message: listMessages(hidden).join(' ') } : caveat,
+    ),
+  ).sort((a, b) => EFFECT_ORDER.indexOf(a.effect) - EFFECT_ORDER.indexOf(b.effect))
   if (list.length === 0) return null
   const visibleCaveats = list.slice(0, isExpanded ? undefined : MAX_COLLAPSED_CAVEATS)
   return (
     <div className="caveat-notes" role="group" aria-label="Notes" tabIndex={isExpanded ? 0 : undefined}>
-      {visibleCaveats.map(({ code, effect, message }, index) => (
-        <Notice key={`${code} ${message}`} role="status" tone={effect === 'advice' ? 'neutral' : 'notice'}>
-          <span className="fill">{message}</span>
-          {code === 'held-back' && <TransactionsLink />}
+      {visibleCaveats.map((caveat, index) => (
+        <Notice
+          key={`${caveat.code} ${caveat.message}`}
+          role="status"
+          tone={caveat.effect === 'advice' ? 'neutral' : 'notice'}
+        >
+          <span className="fill">{toVisibleText(caveat.message.replaceAll(/\s+/g, ' '))}</span>
+          {caveat.code === 'held-back' && <TransactionsLink />}
+          {caveat.code === 'hidden' && <AccessLink caveats={hidden} />}
+          {renderActions?.(caveat)}
           {index === 0 && list.length > MAX_COLLAPSED_CAVEATS && (
             <Button isSmall onClick={() => setIsExpanded(!isExpanded)}>
               {isExpanded ? 'Show fewer notes' : `Show all ${list.length} notes`}
@@ -41,5 +58,18 @@ function TransactionsLink() {
     <PageLink className="object-link" to={routes.brokers(useConnectionId(), { view: 'transactions' })}>
       Show transactions
     </PageLink>
+  )
+}
+
+/** Opens My access with the missing rights ticked. */
+export function AccessLink({ caveats }: { readonly caveats: readonly Caveat[] }) {
+  const ask = [...new Set(caveats.flatMap(({ subject }) => subject ?? []))].join()
+  const connectionId = useConnectionId()
+  return (
+    ask !== '' && (
+      <PageLink className="object-link" to={routes.access(connectionId, { ask })}>
+        My access
+      </PageLink>
+    )
   )
 }

@@ -20,7 +20,7 @@ const broker = (id: number, isFenced = false): Broker => ({
 })
 const summary = (brokers: Broker[]): ClusterSummary => ({
   clusterId: null,
-  gaps: [],
+  caveats: [],
   controllerId: 1,
   brokers,
   topicCount: 1,

@@ -1,6 +1,5 @@
 import { useContext } from 'react'
-import { listMessages } from '#contract/caveat'
-import { explainGaps } from '#contract/gaps'
+import { explainCaveats, listMessages } from '#contract/caveat'
 import {
   type ClusterFacts,
   countLeaderless,
@@ -34,7 +33,7 @@ export function HealthVerdict({ facts, isFailed, namesProblems = false }: Health
   if (facts === undefined) return <Skeleton width={280} />
   const items = findAttentionItems(facts)
   const [mostSeriousItem] = items
-  const partitionsText = `${describePartitionHealth({ ...facts.summary, leaderlessCount: countLeaderless(facts) })}${explainGaps(facts.summary.gaps, 'topics') === null ? '' : ' in the topics that you see'}`
+  const partitionsText = `${describePartitionHealth({ ...facts.summary, leaderlessCount: countLeaderless(facts) })}${explainCaveats(facts.summary.caveats, 'topics') === null ? '' : ' in the topics that you see'}`
   const caveatsText = listMessages(facts.caveats ?? []).join(' ')
   if (mostSeriousItem === undefined && caveatsText !== '')
     return (

@@ -1,4 +1,3 @@
-import { listMessages } from '#contract/caveat'
 import type { ExactCopyPlan, MaskingPreview } from '#contract/exact-copy'
 import { describeUndecodable, formatPlace, NEVER_MASKED } from '#contract/logic/copies/describe-copy'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
@@ -8,6 +7,7 @@ import { PlainTable } from '../../ui/plain-table.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { Checkbox } from '../../ui/text-field.tsx'
 import { useSettings } from '../app-state/settings-context.tsx'
+import { CaveatNotes } from '../caveats/caveat-notes.tsx'
 import { errorMessage } from '../requests/describe-error.tsx'
 import { ReadableFields } from './readable-fields.tsx'
 import type { DraftProps } from './reproduce-draft.ts'
@@ -56,11 +56,7 @@ export function MaskingSection({
             />
           )}
           <ReadableFields draft={draft} onChange={onChange} preview={data} />
-          {listMessages(data.caveats).map((note) => (
-            <p key={note} className="secondary">
-              {note}
-            </p>
-          ))}
+          <CaveatNotes caveats={data.caveats} />
           <p className="muted">
             Masking changes {formatInteger(data.maskedCount)} of {data.isComplete ? '' : 'the first '}
             {plural(data.checkedCount, 'record')}. Equal values are replaced with the same placeholder.{' '}

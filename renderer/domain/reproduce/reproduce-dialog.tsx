@@ -2,7 +2,6 @@ import { useDebouncedValue } from '@mantine/hooks'
 import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query'
 import { Lock } from 'lucide-react'
 import { useState } from 'react'
-import { listMessages } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { ExactCopySpec } from '#contract/exact-copy'
 import { formatPlace } from '#contract/logic/copies/describe-copy'
@@ -14,10 +13,10 @@ import { nowMs } from '../../lib/now.ts'
 import { Button } from '../../ui/button.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
-import { Notice } from '../../ui/notice.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import { useJobs } from '../app-state/jobs-context.tsx'
 import { useSettings } from '../app-state/settings-context.tsx'
+import { CaveatNotes } from '../caveats/caveat-notes.tsx'
 import { useConnection } from '../connection/connection-context.tsx'
 import { errorMessage } from '../requests/describe-error.tsx'
 import { forOwnShell } from '../values/shell-text.ts'
@@ -145,11 +144,7 @@ export function ReproduceDialog({
               {plural(shown.topics.length, 'topic')}, if you have permission to read them.
             </p>
           )}
-          {listMessages(shown?.caveats ?? []).map((note) => (
-            <Notice key={note} role="note">
-              {note}
-            </Notice>
-          ))}
+          <CaveatNotes caveats={shown?.caveats} />
         </div>
         <MaskingSection draft={draft} onChange={onChange} focus={shown?.focus ?? null} preview={preview} />
       </div>

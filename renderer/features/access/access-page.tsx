@@ -3,13 +3,13 @@ import { useState } from 'react'
 import { z } from 'zod'
 import type { AccessLimit, AccessReport } from '#contract/access'
 import type { AclOperation } from '#contract/acls'
+import { explainCaveats } from '#contract/caveat'
 import { countOfList } from '#contract/figure'
-import { explainGaps } from '#contract/gaps'
 import { describeRight } from '#contract/logic/access/access-text'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
-import { useCheckAgain } from '../../domain/access/use-gaps.ts'
+import { useCheckAgain } from '../../domain/access/use-hidden.ts'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { Age } from '../../domain/values/age.tsx'
@@ -148,7 +148,11 @@ function LimitEffect({ limit, report }: { readonly limit: AccessLimit; readonly 
     <>
       The cluster has{' '}
       <FigureValue
-        figure={countOfList(report.partitionCount, explainGaps(report.gaps, 'topics'), report.checkedAtMs)}
+        figure={countOfList(
+          report.partitionCount,
+          explainCaveats(report.caveats, 'topics'),
+          report.checkedAtMs,
+        )}
         hasWords
       />{' '}
       {report.partitionCount === 1 ? 'partition' : 'partitions'}. {limit.effect}

@@ -123,7 +123,7 @@ export function AclList({ listing, roles, isMatrix, principals, updatedAtMs }: A
               defaultSort={{ columnId: order, isDescending: false }}
               isLoading={acls === undefined}
               empty={
-                filter === '' && listing?.gaps.length ? (
+                filter === '' && listing?.caveats.length ? (
                   <EmptyState title="No ACLs that Loupe can show" />
                 ) : (
                   <NoAcls isFiltered={filter !== ''} onClear={() => setFilter('')} />

@@ -5,11 +5,11 @@ import { formatInteger } from '#contract/logic/text/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { aclQueries } from '../../domain/acls/acl-queries.ts'
 import { MissingPermissionNotice, NoAuthorizerNotice } from '../../domain/acls/acl-states.tsx'
+import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { useSearchState } from '../../navigation/navigation.tsx'
-import { Notice } from '../../ui/notice.tsx'
 import { Page, Stat } from '../../ui/page.tsx'
 import { PageTabs } from '../../ui/page-tabs.tsx'
 import { TabPanel } from '../../ui/tabs.tsx'
@@ -77,7 +77,7 @@ export function AclsPage() {
             {
               value: 'acls',
               label: 'List',
-              ...(aclListing === undefined || aclListing.gaps.length > 0
+              ...(aclListing === undefined || aclListing.caveats.length > 0
                 ? {}
                 : { count: aclListing.acls.length }),
             },
@@ -86,7 +86,7 @@ export function AclsPage() {
             {
               value: 'quotas',
               label: 'Quotas',
-              ...(quotasQuery.data?.gaps.length === 0 ? { count: quotasQuery.data.entities.length } : {}),
+              ...(quotasQuery.data?.caveats.length === 0 ? { count: quotasQuery.data.entities.length } : {}),
             },
           ]}
         />
@@ -110,7 +110,7 @@ export function AclsPage() {
       }
     >
       <TabPanel id={TABS_ID} value={view}>
-        {view !== 'quotas' && aclListing?.gaps.map(({ reason }) => <Notice key={reason}>{reason}</Notice>)}
+        {view !== 'quotas' && <CaveatNotes caveats={aclListing?.caveats} />}
         {view === 'quotas' ? (
           <QuotaList isAdding={dialog === 'add'} onAddDialogClose={closeDialog} />
         ) : view === 'users' ? (

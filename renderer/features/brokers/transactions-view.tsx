@@ -1,13 +1,14 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
 import type { AppClient } from '#contract'
+import { selectCaveats } from '#contract/caveat'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { matchesFilter } from '#contract/logic/text/list-filter'
 import type { Producer, Transaction, TransactionOverview } from '#contract/transactions'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey, contractQuery } from '../../bridge/contract-requests.ts'
-import { GapNotice } from '../../domain/access/gap-notice.tsx'
+import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.tsx'
@@ -80,12 +81,8 @@ export function TransactionsView() {
         <Switch label="Only open" isChecked={showsOnlyOpen} onChange={setShowsOnlyOpen} />
       </div>
       {abort.errorBanner}
-      <GapNotice gaps={data?.gaps.filter(({ subject }) => subject === 'transactions')} />
-      {data !== undefined && data.unreachable.length > 0 && (
-        <Notice role="status">
-          {`No response from broker ${data.unreachable.join(', ')}. The transactions coordinated there are missing, and hanging transactions cannot be detected.`}
-        </Notice>
-      )}
+      <CaveatNotes caveats={selectCaveats(data?.caveats, 'transactions')} />
+
       {view === 'transactions' && (
         <HangingTransactionsBanner count={hangingCount} onShow={() => setView('producers')} />
       )}
@@ -105,7 +102,7 @@ export function TransactionsView() {
             <EmptyState
               title={
                 data?.transactions.length === 0
-                  ? data.gaps.length === 0
+                  ? data.caveats.length === 0
                     ? 'No transactions'
                     : 'You see no transaction'
                   : 'Nothing matches this filter'
@@ -219,7 +216,6 @@ function StatusBarSummary(props: { readonly data: TransactionOverview; readonly 
         {overdueCount > 0 && `${formatInteger(overdueCount)} overdue, `}
         {formatInteger(hangingCount)} hanging,{' '}
         {plural(data.producers.length, 'producer entry', 'producer entries')}
-        {data.unreadCount > 0 && `, ${plural(data.unreadCount, 'partition')} not read`}
       </span>
     </StatusBarText>
   )

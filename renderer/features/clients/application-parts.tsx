@@ -1,6 +1,7 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { ApplicationDetail, Assignment } from '#broker/applications/model/application'
+import { type Observed } from '#contract/clients'
 import { toVisibleText, useObservedClients } from '../../domain/clients/client-links.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { useOpenPage } from '../../navigation/navigation.tsx'
@@ -15,7 +16,7 @@ import { useClientChange } from './use-client-change.tsx'
 const MAX_SUGGESTIONS = 8
 
 /** Shows why the clients are one application, and lets the user correct that. */
-export function ApplicationParts({ application }: { readonly application: ApplicationDetail }) {
+export function ApplicationParts({ application }: { readonly application: Observed<ApplicationDetail> }) {
   const { name, parts, isOwn } = application
   const { service, connectionId, run, notice } = useClientChange()
   const openPage = useOpenPage()

@@ -7,6 +7,7 @@ import { parseTime } from '#contract/logic/time/parse-time'
 import type { SqlProgress } from '#contract/sql'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
+import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
@@ -134,9 +135,7 @@ function AuditResult({ options, report }: Result) {
       <p className="muted">
         {toVisibleText(describeAuditRule(options))}. {describeOffsets(report.partitions).join(' ')}
       </p>
-      {report.notes.map((note) => (
-        <Notice key={note}>{toVisibleText(note)}</Notice>
-      ))}
+      <CaveatNotes caveats={report.caveats} />
       <AuditChart audit={report} />
       {report.records.length > 0 && <AuditRecords records={report.records} />}
       {isCut && (

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import type { ApplicationDetail, TopicUse } from '#broker/applications/model/application'
+import { type Observed } from '#contract/clients'
 import { formatInteger } from '#contract/logic/text/format-number'
 import { FaultText } from '../../domain/clients/active-faults.tsx'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'
@@ -10,7 +11,7 @@ import { PlainTable } from '../../ui/plain-table.tsx'
 import { Section } from '../../ui/section.tsx'
 import { ApplicationParts } from './application-parts.tsx'
 
-export function ClientDetails({ application }: { readonly application: ApplicationDetail }) {
+export function ClientDetails({ application }: { readonly application: Observed<ApplicationDetail> }) {
   const { instances, writes, reads, groups, events, errors, registryCalls } = application
   const topicRows = (use: string, topics: readonly TopicUse[]) =>
     topics.map(({ topic, recordCount }) => [<TopicLink key={topic} name={topic} />, use, recordCount])

@@ -7,6 +7,7 @@ import type { FaultMatch } from '#broker/applications/model/fault'
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '#broker/base/units'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
+import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
@@ -118,9 +119,7 @@ function ApplicationPage({ client }: { readonly client: string }) {
         {query.isError && (
           <LoadFailure what="the application" error={query.error} onRetry={() => void query.refetch()} />
         )}
-        {application?.gaps.map((gap) => (
-          <Notice key={gap}>{toVisibleText(gap)}</Notice>
-        ))}
+        <CaveatNotes caveats={application?.caveats} />
         {application?.caveat && <Notice tone="neutral">{toVisibleText(application.caveat)}</Notice>}
         {application?.isOwn && (
           <Notice tone="neutral">This client is part of Loupe. Only its writes are observed.</Notice>

@@ -2,6 +2,7 @@ import { useHotkeys } from '@mantine/hooks'
 import { Fragment, type PointerEvent, type ReactNode, useRef } from 'react'
 import type { ApplicationDetail, ApplicationEvent } from '#broker/applications/model/application'
 import { SECOND_MS } from '#broker/base/units'
+import { type Observed } from '#contract/clients'
 import { formatRate } from '#contract/logic/text/format-bytes'
 import { formatInteger } from '#contract/logic/text/format-number'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
@@ -15,7 +16,7 @@ export interface TimeSpan {
 }
 
 interface ClientTimelineProps {
-  readonly application: ApplicationDetail
+  readonly application: Observed<ApplicationDetail>
   readonly heldPeriod: TimeSpan | null
   readonly onHold: (period: TimeSpan) => void
   readonly aside: ReactNode

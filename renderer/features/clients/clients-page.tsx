@@ -6,7 +6,7 @@ import { plural } from '#contract/logic/text/format-number'
 import { isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
-import { toVisibleText } from '../../domain/clients/client-links.tsx'
+import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useLocalCluster } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { PageLink, useSearchState } from '../../navigation/navigation.tsx'
@@ -15,7 +15,6 @@ import { routes } from '../../navigation/routes.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
-import { Notice } from '../../ui/notice.tsx'
 import { Page, PageScroll } from '../../ui/page.tsx'
 import { PageTabs } from '../../ui/page-tabs.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
@@ -46,11 +45,7 @@ export function ClientsPage() {
   const connectedCount = applications.filter(({ connectionCount }) => connectionCount > 0).length
   const list = data && (
     <>
-      {data.gaps.map((gap) => (
-        <Notice key={gap} tone={isLocal ? 'notice' : 'neutral'}>
-          {toVisibleText(gap)}
-        </Notice>
-      ))}
+      <CaveatNotes caveats={data.caveats} />
       <FindingList findings={data.findings} maxCount={MAX_SHOWN_FINDINGS} />
       {applications.length > 0 && <ApplicationList clients={data.clients} isObserved={data.isObserved} />}
       {applications.length === 0 &&

@@ -1,4 +1,5 @@
 import type { ApplicationDetail } from '#broker/applications/model/application'
+import { type Observed } from '#contract/clients'
 import { formatBytes } from '#contract/logic/text/format-bytes'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { plural } from '#contract/logic/text/format-number'
@@ -10,7 +11,7 @@ const ACKS_MEANINGS: Readonly<Record<string, string>> = {
 }
 
 /** Instances that differ show both values. */
-export function ObservedSettings({ application }: { readonly application: ApplicationDetail }) {
+export function ObservedSettings({ application }: { readonly application: Observed<ApplicationDetail> }) {
   const { settings, batchCount, writtenBytes, commitCount, commitIntervalMs, writes, transactionalIds } =
     application
   const join = (values: readonly string[] = []) => values.join(' and ')

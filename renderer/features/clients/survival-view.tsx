@@ -15,6 +15,7 @@ import { SECOND_MS } from '#broker/base/units'
 import { plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
+import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'
 import { Timestamp } from '../../domain/values/values.tsx'
 import { saveFile } from '../../lib/save-file.ts'
@@ -195,9 +196,7 @@ function AuditSummary({ report, onChange }: { readonly report: SurvivalRun; read
         {audit.learnedFromCount !== null && `, learned from ${plural(audit.learnedFromCount, 'calm record')}`}
         . {change}
       </p>
-      {audit.notes.map((note) => (
-        <Notice key={note}>{toVisibleText(note)}</Notice>
-      ))}
+      <CaveatNotes caveats={audit.caveats} />
       <AuditChart audit={audit} faults={faults} />
     </>
   )

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { listMessages } from '#contract/caveat'
+import { mergeCaveats } from '#contract/caveat'
 import type { ConfigFix, Connector, ConnectorFailure } from '#contract/connect'
 import { withSettings } from '#contract/logic/connect/connector-secrets'
 import { findConnectorProblem } from '#contract/logic/health/workload-problems'
@@ -39,9 +39,9 @@ export function FailureBand({
       onClose={() => setFix(null)}
     />
   )
-  const warnings = listMessages(tasks.flatMap((task) => task.caveats))
+  const warnings = mergeCaveats(tasks.flatMap((task) => task.caveats))
   const fixOf = (text: string) => fixes.find(({ reason }) => reason === text)
-  const firstDismissible = warnings.find((text) => fixOf(text) === undefined)
+  const firstDismissible = warnings.find(({ message }) => fixOf(message) === undefined)
   const skipping =
     connector.state === 'RUNNING'
       ? findConnectorProblem({ ...connector, tasks: tasks.map((task) => ({ ...task, caveats: [] })) })
@@ -103,35 +103,32 @@ export function FailureBand({
           <ActionLink action={actions.action('cancelSnapshots', connector)} />
         </Notice>
       )}
-      {warnings.length > 0 && (
-        <div className="connector-warnings" role="group" aria-label="Warnings" tabIndex={0}>
-          {warnings.map((text) => {
-            const textFix = fixOf(text)
-            const table = connector.caveats.find(({ message }) => message === text)?.data?.snapshotTable
-            return (
-              <Notice key={text}>
-                <span className="fill">{text}</span>
-                {table !== undefined && !pendingSnapshots.includes(table) && (
-                  <ActionLink
-                    action={{ ...actions.snapshotAction(connector, [table]), label: 'Take snapshot' }}
-                  />
-                )}
-                {textFix && (
-                  <ActionLink
-                    action={{
-                      ...actions.action('dismiss', connector),
-                      label: textFix.label,
-                      onSelect: () => setFix(textFix),
-                    }}
-                  />
-                )}
-                {text === firstDismissible && <ActionLink action={actions.action('dismiss', connector)} />}
-              </Notice>
-            )
-          })}
-        </div>
-      )}
-      <CaveatNotes caveats={connector.caveats.filter(({ code }) => code === 'unknown')} />
+      <CaveatNotes
+        caveats={[...warnings, ...connector.caveats.filter(({ code }) => code === 'unknown')]}
+        renderActions={(caveat) => {
+          const textFix = fixOf(caveat.message)
+          const table = caveat.data?.snapshotTable
+          return (
+            <>
+              {table !== undefined && !pendingSnapshots.includes(table) && (
+                <ActionLink
+                  action={{ ...actions.snapshotAction(connector, [table]), label: 'Take snapshot' }}
+                />
+              )}
+              {textFix && (
+                <ActionLink
+                  action={{
+                    ...actions.action('dismiss', connector),
+                    label: textFix.label,
+                    onSelect: () => setFix(textFix),
+                  }}
+                />
+              )}
+              {caveat === firstDismissible && <ActionLink action={actions.action('dismiss', connector)} />}
+            </>
+          )
+        }}
+      />
       {dialog}
     </>
   )

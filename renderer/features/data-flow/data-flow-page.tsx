@@ -3,6 +3,7 @@ import { useMemo, useRef, useState } from 'react'
 import { plural } from '#contract/logic/text/format-number'
 import { isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
+import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.tsx'
@@ -202,11 +203,16 @@ function Notices({ view: { query, params, drawn } }: { readonly view: FlowView }
     query.data !== undefined &&
       query.error !== null &&
       `This is the last known state. ${errorMessage(query.error)}`,
-    ...(query.data?.gaps ?? []),
+
     omitted.length > 0 &&
       `The map omits ${omitted.join(' and ')}. Find a node to see its neighbours, or use the table.`,
   ].filter(Boolean)
-  return texts.length > 0 && <Notice role="status">{texts.join(' ')}</Notice>
+  return (
+    <>
+      {texts.length > 0 && <Notice role="status">{texts.join(' ')}</Notice>}
+      <CaveatNotes caveats={query.data?.caveats} />
+    </>
+  )
 }
 
 function NoNodes({ view, hasNodes }: { readonly view: FlowView; readonly hasNodes: boolean }) {

@@ -41,7 +41,7 @@ export interface TraceMarks {
 /** The steps are the records in time order, then their readers, then the topics with a gap. */
 export function listTraceSteps(
   topics: readonly TracedTopic[],
-  graph: FlowGraph & { readonly gaps?: readonly string[] },
+  graph: FlowGraph,
 ): { steps: TraceStep[]; marks: TraceMarks } {
   const edges = new Map<string, TraceState>()
   const foundIds = new Set(
@@ -56,8 +56,8 @@ export function listTraceSteps(
   for (const { nodeId, state, number } of steps)
     if (!nodes.has(nodeId) && state !== 'gap') nodes.set(nodeId, { state, step: number })
   const gaps = topics.flatMap(({ topic, wasSearched, caveats }): TraceStep[] => {
-    // The page names the gaps of the map, such as hidden groups. They leave no record unread.
-    const reasons = listMessages(caveats).filter((reason) => !graph.gaps?.includes(reason))
+    // The page names the groups that the map lacks. They leave no record unread.
+    const reasons = listMessages(caveats.filter(({ subject }) => subject !== 'groups'))
     if (reasons.length === 0) return []
     const nodeId = toNodeId('topic', topic)
     const note = wasSearched ? 'Searched in part' : 'Not searched'

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
+import { explainCaveats } from '#contract/caveat'
 import { ACCURACY_MARKS, numberOf } from '#contract/figure'
-import { explainGaps } from '#contract/gaps'
 import type { GroupStats } from '#contract/history'
 import { formatRate } from '#contract/logic/text/format-bytes'
 import { formatInteger } from '#contract/logic/text/format-number'
@@ -169,7 +169,7 @@ export function needsAllSummaries(columnId: string | undefined, hasSamples: bool
 /** The page says once that Kafka may hide topics, so that doubt alone gets no mark. A CSV file has no such banner. */
 function ListedLag({ row }: { readonly row: GroupRow }) {
   const lag = lagOfRow(row)
-  if (lag?.kind !== 'atLeast' || lag.reason !== explainGaps(row.summary?.gaps, 'topics'))
+  if (lag?.kind !== 'atLeast' || lag.reason !== explainCaveats(row.summary?.caveats, 'topics'))
     return <LagBadge value={lag} />
   return (
     <span data-csv-note={ACCURACY_MARKS.atLeast.words}>

@@ -21,7 +21,7 @@ const row = (group: Partial<GroupListing> = {}, summary: Partial<GroupSummary> |
           memberCount: 2,
           topics: ['orders', 'payments'],
           lag: exactFigure(120, 0),
-          gaps: [],
+          caveats: [],
           coordinatorId: 3,
           error: null,
           ...summary,

@@ -10,11 +10,11 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { useContractStream } from '../../bridge/contract-requests.ts'
 import { type StreamView, useLatest } from '../../bridge/use-stream.ts'
 import { ResourceAccess } from '../../domain/acls/resource-access.tsx'
+import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { ClientLinks } from '../../domain/clients/client-links.tsx'
 import { BrokerChip } from '../../domain/cluster/broker-chip.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { groupStateIndicator } from '../../domain/groups/group-state.ts'
-import { MissingGroupsBanner } from '../../domain/groups/missing-groups.tsx'
 import { useOffsetResetComponent } from '../../domain/groups/offset-reset.ts'
 import { UnsavedSamplesBanner } from '../../domain/groups/unsaved-samples.tsx'
 import { ReproduceDialog } from '../../domain/reproduce/reproduce-dialog.tsx'
@@ -64,8 +64,6 @@ const TABS = [
   { value: 'topology', label: 'Topology' },
   { value: 'access', label: 'Access' },
 ] as const
-
-const NO_BROKER_IDS: readonly number[] = []
 
 const WATCH_INTERVAL_MS = 1_000
 /** The page shows a warning if the statistics are older than this. */
@@ -182,7 +180,7 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
             <GroupNotice detailStream={detailStream} />
             <UnsavedSamplesBanner />
             {detail === undefined && (
-              <MissingGroupsBanner brokerIds={groupsQuery.data?.unreachable ?? NO_BROKER_IDS} />
+              <CaveatNotes caveats={groupsQuery.data?.caveats.filter(({ code }) => code === 'unreadable')} />
             )}
             <LagSummary
               detail={detail}

@@ -1,11 +1,10 @@
 import { useQuery } from '@tanstack/react-query'
 import { useCallback, useMemo, useRef, useState } from 'react'
+import { explainCaveats } from '#contract/caveat'
 import { countOfList } from '#contract/figure'
-import { explainGaps } from '#contract/gaps'
 import { useClient } from '../../bridge/client-context.tsx'
+import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
-import { MissingGroupsBanner } from '../../domain/groups/missing-groups.tsx'
-import { missingGroupsText } from '../../domain/groups/missing-groups-text.ts'
 import { ConditionCounts, ListCount, ListFilter, QuickFilters } from '../../domain/lists/list-filter.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { groupQueries, historyQueries } from '../../domain/requests/queries.ts'
@@ -82,8 +81,13 @@ export function GroupsPage() {
     const newNames = visibleRows.map(groupRowKey)
     setVisibleNames((current) => (current.join('\n') === newNames.join('\n') ? current : newNames))
   }, [])
-  const unreachableBrokerIds = groupsQuery.data?.unreachable ?? []
-  const hiddenReason = explainGaps(groupsQuery.data?.gaps, 'groups')
+  const caveats = groupsQuery.data?.caveats ?? []
+  // The banner of the shell says what is hidden.
+  const failures = caveats.filter(({ code }) => code === 'unreadable')
+  const hiddenReason = explainCaveats(
+    caveats.filter(({ code }) => code !== 'unreadable'),
+    'groups',
+  )
 
   return (
     <Page
@@ -93,11 +97,7 @@ export function GroupsPage() {
         groups !== undefined && (
           <GroupsSummary
             groups={groups}
-            count={countOfList(
-              groups.length,
-              missingGroupsText(unreachableBrokerIds) ?? hiddenReason,
-              groupsQuery.dataUpdatedAt,
-            )}
+            count={countOfList(groups.length, explainCaveats(caveats, 'groups'), groupsQuery.dataUpdatedAt)}
           />
         )
       }
@@ -120,7 +120,7 @@ export function GroupsPage() {
           <ListCount count={rows.length} totalCount={groupIds.length} noun="group" problem={filter.problem} />
         </div>
       </div>
-      <MissingGroupsBanner brokerIds={unreachableBrokerIds} />
+      <CaveatNotes caveats={failures} />
       <DataTable
         ref={tableRef}
         label="Consumer groups"
@@ -130,7 +130,7 @@ export function GroupsPage() {
         columns={groupColumns}
         shouldReuseRowElements
         storageKey="groups"
-        csv={{ isIncomplete: hiddenReason !== null || unreachableBrokerIds.length > 0, readAll }}
+        csv={{ isIncomplete: caveats.length > 0, readAll }}
         preferences={preferences}
         isLoading={groupsQuery.isPending}
         error={
@@ -147,7 +147,7 @@ export function GroupsPage() {
             filterText={filterText}
             onFilter={setFilterText}
             countMatchingRows={(condition) => sortedRows.filter(parseGroupFilter(condition).test).length}
-            isPartial={unreachableBrokerIds.length > 0}
+            isPartial={failures.length > 0}
             hiddenReason={hiddenReason}
           />
         }

@@ -1,5 +1,5 @@
+import { explainCaveats } from '#contract/caveat'
 import { type Figure as FigureData, numberOf } from '#contract/figure'
-import { explainGaps } from '#contract/gaps'
 import type { GroupDetail } from '#contract/groups'
 import type { GroupHistoryPoint, GroupStats } from '#contract/history'
 import { describeLagParts, describeUncommitted, isUncommitted } from '#contract/logic/health/lag'
@@ -40,7 +40,7 @@ export function LagSummary({ detail, stats, delays, points }: LagSummaryProps) {
   const uncommittedText = describeUncommitted(partitions.filter(isUncommitted))
   const leftOverTopics = listLeftOverTopics(partitions)
   const unknownCount = countPartitionsWithUnknownLag(partitions)
-  const hiddenReason = explainGaps(detail.gaps, 'topics')
+  const hiddenReason = explainCaveats(detail.caveats, 'topics')
   const delay = findLargestDelay(partitions, delays)
   return (
     <section className="answer" aria-label="Lag">

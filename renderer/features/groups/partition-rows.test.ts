@@ -23,7 +23,7 @@ const partition = (
 
 const groupDetail = (partitions: GroupPartition[], memberIds: readonly string[] = ['m1']): GroupDetail => ({
   groupId: 'g',
-  gaps: [],
+  caveats: [],
   state: 'Stable',
   kind: 'classic',
   protocolType: 'consumer',

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
+import { explainCaveats } from '#contract/caveat'
 import type { Figure } from '#contract/figure'
-import { explainGaps } from '#contract/gaps'
 import type { GroupDetail } from '#contract/groups'
 import { findDeletionProblem } from '#contract/logic/health/left-over-offsets'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
@@ -145,8 +145,8 @@ export function PartitionsTable({
         empty={
           <EmptyState title="No partitions">
             The group has {detail?.kind === 'share' ? 'not started on any partition' : 'committed no offsets'}
-            {explainGaps(detail?.gaps, 'topics') !== null && ' in the topics that you see'}, and its members
-            have no partitions assigned.
+            {explainCaveats(detail?.caveats, 'topics') !== null && ' in the topics that you see'}, and its
+            members have no partitions assigned.
           </EmptyState>
         }
       />

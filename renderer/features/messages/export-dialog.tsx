@@ -1,11 +1,11 @@
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { listMessages } from '#contract/caveat'
 import { type Copy, CopySpec, type CopySpecInput, MAX_SKIPPED_RECORDS } from '#contract/copy'
 import { withLogEnd } from '#contract/logic/records/range'
 import { formatInteger } from '#contract/logic/text/format-number'
 import type { ScanInput } from '#contract/messages'
 import { useClient } from '../../bridge/client-context.tsx'
+import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import {
   asFolderTarget,
   createFileTarget,
@@ -114,7 +114,7 @@ function ReadableFields({ selection }: { readonly selection: Omit<CopySpecInput,
   if (error !== null)
     return <Notice>Loupe cannot list the fields that stay readable. {errorMessage(error)}</Notice>
   if (plan === undefined) return <p className="muted">Looking for the fields that stay readable…</p>
-  return <Notice>{listMessages(plan.caveats).join(' ')}</Notice>
+  return <CaveatNotes caveats={plan.caveats} />
 }
 
 /** Shows the progress of the export, or its result after it has finished. */

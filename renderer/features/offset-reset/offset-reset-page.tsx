@@ -73,7 +73,7 @@ export function OffsetResetPage({ groupId }: OffsetResetProps) {
         members={members}
         reset={reset}
         hasMoved={isApplied && group !== undefined && hasMovedSince(appliedReset.result, group)}
-        caveats={planQuery.plan && (planQuery.plan.caveats ?? [])}
+        caveats={planQuery.plan?.caveats.filter(({ subject }) => subject !== 'topics')}
         isNewGroup={plannedOffsets?.every(({ committedOffset }) => committedOffset === null) ?? false}
       />
       <FieldProblemContext value={setFieldProblem}>

@@ -2,10 +2,12 @@
  * Shows a planned offset reset: a summary, a row per partition, the records around the new offset, and the equivalent
  * CLI command.
  */
+
 import { useMediaQuery } from '@mantine/hooks'
 import { useMemo } from 'react'
 import { z } from 'zod'
 import { listResetPermissions } from '#contract/access'
+import { listMessages, selectCaveats } from '#contract/caveat'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { PlannedOffset } from '#contract/offsets'
 import { useMissingPermissions } from '../../domain/access/use-missing-permissions.ts'
@@ -123,7 +125,7 @@ export function PlanView(props: PlanViewProps) {
                   axisWindow.commonTimeMs !== null,
                   ['time', 'ago'].includes(draft.strategy) && draft.moved.length === 0 && !draft.isUntouched,
                 ),
-                ...(plan?.gaps ?? []).map(({ reason }) => reason),
+                ...listMessages(selectCaveats(plan?.caveats, 'topics')),
               ]
             : [errorMessage(problem)]
         }

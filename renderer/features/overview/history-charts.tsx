@@ -1,6 +1,6 @@
 import { type CSSProperties, type ReactNode, useMemo, useState } from 'react'
+import { type Caveat } from '#contract/caveat'
 import { exactFigure } from '#contract/figure'
-import { type Gap } from '#contract/gaps'
 import type { LagHistory } from '#contract/logic/health/attention'
 import { totalForecastText } from '#contract/logic/health/forecast-text'
 import { absenceText } from '#contract/logic/health/lag-history'
@@ -31,12 +31,12 @@ const NO_POINTS: readonly ClusterPoint[] = []
 /** Throughput and total lag of up to one hour. Both charts have the same time axis and crosshair. */
 export function HistoryCharts({
   lagHistories,
-  gaps,
+  caveats,
   topicNames,
   statsByName,
 }: {
   readonly lagHistories: ReadonlyMap<string, LagHistory>
-  readonly gaps: readonly Gap[]
+  readonly caveats: readonly Caveat[]
   readonly topicNames: readonly string[]
   readonly statsByName: LoadedStatsByName<TopicStats>
 }) {
@@ -60,8 +60,8 @@ export function HistoryCharts({
   const lastRate = throughput.series[0]?.values.at(-1) ?? null
   const isCurrent = lastRate !== null && sampledAtMs >= (data?.range.toMs ?? 0) - GAP_THRESHOLD_MS
   const sampledRate = isCurrent ? exactFigure(lastRate, sampledAtMs) : null
-  const producedRate = sumTopicRates({ topicNames, statsByName, sampledRate, gaps })
-  const totalLag = sumGroupLags(groups, gaps)
+  const producedRate = sumTopicRates({ topicNames, statsByName, sampledRate, caveats })
+  const totalLag = sumGroupLags(groups, caveats)
   const [absenceHighlight] = [...lagHistories].flatMap(([groupId, { absence }]) =>
     absence === null ? [] : [{ text: absenceText(groupId, absence), span: absence }],
   )

@@ -1,17 +1,14 @@
 import { type Caveat, listMessages } from '#contract/caveat'
-import { useGaps } from '../../domain/access/use-gaps.ts'
-import { useConnectionId } from '../../domain/connection/connection-context.tsx'
-import { PageLink } from '../../navigation/navigation.tsx'
-import { routes } from '../../navigation/routes.ts'
+import { useHidden } from '../../domain/access/use-hidden.ts'
+import { AccessLink } from '../../domain/caveats/caveat-notes.tsx'
 import { Fold } from '../../ui/fold.tsx'
 
 const SUBJECTS = ['topics', 'groups', 'sizes'] as const
 
 /** One line for all that Loupe could not check. A login with few rights always has several such things. */
 export function NotChecked({ caveats }: { readonly caveats: readonly Caveat[] }) {
-  const connectionId = useConnectionId()
-  const gaps = useGaps(SUBJECTS)
-  const messages = caveats.length > 0 ? listMessages(caveats) : [...new Set(gaps.map(({ reason }) => reason))]
+  const hidden = useHidden(SUBJECTS)
+  const messages = listMessages(caveats.length > 0 ? caveats : hidden)
   if (messages.length === 0) return null
   return (
     <section className="not-checked" aria-label="Not checked">
@@ -22,11 +19,7 @@ export function NotChecked({ caveats }: { readonly caveats: readonly Caveat[] })
           </p>
         ))}
       </Fold>
-      {gaps.length > 0 && (
-        <PageLink to={routes.access(connectionId, { ask: gaps.map(({ subject }) => subject).join() })}>
-          My access
-        </PageLink>
-      )}
+      {hidden.length > 0 && <AccessLink caveats={hidden} />}
     </section>
   )
 }

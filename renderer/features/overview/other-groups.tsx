@@ -1,13 +1,12 @@
 import { useContext } from 'react'
+import { type Caveat, explainCaveats } from '#contract/caveat'
 import { formatFigure, isZero, maxFigures, numberOf, withDoubt } from '#contract/figure'
-import { explainGaps, type Gap } from '#contract/gaps'
 import type { GroupListing } from '#contract/groups'
 import type { GroupStats } from '#contract/history'
 import { createRowRule, findSharedLines } from '#contract/logic/health/group-rows'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { Delay } from '../../domain/groups/delay.tsx'
-import { missingGroupsText } from '../../domain/groups/missing-groups-text.ts'
 import { Verdict } from '../../domain/groups/verdict.tsx'
 import { GroupLink } from '../../domain/topics/topic-link.tsx'
 import { FigureValue } from '../../domain/values/figure-value.tsx'
@@ -26,22 +25,24 @@ export interface OtherGroupsProps {
   readonly stats: readonly GroupStats[] | undefined
   /** The groups of the cluster. Undefined while they load. */
   readonly groups: readonly GroupListing[] | undefined
-  /** Brokers that did not respond. Their groups may be missing. */
-  readonly unreachableBrokerIds: readonly number[]
-  readonly gaps: readonly Gap[]
+
+  readonly caveats: readonly Caveat[]
 }
 
 /** The lines that the groups without a row of their own share. Each opens the list of its groups. */
-export function OtherGroups({ stats, groups, unreachableBrokerIds, gaps }: OtherGroupsProps) {
-  const missingGroupsNote = missingGroupsText(unreachableBrokerIds)
+export function OtherGroups({ stats, groups, caveats }: OtherGroupsProps) {
+  const missingGroupsNote = explainCaveats(
+    caveats.filter(({ code }) => code === 'unreadable'),
+    'groups',
+  )
   const hasOutage = useContext(OutageContext)
   const { keepsUp, noMembers, other } = findSharedLines(stats ?? [])
   // The page lists no problems during an outage, but the groups that had a row must not vanish.
   const behind = hasOutage ? (stats ?? []).filter(createRowRule(stats ?? [])) : []
-  const refusal = explainGaps(gaps, 'groups')
+  const refusal = explainCaveats(caveats, 'groups')
   const common = {
-    hiddenReason: explainGaps(gaps, 'topics'),
-    isIncomplete: (refusal ?? missingGroupsNote) !== null,
+    hiddenReason: explainCaveats(caveats, 'topics'),
+    isIncomplete: refusal !== null,
   }
   const lastKnown = hasOutage ? 'Last known: ' : ''
   return (

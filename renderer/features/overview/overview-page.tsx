@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query'
 import { useContext, useMemo, useState } from 'react'
 import type { ClusterSummary } from '#contract/brokers'
+import { explainCaveats } from '#contract/caveat'
 import { type ClusterMap, MAX_RETAINED_EVENTS } from '#contract/cluster-map'
-import { explainGaps } from '#contract/gaps'
 import { findAttentionItems, toGroupItemId } from '#contract/logic/health/attention'
 import { listReadTopics } from '#contract/logic/health/left-over-offsets'
 import { formatInteger } from '#contract/logic/text/format-number'
@@ -42,8 +42,6 @@ const MAX_REFRESHED_TOPICS = 100
 
 const MAX_COLLAPSED_ITEMS = 5
 
-const NO_BROKERS: readonly number[] = []
-
 export function OverviewPage() {
   const client = useClient()
   const connection = useConnection()
@@ -62,7 +60,7 @@ export function OverviewPage() {
   const busiestNames = useBusiestTopicNames(names)
   const rankedNames = useMemo(() => busiestNames ?? names.slice(0, MAX_RANKED_TOPICS), [busiestNames, names])
   const refreshedNames = useMemo(() => rankedNames.slice(0, MAX_REFRESHED_TOPICS), [rankedNames])
-  const gaps = [...(summary?.gaps ?? []), ...(groupsQuery.data?.gaps ?? [])]
+  const caveats = [...(summary?.caveats ?? []), ...(groupsQuery.data?.caveats ?? [])]
   const { statsByName, oldestReadAtMs } = useTopicStats({
     visibleNames: refreshedNames,
     allNames: rankedNames,
@@ -114,12 +112,7 @@ export function OverviewPage() {
                   written={written}
                   lagHistories={lagHistories}
                 />
-                <OtherGroups
-                  stats={groupStats.data}
-                  groups={groupsQuery.data?.groups}
-                  unreachableBrokerIds={groupsQuery.data?.unreachable ?? NO_BROKERS}
-                  gaps={gaps}
-                />
+                <OtherGroups stats={groupStats.data} groups={groupsQuery.data?.groups} caveats={caveats} />
                 {!hasOutage && <NotChecked caveats={facts?.caveats ?? []} />}
               </div>
               <TopicTable
@@ -128,13 +121,13 @@ export function OverviewPage() {
                 statsByName={statsByName}
                 names={topicRows}
                 written={written}
-                hiddenReason={explainGaps(gaps, 'topics')}
+                hiddenReason={explainCaveats(caveats, 'topics')}
               />
             </>
           )}
           <HistoryCharts
             lagHistories={lagHistories}
-            gaps={gaps}
+            caveats={caveats}
             topicNames={names}
             statsByName={statsByName}
           />

@@ -4,6 +4,7 @@ import { useCallback, useRef, useState } from 'react'
 import { z } from 'zod'
 import { SchemaType } from '#contract/schemas'
 import { useClient } from '../../bridge/client-context.tsx'
+import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
@@ -82,7 +83,11 @@ export function SchemasPage() {
       summary={
         !isRegistryUnavailable &&
         registry !== undefined && (
-          <SchemasSummary count={subjects.length} counts={counts} isIncomplete={registry.gaps.length > 0} />
+          <SchemasSummary
+            count={subjects.length}
+            counts={counts}
+            isIncomplete={registry.caveats.length > 0}
+          />
         )
       }
       actions={
@@ -122,9 +127,7 @@ export function SchemasPage() {
               onRetry={() => void subjectsQuery.refetch()}
             />
           )}
-          {registry?.gaps.map(({ reason }) => (
-            <Notice key={reason}>{reason}</Notice>
-          ))}
+          <CaveatNotes caveats={registry?.caveats} />
           {searchError !== null && (
             <Notice>The filter matches only subject names. {errorMessage(searchError)}</Notice>
           )}
@@ -168,7 +171,10 @@ export function SchemasPage() {
             onActiveChange={(row) => setActiveSubject(row === null ? null : row.subject)}
             rowMenu={({ details }) => (details === undefined ? [] : actions.rowMenuItems(details))}
             onVisibleRows={onVisibleRows}
-            csv={{ readAll: stats.readAll, isIncomplete: registry !== undefined && registry.gaps.length > 0 }}
+            csv={{
+              readAll: stats.readAll,
+              isIncomplete: registry !== undefined && registry.caveats.length > 0,
+            }}
             selection={{ selected, onChange: setSelected }}
             rowTone={({ details }) => (typeof details?.error === 'string' ? 'bad' : undefined)}
           />

@@ -1,7 +1,7 @@
 import type { UseQueryResult } from '@tanstack/react-query'
 import { MAX_SAMPLED_TOPICS } from '#contract/schemas'
-import { GapNotice } from '../../domain/access/gap-notice.tsx'
-import { useGaps } from '../../domain/access/use-gaps.ts'
+import { useHidden } from '../../domain/access/use-hidden.ts'
+import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { TopicLink } from '../../domain/topics/topic-link.tsx'
 import { PageScroll } from '../../ui/page.tsx'
 import { GroupImpact } from './evolve/group-impact.tsx'
@@ -10,7 +10,7 @@ import { UsageList, UsagePlaceholder } from './references-tab.tsx'
 
 /** Lists the topics that use this subject, and each consumer group's unread records by schema version. */
 export function UsageTab({ usage }: { readonly usage: UseQueryResult<SubjectUsage> }) {
-  const gaps = useGaps(['topics', 'groups'])
+  const caveats = useHidden(['topics', 'groups'])
   if (usage.data === undefined) return <UsagePlaceholder usage={usage} what="The topics and groups" />
   const { topics, groups } = usage.data
   return (
@@ -30,10 +30,10 @@ export function UsageTab({ usage }: { readonly usage: UseQueryResult<SubjectUsag
         </UsageList>
         <section className="usage-list" aria-label="Groups">
           <h2>Groups with unread records</h2>
-          <GapNotice gaps={gaps} />
+          <CaveatNotes caveats={caveats} />
           {groups.length === 0 ? (
             <p className="secondary">
-              No {gaps.length > 0 && 'known '}group has unread records in these topics.
+              No {caveats.length > 0 && 'known '}group has unread records in these topics.
             </p>
           ) : (
             <GroupImpact firstColumnHeader="Group" groups={groups} />

@@ -1,10 +1,10 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { listMessages } from '#contract/caveat'
 import { plural } from '#contract/logic/text/format-number'
 import type { SqlProduceOptions, SqlProducePlan } from '#contract/sql'
 import { isPlumbing } from '#contract/topics'
 import { useClient } from '../../bridge/client-context.tsx'
+import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useConnection, useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { IgnoreRules, refusedRulesOf } from '../../domain/records/ignore-rules.tsx'
 import { HAS_RECORDS_META } from '../../domain/records/use-masking.ts'
@@ -135,29 +135,26 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
 
 function PlanSummary({ plan }: { readonly plan: SqlProducePlan }) {
   return (
-    <dl className="sql-produce-plan" aria-label="What will be written">
-      <dt>Key</dt>
-      <dd>{plan.key === null ? 'None: the result has no _key' : `_key as ${plan.key}`}</dd>
-      <dt>Value</dt>
-      <dd>
-        {plan.fieldNames.length === 0 ? '_value' : plural(plan.fieldNames.length, 'column')} as {plan.value}
-        {plan.example !== null && <code>{plan.example}</code>}
-      </dd>
-      <dt>Headers</dt>
-      <dd>{plan.hasHeaders ? 'From _headers' : 'None: the result has no _headers'}</dd>
-      <dt>Timestamp</dt>
-      <dd>{TIMESTAMP_TEXTS[plan.timestamp]}</dd>
-      <dt>Partition</dt>
-      <dd>
-        {plan.key === null ? 'Any' : `By the hash of the key (${plan.planned.plan.placement.partitioner})`}
-      </dd>
-      {plan.caveats.length > 0 && <dt>Note</dt>}
-      {listMessages(plan.caveats).map((note) => (
-        <dd key={note} data-tone="notice">
-          {note}
+    <>
+      <dl className="sql-produce-plan" aria-label="What will be written">
+        <dt>Key</dt>
+        <dd>{plan.key === null ? 'None: the result has no _key' : `_key as ${plan.key}`}</dd>
+        <dt>Value</dt>
+        <dd>
+          {plan.fieldNames.length === 0 ? '_value' : plural(plan.fieldNames.length, 'column')} as {plan.value}
+          {plan.example !== null && <code>{plan.example}</code>}
         </dd>
-      ))}
-    </dl>
+        <dt>Headers</dt>
+        <dd>{plan.hasHeaders ? 'From _headers' : 'None: the result has no _headers'}</dd>
+        <dt>Timestamp</dt>
+        <dd>{TIMESTAMP_TEXTS[plan.timestamp]}</dd>
+        <dt>Partition</dt>
+        <dd>
+          {plan.key === null ? 'Any' : `By the hash of the key (${plan.planned.plan.placement.partitioner})`}
+        </dd>
+      </dl>
+      <CaveatNotes caveats={plan.caveats} />
+    </>
   )
 }
 

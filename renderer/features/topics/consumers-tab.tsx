@@ -1,17 +1,16 @@
 import { useQuery } from '@tanstack/react-query'
+import { explainCaveats } from '#contract/caveat'
 import { countOfList, numberOf } from '#contract/figure'
-import { explainGaps } from '#contract/gaps'
 import { plural } from '#contract/logic/text/format-number'
 import type { TopicConsumer } from '#contract/topics'
 import { isLocalId } from '#contract/values'
 import { VerdictKind } from '#contract/verdict'
 import { useClient } from '../../bridge/client-context.tsx'
-import { GapNotice } from '../../domain/access/gap-notice.tsx'
+import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { Delay } from '../../domain/groups/delay.tsx'
 import { groupStateIndicator } from '../../domain/groups/group-state.ts'
 import { LeftOver } from '../../domain/groups/left-over.tsx'
-import { MissingGroupsBanner } from '../../domain/groups/missing-groups.tsx'
 import { Verdict } from '../../domain/groups/verdict.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { groupQueries } from '../../domain/requests/queries.ts'
@@ -101,14 +100,13 @@ export function ConsumersTab({ name }: { readonly name: string }) {
     ...groupQueries.list(useClient(), connectionId),
     enabled: isLocalId(connectionId),
   })
-  const gaps = consumersQuery.data?.gaps ?? []
-  const unreachableBrokerIds = groupsQuery.data?.unreachable ?? []
+  // Only the list of groups knows of a broker that is down.
+  const caveats = [...(groupsQuery.data?.caveats ?? []), ...(consumersQuery.data?.caveats ?? [])]
   const rows = useTopicVerdicts(name, groups ?? [])
   const openPage = useOpenPage()
   return (
     <>
-      <MissingGroupsBanner brokerIds={unreachableBrokerIds} />
-      {unreachableBrokerIds.length === 0 && <GapNotice gaps={gaps} />}
+      <CaveatNotes caveats={caveats} />
       {isSearchManual && groups !== undefined && (
         <Notice tone="neutral">
           <span className="fill">
@@ -140,11 +138,7 @@ export function ConsumersTab({ name }: { readonly name: string }) {
         }
         empty={
           <EmptyState
-            title={
-              unreachableBrokerIds.length + gaps.length > 0
-                ? 'No known group reads this topic'
-                : 'No group reads this topic'
-            }
+            title={caveats.length > 0 ? 'No known group reads this topic' : 'No group reads this topic'}
           >
             A group appears here if it has committed offsets for this topic, or if partitions of this topic
             are assigned to it. Consumers without a group do not appear.
@@ -155,7 +149,7 @@ export function ConsumersTab({ name }: { readonly name: string }) {
         <StatusBarText>
           <span>
             <FigureValue
-              figure={countOfList(groups.length, explainGaps(gaps, 'groups'), readAtMs)}
+              figure={countOfList(groups.length, explainCaveats(caveats, 'groups'), readAtMs)}
               format={(count) => plural(count, 'group')}
               hasWords
             />

@@ -17,7 +17,7 @@ const partition = (index: number, overrides: Partial<PartitionDetail> = {}): Par
 })
 const topic = (...partitions: PartitionDetail[]): TopicDetail => ({
   name: 't',
-  gaps: [],
+  caveats: [],
   readAtMs: 0,
   topicId: null,
   isInternal: false,

@@ -1,5 +1,5 @@
+import { explainCaveats } from '#contract/caveat'
 import { type Figure, sumKnown, withDoubt } from '#contract/figure'
-import { explainGaps } from '#contract/gaps'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { TopicDetail } from '#contract/topics'
 import type { StateTone } from '../../ui/badge.tsx'
@@ -8,7 +8,7 @@ const UNREAD_REASON = 'Some partitions could not be read.'
 
 /** Adds the offsets and the sizes of all partitions. `counted` is the count of the topic's statistics, which know of gaps. */
 export function calculateTopicTotals(
-  { partitions, cleanupPolicy, gaps, readAtMs }: TopicDetail,
+  { partitions, cleanupPolicy, caveats, readAtMs }: TopicDetail,
   counted?: Figure,
 ): { readonly records: Figure; readonly size: Figure } {
   const offsetCounts = partitions.map(({ startOffset, endOffset }) =>
@@ -22,7 +22,7 @@ export function calculateTopicTotals(
   const sizes = partitions.map(({ sizeBytes }) => sizeBytes)
   return {
     records: withDoubt(sumKnown(offsetCounts, UNREAD_REASON, readAtMs), 'atMost', gapReason),
-    size: sumKnown(sizes, explainGaps(gaps, 'sizes') ?? UNREAD_REASON, readAtMs),
+    size: sumKnown(sizes, explainCaveats(caveats, 'sizes') ?? UNREAD_REASON, readAtMs),
   }
 }
 

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
-import { explainGaps } from '#contract/gaps'
+import { explainCaveats } from '#contract/caveat'
 import {
   MAX_RATES_TOPICS,
   type TopicLag,
@@ -70,7 +70,7 @@ function useTopicLags() {
     const lagByTopic = new Map(data?.lags.map((lag) => [lag.topic, lag]))
     return {
       getTopicLag: (topic: string): TopicLag | null | undefined => data && (lagByTopic.get(topic) ?? null),
-      lagGap: explainGaps(data?.gaps, 'groups') ?? undefined,
+      lagGap: explainCaveats(data?.caveats, 'groups') ?? undefined,
     }
   }, [data])
 }

@@ -5,6 +5,7 @@
 
 import pLimit from 'p-limit'
 import { collectInSlices } from '../../../base/background-work.ts'
+import { type PlainCaveat } from '../../../base/caveat.ts'
 import { MIB } from '../../../base/units.ts'
 import type { InputRecord } from '../../streams/index.ts'
 import { readDefaultTimeLimits } from '../../streams/index.ts'
@@ -51,7 +52,7 @@ export class DryRun {
   /** Yields the events `progress` and `items` of `contract/stream-debug.ts`. Returns the run and the rest of its description. */
   static async *open(server: KsqlServer, request: DryRunRequest, signal: AbortSignal) {
     const plan = await planDryRun(server, request.text)
-    const { ranges, notes, input } = yield* loadInput(server, plan, { ...request, signal })
+    const { ranges, caveats, input } = yield* loadInput(server, plan, { ...request, signal })
     const run = new DryRun(server, plan, input)
     const { summary } = run
     const itemCount = yield* run.#pass(plan.replay, {
@@ -61,13 +62,15 @@ export class DryRun {
       signal,
     })
     if (itemCount < input.items.length)
-      notes.push(
-        `The run ends after ${itemCount} records, because its state or its results became too large.`,
+      caveats.push(
+        limited(
+          `The run ends after ${itemCount} records, because its state or its results became too large.`,
+        ),
       )
     const { map } = plan.replay
     const description = {
       ranges,
-      notes,
+      caveats,
       tableRecordCount: input.tableRecords.length,
       stages: plan.replay.describeStages(),
       openWindows: findOpenWindows(plan.replay.state),
@@ -226,9 +229,13 @@ async function* loadInput(
   const partitionCounts = new Map(
     topics.map((topic) => [topic, ranges.filter((range) => range.topic === topic).length]),
   )
-  const notes = wholeTopics
+  const caveats = wholeTopics
     .filter((topic) => ranges.some((range) => range.topic === topic && range.isCut))
-    .map((topic) => `Only the oldest records of ${topic} were read, so its table is incomplete.`)
+    .map((topic) => limited(`Only the oldest records of ${topic} were read, so its table is incomplete.`))
   const limits = await readDefaultTimeLimits(client, signal)
-  return { ranges, notes, input: { ...ordered, items, partitionCounts, nowMs, limits } }
+  return { ranges, caveats, input: { ...ordered, items, partitionCounts, nowMs, limits } }
+}
+
+function limited(message: string): PlainCaveat {
+  return { code: 'limited', effect: 'incomplete', message }
 }

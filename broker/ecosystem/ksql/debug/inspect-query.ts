@@ -1,7 +1,10 @@
 /** Describes a persistent query for its page. */
+
+import { type PlainCaveat } from '../../../base/caveat.ts'
 import { partitionForKey } from '../../../client/index.ts'
 import { fromLatin1, readKey, toId } from '../../streams/index.ts'
 import type { PersistentQuery } from '../engine/index.ts'
+import { toCaveats } from '../server/editor-events.ts'
 import type { KsqlServer } from '../server/ksql-server.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { type Candidate, explainMiss, findOtherSide, hasUnreadableKeys, simplifyKey } from './join-miss.ts'
@@ -10,6 +13,12 @@ import { countStage } from './stages.ts'
 import { findOpenWindows, MAX_SCANNED_ENTRIES, type QueryState } from './state-rows.ts'
 
 const MAX_VERSIONS = 50
+
+const RECENT_STATE: PlainCaveat = {
+  code: 'limited',
+  effect: 'incomplete',
+  message: 'The state contains only recent records. A dry run also reads older records.',
+}
 
 /** Returns the stores of a query. @throws KsqlError if it has no plan. */
 export function stateOf({ queries }: KsqlServer, query: PersistentQuery): QueryState {
@@ -31,6 +40,7 @@ export function inspectQuery(server: KsqlServer, query: PersistentQuery, periodM
       sources,
       sink: kind === 'SOURCE_TABLE' ? null : sink,
       ...server.queries.statusOf(query),
+      caveats: toCaveats(server.queries.statusOf(query).warnings),
     },
     applicationId,
     internalTopics:
@@ -90,7 +100,7 @@ export function* explainDrop(server: KsqlServer, query: PersistentQuery, dropId:
   const join = map.node(event.step)
   const other = findOtherSide(map, join, map.senderOf(event))
   const parts = storePartitions.filter(({ store }) => store.spec.name === other?.storeName)
-  if (other === null || parts[0] === undefined) return { miss: null, isComplete: false }
+  if (other === null || parts[0] === undefined) return { miss: null, caveats: [RECENT_STATE] }
   const viewer = map.viewerOf(other.node)
   const { key, timestampMs, origins } = drop.record
   const candidates: Candidate[] = []
@@ -133,6 +143,6 @@ export function* explainDrop(server: KsqlServer, query: PersistentQuery, dropId:
       window: other.window,
       hasUnreadableKeys: hasUnreadableKeys(map, other, stages),
     }),
-    isComplete,
+    caveats: isComplete ? [] : [RECENT_STATE],
   }
 }

@@ -1,4 +1,5 @@
 /** Reads the stores of a running query or of a dry run. Scans are generators, which the caller runs in slices. */
+import { type PlainCaveat } from '../../../base/caveat.ts'
 import { MIB } from '../../../base/units.ts'
 import { fromLatin1, readKey, type StorePartition, toId, windowOf } from '../../streams/index.ts'
 import { type Key, rowOfKey } from '../plan/row-serdes.ts'
@@ -46,7 +47,12 @@ export function* listStore(
     if (!isComplete) break
     yield
   }
-  return { rows: rows.slice(0, MAX_LISTED_ROWS), isComplete }
+  const cut: PlainCaveat = {
+    code: 'limited',
+    effect: 'incomplete',
+    message: 'The store contains more rows than Loupe has read.',
+  }
+  return { rows: rows.slice(0, MAX_LISTED_ROWS), caveats: isComplete ? [] : [cut] }
 }
 
 /** Returns a store as a table: one entry with the columns, and then entries with rows of texts. @throws KsqlError */

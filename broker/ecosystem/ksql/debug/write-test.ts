@@ -1,4 +1,5 @@
 /** Writes a dry run as a script for `loupe ksql test`. The assertions are what the script's own input produces. */
+import { type PlainCaveat } from '../../../base/caveat.ts'
 import { type Clock, delay } from '../../../base/clock.ts'
 import { isCatalogStatement, KsqlEngine, MemoryCluster } from '../engine/index.ts'
 import { runTestScript } from '../engine/run-test-script.ts'
@@ -73,7 +74,7 @@ export async function writeTest(run: DryRun, request: TestRequest, clock: Clock)
     text,
     recordCount: items.filter(({ source }) => source !== null).length,
     failure: result?.failure ?? null,
-    notes: [
+    caveats: [
       ...(skippedCount > 0
         ? [`Records left out, because they have no value or do not decode: ${skippedCount}.`]
         : []),
@@ -82,7 +83,7 @@ export async function writeTest(run: DryRun, request: TestRequest, clock: Clock)
             'The last record has another number of results than in the dry run. A test has one partition, and only these records.',
           ]
         : []),
-    ],
+    ].map((message): PlainCaveat => ({ code: 'differs', effect: 'approximate', message })),
   }
 }
 

@@ -1,5 +1,7 @@
 /** Turns answers and rows into the events of `contract/ksql.ts`. Cells are text, so that no number is rounded. */
+
 import { createHash } from 'node:crypto'
+import { type PlainCaveat } from '../../../base/caveat.ts'
 import type { Clock } from '../../../base/clock.ts'
 import type { RowInfo } from '../engine/index.ts'
 import { createCellWriter } from '../formats/cell-writer.ts'
@@ -36,7 +38,7 @@ export async function* rowEvents(source: RowSource, clock: Clock): AsyncGenerato
     ...source.describeSilence?.(),
     errorCount: errors.errorCount,
     lastError: errors.lastError,
-    warning: source.warnings().join(' ') || undefined,
+    caveats: toCaveats(source.warnings()),
   })
   yield {
     type: 'columns',
@@ -65,4 +67,9 @@ function keyOf({ key, window }: RowInfo): string {
     typeof value === 'bigint' ? String(value) : value instanceof Map ? [...value] : value,
   )
   return `${window?.startMs ?? 0} ${createHash('sha1').update(text).digest('base64')}`
+}
+
+/** ksqlDB's API has sentences for why a result can be wrong, and the app has caveats. */
+export function toCaveats(warnings: readonly string[]): PlainCaveat[] {
+  return warnings.map((message) => ({ code: 'reported', effect: 'approximate', message }))
 }

@@ -1,4 +1,5 @@
 /** The routes for Loupe's own editor and command. `contract/ksql.ts` describes their answers, which are lines of JSON. */
+
 import { z } from 'zod'
 import { HttpError } from '../../../http/http-error.ts'
 import { jsonReply } from '../../../http/http-reply.ts'
@@ -11,7 +12,7 @@ import { labelOf } from '../language/statement-label.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { formatType } from '../types/sql-type.ts'
 import { answerStatement, findTransientQuery } from './answer-statement.ts'
-import { answerEvents, rowEvents } from './editor-events.ts'
+import { answerEvents, rowEvents, toCaveats } from './editor-events.ts'
 import { inferStream } from './infer-stream.ts'
 import type { KsqlServer } from './ksql-server.ts'
 import { openRows } from './open-rows.ts'
@@ -99,7 +100,15 @@ function describeCatalog({ engine: { catalog }, queries }: KsqlServer) {
       })),
     queries: [...catalog.queries.values()].map((query) => {
       const { id, sql, sources, sink, kind } = query
-      return { id, sql, sources, sink: kind === 'SOURCE_TABLE' ? null : sink, ...queries.statusOf(query) }
+      const { warnings, ...status } = queries.statusOf(query)
+      return {
+        id,
+        sql,
+        sources,
+        sink: kind === 'SOURCE_TABLE' ? null : sink,
+        ...status,
+        caveats: toCaveats(warnings),
+      }
     }),
   }
 }

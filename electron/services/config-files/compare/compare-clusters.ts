@@ -1,6 +1,6 @@
 /** Compares two clusters, and adapts each change to the target. */
 
-import { advice } from '#contract/caveat'
+import { advice, mergeCaveats } from '#contract/caveat'
 import type { ClusterDifference, ObjectScope } from '#contract/config-files'
 import { findOwnPrincipal } from '../../shared/rights/own-principal.ts'
 import { findMinInSyncRisk } from '../cluster-state.ts'
@@ -21,9 +21,9 @@ export async function compareClusters(
     ignoresRemovals,
   }: { readonly scopes: readonly ObjectScope[]; readonly ignoresRemovals?: boolean | undefined },
 ) {
-  const { source, target, gaps, notes } = await readBoth(clusters, scopes)
+  const { source, target, caveats } = await readBoth(clusters, scopes)
   const { schemas, obstacles, ...translation } = await translateSchemas(clusters, { source, target })
-  notes.push(...translation.notes)
+  caveats.push(...translation.notes.map((note) => advice(note)))
   const rows = listDifferences({ source: { ...source, schema: schemas }, target }).flatMap((each) =>
     splitDifference(each, target),
   )
@@ -48,7 +48,7 @@ export async function compareClusters(
         note: `It stays, because the connection logs in as ${lockout.principal}.`,
       }
     if (lockout !== null) {
-      if (lockout.doubt !== null && !notes.includes(lockout.doubt)) notes.push(lockout.doubt)
+      if (lockout.doubt !== null) caveats.push(advice(lockout.doubt, 'unknown'))
       return difference
     }
     if (change?.type === 'registerSchema' && obstacles.has(name))
@@ -59,7 +59,7 @@ export async function compareClusters(
         change: null,
         note: `It stays, because it belongs to ${kept.owners.get(change)}.`,
       }
-    if (change !== null && kept.gaps.length > 0 && getPrunedTopic(change) !== null)
+    if (change !== null && kept.caveats.length > 0 && getPrunedTopic(change) !== null)
       return { ...difference, change: null, note: 'It stays, because its owner is not known.' }
     if (change?.type === 'topicConfig' && change.config === 'min.insync.replicas') {
       const topic = target.topic.get(name)
@@ -84,14 +84,12 @@ export async function compareClusters(
       note: `It is created with the replication factor${isUnwritable ? ' and min.insync.replicas' : ''} ${replicationFactor}.`,
     }
   })
-  gaps.push(...kept.gaps)
-  const settings =
-    scopes.length > 0 ? { differences: [], gaps: [], notes: [] } : await compareSettings(clusters)
+  caveats.push(...kept.caveats)
+  const settings = scopes.length > 0 ? { differences: [], caveats: [] } : await compareSettings(clusters)
   // They come last, so that schemas are registered under the level with which the preview has checked them.
   return {
     differences: [...differences, ...settings.differences],
-    gaps: [...gaps, ...settings.gaps],
-    caveats: [...notes, ...settings.notes].map((note) => advice(note)),
+    caveats: mergeCaveats([...caveats, ...settings.caveats]),
   }
 }
 

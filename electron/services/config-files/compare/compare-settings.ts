@@ -1,9 +1,11 @@
 /** Compares what applies to a whole cluster: the default compatibility level of its registry, and its broker configs. */
+
 import { describeError } from '#broker/base/logger'
 import { brokerConfigs } from '#broker/config/broker-configs'
 import { nullIfStatus } from '#broker/http/service-error'
 import type { OpenFields } from '#broker/registry-client/open-fields'
 import { readSubjectSettings } from '#broker/registry-client/subject-settings'
+import { advice, type Caveat, incomplete } from '#contract/caveat'
 import type { ClusterDifference } from '#contract/config-files'
 import { findBrokerValue, normalize } from '../../shared/cluster/config-values.ts'
 import { type BrokerConfigs, readBrokerConfigs } from '../read-broker-configs.ts'
@@ -13,8 +15,7 @@ import { formatFields } from './split-schema-difference.ts'
 
 interface Comparison {
   readonly differences: ClusterDifference[]
-  readonly gaps: string[]
-  readonly notes: string[]
+  readonly caveats: Caveat[]
 }
 
 /** These differ between any two nodes or sites, or while the balancer runs. */
@@ -26,12 +27,13 @@ const COARSE_CONFIG = /^log\..*\.(minutes|hours)$/
 const NOT_SET = 'not set'
 
 export async function compareSettings(clusters: Sides<LiveCluster>): Promise<Comparison> {
-  const result: Comparison = { differences: [], gaps: [], notes: [] }
+  const result: Comparison = { differences: [], caveats: [] }
   await compareLevels(clusters, result)
   const read = async (cluster: LiveCluster) => {
     const { brokers, problem } = await readBrokerConfigs(cluster)
     // It is no gap, because hosted clusters never show them.
-    if (problem !== null) result.notes.push(`Broker configs are left out. ${nameOf(cluster)}: ${problem}`)
+    if (problem !== null)
+      result.caveats.push(advice(`Broker configs are left out. ${nameOf(cluster)}: ${problem}`))
     return problem === null ? brokers : null
   }
   const [source, target] = await Promise.all([read(clusters.source), read(clusters.target)])
@@ -39,7 +41,7 @@ export async function compareSettings(clusters: Sides<LiveCluster>): Promise<Com
   const { differences, oneSidedCount } = diffBrokerConfigs({ source, target })
   result.differences.push(...differences)
   if (oneSidedCount > 0)
-    result.notes.push(`Broker configs that only one side reports are left out: ${oneSidedCount}.`)
+    result.caveats.push(advice(`Broker configs that only one side reports are left out: ${oneSidedCount}.`))
   return result
 }
 
@@ -102,7 +104,7 @@ function diffBrokerConfig(
 
 async function compareLevels(
   clusters: Sides<LiveCluster>,
-  { differences, gaps, notes }: Comparison,
+  { differences, caveats }: Comparison,
 ): Promise<void> {
   const both = [clusters.source, clusters.target]
   if (!both.every(({ kinds }) => kinds.includes('schema'))) return // `readBoth` has a note about a missing registry
@@ -112,11 +114,11 @@ async function compareLevels(
       try {
         const call = { subject: null, signal: cluster.context.signal }
         const settings = await nullIfStatus([403], readSubjectSettings(openRegistry(cluster).client, call))
-        if (settings === null) notes.push(`${prefix} The connection may not read it.`)
+        if (settings === null) caveats.push(advice(`${prefix} The connection may not read it.`))
         return settings && { level: settings.level ?? 'BACKWARD', others: formatDefaults(settings.others) }
       } catch (error) {
         cluster.context.signal.throwIfAborted()
-        gaps.push(`${prefix} ${describeError(error)}`)
+        caveats.push(incomplete('unreadable', `${prefix} ${describeError(error)}`))
         return null
       }
     }),

@@ -122,7 +122,7 @@ function describe(
     return {
       kind: 'acl',
       name: acl.principal,
-      property: aclText(acl, 'released'),
+      property: aclText(acl),
       read: (state) =>
         (state === source) === (type === 'createAcl') ? toKafkaCliName(acl.permission) : null,
     }

@@ -60,7 +60,9 @@ export async function startLocalCopy(
 }
 
 async function copyCluster(run: Run): Promise<string> {
-  const { source, target, gaps: problems, notes } = await readBoth(run, run.scopes, KINDS)
+  const { source, target, caveats } = await readBoth(run, run.scopes, KINDS)
+  const problems = listMessages(caveats.filter(({ effect }) => effect === 'incomplete'))
+  const notes = listMessages(caveats.filter(({ effect }) => effect !== 'incomplete'))
   const brokerCount = (await readMetadata(run.target)).brokers.length
   const changes = listDifferences({ source, target }).flatMap(
     ({ change, target: value }): ClusterChange[] => {

@@ -2,6 +2,7 @@
 
 import { formatNames } from '#broker/base/format-names'
 import { describeError } from '#broker/base/logger'
+import { advice, type Caveat, incomplete } from '#contract/caveat'
 import { ObjectKind, type ObjectScope } from '#contract/config-files'
 import { toAppError, withAppErrors } from '../../shared/cluster/cluster-access.ts'
 import { isRefusal } from '../../shared/rights/refusals.ts'
@@ -45,7 +46,7 @@ export async function readBoth(
   scopes: readonly ObjectScope[],
   defaultKinds: readonly ObjectKind[] = ObjectKind.options,
 ) {
-  const gaps: string[] = []
+  const caveats: Caveat[] = []
   const notes: string[] = []
   const failedKinds = new Set<ObjectKind>()
   const both = [clusters.source, clusters.target]
@@ -67,8 +68,11 @@ export async function readBoth(
         if (scopes.length === 0 && !cluster.kinds.includes(kind))
           notes.push(`${NOUNS[kind]} are left out, because ${nameOf(cluster)} has no server for them.`)
         else
-          gaps.push(
-            `${NOUNS[kind]} are left out. ${nameOf(cluster)}: ${describeError(toAppError(error, 'Reading them'))}`,
+          caveats.push(
+            incomplete(
+              'unreadable',
+              `${NOUNS[kind]} are left out. ${nameOf(cluster)}: ${describeError(toAppError(error, 'Reading them'))}`,
+            ),
           )
       },
     })
@@ -83,13 +87,13 @@ export async function readBoth(
     const hiddenNames = await findHiddenTopics(cluster, state, [...other.topic.keys()])
     for (const name of [...hiddenNames, ...state.refusedTopics]) unreadTopics.add(name)
     if (state.hiddenTopics !== null) notes.push(`${nameOf(cluster)}: ${state.hiddenTopics}`)
-    if (hiddenNames.length > 0)
-      gaps.push(
-        `Topics are left out. ${nameOf(cluster)}: Your user may not describe ${formatNames(hiddenNames)}.`,
+    const refusals = describeRefusedTopics(state)
+    if (hiddenNames.length > 0) refusals.unshift(`Your user may not describe ${formatNames(hiddenNames)}.`)
+    // These topics are known to exist, so a comparison without them has failed.
+    for (const text of refusals)
+      caveats.push(
+        incomplete('unreadable', `Topics are left out. ${nameOf(cluster)}: ${text}`, { subject: 'topics' }),
       )
-    gaps.push(
-      ...describeRefusedTopics(state).map((text) => `Topics are left out. ${nameOf(cluster)}: ${text}`),
-    )
     notes.push(
       ...[...new Set([...state.warnings, ...state.leftOut])].map((text) => `${nameOf(cluster)}: ${text}`),
     )
@@ -113,7 +117,7 @@ export async function readBoth(
         ...(refusedParts.has('quotas') && { quotas: {} }),
       })
   }
-  return { source, target, gaps, notes }
+  return { source, target, caveats: [...caveats, ...notes.map((note) => advice(note))] }
 }
 
 /** Returns those of `names` that the cluster may have, but does not show to the login. */

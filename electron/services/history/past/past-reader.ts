@@ -4,7 +4,6 @@
  * and through the rules of the verdict. If anything fails, Loupe watches the group as it does without the right to read.
  */
 import { KafkaError, type TopicMetadata } from '#broker'
-import { unpack } from '#broker/base/bounded'
 import { BoundedCache } from '#broker/base/bounded-cache'
 import type { Clock } from '#broker/base/clock'
 import { groupBy } from '#broker/base/group-by'
@@ -148,9 +147,8 @@ export class PastReader {
         isLate: () => this.#clock.monotonicMs() >= lateAtMs,
         signal,
       })
-      const log = unpack(result, () => {
-        for (const { groupId } of groups) gaps.set(groupId, 'limit')
-      })
+      const log = result.value
+      if (result.caveats.length > 0) for (const { groupId } of groups) gaps.set(groupId, 'limit')
       const readGroup = async (group: GroupSample) => {
         if (log === null || !isPlacedAsInKafka(log, group.groupId, count)) return
         const past = await readPastGroup(

@@ -4,10 +4,10 @@
  */
 
 import { KafkaError, type TopicMetadata } from '#broker'
-import { type Bounded, bounded } from '#broker/base/bounded'
 import { KIB } from '#broker/base/units'
 import { OFFSETS_TOPIC } from '#broker/group/offsets-topic'
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
+import { incomplete, type WithCaveats } from '#contract/caveat'
 import type { ClusterView } from '../../shared/cluster/cluster-view.ts'
 import { withFollowers } from '../../shared/cluster/followers.ts'
 import { findOffsetsAtTimes } from '../../shared/offsets/offsets-at-times.ts'
@@ -49,10 +49,13 @@ export interface LogQuery {
   readonly signal: AbortSignal
 }
 
-const END_NOT_READ = 'The most recent commits exceed the limit of the read.'
+const END_NOT_READ = incomplete('limited', 'The most recent commits exceed the limit of the read.')
 
 /** The result is complete if it reaches back to `neededFromMs`. It is null if nothing was read. @throws KafkaError. */
-export async function readGroupLog(client: ClusterView, query: LogQuery): Promise<Bounded<GroupLog | null>> {
+export async function readGroupLog(
+  client: ClusterView,
+  query: LogQuery,
+): Promise<WithCaveats<GroupLog | null>> {
   const { partition, fromMs, neededFromMs, isEndOnly, maxBytes, isLate, signal } = query
   const place = { topic: OFFSETS_TOPIC, partition: partition.partition }
   const [startOffset = 0, endOffset = 0, timeOffset = 0] = await Promise.all(
@@ -72,7 +75,7 @@ export async function readGroupLog(client: ClusterView, query: LogQuery): Promis
     const from = Math.max(firstOffset, tailOffset - Math.floor(count))
     const isComplete = await reader.read(from, tailOffset)
     const tail = reader.stretches.at(-1)
-    if (tail?.toOffset !== endOffset) return bounded(null, END_NOT_READ)
+    if (tail?.toOffset !== endOffset) return { value: null, caveats: [END_NOT_READ] }
     tailOffset = tail.fromOffset
     if (!isComplete || tail.compactedUntilMs > 0 || isLate() || (isEndOnly && coversNeed(tail, query))) break
     const fits = (tailOffset - firstOffset) * reader.bytesPerOffset <= 0.9 * reader.freeBytes
@@ -82,17 +85,17 @@ export async function readGroupLog(client: ClusterView, query: LogQuery): Promis
     count = Math.min(count * GROWTH_FACTOR ** (round + 1), (0.9 * freeBytes) / reader.bytesPerOffset)
   }
   const tail = reader.stretches.at(-1)
-  if (tail === undefined) return bounded(null, null)
+  if (tail === undefined) return { value: null, caveats: [] }
   if (!isEndOnly && tailOffset > firstOffset && tail.compactedUntilMs === 0 && !isLate())
     await sampleEarlier(client, reader, { ...query, tail, firstOffset })
   const { stretches } = reader
   const compactedUntilMs = Math.max(...stretches.map((stretch) => stretch.compactedUntilMs))
   const end = stretches.at(-1) ?? tail
   const isWhole = end.fromOffset === 0 && compactedUntilMs === 0
-  return bounded(
-    { stretches, fromMs: Math.max(fromMs, stretches[0]?.fromMs ?? 0, compactedUntilMs), isWhole },
-    isWhole || end.fromMs <= neededFromMs ? null : END_NOT_READ,
-  )
+  return {
+    value: { stretches, fromMs: Math.max(fromMs, stretches[0]?.fromMs ?? 0, compactedUntilMs), isWhole },
+    caveats: isWhole || end.fromMs <= neededFromMs ? [] : [END_NOT_READ],
+  }
 }
 
 /** A member that has been silent for longer may still be a sink, and only its earlier commits show that. */

@@ -2,6 +2,7 @@
 
 import type { Clock } from '#broker/base/clock'
 import type { Reassignment } from '#contract/balancer'
+import { type Caveat } from '#contract/caveat'
 import type { ChangePreview, ClusterChange } from '#contract/changes'
 import { type ImplementsArea } from '#contract/define'
 import type { OffsetsResult } from '#contract/offsets'
@@ -48,7 +49,10 @@ export interface ChangeContext {
   readonly address: ClusterAddress
   readonly connect: ConnectAccess
   readonly readOwners?:
-    | ((id: ConnectionId, signal: AbortSignal) => Promise<OwnerFacts & { readonly gaps: readonly string[] }>)
+    | ((
+        id: ConnectionId,
+        signal: AbortSignal,
+      ) => Promise<OwnerFacts & { readonly caveats: readonly Caveat[] }>)
     | undefined
   /** All changes that are previewed or applied together, in the order in which they are applied. */
   readonly changes: readonly ClusterChange[]

@@ -22,7 +22,7 @@ import { SilentBrokerError } from '#broker/client/failures'
 import { addressOf } from '#broker/client/health/broker-monitor'
 import { metadata as metadataApi } from '#broker/wire/generated/metadata'
 import type { SilentBroker } from '#contract/brokers'
-import type { Gap, ListSubject } from '#contract/gaps'
+import { type Caveat, type ListSubject } from '#contract/caveat'
 import { type ClusterSize, computeRoundMs, nextRoundAtMs } from '#contract/logic/connections/refresh-pace'
 import { avoidRefusals, noteTopicRights, topicKey } from '../rights/avoid-refusals.ts'
 import { noteAnswers } from '../rights/note-answers.ts'
@@ -128,11 +128,11 @@ export class ClusterView extends KafkaClient {
   }
 
   /**
-   * Returns a gap for each of these lists that may lack entries. Call it after reading them, because their answers
+   * Returns a caveat for each of these lists that may lack entries. Call it after reading them, because their answers
    * decide whether the rights are checked again. Loupe is the super user of a local cluster.
    */
-  async findGaps(subjects: readonly ListSubject[], signal?: AbortSignal): Promise<Gap[]> {
-    return this.link === null ? [] : this.rights.findGaps(subjects, signal)
+  async findHidden(subjects: readonly ListSubject[], signal?: AbortSignal): Promise<Caveat[]> {
+    return this.link === null ? [] : this.rights.findHidden(subjects, signal)
   }
 
   /** Without `fresh`, the metadata of all topics can be as old as the current round. */

@@ -11,11 +11,12 @@ it('names the quotas of a vendor, and keeps the known ones of the same entity', 
     await listQuotas({ admin: { listQuotas: async () => entries } }, new AbortController().signal),
   ).toEqual({
     entities: [{ entity: { user: 'a' }, values: { producer_byte_rate: 5 } }],
-    gaps: [
+    caveats: [
       {
         subject: 'quotas',
-        extent: 'partial',
-        reason: expect.stringMatching(/vendor_rate of a user.*producer_byte_rate of a client-id-prefix/),
+        code: 'unreadable',
+        effect: 'incomplete',
+        message: expect.stringMatching(/vendor_rate of a user.*producer_byte_rate of a client-id-prefix/),
       },
     ],
   })

@@ -1,6 +1,6 @@
 import type { KafkaClient } from '#broker'
 import { formatNames } from '#broker/base/format-names'
-import { gapsOfList } from '#contract/gaps'
+import { incomplete } from '#contract/caveat'
 import { EntityQuotas, QuotaName } from '#contract/quotas'
 
 /** Returns the quotas of Apache Kafka's types, and a sentence about those of a vendor's own types, if there are any. */
@@ -23,7 +23,10 @@ export async function listQuotas(
       if (known === undefined || !(key in known.values)) unknownNames.add(`${key} of a ${types}`)
   }
   const reason = `Quotas that Loupe does not know are left out: ${formatNames([...unknownNames])}.`
-  return { entities, gaps: gapsOfList('quotas', unknownNames.size === 0 ? null : reason) }
+  return {
+    entities,
+    caveats: unknownNames.size === 0 ? [] : [incomplete('unreadable', reason, { subject: 'quotas' })],
+  }
 }
 
 /** For a caller that looks for a known quota. */

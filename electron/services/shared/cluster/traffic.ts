@@ -1,4 +1,5 @@
 /** The groups and rates of a cluster, which the history service provides and the flow service shows. */
+import { type Caveat } from '#contract/caveat'
 import type { Figure } from '#contract/figure'
 import type { GroupStats } from '#contract/history'
 
@@ -26,7 +27,5 @@ export interface Traffic {
   readonly periodSeconds?: number
   readonly groups: readonly GroupTraffic[]
   /** One sentence for each part that is missing. */
-  readonly gaps: readonly string[]
-  /** Those of the gaps that leave groups out. */
-  readonly groupGaps?: readonly string[] | undefined
+  readonly caveats: readonly Caveat[]
 }

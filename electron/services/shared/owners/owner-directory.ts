@@ -95,7 +95,7 @@ export class OwnerDirectory {
         { key: `${connectionId} ${list}`, round, what: 'Owners' },
         async (signal) => ({
           value: new Map(await read(signal)),
-          gap: null,
+          caveats: [],
         }),
       )
     ).value

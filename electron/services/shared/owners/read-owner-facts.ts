@@ -1,7 +1,9 @@
 /** Reads what `owners.ts` needs. It contacts only the services that the caller passes. */
+
 import { z } from 'zod'
 import type { KafkaClient } from '#broker'
 import { describeError } from '#broker/base/logger'
+import { type Caveat, toFailureCaveat } from '#contract/caveat'
 import type { KsqlQuery, KsqlSource } from '#contract/ksql'
 import { type ConnectClient, connectorPath } from '../connect/connect-client.ts'
 import { inParallel } from '../runtime/in-parallel.ts'
@@ -20,17 +22,17 @@ interface OwnerSources {
   readonly signal: AbortSignal
 }
 
-/** `gaps` has a sentence for each source that has failed. Owners may then be missing. */
+/** There is a caveat for each source that has failed. Owners may then be missing. */
 export async function readOwnerFacts({
   client,
   connectClusters,
   readCatalog,
   signal,
-}: OwnerSources): Promise<OwnerFacts & { readonly gaps: string[] }> {
-  const gaps: string[] = []
+}: OwnerSources): Promise<OwnerFacts & { readonly caveats: Caveat[] }> {
+  const caveats: Caveat[] = []
   const noteGap = (noun: string) => (error: unknown) => {
     signal.throwIfAborted()
-    gaps.push(`The ${noun} cannot be read: ${describeError(error)}`)
+    caveats.push(toFailureCaveat(error, `The ${noun} cannot be read: ${describeError(error)}`))
     return null
   }
   const [listing, connectors, catalog] = await Promise.all([
@@ -50,7 +52,7 @@ export async function readOwnerFacts({
         topic: catalog.sources.find(({ name }) => name === sink)?.topic ?? null,
       })) ?? [],
     workers: [],
-    gaps,
+    caveats,
   }
 }
 

@@ -2,7 +2,6 @@
  * Places encoded records. Compaction removes a value only for a key with the same bytes in the same partition, so a tombstone gets
  * both from the newest value of its key. A value gets the bytes if only the version of the key's schema would make them differ.
  */
-import { unpack } from '#broker/base/bounded'
 import { formatNames } from '#broker/base/format-names'
 import { findEnvelope } from '#broker/base/paths/wrappers'
 import { readSchemaFrame } from '#broker/serde/schema-frame'
@@ -100,24 +99,21 @@ export class KeyFollower {
 
   #placeValue(follower: Follower, history: KeyHistory): void {
     // Without an earlier form, the key has the latest schema, as the topic's own producers write it. That needs no note.
-    const places = history.isComplete ? history.value : history.partial
-    this.#takeBytes(follower, this.#choose(follower, places).target)
+
+    this.#takeBytes(follower, this.#choose(follower, history.value).target)
     follower.record.partition = this.fitter.place(follower.record)
   }
 
   #placeTombstone(follower: Follower, history: KeyHistory): void {
     const { fitter } = this
     const { record } = follower
-    const gaps: string[] = []
-    const choice = this.#choose(
-      follower,
-      unpack(history, (gap) => gaps.push(gap)),
-    )
+
+    const choice = this.#choose(follower, history.value)
     const { target, rest } = choice
     this.#takeBytes(follower, target)
     if (rest.length > 0) this.#reportRest(choice)
-    else if (target === undefined && history.isComplete) fitter.report(NO_VALUE)
-    for (const gap of gaps) this.#reportGap(follower, choice, gap)
+    else if (target === undefined && history.caveats.length === 0) fitter.report(NO_VALUE)
+    for (const { message } of history.caveats) this.#reportGap(follower, choice, message)
     if (target === undefined) record.partition = fitter.place(record, { isSearched: true })
     else if (record.partition === null) {
       record.partition = target.partition

@@ -2,13 +2,14 @@
  * Says which keys mean the same to a consumer, although Kafka compacts by their bytes. These change with the id of a schema,
  * with the schema in Connect's envelope, and with the white space and the order of fields in JSON.
  */
-import { type Bounded, bounded } from '#broker/base/bounded'
+
 import { fieldsOf } from '#broker/base/objects'
 import { openEnvelope } from '#broker/base/paths/wrappers'
 import { type JsonNode, parseJsonNode } from '#broker/serde/json-text/json-node'
 import { PayloadError } from '#broker/serde/payload-error'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { readSchemaFrame, type SchemaIdOrGuid } from '#broker/serde/schema-frame'
+import { incomplete, type WithCaveats } from '#contract/caveat'
 import type { SchemaDecoders } from './schema-decoders.ts'
 
 /** Binary keys can start like any number of ids, which the registry does not know. */
@@ -61,8 +62,9 @@ export class KeyIdentities {
    * Returns the JSON of a key or value after `load`, and the name of its type. Null for bytes and for text that is no object.
    * It is incomplete if a schema may exist that was not loaded.
    */
-  decode(bytes: Buffer): Bounded<Decoded | null> {
-    return bounded(this.#decode(bytes), this.findGap(bytes))
+  decode(bytes: Buffer): WithCaveats<Decoded | null> {
+    const gap = this.findGap(bytes)
+    return { value: this.#decode(bytes), caveats: gap === null ? [] : [incomplete('undecoded', gap)] }
   }
 
   /** After `load`, says why the schema of these bytes is missing, although the registry may have it. */

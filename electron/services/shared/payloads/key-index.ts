@@ -1,6 +1,7 @@
 /** Remembers the last record of each key in each partition, and finds the keys that mean the same. It reads nothing itself. */
-import { type Bounded, bounded } from '#broker/base/bounded'
+
 import { readSchemaFrame, type SchemaIdOrGuid } from '#broker/serde/schema-frame'
+import { incomplete, type WithCaveats } from '#contract/caveat'
 import type { KeyIdentities } from './key-identity.ts'
 
 /** So many keys are decoded before other work gets its turn. */
@@ -87,7 +88,7 @@ export class KeyIndex {
   }
 
   /** Returns the places of a key in all forms, the newest first. It is incomplete if another form could not be decoded. */
-  list(key: Buffer): Bounded<StoredKey[]> {
+  list(key: Buffer): WithCaveats<StoredKey[]> {
     const id = this.#identities.schemaIdOf(key)
     const reading = this.#readings.get(id)
     const identity = this.#identities.identify(key, id)
@@ -96,7 +97,11 @@ export class KeyIndex {
       (form) => this.#places.get(form) ?? [],
     )
     const gap = identity === null ? this.#identities.findGap(key) : (reading?.gap ?? null)
-    return bounded(sortNewestFirst(places), gap ?? this.#findTwin(key))
+    const message = gap ?? this.#findTwin(key)
+    return {
+      value: sortNewestFirst(places),
+      caveats: message === null ? [] : [incomplete('unknown', message)],
+    }
   }
 
   #notePayload(key: Buffer): void {

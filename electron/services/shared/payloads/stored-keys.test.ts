@@ -121,7 +121,9 @@ it.for([
     const topic = createTopic(1)
     for (const id of [1, 2, 3]) topic.write(0, framed(id), 'v')
     const history = (await topic.open(options).find([framed(1)], { signal, goal: 'newest' }))(framed(1))
-    expect(history).toMatchObject(isComplete ? { isComplete, value: { length: 3 } } : { isComplete })
+    expect(history).toMatchObject(
+      isComplete ? { caveats: [], value: { length: 3 } } : { caveats: [{ effect: 'incomplete' }] },
+    )
   },
 )
 
@@ -131,5 +133,5 @@ it('has no doubt about large Longs, which start like ids that the registry does 
   for (const key of keys) topic.write(0, key, 'v')
   const schemas = { find: () => ({ reason: 'Unknown.', cause: 'missing' }) }
   const lookUp = await topic.open({ schemas }).find(keys, { signal, goal: 'all' })
-  expect(keys.filter((key) => !lookUp(key).isComplete)).toEqual([])
+  expect(keys.filter((key) => lookUp(key).caveats.length > 0)).toEqual([])
 })

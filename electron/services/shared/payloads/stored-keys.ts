@@ -2,11 +2,12 @@
  * Finds the last record of a key in each form and partition in which a topic has it. It reads from the newest records backwards,
  * in growing steps, until it has reached its goal or a limit. Each answer says which of the two it was.
  */
+
 import { hash } from 'node:crypto'
 import { type KafkaClient, systemRuntime } from '#broker'
-import { type Bounded, bounded } from '#broker/base/bounded'
 import { countOf } from '#broker/base/count-of'
 import { KIB, MIB } from '#broker/base/units'
+import { incomplete, type WithCaveats } from '#contract/caveat'
 import { KeyIdentities } from './key-identity.ts'
 import { KeyIndex, type StoredKey } from './key-index.ts'
 import { readNewest } from './topic-sample.ts'
@@ -34,7 +35,7 @@ export type SearchLimits = typeof SEARCH_LIMITS
 export type SearchGoal = 'recent' | 'newest' | 'all'
 
 /** The places of a key, the newest first. */
-export type KeyHistory = Bounded<readonly StoredKey[]>
+export type KeyHistory = WithCaveats<readonly StoredKey[]>
 
 /** Where the reading of a partition has stopped. */
 interface Front {
@@ -101,7 +102,7 @@ export class StoredKeys {
     const isWanted = ({ valueDigest }: StoredKey) => goal !== 'all' || valueDigest !== null
     const isOpen = (key: Buffer) => {
       const places = this.#index.list(key)
-      return !this.#isNewest((places.isComplete ? places.value : places.partial).find(isWanted))
+      return !this.#isNewest(places.value.find(isWanted))
     }
     for (let open = keys; ; await this.#readStep(signal)) {
       await this.#index.update(keys)
@@ -111,9 +112,11 @@ export class StoredKeys {
     }
     return (key) => {
       const places = this.#index.list(key)
-      if (!places.isComplete) return places
+      if (places.caveats.length > 0) return places
       const isReached = this.#isNewest(goal === 'all' ? undefined : places.value[0])
-      return bounded(places.value, isReached && !this.#hasForgottenWrites ? null : this.#describeGap())
+      return isReached && !this.#hasForgottenWrites
+        ? places
+        : { ...places, caveats: [incomplete('limited', this.#describeGap())] }
     }
   }
 

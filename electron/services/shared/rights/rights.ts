@@ -7,6 +7,7 @@
  * That a list may lack entries is remembered, because the brokers log each check that they refuse. That it is complete
  * holds only for the answers that Loupe has seen: it is checked again after an answer that is new or has lost an entry.
  */
+
 import { type KafkaClient, KafkaError } from '#broker'
 import { BoundedCache } from '#broker/base/bounded-cache'
 import type { Clock } from '#broker/base/clock'
@@ -18,7 +19,7 @@ import { describeTransactions } from '#broker/wire/generated/describe-transactio
 import { metadata } from '#broker/wire/generated/metadata'
 import { errorNameOf } from '#broker/wire/kafka-error'
 import { AclOperation } from '#contract/acls'
-import type { Gap, ListSubject } from '#contract/gaps'
+import { type Caveat, incomplete, type ListSubject } from '#contract/caveat'
 import { SharedRead } from '../cluster/shared-read.ts'
 import { asSentence } from '../runtime/sentence.ts'
 import { RIGHTS_MAX_AGE_MS } from './refusals.ts'
@@ -121,25 +122,22 @@ export class Rights {
     return this.#verdicts[subject].get({ sinceMs, signal }, judge)
   }
 
-  /** Returns a gap for each of these lists that may lack entries. Rejects only if `signal` is aborted. */
-  async findGaps(subjects: readonly ListSubject[], signal?: AbortSignal): Promise<Gap[]> {
-    const reasons = subjects.map(async (subject) => {
+  /** Returns a caveat for each of these lists that may lack entries. Rejects only if `signal` is aborted. */
+  async findHidden(subjects: readonly ListSubject[], signal?: AbortSignal): Promise<Caveat[]> {
+    const caveats = subjects.map(async (subject) => {
       try {
         const verdict = await this.#readVerdict(subject, signal)
-        if (verdict.type === 'complete') return null
-        return (
-          verdict.reason ??
-          `You see only the ${subject} that your user is authorized to describe. Kafka does not say how many it hides.`
-        )
+        if (verdict.type === 'complete') return []
+        const message =
+          verdict.reason ?? `You see only the ${subject} that your user is authorized to describe.`
+        return incomplete('hidden', message, { subject })
       } catch (error) {
         signal?.throwIfAborted()
-        return `Loupe could not check whether your user sees all ${subject}: ${asSentence(describeError(error))}`
+        const message = `Loupe could not check whether your user sees all ${subject}: ${asSentence(describeError(error))}`
+        return incomplete('unknown', message, { subject })
       }
     })
-    return (await Promise.all(reasons)).flatMap((reason, index) => {
-      const subject = subjects[index]
-      return reason === null || subject === undefined ? [] : { subject, extent: 'partial' as const, reason }
-    })
+    return (await Promise.all(caveats)).flat()
   }
 
   /** Null if the cluster does not say. */

@@ -2,8 +2,10 @@
  * Keeps the last answer of each source of a page, so that a slow or dead one cannot hold up the others. A source is
  * read only when a page asks for it.
  */
+
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
+import { type Caveat, toFailureCaveat, type WithCaveats } from '#contract/caveat'
 import { asSentence } from './sentence.ts'
 
 /** How long a call waits for a source. The read continues, and a later call gets its answer. */
@@ -12,15 +14,9 @@ const READ_TIMEOUT_MS = 30_000
 /** An answer is dropped if no page has asked for it this long. */
 const MAX_UNUSED_MS = 60_000
 
-/** A result, and a sentence about what it lacks. */
-export interface Reading<Value> {
-  readonly value: Value
-  readonly gap: string | null
-}
-
 interface Entry<Value> {
   value: Value | null
-  gap: string | null
+  caveats: readonly Caveat[]
   readAtMs: number | null
   round: number | undefined
   usedAtMs: number
@@ -56,14 +52,14 @@ export class SlowSources<Value> {
       what,
       round,
     }: { readonly key: string; readonly what: string; readonly round?: number | undefined },
-    read: (signal: AbortSignal) => Promise<Reading<Value>>,
-  ): Promise<Reading<Value | null> & { readonly isLoading: boolean }> {
+    read: (signal: AbortSignal) => Promise<WithCaveats<Value>>,
+  ): Promise<WithCaveats<Value | null> & { readonly isLoading: boolean }> {
     const nowMs = this.#clock.monotonicMs()
     for (const [each, { usedAtMs }] of this.#entries)
       if (nowMs - usedAtMs > this.#maxUnusedMs) this.#entries.delete(each)
     const entry = this.#entries.get(key) ?? {
       value: null,
-      gap: null,
+      caveats: [],
       readAtMs: null,
       round,
       usedAtMs: nowMs,
@@ -81,18 +77,19 @@ export class SlowSources<Value> {
         (resolve) => void pendingRead.then(this.#clock.after(MAX_WAIT_MS, resolve)).then(resolve),
       )
     }
-    return { value: entry.value, gap: entry.gap, isLoading: entry.readAtMs === null }
+    return { value: entry.value, caveats: entry.caveats, isLoading: entry.readAtMs === null }
   }
 
   async #refresh(
     entry: Entry<Value>,
     what: string,
-    read: (signal: AbortSignal) => Promise<Reading<Value>>,
+    read: (signal: AbortSignal) => Promise<WithCaveats<Value>>,
   ): Promise<void> {
     try {
       Object.assign(entry, await read(AbortSignal.any([this.#signal, AbortSignal.timeout(READ_TIMEOUT_MS)])))
     } catch (error) {
-      entry.gap = `${what} are ${entry.value === null ? 'missing' : 'out of date'}: ${asSentence(describeError(error))}`
+      const message = `${what} are ${entry.value === null ? 'missing' : 'out of date'}: ${asSentence(describeError(error))}`
+      entry.caveats = [toFailureCaveat(error, message)]
     }
     entry.readAtMs = this.#clock.monotonicMs()
     entry.pendingRead = null

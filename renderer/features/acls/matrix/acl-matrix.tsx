@@ -143,7 +143,7 @@ export function AclMatrix({ listing, draft, onCheck, onDelete }: AclMatrixProps)
       ) : (
         <MatrixGrid
           {...matrixQuery.data}
-          isIncomplete={isCut || listing.gaps.length > 0}
+          isIncomplete={isCut || listing.caveats.length > 0}
           draft={draft}
           onCheck={onCheck}
         />

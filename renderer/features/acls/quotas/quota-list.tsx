@@ -9,6 +9,7 @@ import {
 } from '#contract/quotas'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { aclQueries } from '../../../domain/acls/acl-queries.ts'
+import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { ChangeDialog } from '../../../domain/changes/change-dialog.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
@@ -20,7 +21,6 @@ import { DataTable } from '../../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
 import type { MenuEntry } from '../../../ui/menu.tsx'
 import { Name } from '../../../ui/name/name.tsx'
-import { Notice } from '../../../ui/notice.tsx'
 import { SuggestField } from '../../../ui/suggest-field.tsx'
 import { menuColumn } from '../menu-column.tsx'
 import { QuotaDialog } from './quota-dialog.tsx'
@@ -64,9 +64,7 @@ export function QuotaList({
   ]
   return (
     <>
-      {quotasQuery.data?.gaps.map(({ reason }) => (
-        <Notice key={reason}>{reason}</Notice>
-      ))}
+      <CaveatNotes caveats={quotasQuery.data?.caveats} />
       {quotas.length > 0 && <ClientLimits quotas={quotas} resolveQuota={resolveQuota} />}
       <DataTable
         label="Quotas"
@@ -77,7 +75,7 @@ export function QuotaList({
         defaultSort={{ columnId: 'entity', isDescending: false }}
         isLoading={quotasQuery.isPending}
         empty={
-          quotasQuery.data?.gaps.length ? (
+          quotasQuery.data?.caveats.length ? (
             <EmptyState title="No quotas that Loupe can show" />
           ) : (
             <EmptyState title="No quotas">

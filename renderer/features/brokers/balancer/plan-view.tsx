@@ -14,6 +14,7 @@ import { formatBytes } from '#contract/logic/text/format-bytes'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../../bridge/client-context.tsx'
+import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { ChangeDialog } from '../../../domain/changes/change-dialog.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnection } from '../../../domain/connection/connection-context.tsx'
@@ -119,7 +120,7 @@ function Summary(
   const { plan, request, isStale, onPlanAgain } = props
   const { pace } = props.draft
   const { moves, problems, goals } = plan
-  const notes = listMessages(plan.caveats)
+
   const { readOnlyReason } = useGuardedAction()
   const [isReviewing, setIsReviewing] = useState(false)
   const replicaCount = moves.reduce((total, move) => total + addedBy(move).length, 0)
@@ -162,11 +163,7 @@ function Summary(
             {problem}
           </p>
         )}
-        {notes.map((note) => (
-          <p key={note} className="broker-notice">
-            {note}
-          </p>
-        ))}
+        <CaveatNotes caveats={plan.caveats} />
       </div>
       <Button isBusy={isStale} onClick={onPlanAgain}>
         Plan again
@@ -201,7 +198,7 @@ function Summary(
         >
           This copies {size} in {plural(toWaves(moves, pace).length, 'wave')}, which takes about {time}. An
           old replica is deleted only when its replacement is in sync. You can pause, cancel and roll back.{' '}
-          {notes.join(' ')}
+          {listMessages(plan.caveats).join(' ')}
         </ChangeDialog>
       )}
     </div>

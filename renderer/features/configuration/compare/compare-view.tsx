@@ -1,7 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { ArrowLeftRight } from 'lucide-react'
 import { useMemo, useState } from 'react'
-import { listMessages } from '#contract/caveat'
 import { type ClusterDifference } from '#contract/config-files'
 import type { ConnectionProfile } from '#contract/connections'
 import { AppError } from '#contract/errors'
@@ -9,6 +8,7 @@ import { plural } from '#contract/logic/text/format-number'
 import { matchesFilter } from '#contract/logic/text/list-filter'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
+import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useConnection, useConnections } from '../../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { useOpenPage } from '../../../navigation/navigation.tsx'
@@ -17,7 +17,6 @@ import { useFilterText } from '../../../navigation/use-filter-text.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { EmptyState, ErrorState } from '../../../ui/empty-state.tsx'
 import { FilterBox } from '../../../ui/filter-box.tsx'
-import { Notice } from '../../../ui/notice.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
 import { Checkbox } from '../../../ui/text-field.tsx'
@@ -114,7 +113,7 @@ function Comparison({ source }: { readonly source: ConnectionProfile }) {
       />
     )
   if (data === undefined) return <EmptyState title="Comparing…" />
-  const { differences, gaps, caveats } = data
+  const { differences, caveats } = data
   const changes = rows.flatMap((row) => (selected.has(differenceKey(row)) ? (row.change ?? []) : []))
   // A change carries the values that the target keeps, so an old one would undo what a colleague has done since.
   const checkSelection = async () => {
@@ -128,9 +127,7 @@ function Comparison({ source }: { readonly source: ConnectionProfile }) {
   }
   return (
     <>
-      {[...gaps, ...listMessages(caveats)].map((text) => (
-        <Notice key={text}>{text}</Notice>
-      ))}
+      <CaveatNotes caveats={caveats} />
       <div className="configuration-bar">
         <Segmented
           label="Scope"

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { type ClusterDifference, describeProperty } from '#contract/config-files'
+import { type ClusterDifference } from '#contract/config-files'
 import { formatJson, parseJson } from '../../../lib/json-lossless.ts'
 import { Badge } from '../../../ui/badge.tsx'
 import { CodeEditor } from '../../../ui/code-editor/code-editor.tsx'
@@ -42,7 +42,7 @@ export function DifferenceTable({
     }),
     column('Kind', ({ kind }) => KIND_LABELS[kind], { width: 84 }),
     nameColumn<ClusterDifference>('Name', ({ name }) => name, { width: 140 }),
-    column('Property', describeProperty, { width: 130 }),
+    column('Property', ({ property }) => property, { width: 130 }),
     ...(['source', 'target'] as const).map((id) =>
       column(names[id], (row) => row[id] ?? '–', {
         id,

@@ -1,5 +1,6 @@
 import { Check, Download, X } from 'lucide-react'
 import type { Drill, Mirror } from '#contract/mirror'
+import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { Count, Duration, Timestamp } from '../../../domain/values/values.tsx'
 import { saveFile } from '../../../lib/save-file.ts'
@@ -12,7 +13,7 @@ import { PlainTable } from '../../../ui/plain-table.tsx'
 import { Progress } from '../../../ui/progress.tsx'
 import { FindingList } from '../server-findings.tsx'
 import { linkToRecords } from './mirror-links.ts'
-import { Omissions, Rows, SideLink, useSideName } from './mirror-parts.tsx'
+import { Rows, SideLink, useSideName } from './mirror-parts.tsx'
 import { type Drills, sumDrill } from './use-drills.ts'
 
 export function DrillPane({ mirror, drills }: { readonly mirror: Mirror; readonly drills: Drills }) {
@@ -41,7 +42,7 @@ export function DrillPane({ mirror, drills }: { readonly mirror: Mirror; readonl
           {state === 'cancelled' && <StateDot tone="notice" label="Cancelled. The result is incomplete." />}
           {state === 'failed' && <FindingList findings={[{ level: 'error', text: errorMessage(error) }]} />}
         </div>
-        <Omissions omissions={report?.omissions ?? []} />
+        <CaveatNotes caveats={report?.caveats ?? []} />
         {report !== null && report.findings.length > 0 && (
           <div className="mirror-block">
             <h3>Fix before a real fail-over</h3>

@@ -25,7 +25,7 @@ export function DrillsTab({ drills }: { readonly drills: Drills }) {
           </td>
           <td>
             {report.hasStoppedSource ? 'Stopped the source' : 'Only read'}
-            {report.omissions.length > 0 && ', incomplete'}
+            {report.caveats.length > 0 && ', incomplete'}
           </td>
           {Object.entries(sumDrill(report)).map(([name, count]) => (
             <td key={name} data-numeric>

@@ -8,6 +8,7 @@ import type { Mirror, MirrorAddress, MirrorStatus } from '#contract/mirror'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
+import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useLocalClusters } from '../../../domain/local-cluster/local-cluster-context.tsx'
 import { FigureValue, nounFor } from '../../../domain/values/figure-value.tsx'
 import { TimeSeriesChart } from '../../../ui/charts/time-series-chart.tsx'
@@ -96,9 +97,8 @@ export function MirrorOverview({
             {heartbeatAgeMs === null
               ? 'No heartbeat.'
               : `Last heartbeat ${formatDuration(heartbeatAgeMs)} ago.`}
-            {!status.isLagExact &&
-              ' The Java connector reports its position only periodically, so the actual lag may be lower.'}
           </p>
+          <CaveatNotes caveats={status.caveats} />
         </div>
         <div className="mirror-block">
           <span className="muted">Delay of the slowest partition</span>

@@ -13,7 +13,6 @@ import type { Target } from '../../../navigation/routes.ts'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { ConnectorState } from '../connector-state.tsx'
-import { FindingList } from '../server-findings.tsx'
 
 /** Each click on "more" adds this many rows. */
 const PAGE_ROWS = 48
@@ -115,16 +114,5 @@ export function Rows<Item>(props: {
         </tr>
       )}
     </>
-  )
-}
-
-/** Lists why a result is incomplete. */
-export function Omissions({ omissions }: { readonly omissions: readonly string[] }) {
-  if (omissions.length === 0) return null
-  return (
-    <div className="mirror-block">
-      <h3>The result is incomplete</h3>
-      <FindingList findings={omissions.map((text) => ({ level: 'warning', text }))} />
-    </div>
   )
 }

@@ -1,8 +1,8 @@
 import { useMutation } from '@tanstack/react-query'
-import { listMessages } from '#contract/caveat'
 import { plural } from '#contract/logic/text/format-number'
 import type { Mirror } from '#contract/mirror'
 import { useClient } from '../../../bridge/client-context.tsx'
+import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { Button } from '../../../ui/button.tsx'
@@ -42,10 +42,12 @@ export function MissingSchemas({
   })
   if (copy.data)
     return (
-      <Notice tone={copy.data.caveats.length === 0 ? 'good' : 'notice'} role="status">
-        Copied {plural(copy.data.versionCount, 'schema version')} to {objectName}.{' '}
-        {listMessages(copy.data.caveats).join(' ')}
-      </Notice>
+      <>
+        <Notice tone="good" role="status">
+          Copied {plural(copy.data.versionCount, 'schema version')} to {objectName}.
+        </Notice>
+        <CaveatNotes caveats={copy.data.caveats} />
+      </>
     )
   return (
     <Notice tone={copy.isError ? 'bad' : 'notice'} role="status">

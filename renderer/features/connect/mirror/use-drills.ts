@@ -1,6 +1,8 @@
 /** The drill that runs, and the reports of earlier ones. */
+
 import { useState } from 'react'
 import { z } from 'zod'
+import { incomplete } from '#contract/caveat'
 import { Drill, type MirrorAddress } from '#contract/mirror'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { readStored, writeStored } from '../../../lib/local-store.ts'
@@ -9,15 +11,25 @@ import { useRun } from './use-run.ts'
 const MAX_REPORTS = 10
 /** Older reports are dropped to stay below it. */
 const MAX_STORED_CHARACTERS = 200_000
-const Stored = z.object({ version: z.literal(1), reports: z.array(Drill) })
+/** Version 1 has sentences in `omissions` instead of `caveats`. */
+const DrillOfVersion1 = Drill.omit({ caveats: true })
+  .extend({ omissions: z.array(z.string()) })
+  .transform(({ omissions, ...report }) => ({
+    ...report,
+    caveats: omissions.map((text) => incomplete('reported', text)),
+  }))
+export const StoredDrills = z.union([
+  z.object({ version: z.literal(2), reports: z.array(Drill) }),
+  z.object({ version: z.literal(1), reports: z.array(DrillOfVersion1) }),
+])
 
 export type Drills = ReturnType<typeof useDrills>
 
 export function useDrills(address: MirrorAddress, storageKey: string) {
   const client = useClient()
   const key = `mirror-drills.${storageKey}`
-  const [reports, setReports] = useState(
-    () => readStored(key, (value) => Stored.safeParse(value).data?.reports ?? null) ?? [],
+  const [reports, setReports] = useState<Drill[]>(
+    () => readStored(key, (value) => StoredDrills.safeParse(value).data?.reports ?? null) ?? [],
   )
   const [selection, setSelection] = useState<Drill | 'run' | null>(null)
   const run = useRun(
@@ -26,7 +38,7 @@ export function useDrills(address: MirrorAddress, storageKey: string) {
       const next = [report, ...reports].slice(0, MAX_REPORTS)
       setReports([...next])
       while (JSON.stringify(next).length > MAX_STORED_CHARACTERS) next.pop()
-      writeStored(key, { version: 1, reports: next })
+      writeStored(key, { version: 2, reports: next })
     },
   )
   return {

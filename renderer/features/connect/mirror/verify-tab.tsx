@@ -1,5 +1,6 @@
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { Difference, Mirror, Verification } from '#contract/mirror'
+import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { Count } from '../../../domain/values/values.tsx'
 import { saveFile } from '../../../lib/save-file.ts'
@@ -9,7 +10,7 @@ import { PlainTable } from '../../../ui/plain-table.tsx'
 import { Progress } from '../../../ui/progress.tsx'
 import { FindingList } from '../server-findings.tsx'
 import { linkToRecords } from './mirror-links.ts'
-import { Omissions, Rows, SideLink } from './mirror-parts.tsx'
+import { Rows, SideLink } from './mirror-parts.tsx'
 import type { Run } from './use-run.ts'
 
 const COLUMNS = [
@@ -67,7 +68,7 @@ export function VerifyTab({
         </div>
         <FindingList findings={report?.findings ?? []} />
       </div>
-      <Omissions omissions={report?.omissions ?? []} />
+      <CaveatNotes caveats={report?.caveats ?? []} />
       {report !== null && report.topics.length > 0 && (
         <PlainTable
           isFullBleed
@@ -95,7 +96,7 @@ export function VerifyTab({
   )
 }
 
-function Verdict({ topics, differences, omissions, findings }: Verification) {
+function Verdict({ topics, differences, caveats, findings }: Verification) {
   const sum = (...fields: (typeof COLUMNS)[number][0][]) =>
     topics.reduce((total, counts) => total + fields.reduce((part, field) => part + counts[field], 0), 0)
   if (differences.length > 0)
@@ -106,8 +107,7 @@ function Verdict({ topics, differences, omissions, findings }: Verification) {
       />
     )
   const hasOnlyExpired = sum('equal') === 0 && sum('expired') > 0
-  const isClean =
-    !hasOnlyExpired && omissions.length === 0 && !findings.some(({ level }) => level === 'error')
+  const isClean = !hasOnlyExpired && caveats.length === 0 && !findings.some(({ level }) => level === 'error')
   const expired = sum('expired') > 0 ? ` Expired on one side: ${formatInteger(sum('expired'))}.` : ''
   const pending = sum('pending') > 0 ? ` Not copied yet: ${formatInteger(sum('pending'))}.` : ''
   return (

@@ -18,7 +18,7 @@ function renderTab({
   onSkip = (_input: object) => {},
 }) {
   const partitions = [{ ...PLACE, committedOffset, startOffset: 0, endOffset: 9, lagRecords: 3 }]
-  const detail = partly({ groupId: 'billing', kind: 'classic', members: [], gaps: [], partitions })
+  const detail = partly({ groupId: 'billing', kind: 'classic', members: [], caveats: [], partitions })
   const records = Array.from({ length: recordCount }, (_, index) => 6 + index).map((offset) => ({
     ...PLACE,
     offset,

@@ -3,7 +3,7 @@
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 import { DAY_MS } from '#broker/base/units'
-import { explainGaps } from '#contract/gaps'
+import { explainCaveats } from '#contract/caveat'
 import type { GroupDetail } from '#contract/groups'
 import { describeLagParts } from '#contract/logic/health/lag'
 import { plural } from '#contract/logic/text/format-number'
@@ -120,7 +120,7 @@ export function StuckTab({ detail, onMoved }: StuckTabProps) {
                 : 'No partition is stuck'
           }
         >
-          {verdictText} {describeLagParts(detail.partitions)} {explainGaps(detail.gaps, 'topics')}
+          {verdictText} {describeLagParts(detail.partitions)} {explainCaveats(detail.caveats, 'topics')}
         </EmptyState>
       ) : (
         <PageScroll>

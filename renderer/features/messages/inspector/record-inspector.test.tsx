@@ -147,7 +147,7 @@ describe('the record inspector', () => {
       topics: {
         get: async ({ name }) => ({
           name,
-          gaps: [],
+          caveats: [],
           readAtMs: 0,
           topicId: currentTopicId,
           isInternal: false,

@@ -3,8 +3,8 @@ import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { DraftImpact } from '#contract/schemas'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useStream } from '../../../bridge/use-stream.ts'
-import { GapNotice } from '../../../domain/access/gap-notice.tsx'
-import { useGaps } from '../../../domain/access/use-gaps.ts'
+import { useHidden } from '../../../domain/access/use-hidden.ts'
+import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { useMasking } from '../../../domain/records/use-masking.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
@@ -29,12 +29,12 @@ export interface ImpactProps {
  * Shows how the edited schema would decode existing records, and which consumer groups have not read those records yet.
  */
 export function Impact({ subject, draftState, usage }: ImpactProps) {
-  const gaps = useGaps(['groups'])
+  const caveats = useHidden(['groups'])
   if (usage === undefined || usage.topics.length === 0) return null
   return (
     <>
       <RecordImpact subject={subject} draftState={draftState} />
-      <GapNotice gaps={gaps} />
+      <CaveatNotes caveats={caveats} />
       {usage.groups.length > 0 && (
         <GroupImpact firstColumnHeader="Groups with unread records" groups={usage.groups} />
       )}

@@ -7,6 +7,7 @@ import type { DropType } from '#contract/query-stages'
 import type { Drop, QueryReport } from '#contract/stream-debug'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
+import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { HAS_RECORDS_META } from '../../../domain/records/use-masking.ts'
 import { errorMessage, LoadFailure } from '../../../domain/requests/describe-error.tsx'
@@ -161,12 +162,11 @@ function DropDetails({
       <p>
         <strong>{describeDrop(drop, stage, timeText)}</strong>{' '}
         {miss.data?.miss && <MissText miss={miss.data.miss} timestampMs={timestampMs} />}
-        {miss.data?.isComplete === false &&
-          ' The state contains only recent records. A dry run also reads older records.'}
         {miss.error && errorMessage(miss.error)}
         {drop.late &&
           `A grace period of ${plural(graceSeconds, 'second')} would have kept the ${plural(lateDrops.length, 'late record')} in this list.`}
       </p>
+      <CaveatNotes caveats={miss.data?.caveats} />
       {origin && (
         <div className="row">
           <Button icon={<StepForward size={13} />} onClick={() => openDryRun(sql)}>

@@ -1,9 +1,11 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { FlaskConical, Terminal } from 'lucide-react'
 import { useLayoutEffect, useState } from 'react'
+import { approximate } from '#contract/caveat'
 import { formatInteger } from '#contract/logic/text/format-number'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
+import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { HAS_RECORDS_META } from '../../../domain/records/use-masking.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
@@ -277,8 +279,14 @@ function Notices({
         </Button>
       </Notice>
     )
-  const notes = [...(run?.notes ?? []), ...(explanation === null ? [] : [`No output. ${explanation}`])]
-  return notes.length > 0 && <Notice role="status">{notes.join(' ')}</Notice>
+  return (
+    <CaveatNotes
+      caveats={[
+        ...(run?.caveats ?? []),
+        ...(explanation === null ? [] : [approximate('hint', `No output. ${explanation}`)]),
+      ]}
+    />
+  )
 }
 
 function NoInput({

@@ -2,6 +2,7 @@ import { useCallbackRef } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 import { quoteName } from '#broker/ecosystem/ksql/language/suggest-name'
+import { type Caveat } from '#contract/caveat'
 import { numberOf } from '#contract/figure'
 import type { DropType, Stage } from '#contract/query-stages'
 import type { QueryReport } from '#contract/stream-debug'
@@ -91,7 +92,7 @@ export function QueryOverview({ report, actions, period, onPeriodChange }: Query
           <LiveOutput
             key={maskingKey}
             sink={query.sink}
-            warnings={query.warnings}
+            caveats={query.caveats}
             topic={stages.at(-1)?.detail ?? ''}
           />
         )}
@@ -113,11 +114,11 @@ function findStageAt(stages: readonly Stage[], offset: number): Stage | undefine
 function LiveOutput({
   sink,
   topic,
-  warnings,
+  caveats,
 }: {
   readonly sink: string
   readonly topic: string
-  readonly warnings: readonly string[]
+  readonly caveats: readonly Caveat[]
 }) {
   const connectionId = useConnectionId()
   const { run, start } = useStreamingRun(undefined)
@@ -137,5 +138,5 @@ function LiveOutput({
   })
   useEffect(() => void (isReady && follow()), [isReady, follow])
   if (run?.problem) return <EmptyState title="The result cannot be read">{run.problem.message}</EmptyState>
-  return run === null ? <div /> : <StreamingResults title="Result" run={run} shownWarnings={warnings} />
+  return run === null ? <div /> : <StreamingResults title="Result" run={run} shownCaveats={caveats} />
 }

@@ -5,6 +5,7 @@ import { useState } from 'react'
 import { plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
+import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { HAS_RECORDS_META, useMasking } from '../../../domain/records/use-masking.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
@@ -68,14 +69,12 @@ export function SaveTestPanel({
         />
       </div>
       <CodeEditor label="Test script" language="sql" wrapsLines hidesLineNumbers value={data?.text ?? ''} />
+      <CaveatNotes caveats={data?.caveats} />
       <div className="debug-note">
-        {[problem, ...(data?.notes ?? [])].map(
-          (text) =>
-            text && (
-              <p key={text} role="alert" data-tone="notice">
-                {text}
-              </p>
-            ),
+        {problem && (
+          <p role="alert" data-tone="notice">
+            {problem}
+          </p>
         )}
         <div className="row">
           <span className="fill" role="status">

@@ -5,6 +5,7 @@ import { useMemo, useState } from 'react'
 import type { StateRow, StateStore, StateSubject } from '#contract/stream-debug'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
+import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { HAS_RECORDS_META } from '../../../domain/records/use-masking.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
@@ -119,9 +120,7 @@ function StoreRows({ subject, store }: { readonly subject: StateSubject; readonl
       />
       <div className="debug-note">
         {problem && <p role="alert">{errorMessage(problem)}</p>}
-        {data?.isComplete === false && (
-          <p className="secondary">The store contains more rows than Loupe has read.</p>
-        )}
+        <CaveatNotes caveats={data?.caveats} />
         <div>
           <Button
             icon={<Terminal size={13} />}

@@ -1,4 +1,5 @@
 import type { KsqlQuery } from '#contract/ksql'
+import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { Button } from '../../../ui/button.tsx'
 import type { MenuAction } from '../../../ui/menu.tsx'
 import { Notice } from '../../../ui/notice.tsx'
@@ -14,19 +15,23 @@ export function QueryNotices({
   readonly query: KsqlQuery
   readonly actions?: readonly MenuAction[]
 }) {
-  const { problem, warnings, awaitedPartitions, needsReprocessing } = query
-  const text = [problem ?? [], warnings].flat().join(' ')
+  const { problem, caveats, awaitedPartitions, needsReprocessing } = query
+  const reprocess = needsReprocessing && <ReprocessButton actions={actions} />
   const awaited = awaitedPartitions
     .slice(0, MAX_LISTED_PARTITIONS)
     .map(({ topic, partition }) => `partition ${partition} of ${topic}`)
   return (
     <>
-      {text !== '' && (
+      {problem !== null && (
         <Notice role="alert">
-          <span className="fill">{text}</span>
-          {needsReprocessing && <ReprocessButton actions={actions} />}
+          <span className="fill">{problem}</span>
+          {reprocess}
         </Notice>
       )}
+      <CaveatNotes
+        caveats={caveats}
+        renderActions={(caveat) => problem === null && caveat === caveats[0] && reprocess}
+      />
       {awaited.length > 0 && (
         <Notice>
           The query waits for older records from {awaited.join(', ')}

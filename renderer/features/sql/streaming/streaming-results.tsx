@@ -1,6 +1,8 @@
 import { memo, useMemo, useState } from 'react'
+import { type Caveat, listMessages } from '#contract/caveat'
 import type { KsqlRecordError } from '#contract/ksql'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
+import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { asText } from '../../../lib/local-store.ts'
 import { PageLink } from '../../../navigation/navigation.tsx'
@@ -24,13 +26,13 @@ const VIEWS = ['Table', 'Changes', 'Chart'].map((label) => ({ value: label, labe
 export const StreamingResults = memo(function StreamingResults({
   run,
   title,
-  shownWarnings = [],
+  shownCaveats = [],
 }: Pick<RowsProps, 'run' | 'title'> & {
-  /** The warnings that the page has at its top. */
-  readonly shownWarnings?: readonly string[]
+  /** The caveats that the page has at its top. */
+  readonly shownCaveats?: readonly Caveat[]
 }) {
   const { result, progress } = run
-  const warning = shownWarnings.reduce((text, each) => text.replace(each, ''), progress?.warning ?? '').trim()
+  const caveats = progress?.caveats?.filter(({ message }) => !listMessages(shownCaveats).includes(message))
   return (
     <section className="sql-results sql-column" aria-label="Results">
       {result === null ? (
@@ -43,7 +45,7 @@ export const StreamingResults = memo(function StreamingResults({
           waitingText={title && 'Rows appear here as the query writes them.'}
         />
       )}
-      {warning !== '' && <Notice role="status">{warning}</Notice>}
+      <CaveatNotes caveats={caveats} />
       {progress !== null && <RecordErrors {...progress} />}
     </section>
   )

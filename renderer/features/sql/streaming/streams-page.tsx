@@ -90,8 +90,8 @@ export function StreamsPage() {
           .map((query) => ({ ...query, lag: lags.get(query.groupId) ?? null }))}
         rowKey={({ id }) => id}
         columns={QUERY_COLUMNS}
-        rowTone={({ state, warnings }) =>
-          state === 'failed' ? 'bad' : warnings.length > 0 ? 'notice' : undefined
+        rowTone={({ state, caveats }) =>
+          state === 'failed' ? 'bad' : caveats.length > 0 ? 'notice' : undefined
         }
         onActiveChange={(row) => setActiveName(row?.id ?? null)}
       />
@@ -163,13 +163,13 @@ export function StreamsPage() {
 /** A cell would cut these sentences. The other queries with a problem show theirs when they are selected. */
 function QueryProblems({ queries }: { readonly queries: readonly KsqlQuery[] }) {
   return queries
-    .filter(({ problem, warnings }) => problem !== null || warnings.length > 0)
+    .filter(({ problem, caveats }) => problem !== null || caveats.length > 0)
     .sort((left, right) => Number(right.problem !== null) - Number(left.problem !== null))
     .slice(0, MAX_SHOWN_PROBLEMS)
     .map((query) => (
       <Notice key={query.id} tone={query.state === 'failed' ? 'bad' : 'notice'}>
         <span>
-          <Name text={queryNameOf(query)} wraps />: {query.problem ?? query.warnings[0]}
+          <Name text={queryNameOf(query)} wraps />: {query.problem ?? query.caveats[0]?.message}
         </span>
       </Notice>
     ))

@@ -1,31 +1,31 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import type { AppClient } from '#contract'
-import { explainGaps, type Gap } from '#contract/gaps'
+import { type Caveat, explainCaveats } from '#contract/caveat'
 import { isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey, contractQuery } from '../../bridge/contract-requests.ts'
 import { useConnectionId } from '../connection/connection-context.tsx'
 
-export type GapSubject = Parameters<AppClient['access']['gaps']>[0]['subjects'][number]
+export type HiddenSubject = Parameters<AppClient['access']['hidden']>[0]['subjects'][number]
 
 /** The back end answers from memory, unless a list has lost an entry or its check is old. */
 const REFRESH_MS = 5_000
-const NO_GAPS: readonly Gap[] = []
+const NO_CAVEATS: readonly Caveat[] = []
 
 /** Returns what Kafka hides from the login of the current connection. It is empty while it loads. */
-export function useGaps(subjects: readonly GapSubject[]): readonly Gap[] {
+export function useHidden(subjects: readonly HiddenSubject[]): readonly Caveat[] {
   const connectionId = useConnectionId()
   const { data } = useQuery({
-    ...contractQuery(useClient(), 'access.gaps', { connectionId, subjects: [...subjects] }),
+    ...contractQuery(useClient(), 'access.hidden', { connectionId, subjects: [...subjects] }),
     enabled: subjects.length > 0 && !isLocalId(connectionId),
     refetchInterval: REFRESH_MS,
   })
-  return data ?? NO_GAPS
+  return data?.caveats ?? NO_CAVEATS
 }
 
 /** Returns why Kafka may hide entries of this list, or null. */
-export function useHiddenReason(subject: GapSubject): string | null {
-  return explainGaps(useGaps([subject]), subject)
+export function useHiddenReason(subject: HiddenSubject): string | null {
+  return explainCaveats(useHidden([subject]), subject)
 }
 
 /** Asks the cluster again for its rights, and for all that it has refused. */
