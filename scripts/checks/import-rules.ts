@@ -89,7 +89,7 @@ export const importRules: readonly ImportRule[] = [
     'contract/ imports only broker/base/, the model of applications, zod, and libraries that run in a browser too.',
     {
       from: /^contract\//,
-      to: /^(broker|electron|renderer|e2e|scripts)\/|^node:|^package:(?!(zod|yaml|shlex|chardet|papaparse|csv-parse|jsonc-parser|fastest-levenshtein)$)/,
+      to: /^(broker|electron|renderer|e2e|scripts)\/|^node:|^package:(?!(zod|yaml|shlex|chardet|papaparse|jsonc-parser|fastest-levenshtein)$)/,
       allowedTargets: /^broker\/(base|applications\/model)\//,
       allowedSources: TEST_FILE,
     },
