@@ -12,11 +12,11 @@ import { quoteStringLiteral } from '#contract/logic/sql/sql-text'
  */
 const INTERRUPT_INTERVAL_MS = 20
 
-/** Saved queries keep the results that they had with DuckDB 1.5. Each of these settings has another default in 2.0. */
+/** With the defaults of DuckDB 2.0, a saved query would give another result without an error. */
 const DIALECT_SETTINGS = {
-  error_on_division_by_zero: 'false',
-  lambda_syntax: 'ENABLE_SINGLE_ARROW',
+  /** A column that is only NULL is an INTEGER, also in an exported Parquet file. */
   legacy_disable_null_type: 'true',
+  /** `~` must match the whole text. */
   regex_match_operator_semantics: 'full',
 } as const
 

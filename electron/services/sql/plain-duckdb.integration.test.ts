@@ -119,7 +119,7 @@ describe('a short name adds no column', () => {
     'SELECT c.* EXCLUDE _key, 1 FROM customers_changes c WHERE $',
     'SELECT * EXCLUDE (c._key) REPLACE (1 AS op) FROM customers_changes c WHERE $',
     "SELECT COLUMNS('^_'), COLUMNS(*), * LIKE '%o%', #1 FROM customers_changes c WHERE $",
-    "SELECT 'é', COLUMNS(c -> c LIKE '%o%' OR (c IN ('é', '_key'))), 1 FROM customers_changes WHERE $",
+    "SELECT 'é', COLUMNS(lambda c: c LIKE '%o%' OR (c IN ('é', '_key'))), 1 FROM customers_changes WHERE $",
     "SELECT concat(*COLUMNS(lambda c: c[1] = 'o')) AS all_of FROM (FROM customers_changes) WHERE $",
     "SELECT COLUMNS('^' || lower('O')), COLUMNS('ID|op'), COLUMNS(string_split('op,_key', ',')) FROM customers_changes WHERE $",
     "SELECT COLUMNS([c FOR c IN (*) IF c LIKE 'o%']) FROM customers_changes WHERE $",
