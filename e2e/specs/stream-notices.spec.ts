@@ -44,7 +44,7 @@ test('shows a wait, a warning and a failure, and processes queries again', async
   for (const name of ['PAID', 'TOTALS']) {
     await goTo(page, 'Streams')
     await page.getByRole('link', { name }).click()
-    const notice = page.getByRole('alert').filter({ hasText: 'REPROCESS' })
+    const notice = page.locator('.notice').filter({ hasText: 'REPROCESS' })
     await expect(notice).toBeVisible()
     await saveScreenshotVariants(page, `query-${name}`)
     await notice.getByRole('button', { name: 'Process again' }).click()
