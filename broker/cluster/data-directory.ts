@@ -155,26 +155,6 @@ export class DataDirectory {
     replaceFileSync(path.join(this.path, APPLICATIONS_FILE), text)
   }
 
-  /** @deprecated Use `storedPort`. */
-  keptPort(): number | null {
-    return this.storedPort()
-  }
-
-  /** @deprecated Use `storePort`. */
-  keepPort(firstPort: number): void {
-    this.storePort(firstPort)
-  }
-
-  /** @deprecated Use `storedBrokerIds`. */
-  keptBrokers(brokerCount: number): readonly number[] | null {
-    return this.storedBrokerIds(brokerCount)
-  }
-
-  /** @deprecated Use `storeBrokerIds`. */
-  keepBrokers(brokerCount: number, brokerIds: readonly number[]): void {
-    this.storeBrokerIds(brokerCount, brokerIds)
-  }
-
   /**
    * Reads a stored JSON object. If the file is missing or corrupt, returns an empty object, so that the
    * defaults apply.

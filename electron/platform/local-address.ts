@@ -26,8 +26,6 @@ const LocalAddress = z.object({
   ports: z.array(z.int()).optional(),
   /** The running clusters of the app. */
   owners: z.array(PortOwner).optional(),
-  /** Set only by an app that is older than the `loupe` command. */
-  sqlPort: z.unknown().optional(),
 })
 export type LocalAddress = z.infer<typeof LocalAddress>
 
