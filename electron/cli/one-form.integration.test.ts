@@ -84,7 +84,9 @@ describe('while a broker is down', () => {
     const listLost = async () => {
       const { topics } = await kafka.metadata({ topics: ['orders'], fresh: true })
       const rows = topics.get('orders')?.partitions ?? []
-      lostPartitions = rows.flatMap(({ partition, leaderId }) => (leaderId < 0 ? partition : [])).sort()
+      lostPartitions = rows
+        .flatMap(({ partition, leaderId }) => (leaderId < 0 ? partition : []))
+        .sort((a, b) => a - b)
       return lostPartitions
     }
     await vi.waitFor(async () => expect(await listLost()).toHaveLength(2), WAIT_TIMEOUT_MS)

@@ -143,7 +143,7 @@ export async function produce(
     readonly partitioner?: PartitionerChoice | undefined
   },
 ): Promise<void> {
-  const { caveats = [] } = await produceTextRecords(await test.reachApp(), topic, {
+  const { caveats } = await produceTextRecords(await test.reachApp(), topic, {
     ...options,
     isLiteral: true,
   })

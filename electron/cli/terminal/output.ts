@@ -127,7 +127,7 @@ function isTerminal(): boolean {
 
 function toShownText(field: string, cell: Cell | undefined): string {
   const mark = isFigure(cell) && 'roughValue' in cell ? ACCURACY_MARKS[cell.kind].sign : ''
-  const text = `${mark}${(isFigure(cell) ? numberOf(cell) : cell) ?? '-'}`
+  const text = `${mark}${String((isFigure(cell) ? numberOf(cell) : cell) ?? '-')}`
   return isTerminal() && SENTENCE_FIELD.test(field) ? showQuotes(text) : text
 }
 

@@ -7,7 +7,7 @@ import { ConnectClient } from './connect/connect-client.ts'
 
 it('blames the version only if a route of Loupe answers in another form', async () => {
   const server = http.createServer((_, response) => response.end('{}')).listen(0, '127.0.0.1')
-  onTestFinished(() => void server.close().closeAllConnections())
+  onTestFinished(() => server.close().closeAllConnections())
   await once(server, 'listening')
   // The cast is safe, because the server listens on TCP.
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`

@@ -152,7 +152,7 @@ function compareLists(
 function listExcuses(entry: unknown): string[] {
   if (!isObject(entry)) return ['any', 'topics', 'groups']
   // The producers that Kafka knows are those of transactions.
-  if ('producerId' in entry || /^producer:/.test(String(entry['id'] ?? entry['from'])))
+  if ('producerId' in entry || String(entry['id'] ?? entry['from']).startsWith('producer:'))
     return ['any', 'transactions', ...('state' in entry ? [] : ['topics'])]
   if ('transactionalId' in entry && 'state' in entry) return ['any', 'transactions']
   if ('groupId' in entry || 'group' in entry)

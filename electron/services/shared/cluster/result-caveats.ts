@@ -1,6 +1,6 @@
 /** Turns the errors in the results of the client into caveats. */
 
-import { type BrokerLogDirs, type GroupListing, KafkaError } from '#broker'
+import type { BrokerLogDirs, GroupListing, KafkaError } from '#broker'
 import { formatNames } from '#broker/base/format-names'
 import { groupBy } from '#broker/base/group-by'
 import { type Caveat, incomplete, toFailureCaveat } from '#contract/caveat'
