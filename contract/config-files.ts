@@ -107,7 +107,7 @@ export const configFiles = {
   open: query({
     doc: 'Reads a YAML file, or those of a folder, on the machine where Loupe runs. Names are relative to the folder.',
     input: z.object({ path: FilePath }),
-    output: z.array(ConfigFile.extend({ path: z.string(), hash: z.string(), note: z.string().nullable() })),
+    output: z.array(ConfigFile.extend({ path: z.string(), hash: z.string() })),
   }),
   save: mutation({
     doc: 'Replaces a file that `open` has returned, unless its content no longer has this hash.',

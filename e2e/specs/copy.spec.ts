@@ -203,7 +203,7 @@ test('asks for the encoding, the second row and the decimal mark of a file', asy
   await click(page, 'Topic actions')
   await page.getByRole('menuitem', { name: 'Import a file…' }).click()
   await page.locator('input[type=file]').setInputFiles(file)
-  for (const name of ['Cyrillic: кг Москва Казань', 'Skip it as units', 'Read it as a whole number']) {
+  for (const name of ['Cyrillic: weight ;кг Москва;1,250', 'Skip it as units', 'Read it as a whole number']) {
     await click(page, name)
   }
   await expect(page.getByText('Казань').first()).toBeVisible()

@@ -34,7 +34,7 @@ export async function openProject(
   refuse(parsed.problems)
   if (parsed.isEmpty && parsed.servers.length === 0)
     refuse([`The files define none of Kafka, ${parsed.kinds.join(', ')}.`])
-  warn([...files.flatMap(({ note }) => note ?? []), ...parsed.warnings])
+  warn(parsed.warnings)
   const { schema, connector, sql } = parsed.state
   const services = { schemaRegistry: schema.size > 0, connect: connector.size > 0, ksql: sql.size > 0 }
   const project: Project = {

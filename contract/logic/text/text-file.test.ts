@@ -18,29 +18,27 @@ it.each([
   ['UTF-16LE without a BOM', utf16(TEXT)],
   ['UTF-16BE without a BOM', utf16(TEXT, true)],
 ])('decodes %s', (_, bytes) => {
-  expect(decode(bytes)).toEqual({ text: TEXT, note: null })
+  expect(decode(bytes)).toBe(TEXT)
 })
 
-it('decodes Windows-1252, and says that the encoding is a guess', () => {
-  expect(decode([...utf8('id;name\r\n1;M'), 0xfc, ...utf8('hle 5 '), 0x80, 13, 10])).toEqual({
-    text: TEXT,
-    note: expect.stringContaining('Windows-1252. If “Mühle” is wrong'),
-  })
+it('decodes Windows-1252 only if it is named', () => {
+  const bytes = [...utf8('id;name\r\n1;M'), 0xfc, ...utf8('hle 5 '), 0x80, 13, 10]
+  expect(() => decode(bytes)).toThrow('a.csv is not UTF-8 text')
+  expect(decodeTextFile('a.csv', Uint8Array.from(bytes), 'windows-1252')).toBe(TEXT)
 })
 
 it.each([
   ['is a workbook', [0x50, 0x4b, 3, 4, 20, 0]],
-  ['is not a text file', [0x89, 0x50, 0x4e, 0x47, 13, 10, 26, 10, 0, 0]],
-  ['is not UTF-8, and its encoding is not clear', [...utf8('Mühle\nM'), 0xfc]],
-  ['has bytes that are not valid in UTF-8', [...utf8('Иванов из Москвы и Петрова из Казани\nM'), 0xfc]],
+  ['is not UTF-8 text', [0x89, 0x50, 0x4e, 0x47, 13, 10, 26, 10, 0, 0]],
+  ['is not UTF-8 text', [...utf8('Mühle\nM'), 0xfc]],
   ['has bytes that are not valid in UTF-16LE', [0xff, 0xfe, 65]],
-  ['is encoded as UTF-32', [0xff, 0xfe, 0, 0]],
+  ['is not UTF-8 text', [0xff, 0xfe, 0, 0]],
 ])('rejects a file that %s', (reason, bytes) => {
   expect(() => decode(bytes)).toThrow(`a.csv ${reason}`)
 })
 
-it('reads a properties file in an unclear encoding as Java does', () => {
-  expect(decodeTextFile('client.properties', Uint8Array.of(97, 61, 0xe8, 10)).text).toBe('a=è\n')
+it('reads a properties file that is not UTF-8 as Java does', () => {
+  expect(decodeTextFile('client.properties', Uint8Array.of(97, 61, 0xe8, 10))).toBe('a=è\n')
 })
 
 it('names the line of a JSON error, and does not quote the text', () => {

@@ -3,21 +3,15 @@ import { AppError, listChoices } from '../../errors.ts'
 import { detectEncoding } from './detect-encoding.ts'
 import type { Encoding } from './text-encoding.ts'
 
-/** The content of a text file, without a byte order mark. */
-export interface TextFile {
-  readonly text: string
-  /** A warning for the user if the encoding is a guess, otherwise null. */
-  readonly note: string | null
-}
-
 /** The first bytes of a zip file, such as a workbook, and of an .xls file. */
 const WORKBOOK_STARTS = ['80,75,3,4', '208,207,17,224']
 
 /**
- * @throws AppError with code `invalid-input` if the bytes are not text, or if their encoding is not clear. `detail.encoding` and
- * `detail.example` then describe the most likely encoding.
+ * Returns the text without a byte order mark.
+ * @throws AppError with code `invalid-input` if the bytes are not text in the encoding. `detail.encoding` and `detail.example` can
+ * then describe the most likely encoding.
  */
-export function decodeTextFile(name: string, bytes: Uint8Array, knownEncoding?: Encoding): TextFile {
+export function decodeTextFile(name: string, bytes: Uint8Array, knownEncoding?: Encoding): string {
   const reject = (reason: string, detail = {}) =>
     new AppError('invalid-input', `${name} ${reason}`, { detail })
   if (WORKBOOK_STARTS.includes(bytes.subarray(0, 4).join()))
@@ -29,15 +23,15 @@ export function decodeTextFile(name: string, bytes: Uint8Array, knownEncoding?: 
     const [choice] = listChoices(error)
     if (choice === undefined) throw error
     // Java reads a properties file as Latin-1.
-    if (name.endsWith('.properties')) return decodeTextFile(name, bytes, 'windows-1252')
+    if (name.endsWith('.properties') && !bytes.includes(0)) return decodeTextFile(name, bytes, 'windows-1252')
     // Only an import has an option for the encoding.
     const detail = { encoding: choice.value, example: choice.label }
-    throw reject('is not UTF-8, and its encoding is not clear. Save it as UTF-8.', detail)
+    throw reject('is not UTF-8 text. Save it as UTF-8.', detail)
   }
-  const { text, note, encoding } = result
+  const { text, encoding } = result
   if (text === null)
     throw reject(`has bytes that are not valid in ${encoding.toUpperCase()}. Save it as UTF-8.`)
-  return { text, note }
+  return text
 }
 
 /** Removes a byte order mark, and the fence of a Markdown code block around the text. Line numbers do not change. */

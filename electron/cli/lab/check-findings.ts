@@ -54,7 +54,7 @@ export async function readCheck(flags: FlagValues<typeof CHECK_FLAGS>): Promise<
 
 async function readAccepted(file: string): Promise<AcceptedFinding[]> {
   try {
-    return parseAcceptedFindings(decodeTextFile(file, await fs.readFile(file)).text)
+    return parseAcceptedFindings(decodeTextFile(file, await fs.readFile(file)))
   } catch (error) {
     throw new UsageError(`--accept ${file}: ${describeError(error)}`)
   }

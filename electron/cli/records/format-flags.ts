@@ -101,8 +101,7 @@ async function readSchemaFiles({ flags, client, connectionId, options }: FormatC
   const files: SchemaFiles = []
   for (const file of paths) {
     const [name, bytes] = [path.basename(file), readFile(file, 'schema', MAX_DESCRIPTOR_SET_BYTES)]
-    if (isAvro || /\.proto$/i.test(name))
-      files.push({ name, text: unwrapText(decodeTextFile(name, bytes).text) })
+    if (isAvro || /\.proto$/i.test(name)) files.push({ name, text: unwrapText(decodeTextFile(name, bytes)) })
     else
       files.push(
         ...(await client.producing.readDescriptorSet({ name, base64: bytes.toString('base64') }, options)),

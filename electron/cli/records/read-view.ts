@@ -34,7 +34,7 @@ export async function findView(call: ViewCall, topic: string, nameOrFile: string
   if (file?.isFile()) {
     if (file.size > MAX_FILE_BYTES)
       throw new AppError('invalid-input', `${nameOrFile} is too large to be a view.`)
-    const view = parseViewFile(decodeTextFile(nameOrFile, fs.readFileSync(nameOrFile)).text)
+    const view = parseViewFile(decodeTextFile(nameOrFile, fs.readFileSync(nameOrFile)))
     if (view.topic !== topic) call.terminal.note(`The view was created for the topic ${view.topic}.`)
     return view
   }

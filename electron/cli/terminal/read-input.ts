@@ -16,9 +16,7 @@ const READ_AHEAD_BYTES = 2 * MIB
 
 /** Reads a text file, or stdin for `-`. @throws AppError with code `invalid-input`. */
 export async function readUserFile(file: string, terminal: Terminal): Promise<string> {
-  const { text, note } = decodeTextFile(file, await readUserBytes(file, terminal, MAX_FILE_BYTES))
-  if (note !== null) terminal.note(note)
-  return text
+  return decodeTextFile(file, await readUserBytes(file, terminal, MAX_FILE_BYTES))
 }
 
 /** Like `readUserFile`, for any bytes. */

@@ -73,7 +73,7 @@ export async function readDiskFiles(names: readonly string[]) {
     files.push({
       name,
       hash: createHash('sha256').update(bytes).digest('hex'),
-      ...decodeTextFile(name, bytes),
+      text: decodeTextFile(name, bytes),
     })
   }
   return files

@@ -41,7 +41,7 @@ export const Decisions = z.object({
    * A copy must continue with the rows that it has counted. In version 1, each table has a header, and neither the
    * exports of other tools nor columns in plain text are detected. Before version 3, the arrays in the lines of
    * NDJSON are split into their objects. Before version 4, `{"Records": […]}` is one row. Before version 5,
-   * an unclear encoding is Windows-1252, a row of units is data, and numbers with thousands separators are text.
+   * a row of units is data, and numbers with thousands separators are text.
    */
   layoutVersion: z.number().int().default(1),
   /** Only for display. */

@@ -69,7 +69,6 @@ it('chooses the type from all rows, not from a sample', async () => {
 })
 
 it.each([
-  ['a.csv', Buffer.from('id;name\r\n1;Mühle\r\n', 'latin1'), 'Windows-1252'],
   ['a.tsv', Buffer.from('\ufeffid\tname\r\n1\tMühle\r\n', 'utf16le'), null],
   ['a.csv', 'Mills\n\nid, name,\r\n1, Mühle,\n', 'skipped as a title'],
   ['a.csv.gz', zlib.gzipSync('id,name\n1,Mühle\n,\n'), 'Rows without values were skipped: line 3.'],

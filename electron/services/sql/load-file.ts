@@ -52,20 +52,14 @@ export async function loadFile(
         ...(isCsv ? [describeGuessedTypes(name)] : []),
       ].map((message) => approximate('assumed', message)),
     }
-  const { text, note } = isCsv ? decodeCsv(name, bytes, encoding) : decodeTextFile(name, bytes)
+  const text = isCsv ? decodeCsv(name, bytes, encoding) : decodeTextFile(name, bytes)
   const loading = isCsv
     ? loadCsv({ text, fileName: name }, copyFile, signal)
     : loadJson(text, copyFile, signal)
   const table = await loading.catch((error: unknown) => {
     throw error instanceof AppError ? error.withMessage(`${name}: ${error.message}`) : error
   })
-  return {
-    ...table,
-    caveats: [
-      ...(note === null ? [] : [approximate('assumed', note)]),
-      ...table.caveats.map((caveat) => withSubject(name, caveat)),
-    ],
-  }
+  return { ...table, caveats: table.caveats.map((caveat) => withSubject(name, caveat)) }
 }
 
 function decodeCsv(name: string, bytes: Buffer, encoding: Encoding | undefined) {

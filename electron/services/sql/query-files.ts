@@ -43,12 +43,10 @@ export async function readQueries(folder: string): Promise<{ name: string; text:
 
 /** A problem with the encoding becomes a comment in the query, so that one file does not hide the other queries. */
 function decodeQuery(name: string, bytes: Buffer): string {
-  const toComment = (message: string) => `-- ${message.replace(/\s+/g, ' ')}\n`
   try {
-    const { text, note } = decodeTextFile(name, bytes)
-    return note === null ? text : toComment(note) + text
+    return decodeTextFile(name, bytes)
   } catch (error) {
-    return toComment(describeError(error)) + bytes.toString()
+    return `-- ${describeError(error).replace(/\s+/g, ' ')}\n${bytes}`
   }
 }
 

@@ -6,8 +6,8 @@ import { errorMessage } from '../requests/describe-error.tsx'
 import { readTextFile } from './read-text-file.ts'
 
 /**
- * A button that opens a file picker and reads the selected text file. Shows the file name, a warning about its
- * encoding, or the reason why the file cannot be read or why `onOpen` has refused it.
+ * A button that opens a file picker and reads the selected text file. Shows the file name, or the reason why
+ * the file cannot be read or why `onOpen` has refused it.
  */
 export function OpenFileButton({ onOpen }: { readonly onOpen: (text: string) => void }) {
   const [status, setStatus] = useState('')
@@ -16,8 +16,8 @@ export function OpenFileButton({ onOpen }: { readonly onOpen: (text: string) => 
     resetInput.current?.() // reset, so that choosing the same file again fires a change event
     if (file === null) return
     readTextFile(file)
-      .then(({ text, note }) => {
-        setStatus(note ?? file.name)
+      .then((text) => {
+        setStatus(file.name)
         onOpen(text)
       })
       .catch((error: unknown) => setStatus(errorMessage(error)))

@@ -1,6 +1,6 @@
 import { AppError } from '#contract/errors'
 import { formatBytes } from '#contract/logic/text/format-bytes'
-import { decodeTextFile, type TextFile } from '#contract/logic/text/text-file'
+import { decodeTextFile } from '#contract/logic/text/text-file'
 
 const MAX_FILE_BYTES = 4 * 1024 * 1024
 
@@ -8,7 +8,7 @@ const MAX_FILE_BYTES = 4 * 1024 * 1024
  * Reads a text file from a file picker.
  * @throws AppError with code `invalid-input` if the file is too large, cannot be read or is not text.
  */
-export async function readTextFile(file: File): Promise<TextFile> {
+export async function readTextFile(file: File): Promise<string> {
   if (file.size > MAX_FILE_BYTES)
     throw new AppError('invalid-input', `${file.name} is larger than ${formatBytes(MAX_FILE_BYTES)}.`)
   const content = await file.arrayBuffer().catch((cause: unknown) => {

@@ -51,7 +51,7 @@ export function DecoderDialog({ topic, part, format, onChange, onClose }: Decode
   const input = useRef<HTMLInputElement>(null)
   const openFile = async (file: File) => {
     if (file.size > MAX_DECODER_CHARACTERS) return setFileProblem(TOO_LARGE_MESSAGE)
-    setDecoder({ ...decoder, name: file.name, source: (await readTextFile(file)).text })
+    setDecoder({ ...decoder, name: file.name, source: await readTextFile(file) })
     setFileProblem(null)
   }
   return (

@@ -171,8 +171,7 @@ function toLabel({ name, text }: SchemaFiles[number]): string {
 /** @throws AppError with code `invalid-input`. */
 async function readSchemaFile(file: File, kind: SchemaKind, client: AppClient): Promise<SchemaFiles> {
   const { name } = file
-  if (kind === 'avro' || /\.proto$/i.test(name))
-    return [{ name, text: unwrapText((await readTextFile(file)).text) }]
+  if (kind === 'avro' || /\.proto$/i.test(name)) return [{ name, text: unwrapText(await readTextFile(file)) }]
   if (file.size > MAX_DESCRIPTOR_SET_BYTES)
     throw new AppError('invalid-input', `${name} is larger than ${formatBytes(MAX_DESCRIPTOR_SET_BYTES)}.`)
   return client.producing.readDescriptorSet({

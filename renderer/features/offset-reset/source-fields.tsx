@@ -64,7 +64,7 @@ export function SnapshotField({ groupId, draft, onChange }: SourceFieldProps) {
     if (draft.file !== null) onChange({ ...draft, file: null, moved: [] })
   }
   const openFile = async (file: File) => {
-    const parseResult = parseOffsetsFile((await readTextFile(file)).text, groupId)
+    const parseResult = parseOffsetsFile(await readTextFile(file), groupId)
     if ('problem' in parseResult) return rejectFile(parseResult.problem)
     setProblem(null)
     setNotes(parseResult.notes)

@@ -19,7 +19,6 @@ describe('a table', () => {
     ['clean', CLEAN],
     ['a byte order mark and CRLF', `\ufeff${CLEAN.replaceAll('\n', '\r\n')}`],
     ['CR', CLEAN.replaceAll('\n', '\r')],
-    ['Windows-1252', Buffer.from(CLEAN, 'latin1')],
     ['Excel’s Unicode text', utf16('city\tzip\tprice\r\nKöln\t01067\t1.5\r\n"Big, ""old"""\t10115\t2\r\n')],
     [
       'semicolons, decimal commas, a title and empty rows',

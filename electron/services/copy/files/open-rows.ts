@@ -53,7 +53,7 @@ export async function openRows(
     const { openXlsxRows } = await import('./xlsx/xlsx-rows.ts')
     return { format: known, rows: await openXlsxRows(input, { ...source, isStartedEarlier }, signal) }
   }
-  const reader = openReader(input, source, isStartedEarlier)
+  const reader = openReader(input, source, layoutVersion !== undefined)
   const choices = {
     ...source,
     isStartedEarlier,
@@ -75,18 +75,23 @@ export async function openRows(
     chunks: () => text.chunks(),
     fraction: () => reader.readBytes / (input.sizeBytes || 1),
     get notes() {
-      return [reader.note ?? [], note ?? [], text.notes].flat()
+      return [note ?? [], text.notes].flat()
     },
   }
   return { format, rows }
 }
 
-function openReader(input: InputFile, { encoding }: FileSource, isStartedEarlier: boolean): TextReader {
+/** A stored copy without an encoding continues with the guess of the version that started it. */
+function openReader(input: InputFile, { encoding }: FileSource, isStored: boolean): TextReader {
   try {
     return new TextReader(input, encoding)
   } catch (error) {
-    if (!isStartedEarlier || listChoices(error).length === 0) throw error
-    return new TextReader(input, /[\u0080-\ufffc]/.test(input.head.toString()) ? 'utf-8' : 'windows-1252')
+    if (!isStored || listChoices(error).length === 0) throw error
+    const head = input.head.toString()
+    return new TextReader(
+      input,
+      /[\u0080-\ufffc]/.test(head) || !head.includes('\ufffd') ? 'utf-8' : 'windows-1252',
+    )
   }
 }
 

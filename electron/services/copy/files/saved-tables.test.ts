@@ -72,6 +72,22 @@ it.each(listSeeds(2))('gives the saved values, at once or after its choices, wit
   await fc.assert(property, { seed, numRuns: 40 })
 })
 
+it.each([
+  ['windows-1252', iconv.encode('id;name\n1;Müller aus Köln\n', 'windows-1252'), 'Müller'],
+  ['windows-1251', iconv.encode('id;name\n1;Иванов из города Москва\n', 'windows-1251'), 'Иванов'],
+  ['utf-8', Buffer.concat([Buffer.from('id;name\n1;Иванов из Москвы\n2;'), Buffer.of(0xfc, 10)]), 'Иванов'],
+])('offers %s, with an example', async (value, content, word) => {
+  const choices = await read('a.csv', content).then(() => [], listChoices)
+  expect(choices).toContainEqual({ option: 'encoding', value, label: expect.stringContaining(word) })
+})
+
+it.each([
+  ['Windows-1252', Buffer.from('a\nMühle\n', 'latin1'), 'Mühle'],
+  ['UTF-8 with a NUL', Buffer.from('a\nMühle\0\n'), 'Mühle\0'],
+])('continues a stored copy that began as %s', async (_, content, value) => {
+  expect((await read('a.txt', content, { layoutVersion: 5, rowCount: 1 })).values).toEqual([value])
+})
+
 describe('a column of digits', () => {
   const table = (separator: string, values: string) =>
     Papa.unparse([['id', 'n'], ...values.split('|').map((value) => ['a', value])], { delimiter: separator })

@@ -17,7 +17,6 @@ const INVALID_MARK = '\udfff'
 export class TextReader {
   /** The beginning of the text. */
   readonly head: string
-  readonly note: string | null
   readBytes = 0
   /** True for the output of `kcat -J`, whose strings contain any bytes. */
   readonly hasRawBytes: boolean
@@ -28,10 +27,9 @@ export class TextReader {
   constructor(file: InputFile, chosenEncoding?: Encoding) {
     this.hasRawBytes = KCAT_LINE.test(file.head.toString('latin1'))
     const knownEncoding = chosenEncoding ?? (this.hasRawBytes ? 'utf-8' : undefined)
-    const { encoding, text, note } = detectEncoding(file.name, file.head, { isWhole: false, knownEncoding })
+    const { encoding, text } = detectEncoding(file.name, file.head, { isWhole: false, knownEncoding })
     this.encoding = encoding
     this.head = text ?? new TextDecoder(encoding).decode(file.head, { stream: true })
-    this.note = note
     this.#file = file
   }
 

@@ -21,7 +21,7 @@ export function readText(file: string): string {
   } catch (error) {
     return refuse(`${file} cannot be read. ${describeError(error)}`)
   }
-  return decodeTextFile(file, bytes).text.replaceAll(/\r\n?/g, '\n')
+  return decodeTextFile(file, bytes).replaceAll(/\r\n?/g, '\n')
 }
 
 export function isFile(file: string): boolean {

@@ -57,7 +57,6 @@ export function FilesView() {
       )}
       {disk.isSuccess &&
         listOutdatedEdits(disk.data, unsaved).map((text) => <Notice key={text}>{text}</Notice>)}
-      {saved?.note && <Notice>{saved.note}</Notice>}
       {active === undefined ? (
         <EmptyState title={disk.isLoading ? 'Reading the files…' : 'No files are open'}>
           Describe topics, schemas, users and connectors in YAML, and make this cluster match them. Open the

@@ -20,10 +20,7 @@ export function OpenDialog({ onClose }: { readonly onClose: () => void }) {
   const open = useMutation({
     mutationFn: async (picked: readonly File[] | null) => {
       if (picked !== null) {
-        const files = picked.map(async (file) => {
-          const { text, note } = await readTextFile(file)
-          return { name: file.name, text: note === null ? text : `# ${note}\n${text}` }
-        })
+        const files = picked.map(async (file) => ({ name: file.name, text: await readTextFile(file) }))
         return addFiles(await Promise.all(files))
       }
       await queryClient.fetchQuery({

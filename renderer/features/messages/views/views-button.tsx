@@ -65,7 +65,7 @@ export function ViewsButton({ topic, messages, table }: ViewsButtonProps) {
     resetFile.current?.()
     if (file !== null)
       readTextFile(file)
-        .then(({ text }) => setViewToName({ purpose: 'import', view: parseViewFile(text) }))
+        .then((text) => setViewToName({ purpose: 'import', view: parseViewFile(text) }))
         .catch(onError)
   }
   const listOwnEntries = (view: SavedView): MenuEntry[] => {
