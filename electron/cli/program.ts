@@ -157,6 +157,7 @@ const KAFKA_FLAG_HINTS = new Map([
 
 function formatParserError(error: CommanderError): string {
   const [problem, suggestion] = splitParserError(error)
+  // Words of commander.
   const hint = KAFKA_FLAG_HINTS.get(/^Unknown option '([^'=]+)/.exec(problem)?.[1] ?? '')
   return `${problem} ${hint ?? suggestion ?? '--help shows the usage.'}`
 }

@@ -9,7 +9,7 @@ const NUMBER = /^[-+−]?\d[\d.,'’\s]*$/
 /** Programs and people write these for a missing number. */
 const MISSING_VALUE = /^(n\/?a|nan|null|none|nil|unknown|tbd|-?inf(inity)?|\\N|[-–—?.]+|#.+)$/i
 /** A unit or a name has a digit only as a power, as in m2, or in a fraction, as in 1/s. */
-const LABEL = /^[[(]?(1\/)?\D+[23]?\D*$/
+const LABEL = /^[[(]?(1\/)?\D+([23]\D*)?$/
 const MAX_LABEL_CHARACTERS = 64
 
 /** Compares the first row with those below it. */

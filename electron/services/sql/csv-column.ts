@@ -175,7 +175,7 @@ export class CsvColumn {
       }
     }
     // In a file with commas, `1,2` is more likely a list. Digits in groups can also be a phone number or an id.
-    const isNumber = fitsPoint ? /[.,−]/.test(example) : separator !== ',' || /\..*,/.test(example)
+    const isNumber = fitsPoint ? /[.,−]/.test(example) : separator !== ',' || /^[^.]*\.[^,]*,/.test(example)
     if (!isNumber || this.#hasLongNumber) return { expression: column, note: null }
     return {
       expression: `${(fitsPoint ? READINGS.decimalPoint : READINGS.decimalComma).convert(nullIfEmpty(column))}::DOUBLE`,
