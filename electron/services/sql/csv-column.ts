@@ -28,6 +28,8 @@ const MAX_BIGINT = '9223372036854775807'
 
 /** A leading zero or plus sign makes a value text, because it belongs to a postal code or a phone number. */
 const PLAIN_NUMBER = /^-?(?:(0|[1-9]\d*)(?:\.(\d+))?|\.(\d+))$/
+/** A column with such a value was probably meant to contain numbers. */
+const AMOUNT = /^[$€£]?-?(0|[1-9][\d,]*)\.\d+ ?[$€£%]?$/
 const DOUBLE_ONLY = /^-?(\d(\.\d+)?[eE][+-]?\d{1,3}|inf|Infinity|nan|NaN)$/
 
 const CLOCK = String.raw`(?:[01]?\d|2[0-3]):[0-5]\d(?::[0-5]\d(?:\.\d{1,6})?)?`
@@ -94,13 +96,16 @@ export class CsvColumn {
   #example: string | null = null
   readonly #numbers = { integerDigits: 0, scale: 0, fitsBigint: true, fitsDouble: true, needsDouble: false }
   #hasLongNumber = false
-  /** The last value that has ruled out a reading of a column with fractions. */
-  #misfit: string | null = null
+  /** The last value that has ruled out a reading. */
+  #misfit = ''
+  #hasAmount = false
+  #valueCount = 0
   readonly #seenValues = new Set<string>()
   /** The `strptime` formats of the times that follow dates in a local order. */
   readonly #clockFormats = new Set<string>()
 
   add(value: string): void {
+    if (this.#valueCount++ < MAX_SEEN_VALUES) this.#hasAmount ||= AMOUNT.test(value)
     if (this.#readings.length === 0 || this.#seenValues.has(value)) return
     if (this.#seenValues.size < MAX_SEEN_VALUES) this.#seenValues.add(value)
     if (this.#readings[0] === READINGS.number && SHORT_INTEGER.test(value)) {
@@ -109,7 +114,7 @@ export class CsvColumn {
       return
     }
     if (!this.#readings.every(({ fits }) => fits(value))) {
-      if (this.#numbers.scale > 0) this.#misfit = value
+      this.#misfit = value
       this.#readings = this.#readings.filter(({ fits }) => fits(value))
     }
     if (this.#example === null || (!isInteger(value) && isInteger(this.#example))) this.#example = value
@@ -126,7 +131,7 @@ export class CsvColumn {
   chooseType(column: string, separator: string): ColumnType {
     const [reading] = this.#readings
     const asText = (note: string | null = null) => ({ expression: column, note })
-    if (reading === undefined && this.#misfit !== null)
+    if (reading === undefined && (this.#hasAmount || this.#numbers.scale > 0))
       return asText(`stays text, because “${this.#misfit.slice(0, 40)}” is not a number.`)
     if (reading === undefined || this.#example === null) return asText()
     const example = `“${this.#example}”`

@@ -41,6 +41,8 @@ it.each([
   ['1,250.50|7', 'DOUBLE', '1250.5|7.0', 'decimal point'],
   ['−5.5|7', 'DOUBLE', '-5.5|7.0', 'decimal point'],
   ['1.5|(5.50)', 'VARCHAR', null, '“(5.50)” is not a number'],
+  ['n/a|1.5', 'VARCHAR', null, '“n/a” is not a number'],
+  ['$9.50|$10.50', 'VARCHAR', null, '“$9.50” is not a number'],
   ['192.168.100.200|10.100.100.100', 'VARCHAR', null, null],
   ['3/4/2024|11/2/2024', 'VARCHAR', null, 'strptime("v", \'%m/%d/%Y\')'],
   ['03/04/24|11/02/24', 'VARCHAR', null, 'order and century are ambiguous'],
@@ -88,6 +90,10 @@ it('names the encoding for a file that it cannot read without one', async () => 
     rows: [['1', 'Москва']],
     notes: [],
   })
+})
+
+it('names a broken JSON file, not its temporary copy', async () => {
+  await expect(query('// a\n[{"a":1}]', "FROM 'a.json'", 'a.json')).rejects.toThrow('file "a.json"')
 })
 
 it('refuses a total and a row of units, and warns of a header with gaps', async () => {

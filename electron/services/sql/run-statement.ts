@@ -5,6 +5,7 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { systemRuntime } from '#broker'
+import { describeError } from '#broker/base/logger'
 import { warnOfRoundedColumnsSql } from '#broker/ecosystem/parquet'
 import { approximate, type Caveat, incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
@@ -223,6 +224,16 @@ async function execute(
       },
     )
   } catch (error) {
+    // DuckDB knows only the temporary copy of a file.
+    for (const [view, source] of Object.entries(call.sources)) {
+      const [copyFile] = tables.get(view)?.files ?? []
+      if ('file' in source && copyFile !== undefined && describeError(error).includes(`"${copyFile}"`))
+        throw new AppError(
+          'invalid-input',
+          describeError(error).replaceAll(copyFile, () => source.name),
+          { cause: error },
+        )
+    }
     throw statementError(error, statement, {
       ...call,
       findOperands: (offset) => new NodeTokens(written).findOperands(tree, offset),
