@@ -18,7 +18,11 @@ export function formatViewFile(view: SavedView): string {
 export function parseViewFile(text: string): SavedView {
   const content = parseJsonFile(text)
   const version = Envelope.safeParse(content).data?.loupeView
-  if (version === undefined) throw new AppError('invalid-input', 'The file is not a view exported by Loupe.')
+  if (version === undefined)
+    throw new AppError(
+      'invalid-input',
+      `The file is not a view exported by Loupe: it has no "loupeView": ${FORMAT_VERSION}.`,
+    )
   if (version > FORMAT_VERSION)
     throw new AppError('invalid-input', `A newer version of Loupe wrote the view (format ${version}).`)
   const { data, error } = SavedView.safeParse(content)

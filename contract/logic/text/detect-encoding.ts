@@ -33,7 +33,7 @@ export function detectEncoding(
     return { value, text, rank: texts.includes(text) ? texts.indexOf(text) : texts.length }
   })
   throw refusal(
-    `${name} is not UTF-8 text. Choose the encoding that shows the right text.`,
+    `${name} ${describeNonText(sample)} Choose the encoding that shows the right text.`,
     choices
       .sort((a, b) => a.rank - b.rank)
       .map(({ value, text }) => ({
@@ -42,6 +42,11 @@ export function detectEncoding(
         value,
       })),
   )
+}
+
+/** Continues a sentence that starts with the name of a refused file. */
+export function describeNonText(bytes: Uint8Array): string {
+  return bytes.includes(0) ? 'contains NUL bytes, so it is binary, padded or UTF-32.' : 'is not UTF-8 text.'
 }
 
 function decode(bytes: Uint8Array, encoding: string, isWhole = false): string | null {

@@ -29,12 +29,24 @@ it('decodes Windows-1252 only if it is named', () => {
 
 it.each([
   ['is a workbook', [0x50, 0x4b, 3, 4, 20, 0]],
-  ['is not UTF-8 text', [0x89, 0x50, 0x4e, 0x47, 13, 10, 26, 10, 0, 0]],
+  ['contains NUL bytes', [0x89, 0x50, 0x4e, 0x47, 13, 10, 26, 10, 0, 0]],
   ['is not UTF-8 text', [...utf8('Mühle\nM'), 0xfc]],
   ['has bytes that are not valid in UTF-16LE', [0xff, 0xfe, 65]],
-  ['is not UTF-8 text', [0xff, 0xfe, 0, 0]],
+  ['contains NUL bytes', [0xff, 0xfe, 0, 0]],
 ])('rejects a file that %s', (reason, bytes) => {
   expect(() => decode(bytes)).toThrow(`a.csv ${reason}`)
+})
+
+it.each([
+  ['// a\rmessage A {}\r', '// a\nmessage A {}\n'],
+  ['a\n"b\rc"\n', 'a\n"b\rc"\n'],
+  ['```sql\nSELECT 1\n```\n', '\nSELECT 1\n'],
+])('reads %j as %j', (saved, text) => {
+  expect(decode(utf8(saved))).toBe(text)
+})
+
+it('says that a JSON file is empty', () => {
+  expect(() => parseJsonFile('\n')).toThrow('is empty')
 })
 
 it('reads a properties file that is not UTF-8 as Java does', () => {

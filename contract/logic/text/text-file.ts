@@ -1,13 +1,13 @@
 /** Decodes the text files that users bring. Every place that opens such a file uses `decodeTextFile`. */
 import { AppError, listChoices } from '../../errors.ts'
-import { detectEncoding } from './detect-encoding.ts'
+import { describeNonText, detectEncoding } from './detect-encoding.ts'
 import type { Encoding } from './text-encoding.ts'
 
 /** The first bytes of a zip file, such as a workbook, and of an .xls file. */
 const WORKBOOK_STARTS = ['80,75,3,4', '208,207,17,224']
 
 /**
- * Returns the text without a byte order mark.
+ * Returns the text without a byte order mark or a Markdown fence. If all lines end with CR, they end with LF in the result.
  * @throws AppError with code `invalid-input` if the bytes are not text in the encoding. `detail.encoding` and `detail.example` can
  * then describe the most likely encoding.
  */
@@ -26,12 +26,13 @@ export function decodeTextFile(name: string, bytes: Uint8Array, knownEncoding?: 
     if (name.endsWith('.properties') && !bytes.includes(0)) return decodeTextFile(name, bytes, 'windows-1252')
     // Only an import has an option for the encoding.
     const detail = { encoding: choice.value, example: choice.label }
-    throw reject('is not UTF-8 text. Save it as UTF-8.', detail)
+    throw reject(`${describeNonText(bytes)} Save it as UTF-8.`, detail)
   }
   const { text, encoding } = result
   if (text === null)
     throw reject(`has bytes that are not valid in ${encoding.toUpperCase()}. Save it as UTF-8.`)
-  return text
+  // In SQL and Protobuf, a comment would continue past a CR to the end of the file.
+  return unwrapText(text.includes('\n') ? text : text.replaceAll('\r', '\n'))
 }
 
 /** Removes a byte order mark, and the fence of a Markdown code block around the text. Line numbers do not change. */
@@ -50,6 +51,7 @@ export function lineNumberAt(text: string, offset: number): number {
  */
 export function parseJsonFile(text: string): unknown {
   const json = unwrapText(text)
+  if (json.trim() === '') throw new AppError('invalid-input', 'The text is empty.')
   try {
     return JSON.parse(json)
   } catch (error) {
@@ -58,7 +60,7 @@ export function parseJsonFile(text: string): unknown {
     const place = position === undefined ? '' : ` in line ${lineNumberAt(json, Number(position))}`
     throw new AppError(
       'invalid-input',
-      `The text is not valid JSON${place}. Check its commas, quotes and brackets, and remove any comments.`,
+      `The text is not valid JSON${place}. Check its commas, quotes and brackets, and remove any comments or NaN.`,
     )
   }
 }

@@ -1,5 +1,6 @@
 /** `loupe schemas` */
 
+import { AppError } from '#contract/errors'
 import { CompatibilityLevel, type FieldChange, SchemaType } from '#contract/schemas'
 import { UsageError } from '../../flags/options.ts'
 import type { Call } from '../call.ts'
@@ -147,6 +148,7 @@ async function readDraft({ args: [subject = '', file = ''], flags, terminal }: C
   const references = given.flatMap(({ version, ...rest }) => (version === null ? [] : { ...rest, version }))
   const latestReferences = given.flatMap(({ version, ...rest }) => (version === null ? rest : []))
   const text = await readUserFile(file, terminal)
+  if (text.trim() === '') throw new AppError('invalid-input', `${file} is empty.`)
   const type = flags.type ?? (/\.avsc$/i.test(file) ? 'AVRO' : guessSchemaType(text))
   return { subject, schema: { type, text, references }, latestReferences }
 }

@@ -6,7 +6,7 @@ import type { AvroSchema } from '#contract/avro-schema'
 import { MAX_DECODER_CHARACTERS } from '#contract/direct-schema'
 import { AppError } from '#contract/errors'
 import { checkSchemaFiles, readAvroSubject } from '#contract/logic/records/schema-files'
-import { decodeTextFile, unwrapText } from '#contract/logic/text/text-file'
+import { decodeTextFile } from '#contract/logic/text/text-file'
 import type { FormatName, PayloadFormat } from '#contract/payload-formats'
 import { MAX_DESCRIPTOR_SET_BYTES, type ProtoSchema, type SchemaFiles } from '#contract/proto-schema'
 import { listFlag, textFlag } from '../flags.ts'
@@ -101,7 +101,7 @@ async function readSchemaFiles({ flags, client, connectionId, options }: FormatC
   const files: SchemaFiles = []
   for (const file of paths) {
     const [name, bytes] = [path.basename(file), readFile(file, 'schema', MAX_DESCRIPTOR_SET_BYTES)]
-    if (isAvro || /\.proto$/i.test(name)) files.push({ name, text: unwrapText(decodeTextFile(name, bytes)) })
+    if (isAvro || /\.proto$/i.test(name)) files.push({ name, text: decodeTextFile(name, bytes) })
     else
       files.push(
         ...(await client.producing.readDescriptorSet({ name, base64: bytes.toString('base64') }, options)),

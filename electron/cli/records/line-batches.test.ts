@@ -75,3 +75,11 @@ it.each(listSeeds(60))('gives the same records wherever the chunks end (seed %i)
   })
   expect(found).toEqual(expected)
 })
+
+it('refuses lines that end with CR, instead of writing them as one record', async () => {
+  const { signal } = new AbortController()
+  const rules = { signal, separator: undefined, maxLineBytes: 50, window: { maxBytes: 70 } }
+  await expect(readLineBatches(reuseMemory([Buffer.from('a\rb\r')]), rules).next()).rejects.toThrow(
+    'end with CR',
+  )
+})

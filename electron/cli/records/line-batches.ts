@@ -68,6 +68,7 @@ async function* readWholeLines(input: AsyncIterable<Buffer>, signal: AbortSignal
   let block = Buffer.alloc(0)
   // The block starts with this many bytes of a line that has not ended.
   let lineBytes = 0
+  let hasLineFeed = false
   try {
     for await (const chunk of input) {
       if (signal.aborted) return
@@ -79,6 +80,7 @@ async function* readWholeLines(input: AsyncIterable<Buffer>, signal: AbortSignal
       if (end > 0) {
         yield block.subarray(0, lineBytes + chunk.copy(block, lineBytes, 0, end))
         lineBytes = 0
+        hasLineFeed = true
       }
       lineBytes += chunk.copy(block, lineBytes, end)
     }
@@ -86,8 +88,13 @@ async function* readWholeLines(input: AsyncIterable<Buffer>, signal: AbortSignal
     if (signal.aborted) return
     throw error
   }
-  if (lineBytes > 0 && !signal.aborted)
-    yield Buffer.concat([block.subarray(0, lineBytes), Buffer.of(LINE_FEED)])
+  if (lineBytes === 0 || signal.aborted) return
+  if (!hasLineFeed && block.subarray(0, lineBytes - 1).includes('\r'))
+    throw new AppError(
+      'invalid-input',
+      'The lines end with CR. Use loupe import, or pass a file to send one record.',
+    )
+  yield Buffer.concat([block.subarray(0, lineBytes), Buffer.of(LINE_FEED)])
 }
 
 function withoutByteOrderMark(bytes: Buffer): Buffer {

@@ -16,7 +16,7 @@ const READ_AHEAD_BYTES = 2 * MIB
 
 /** Reads a text file, or stdin for `-`. @throws AppError with code `invalid-input`. */
 export async function readUserFile(file: string, terminal: Terminal): Promise<string> {
-  return decodeTextFile(file, await readUserBytes(file, terminal, MAX_FILE_BYTES))
+  return decodeTextFile(file === '-' ? 'stdin' : file, await readUserBytes(file, terminal, MAX_FILE_BYTES))
 }
 
 /** Like `readUserFile`, for any bytes. */

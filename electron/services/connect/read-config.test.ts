@@ -31,6 +31,7 @@ it.each([
   ['', /no connector.class/],
   ['\r\n{"connector.class":"A",\r\n  }', /cannot be read at line 3, column 3/],
   ['{"connector.class":"A","topics":["a"]}', /topics must be a string/],
+  ['// shop\n{"connector.class":"A"}', /line 1.*comments/],
   ['CREATE SINK CONNECTOR a WITH (', /cannot be read/],
   ['curl localhost:8083/connectors -d @shop.json', /no JSON/],
   [`curl x -d '{"connector.class":"'$CLASS'"}'`, /shell variable/],

@@ -21,7 +21,7 @@ export type ReadResources = (text: string) => {
 export function readConnectorConfig(source: string, readResources: ReadResources): ConnectorConfig {
   const lines = source.replaceAll(/\r\n?/g, '\n').replaceAll(/^[ \t]*```.*$/gm, '')
   const text = lines.trim()
-  const isJson = /^[[{]/.test(text)
+  const isJson = /^[[{]/.test(text.replaceAll(/^[ \t]*\/\/.*/gm, '').trimStart()) // so that the error names a comment
   let config: ConnectorConfig
   try {
     if (isJson) config = readJson(text)

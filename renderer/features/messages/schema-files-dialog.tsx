@@ -6,7 +6,6 @@ import type { AvroSchema } from '#contract/avro-schema'
 import { AppError } from '#contract/errors'
 import { checkSchemaFiles } from '#contract/logic/records/schema-files'
 import { formatBytes } from '#contract/logic/text/format-bytes'
-import { unwrapText } from '#contract/logic/text/text-file'
 import type { PayloadFormat } from '#contract/payload-formats'
 import { MAX_DESCRIPTOR_SET_BYTES, type ProtoSchema, type SchemaFiles } from '#contract/proto-schema'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -171,7 +170,7 @@ function toLabel({ name, text }: SchemaFiles[number]): string {
 /** @throws AppError with code `invalid-input`. */
 async function readSchemaFile(file: File, kind: SchemaKind, client: AppClient): Promise<SchemaFiles> {
   const { name } = file
-  if (kind === 'avro' || /\.proto$/i.test(name)) return [{ name, text: unwrapText(await readTextFile(file)) }]
+  if (kind === 'avro' || /\.proto$/i.test(name)) return [{ name, text: await readTextFile(file) }]
   if (file.size > MAX_DESCRIPTOR_SET_BYTES)
     throw new AppError('invalid-input', `${name} is larger than ${formatBytes(MAX_DESCRIPTOR_SET_BYTES)}.`)
   return client.producing.readDescriptorSet({

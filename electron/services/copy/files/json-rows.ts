@@ -89,6 +89,8 @@ function toJsonRow(text: string, line: number, isAtEnd: boolean): FileRow {
   }
   return {
     line,
-    problem: isAtEnd ? CUT_OFF : 'The line is not valid JSON. Check its commas, quotes and brackets.',
+    problem: isAtEnd
+      ? CUT_OFF
+      : 'The line is not valid JSON. Check its commas, quotes and brackets, and remove any comments or NaN.',
   }
 }

@@ -86,7 +86,9 @@ function parseLeniently(file: string): Document[] {
     const isShallow = count < MAX_INDENTED_VALUES && /sufficiently indented|^Missing closing/.test(message)
     text =
       (isShallow ? indentValue(text, failure.document, pos[0]) : null) ??
-      refuse(`${file} is not valid YAML: ${message.replace(/:?\n.*/s, '')}.`)
+      refuse(
+        `${file} is not valid YAML: ${message.replace(/:?\n.*/s, '')}.${text.includes('\u00a0') ? ' Replace its no-break spaces with spaces.' : ''}`,
+      )
   }
 }
 

@@ -282,6 +282,7 @@ it('reads the server.properties of each node', async () => {
 
 it.each([
   ['services:\n  a: [', /not valid YAML.*line 2/],
+  ['services:\n  a:\n    image:\u00a0b\n    ports: []', /no-break spaces/],
   ['', /no "services"/],
   ['services: { db: { image: postgres } }', /no Kafka broker.*db \(postgres\)/],
   ['services: { a: { extends: a } }', /circle/],
