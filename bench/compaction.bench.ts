@@ -42,7 +42,7 @@ export async function run(): Promise<readonly Metric[]> {
     eventLoopDelays.enable()
     const cpuBefore = process.cpuUsage()
     const startedAtMs = performance.now()
-    await manager.runCleaner()
+    await manager.cleaner.run()
     const seconds = (performance.now() - startedAtMs) / 1_000
     const cpu = process.cpuUsage(cpuBefore)
     eventLoopDelays.disable()

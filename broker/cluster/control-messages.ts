@@ -212,7 +212,6 @@ export interface NodeMetrics {
   readonly atMs: number
   readonly diskBytes: number
   readonly heapBytes: number
-  readonly externalBytes: number
   readonly partitionCount: number
   readonly leaderCount: number
   readonly connectionCount: number

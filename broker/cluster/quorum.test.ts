@@ -8,7 +8,6 @@ function createVoter(nodeId: number, leadership: QuorumLeadership | null) {
     atMs: 5_000 + nodeId,
     diskBytes: 0,
     heapBytes: 0,
-    externalBytes: 0,
     partitionCount: 1,
     leaderCount: 1,
     connectionCount: 0,

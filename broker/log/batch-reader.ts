@@ -26,8 +26,6 @@ const READ_BUFFER_BYTES = 512 * KIB
  * pulls one batch at a time, so it can pause between batches.
  */
 export class BatchReader {
-  /** Number of bytes read from the disk. */
-  bytesRead = 0
   readonly #segment: Segment
   #buffer: Buffer
   #bufferStartPosition = 0
@@ -78,7 +76,6 @@ export class BatchReader {
       this.#buffer.subarray(0, length),
     )
     if (chunk.length < byteCount) throw this.#corruptionError('the file was truncated')
-    this.bytesRead += chunk.length
     this.#bufferStartPosition = this.#position
     this.#bufferedByteCount = chunk.length
   }

@@ -67,7 +67,6 @@ export interface CompactionResult {
   readonly endOffset: number
   /** Number of distinct keys that the pass collected from the dirty (not yet compacted) part of the log. */
   readonly keyCount: number
-  readonly bytesRead: number
   readonly bytesBefore: number
   readonly bytesAfter: number
 }
@@ -100,7 +99,6 @@ class CompactionPass {
   readonly #options: CompactionOptions
   readonly #offsetMap: OffsetMap
   readonly #endOffset: number
-  #bytesRead = 0
   #bytesBefore = 0
   #bytesAfter = 0
   /** True if a transaction marker was removed from the current group of segments. */
@@ -134,7 +132,6 @@ class CompactionPass {
     return {
       endOffset,
       keyCount: this.#offsetMap.size,
-      bytesRead: this.#bytesRead,
       bytesBefore: this.#bytesBefore,
       bytesAfter: this.#bytesAfter,
     }
@@ -155,15 +152,11 @@ class CompactionPass {
         segment.locateOffset(firstDirtyOffset)?.position ?? segment.sizeBytes,
       )
       for (let batch = reader.next(); batch !== null; batch = reader.next()) {
-        if (!(yield* this.#collectBatchKeys(batch.bytes, batch.header, transactions))) {
-          this.#bytesRead += reader.bytesRead
-          return
-        }
+        if (!(yield* this.#collectBatchKeys(batch.bytes, batch.header, transactions))) return
         this.#offsetMap.latestOffset = batch.header.lastOffset
         yield batch.header.sizeBytes
       }
       this.#offsetMap.latestOffset = segment.nextOffset - 1
-      this.#bytesRead += reader.bytesRead
     }
   }
 
@@ -265,7 +258,6 @@ class CompactionPass {
         if (!isUnchanged) isChanged = true
         yield header.sizeBytes + cleanedSegment.sizeBytes - sizeBytesBefore
       }
-      this.#bytesRead += reader.bytesRead
     }
     return isChanged
   }

@@ -62,11 +62,6 @@ export class LeaderEpochs {
     return -1
   }
 
-  /** Returns the start offset of an epoch, or null when it has no entry. */
-  startOffsetOf(epoch: number): number | null {
-    return this.#entries.find((entry) => entry.epoch === epoch)?.startOffset ?? null
-  }
-
   /**
    * Adds an entry that says that `epoch` begins at `startOffset`. Does nothing if there is already an entry for this
    * epoch or a later epoch.

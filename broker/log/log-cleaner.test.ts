@@ -67,10 +67,10 @@ describe('LogCleaner', () => {
     const broker = new TestBroker()
     const [smallLog, largeLog] = [broker.open('few'), broker.open('many')]
     appendSameKey(smallLog, 6)
-    await broker.manager.runCleaner()
+    await broker.manager.cleaner.run()
     appendSameKey(smallLog, 3)
     appendSameKey(largeLog, 6)
-    await broker.manager.runCleaner()
+    await broker.manager.cleaner.run()
     expect(broker.partitionsLoggedWithMessage('compacted')).toEqual(['few-0', 'many-0', 'few-0'])
     expect(readKeyed(largeLog)).toHaveLength(2)
     await broker.manager.close()
@@ -81,9 +81,9 @@ describe('LogCleaner', () => {
     const log = broker.open('orders', { minCleanableDirtyRatio: 0.9 })
     appendKeyed(log, [['kept', 'x'.repeat(200)]])
     appendSameKey(log, 2)
-    await broker.manager.runCleaner()
+    await broker.manager.cleaner.run()
     for (let round = 0; round < 3; round += 1) appendKeyed(log, [[`k${round}`, 'y'.repeat(200)]])
-    await broker.manager.runCleaner()
+    await broker.manager.cleaner.run()
     expect(broker.partitionsLoggedWithMessage('compacted')).toEqual(['orders-0'])
     await broker.manager.close()
   })
@@ -108,7 +108,7 @@ describe('LogCleaner', () => {
     const sizeBytes = log.sizeBytes
     const startedAtMs = broker.manualClock.monotonicMs()
     let isFinished = false
-    void broker.manager.runCleaner().then(() => (isFinished = true))
+    void broker.manager.cleaner.run().then(() => (isFinished = true))
     while (!isFinished) await broker.advance(10)
     expect(broker.partitionsLoggedWithMessage('compacted')).toEqual(['orders-0'])
     // All closed segments are read twice, and one record is written.
@@ -130,7 +130,7 @@ describe('LogCleaner', () => {
   it('continues at the offset of the cleaner checkpoint after a restart', async () => {
     const firstBroker = new TestBroker()
     appendSameKey(firstBroker.open('orders'), 5)
-    await firstBroker.manager.runCleaner()
+    await firstBroker.manager.cleaner.run()
     expect(firstBroker.disk.copyFileContent('/data/cleaner-offset-checkpoint').toString()).toBe(
       '0\n1\norders 0 5\n',
     )
@@ -154,7 +154,7 @@ describe('LogCleaner', () => {
     const bytes = broker.disk.copyFileContent(path)
     bytes.writeUInt8(bytes.readUInt8(100) ^ 1, 100)
     broker.disk.overwrite(path, bytes)
-    for (let round = 0; round < 3; round += 1) await broker.manager.runCleaner()
+    for (let round = 0; round < 3; round += 1) await broker.manager.cleaner.run()
     expect(broker.partitionsLoggedWithMessage('log is corrupt and will not be compacted')).toEqual([
       'damaged-0',
     ])
@@ -168,10 +168,10 @@ describe('LogCleaner', () => {
     const broker = new TestBroker()
     appendSameKey(broker.open('orders'), 5)
     broker.disk.freeBytes = 10
-    await broker.manager.runCleaner()
+    await broker.manager.cleaner.run()
     expect(broker.partitionsLoggedWithMessage('compaction failed and will be retried')).toEqual(['orders-0'])
     broker.disk.freeBytes = Number.POSITIVE_INFINITY
-    await broker.manager.runCleaner()
+    await broker.manager.cleaner.run()
     expect(broker.partitionsLoggedWithMessage('compacted')).toEqual(['orders-0'])
     await broker.manager.close()
   })
@@ -197,7 +197,7 @@ describe('LogCleaner', () => {
     appendSameKey(log, 30)
     await log.flush()
     ticksAtPauses.length = 0
-    const cleanerRun = broker.manager.runCleaner()
+    const cleanerRun = broker.manager.cleaner.run()
     await broker.advance(0)
     await cleanerRun
     expect(broker.partitionsLoggedWithMessage('compacted')).toEqual(['orders-0'])
@@ -224,7 +224,7 @@ describe('LogCleaner', () => {
       const log = broker.open('orders')
       appendSameKey(log, 30)
       await log.flush()
-      const cleanerRun = broker.manager.runCleaner()
+      const cleanerRun = broker.manager.cleaner.run()
       for (let step = 0; !log.compaction.isRunning && step < 10; step += 1) {
         broker.manualClock.advance(1)
         for (let index = 0; index < 20; index += 1) await Promise.resolve()
@@ -254,7 +254,7 @@ describe('LogCleaner', () => {
     appendKeyed(log, [['a', 'y'.repeat(200)]], { timestampMs: BASE_TIMESTAMP_MS + 1_500 })
     appendKeyed(log, [['b', 'y'.repeat(200)]], { timestampMs: BASE_TIMESTAMP_MS + 1_500 })
     broker.manualClock.advance(1_600)
-    await broker.manager.runCleaner()
+    await broker.manager.cleaner.run()
     expect(log.logStartOffset).toBe(1)
     expect(readKeyed(log).map((record) => record.slice(0, 3))).toEqual(['2:a', '3:b'])
     expect(broker.partitionsLoggedWithMessage('retention deleted segments')).toEqual(['both-0'])

@@ -177,7 +177,6 @@ interface RunningPass {
 const EMPTY_RESULT: CompactionResult = {
   endOffset: 0,
   keyCount: 0,
-  bytesRead: 0,
   bytesBefore: 0,
   bytesAfter: 0,
 }

@@ -271,15 +271,6 @@ export class LogDirectories {
     this.#requestedDirectories.set(partitionName(request), request.path)
   }
 
-  /** Returns the future replica of a partition, or null. */
-  findFutureReplica(topic: string, partition: number): PartitionLog | null {
-    for (const { manager } of this.online) {
-      const futureLog = manager.futureLogs.get(topic, partition)
-      if (futureLog !== undefined) return futureLog
-    }
-    return null
-  }
-
   /**
    * Replaces `currentLog` with its future replica in the directory `target`. The future replica must have caught up.
    * `currentLog` is closed and its folder is deleted later. Each move increments a counter in the replica's folder (the

@@ -344,11 +344,6 @@ export class LogManager {
     })
   }
 
-  /** Compacts all logs that are due, without waiting for the periodic task. */
-  runCleaner(): Promise<void> {
-    return this.cleaner.run()
-  }
-
   /** Writes the recovery points and log start offsets. @throws KafkaError KAFKA_STORAGE_ERROR. */
   checkpoint(): void {
     this.#writeCheckpoints('recoveryPoint', 'logStartOffset', 'cleanedOffset')

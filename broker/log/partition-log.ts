@@ -178,11 +178,6 @@ export class PartitionLog {
     return this.#epochs.latestEpoch
   }
 
-  /** First offset of a leader epoch, or null when the log has no entry for it. */
-  leaderEpochStartOffset(epoch: number): number | null {
-    return this.#epochs.startOffsetOf(epoch)
-  }
-
   /** Leader epoch of an offset, or -1 when unknown. */
   leaderEpochOf(offset: number): number {
     return this.#epochs.epochOf(offset)

@@ -61,15 +61,4 @@ export class ImageChanges {
   readonly configResources: { readonly type: number; readonly name: string }[] = []
   haveAclsChanged = false
   haveQuotasChanged = false
-
-  get isEmpty(): boolean {
-    return (
-      this.topics.size === 0 &&
-      this.removedTopics.size === 0 &&
-      this.brokers.size === 0 &&
-      this.configResources.length === 0 &&
-      !this.haveAclsChanged &&
-      !this.haveQuotasChanged
-    )
-  }
 }

@@ -224,11 +224,6 @@ export class Reader {
     this.#consumeBytes(sizeBytes)
   }
 
-  /** Returns the next `sizeBytes` bytes as a slice. */
-  raw(sizeBytes: number): Buffer {
-    return this.#readSlice(sizeBytes)
-  }
-
   #consumeBytes(sizeBytes: number): number {
     const position = this.offset
     if (sizeBytes < 0 || sizeBytes > this.end - position) throw truncatedMessageError()

@@ -13,8 +13,6 @@ export interface StreamView<T> {
   readonly latest: T | undefined
   readonly state: 'idle' | 'open' | 'ended' | 'failed'
   readonly error: AppError | null
-  /** Number of items that were removed because the buffer was full. */
-  readonly droppedCount: number
   /** Closes the stream, clears the buffer and opens the stream again. */
   readonly restart: () => void
   /** Opens the stream again, and keeps its items. A stream that polls then answers at once. */
@@ -50,18 +48,17 @@ const IDLE_SNAPSHOT: Snapshot<never> = {
   latest: undefined,
   state: 'idle',
   error: null,
-  droppedCount: 0,
 }
 
 export function useStream<T>(open: OpenStream<T>, options: StreamOptions): StreamView<T> {
   const { capacity, isEnabled = true, shouldReopen = false } = options
   const [view, setView] = useState<Snapshot<T>>(IDLE_SNAPSHOT)
   const [restartCount, setRestartCount] = useState(0)
-  const buffer = useRef<RingBuffer<T>>({ items: [], droppedCount: 0 })
+  const buffer = useRef<T[]>([])
   const previousOpen = useRef(open)
   const clear = useCallback(() => {
-    clearBuffer(buffer.current)
-    setView((current) => ({ ...current, items: [], latest: undefined, droppedCount: 0 }))
+    buffer.current.length = 0
+    setView((current) => ({ ...current, items: [], latest: undefined }))
   }, [])
 
   useEffect(() => {
@@ -75,9 +72,8 @@ export function useStream<T>(open: OpenStream<T>, options: StreamOptions): Strea
     const reader: StreamReader<T> = { buffer: buffer.current, capacity, shouldReopen, publish: () => {} }
     reader.publish = limitToOncePerFrame(controller.signal, (status) => {
       setView({
-        items: reader.buffer.items.slice(),
-        latest: reader.buffer.items.at(-1),
-        droppedCount: reader.buffer.droppedCount,
+        items: reader.buffer.slice(),
+        latest: reader.buffer.at(-1),
         ...status,
       })
     })
@@ -98,18 +94,13 @@ export function useLatest<T>(open: OpenStream<T>, isEnabled = true): StreamView<
   return useStream(open, { capacity: 1, isEnabled, shouldReopen: true })
 }
 
-interface RingBuffer<T> {
-  readonly items: T[]
-  droppedCount: number
-}
-
 interface StreamStatus {
   readonly state: 'open' | 'ended' | 'failed'
   readonly error: AppError | null
 }
 
 interface StreamReader<T> {
-  readonly buffer: RingBuffer<T>
+  readonly buffer: T[]
   readonly capacity: number
   readonly shouldReopen: boolean
   publish: (status: StreamStatus) => void
@@ -126,7 +117,7 @@ async function readStream<T>(
   while (!signal.aborted) {
     const failure = await readItems(open, signal, (item) => {
       retryCount = 0
-      if (isReopened) clearBuffer(reader.buffer)
+      if (isReopened) reader.buffer.length = 0
       isReopened = false
       addItem(reader, item)
       reader.publish({ state: 'open', error: null })
@@ -159,19 +150,13 @@ async function readItems<T>(
   }
 }
 
-function clearBuffer<T>(buffer: RingBuffer<T>): void {
-  buffer.items.length = 0
-  buffer.droppedCount = 0
-}
-
 function addItem<T>({ buffer, capacity }: StreamReader<T>, item: T): void {
-  buffer.items.push(item)
+  buffer.push(item)
   // Remove many items at once, because each removal copies the whole array.
   const extraCapacity = capacity > 100 ? Math.ceil(capacity / 10) : 0
-  if (buffer.items.length > capacity + extraCapacity) {
-    const excess = buffer.items.length - capacity
-    buffer.items.splice(0, excess)
-    buffer.droppedCount += excess
+  if (buffer.length > capacity + extraCapacity) {
+    const excess = buffer.length - capacity
+    buffer.splice(0, excess)
   }
 }
 

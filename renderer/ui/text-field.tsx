@@ -147,7 +147,6 @@ export interface CheckboxProps {
   readonly onChange: (isChecked: boolean) => void
   readonly label?: ReactNode
   readonly ariaLabel?: string
-  readonly isIndeterminate?: boolean
   readonly help?: ReactNode
   readonly tabIndex?: number
 }
@@ -156,7 +155,6 @@ export function Checkbox(props: CheckboxProps) {
   return (
     <MantineCheckbox
       checked={props.isChecked}
-      indeterminate={props.isIndeterminate === true}
       label={props.label}
       description={props.help}
       aria-label={props.ariaLabel}
@@ -166,7 +164,7 @@ export function Checkbox(props: CheckboxProps) {
   )
 }
 
-export function Switch(props: Omit<CheckboxProps, 'isIndeterminate'>) {
+export function Switch(props: CheckboxProps) {
   return (
     <MantineSwitch
       checked={props.isChecked}

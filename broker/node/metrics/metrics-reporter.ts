@@ -55,7 +55,6 @@ export function reportMetrics(
       atMs: clock.nowMs(),
       diskBytes: snapshot.diskBytes,
       heapBytes: memory.used_heap_size,
-      externalBytes: memory.external_memory,
       partitionCount: snapshot.partitionCount,
       leaderCount: snapshot.leaderCount,
       connectionCount: snapshot.connectionCount,

@@ -17,7 +17,6 @@ export interface ReplicaCell {
 export interface ReplicaMapRow {
   readonly key: string
   readonly topic: string
-  readonly isInternal: boolean
   readonly partition: number
   /** True for the first visible row of a topic. */
   readonly isFirstRowOfTopic: boolean
@@ -81,7 +80,6 @@ function toReplicaMapRow(
   return {
     key: `${topic.name}/${partition.partition}`,
     topic: topic.name,
-    isInternal: topic.isInternal,
     partition: partition.partition,
     isFirstRowOfTopic: context.isFirstRowOfTopic,
     cells: new Map(

@@ -14,8 +14,6 @@ const READ_MARGIN_MS = 2_000
 export interface Totals {
   readonly readAgain: Figure
   readonly skipped: Figure
-  /** Number of partitions that have a new offset. */
-  readonly changedCount: number
 }
 
 export interface TopicRow extends Totals {
@@ -41,8 +39,7 @@ export function calculateTotals(partitions: readonly PlannedOffset[]): Totals {
       partitions.map((row) => row[field]),
       partitions[0]?.[field].readAtMs ?? 0,
     )
-  const changedCount = partitions.filter(({ newOffset }) => newOffset !== null).length
-  return { readAgain: sum('readAgain'), skipped: sum('skipped'), changedCount }
+  return { readAgain: sum('readAgain'), skipped: sum('skipped') }
 }
 
 /** Returns the total lag that the group will have after the reset. */

@@ -94,7 +94,6 @@ describe('buildPlanRows', () => {
     expect(rows[0]).toMatchObject({
       readAgain: exactFigure(12, 0),
       skipped: exactFigure(0, 0),
-      changedCount: 2,
       selectedCount: 2,
     })
   })
@@ -117,7 +116,6 @@ describe('withAppliedResult', () => {
     expect(calculateTotals(rows)).toMatchObject({
       readAgain: exactFigure(0, 0),
       skipped: { kind: 'atMost', roughValue: 2 },
-      changedCount: 1,
     })
   })
 })
