@@ -147,7 +147,7 @@ export function parseRelease(text: string): KafkaRelease | null {
 }
 
 /** The version range of one API. */
-interface VersionRange {
+export interface VersionRange {
   readonly min: number
   readonly max: number
 }

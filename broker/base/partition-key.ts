@@ -1,4 +1,5 @@
-interface PartitionId {
+/** Identifies a partition. */
+export interface PartitionId {
   readonly topic: string
   readonly partition: number
 }

@@ -1,4 +1,6 @@
 /** Collects the log lines of all nodes in the order in which they arrive. Keeps only the newest lines. */
+
+import { Listeners } from '../base/listeners.ts'
 import type { LogRecord } from '../base/logger.ts'
 
 /** Maximum number of stored log lines, for all nodes together. */
@@ -13,7 +15,7 @@ export interface ClusterLogLine {
 
 /** Stores the newest `MAX_KEPT_LOG_LINES` lines and notifies listeners about new lines. */
 export class ClusterLog {
-  readonly #listeners = new Set<(line: ClusterLogLine) => void>()
+  readonly #listeners = new Listeners<[line: ClusterLogLine]>()
   #lines: ClusterLogLine[] = []
   #nextSequence = 1
 
@@ -21,14 +23,11 @@ export class ClusterLog {
     const line = { sequence: this.#nextSequence++, nodeId, record }
     this.#lines.push(line)
     if (this.#lines.length >= MAX_KEPT_LOG_LINES * 2) this.#lines = this.#lines.slice(-MAX_KEPT_LOG_LINES)
-    for (const listener of this.#listeners) listener(line)
+    this.#listeners.emit(line)
   }
 
   /** Calls `listener` for every new line. Returns a function that removes the listener. */
-  onLine(listener: (line: ClusterLogLine) => void): () => void {
-    this.#listeners.add(listener)
-    return () => void this.#listeners.delete(listener)
-  }
+  readonly onLine = this.#listeners.add
 
   /** Returns the newest lines, oldest first. */
   newestLines(limit: number, nodeId?: number): readonly ClusterLogLine[] {

@@ -5,7 +5,7 @@
  */
 import type { RecordCodec } from '../wire/codec.ts'
 import { Reader } from '../wire/reader.ts'
-import { Writer } from '../wire/writer.ts'
+import { encodeVersioned } from '../wire/versioned-value.ts'
 
 /** A record of one type. A null value is a tombstone. */
 export interface GroupRecord<Type extends string, Key extends { readonly groupId: string }, Value> {
@@ -40,7 +40,6 @@ export type RecordTypes<Record extends AnyGroupRecord> = {
 
 /** The only version of record values. */
 const VALUE_VERSION = 0
-const WRITER_CHUNK_BYTES = 256
 
 /** Encodes a record. */
 export function encodeGroupRecord<Key, Value>(
@@ -68,11 +67,4 @@ export function decodeGroupRecord<Key, Value>(
   const valueReader = new Reader(bytes.value)
   const decodedValue = value.decode(valueReader, valueReader.int16())
   return { key: decodedKey, value: detach === undefined ? decodedValue : detach(decodedValue) }
-}
-
-function encodeVersioned<Value>(codec: RecordCodec<Value, Value>, value: Value, version: number): Buffer {
-  const writer = new Writer(WRITER_CHUNK_BYTES)
-  writer.int16(version)
-  codec.encode(writer, value, version)
-  return writer.toBuffer()
 }

@@ -13,7 +13,7 @@ import { type OffsetCommitValue, offsetCommitValue } from '../wire/generated/off
 import { Reader } from '../wire/reader.ts'
 import type { RecordInput } from '../wire/record.ts'
 import { encodeBatch } from '../wire/record-batch-records.ts'
-import { Writer } from '../wire/writer.ts'
+import { encodeVersioned } from '../wire/versioned-value.ts'
 import { type ConsumerRecord, consumerRecordTypes } from './consumer/consumer-records.ts'
 import { TARGET_BATCH_BYTES } from './limits.ts'
 import {
@@ -63,8 +63,6 @@ export const NO_EXPIRY = -1
 
 /** The only offset record version that has an expiry time field. This version has no leader epoch field. */
 const OFFSET_VERSION_WITH_EXPIRY = 1
-
-const WRITER_CHUNK_BYTES = 128
 
 /** The producer of a transaction that commits offsets. */
 export interface TransactionalProducer {
@@ -152,14 +150,7 @@ function encodeValue(record: ClassicGroupOrOffsetRecord): Buffer | null {
   if (record.type === 'group') return encodeGroupMetadataValue(record.value)
   return record.value.expireTimestamp === NO_EXPIRY
     ? encodeOffsetCommitValue(record.value)
-    : encodeWithExpiry(record.value)
-}
-
-function encodeWithExpiry(value: StoredOffset): Buffer {
-  const writer = new Writer(WRITER_CHUNK_BYTES)
-  writer.int16(OFFSET_VERSION_WITH_EXPIRY)
-  offsetCommitValue.encode(writer, value, OFFSET_VERSION_WITH_EXPIRY)
-  return writer.toBuffer()
+    : encodeVersioned(offsetCommitValue, record.value, OFFSET_VERSION_WITH_EXPIRY)
 }
 
 /**

@@ -7,7 +7,7 @@ import {
 } from '../wire/generated/produce.ts'
 import { errorCode, KafkaError } from '../wire/kafka-error.ts'
 import { extractProducedBatch } from '../wire/record-batch-validation.ts'
-import { endpointOf } from './03-metadata.ts'
+import { leaderEndpoints } from './fetch/read.ts'
 import type { RequestContext } from './handler.ts'
 import { isInternalTopic } from './internal-topics.ts'
 import { countRejectedBatch } from './produce/count-rejected-batch.ts'
@@ -129,7 +129,7 @@ function appendAndRespond(
           : responseAfterReplication(partitionResponse, pendingCommit, context.services),
       ),
     })),
-    nodeEndpoints: leaderEndpoints(allAppendResults, context),
+    nodeEndpoints: leaderEndpoints(allAppendResults, context.services, context.session),
   })
   if (request.acks === 0) {
     context.outcome = respond()
@@ -272,25 +272,6 @@ const COMMIT_ERRORS = {
   notLeader: 'NOT_LEADER_OR_FOLLOWER',
   notSynced: 'KAFKA_STORAGE_ERROR',
 } as const
-
-/** Returns the endpoints of the current leaders that the partition errors refer to (KIP-951). */
-function leaderEndpoints(
-  appendResults: readonly PartitionAppendResult[],
-  { services, session }: RequestContext<BrokerServices>,
-) {
-  if (appendResults.every(({ partitionResponse }) => partitionResponse.currentLeader === undefined)) return []
-  const leaderIds = new Set(
-    appendResults.flatMap(({ partitionResponse }) =>
-      partitionResponse.currentLeader?.leaderId === undefined
-        ? []
-        : [partitionResponse.currentLeader.leaderId],
-    ),
-  )
-  return [...leaderIds].flatMap((leaderId) => {
-    const broker = services.image.brokers.get(leaderId)
-    return broker === undefined ? [] : [endpointOf(broker, session.listener)]
-  })
-}
 
 /** With acks=0 there is no response, so an error closes the connection. */
 function closeOnError(

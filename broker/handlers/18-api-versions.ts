@@ -1,4 +1,4 @@
-import { advertisedVersions, type KafkaRelease } from '../base/kafka-releases.ts'
+import { advertisedVersions, type KafkaRelease, type VersionRange } from '../base/kafka-releases.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { finalizedFeatures, supportedFeatures } from '../metadata/features.ts'
 import {
@@ -7,7 +7,7 @@ import {
   apiVersions,
 } from '../wire/generated/api-versions.ts'
 import { errorCode } from '../wire/kafka-error.ts'
-import type { HandlerTable, RequestContext, VersionRange } from './handler.ts'
+import type { HandlerTable, RequestContext } from './handler.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'
 
 /** First version in which the client sends the name of its software. */

@@ -1,3 +1,4 @@
+import { groupBy } from '../base/group-by.ts'
 import { alterReplicaLogDirs } from '../wire/generated/alter-replica-log-dirs.ts'
 import { errorCode, KafkaError } from '../wire/kafka-error.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'
@@ -15,8 +16,7 @@ export const alterReplicaLogDirsHandler = brokerHandler({
       ),
     )
     const lastMoves = new Map(moves.map((move) => [`${move.partitionIndex} ${move.name}`, move])).values()
-    const movesByTopic = new Map<string, typeof moves>()
-    for (const move of lastMoves) movesByTopic.set(move.name, [...(movesByTopic.get(move.name) ?? []), move])
+    const movesByTopic = groupBy(lastMoves, ({ name }) => name)
     return {
       results: Array.from(movesByTopic, ([topicName, topicMoves]) => ({
         topicName,

@@ -87,6 +87,7 @@ export function topicsToDelete(request: DeleteTopicsRequest): { name: string | n
   return [...request.topics, ...request.topicNames.map((name) => ({ name, topicId: ZERO_UUID }))]
 }
 
-function errorFields(error: KafkaError): { errorCode: number; errorMessage: string } {
+/** Returns the `errorCode` and `errorMessage` fields for a response. */
+export function errorFields(error: KafkaError): { errorCode: number; errorMessage: string } {
   return { errorCode: error.code, errorMessage: error.message }
 }

@@ -3,9 +3,11 @@
  * client's principal to the controller in an Envelope request, and the controller checks the permissions. Loupe uses an
  * Envelope only for delegation token requests, because the controller must store the client's principal in the token.
  */
+
+import type { VersionRange } from '../base/kafka-releases.ts'
 import type { ApiCodec } from '../wire/codec.ts'
 import type { KafkaError } from '../wire/kafka-error.ts'
-import type { AnyHandler, VersionRange } from './handler.ts'
+import type { AnyHandler } from './handler.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'
 import type { Session } from './session.ts'
 

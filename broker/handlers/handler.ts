@@ -3,15 +3,10 @@
  * Handlers are stateless. State and algorithms belong in `replication`, `group` and `controller`.
  */
 import type { BufferPool } from '../base/buffer-pool.ts'
+import type { VersionRange } from '../base/kafka-releases.ts'
 import type { AnyApiCodec, ApiCodec } from '../wire/codec.ts'
 import type { KafkaError } from '../wire/kafka-error.ts'
 import type { Principal, Session } from './session.ts'
-
-/** The supported versions of one API. */
-export interface VersionRange {
-  readonly min: number
-  readonly max: number
-}
 
 /** The context of a request: everything except its body. */
 export interface RequestContext<Services> {

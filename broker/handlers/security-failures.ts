@@ -13,6 +13,7 @@ import type {
 import type { CreateAclsRequest, CreateAclsResponseInput } from '../wire/generated/create-acls.ts'
 import type { DeleteAclsRequest, DeleteAclsResponseInput } from '../wire/generated/delete-acls.ts'
 import type { KafkaError } from '../wire/kafka-error.ts'
+import { errorFields } from './failures.ts'
 
 /** Creates the error response of CreateAcls. */
 export function failCreateAcls(error: KafkaError, { creations }: CreateAclsRequest): CreateAclsResponseInput {
@@ -39,8 +40,4 @@ export function failAlterScramCredentials(
 ): AlterUserScramCredentialsResponseInput {
   const users = new Set([...deletions, ...upsertions].map(({ name }) => name))
   return { results: Array.from(users, (user) => ({ user, ...errorFields(error) })) }
-}
-
-function errorFields(error: KafkaError): { errorCode: number; errorMessage: string } {
-  return { errorCode: error.code, errorMessage: error.message }
 }

@@ -6,6 +6,7 @@ import { randomUUID } from 'node:crypto'
 import path from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import { BroadcastChannel } from 'node:worker_threads'
+import { Listeners } from '../base/listeners.ts'
 import { MINUTE_MS, SECOND_MS } from '../base/units.ts'
 import { isLoginCancelled, markLoginCancelled, openCancelledLogins, toLoginKey } from './cancelled-logins.ts'
 
@@ -81,13 +82,13 @@ export class PromptReporter {
 /** The prompts of all threads, from the creation of this object on. It does not keep the process alive. */
 export class LoginPrompts {
   readonly #prompts = new Map<string, Extract<Message, { shown: LoginPrompt }>>()
-  readonly #listeners = new Set<() => void>()
+  readonly #listeners = new Listeners()
   readonly #channel = openChannel((message) => {
     if (!('shown' in message))
       return this.#remove('endedId' in message ? message.endedId : message.cancelledId)
     if (this.#prompts.size < MAX_PROMPTS || this.#prompts.has(message.shown.id))
       this.#prompts.set(message.shown.id, message)
-    for (const listener of this.#listeners) listener()
+    this.#listeners.emit()
   })
 
   constructor() {
@@ -98,10 +99,7 @@ export class LoginPrompts {
     return [...this.#prompts.values()].map(({ shown }) => shown)
   }
 
-  onChange(listener: () => void): () => void {
-    this.#listeners.add(listener)
-    return () => void this.#listeners.delete(listener)
-  }
+  readonly onChange = this.#listeners.add
 
   /** Ends the program, and keeps it from starting again. This also removes the prompt of a thread that was terminated. */
   cancel(id: string): void {
@@ -116,7 +114,7 @@ export class LoginPrompts {
   }
 
   #remove(id: string): void {
-    if (this.#prompts.delete(id)) for (const listener of this.#listeners) listener()
+    if (this.#prompts.delete(id)) this.#listeners.emit()
   }
 }
 

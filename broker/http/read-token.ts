@@ -1,4 +1,4 @@
-import { fieldsOf } from '../base/objects.ts'
+import { fieldsOf, tryParseJson } from '../base/objects.ts'
 import { SECOND_MS } from '../base/units.ts'
 import type { AccessToken } from './token-source.ts'
 
@@ -28,9 +28,5 @@ export function readToken(text: string, nowMs: number): AccessToken | null {
 
 /** Returns the fields of a JSON object, and none for other text. */
 export function parseFields(text: string): Readonly<Record<string, unknown>> {
-  try {
-    return fieldsOf(JSON.parse(text.trim()))
-  } catch {
-    return {} // the error would quote the text, which can be a secret
-  }
+  return fieldsOf(tryParseJson(text.trim()))
 }

@@ -7,7 +7,7 @@ import { backoffMs } from '../base/backoff.ts'
 import { delay } from '../base/clock.ts'
 import { describeError } from '../base/logger.ts'
 import { NetworkError } from '../base/network.ts'
-import { fieldsOf } from '../base/objects.ts'
+import { fieldsOf, tryParseJson } from '../base/objects.ts'
 import type { Runtime } from '../base/runtime.ts'
 import { splitUrls } from '../base/split-urls.ts'
 import { SECOND_MS } from '../base/units.ts'
@@ -95,7 +95,7 @@ export class ServiceClient {
   }
 
   parse<Reply extends z.ZodType>(schema: Reply, text: string): z.output<Reply> {
-    const { data, success } = schema.safeParse(parseJson(text))
+    const { data, success } = schema.safeParse(tryParseJson(text))
     if (success) return data
     throw this.toError(
       new ServiceError('unexpected', `${this.label} gave an unexpected answer. Check the URL.`),
@@ -144,7 +144,7 @@ export class ServiceClient {
   }
 
   describeRefusal({ status, text, headers }: Refusal, _path = ''): ServiceError {
-    const reply = parseJson(text)
+    const reply = tryParseJson(text)
     const { message } = fieldsOf(reply)
     const quote = (typeof message === 'string' ? message : text)
       .replace(/\s+/g, ' ')
@@ -240,12 +240,4 @@ function readRetryAfterMs(headers: Refusal['headers'], nowMs: number): number {
   const waitMs = Number(text) * SECOND_MS
   const serverNowMs = Date.parse(headers?.date ?? '') || nowMs
   return Math.max(0, Number.isNaN(waitMs) ? Date.parse(text) - serverNowMs || 0 : waitMs)
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined // the caller reports it
-  }
 }

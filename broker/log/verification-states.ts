@@ -1,3 +1,4 @@
+import { BoundedCache } from '../base/bounded-cache.ts'
 import type { Int64 } from '../base/int64.ts'
 import type { BatchHeader } from '../wire/record-batch.ts'
 
@@ -37,7 +38,7 @@ interface Verification {
 
 /** The pending transaction verifications of one partition. */
 export class VerificationStates {
-  readonly #verifications = new Map<Int64, Verification>()
+  readonly #verifications = new BoundedCache<Int64, Verification>(MAX_VERIFICATIONS)
 
   /**
    * Starts a verification and returns its guard. If the producer already has a pending verification, returns the
@@ -57,12 +58,6 @@ export class VerificationStates {
         pendingVerification.lowestSequence = Math.min(pendingVerification.lowestSequence, baseSequence)
       }
       return pendingVerification.guard
-    }
-    if (this.#verifications.size >= MAX_VERIFICATIONS) {
-      for (const oldestProducerId of this.#verifications.keys()) {
-        this.#verifications.delete(oldestProducerId)
-        break
-      }
     }
     const guard = { producerId }
     this.#verifications.set(producerId, {

@@ -2,6 +2,8 @@
  * Parses the records of the `_schemas` topic. This module does not import the schema libraries, so that the broker
  * starts fast.
  */
+
+import { fieldsOf, tryParseJson } from '../base/objects.ts'
 import type { StoredSchema } from '../ecosystem/registry/registry-types.ts'
 
 /**
@@ -62,10 +64,5 @@ export function recordNameOf({ schema, schemaType }: Pick<StoredSchema, 'schema'
 
 /** Returns an empty object for bytes that are not a JSON object. */
 function parseObject(bytes: Buffer | null): Readonly<Record<string, unknown>> {
-  try {
-    const value: unknown = JSON.parse(bytes?.toString('utf8') ?? '{}')
-    return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {}
-  } catch {
-    return {}
-  }
+  return fieldsOf(tryParseJson(bytes?.toString('utf8') ?? ''))
 }

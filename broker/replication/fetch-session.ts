@@ -2,6 +2,8 @@
  * The client side of a fetch session (KIP-227). It stores the partitions of the last request, so that the
  * next request contains only changes. It does no network I/O.
  */
+
+import { groupBy } from '../base/group-by.ts'
 import type {
   FetchRequestForgottenTopicInput,
   FetchRequestInput,
@@ -124,13 +126,7 @@ function isSamePosition(a: FetchPosition, b: FetchPosition): boolean {
 }
 
 function groupByTopic(positions: readonly FetchPosition[]): [Uuid, FetchPosition[]][] {
-  const topics = new Map<Uuid, FetchPosition[]>()
-  for (const position of positions) {
-    const positionsOfTopic = topics.get(position.topicId)
-    if (positionsOfTopic === undefined) topics.set(position.topicId, [position])
-    else positionsOfTopic.push(position)
-  }
-  return [...topics]
+  return [...groupBy(positions, ({ topicId }) => topicId)]
 }
 
 function toRequestPartition(position: FetchPosition): FetchRequestPartitionInput {

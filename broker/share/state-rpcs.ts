@@ -2,6 +2,7 @@
  * Requests to share coordinators on other brokers. Each request can contain several partitions of one group.
  */
 import { unreachable } from '../base/assert.ts'
+import { groupBy } from '../base/group-by.ts'
 import type { BrokerChannels } from '../net/broker-channels.ts'
 import type { ApiCodec } from '../wire/codec.ts'
 import { deleteShareGroupState } from '../wire/generated/delete-share-group-state.ts'
@@ -95,12 +96,11 @@ function createStateRpc<PartitionData, Result extends PartitionResult, Value>(
 function buildRequestBody<PartitionData>(
   items: readonly StateRpcItem<PartitionData>[],
 ): RequestBody<PartitionData> {
-  const topics = new Map<Uuid, PartitionData[]>()
-  for (const { key, partitionData } of items) {
-    const topicPartitions = topics.get(key.topicId) ?? []
-    topicPartitions.push(partitionData)
-    topics.set(key.topicId, topicPartitions)
-  }
+  const topics = groupBy(
+    items,
+    ({ key }) => key.topicId,
+    ({ partitionData }) => partitionData,
+  )
   return {
     groupId: items[0]?.key.groupId ?? unreachable('a request has items'),
     topics: [...topics].map(([topicId, partitions]) => ({ topicId, partitions })),

@@ -3,6 +3,7 @@
  * Validates the pushed metrics and keeps the latest values of each client.
  */
 
+import { BoundedCache } from '../base/bounded-cache.ts'
 import type { Clock } from '../base/clock.ts'
 import { MIB } from '../base/units.ts'
 import {
@@ -101,8 +102,8 @@ export interface ClientTelemetryOptions {
 /** Assigns telemetry subscriptions to clients, and receives the metrics that they push. */
 export class ClientTelemetry {
   readonly #options: ClientTelemetryOptions
-  readonly #instances = new Map<Uuid, ClientInstance>()
-  readonly #reports = new Map<Uuid, ClientReport>()
+  readonly #instances = new BoundedCache<Uuid, ClientInstance>(MAX_INSTANCES)
+  readonly #reports = new BoundedCache<Uuid, ClientReport>(MAX_REPORTING_CLIENTS)
 
   constructor(options: ClientTelemetryOptions) {
     this.#options = options
@@ -127,7 +128,7 @@ export class ClientTelemetry {
         'The client must wait until the end of the push interval',
       )
     }
-    this.#storeInstance(id, {
+    this.#instances.set(id, {
       subscriptionId: subscription.subscriptionId,
       pushIntervalMs: subscription.pushIntervalMs,
       lastSubscribeAtMs:
@@ -165,7 +166,7 @@ export class ClientTelemetry {
       isTerminating: false,
       canResubscribeEarly: false,
     }
-    this.#storeInstance(id, instance)
+    this.#instances.set(id, instance)
     const wasTerminating = instance.isTerminating
     instance.isTerminating = request.terminating
     instance.canResubscribeEarly = false
@@ -205,8 +206,6 @@ export class ClientTelemetry {
       const clientId = client.clientId.slice(0, MAX_ATTRIBUTE_CHARS)
       if (!request.terminating)
         this.#reports.set(id, { clientId, values, expiresAtMs: nowMs + 3 * instance.pushIntervalMs })
-      const [oldestId = id] = this.#reports.keys()
-      if (this.#reports.size > MAX_REPORTING_CLIENTS) this.#reports.delete(oldestId)
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
       throw new KafkaError('INVALID_RECORD', 'The metrics cannot be decompressed', { cause: error })
@@ -249,14 +248,6 @@ export class ClientTelemetry {
     const requestedMetrics = metrics.has(ALL_METRICS) ? [ALL_METRICS] : [...metrics].sort()
     const subscriptionId = crc32c(Buffer.from(`${id}/${pushIntervalMs}/${requestedMetrics.join(',')}`)) | 0
     return { requestedMetrics, pushIntervalMs, subscriptionId }
-  }
-
-  #storeInstance(id: Uuid, instance: ClientInstance): void {
-    this.#instances.delete(id)
-    this.#instances.set(id, instance)
-    if (this.#instances.size <= MAX_INSTANCES) return
-    const [oldestId] = this.#instances.keys()
-    if (oldestId !== undefined) this.#instances.delete(oldestId)
   }
 }
 

@@ -4,6 +4,7 @@
  */
 import { assert } from '../base/assert.ts'
 import { type Clock, delay } from '../base/clock.ts'
+import { groupBy } from '../base/group-by.ts'
 import { describeError, type Logger } from '../base/logger.ts'
 import { SECOND_MS } from '../base/units.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
@@ -137,12 +138,7 @@ export class TransactionMarkerSender {
   }
 
   async #send(leaderId: number, batch: readonly QueuedMarker[]): Promise<void> {
-    const markersByTransaction = new Map<EndedTransaction, QueuedMarker[]>()
-    for (const marker of batch) {
-      const transactionMarkers = markersByTransaction.get(marker.transaction)
-      if (transactionMarkers === undefined) markersByTransaction.set(marker.transaction, [marker])
-      else transactionMarkers.push(marker)
-    }
+    const markersByTransaction = groupBy(batch, ({ transaction }) => transaction)
     const markerLists = [...markersByTransaction]
     try {
       const response = await this.#options.channels.send(leaderId, writeTxnMarkers, {

@@ -8,6 +8,7 @@
  */
 
 import { type Clock, delay } from '../base/clock.ts'
+import { groupBy } from '../base/group-by.ts'
 import type { VerificationGuard } from '../log/verification-states.ts'
 import { Timer } from '../metrics/histogram.ts'
 import { Meter } from '../metrics/meter.ts'
@@ -262,12 +263,11 @@ function toRequestTransaction({
   isVerifyOnly,
   partitionsToVerify,
 }: VerificationRequest) {
-  const topics = new Map<string, number[]>()
-  for (const { topic, partition } of partitionsToVerify) {
-    const partitions = topics.get(topic)
-    if (partitions === undefined) topics.set(topic, [partition])
-    else partitions.push(partition)
-  }
+  const topics = groupBy(
+    partitionsToVerify,
+    ({ topic }) => topic,
+    ({ partition }) => partition,
+  )
   return {
     transactionalId,
     producerId: producer.producerId,

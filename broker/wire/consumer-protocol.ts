@@ -11,7 +11,7 @@ import {
 } from './generated/consumer-protocol-subscription.ts'
 import { KafkaError } from './kafka-error.ts'
 import { Reader } from './reader.ts'
-import { Writer } from './writer.ts'
+import { encodeVersioned } from './versioned-value.ts'
 
 /**
  * Encodes and decodes the subscription and assignment messages that consumers embed as bytes in JoinGroup and SyncGroup
@@ -19,14 +19,12 @@ import { Writer } from './writer.ts'
  * decoded as the latest known version, because new versions only add fields at the end.
  */
 
-const CHUNK_BYTES = 512
-
 /** Encodes the subscription of a consumer. */
 export function encodeConsumerSubscription(
   value: ConsumerProtocolSubscriptionInput,
   version = consumerProtocolSubscription.maxVersion,
 ): Buffer {
-  return encode(consumerProtocolSubscription, value, version)
+  return encodeVersioned(consumerProtocolSubscription, value, version)
 }
 
 /** Decodes the subscription of a consumer. @throws KafkaError INVALID_REQUEST. */
@@ -48,19 +46,12 @@ export function encodeConsumerAssignment(
   value: ConsumerProtocolAssignmentInput,
   version = consumerProtocolAssignment.maxVersion,
 ): Buffer {
-  return encode(consumerProtocolAssignment, value, version)
+  return encodeVersioned(consumerProtocolAssignment, value, version)
 }
 
 /** Decodes the assignment of a consumer. @throws KafkaError INVALID_REQUEST. */
 export function decodeConsumerAssignment(bytes: Buffer): ConsumerProtocolAssignment {
   return decode(consumerProtocolAssignment, bytes)
-}
-
-function encode<Input>(codec: RecordCodec<unknown, Input>, value: Input, version: number): Buffer {
-  const writer = new Writer(CHUNK_BYTES)
-  writer.int16(version)
-  codec.encode(writer, value, version)
-  return writer.toBuffer()
 }
 
 function decode<Value>(

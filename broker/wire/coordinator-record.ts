@@ -1,5 +1,4 @@
 import { assertNever } from '../base/assert.ts'
-import type { RecordCodec } from './codec.ts'
 import { groupMetadataKey } from './generated/group-metadata-key.ts'
 import {
   type GroupMetadataValue,
@@ -13,7 +12,7 @@ import {
   offsetCommitValue,
 } from './generated/offset-commit-value.ts'
 import { Reader } from './reader.ts'
-import { Writer } from './writer.ts'
+import { encodeVersioned } from './versioned-value.ts'
 
 /**
  * Records of `__consumer_offsets` in Kafka's format. The key and the value start with an int16 version. The
@@ -33,7 +32,6 @@ const GROUP_KEY_VERSION = 2
  * later versions, it lacks only the topic id.
  */
 const VALUE_VERSION = 3
-const WRITER_CHUNK_BYTES = 512
 
 /** Encodes the key of a record. */
 export function encodeCoordinatorKey(key: CoordinatorKey): Buffer {
@@ -79,11 +77,4 @@ export function encodeGroupMetadataValue(value: GroupMetadataValueInput): Buffer
 export function decodeGroupMetadataValue(bytes: Buffer): GroupMetadataValue {
   const reader = new Reader(bytes)
   return groupMetadataValue.decode(reader, reader.int16())
-}
-
-function encodeVersioned<Input>(codec: RecordCodec<unknown, Input>, value: Input, version: number): Buffer {
-  const writer = new Writer(WRITER_CHUNK_BYTES)
-  writer.int16(version)
-  codec.encode(writer, value, version)
-  return writer.toBuffer()
 }

@@ -1,4 +1,4 @@
-import { fieldsOf } from '#broker/base/objects'
+import { fieldsOf, tryParseJson } from '#broker/base/objects'
 import { HttpClient } from '#broker/http/http-client'
 import { SCHEMAS_TOPIC } from '#broker/node/schema-cache'
 import { systemRuntime } from '#broker/node/system/system-runtime'
@@ -155,9 +155,5 @@ function retireSchemas(now: StoredRecords, baseline: StoredRecords): (readonly [
 }
 
 function parseObject(text: string) {
-  try {
-    return fieldsOf(JSON.parse(text))
-  } catch {
-    return {} // the registry skips such a record too
-  }
+  return fieldsOf(tryParseJson(text)) // the registry skips an invalid record too
 }

@@ -10,6 +10,7 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type * as DuckDB from '@duckdb/node-api'
 import pLimit from 'p-limit'
+import { Listeners } from '#broker/base/listeners'
 import { describeError, type Logger } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import {
@@ -60,7 +61,7 @@ export interface DatabaseOptions {
 export class Database {
   readonly #options: DatabaseOptions
   readonly #file: string
-  readonly #listeners = new Set<() => void>()
+  readonly #listeners = new Listeners()
   #problem: string | null = null
   /** Set when a statement has found a damaged block. */
   #damage: string | null = null
@@ -81,10 +82,7 @@ export class Database {
   }
 
   /** Calls `listener` after each attempt to open the file, and when damage is found. */
-  onOpenAttempt(listener: () => void): () => void {
-    this.#listeners.add(listener)
-    return () => void this.#listeners.delete(listener)
-  }
+  readonly onOpenAttempt = this.#listeners.add
 
   /**
    * Runs a statement and returns its rows. `values` are bound to `$1`, `$2` and so on. Throws an `unsupported` error if
@@ -190,7 +188,7 @@ export class Database {
       }
       if (!markIfDamaged(this.#file, error)) throw error
       this.#damage = `${this.#file} is damaged. Restart Loupe. It will rename this file and create a new database.`
-      for (const listener of this.#listeners) listener()
+      this.#listeners.emit()
       throw new AppError('unsupported', this.#damage, { cause: error })
     } finally {
       database.runningStatements.delete(taskPromise)
@@ -221,7 +219,7 @@ export class Database {
       this.#problem = error.message
       throw error
     } finally {
-      for (const listener of this.#listeners) listener()
+      this.#listeners.emit()
     }
   }
 

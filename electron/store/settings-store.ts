@@ -1,6 +1,7 @@
 /** Stores the user's settings on disk. */
 import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
+import { Listeners } from '#broker/base/listeners'
 import type { Logger } from '#broker/base/logger'
 import { fieldsOf } from '#broker/base/objects'
 import { EARLIER_MASKING_RULES } from '#contract/default-masking'
@@ -9,7 +10,7 @@ import { JsonStore } from './json-store.ts'
 
 export class SettingsStore {
   readonly #store: JsonStore<Settings>
-  readonly #listeners = new Set<() => void>()
+  readonly #listeners = new Listeners()
 
   constructor(dataDirectory: string, logger: Logger) {
     this.#store = new JsonStore({
@@ -30,14 +31,11 @@ export class SettingsStore {
 
   update(change: { readonly [Name in keyof Settings]?: Settings[Name] | undefined }): Settings {
     this.#store.save(Settings.parse({ ...this.#store.value, ...withoutUndefined(change) }))
-    for (const listener of this.#listeners) listener()
+    this.#listeners.emit()
     return this.#store.value
   }
 
-  onChange(listener: () => void): () => void {
-    this.#listeners.add(listener)
-    return () => void this.#listeners.delete(listener)
-  }
+  readonly onChange = this.#listeners.add
 }
 
 /** Rules that the user has edited stay as they are. */

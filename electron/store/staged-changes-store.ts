@@ -1,6 +1,7 @@
 /** Stores the staged changes of each connection on disk. */
 import path from 'node:path'
 import { z } from 'zod'
+import { Listeners } from '#broker/base/listeners'
 import type { Logger } from '#broker/base/logger'
 import { ClusterChange } from '#contract/changes'
 import type { ConnectionId } from '#contract/values'
@@ -10,7 +11,7 @@ const ChangesByConnection = z.record(z.string(), z.array(ClusterChange))
 
 export class StagedChangesStore {
   readonly #store: JsonStore<z.infer<typeof ChangesByConnection>>
-  readonly #listeners = new Set<() => void>()
+  readonly #listeners = new Listeners()
 
   constructor(dataDirectory: string, logger: Logger) {
     const file = path.join(dataDirectory, 'staged-changes.json')
@@ -33,11 +34,8 @@ export class StagedChangesStore {
     this.#store.save(
       changes.length === 0 ? otherConnections : { ...otherConnections, [connectionId]: [...changes] },
     )
-    for (const listener of this.#listeners) listener()
+    this.#listeners.emit()
   }
 
-  onChange(listener: () => void): () => void {
-    this.#listeners.add(listener)
-    return () => void this.#listeners.delete(listener)
-  }
+  readonly onChange = this.#listeners.add
 }

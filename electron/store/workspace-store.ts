@@ -9,6 +9,7 @@ import path from 'node:path'
 import pLimit from 'p-limit'
 import pMap from 'p-map'
 import { z } from 'zod'
+import { Listeners } from '#broker/base/listeners'
 import { describeError, type Logger } from '#broker/base/logger'
 import { fieldsOf } from '#broker/base/objects'
 import { MIB } from '#broker/base/units'
@@ -43,7 +44,7 @@ export class WorkspaceStore {
    * notified of the removal. Old tombstones are dropped when the map grows too large.
    */
   readonly #entries = new Map<string, StoredValue>()
-  readonly #listeners = new Set<() => void>()
+  readonly #listeners = new Listeners()
   #version = 0
   #loadPromise: Promise<void> | null = null
   readonly #inTurn = pLimit(1)
@@ -88,16 +89,13 @@ export class WorkspaceStore {
     const names = Object.keys(changes)
     for (const name of names) this.#setEntry(name, changes[name] ?? null)
     const removedNames = this.#evictOldestValues()
-    for (const listener of this.#listeners) listener()
+    this.#listeners.emit()
     await this.#inTurn(async () => {
       for (const name of new Set([...names, ...removedNames])) await this.#writeFile(name)
     })
   }
 
-  onChange(listener: () => void): () => void {
-    this.#listeners.add(listener)
-    return () => void this.#listeners.delete(listener)
-  }
+  readonly onChange = this.#listeners.add
 
   /** Waits for pending writes. */
   async close(): Promise<void> {

@@ -2,6 +2,8 @@
  * The RPC transport that the UI uses in a browser: a WebSocket to the local Loupe server. The access token is sent as a
  * WebSocket subprotocol.
  */
+
+import { tryParseJson } from '#broker/base/objects'
 import type { Transport } from '#contract/envelope'
 import { AppError } from '#contract/errors'
 
@@ -125,10 +127,6 @@ function wrapSocket(socket: WebSocket): Transport {
 
 function parseMessage(data: unknown): unknown {
   if (typeof data !== 'string') return undefined
-  try {
-    return JSON.parse(data)
-  } catch {
-    // Ignore messages that are not JSON. The RPC client validates the parsed messages.
-    return undefined
-  }
+  // Ignore messages that are not JSON. The RPC client validates the parsed messages.
+  return tryParseJson(data)
 }

@@ -1,4 +1,5 @@
 import { useSyncExternalStore } from 'react'
+import { Listeners } from '#broker/base/listeners'
 
 /** A shared value that components can subscribe to. */
 export interface Store<T> {
@@ -9,21 +10,18 @@ export interface Store<T> {
 }
 
 export function createStore<T>(initial: T): Store<T> {
-  const listeners = new Set<() => void>()
+  const listeners = new Listeners()
   let current = initial
   const set = (next: T) => {
     if (Object.is(next, current)) return
     current = next
-    for (const listener of listeners) listener()
+    listeners.emit()
   }
   return {
     get: () => current,
     set,
     update: (change) => set(change(current)),
-    subscribe: (listener) => {
-      listeners.add(listener)
-      return () => listeners.delete(listener)
-    },
+    subscribe: listeners.add,
   }
 }
 

@@ -1,3 +1,4 @@
+import { Listeners } from '#broker/base/listeners'
 import { createStore, type Store } from '../lib/create-store.ts'
 import { asText, readStored, writeStored } from '../lib/local-store.ts'
 import type { PageParams, Target } from './routes.ts'
@@ -127,13 +128,10 @@ export function popClosedTab(): OpenTab | null {
   return tab
 }
 
-const closeListeners = new Set<(path: string) => void>()
+const closeListeners = new Listeners<[path: string]>()
 
 /** Calls `listener` with the path of every tab that closes, and of every detail page that is replaced. */
-export function onTabClosed(listener: (path: string) => void): () => void {
-  closeListeners.add(listener)
-  return () => void closeListeners.delete(listener)
-}
+export const onTabClosed = closeListeners.add
 
 function updateTabs(update: (state: TabState) => TabState): void {
   const previousTabs = tabStore.get().tabs
@@ -145,6 +143,6 @@ function updateTabs(update: (state: TabState) => TabState): void {
   }
   const openPaths = new Set([...tabs, ...hiddenTabs].map(({ path }) => path))
   for (const { path } of previousTabs) {
-    if (!openPaths.has(path)) for (const listener of closeListeners) listener(path)
+    if (!openPaths.has(path)) closeListeners.emit(path)
   }
 }

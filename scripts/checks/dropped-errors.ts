@@ -16,7 +16,6 @@ const PRODUCT_FILE = /^(broker|contract|electron|renderer|resources)\/(?!.*([.]t
 
 /** The places that still lack a reason, by file. This list can only shrink: the check fails for a count that is too high. */
 const UNEXPLAINED_COUNTS: Readonly<Record<string, number>> = {
-  'broker/ecosystem/registry/registry-record.ts': 1,
   'electron/cli/commands/compare.ts': 1,
   'electron/services/copy/staged-files.ts': 1,
   'electron/services/copy/transform/script-rule.ts': 1,

@@ -3,10 +3,11 @@
  * retry can have other timestamps, batch bounds and partitions. It reads records only while it expects a retry.
  */
 import { BoundedCache } from '../../base/bounded-cache.ts'
+import { isSameList } from '../../base/compare.ts'
 import { MINUTE_MS } from '../../base/units.ts'
 import type { RetryDoubt, UnansweredBatch } from '../model/messages.ts'
 import type { Exchange } from './observed-client.ts'
-import { findRetry, isSameList, listRepeats } from './retry-evidence.ts'
+import { findRetry, listRepeats } from './retry-evidence.ts'
 import { listDigests, listTimestamps, type WrittenBatch } from './written-batch.ts'
 
 const MAX_EXPECTED_BATCHES = 64

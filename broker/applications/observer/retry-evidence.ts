@@ -4,6 +4,8 @@
  * - The client's next write repeats the whole batch, and the client does not send this batch regularly.
  * - The record comes soon, and no third copy comes shortly before or after.
  */
+
+import { isSameList } from '../../base/compare.ts'
 import { KIB, SECOND_MS } from '../../base/units.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { splitBatches } from '../../wire/record-batch.ts'
@@ -68,11 +70,6 @@ export function listRepeats(
   if (!doubt.isWholeBatch) return digests
   const isPeriodic = doubt.distanceMs >= MIN_PERIOD_MS && gapMs >= doubt.distanceMs / 2
   return isSameList(digests, batch.digests) && (isPeriodic || !doubt.hasOtherWrites) ? digests : []
-}
-
-/** True if two batches have the same records in the same order. */
-export function isSameList(a: readonly number[], b: readonly number[]): boolean {
-  return a.length === b.length && a.every((digest, index) => digest === b[index])
 }
 
 /** Returns the batches shortly before a batch, as far as this broker has them. */

@@ -157,7 +157,8 @@ function readContent(source: string): string {
   return source.replace(/<!\[CDATA\[|\]\]>|<!--[^<>]*-->/g, '').trim()
 }
 
-function removePrefix(name: string): string {
+/** Returns an XML name without its namespace prefix. */
+export function removePrefix(name: string): string {
   return name.slice(name.indexOf(':') + 1)
 }
 

@@ -17,7 +17,7 @@ export function describeCluster(core: ClientCore, scope: CallScope): Promise<Clu
       const { versions } = await core.open('any', SHARED_CONNECTION, scope)
       const features = versions.features
       try {
-        return { ...(await requestCluster(core, scope)), features }
+        return { ...(await requestCluster(core, 'any', scope)), features }
       } catch (error) {
         if (!(error instanceof KafkaError) || error.errorName !== 'UNSUPPORTED_VERSION') throw error
         return { ...(await describeFromMetadata(core, scope)), features }
@@ -26,8 +26,10 @@ export function describeCluster(core: ClientCore, scope: CallScope): Promise<Clu
   })
 }
 
-async function requestCluster(
+/** Sends DescribeCluster. The result includes the fenced brokers if the broker supports that. */
+export async function requestCluster(
   core: ClientCore,
+  broker: number | 'any',
   scope: CallScope,
 ): Promise<Omit<ClusterDescription, 'features'>> {
   const response = await core.request(
@@ -36,7 +38,7 @@ async function requestCluster(
       includeClusterAuthorizedOperations: false,
       ...(version >= FIRST_VERSION_WITH_FENCED_BROKERS ? { includeFencedBrokers: true } : {}),
     }),
-    { broker: 'any', scope },
+    { broker, scope },
   )
   throwIfError(response.errorCode, response.errorMessage)
   return {

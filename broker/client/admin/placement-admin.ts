@@ -1,5 +1,4 @@
 /** Requests the list of brokers and the replica assignments of all topics from one broker. */
-import { describeCluster as describeClusterApi } from '../../wire/generated/describe-cluster.ts'
 import { metadata as metadataApi } from '../../wire/generated/metadata.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { CallScope } from '../call-scope.ts'
@@ -8,9 +7,8 @@ import type { BrokerAddress } from '../client-types.ts'
 import { throwIfError } from '../failures.ts'
 import { toClusterMetadata } from '../metadata-cache.ts'
 import type { ClusterPlacement } from './admin.ts'
+import { requestCluster } from './cluster-admin.ts'
 
-/** First DescribeCluster version that can list fenced brokers. */
-const FIRST_VERSION_WITH_FENCED_BROKERS = 2
 /** First Metadata version with the field `allowAutoTopicCreation`. */
 const FIRST_VERSION_WITH_AUTO_CREATION_FLAG = 4
 
@@ -40,18 +38,8 @@ async function fetchBrokers(
   scope: CallScope,
 ): Promise<ClusterPlacement['brokers'] | null> {
   try {
-    const response = await core.request(
-      describeClusterApi,
-      (version) => ({
-        includeClusterAuthorizedOperations: false,
-        ...(version >= FIRST_VERSION_WITH_FENCED_BROKERS ? { includeFencedBrokers: true } : {}),
-      }),
-      { broker, scope },
-    )
-    throwIfError(response.errorCode, response.errorMessage)
-    return response.brokers
-      .map(({ brokerId, host, port, rack, isFenced }) => ({ brokerId, host, port, rack, isFenced }))
-      .sort((a, b) => a.brokerId - b.brokerId)
+    const { brokers } = await requestCluster(core, broker, scope)
+    return brokers.toSorted((a, b) => a.brokerId - b.brokerId)
   } catch (error) {
     if (error instanceof KafkaError && error.errorName === 'UNSUPPORTED_VERSION') return null
     throw error

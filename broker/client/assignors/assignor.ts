@@ -1,4 +1,6 @@
 /** Assignors of classic groups. The group leader runs the assignor that the members have agreed on. */
+
+import { comparePrimitives } from '../../base/compare.ts'
 import type { TopicPartition } from '../client-types.ts'
 
 /** A group member and its subscription. */
@@ -62,15 +64,9 @@ export function toPartitions(assignment: Assignment): TopicPartition[] {
  */
 export function compareMembers(a: GroupMember, b: GroupMember): number {
   if (a.groupInstanceId !== null && b.groupInstanceId !== null) {
-    return compareText(a.groupInstanceId, b.groupInstanceId)
+    return comparePrimitives(a.groupInstanceId, b.groupInstanceId)
   }
   if (a.groupInstanceId !== null) return -1
   if (b.groupInstanceId !== null) return 1
-  return compareText(a.memberId, b.memberId)
-}
-
-/** Compares two strings by their UTF-16 code units, as Java's `String.compareTo` does. */
-export function compareText(a: string, b: string): number {
-  if (a === b) return 0
-  return a < b ? -1 : 1
+  return comparePrimitives(a.memberId, b.memberId)
 }

@@ -1,5 +1,6 @@
+import { comparePrimitives } from '../../base/compare.ts'
 import { partitionKey } from '../../base/partition-key.ts'
-import { type Assignment, type Assignor, compareMembers, compareText, type GroupMember } from './assignor.ts'
+import { type Assignment, type Assignor, compareMembers, type GroupMember } from './assignor.ts'
 import { findOwners } from './ownership.ts'
 
 /**
@@ -44,7 +45,7 @@ export function assignStickily(
       (member): Share => ({ member, topics: new Set(member.topics), partitionsByTopic: new Map(), count: 0 }),
     )
   const unowned: { readonly topic: string; readonly partition: number; readonly candidates: Share[] }[] = []
-  for (const topic of [...partitionCounts.keys()].sort(compareText)) {
+  for (const topic of [...partitionCounts.keys()].sort(comparePrimitives)) {
     const subscribers = shares.filter(({ topics }) => topics.has(topic))
     if (subscribers.length === 0) continue
     for (let partition = 0; partition < (partitionCounts.get(topic) ?? 0); partition += 1) {

@@ -1,4 +1,5 @@
-import { type Assignor, compareMembers, compareText } from './assignor.ts'
+import { comparePrimitives } from '../../base/compare.ts'
+import { type Assignor, compareMembers } from './assignor.ts'
 
 /**
  * Assigns the partitions of all topics to the members round-robin. Skips members that do not subscribe to the topic.
@@ -9,7 +10,7 @@ export const roundRobinAssignor: Assignor = {
     const assignments = new Map(members.map(({ memberId }) => [memberId, new Map<string, number[]>()]))
     const sortedMembers = [...members].sort(compareMembers)
     let nextIndex = 0
-    for (const topic of [...partitionCounts.keys()].sort(compareText)) {
+    for (const topic of [...partitionCounts.keys()].sort(comparePrimitives)) {
       if (!sortedMembers.some(({ topics }) => topics.includes(topic))) continue
       for (let partition = 0; partition < (partitionCounts.get(topic) ?? 0); partition += 1) {
         while (sortedMembers[nextIndex % sortedMembers.length]?.topics.includes(topic) === false)

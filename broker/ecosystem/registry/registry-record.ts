@@ -3,6 +3,7 @@
  * records that this registry writes, and vice versa.
  */
 import { z } from 'zod'
+import { tryParseJson } from '../../base/objects.ts'
 import { RegistryEntry } from './registry-entries.ts'
 import { MODES, RegistryConfig, type RegistryMode, StoredSchema } from './registry-types.ts'
 
@@ -157,10 +158,5 @@ function withoutDefaults({ schemaType, references, metadata, ruleSet, ...rest }:
 }
 
 function parseJsonOrNull(bytes: Buffer | null): unknown {
-  if (bytes === null) return null
-  try {
-    return JSON.parse(bytes.toString('utf8'))
-  } catch {
-    return null
-  }
+  return tryParseJson(bytes?.toString('utf8') ?? '') ?? null
 }

@@ -6,15 +6,14 @@
  * Invariants: the stored state changes only by replay; every member has a session timer.
  */
 
-import { assert } from '../../base/assert.ts'
 import type { CancelTimer } from '../../base/clock.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { ClassicGroups } from '../classic/classic-groups.ts'
 import type { ClassicGroup } from '../classic/state-machine.ts'
-import type { Committer, GroupsContext, GroupsOfType, ListedGroup, OffsetFetcher } from '../groups-of-type.ts'
+import type { Committer, GroupsContext, GroupsOfType, OffsetFetcher } from '../groups-of-type.ts'
 import { FENCE_RETRY_BACKOFF_MS, REGEX_MIN_REFRESH_INTERVAL_MS } from '../limits.ts'
 import { hasPartition } from '../modern/assignment.ts'
-import { MemberTimers } from '../modern/member-timers.ts'
+import { ModernGroups } from '../modern/modern-groups.ts'
 import type { ExpiryRule, OffsetToCommit } from '../offsets.ts'
 import type { CoordinatorRecord, ModernGroupRecord } from '../records.ts'
 import { ConsumerGroup } from './consumer-group.ts'
@@ -26,9 +25,6 @@ import { assignmentEpochOf, type ConsumerMember, ownedPartitions } from './membe
 import { canDowngrade, toClassicGroup } from './migration.ts'
 import { decideRegexTopics } from './regex-change.ts'
 import { lookUpRegexes } from './regex-lookup.ts'
-
-/** The protocol type in a ListGroups response. */
-const PROTOCOL_TYPE = 'consumer'
 
 /** The assignor to use if no assignor is configured. */
 const DEFAULT_ASSIGNOR = 'uniform'
@@ -46,34 +42,14 @@ interface TransientGroupState {
 }
 
 /** The consumer groups of one shard. */
-export class ConsumerGroups implements GroupsOfType {
+export class ConsumerGroups extends ModernGroups<ConsumerGroup> implements GroupsOfType {
   readonly type = 'consumer'
-  readonly context: GroupsContext
-  readonly timers: MemberTimers
   readonly #classicGroups: ClassicGroups
-  readonly #groups = new Map<string, ConsumerGroup>()
   readonly #transientStates = new Map<string, TransientGroupState>()
 
   constructor(context: GroupsContext, classicGroups: ClassicGroups) {
-    this.context = context
-    this.timers = new MemberTimers(context.clock)
+    super(context)
     this.#classicGroups = classicGroups
-  }
-
-  get count(): number {
-    return this.#groups.size
-  }
-
-  groupIds(): Iterable<string> {
-    return this.#groups.keys()
-  }
-
-  has(groupId: string): boolean {
-    return this.#groups.has(groupId)
-  }
-
-  find(groupId: string): ConsumerGroup | undefined {
-    return this.#groups.get(groupId)
   }
 
   get defaultAssignor(): string {
@@ -95,7 +71,7 @@ export class ConsumerGroups implements GroupsOfType {
   replay(record: ModernGroupRecord): boolean {
     if (!isConsumerRecord(record)) return false
     const { groupId } = record.key
-    const existingGroup = this.#groups.get(groupId)
+    const existingGroup = this.groups.get(groupId)
     if (record.type === 'consumerGroup' && record.value === null) {
       this.#remove(groupId)
       return true
@@ -103,29 +79,20 @@ export class ConsumerGroups implements GroupsOfType {
     // A tombstone does not create a group.
     if (existingGroup === undefined && record.value === null) return true
     const group = existingGroup ?? new ConsumerGroup(groupId)
-    if (existingGroup === undefined) this.#groups.set(groupId, group)
+    if (existingGroup === undefined) this.groups.set(groupId, group)
     group.replay(record)
     if (record.type === 'consumerMember' && record.value === null) this.timers.cancelMember(record.key)
     return true
   }
 
   onLoaded(): void {
-    for (const group of this.#groups.values()) {
+    for (const group of this.groups.values()) {
       const { groupId } = group
       for (const member of group.members.values()) {
         this.renewSession(groupId, member.memberId)
         this.updateRebalanceTimer(groupId, member)
       }
     }
-  }
-
-  list(groupId: string): ListedGroup {
-    const groupState = this.#requireGroup(groupId).state
-    return { groupId, groupType: this.type, protocolType: PROTOCOL_TYPE, groupState }
-  }
-
-  isEmpty(groupId: string): boolean {
-    return this.#requireGroup(groupId).members.size === 0
   }
 
   isUnused(groupId: string): boolean {
@@ -136,11 +103,11 @@ export class ConsumerGroups implements GroupsOfType {
   checkOffsetDelete(): void {}
 
   isSubscribedTo(groupId: string, topic: string): boolean {
-    return this.#requireGroup(groupId).subscriberCounts.has(topic)
+    return this.requireGroup(groupId).subscriberCounts.has(topic)
   }
 
   checkCommit(groupId: string, committer: Committer, offsets: readonly OffsetToCommit[]): void {
-    const group = this.#requireGroup(groupId)
+    const group = this.requireGroup(groupId)
     const { memberId, groupInstanceId, generationId, isTransactional } = committer
     // A negative epoch means that the commit comes from an admin client, or from a consumer with manually assigned
     // partitions.
@@ -170,18 +137,18 @@ export class ConsumerGroups implements GroupsOfType {
 
   checkOffsetFetch(groupId: string, { memberId, memberEpoch }: OffsetFetcher): void {
     if (memberId === null && memberEpoch < 0) return
-    const member = this.#requireGroup(groupId).members.get(memberId ?? '')
+    const member = this.requireGroup(groupId).members.get(memberId ?? '')
     if (member === undefined) throw new KafkaError('UNKNOWN_MEMBER_ID')
     checkMemberEpoch(member, memberEpoch)
   }
 
   expiryRule(groupId: string): ExpiryRule | null {
-    const group = this.#requireGroup(groupId)
+    const group = this.requireGroup(groupId)
     return { emptySinceMs: null, isSubscribed: (topic) => group.subscriberCounts.has(topic) }
   }
 
   decideRemoval(groupId: string): readonly CoordinatorRecord[] {
-    return groupRemovalRecords(this.#requireGroup(groupId))
+    return groupRemovalRecords(this.requireGroup(groupId))
   }
 
   onRemoved(): void {}
@@ -190,7 +157,7 @@ export class ConsumerGroups implements GroupsOfType {
     this.timers.cancelAll()
     for (const { cancelRegexLookup } of this.#transientStates.values()) cancelRegexLookup?.()
     this.#transientStates.clear()
-    this.#groups.clear()
+    this.groups.clear()
   }
 
   /** Restarts the session timeout of a member. */
@@ -342,16 +309,10 @@ export class ConsumerGroups implements GroupsOfType {
   }
 
   #remove(groupId: string): void {
-    this.#groups.delete(groupId)
+    this.groups.delete(groupId)
     this.#transientStates.get(groupId)?.cancelRegexLookup?.()
     this.#transientStates.delete(groupId)
     this.timers.cancelGroup(groupId)
-  }
-
-  #requireGroup(groupId: string): ConsumerGroup {
-    const group = this.#groups.get(groupId)
-    assert(group !== undefined, 'the group exists')
-    return group
   }
 }
 

@@ -1,4 +1,6 @@
 /** Decides how a changed regular expression affects the group. The functions are pure. */
+
+import { isSameSet } from '../../base/compare.ts'
 import type { ClusterImage } from '../../metadata/cluster-image.ts'
 import { type ConsumerGroup, countSubscribersByTopic } from './consumer-group.ts'
 import type { ConsumerRecord } from './consumer-records.ts'
@@ -85,10 +87,6 @@ export function decideRegexTopics(
   const subscribedTopics = () => countSubscribersByTopic(group.members.values(), regexes).keys()
   const context = { image: lookup.image, mustCheckTopics: true, increasesEpoch }
   return [...records, ...decideEpoch(group, subscribedTopics, context).records]
-}
-
-function isSameSet(left: ReadonlySet<string>, right: ReadonlySet<string>): boolean {
-  return left.size === right.size && [...left].every((item) => right.has(item))
 }
 
 /** Returns the tombstone that deletes the stored topics of a regular expression. */

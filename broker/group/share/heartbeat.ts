@@ -1,6 +1,8 @@
 /**
  * Processes a ShareGroupHeartbeat request: returns the records and the response, without side effects. Source: KIP-932.
  */
+
+import { isSameList } from '../../base/compare.ts'
 import type { ClusterImage } from '../../metadata/cluster-image.ts'
 import type { ShareGroupHeartbeatRequest } from '../../wire/generated/share-group-heartbeat.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
@@ -209,11 +211,6 @@ function hasSameMetadata(a: ShareMember, b: ShareMember): boolean {
     a.clientHost === b.clientHost &&
     isSameList(a.subscribedTopicNames, b.subscribedTopicNames)
   )
-}
-
-/** Compares two sorted lists. */
-function isSameList(a: readonly string[], b: readonly string[]): boolean {
-  return a.length === b.length && a.every((name, index) => name === b[index])
 }
 
 /** True if the group has a subscribed partition that is initialized but is not in any target assignment. */

@@ -5,11 +5,10 @@
  * Invariants: the stored state changes only by replay; every member has a session timer; only partitions with share
  * state are assigned.
  */
-import { assert } from '../../base/assert.ts'
 import { describeError } from '../../base/logger.ts'
 import type { ShareStateStore } from '../../share/state-store.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
-import type { GroupsContext, GroupsOfType, ListedGroup } from '../groups-of-type.ts'
+import type { GroupsContext, GroupsOfType } from '../groups-of-type.ts'
 import { FENCE_RETRY_BACKOFF_MS } from '../limits.ts'
 import {
   type Assignment,
@@ -18,15 +17,12 @@ import {
   toTopicPartitions,
   union,
 } from '../modern/assignment.ts'
-import { MemberTimers } from '../modern/member-timers.ts'
+import { ModernGroups } from '../modern/modern-groups.ts'
 import type { CoordinatorRecord, ModernGroupRecord } from '../records.ts'
 import { decideShareMemberRemoval, shareGroupRemovalRecords, subscribedPartitions } from './heartbeat.ts'
 import { ShareGroup } from './share-group.ts'
 import { isShareRecord } from './share-records.ts'
 import { buildStatePartitionMetadataRecord } from './state-partition-metadata-record.ts'
-
-/** The protocol type in a ListGroups response. */
-const PROTOCOL_TYPE = 'share'
 
 /**
  * The placeholder start offset of a newly initialized share partition. `share.auto.offset.reset` determines the real
@@ -45,40 +41,20 @@ interface TransientGroupState {
 }
 
 /** The share groups of one shard. */
-export class ShareGroups implements GroupsOfType {
+export class ShareGroups extends ModernGroups<ShareGroup> implements GroupsOfType {
   readonly type = 'share'
-  readonly context: GroupsContext
   readonly stateStore: ShareStateStore
-  readonly #timers: MemberTimers
-  readonly #groups = new Map<string, ShareGroup>()
   readonly #transientStates = new Map<string, TransientGroupState>()
 
   constructor(context: GroupsContext, stateStore: ShareStateStore) {
-    this.context = context
+    super(context)
     this.stateStore = stateStore
-    this.#timers = new MemberTimers(context.clock)
-  }
-
-  get count(): number {
-    return this.#groups.size
-  }
-
-  groupIds(): Iterable<string> {
-    return this.#groups.keys()
-  }
-
-  has(groupId: string): boolean {
-    return this.#groups.has(groupId)
-  }
-
-  find(groupId: string): ShareGroup | undefined {
-    return this.#groups.get(groupId)
   }
 
   replay(record: ModernGroupRecord): boolean {
     if (!isShareRecord(record)) return false
     const { groupId } = record.key
-    const existingGroup = this.#groups.get(groupId)
+    const existingGroup = this.groups.get(groupId)
     if (record.type === 'shareGroup' && record.value === null) {
       this.#remove(groupId)
       return true
@@ -86,25 +62,16 @@ export class ShareGroups implements GroupsOfType {
     // A tombstone does not create a group.
     if (existingGroup === undefined && record.value === null) return true
     const group = existingGroup ?? new ShareGroup(groupId)
-    if (existingGroup === undefined) this.#groups.set(groupId, group)
+    if (existingGroup === undefined) this.groups.set(groupId, group)
     group.replay(record)
-    if (record.type === 'shareMember' && record.value === null) this.#timers.cancelMember(record.key)
+    if (record.type === 'shareMember' && record.value === null) this.timers.cancelMember(record.key)
     return true
   }
 
   onLoaded(): void {
-    for (const { groupId, members } of this.#groups.values()) {
+    for (const { groupId, members } of this.groups.values()) {
       for (const memberId of members.keys()) this.renewSession(groupId, memberId)
     }
-  }
-
-  list(groupId: string): ListedGroup {
-    const groupState = this.#requireGroup(groupId).state
-    return { groupId, groupType: this.type, protocolType: PROTOCOL_TYPE, groupState }
-  }
-
-  isEmpty(groupId: string): boolean {
-    return this.#requireGroup(groupId).members.size === 0
   }
 
   /** Always false, because a share group never expires. It exists until a client deletes it. */
@@ -117,7 +84,7 @@ export class ShareGroups implements GroupsOfType {
   }
 
   isSubscribedTo(groupId: string, topic: string): boolean {
-    return this.#requireGroup(groupId).subscribedTopicNames.has(topic)
+    return this.requireGroup(groupId).subscribedTopicNames.has(topic)
   }
 
   checkCommit(groupId: string): void {
@@ -132,22 +99,22 @@ export class ShareGroups implements GroupsOfType {
   }
 
   decideRemoval(groupId: string): readonly CoordinatorRecord[] {
-    return shareGroupRemovalRecords(this.#requireGroup(groupId))
+    return shareGroupRemovalRecords(this.requireGroup(groupId))
   }
 
   onRemoved(): void {}
 
   close(): void {
-    this.#timers.cancelAll()
+    this.timers.cancelAll()
     this.#transientStates.clear()
-    this.#groups.clear()
+    this.groups.clear()
   }
 
   /** Restarts the session timeout of a member. */
   renewSession(groupId: string, memberId: string): void {
     const delayMs = this.context.groupSettings(groupId).shareSessionTimeoutMs
     const task = () => this.#fenceWithRetry({ groupId, memberId })
-    this.#timers.set({ groupId, memberId }, 'session', { delayMs, task })
+    this.timers.set({ groupId, memberId }, 'session', { delayMs, task })
   }
 
   /** Initializes the share state of newly subscribed partitions in the background. */
@@ -174,7 +141,7 @@ export class ShareGroups implements GroupsOfType {
    * KafkaError.
    */
   async removeShareStates(groupId: string): Promise<void> {
-    const { initialized, initializing } = this.#requireGroup(groupId).statePartitions
+    const { initialized, initializing } = this.requireGroup(groupId).statePartitions
     const partitionsWithState = union(assignmentFromList(initialized), assignmentFromList(initializing))
     await Promise.all(
       toTopicPartitions(partitionsWithState).flatMap(({ topicId, partitions }) =>
@@ -185,7 +152,7 @@ export class ShareGroups implements GroupsOfType {
 
   async #initialize(groupId: string, uninitializedPartitions: Assignment): Promise<void> {
     const { context } = this
-    const groupAtStart = this.#requireGroup(groupId)
+    const groupAtStart = this.requireGroup(groupId)
     const allInitializing = union(
       assignmentFromList(groupAtStart.statePartitions.initializing),
       uninitializedPartitions,
@@ -249,7 +216,7 @@ export class ShareGroups implements GroupsOfType {
       this.context.write(decideShareMemberRemoval(group, owner.memberId, this.context.image)),
     )
     if (this.find(owner.groupId)?.members.has(owner.memberId) !== true) return
-    this.#timers.set(owner, 'session', {
+    this.timers.set(owner, 'session', {
       delayMs: FENCE_RETRY_BACKOFF_MS,
       task: () => this.#fenceWithRetry(owner),
     })
@@ -264,15 +231,9 @@ export class ShareGroups implements GroupsOfType {
   }
 
   #remove(groupId: string): void {
-    this.#groups.delete(groupId)
+    this.groups.delete(groupId)
     this.#transientStates.delete(groupId)
-    this.#timers.cancelGroup(groupId)
-  }
-
-  #requireGroup(groupId: string): ShareGroup {
-    const group = this.#groups.get(groupId)
-    assert(group !== undefined, 'the group exists')
-    return group
+    this.timers.cancelGroup(groupId)
   }
 }
 

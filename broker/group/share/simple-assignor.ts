@@ -6,19 +6,17 @@
  * Source: KIP-932, SimpleAssignor. Unlike Kafka, Loupe balances each topic separately if members subscribe to
  * different topics.
  */
+
+import { isSameSet } from '../../base/compare.ts'
 import type { Uuid } from '../../wire/reader.ts'
 import { type Assignment, assignmentFromList, hasPartition, NO_PARTITIONS } from '../modern/assignment.ts'
+import type { TopicPartition } from '../modern/assignors/assignor.ts'
 
 /** A member and its previous assignment. `topicIds` contains only subscribed topics that exist. */
 export interface AssignorMember {
   readonly memberId: string
   readonly topicIds: ReadonlySet<Uuid>
   readonly previousAssignment: Assignment
-}
-
-interface TopicPartition {
-  readonly topicId: Uuid
-  readonly partition: number
 }
 
 /** Assigns `partitions` to the members. */
@@ -144,8 +142,4 @@ function listPartitions(topicId: Uuid, partitions: Assignment): TopicPartition[]
   return [...(partitions.get(topicId) ?? [])]
     .toSorted((a, b) => a - b)
     .map((partition) => ({ topicId, partition }))
-}
-
-function isSameSet(a: ReadonlySet<Uuid>, b: ReadonlySet<Uuid> | undefined): boolean {
-  return b !== undefined && a.size === b.size && [...a].every((item) => b.has(item))
 }

@@ -4,10 +4,11 @@
  */
 import { assert } from '../../base/assert.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
-import type { Committer, GroupsContext, GroupsOfType, ListedGroup, OffsetFetcher } from '../groups-of-type.ts'
+import type { Committer, GroupsOfType, OffsetFetcher } from '../groups-of-type.ts'
 import { FENCE_RETRY_BACKOFF_MS } from '../limits.ts'
-import { MemberTimers, type TimerOwner } from '../modern/member-timers.ts'
+import { type TimerOwner } from '../modern/member-timers.ts'
 import { unknownMemberError } from '../modern/membership.ts'
+import { ModernGroups } from '../modern/modern-groups.ts'
 import type { ExpiryRule, OffsetToCommit } from '../offsets.ts'
 import type { CoordinatorRecord, ModernGroupRecord } from '../records.ts'
 import { decideLeave } from './decide-heartbeat.ts'
@@ -18,59 +19,22 @@ import { toTaskId } from './tasks.ts'
 import { inputsOf } from './topology.ts'
 
 /** The Streams groups of one shard. */
-export class StreamsGroups implements GroupsOfType {
+export class StreamsGroups extends ModernGroups<StreamsGroup> implements GroupsOfType {
   readonly type = 'streams'
-  readonly context: GroupsContext
-  readonly #timers: MemberTimers
-  readonly #groups = new Map<string, StreamsGroup>()
-
-  constructor(context: GroupsContext) {
-    this.context = context
-    this.#timers = new MemberTimers(context.clock)
-  }
-
-  get count(): number {
-    return this.#groups.size
-  }
-
-  groupIds(): Iterable<string> {
-    return this.#groups.keys()
-  }
-
-  has(groupId: string): boolean {
-    return this.#groups.has(groupId)
-  }
-
-  find(groupId: string): StreamsGroup | undefined {
-    return this.#groups.get(groupId)
-  }
 
   replay(record: ModernGroupRecord): boolean {
     if (!isStreamsRecord(record)) return false
     const { groupId } = record.key
-    if (record.value !== null && !this.has(groupId)) this.#groups.set(groupId, new StreamsGroup(groupId))
+    if (record.value !== null && !this.has(groupId)) this.groups.set(groupId, new StreamsGroup(groupId))
     this.find(groupId)?.replay(record)
-    if (record.value === null && record.type === 'streamsMember') this.#timers.cancelMember(record.key)
-    if (record.value === null && record.type === 'streamsGroup') this.#groups.delete(groupId)
+    if (record.value === null && record.type === 'streamsMember') this.timers.cancelMember(record.key)
+    if (record.value === null && record.type === 'streamsGroup') this.groups.delete(groupId)
     return true
   }
 
   onLoaded(): void {
-    for (const { groupId, members } of this.#groups.values())
+    for (const { groupId, members } of this.groups.values())
       for (const memberId of members.keys()) this.renewTimers({ groupId, memberId })
-  }
-
-  list(groupId: string): ListedGroup {
-    return {
-      groupId,
-      groupType: this.type,
-      protocolType: this.type,
-      groupState: this.#require(groupId).state,
-    }
-  }
-
-  isEmpty(groupId: string): boolean {
-    return this.#require(groupId).members.size === 0
   }
 
   isUnused(groupId: string): boolean {
@@ -125,8 +89,8 @@ export class StreamsGroups implements GroupsOfType {
   onRemoved(): void {}
 
   close(): void {
-    this.#timers.cancelAll()
-    this.#groups.clear()
+    this.timers.cancelAll()
+    this.groups.clear()
   }
 
   /** Restarts the session of a member. Its time to revoke tasks starts again only if it has made a step. */
@@ -135,14 +99,14 @@ export class StreamsGroups implements GroupsOfType {
     const member = group?.members.get(owner.memberId)
     if (group === undefined || member === undefined) return
     const delayMs = this.context.groupSettings(owner.groupId).streamsSessionTimeoutMs
-    this.#timers.set(owner, 'session', {
+    this.timers.set(owner, 'session', {
       delayMs,
       task: () => this.#fence(owner, 'the session of the member expired'),
     })
     if (group.progressOf(owner.memberId).state !== MEMBER_STATE.unrevoked)
-      this.#timers.cancel(owner, 'rebalance')
-    else if (hasAdvanced || !this.#timers.has(owner, 'rebalance'))
-      this.#timers.set(owner, 'rebalance', {
+      this.timers.cancel(owner, 'rebalance')
+    else if (hasAdvanced || !this.timers.has(owner, 'rebalance'))
+      this.timers.set(owner, 'rebalance', {
         delayMs: member.rebalanceTimeoutMs,
         task: () => this.#fence(owner, 'the member did not revoke its partitions in time'),
       })
@@ -153,28 +117,22 @@ export class StreamsGroups implements GroupsOfType {
     const { groupId, memberId } = owner
     this.context.logger.info('fencing member', { group: groupId, member: memberId, reason })
     this.context.onMemberTimeout?.({ group: groupId, memberId, reason })
-    this.context.runInBackground(this.context.write(decideLeave(this.#require(groupId), memberId)))
+    this.context.runInBackground(this.context.write(decideLeave(this.requireGroup(groupId), memberId)))
     if (this.find(groupId)?.members.has(memberId))
-      this.#timers.set(owner, 'session', {
+      this.timers.set(owner, 'session', {
         delayMs: FENCE_RETRY_BACKOFF_MS,
         task: () => this.#fence(owner, reason),
       })
   }
 
   #findReader(groupId: string, topic: string): string | undefined {
-    return this.#require(groupId).topology.subtopologies.find((part) => inputsOf(part).includes(topic))
+    return this.requireGroup(groupId).topology.subtopologies.find((part) => inputsOf(part).includes(topic))
       ?.subtopologyId
   }
 
   #requireProgress({ groupId, memberId }: TimerOwner) {
-    const group = this.#require(groupId)
+    const group = this.requireGroup(groupId)
     if (!group.members.has(memberId)) throw unknownMemberError(groupId, memberId)
     return group.progressOf(memberId)
-  }
-
-  #require(groupId: string): StreamsGroup {
-    const group = this.find(groupId)
-    assert(group !== undefined, 'the group exists')
-    return group
   }
 }

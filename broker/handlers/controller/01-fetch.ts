@@ -90,16 +90,14 @@ function leadershipErrorResponse(
   quorum: QuorumDriver,
   requestedPartition: FetchRequestPartition,
 ): FetchResponsePartitionInput | null {
-  const error = findLeadershipError(quorum, requestedPartition)
+  const error = findLeadershipError(quorum, requestedPartition.currentLeaderEpoch)
   return error === null ? null : partitionResponse(quorum, { errorCode: errorCode(error) })
 }
 
-function findLeadershipError(
-  quorum: QuorumDriver,
-  { currentLeaderEpoch }: FetchRequestPartition,
-): ErrorName | null {
-  if (currentLeaderEpoch !== ANY_EPOCH && currentLeaderEpoch < quorum.epoch) return 'FENCED_LEADER_EPOCH'
-  if (currentLeaderEpoch > quorum.epoch) return 'UNKNOWN_LEADER_EPOCH'
+/** Returns the error for a request of another epoch, or for a controller that is not the leader. */
+export function findLeadershipError(quorum: QuorumDriver, epoch: number): ErrorName | null {
+  if (epoch !== ANY_EPOCH && epoch < quorum.epoch) return 'FENCED_LEADER_EPOCH'
+  if (epoch > quorum.epoch) return 'UNKNOWN_LEADER_EPOCH'
   return quorum.isLeader ? null : 'NOT_LEADER_OR_FOLLOWER'
 }
 

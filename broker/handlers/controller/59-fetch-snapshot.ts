@@ -7,9 +7,9 @@ import {
 } from '../../wire/generated/fetch-snapshot.ts'
 import { errorCode, KafkaError } from '../../wire/kafka-error.ts'
 import type { ErrorName } from '../../wire/schema/errors.ts'
+import { findLeadershipError } from './01-fetch.ts'
 import { controllerHandler } from './services.ts'
 
-const ANY_EPOCH = -1
 const NO_BYTES = Buffer.alloc(0)
 
 /**
@@ -58,10 +58,4 @@ function readChunk(
     if (!(error instanceof KafkaError)) throw error
     return buildResponse(error.errorName)
   }
-}
-
-function findLeadershipError(quorum: QuorumDriver, epoch: number): ErrorName | null {
-  if (epoch !== ANY_EPOCH && epoch < quorum.epoch) return 'FENCED_LEADER_EPOCH'
-  if (epoch > quorum.epoch) return 'UNKNOWN_LEADER_EPOCH'
-  return quorum.isLeader ? null : 'NOT_LEADER_OR_FOLLOWER'
 }

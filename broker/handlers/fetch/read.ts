@@ -350,7 +350,11 @@ function storeSentState(
 
 /** Returns the endpoints of the current leaders that the partition errors refer to (KIP-951). */
 export function leaderEndpoints(
-  results: readonly PartitionReadResult[],
+  results: readonly {
+    readonly partitionResponse: {
+      readonly currentLeader?: { readonly leaderId?: number | undefined } | undefined
+    }
+  }[],
   services: BrokerServices,
   { listener }: Session,
 ) {

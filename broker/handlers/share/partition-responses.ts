@@ -1,25 +1,22 @@
 /** Helpers for ShareFetch and ShareAcknowledge responses. They group results by topic and look up leader addresses. */
+
+import { groupBy } from '../../base/group-by.ts'
+import type { SessionPartition } from '../../share/share-sessions.ts'
 import type { KafkaError } from '../../wire/kafka-error.ts'
 import type { Uuid } from '../../wire/reader.ts'
 import { endpointOf } from '../03-metadata.ts'
 import type { RequestContext } from '../handler.ts'
 import type { BrokerServices } from '../services.ts'
 
-interface TopicPartitionId {
-  readonly topicId: Uuid
-  readonly partition: number
-}
-
 /** Groups partition responses by topic id, in the order of first occurrence. */
 export function groupByTopicId<PartitionResponse>(
-  entries: readonly { readonly partition: TopicPartitionId; readonly partitionResponse: PartitionResponse }[],
+  entries: readonly { readonly partition: SessionPartition; readonly partitionResponse: PartitionResponse }[],
 ): { topicId: Uuid; partitions: PartitionResponse[] }[] {
-  const topics = new Map<Uuid, PartitionResponse[]>()
-  for (const { partition, partitionResponse } of entries) {
-    const topicPartitions = topics.get(partition.topicId) ?? []
-    topicPartitions.push(partitionResponse)
-    topics.set(partition.topicId, topicPartitions)
-  }
+  const topics = groupBy(
+    entries,
+    (entry) => entry.partition.topicId,
+    (entry) => entry.partitionResponse,
+  )
   return [...topics].map(([topicId, partitions]) => ({ topicId, partitions }))
 }
 
@@ -28,7 +25,7 @@ export const NO_LEADER_HINT = { leaderId: 0, leaderEpoch: 0 }
 
 /** Returns the current leader of a partition if the error is NOT_LEADER_OR_FOLLOWER. Otherwise, returns null. */
 export function leaderHint(
-  { topicId, partition }: TopicPartitionId,
+  { topicId, partition }: SessionPartition,
   error: KafkaError | null,
   { image }: BrokerServices,
 ): { leaderId: number; leaderEpoch: number } | null {

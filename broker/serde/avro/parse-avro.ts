@@ -201,11 +201,12 @@ function childScope({ path, namespace, depth }: Scope, step: string): Scope {
 }
 
 /** Adds the namespace to a name. A name with a dot already contains its namespace. */
-function toFullName(name: string, namespace: string): string {
+export function toFullName(name: string, namespace: string): string {
   return name.includes('.') || namespace === '' ? name : `${namespace}.${name}`
 }
 
-function namespaceOf(fullName: string): string {
+/** Returns the part of a full name before its last dot, or an empty string. */
+export function namespaceOf(fullName: string): string {
   return fullName.slice(0, Math.max(0, fullName.lastIndexOf('.')))
 }
 

@@ -1,5 +1,6 @@
 /** Parses XML into fields that know their place in the text. It resolves no entity but the five of XML and character references. */
 import sax from 'sax'
+import { removePrefix } from '../../base/paths/xml-labels.ts'
 import { PayloadError } from '../payload-error.ts'
 
 /** Below the depth at which masking hides everything, although a repeated element is two levels of JSON. */
@@ -168,8 +169,4 @@ function resolveText(source: string): string {
 
 function sourceOf(field: XmlField | undefined, text: string): string {
   return field?.kind === 'attribute' ? text.slice(field.start, field.end) : ''
-}
-
-function removePrefix(name: string): string {
-  return name.slice(name.indexOf(':') + 1)
 }

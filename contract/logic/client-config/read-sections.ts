@@ -2,6 +2,8 @@
  * Detects the format of a pasted configuration and reads it: a properties or JAAS file, Spring or Docker Compose YAML,
  * JSON, source code, or a command.
  */
+
+import { tryParseJson } from '#broker/base/objects'
 import { type ConfigEntries, type ConfigSection, normalizeName, UNRESOLVED } from './config-entries.ts'
 import { QUOTED, resolveSpringVariables, unquoteCodeString } from './escapes.ts'
 import { readProperties } from './read-properties.ts'
@@ -42,11 +44,7 @@ function readIfYaml(text: string): readonly ConfigSection[] {
 }
 
 function isJson(text: string): boolean {
-  try {
-    return typeof JSON.parse(text) === 'object'
-  } catch {
-    return false // the text has another format
-  }
+  return typeof tryParseJson(text) === 'object'
 }
 
 /** One string or expression, or several that are joined with `+`. */

@@ -2,6 +2,8 @@
  * Compares values for filters. Two numbers are compared numerically, without rounding. All other values are compared as
  * text.
  */
+
+import { comparePrimitives } from '#broker/base/compare'
 import { splitNumber } from '#broker/base/split-number'
 
 /** Matches a whole text that is a JSON number. */
@@ -32,8 +34,4 @@ function compareTexts(left: string, right: string): number {
   let index = 0
   while (index < left.length && left.charCodeAt(index) === right.charCodeAt(index)) index += 1
   return comparePrimitives(left.codePointAt(index) ?? -1, right.codePointAt(index) ?? -1)
-}
-
-function comparePrimitives<T extends string | number | bigint>(left: T, right: T): number {
-  return left < right ? -1 : left > right ? 1 : 0
 }

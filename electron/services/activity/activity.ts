@@ -10,6 +10,7 @@ import { randomUUID } from 'node:crypto'
 import pLimit from 'p-limit'
 import { assert } from '#broker/base/assert'
 import type { CancelTimer, Clock } from '#broker/base/clock'
+import { Listeners } from '#broker/base/listeners'
 import { describeError, type Logger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import { type ActivityFilter, MAX_ACTIVITY_ENTRIES } from '#contract/activity'
@@ -58,8 +59,8 @@ export class ActivityLog implements UnsettledLog {
   readonly #isCommand: boolean
   readonly #clock: Clock
   readonly #logger: Logger
-  readonly #listeners = new Set<() => void>()
-  readonly #unsettledListeners = new Set<(connectionId: ConnectionId) => void>()
+  readonly #listeners = new Listeners()
+  readonly #unsettledListeners = new Listeners<[connectionId: ConnectionId]>()
   readonly #sender = randomUUID()
   #pendingEntries: StoredEntry[] = []
   #pendingWrite: Promise<void> | null = null
@@ -106,10 +107,7 @@ export class ActivityLog implements UnsettledLog {
     return rows.flatMap((row) => toUnsettledEntry(row) ?? []).reverse()
   }
 
-  onUnsettled(listener: (connectionId: ConnectionId) => void): () => void {
-    this.#unsettledListeners.add(listener)
-    return () => void this.#unsettledListeners.delete(listener)
-  }
+  readonly onUnsettled = this.#unsettledListeners.add
 
   async flush(): Promise<void> {
     if (this.#pendingEntries.length > 0) this.#startWriting()
@@ -135,7 +133,7 @@ export class ActivityLog implements UnsettledLog {
   }
 
   #emitUnsettled(connectionId: ConnectionId): void {
-    for (const listener of this.#unsettledListeners) listener(connectionId)
+    this.#unsettledListeners.emit(connectionId)
   }
 
   #startWriting(): void {
@@ -146,14 +144,7 @@ export class ActivityLog implements UnsettledLog {
   }
 
   async *#watch(filter: ActivityFilter, signal: AbortSignal) {
-    const changes = watchValue(
-      () => null,
-      (listener) => {
-        this.#listeners.add(listener)
-        return () => void this.#listeners.delete(listener)
-      },
-      signal,
-    )
+    const changes = watchValue(() => null, this.#listeners.add, signal)
     for await (const _ of changes) yield await this.#read(filter)
   }
 
@@ -177,7 +168,7 @@ export class ActivityLog implements UnsettledLog {
         this.#logger.warn('could not write an entry to the activity log', { error: describeError(error) })
       }
     }
-    for (const listener of this.#listeners) listener()
+    this.#listeners.emit()
   }
 
   /** One intake runs at a time. If it fails, its files stay for the next. */

@@ -1,3 +1,4 @@
+import { Listeners } from '#broker/base/listeners'
 import type { SilentBroker } from '#contract/brokers'
 import type { ConnectionState } from '#contract/connections'
 import type { ConnectionId } from '#contract/values'
@@ -16,7 +17,7 @@ interface StateSources {
 export class ConnectionStates {
   readonly #sources: StateSources
   readonly #states = new Map<ConnectionId, ConnectionState>()
-  readonly #listeners = new Set<(state: ConnectionState) => void>()
+  readonly #listeners = new Listeners<[state: ConnectionState]>()
 
   constructor(sources: StateSources) {
     this.#sources = sources
@@ -37,7 +38,7 @@ export class ConnectionStates {
     if (JSON.stringify(this.#states.get(state.id)) === JSON.stringify(state)) return
     this.#states.set(state.id, state)
     if (this.#sources.isTemporary(state.id)) return
-    for (const listener of this.#listeners) listener(state)
+    this.#listeners.emit(state)
   }
 
   delete(id: ConnectionId): void {
@@ -50,9 +51,6 @@ export class ConnectionStates {
     signal: AbortSignal,
   ): AsyncGenerator<ConnectionState> {
     for (const { id } of connections) yield this.get(id)
-    yield* watchEvents<ConnectionState>((listener) => {
-      this.#listeners.add(listener)
-      return () => void this.#listeners.delete(listener)
-    }, signal)
+    yield* watchEvents<ConnectionState>(this.#listeners.add, signal)
   }
 }

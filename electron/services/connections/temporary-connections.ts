@@ -3,6 +3,7 @@
  * `#` and a hash of the settings: the activity log shows the label, and the hash separates two sets of credentials.
  */
 import { createHash } from 'node:crypto'
+import { BoundedCache } from '#broker/base/bounded-cache'
 import type { AttachInput, ConnectionProfile, ConnectionSecrets } from '#contract/connections'
 import { GuardMode, splitConnectUrls } from '#contract/connections'
 import { listServers } from '#contract/logic/connections/list-servers'
@@ -25,7 +26,7 @@ interface TemporaryConnection {
 }
 
 export class TemporaryConnections {
-  readonly #connections = new Map<ConnectionId, TemporaryConnection>()
+  readonly #connections = new BoundedCache<ConnectionId, TemporaryConnection>(MAX_CONNECTIONS)
 
   get(id: ConnectionId): TemporaryConnection | undefined {
     return this.#connections.get(id)
@@ -85,10 +86,7 @@ export class TemporaryConnections {
       savedSecrets: [],
     }
     const haveSecretsChanged = JSON.stringify(this.get(id)?.secrets) !== JSON.stringify(secrets)
-    this.#connections.delete(id)
     this.#connections.set(id, { profile, secrets, isScratch, ksqlUrl })
-    const [oldestId = id] = this.#connections.keys()
-    if (this.#connections.size > MAX_CONNECTIONS) this.#connections.delete(oldestId)
     return { profile, haveSecretsChanged }
   }
 }

@@ -5,6 +5,7 @@ import path from 'node:path'
 import { z } from 'zod'
 import type { Clock } from '#broker/base/clock'
 import { deferred } from '#broker/base/deferred'
+import { Listeners } from '#broker/base/listeners'
 import { describeError, type Logger } from '#broker/base/logger'
 import { SECOND_MS } from '#broker/base/units'
 import { startWorker } from '#broker/cluster/start-worker'
@@ -29,8 +30,8 @@ export function createExperimentsService(dependencies: {
   readonly logger: Logger
 }): AppServices['experiments'] {
   const { dataDirectory, jobs, clock, logger } = dependencies
-  const listeners = new Set<() => void>()
-  const notify = () => listeners.forEach((listener) => listener())
+  const listeners = new Listeners()
+  const notify = () => listeners.emit()
   let jobId: string | null = null
   let store: JsonStore<ExperimentReport[]> | null = null
   const openStore = () =>
@@ -71,14 +72,7 @@ export function createExperimentsService(dependencies: {
   }
   return {
     watch: (_input, { signal }) =>
-      watchValue(
-        () => ({ jobId, reports: openStore().value }),
-        (listener) => {
-          listeners.add(listener)
-          return () => void listeners.delete(listener)
-        },
-        signal,
-      ),
+      watchValue(() => ({ jobId, reports: openStore().value }), listeners.add, signal),
     run: async (experiment) => {
       if (jobId !== null && jobs.isRunning(jobId))
         throw new AppError('invalid-input', 'An experiment is running. Wait until it ends, or stop it.')

@@ -1,6 +1,7 @@
 /** Runs jobs (long-running tasks), reports their progress, and writes each finished job to the activity log. */
 import { randomUUID } from 'node:crypto'
 import type { Clock } from '#broker/base/clock'
+import { Listeners } from '#broker/base/listeners'
 import { describeError } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
@@ -29,7 +30,7 @@ export class JobManager implements JobRunner {
   readonly #recordActivity: RecordActivity
   readonly #jobs = new Map<string, Job>()
   readonly #runningJobs = new Map<string, RunningJob>()
-  readonly #listeners = new Set<() => void>()
+  readonly #listeners = new Listeners()
   #cancelScheduledReport: (() => void) | null = null
 
   constructor(options: { readonly clock: Clock; readonly recordActivity: RecordActivity }) {
@@ -39,15 +40,7 @@ export class JobManager implements JobRunner {
 
   get service(): AppServices['jobs'] {
     return {
-      watch: (_input, { signal }) =>
-        watchValue(
-          () => [...this.#jobs.values()],
-          (listener) => {
-            this.#listeners.add(listener)
-            return () => void this.#listeners.delete(listener)
-          },
-          signal,
-        ),
+      watch: (_input, { signal }) => watchValue(() => [...this.#jobs.values()], this.#listeners.add, signal),
       cancel: async ({ id }) => {
         this.#requireJob(id)
         this.cancel(id)
@@ -176,6 +169,6 @@ export class JobManager implements JobRunner {
   #notifyListeners(): void {
     this.#cancelScheduledReport?.()
     this.#cancelScheduledReport = null
-    for (const listener of this.#listeners) listener()
+    this.#listeners.emit()
   }
 }

@@ -17,6 +17,7 @@ import {
   type PortChange,
   SHORT_INTERVAL_CONFIGS,
 } from '#broker'
+import { Listeners } from '#broker/base/listeners'
 import { describeError } from '#broker/base/logger'
 import { SECOND_MS } from '#broker/base/units'
 import { basicAuthorization, type HttpEndpoint } from '#broker/http/http-client'
@@ -58,7 +59,7 @@ export interface ClusterHostOptions extends HostedDemoOptions, HostedServicesOpt
 
 export class ClusterHost {
   readonly #options: ClusterHostOptions
-  readonly #listeners = new Set<() => void>()
+  readonly #listeners = new Listeners()
   /** Set while a node runs. */
   #stopTimer: (() => void) | null = null
   readonly traffic = new TrafficLog()
@@ -274,10 +275,7 @@ export class ClusterHost {
     }
   }
 
-  onChange(listener: () => void): () => void {
-    this.#listeners.add(listener)
-    return () => void this.#listeners.delete(listener)
-  }
+  readonly onChange = this.#listeners.add
 
   /**
    * Resolves when every node accepts requests. With `mayMove`, the cluster gives up the ports that Loupe has selected for
@@ -560,6 +558,6 @@ export class ClusterHost {
         this.#recordTraffic()
         this.#notify()
       })
-    for (const listener of this.#listeners) listener()
+    this.#listeners.emit()
   }
 }

@@ -7,6 +7,7 @@ import { randomBytes } from 'node:crypto'
 import { findPortRange, type KafkaClient, labOf } from '#broker'
 import type { ApplicationLab } from '#broker/applications/model/application-lab'
 import type { Clock } from '#broker/base/clock'
+import { Listeners } from '#broker/base/listeners'
 import { describeError, type Logger } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import {
@@ -70,7 +71,7 @@ export interface LocalClustersOptions {
 export class LocalClusters {
   readonly #options: LocalClustersOptions
   readonly #clusters = new Map<ConnectionId, ManagedCluster>()
-  readonly #listeners = new Set<(id: ConnectionId) => void>()
+  readonly #listeners = new Listeners<[id: ConnectionId]>()
   #isDisposed = false
 
   /** Starts nothing. */
@@ -138,13 +139,10 @@ export class LocalClusters {
   }
 
   /** Calls the listener when a cluster is added or removed, and when its status changes. */
-  onChange(listener: (id: ConnectionId) => void): () => void {
-    this.#listeners.add(listener)
-    return () => void this.#listeners.delete(listener)
-  }
+  readonly onChange = this.#listeners.add
 
   notify(id: ConnectionId): void {
-    for (const listener of this.#listeners) listener(id)
+    this.#listeners.emit(id)
   }
 
   /** Adds a stopped cluster. @throws AppError with code `invalid-input`. */

@@ -20,7 +20,7 @@ export const MAX_SNAPSHOTS_PER_GROUP = 100
 /** Maximum number of snapshots in memory. */
 const MAX_SNAPSHOTS_IN_MEMORY = 200
 
-interface GroupKey {
+export interface GroupKey {
   readonly connectionId: ConnectionId
   readonly groupId: string
 }

@@ -3,12 +3,13 @@
  * job.
  */
 import { type Clock, delay } from '#broker/base/clock'
+import { Listeners } from '#broker/base/listeners'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { OffsetsResult } from '#contract/offsets'
-import type { ConnectionId } from '#contract/values'
 import type { JobRunner } from '../shared/runtime/job-runner.ts'
 import { watchValue } from '../shared/runtime/watch.ts'
+import type { GroupKey } from './snapshot-store.ts'
 
 /** How often a waiting reset checks whether its group is empty. */
 const CHECK_INTERVAL_MS = 1_000
@@ -18,11 +19,6 @@ const MAX_RESULTS = 100
 
 type WaitingState =
   ReturnType<AppServices['offsets']['waiting']> extends AsyncIterable<infer State> ? State : never
-
-interface GroupKey {
-  readonly connectionId: ConnectionId
-  readonly groupId: string
-}
 
 /** A group, with the callbacks that its waiting reset needs. */
 export interface WaitingReset extends GroupKey {
@@ -39,7 +35,7 @@ export class WaitingResetManager {
   readonly #clock: Clock
   readonly #states = new Map<string, WaitingState>()
   readonly #jobIds = new Map<string, string>()
-  readonly #listeners = new Set<() => void>()
+  readonly #listeners = new Listeners()
 
   constructor(options: { readonly jobs: JobRunner; readonly clock: Clock }) {
     this.#jobs = options.jobs
@@ -49,10 +45,7 @@ export class WaitingResetManager {
   watch(group: GroupKey, signal: AbortSignal): AsyncIterable<WaitingState> {
     return watchValue(
       () => this.#states.get(toMapKey(group)) ?? NO_WAITING_RESET,
-      (listener) => {
-        this.#listeners.add(listener)
-        return () => void this.#listeners.delete(listener)
-      },
+      this.#listeners.add,
       signal,
     )
   }
@@ -134,7 +127,7 @@ export class WaitingResetManager {
       if (this.#states.size <= MAX_RESULTS) break
       if (oldestState !== 'waiting') this.#states.delete(oldestKey)
     }
-    for (const listener of this.#listeners) listener()
+    this.#listeners.emit()
   }
 }
 

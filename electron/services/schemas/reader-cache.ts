@@ -1,4 +1,5 @@
 import { systemRuntime } from '#broker'
+import { BoundedCache } from '#broker/base/bounded-cache'
 import { AppError } from '#contract/errors'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
@@ -12,7 +13,7 @@ const MAX_REGISTRIES = 16
  * connection has no registry.
  */
 export function createReaderCache(): (address: Pick<ClusterAddress, 'schemaRegistry'>) => RegistryReader {
-  const readers = new Map<string, RegistryReader>()
+  const readers = new BoundedCache<string, RegistryReader>(MAX_REGISTRIES)
   return ({ schemaRegistry }) => {
     if (schemaRegistry === null)
       throw new AppError(
@@ -22,10 +23,7 @@ export function createReaderCache(): (address: Pick<ClusterAddress, 'schemaRegis
     const key = JSON.stringify(schemaRegistry)
     const reader =
       readers.get(key) ?? new RegistryReader(openRegistry(schemaRegistry), () => systemRuntime.clock.nowMs())
-    readers.delete(key)
     readers.set(key, reader)
-    const [leastRecentKey] = readers.keys()
-    if (readers.size > MAX_REGISTRIES && leastRecentKey !== undefined) readers.delete(leastRecentKey)
     return reader
   }
 }

@@ -1,3 +1,5 @@
+import { raceAbort } from '#broker/base/race-abort'
+
 /**
  * Lets tasks that need the same thing run one after another, in the order of their arrival. Other tasks do not wait for them.
  * Unlike with `p-limit`, a task can wait for several names, and can leave the queue.
@@ -31,11 +33,7 @@ export class Turns {
     for (const name of names) this.#lastEnds.set(name, end)
     try {
       if (earlierEnds.length > 0) onWait?.()
-      await new Promise((resolve, reject) => {
-        const onAbort = () => reject(signal.reason)
-        signal.addEventListener('abort', onAbort, { once: true })
-        void turn.then(resolve).finally(() => signal.removeEventListener('abort', onAbort))
-      })
+      await raceAbort(turn, signal)
       return await task()
     } finally {
       finish()

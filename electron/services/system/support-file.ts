@@ -8,7 +8,7 @@ import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { getSystemErrorMap } from 'node:util'
 import { z } from 'zod'
-import { fieldsOf } from '#broker/base/objects'
+import { fieldsOf, tryParseJson } from '#broker/base/objects'
 import { APP_ROOT } from '../../platform/app-root.ts'
 import type { Platform } from '../../platform/platform.ts'
 
@@ -87,11 +87,7 @@ function formatLine(text: string, systemCodes: ReadonlySet<string>): string {
 }
 
 function parseLine(text: string): z.infer<typeof LogLine> | null {
-  try {
-    return LogLine.parse(JSON.parse(text))
-  } catch {
-    return null // a crash or a full disk has cut the line
-  }
+  return LogLine.safeParse(tryParseJson(text)).data ?? null // a crash or a full disk can cut a line
 }
 
 /** Returns the places in Loupe's code, without the folder of the installation, which can contain the user's name. */

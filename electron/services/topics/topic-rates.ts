@@ -8,6 +8,7 @@ import pMap from 'p-map'
 import type { KafkaClient } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
 import { HOUR_MS } from '#broker/base/units'
+import type { TopicPartition } from '#broker/client/client-types'
 import { LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import { RATE_POINTS, type TopicRates } from '#contract/topics'
 import { withFollowers } from '../shared/cluster/followers.ts'
@@ -18,11 +19,6 @@ const MAX_SAMPLED_PARTITIONS = 4
 
 /** Maximum number of concurrent ListOffsets requests per leader. */
 const MAX_PARALLEL_LOOKUPS = 5
-
-interface SampledPartition {
-  readonly topic: string
-  readonly partition: number
-}
 
 /** Returns one entry per topic name, in the requested order. The rates are null if the offsets could not be read. */
 export async function readTopicRates(
@@ -37,10 +33,10 @@ export async function readTopicRates(
     const partitions = metadata.topics.get(name)?.partitions.filter(({ leaderId }) => leaderId >= 0) ?? []
     const sampledPartitions = partitions
       .slice(0, MAX_SAMPLED_PARTITIONS)
-      .map(({ partition }): SampledPartition => ({ topic: name, partition }))
+      .map(({ partition }): TopicPartition => ({ topic: name, partition }))
     return { name, sampledPartitions, scaleFactor: partitions.length / Math.max(1, sampledPartitions.length) }
   })
-  const listOffsetsAt = async (timestampMs: number, partitions: readonly SampledPartition[]) => {
+  const listOffsetsAt = async (timestampMs: number, partitions: readonly TopicPartition[]) => {
     const listedOffsets = await withFollowers(client).admin.listOffsets(
       partitions.map((topicPartition) => ({ ...topicPartition, timestampMs })),
       { signal, timeoutMs: STATS_TIMEOUT_MS },

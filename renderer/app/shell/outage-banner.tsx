@@ -1,6 +1,5 @@
 import { useMutation } from '@tanstack/react-query'
 import { Unplug } from 'lucide-react'
-import { useEffect, useState } from 'react'
 import { formatAgo } from '#contract/logic/text/format-duration'
 import { isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -11,9 +10,9 @@ import type { Outage } from '../../domain/connection/use-outage.ts'
 import { useLocalCluster, useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { PortNotice } from '../../domain/local-cluster/port-notice.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
-import { nowMs } from '../../lib/now.ts'
 import { Button } from '../../ui/button.tsx'
 import { Notice } from '../../ui/notice.tsx'
+import { useNow } from '../../ui/use-now.ts'
 
 /** How often the banner updates the outage duration. */
 const TICK_MS = 1_000
@@ -62,7 +61,7 @@ export function OutageBanner({ outage, onDiagnose }: OutageBannerProps) {
 
 function OutageText({ name, outage }: { readonly name: string; readonly outage: Outage }) {
   const { isStopped, sinceMs } = outage
-  const now = useCurrentTimeMs()
+  const now = useNow(TICK_MS)
   if (outage.isDisconnected) return `Disconnected from ${name}`
   if (outage.needsChange) return `Cannot log in to ${name}`
   if (sinceMs === null) return `${name} ${isStopped ? 'is not running' : 'is not responding'}`
@@ -74,7 +73,7 @@ function OutageText({ name, outage }: { readonly name: string; readonly outage: 
  * alert every second.
  */
 function RetryCountdown({ atMs }: { readonly atMs: number | null }) {
-  const now = useCurrentTimeMs()
+  const now = useNow(TICK_MS)
   if (atMs === null) return null
   const seconds = Math.ceil((atMs - now) / 1_000)
   return (
@@ -82,16 +81,6 @@ function RetryCountdown({ atMs }: { readonly atMs: number | null }) {
       {seconds > 0 ? `Next check in ${seconds} s` : 'Checking'}
     </span>
   )
-}
-
-/** The current time, updated every second. */
-function useCurrentTimeMs(): number {
-  const [now, setNow] = useState(nowMs)
-  useEffect(() => {
-    const timer = setInterval(() => setNow(nowMs()), TICK_MS)
-    return () => clearInterval(timer)
-  }, [])
-  return now
 }
 
 function RetryButton({ label }: { readonly label: string }) {

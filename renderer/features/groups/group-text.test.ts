@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { GroupMember } from '#contract/groups'
+import { capitalize } from '#contract/logic/health/forecast-text'
 import {
   assignMemberNames,
-  capitalize,
   deletionConsequence,
   deletionProblem,
   epochText,

@@ -1,4 +1,6 @@
 /** UI text for consumer groups and share groups. */
+
+import { comparePrimitives } from '#broker/base/compare'
 import type { GroupDetail, GroupListing, GroupMember } from '#contract/groups'
 import { plural } from '#contract/logic/text/format-number'
 import { groupStateIndicator } from '../../domain/groups/group-state.ts'
@@ -100,11 +102,6 @@ const SHARE_GROUP_TEXT: GroupOffsetText = {
 
 export function groupOffsetText(kind: GroupListing['kind']): GroupOffsetText {
   return kind === 'share' ? SHARE_GROUP_TEXT : CONSUMER_GROUP_TEXT
-}
-
-/** Returns the text with a capital first letter, for a label. */
-export function capitalize(words: string): string {
-  return words.charAt(0).toUpperCase() + words.slice(1)
 }
 
 /** Returns the consequences of deleting a group. */
@@ -213,10 +210,6 @@ function memberDisplayName({ instanceId, clientId, memberId }: GroupMember, numb
 function sortedMembers(members: readonly GroupMember[]): readonly GroupMember[] {
   return [...members].sort(
     (left, right) =>
-      compareStrings(left.clientId, right.clientId) || compareStrings(left.memberId, right.memberId),
+      comparePrimitives(left.clientId, right.clientId) || comparePrimitives(left.memberId, right.memberId),
   )
-}
-
-function compareStrings(left: string, right: string): number {
-  return left < right ? -1 : left > right ? 1 : 0
 }

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import type { GroupDetail, GroupMember, GroupPartition } from '#contract/groups'
+import { capitalize } from '#contract/logic/health/forecast-text'
 import { sumPartitionLags } from '#contract/logic/health/lag'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { TopicLink } from '../../domain/topics/topic-link.tsx'
@@ -14,7 +15,6 @@ import { PlainTable } from '../../ui/plain-table.tsx'
 import { Inspector } from '../../ui/slots.tsx'
 import {
   assignMemberNames,
-  capitalize,
   type GroupOffsetText,
   groupOffsetText,
   memberEpochText,

@@ -1,11 +1,11 @@
-import { useEffect, useMemo, useState } from 'react'
+import { useMemo, useState } from 'react'
 import type { ClusterMap } from '#contract/cluster-map'
 import type { LocalNode } from '#contract/local-cluster'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { plural } from '#contract/logic/text/format-number'
 import { nodeName } from '../../domain/local-cluster/node-name.ts'
-import { nowMs } from '../../lib/now.ts'
 import { EmptyState } from '../../ui/empty-state.tsx'
+import { useNow } from '../../ui/use-now.ts'
 import { type Failure, failureSentence, findAwaitedBrokerIds } from './failure.ts'
 import { axisDurationAfterFailureMs, FailureChart } from './failure-chart.tsx'
 import { BrokerText, FailureTimeline } from './failure-timeline.tsx'
@@ -32,7 +32,7 @@ export interface FailureViewProps {
  */
 export function FailureView({ failure, map, nodes }: FailureViewProps) {
   const [highlightedId, setHighlightedId] = useState<number | null>(null)
-  const now = useNow((failure?.leaderlessCount ?? 0) > 0)
+  const now = useNow(TICK_MS, (failure?.leaderlessCount ?? 0) > 0)
   const traffic = useTraffic(failure, failure === null ? 0 : axisDurationAfterFailureMs(failure, now))
   const minInSyncReplicas = useMinInSyncReplicas(map)
   const faultTolerance = useMemo(
@@ -124,14 +124,4 @@ function leadersText(failure: Failure, clusterMap: ClusterMap | undefined): Text
 
 function listBrokers(ids: readonly number[]): TextWithBrokers {
   return ids.flatMap((id, index) => [index === 0 ? '' : index === ids.length - 1 ? ' and ' : ', ', id])
-}
-
-function useNow(isTicking: boolean): number {
-  const [now, setNow] = useState(nowMs)
-  useEffect(() => {
-    if (!isTicking) return
-    const timer = setInterval(() => setNow(nowMs()), TICK_MS)
-    return () => clearInterval(timer)
-  }, [isTicking])
-  return now
 }

@@ -1,9 +1,10 @@
 import { useQuery } from '@tanstack/react-query'
+import type { PartitionId } from '#broker/base/partition-key'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { topicQueries } from '../../domain/requests/queries.ts'
 import { SelectField } from '../../ui/select-field.tsx'
-import type { PartitionId, ResetDraft } from './draft.ts'
+import type { ResetDraft } from './draft.ts'
 
 export interface AddTopicProps {
   readonly draft: ResetDraft

@@ -1,5 +1,6 @@
 /** The settings that the user has entered for an offset reset (the draft). They are saved in the tab's state. */
 import { z } from 'zod'
+import type { PartitionId } from '#broker/base/partition-key'
 import { HOUR_MS, SECOND_MS } from '#broker/base/units'
 import { Condition, conditionText } from '#contract/logic/filter/condition'
 import { formatDuration } from '#contract/logic/text/format-duration'
@@ -219,11 +220,6 @@ export function missingValueText({ strategy }: Pick<ResetDraft, 'strategy'>): st
     default:
       return 'Enter a time'
   }
-}
-
-export interface PartitionId {
-  readonly topic: string
-  readonly partition: number
 }
 
 export function partitionKey({ topic, partition }: PartitionId): string {

@@ -1,10 +1,11 @@
 /** Builds the sentences that describe a planned offset reset. */
 
 import { formatNames } from '#broker/base/format-names'
+import type { PartitionId } from '#broker/base/partition-key'
 import { warnOfRepartitions } from '#contract/logic/changes/repartition-warning'
 import { plural } from '#contract/logic/text/format-number'
 import type { PlannedOffset } from '#contract/offsets'
-import { type PartitionId, partitionKey } from './draft.ts'
+import { partitionKey } from './draft.ts'
 
 /** Maximum number of names in a sentence. The remaining names are shown as a count. */
 const MAX_NAMES = 3

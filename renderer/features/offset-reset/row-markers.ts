@@ -1,5 +1,6 @@
+import type { PartitionId } from '#broker/base/partition-key'
 import type { PlannedOffset } from '#contract/offsets'
-import { type PartitionId, partitionKey, type ResetDraft } from './draft.ts'
+import { partitionKey, type ResetDraft } from './draft.ts'
 import { offsetAt, type PartitionTimeline, timeAtOffset } from './partition-timeline.ts'
 import type { TimelineMarkers } from './timeline-drawing.tsx'
 

@@ -1,6 +1,7 @@
 /** Loads the records at and around the new offsets of a planned reset. */
 
 import { keepPreviousData, type QueryClient, useQuery } from '@tanstack/react-query'
+import type { PartitionId } from '#broker/base/partition-key'
 import type { AppClient } from '#contract'
 import type { RecordPreview, ScanInput } from '#contract/messages'
 import { MAX_FIRST_RECORDS } from '#contract/offsets'
@@ -10,7 +11,7 @@ import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { readTopicFormats } from '../../domain/records/topic-formats.ts'
 import { HAS_RECORDS_META } from '../../domain/records/use-masking.ts'
-import { type PartitionId, partitionKey } from './draft.ts'
+import { partitionKey } from './draft.ts'
 
 /** Segments of the React Query cache keys. */
 const FIRST_RECORDS_KEY = 'reset-first-records'

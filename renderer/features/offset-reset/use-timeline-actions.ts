@@ -1,14 +1,9 @@
 /** Pointer and keyboard handlers that move the offset markers on the offset reset page. */
 import { type KeyboardEvent, type PointerEvent, type RefObject, useEffect, useMemo, useRef } from 'react'
+import type { PartitionId } from '#broker/base/partition-key'
 import { MINUTE_MS } from '#broker/base/units'
 import type { PlannedOffset } from '#contract/offsets'
-import {
-  type PartitionId,
-  partitionKey,
-  type ResetDraft,
-  selectPartitions,
-  setManualOffset,
-} from './draft.ts'
+import { partitionKey, type ResetDraft, selectPartitions, setManualOffset } from './draft.ts'
 import { offsetAt } from './partition-timeline.ts'
 import type { TimelineActions } from './partition-timeline-row.tsx'
 import { adjacentPartition, stepOffset } from './row-markers.ts'

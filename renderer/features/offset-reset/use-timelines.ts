@@ -2,12 +2,13 @@
 
 import { keepPreviousData, useQueries, useQuery } from '@tanstack/react-query'
 import { useEffect, useMemo, useRef, useState } from 'react'
+import type { PartitionId } from '#broker/base/partition-key'
 import type { PlannedOffset } from '#contract/offsets'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
-import { nowMs } from '../../lib/now.ts'
-import { type PartitionId, partitionKey, type ResetDraft, resetTimeMs } from './draft.ts'
+import { useNow } from '../../ui/use-now.ts'
+import { partitionKey, type ResetDraft, resetTimeMs } from './draft.ts'
 import { type PartitionTimeline, timeAtOffset, toPartitionTimeline } from './partition-timeline.ts'
 import { type AxisRange, fitWindow, type TimeWindow, windowForRange } from './time-axis.ts'
 
@@ -45,7 +46,7 @@ export interface AxisWindow {
 }
 
 export function useAxisWindow({ partitions, draft, range, isDragging }: AxisInput): AxisWindow {
-  const now = useCurrentTime(isDragging)
+  const now = useNow(AXIS_REFRESH_INTERVAL_MS, !isDragging)
   const timelines = useOverview(partitions, now)
   const startTimesMs = [...timelines.values()].flatMap(({ startMs }) => (startMs === null ? [] : [startMs]))
   const earliestMs = startTimesMs.length === 0 ? now - DEFAULT_AXIS_SPAN_MS : Math.min(now, ...startTimesMs)
@@ -84,17 +85,6 @@ export function useAxisWindow({ partitions, draft, range, isDragging }: AxisInpu
     commonTimeMs,
     overview: timelines,
   }
-}
-
-/** Returns the current time, and updates it every minute unless `isPaused` is true. */
-function useCurrentTime(isPaused: boolean): number {
-  const [now, setNow] = useState(nowMs)
-  useEffect(() => {
-    if (isPaused) return
-    const timer = setInterval(() => setNow(nowMs()), AXIS_REFRESH_INTERVAL_MS)
-    return () => clearInterval(timer)
-  }, [isPaused])
-  return now
 }
 
 /** Loads coarse timelines of the whole log for the first `CHUNK_SIZE` partitions. */

@@ -1,4 +1,5 @@
 import { useMemo, useState } from 'react'
+import { isSameList } from '#broker/base/compare'
 import { type Column, type Sort, type SortValue, sortedIndexes } from './columns.ts'
 
 /**
@@ -35,8 +36,4 @@ export function createRowSorter<Row>(): SortRows<Row> {
     }
     return sortedRowIndexes.flatMap((index) => rows[index] ?? [])
   }
-}
-
-function isSameList(left: readonly SortValue[], right: readonly SortValue[]): boolean {
-  return left.length === right.length && left.every((value, index) => value === right[index])
 }

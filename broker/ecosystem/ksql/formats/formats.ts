@@ -1,4 +1,6 @@
 /** The entry points of all formats. Every function, and every reader and writer, throws only KsqlError. */
+
+import { BoundedCache } from '../../../base/bounded-cache.ts'
 import { parseAvroSchema } from '../../../serde/avro/avro-codec.ts'
 import { AvroWriter } from '../../../serde/avro/avro-writer.ts'
 import { createAvroText } from '../../../serde/model/avro-format.ts'
@@ -221,7 +223,7 @@ function createFramedReader(spec: FormatSpec, { findSchema, neededColumns }: Rea
   const toRow = createDataReader(spec)
   const { type } = topOf(spec)
   const hasTimes = containsType(type, ({ kind }) => isTimeKind(kind))
-  const readers = new Map<SchemaIdOrGuid, RowReader>()
+  const readers = new BoundedCache<SchemaIdOrGuid, RowReader>(MAX_CACHED_READERS)
   const compileReader = (key: SchemaIdOrGuid): RowReader => {
     const text = findSchema?.(key)
     // JSON needs its schema only for the unit of a time.
@@ -242,13 +244,7 @@ function createFramedReader(spec: FormatSpec, { findSchema, neededColumns }: Rea
       throw new KsqlError(`The record does not start with a schema id, so its format is not ${spec.format}.`)
     const payload = bytes.subarray(frame.sizeBytes)
     if (readJson !== undefined && !hasTimes) return readJson(payload)
-    let read = readers.get(frame.key)
-    if (read === undefined) {
-      read = compileReader(frame.key)
-      if (readers.size >= MAX_CACHED_READERS) readers.clear()
-      readers.set(frame.key, read)
-    }
-    return read(payload)
+    return readers.getOrCreate(frame.key, compileReader)(payload)
   }
 }
 

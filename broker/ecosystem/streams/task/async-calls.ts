@@ -1,5 +1,6 @@
 /** The calls of asynchronous steps that have not been passed on. Results leave in the order of their records. */
 import type { Clock } from '../../../base/clock.ts'
+import { raceAbort } from '../../../base/race-abort.ts'
 import type { AsyncContext } from '../records.ts'
 import { StreamsError } from '../streams-error.ts'
 import type { InputRecord } from './input-record.ts'
@@ -131,10 +132,7 @@ export class AsyncCalls {
     )
     try {
       signal.throwIfAborted()
-      return await new Promise((resolve, reject) => {
-        signal.addEventListener('abort', () => reject(signal.reason))
-        run(signal).then(resolve, reject)
-      })
+      return await raceAbort(run(signal), signal)
     } finally {
       cancelTimer()
       this.#running.delete(controller)

@@ -1,4 +1,6 @@
 /** The interface of assignors, which calculate the target assignment of a group without side effects. */
+
+import { comparePrimitives } from '../../../base/compare.ts'
 import type { Uuid } from '../../../wire/reader.ts'
 import type { Assignment } from '../assignment.ts'
 
@@ -76,10 +78,10 @@ export function sortedMemberIds(members: ReadonlyMap<string, AssignorMember>): s
   return [...members]
     .sort(([leftId, left], [rightId, right]) => {
       if (left.instanceId !== null && right.instanceId !== null)
-        return compareText(left.instanceId, right.instanceId)
+        return comparePrimitives(left.instanceId, right.instanceId)
       if (left.instanceId !== null) return -1
       if (right.instanceId !== null) return 1
-      return compareText(leftId, rightId)
+      return comparePrimitives(leftId, rightId)
     })
     .map(([memberId]) => memberId)
 }
@@ -105,10 +107,5 @@ export function subscribersByTopic(input: AssignorInput, memberIds: readonly str
       else subscribers.push(memberId)
     }
   }
-  return new Map([...subscriberIdsByTopic].sort(([left], [right]) => compareText(left, right)))
-}
-
-function compareText(left: string, right: string): number {
-  if (left === right) return 0
-  return left < right ? -1 : 1
+  return new Map([...subscriberIdsByTopic].sort(([left], [right]) => comparePrimitives(left, right)))
 }

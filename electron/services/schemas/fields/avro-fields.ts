@@ -1,5 +1,6 @@
 /** Lists the fields of an Avro schema. Assumes that the schema is valid. */
 import { toAvroJson } from '#broker/serde/avro/avro-codec'
+import { namespaceOf, toFullName } from '#broker/serde/avro/parse-avro'
 import {
   isJsonObject,
   type JsonObject,
@@ -105,7 +106,7 @@ class AvroFieldLister {
       }
     }
     if (typeof schema === 'string') {
-      const namedType = this.#namedTypes.get(qualify(schema, namespace)) ?? this.#namedTypes.get(schema)
+      const namedType = this.#namedTypes.get(toFullName(schema, namespace)) ?? this.#namedTypes.get(schema)
       return namedType === undefined ? scalarType(schema) : this.#describeNamedType(namedType)
     }
     if (!isJsonObject(schema)) return scalarType('unknown')
@@ -155,15 +156,7 @@ function formatLogicalType({ logicalType, precision, scale }: JsonObject): strin
 /** Returns the full name of a named type, or null for other types. */
 function resolveFullName({ type, name, namespace }: JsonObject, enclosingNamespace: string): string | null {
   if (typeof name !== 'string' || typeof type !== 'string' || !NAMED_KINDS.includes(type)) return null
-  return qualify(name, typeof namespace === 'string' ? namespace : enclosingNamespace)
-}
-
-function qualify(name: string, namespace: string): string {
-  return name.includes('.') || namespace === '' ? name : `${namespace}.${name}`
-}
-
-function namespaceOf(fullName: string): string {
-  return fullName.slice(0, Math.max(0, fullName.lastIndexOf('.')))
+  return toFullName(name, typeof namespace === 'string' ? namespace : enclosingNamespace)
 }
 
 function shortName(fullName: string): string {

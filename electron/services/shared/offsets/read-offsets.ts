@@ -2,17 +2,13 @@
 
 import { type ClusterMetadata, type KafkaClient, KafkaError } from '#broker'
 import { partitionKey } from '#broker/base/partition-key'
+import type { TopicPartition } from '#broker/client/client-types'
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import { withFollowers } from '../cluster/followers.ts'
 import type { OffsetSource } from '../cluster/outage.ts'
 
 /** Timeout of a ListOffsets request to a leader. If it expires, each partition of that leader gets an error. */
 export const STATS_TIMEOUT_MS = 3_000
-
-interface TopicPartition {
-  readonly topic: string
-  readonly partition: number
-}
 
 interface OffsetRequest extends TopicPartition {
   /** Unix milliseconds, `EARLIEST_TIMESTAMP` or `LATEST_TIMESTAMP`. */

@@ -1,4 +1,5 @@
 import { useMemo } from 'react'
+import type { PartitionId } from '#broker/base/partition-key'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { nowMs } from '../../../lib/now.ts'
 import { Button } from '../../../ui/button.tsx'
@@ -6,7 +7,7 @@ import { Segmented, type SegmentedOption } from '../../../ui/segmented.tsx'
 import { HistoryChart } from './history-chart.tsx'
 import { sampledRange } from './history-lines.ts'
 import { PastProblemLink } from './past-problem-link.tsx'
-import type { HistoryRange, PartitionId, useGroupHistory } from './use-group-history.ts'
+import type { HistoryRange, useGroupHistory } from './use-group-history.ts'
 import type { PointInTimeMenu } from './use-point-in-time-menu.tsx'
 
 export interface GroupHistoryProps {

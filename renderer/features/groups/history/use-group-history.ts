@@ -1,6 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
 import { z } from 'zod'
+import type { PartitionId } from '#broker/base/partition-key'
 import { DAY_MS, HOUR_MS } from '#broker/base/units'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useContractStream } from '../../../bridge/contract-requests.ts'
@@ -26,11 +27,6 @@ const SPANS_MS: Readonly<Record<HistoryRange, number>> = {
 const EVENTS_SPAN_MS = SPANS_MS['7d']
 
 const POINT_COUNT = 360
-
-export interface PartitionId {
-  readonly topic: string
-  readonly partition: number
-}
 
 /**
  * Returns the sampled history of a group, or of one of its partitions. The selected time range is saved in the state of

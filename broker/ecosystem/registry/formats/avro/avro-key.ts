@@ -1,9 +1,10 @@
 /** Gives all spellings of an Avro schema one key. A serializer sends the schema as its library prints it, not as the file has it. */
 import { PRIMITIVES } from '../../../../serde/avro/avro-type.ts'
+import { toFullName } from '../../../../serde/avro/parse-avro.ts'
 import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../../serde/json-text/json-node.ts'
 import { PayloadError } from '../../../../serde/payload-error.ts'
 import { withPlainEscapes } from '../normalize-json.ts'
-import { namespaceOf, qualify, walkAvroNames } from './avro-outline.ts'
+import { namespaceOf, walkAvroNames } from './avro-outline.ts'
 
 /** Libraries do not print these attributes, because they have their default values. */
 const DEFAULT_ATTRIBUTES: ReadonlySet<string> = new Set(['"aliases":[]', '"order":"ascending"'])
@@ -38,7 +39,7 @@ export function toAvroKey(compactText: string, referencedNames: readonly string[
     if (node.kind === 'array') return writeList(node, (branch) => writeType(branch, namespace))
     if (node.kind === 'string') {
       // A short name can also refer to a type without a namespace.
-      const fullName = qualify(node.value, namespace)
+      const fullName = toFullName(node.value, namespace)
       const isPrimitive = PRIMITIVES.some((name) => name === node.value)
       return JSON.stringify(!isPrimitive && definedNames.has(fullName) ? fullName : node.value)
     }
@@ -56,7 +57,7 @@ export function toAvroKey(compactText: string, referencedNames: readonly string[
     definedNames.add(fullName)
     const namespace = namespaceOf(fullName)
     const writeAlias = (alias: JsonNode) =>
-      alias.kind === 'string' ? JSON.stringify(qualify(alias.value, namespace)) : textOf(alias)
+      alias.kind === 'string' ? JSON.stringify(toFullName(alias.value, namespace)) : textOf(alias)
     const writeField = (field: JsonNode) =>
       writeObject(field, (key, value) => (key === 'type' ? writeType(value, namespace) : textOf(value)))
     return writeObject(node, (key, value) => {

@@ -1,4 +1,6 @@
 /** Finds the type names and field names in a valid Avro schema, with their positions in the text. */
+
+import { toFullName } from '../../../../serde/avro/parse-avro.ts'
 import { getJsonProperty, type JsonNode } from '../../../../serde/json-text/json-node.ts'
 
 /** The definition of a named type, a field of a record, or a reference to a type. */
@@ -12,7 +14,7 @@ export interface AvroName {
  * Returns the names in the order in which a parser reads them. A primitive type name also counts as a type reference.
  */
 export function* walkAvroNames(node: JsonNode | undefined, namespace = ''): Generator<AvroName> {
-  if (node?.kind === 'string') yield { role: 'use', fullName: qualify(node.value, namespace), node }
+  if (node?.kind === 'string') yield { role: 'use', fullName: toFullName(node.value, namespace), node }
   if (node?.kind === 'array') for (const branch of node.items) yield* walkAvroNames(branch, namespace)
   if (node?.kind !== 'object') return
   const type = getStringProperty(node, 'type')
@@ -24,7 +26,7 @@ export function* walkAvroNames(node: JsonNode | undefined, namespace = ''): Gene
     )
     return
   }
-  const fullName = qualify(
+  const fullName = toFullName(
     getStringProperty(node, 'name') ?? '',
     getStringProperty(node, 'namespace') ?? namespace,
   )
@@ -39,11 +41,6 @@ export function* walkAvroNames(node: JsonNode | undefined, namespace = ''): Gene
 /** Returns `shop` for `shop.Order`. */
 export function namespaceOf(fullName: string): string {
   return fullName.split('.').slice(0, -1).join('.')
-}
-
-/** Adds the namespace to a name that has none. */
-export function qualify(name: string, namespace: string): string {
-  return name.includes('.') || namespace === '' ? name : `${namespace}.${name}`
 }
 
 function getStringProperty(node: JsonNode, key: string): string | undefined {
