@@ -20,7 +20,7 @@ import { EmptyState } from '../../ui/empty-state.tsx'
 import { Name } from '../../ui/name/name.tsx'
 import { Notice } from '../../ui/notice.tsx'
 import { useConnectionId } from '../connection/connection-context.tsx'
-import { LoadFailure } from '../requests/describe-error.tsx'
+import { QueryFailure } from '../requests/describe-error.tsx'
 import { aclQueries } from './acl-queries.ts'
 import { MissingPermissionNotice, NoAuthorizerNotice } from './acl-states.tsx'
 
@@ -46,8 +46,7 @@ export function ResourceAccess({ type, name }: { readonly type: 'TOPIC' | 'GROUP
   if (aclListQuery.data?.state === 'denied') return <MissingPermissionNotice resourceLabel="ACLs" />
   if (aclListQuery.data?.state === 'no-authorizer') return <NoAuthorizerNotice />
   const failedQuery = [aclListQuery, matrixQuery].find(({ data, isError }) => isError && data === undefined)
-  if (failedQuery !== undefined)
-    return <LoadFailure what="ACLs" error={failedQuery.error} onRetry={() => void failedQuery.refetch()} />
+  if (failedQuery !== undefined) return <QueryFailure what="ACLs" query={failedQuery} />
   return (
     <>
       {principals.length > MAX_MATRIX_CELLS && (

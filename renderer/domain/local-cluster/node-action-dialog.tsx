@@ -11,7 +11,7 @@ import type { MenuEntry } from '../../ui/menu.tsx'
 import { Notice } from '../../ui/notice.tsx'
 import { NumberField } from '../../ui/text-field.tsx'
 import { useClusterMap } from '../cluster/use-cluster-map.ts'
-import { errorMessage } from '../requests/describe-error.tsx'
+import { mutationProps } from '../requests/describe-error.tsx'
 import { useLocalCluster, useLocalClusterId } from './local-cluster-context.tsx'
 import { useNodeFaults } from './node-faults.tsx'
 import { nodeName } from './node-name.ts'
@@ -142,8 +142,7 @@ function NodeActionDialog({
       title={`${ACTION_LABELS[action]} ${nodeName(node).toLowerCase()}`}
       confirmLabel={ACTION_LABELS[action]}
       isDanger={action === 'kill'}
-      isBusy={mutation.isPending}
-      problem={mutation.isError ? errorMessage(mutation.error) : null}
+      {...mutationProps(mutation)}
       onCancel={onClose}
       onConfirm={() => mutation.mutate()}
     >

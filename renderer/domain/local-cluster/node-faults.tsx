@@ -10,7 +10,7 @@ import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import type { MenuEntry } from '../../ui/menu.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { NumberField } from '../../ui/text-field.tsx'
-import { errorMessage } from '../requests/describe-error.tsx'
+import { mutationProps } from '../requests/describe-error.tsx'
 import { useLocalClusterId } from './local-cluster-context.tsx'
 import { nodeName, nodesByRole } from './node-name.ts'
 
@@ -113,8 +113,7 @@ function RemoveBrokerDialog({ node, onClose }: NodeDialogProps) {
       title={`Remove ${nodeName(node).toLowerCase()}`}
       confirmLabel="Move and remove"
       isDanger
-      isBusy={mutation.isPending}
-      problem={mutation.isError ? errorMessage(mutation.error) : null}
+      {...mutationProps(mutation)}
       onCancel={onClose}
       onConfirm={() => mutation.mutate()}
     >
@@ -148,8 +147,7 @@ function CutOffDialog({ node, status, onClose }: NodeDialogProps) {
     <ConfirmDialog
       title={`Cut off ${nodeName(node).toLowerCase()}`}
       confirmLabel="Cut off"
-      isBusy={mutation.isPending}
-      problem={mutation.isError ? errorMessage(mutation.error) : null}
+      {...mutationProps(mutation)}
       onCancel={onClose}
       onConfirm={() => mutation.mutate()}
     >
@@ -204,8 +202,7 @@ function SlowDiskDialog({ node, onClose }: NodeDialogProps) {
     <ConfirmDialog
       title={`Slow disk for ${nodeName(node).toLowerCase()}`}
       confirmLabel="Slow down disk"
-      isBusy={mutation.isPending}
-      problem={mutation.isError ? errorMessage(mutation.error) : null}
+      {...mutationProps(mutation)}
       onCancel={onClose}
       onConfirm={() => mutation.mutate()}
     >

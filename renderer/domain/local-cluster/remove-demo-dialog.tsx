@@ -4,7 +4,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
-import { errorMessage } from '../requests/describe-error.tsx'
+import { mutationProps } from '../requests/describe-error.tsx'
 
 export function RemoveDemoDialog({
   status: { connectionId },
@@ -37,8 +37,7 @@ export function RemoveDemoDialog({
       isDanger
       title="Remove the demo shop?"
       confirmLabel="Remove"
-      isBusy={removal.isPending}
-      problem={removal.isError ? errorMessage(removal.error) : null}
+      {...mutationProps(removal)}
       onCancel={onClose}
       onConfirm={() => removal.mutate()}
     >

@@ -11,7 +11,7 @@ import { Button } from '../../ui/button.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import type { MenuEntry } from '../../ui/menu.tsx'
 import { Progress } from '../../ui/progress.tsx'
-import { errorMessage } from '../requests/describe-error.tsx'
+import { mutationProps } from '../requests/describe-error.tsx'
 import { useLocalClusterId } from './local-cluster-context.tsx'
 import '../cluster/cluster-events.css'
 import { Notice } from '../../ui/notice.tsx'
@@ -48,8 +48,7 @@ export function useRollingRestart(status: LocalClusterStatus | undefined): {
       <ConfirmDialog
         title="Restart the brokers one by one"
         confirmLabel="Restart"
-        isBusy={mutation.isPending}
-        problem={mutation.isError ? errorMessage(mutation.error) : null}
+        {...mutationProps(mutation)}
         onCancel={() => {
           mutation.reset()
           setDialogOpen(false)

@@ -11,6 +11,17 @@ export function errorMessage(error: unknown): string {
     : 'An internal error occurred in Loupe. Reload the page. If the error occurs again, report it.'
 }
 
+/** Returns the props with which a dialog shows that its mutation is running, or has failed. */
+export function mutationProps({
+  isPending,
+  error,
+}: {
+  readonly isPending: boolean
+  readonly error: unknown
+}) {
+  return { isBusy: isPending, problem: error === null ? null : errorMessage(error) }
+}
+
 /** The error codes that requests return during a cluster outage. */
 const OUTAGE_CODES: ReadonlySet<string> = new Set(['not-connected', 'timeout', 'disconnected'])
 
@@ -45,6 +56,17 @@ export function LoadFailure({ what, error, onRetry, outageNote }: LoadFailurePro
       details={errorDetails(error)}
     />
   )
+}
+
+/** A `LoadFailure` that shows the error of a query, and retries the query. */
+export function QueryFailure({
+  what,
+  query,
+}: {
+  readonly what: string
+  readonly query: { readonly error: unknown; refetch(): unknown }
+}) {
+  return <LoadFailure what={what} error={query.error} onRetry={() => void query.refetch()} />
 }
 
 /** True if the cluster has refused the request, because the login lacks a right. */

@@ -11,7 +11,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useCheckAgain } from '../../domain/access/use-hidden.ts'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
-import { LoadFailure } from '../../domain/requests/describe-error.tsx'
+import { QueryFailure } from '../../domain/requests/describe-error.tsx'
 import { Age } from '../../domain/values/age.tsx'
 import { FigureValue } from '../../domain/values/figure-value.tsx'
 import { useSearchState } from '../../navigation/navigation.tsx'
@@ -62,7 +62,7 @@ export function AccessPage() {
       }
     >
       {query.isError ? (
-        <LoadFailure what="Your access" error={query.error} onRetry={() => void query.refetch()} />
+        <QueryFailure what="Your access" query={query} />
       ) : report === undefined ? (
         <div className="access-main">
           <Skeleton width={320} height={20} />

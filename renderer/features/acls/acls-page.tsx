@@ -8,7 +8,7 @@ import { MissingPermissionNotice, NoAuthorizerNotice } from '../../domain/acls/a
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
-import { LoadFailure } from '../../domain/requests/describe-error.tsx'
+import { QueryFailure } from '../../domain/requests/describe-error.tsx'
 import { useSearchState } from '../../navigation/navigation.tsx'
 import { Page, Stat } from '../../ui/page.tsx'
 import { PageTabs } from '../../ui/page-tabs.tsx'
@@ -116,7 +116,7 @@ export function AclsPage() {
         ) : view === 'users' ? (
           <UserList acls={aclListing?.acls} isAdding={dialog === 'add'} onAddDialogClose={closeDialog} />
         ) : aclsQuery.data === undefined && aclsQuery.isError ? (
-          <LoadFailure what="ACLs" error={aclsQuery.error} onRetry={() => void aclsQuery.refetch()} />
+          <QueryFailure what="ACLs" query={aclsQuery} />
         ) : aclsQuery.data?.state === 'denied' ? (
           <MissingPermissionNotice resourceLabel="ACLs" />
         ) : aclsQuery.data?.state === 'no-authorizer' ? (

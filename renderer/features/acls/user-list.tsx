@@ -9,7 +9,7 @@ import { MissingPermissionNotice } from '../../domain/acls/acl-states.tsx'
 import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
-import { LoadFailure } from '../../domain/requests/describe-error.tsx'
+import { QueryFailure } from '../../domain/requests/describe-error.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import type { Column } from '../../ui/data-table/columns.ts'
@@ -79,7 +79,7 @@ export function UserList({ acls, isAdding, onAddDialogClose }: UserListProps) {
   const { readOnlyReason } = useGuardedAction()
   const [userToDelete, setUserToDelete] = useState<string | null>(null)
   if (usersQuery.data === undefined && usersQuery.isError)
-    return <LoadFailure what="Users" error={usersQuery.error} onRetry={() => void usersQuery.refetch()} />
+    return <QueryFailure what="Users" query={usersQuery} />
   if (usersQuery.data === null) return <MissingPermissionNotice resourceLabel="users" />
   const menuEntriesOf = (user: ScramUser): readonly MenuEntry[] => [
     {

@@ -13,7 +13,7 @@ import { useClusterSummary } from '../../domain/cluster/use-cluster-summary.ts'
 import { ConfigTable } from '../../domain/config-table/config-table.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { useLocalNodes } from '../../domain/local-cluster/use-local-nodes.ts'
-import { LoadFailure } from '../../domain/requests/describe-error.tsx'
+import { QueryFailure } from '../../domain/requests/describe-error.tsx'
 import { brokerQueries } from '../../domain/requests/queries.ts'
 import { Age } from '../../domain/values/age.tsx'
 import { copyText } from '../../lib/clipboard.ts'
@@ -141,11 +141,7 @@ export function BrokersPage() {
                 copyText={({ host, port }) => `${host}:${port}`}
                 error={
                   summaryQuery.isError && summary === undefined ? (
-                    <LoadFailure
-                      what="Brokers"
-                      error={summaryQuery.error}
-                      onRetry={() => void summaryQuery.refetch()}
-                    />
+                    <QueryFailure what="Brokers" query={summaryQuery} />
                   ) : undefined
                 }
                 empty={<EmptyState title="The cluster returned no brokers" />}

@@ -11,7 +11,7 @@ import { connectionKey, contractQuery } from '../../bridge/contract-requests.ts'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
-import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.tsx'
+import { errorMessage, QueryFailure } from '../../domain/requests/describe-error.tsx'
 import { copyText } from '../../lib/clipboard.ts'
 import { Button } from '../../ui/button.tsx'
 import { DataTable } from '../../ui/data-table/data-table.tsx'
@@ -55,9 +55,7 @@ export function TransactionsView() {
   const tableProps = {
     isLoading: query.isPending,
     error:
-      query.isError && data === undefined ? (
-        <LoadFailure what="Transactions" error={query.error} onRetry={() => void query.refetch()} />
-      ) : undefined,
+      query.isError && data === undefined ? <QueryFailure what="Transactions" query={query} /> : undefined,
   }
   return (
     <>

@@ -10,7 +10,7 @@ import { contractQuery } from '../../bridge/contract-requests.ts'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
-import { LoadFailure } from '../../domain/requests/describe-error.tsx'
+import { QueryFailure } from '../../domain/requests/describe-error.tsx'
 import { ReadTogetherButton } from '../../domain/topics/read-together.tsx'
 import { nowMs } from '../../lib/now.ts'
 import { useCurrentPage, useSearchState } from '../../navigation/navigation.tsx'
@@ -116,9 +116,7 @@ function ApplicationPage({ client }: { readonly client: string }) {
           : 'Observed in the client’s requests, not read from its settings'}
       </StatusBarText>
       <TabPanel id="client" value={view}>
-        {query.isError && (
-          <LoadFailure what="the application" error={query.error} onRetry={() => void query.refetch()} />
-        )}
+        {query.isError && <QueryFailure what="the application" query={query} />}
         <CaveatNotes caveats={application?.caveats} />
         {application?.caveat && <Notice tone="neutral">{toVisibleText(application.caveat)}</Notice>}
         {application?.isOwn && (

@@ -8,7 +8,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useLocalCluster } from '../../domain/local-cluster/local-cluster-context.tsx'
-import { LoadFailure } from '../../domain/requests/describe-error.tsx'
+import { QueryFailure } from '../../domain/requests/describe-error.tsx'
 import { PageLink, useSearchState } from '../../navigation/navigation.tsx'
 import { usePageState } from '../../navigation/page-state.ts'
 import { routes } from '../../navigation/routes.ts'
@@ -53,7 +53,7 @@ export function ClientsPage() {
     </>
   )
   const body = query.isError ? (
-    <LoadFailure what="the clients" error={query.error} onRetry={() => void query.refetch()} />
+    <QueryFailure what="the clients" query={query} />
   ) : (
     (list ?? (
       <PageScroll>

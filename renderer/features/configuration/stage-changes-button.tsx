@@ -7,7 +7,7 @@ import { splitIntoBatches } from '#contract/logic/changes/change-batches'
 import { plural } from '#contract/logic/text/format-number'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useStagedChanges } from '../../domain/changes/staged-changes-context.tsx'
-import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { Button } from '../../ui/button.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { TextArea, TextField } from '../../ui/text-field.tsx'
@@ -64,8 +64,7 @@ export function StageChangesButton(props: {
         <ConfirmDialog
           title="Stage changes"
           confirmLabel="Stage"
-          isBusy={staging.isPending}
-          problem={staging.error && errorMessage(staging.error)}
+          {...mutationProps(staging)}
           onCancel={close}
           onConfirm={() => staging.mutate()}
         >

@@ -1,7 +1,7 @@
 import { AppError } from '#contract/errors'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { openConnectionDialog } from '../../domain/connection/connection-dialog-store.ts'
-import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.tsx'
+import { errorMessage, QueryFailure } from '../../domain/requests/describe-error.tsx'
 import { Button } from '../../ui/button.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { Notice } from '../../ui/notice.tsx'
@@ -16,7 +16,7 @@ interface FailedQuery {
 export function ConnectFailure({ what, query }: { readonly what: string; readonly query: FailedQuery }) {
   const { profile } = useConnection()
   if (!(query.error instanceof AppError && query.error.code === 'unsupported' && profile?.kind === 'remote'))
-    return <LoadFailure what={what} error={query.error} onRetry={() => void query.refetch()} />
+    return <QueryFailure what={what} query={query} />
   return (
     <EmptyState
       title="No Kafka Connect URL"

@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
-import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { Button } from '../../ui/button.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { useConnectCluster } from './connect-cluster.ts'
@@ -29,8 +29,7 @@ export function OwnWorkerButton({ isOn }: { readonly isOn: boolean }) {
         <ConfirmDialog
           title={label}
           confirmLabel={isOn ? 'Turn off' : 'Turn on'}
-          isBusy={change.isPending}
-          problem={change.error && errorMessage(change.error)}
+          {...mutationProps(change)}
           onCancel={() => setIsAsking(false)}
           onConfirm={() => change.mutate()}
         >

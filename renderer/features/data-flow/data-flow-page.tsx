@@ -6,7 +6,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
-import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.tsx'
+import { errorMessage, QueryFailure } from '../../domain/requests/describe-error.tsx'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { usePageState } from '../../navigation/page-state.ts'
 import { Button } from '../../ui/button.tsx'
@@ -232,8 +232,7 @@ function NoNodes({ view, hasNodes }: { readonly view: FlowView; readonly hasNode
         ))}
       </div>
     )
-  if (query.data === undefined)
-    return <LoadFailure what="The data flow" error={query.error} onRetry={() => void query.refetch()} />
+  if (query.data === undefined) return <QueryFailure what="The data flow" query={query} />
   const showAll = () => {
     view.setSearchText('')
     view.setShowsOnlyPath(false)

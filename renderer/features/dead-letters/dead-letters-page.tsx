@@ -6,7 +6,7 @@ import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { positionKey, RecordTable } from '../../domain/records/table/record-table.tsx'
 import { useMaskingKey } from '../../domain/records/use-masking.ts'
-import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.tsx'
+import { errorMessage, QueryFailure } from '../../domain/requests/describe-error.tsx'
 import { PageLink, useCurrentPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
@@ -109,7 +109,7 @@ function DeadLetters({ topic }: { readonly topic: string }) {
       />
       <Notices state={state} onNameHeaders={() => setNamingHeaders(true)} />
       {query.isError && query.data === undefined ? (
-        <LoadFailure what="The dead letters" error={query.error} onRetry={() => void query.refetch()} />
+        <QueryFailure what="The dead letters" query={query} />
       ) : query.isSuccess && letters.length === 0 ? (
         <EmptyState
           title={state.caveats.length === 0 ? 'No dead letters' : 'No dead letters in the part that was read'}

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { assertAllChanged } from '../../domain/groups/offsets-result.ts'
-import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { groupQueries } from '../../domain/requests/queries.ts'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 
@@ -55,8 +55,7 @@ export function GroupChangeDialog({ groupId, change, onChanged, onClose }: Group
       confirmLabel={label}
       isDanger
       {...(guard === 'typed' ? { nameToType: groupId } : {})}
-      isBusy={mutation.isPending}
-      problem={mutation.isError ? errorMessage(mutation.error) : null}
+      {...mutationProps(mutation)}
       onCancel={onClose}
       onConfirm={() => mutation.mutate()}
     >

@@ -6,7 +6,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { ConditionCounts, ListCount, ListFilter, QuickFilters } from '../../domain/lists/list-filter.tsx'
-import { LoadFailure } from '../../domain/requests/describe-error.tsx'
+import { QueryFailure } from '../../domain/requests/describe-error.tsx'
 import { groupQueries, historyQueries } from '../../domain/requests/queries.ts'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { usePageState } from '../../navigation/page-state.ts'
@@ -135,11 +135,7 @@ export function GroupsPage() {
         isLoading={groupsQuery.isPending}
         error={
           groupsQuery.isError && groupsQuery.data === undefined ? (
-            <LoadFailure
-              what="Consumer groups"
-              error={groupsQuery.error}
-              onRetry={() => void groupsQuery.refetch()}
-            />
+            <QueryFailure what="Consumer groups" query={groupsQuery} />
           ) : undefined
         }
         empty={

@@ -9,7 +9,7 @@ import {
 } from '#contract/local-cluster'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
-import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { Checkbox, NumberField, TextField } from '../../ui/text-field.tsx'
@@ -81,8 +81,7 @@ export function ClusterDialog({
     <ConfirmDialog
       title={status === null ? 'New local cluster' : `Settings of ${status.settings.name}`}
       confirmLabel={status === null ? 'Create and start' : 'Save'}
-      isBusy={save.isPending}
-      problem={save.isError ? errorMessage(save.error) : null}
+      {...mutationProps(save)}
       onCancel={onClose}
       onConfirm={submit}
     >

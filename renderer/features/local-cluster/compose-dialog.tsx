@@ -5,7 +5,7 @@ import { MAX_LOCAL_NAME_CHARACTERS } from '#contract/local-cluster'
 import { unwrapText } from '#contract/logic/text/text-file'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
-import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 
@@ -44,8 +44,7 @@ export function ComposeDialog({ onClose }: { readonly onClose: () => void }) {
       title="New local cluster from a Compose file"
       confirmLabel="Create and start"
       width={560}
-      isBusy={create.isPending}
-      problem={create.isError ? errorMessage(create.error) : null}
+      {...mutationProps(create)}
       onCancel={onClose}
       onConfirm={submit}
     >

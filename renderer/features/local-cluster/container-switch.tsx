@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { Settings } from '#contract/settings'
 import { LOOPBACK_HOST } from '../../domain/local-cluster/compose-snippet.ts'
 import { useLocalCluster } from '../../domain/local-cluster/local-cluster-context.tsx'
-import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { Notice } from '../../ui/notice.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
@@ -54,8 +54,7 @@ function ContainerDialog({
     <ConfirmDialog
       title={wantsAccess ? 'Let containers connect' : 'Close the listener for containers'}
       confirmLabel="Restart cluster"
-      isBusy={allowContainers.isPending}
-      problem={allowContainers.isError ? errorMessage(allowContainers.error) : null}
+      {...mutationProps(allowContainers)}
       onCancel={onClose}
       onConfirm={() => isValid && allowContainers.mutate(wantsAccess ? bindHost : null, { onSuccess })}
     >

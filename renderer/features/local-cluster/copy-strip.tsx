@@ -5,7 +5,7 @@ import { plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey, contractQuery } from '../../bridge/contract-requests.ts'
 import { CopyAsTest, CopyFacts } from '../../domain/reproduce/copy-facts.tsx'
-import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { Timestamp } from '../../domain/values/values.tsx'
 import { Button } from '../../ui/button.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
@@ -48,8 +48,7 @@ export function CopyStrip({ status: { connectionId, settings } }: { readonly sta
         <ConfirmDialog
           title={`Start ${settings.name} again`}
           confirmLabel="Start again"
-          isBusy={startAgain.isPending}
-          problem={startAgain.error && errorMessage(startAgain.error)}
+          {...mutationProps(startAgain)}
           onCancel={close}
           onConfirm={() => startAgain.isPending || startAgain.mutate()}
         >

@@ -3,7 +3,7 @@ import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { ConnectionUses } from '../../domain/connection/connection-uses.tsx'
-import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import type { ClusterDialogProps } from './cluster-dialog-props.ts'
 
@@ -20,8 +20,7 @@ export function DeleteClusterDialog({ status: { connectionId, settings }, onClos
       confirmLabel="Delete cluster"
       isDanger
       nameToType={settings.name}
-      isBusy={remove.isPending}
-      problem={remove.isError ? errorMessage(remove.error) : null}
+      {...mutationProps(remove)}
       onCancel={onClose}
       onConfirm={(name) => remove.mutate(name)}
     >

@@ -16,7 +16,7 @@ import { useNodeActions } from '../../domain/local-cluster/node-action-dialog.ts
 import { nodesByRole } from '../../domain/local-cluster/node-name.ts'
 import { PortNotice } from '../../domain/local-cluster/port-notice.tsx'
 import { useRollingRestart } from '../../domain/local-cluster/rolling-restart.tsx'
-import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { errorMessage, mutationProps } from '../../domain/requests/describe-error.tsx'
 import { formatDateTime } from '../../lib/format-time.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
@@ -378,8 +378,7 @@ function AddBrokerDialog({ onClose }: { readonly onClose: () => void }) {
     <ConfirmDialog
       title="Add a broker"
       confirmLabel="Add broker"
-      isBusy={add.isPending}
-      problem={add.isError ? errorMessage(add.error) : null}
+      {...mutationProps(add)}
       onCancel={onClose}
       onConfirm={() => add.mutate(undefined, { onSuccess: onClose })}
     >
@@ -397,8 +396,7 @@ function ElectLeadersDialog({ onClose }: { readonly onClose: () => void }) {
     <ConfirmDialog
       title={PREFERRED_ELECTION_CONFIRMATION.title}
       confirmLabel={PREFERRED_ELECTION_CONFIRMATION.confirmLabel}
-      isBusy={elect.isPending}
-      problem={elect.isError ? errorMessage(elect.error) : null}
+      {...mutationProps(elect)}
       onCancel={onClose}
       onConfirm={() => elect.mutate(undefined, { onSuccess: onClose })}
     >
@@ -415,8 +413,7 @@ function ResetDialog({ status, onClose }: ClusterDialogProps) {
       confirmLabel="Delete all data"
       isDanger
       nameToType={status.clusterId ?? ''}
-      isBusy={reset.isPending}
-      problem={reset.isError ? errorMessage(reset.error) : null}
+      {...mutationProps(reset)}
       onCancel={onClose}
       onConfirm={(typedClusterId) => reset.mutate(typedClusterId, { onSuccess: onClose })}
     >

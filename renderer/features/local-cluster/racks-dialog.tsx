@@ -2,7 +2,7 @@ import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { MAX_RACK_DELAY_MS, Racks } from '#contract/local-cluster'
 import { useClient } from '../../bridge/client-context.tsx'
-import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { NumberField, TextField } from '../../ui/text-field.tsx'
 import type { ClusterDialogProps } from './cluster-dialog-props.ts'
@@ -29,8 +29,7 @@ export function RacksDialog({ status, onClose }: ClusterDialogProps) {
     <ConfirmDialog
       title="Racks and delay"
       confirmLabel={needsRestart ? 'Restart cluster' : 'Apply'}
-      isBusy={apply.isPending}
-      problem={apply.isError ? errorMessage(apply.error) : null}
+      {...mutationProps(apply)}
       onCancel={onClose}
       onConfirm={() => {
         if (racksProblem === null && delayProblem === null) apply.mutate()

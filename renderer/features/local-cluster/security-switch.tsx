@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { useLocalCluster } from '../../domain/local-cluster/local-cluster-context.tsx'
-import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { Switch } from '../../ui/text-field.tsx'
 import { useClusterActions } from './queries.ts'
@@ -25,8 +25,7 @@ export function SecuritySwitch({ onSecured }: { readonly onSecured: () => void }
         <ConfirmDialog
           title={wantsSecurity ? 'Secure this cluster' : 'Turn off security'}
           confirmLabel="Restart cluster"
-          isBusy={secure.isPending}
-          problem={secure.isError ? errorMessage(secure.error) : null}
+          {...mutationProps(secure)}
           onCancel={close}
           onConfirm={() => secure.mutate(wantsSecurity, { onSuccess })}
         >

@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { type ClusterSnapshot, MAX_LOCAL_NAME_CHARACTERS } from '#contract/local-cluster'
 import { plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
-import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import type { ClusterDialogProps } from './cluster-dialog-props.ts'
@@ -21,8 +21,7 @@ export function SaveSnapshotDialog({ status, onClose }: ClusterDialogProps) {
     <ConfirmDialog
       title={`Save a snapshot of ${status.settings.name}`}
       confirmLabel="Save snapshot"
-      isBusy={save.isPending}
-      problem={save.isError ? errorMessage(save.error) : null}
+      {...mutationProps(save)}
       onCancel={onClose}
       onConfirm={() => (isEmpty ? setIsSubmitted(true) : save.mutate())}
     >
@@ -55,8 +54,7 @@ export function RestoreSnapshotDialog({
       title={`Restore ${snapshot.name}`}
       confirmLabel="Restore snapshot"
       isDanger
-      isBusy={restore.isPending}
-      problem={restore.isError ? errorMessage(restore.error) : null}
+      {...mutationProps(restore)}
       onCancel={onClose}
       onConfirm={() => restore.mutate()}
     >
@@ -86,8 +84,7 @@ export function DeleteSnapshotDialog({
       title={`Delete ${snapshot.name}`}
       confirmLabel="Delete snapshot"
       isDanger
-      isBusy={remove.isPending}
-      problem={remove.isError ? errorMessage(remove.error) : null}
+      {...mutationProps(remove)}
       onCancel={onClose}
       onConfirm={() => remove.mutate()}
     >

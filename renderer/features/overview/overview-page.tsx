@@ -14,7 +14,7 @@ import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { UnsavedSamplesBanner } from '../../domain/groups/unsaved-samples.tsx'
 import { HealthVerdict } from '../../domain/health/health-verdict.tsx'
 import { useClusterHealth, useGroupStats } from '../../domain/health/use-cluster-health.ts'
-import { LoadFailure } from '../../domain/requests/describe-error.tsx'
+import { QueryFailure } from '../../domain/requests/describe-error.tsx'
 import { groupQueries, topicQueries } from '../../domain/requests/queries.ts'
 import { useTopicStats } from '../../domain/topics/use-topic-stats.ts'
 import { useWritten } from '../../domain/topics/use-written.ts'
@@ -97,11 +97,7 @@ export function OverviewPage() {
       <PageScroll>
         <div className="overview">
           {hasFailed ? (
-            <LoadFailure
-              what="Brokers, groups and topics"
-              error={summaryQuery.error}
-              onRetry={() => void summaryQuery.refetch()}
-            />
+            <QueryFailure what="Brokers, groups and topics" query={summaryQuery} />
           ) : (
             <>
               <div>

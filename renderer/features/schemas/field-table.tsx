@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
-import { LoadFailure } from '../../domain/requests/describe-error.tsx'
+import { QueryFailure } from '../../domain/requests/describe-error.tsx'
 import { MissingValue } from '../../domain/values/values.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { DataTable } from '../../ui/data-table/data-table.tsx'
@@ -114,11 +114,7 @@ export function FieldTable({ subject, from, to }: VersionChangesProps) {
       isLoading={comparisonQuery.isPending}
       error={
         comparisonQuery.isError && comparisonQuery.data === undefined ? (
-          <LoadFailure
-            what="The fields"
-            error={comparisonQuery.error}
-            onRetry={() => void comparisonQuery.refetch()}
-          />
+          <QueryFailure what="The fields" query={comparisonQuery} />
         ) : undefined
       }
       empty={<EmptyState title="This schema has no fields" />}

@@ -1,6 +1,6 @@
 import type { UseQueryResult } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
-import { LoadFailure } from '../../domain/requests/describe-error.tsx'
+import { QueryFailure } from '../../domain/requests/describe-error.tsx'
 import { SubjectLink } from '../../domain/topics/topic-link.tsx'
 import { PageScroll } from '../../ui/page.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
@@ -49,8 +49,7 @@ export interface UsagePlaceholderProps {
 
 /** Shown until the usage of a subject is loaded. */
 export function UsagePlaceholder({ usage, what }: UsagePlaceholderProps) {
-  if (usage.isError)
-    return <LoadFailure what={what} error={usage.error} onRetry={() => void usage.refetch()} />
+  if (usage.isError) return <QueryFailure what={what} query={usage} />
   return (
     <PageScroll>
       <Skeleton width={240} />

@@ -6,7 +6,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { connectionQueries, useConnections } from '../../domain/connection/connection-context.tsx'
 import { openConnectionDialog } from '../../domain/connection/connection-dialog-store.ts'
 import { OpenFileButton } from '../../domain/files/open-file-button.tsx'
-import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { errorMessage, mutationProps } from '../../domain/requests/describe-error.tsx'
 import { Button } from '../../ui/button.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
@@ -83,8 +83,7 @@ function ExportDialog({ onClose }: { readonly onClose: () => void }) {
     <ConfirmDialog
       title="Export connections"
       confirmLabel={passphrase === '' ? 'Export without passwords' : 'Export with passwords'}
-      isBusy={exportMutation.isPending}
-      problem={exportMutation.isError ? errorMessage(exportMutation.error) : null}
+      {...mutationProps(exportMutation)}
       onCancel={onClose}
       onConfirm={() => exportMutation.mutate()}
     >

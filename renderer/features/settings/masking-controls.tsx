@@ -5,7 +5,7 @@ import type { MaskingRules } from '#contract/settings'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useMasking } from '../../domain/records/use-masking.ts'
-import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { Button } from '../../ui/button.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { Switch, TextArea } from '../../ui/text-field.tsx'
@@ -46,8 +46,7 @@ function RulesDialog({ onClose }: { readonly onClose: () => void }) {
       title="Masking rules"
       confirmLabel="Save"
       width={720}
-      isBusy={saveMutation.isPending}
-      problem={saveMutation.isError ? errorMessage(saveMutation.error) : null}
+      {...mutationProps(saveMutation)}
       onCancel={onClose}
       onConfirm={() => saveMutation.mutate()}
     >

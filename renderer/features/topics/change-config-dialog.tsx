@@ -6,7 +6,7 @@ import { plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useStagedChanges } from '../../domain/changes/staged-changes-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
-import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.tsx'
+import { errorMessage, QueryFailure } from '../../domain/requests/describe-error.tsx'
 import { topicQueries } from '../../domain/requests/queries.ts'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
@@ -68,13 +68,7 @@ export function ChangeConfigDialog({ topics, onClose }: ChangeConfigDialogProps)
         />
       }
     >
-      {configsQuery.isError && (
-        <LoadFailure
-          what="The configuration"
-          error={configsQuery.error}
-          onRetry={() => void configsQuery.refetch()}
-        />
-      )}
+      {configsQuery.isError && <QueryFailure what="The configuration" query={configsQuery} />}
       <SelectField
         label="Config"
         value={configName}

@@ -12,7 +12,7 @@ import { Delay } from '../../domain/groups/delay.tsx'
 import { groupStateIndicator } from '../../domain/groups/group-state.ts'
 import { LeftOver } from '../../domain/groups/left-over.tsx'
 import { Verdict } from '../../domain/groups/verdict.tsx'
-import { LoadFailure } from '../../domain/requests/describe-error.tsx'
+import { QueryFailure } from '../../domain/requests/describe-error.tsx'
 import { groupQueries } from '../../domain/requests/queries.ts'
 import { GroupLink } from '../../domain/topics/topic-link.tsx'
 import { Age } from '../../domain/values/age.tsx'
@@ -129,11 +129,7 @@ export function ConsumersTab({ name }: { readonly name: string }) {
         onOpen={({ groupId }) => openPage(routes.group(connectionId, groupId))}
         error={
           consumersQuery.isError && consumersQuery.data === undefined ? (
-            <LoadFailure
-              what="Consumer groups"
-              error={consumersQuery.error}
-              onRetry={() => void consumersQuery.refetch()}
-            />
+            <QueryFailure what="Consumer groups" query={consumersQuery} />
           ) : undefined
         }
         empty={

@@ -4,7 +4,7 @@ import { toStagedChange } from '#contract/logic/changes/change-batches'
 import { plural } from '#contract/logic/text/format-number'
 import { StageButton } from '../../domain/changes/stage-button.tsx'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
-import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { errorMessage, mutationProps } from '../../domain/requests/describe-error.tsx'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
@@ -61,8 +61,7 @@ export function DeleteTopicsDialog({ names, onClose, onDeleted }: DeleteTopicsDi
       confirmLabel={names.length === 1 ? 'Delete topic' : `Delete ${plural(names.length, 'topic')}`}
       isDanger
       nameToType={deleteConfirmationText(names)}
-      isBusy={deleteMutation.isPending}
-      problem={deleteMutation.isError ? errorMessage(deleteMutation.error) : null}
+      {...mutationProps(deleteMutation)}
       onCancel={onClose}
       aside={
         <StageButton

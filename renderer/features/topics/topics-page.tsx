@@ -9,7 +9,7 @@ import { useHiddenReason } from '../../domain/access/use-hidden.ts'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { ConditionCounts } from '../../domain/lists/list-filter.tsx'
-import { LoadFailure } from '../../domain/requests/describe-error.tsx'
+import { QueryFailure } from '../../domain/requests/describe-error.tsx'
 import { topicQueries } from '../../domain/requests/queries.ts'
 import { FigureValue } from '../../domain/values/figure-value.tsx'
 import { asStringList, asText } from '../../lib/local-store.ts'
@@ -155,7 +155,7 @@ export function TopicsPage() {
         isLoading={topicsQuery.isPending}
         error={
           topicsQuery.isError && topicsQuery.data === undefined ? (
-            <LoadFailure what="Topics" error={topicsQuery.error} onRetry={() => void topicsQuery.refetch()} />
+            <QueryFailure what="Topics" query={topicsQuery} />
           ) : undefined
         }
         empty={

@@ -16,7 +16,7 @@ import { isPlumbing } from '#contract/topics'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { aclQueries } from '../../../domain/acls/acl-queries.ts'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
-import { LoadFailure } from '../../../domain/requests/describe-error.tsx'
+import { QueryFailure } from '../../../domain/requests/describe-error.tsx'
 import { groupQueries, topicQueries } from '../../../domain/requests/queries.ts'
 import { useSearchState } from '../../../navigation/navigation.tsx'
 import { useFilterText } from '../../../navigation/use-filter-text.ts'
@@ -128,11 +128,7 @@ export function AclMatrix({ listing, draft, onCheck, onDelete }: AclMatrixProps)
       )}
       {matrixQuery.data === undefined ? (
         matrixQuery.isError ? (
-          <LoadFailure
-            what="The matrix"
-            error={matrixQuery.error}
-            onRetry={() => void matrixQuery.refetch()}
-          />
+          <QueryFailure what="The matrix" query={matrixQuery} />
         ) : (
           <p className="acl-legend">
             <Skeleton width={320} />

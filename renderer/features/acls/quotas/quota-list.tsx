@@ -13,7 +13,7 @@ import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { ChangeDialog } from '../../../domain/changes/change-dialog.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
-import { LoadFailure } from '../../../domain/requests/describe-error.tsx'
+import { QueryFailure } from '../../../domain/requests/describe-error.tsx'
 import { asText } from '../../../lib/local-store.ts'
 import { usePageState } from '../../../navigation/page-state.ts'
 import type { Column } from '../../../ui/data-table/columns.ts'
@@ -50,7 +50,7 @@ export function QuotaList({
   const [quotasToRemove, setQuotasToRemove] = useState<EntityQuotas | null>(null)
   const { readOnlyReason: disabledReason } = useGuardedAction()
   if (quotasQuery.data === undefined && quotasQuery.isError)
-    return <LoadFailure what="Quotas" error={quotasQuery.error} onRetry={() => void quotasQuery.refetch()} />
+    return <QueryFailure what="Quotas" query={quotasQuery} />
   const menuEntriesOf = (row: EntityQuotas): readonly MenuEntry[] => [
     { id: 'edit', label: 'Edit…', disabledReason, onSelect: () => setEditedEntity(row.entity) },
     'divider',

@@ -10,7 +10,7 @@ import { useJobs } from '../../../domain/app-state/jobs-context.tsx'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import { connectionQueries, useConnections } from '../../../domain/connection/connection-context.tsx'
 import { openReproduce } from '../../../domain/reproduce/reproduce-host.tsx'
-import { errorMessage } from '../../../domain/requests/describe-error.tsx'
+import { mutationProps } from '../../../domain/requests/describe-error.tsx'
 import { useOpenPage } from '../../../navigation/navigation.tsx'
 import { routes } from '../../../navigation/routes.ts'
 import { Button, LinkButton } from '../../../ui/button.tsx'
@@ -72,8 +72,7 @@ export function LocalCopyDialog({ onClose }: { readonly onClose: () => void }) {
     <ConfirmDialog
       title={TITLE}
       confirmLabel="Make copy"
-      isBusy={start.isPending}
-      problem={start.error && errorMessage(start.error)}
+      {...mutationProps(start)}
       {...(target?.guard === 'typed' && { nameToType: name })}
       onCancel={onClose}
       onConfirm={() => start.isPending || start.mutate()}

@@ -4,7 +4,7 @@ import { listMessages } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnection } from '../../../domain/connection/connection-context.tsx'
-import { errorMessage } from '../../../domain/requests/describe-error.tsx'
+import { mutationProps } from '../../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
 import { TextField } from '../../../ui/text-field.tsx'
 import { parseScopes, SCOPES_EXAMPLE } from '../scopes.ts'
@@ -42,8 +42,7 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
     <ConfirmDialog
       title={`Export ${name}`}
       confirmLabel="Export"
-      isBusy={exporting.isPending}
-      problem={exporting.error && errorMessage(exporting.error)}
+      {...mutationProps(exporting)}
       onCancel={cancel}
       onConfirm={() => exporting.mutate()}
     >

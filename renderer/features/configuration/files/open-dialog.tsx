@@ -6,7 +6,7 @@ import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useIsDesktop } from '../../../domain/copy/export-fields.tsx'
 import { readTextFile } from '../../../domain/files/read-text-file.ts'
-import { errorMessage } from '../../../domain/requests/describe-error.tsx'
+import { mutationProps } from '../../../domain/requests/describe-error.tsx'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
 import { TextField } from '../../../ui/text-field.tsx'
@@ -37,8 +37,7 @@ export function OpenDialog({ onClose }: { readonly onClose: () => void }) {
     <ConfirmDialog
       title="Open file or folder"
       confirmLabel="Open"
-      isBusy={open.isPending}
-      problem={open.error && errorMessage(open.error)}
+      {...mutationProps(open)}
       onCancel={onClose}
       onConfirm={() => (path === '' ? onClose() : open.mutate(null))}
       aside={

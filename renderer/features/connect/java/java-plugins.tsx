@@ -6,7 +6,7 @@ import { type JavaPlugin, type JavaStatus } from '#contract/java-plugins'
 import { TESTED_PLUGINS } from '#contract/logic/connect/tested-plugins'
 import { plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../../bridge/client-context.tsx'
-import { errorMessage } from '../../../domain/requests/describe-error.tsx'
+import { mutationProps } from '../../../domain/requests/describe-error.tsx'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
@@ -143,8 +143,7 @@ function PluginRow({ plugin, onChoose }: { readonly plugin: JavaPlugin; readonly
             title="Remove plugin"
             confirmLabel="Remove"
             isDanger
-            isBusy={remove.isPending}
-            problem={remove.error && errorMessage(remove.error)}
+            {...mutationProps(remove)}
             onCancel={close}
             onConfirm={() => remove.mutate()}
           >

@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { type JavaSettings, type JavaStatus } from '#contract/java-plugins'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
-import { errorMessage } from '../../../domain/requests/describe-error.tsx'
+import { errorMessage, mutationProps } from '../../../domain/requests/describe-error.tsx'
 import { StateDot, type StateDotProps } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
@@ -109,8 +109,7 @@ function SettingsDialog({
     <ConfirmDialog
       title="Java settings"
       confirmLabel="Save"
-      isBusy={save.isPending}
-      problem={save.error && errorMessage(save.error)}
+      {...mutationProps(save)}
       onCancel={onClose}
       onConfirm={() => save.mutate()}
     >

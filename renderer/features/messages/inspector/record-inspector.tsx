@@ -12,7 +12,7 @@ import { FailureSummary } from '../../../domain/records/view/failure-summary.tsx
 import { savePayload } from '../../../domain/records/view/payload-body.tsx'
 import { readCopiedText, readKeyText } from '../../../domain/records/view/record-texts.ts'
 import { fileNameOf, RecordTitle, RecordView } from '../../../domain/records/view/record-view.tsx'
-import { errorMessage, LoadFailure } from '../../../domain/requests/describe-error.tsx'
+import { errorMessage, QueryFailure } from '../../../domain/requests/describe-error.tsx'
 import { topicQueries } from '../../../domain/requests/queries.ts'
 import { copyText } from '../../../lib/clipboard.ts'
 import { timestampAsText } from '../../../lib/record-time.ts'
@@ -116,9 +116,7 @@ function LoadedRecord({
   })
   const showsSkeleton = useDelayedFlag(partialQuery.isPending)
   if (partialQuery.isError) {
-    return (
-      <LoadFailure what="The record" error={partialQuery.error} onRetry={() => void partialQuery.refetch()} />
-    )
+    return <QueryFailure what="The record" query={partialQuery} />
   }
   if (partialQuery.data === undefined)
     return <div className="record-wait">{showsSkeleton && <Skeleton />}</div>

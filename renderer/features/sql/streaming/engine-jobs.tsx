@@ -4,7 +4,7 @@ import type { EngineJob, RemoteEngine } from '#contract/ksql'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
-import { errorMessage, LoadFailure } from '../../../domain/requests/describe-error.tsx'
+import { errorMessage, QueryFailure } from '../../../domain/requests/describe-error.tsx'
 import { Timestamp } from '../../../domain/values/values.tsx'
 import { StateDot, type StateDotProps } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'
@@ -65,8 +65,7 @@ export function EngineJobs({ server }: { readonly server: RemoteEngine }) {
   const description = `${ENGINE_LABELS[server]} ends the job and discards its state. The records that it has written are kept.`
   const stopJob = (text: string) => stop.mutate({ label: 'Stop…', text, description })
   const what = `Jobs of ${ENGINE_LABELS[server]}`
-  if (jobs.data === undefined && jobs.isError)
-    return <LoadFailure what={what} error={jobs.error} onRetry={() => void jobs.refetch()} />
+  if (jobs.data === undefined && jobs.isError) return <QueryFailure what={what} query={jobs} />
   const rows = jobs.data ?? []
   const stopColumn: Column<EngineJob> = {
     id: 'stop',

@@ -7,7 +7,7 @@ import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useConnectionId, useConnections } from '../../../domain/connection/connection-context.tsx'
 import { useGroupLags } from '../../../domain/groups/use-group-lags.ts'
-import { errorMessage, LoadFailure } from '../../../domain/requests/describe-error.tsx'
+import { errorMessage, QueryFailure } from '../../../domain/requests/describe-error.tsx'
 import { asText } from '../../../lib/local-store.ts'
 import { useOpenPage } from '../../../navigation/navigation.tsx'
 import { usePageState } from '../../../navigation/page-state.ts'
@@ -142,7 +142,7 @@ export function StreamsPage() {
         {server !== undefined ? (
           <EngineJobs key={server} server={server} />
         ) : catalog.data === undefined && catalog.isError ? (
-          <LoadFailure what="Streams" error={catalog.error} onRetry={() => void catalog.refetch()} />
+          <QueryFailure what="Streams" query={catalog} />
         ) : (
           <SplitPane
             label="Resize details"
