@@ -36,14 +36,16 @@ export interface SnapshotPosition extends SnapshotId {
   readonly timestampMs: number
 }
 
+interface WriterOptions {
+  readonly log: PartitionLog
+  readonly store: SnapshotStore
+  readonly limits: SnapshotLimits
+  readonly logger: Logger
+}
+
 /** Writes snapshots of the metadata log and truncates its start. */
 export class MetadataSnapshotWriter {
-  readonly #options: {
-    readonly log: PartitionLog
-    readonly store: SnapshotStore
-    readonly limits: SnapshotLimits
-    readonly logger: Logger
-  }
+  readonly #options: WriterOptions
   #bytesSinceLastSnapshot = 0
   #lastSnapshotAttemptMs: number
   /**

@@ -38,6 +38,17 @@ export type RecordTypes<Record extends AnyGroupRecord> = {
   >
 }
 
+/** Any record of the types in a table. */
+export type RecordOf<
+  Types extends Record<string, Omit<RecordType<{ readonly groupId: string }, unknown>, 'detach'>>,
+> = {
+  [Type in keyof Types & string]: GroupRecord<
+    Type,
+    ReturnType<Types[Type]['key']['decode']>,
+    ReturnType<Types[Type]['value']['decode']>
+  >
+}[keyof Types & string]
+
 /** The only version of record values. */
 const VALUE_VERSION = 0
 

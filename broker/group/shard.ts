@@ -5,14 +5,9 @@
  */
 
 import { assert } from '../base/assert.ts'
-import type { Clock } from '../base/clock.ts'
 import type { Int64 } from '../base/int64.ts'
-import type { Logger } from '../base/logger.ts'
-import type { BrokerGroupSettings } from '../config/broker-settings.ts'
-import type { GroupSettings } from '../config/group-settings.ts'
 import type { ShardLog } from '../coordinator/shard-log.ts'
 import type { CoordinatorShard } from '../coordinator/shard-manager.ts'
-import type { ClusterImage } from '../metadata/cluster-image.ts'
 import type { ShareStateStore } from '../share/state-store.ts'
 import type { TransactionMarker } from '../wire/control-record.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
@@ -38,17 +33,9 @@ import { StreamsGroups } from './streams/streams-groups.ts'
 import { StreamsRequestHandler } from './streams/streams-requests.ts'
 
 /** Dependencies of a shard. */
-export interface GroupShardOptions {
-  readonly clock: Clock
-  readonly logger: Logger
-  readonly onMemberTimeout?: GroupsContext['onMemberTimeout']
-  readonly image: ClusterImage
-  readonly settings: () => BrokerGroupSettings
-  readonly groupSettings: (groupId: string) => GroupSettings
-  readonly newMemberId: (prefix: string | null) => string
+export interface GroupShardOptions extends Omit<GroupsContext, 'write' | 'groupsContaining'> {
   /** Access to the stored state of share partitions. */
   readonly shareStates: ShareStateStore
-  readonly runInBackground: (task: Promise<void>) => void
 }
 
 /** The groups that one partition of `__consumer_offsets` stores. */

@@ -1,92 +1,24 @@
 import type { RecordCodec } from './codec.ts'
-import {
-  type AccessControlEntryRecord,
-  type AccessControlEntryRecordInput,
-  accessControlEntryRecord,
-} from './generated/access-control-entry-record.ts'
-import {
-  type BrokerRegistrationChangeRecord,
-  type BrokerRegistrationChangeRecordInput,
-  brokerRegistrationChangeRecord,
-} from './generated/broker-registration-change-record.ts'
-import {
-  type ClientQuotaRecord,
-  type ClientQuotaRecordInput,
-  clientQuotaRecord,
-} from './generated/client-quota-record.ts'
-import { type ConfigRecord, type ConfigRecordInput, configRecord } from './generated/config-record.ts'
-import {
-  type DelegationTokenRecord,
-  type DelegationTokenRecordInput,
-  delegationTokenRecord,
-} from './generated/delegation-token-record.ts'
-import {
-  type FeatureLevelRecord,
-  type FeatureLevelRecordInput,
-  featureLevelRecord,
-} from './generated/feature-level-record.ts'
-import {
-  type FenceBrokerRecord,
-  type FenceBrokerRecordInput,
-  fenceBrokerRecord,
-} from './generated/fence-broker-record.ts'
-import { type NoOpRecord, type NoOpRecordInput, noOpRecord } from './generated/no-op-record.ts'
-import {
-  type PartitionChangeRecord,
-  type PartitionChangeRecordInput,
-  partitionChangeRecord,
-} from './generated/partition-change-record.ts'
-import {
-  type PartitionRecord,
-  type PartitionRecordInput,
-  partitionRecord,
-} from './generated/partition-record.ts'
-import {
-  type ProducerIdsRecord,
-  type ProducerIdsRecordInput,
-  producerIdsRecord,
-} from './generated/producer-ids-record.ts'
-import {
-  type RegisterBrokerRecord,
-  type RegisterBrokerRecordInput,
-  registerBrokerRecord,
-} from './generated/register-broker-record.ts'
-import {
-  type RemoveAccessControlEntryRecord,
-  type RemoveAccessControlEntryRecordInput,
-  removeAccessControlEntryRecord,
-} from './generated/remove-access-control-entry-record.ts'
-import {
-  type RemoveDelegationTokenRecord,
-  type RemoveDelegationTokenRecordInput,
-  removeDelegationTokenRecord,
-} from './generated/remove-delegation-token-record.ts'
-import {
-  type RemoveTopicRecord,
-  type RemoveTopicRecordInput,
-  removeTopicRecord,
-} from './generated/remove-topic-record.ts'
-import {
-  type RemoveUserScramCredentialRecord,
-  type RemoveUserScramCredentialRecordInput,
-  removeUserScramCredentialRecord,
-} from './generated/remove-user-scram-credential-record.ts'
-import { type TopicRecord, type TopicRecordInput, topicRecord } from './generated/topic-record.ts'
-import {
-  type UnfenceBrokerRecord,
-  type UnfenceBrokerRecordInput,
-  unfenceBrokerRecord,
-} from './generated/unfence-broker-record.ts'
-import {
-  type UnregisterBrokerRecord,
-  type UnregisterBrokerRecordInput,
-  unregisterBrokerRecord,
-} from './generated/unregister-broker-record.ts'
-import {
-  type UserScramCredentialRecord,
-  type UserScramCredentialRecordInput,
-  userScramCredentialRecord,
-} from './generated/user-scram-credential-record.ts'
+import { accessControlEntryRecord } from './generated/access-control-entry-record.ts'
+import { brokerRegistrationChangeRecord } from './generated/broker-registration-change-record.ts'
+import { clientQuotaRecord } from './generated/client-quota-record.ts'
+import { configRecord } from './generated/config-record.ts'
+import { delegationTokenRecord } from './generated/delegation-token-record.ts'
+import { featureLevelRecord } from './generated/feature-level-record.ts'
+import { fenceBrokerRecord } from './generated/fence-broker-record.ts'
+import { noOpRecord } from './generated/no-op-record.ts'
+import { partitionChangeRecord } from './generated/partition-change-record.ts'
+import { partitionRecord } from './generated/partition-record.ts'
+import { producerIdsRecord } from './generated/producer-ids-record.ts'
+import { registerBrokerRecord } from './generated/register-broker-record.ts'
+import { removeAccessControlEntryRecord } from './generated/remove-access-control-entry-record.ts'
+import { removeDelegationTokenRecord } from './generated/remove-delegation-token-record.ts'
+import { removeTopicRecord } from './generated/remove-topic-record.ts'
+import { removeUserScramCredentialRecord } from './generated/remove-user-scram-credential-record.ts'
+import { topicRecord } from './generated/topic-record.ts'
+import { unfenceBrokerRecord } from './generated/unfence-broker-record.ts'
+import { unregisterBrokerRecord } from './generated/unregister-broker-record.ts'
+import { userScramCredentialRecord } from './generated/user-scram-credential-record.ts'
 import { KafkaError } from './kafka-error.ts'
 import { Reader } from './reader.ts'
 import { Writer } from './writer.ts'
@@ -98,59 +30,25 @@ import { Writer } from './writer.ts'
  */
 
 /** Any decoded record of the metadata log. */
-export type MetadataRecord =
-  | ({ readonly type: 'RegisterBrokerRecord' } & RegisterBrokerRecord)
-  | ({ readonly type: 'UnregisterBrokerRecord' } & UnregisterBrokerRecord)
-  | ({ readonly type: 'TopicRecord' } & TopicRecord)
-  | ({ readonly type: 'PartitionRecord' } & PartitionRecord)
-  | ({ readonly type: 'ConfigRecord' } & ConfigRecord)
-  | ({ readonly type: 'PartitionChangeRecord' } & PartitionChangeRecord)
-  | ({ readonly type: 'FenceBrokerRecord' } & FenceBrokerRecord)
-  | ({ readonly type: 'UnfenceBrokerRecord' } & UnfenceBrokerRecord)
-  | ({ readonly type: 'RemoveTopicRecord' } & RemoveTopicRecord)
-  | ({ readonly type: 'FeatureLevelRecord' } & FeatureLevelRecord)
-  | ({ readonly type: 'ProducerIdsRecord' } & ProducerIdsRecord)
-  | ({ readonly type: 'BrokerRegistrationChangeRecord' } & BrokerRegistrationChangeRecord)
-  | ({ readonly type: 'AccessControlEntryRecord' } & AccessControlEntryRecord)
-  | ({ readonly type: 'ClientQuotaRecord' } & ClientQuotaRecord)
-  | ({ readonly type: 'DelegationTokenRecord' } & DelegationTokenRecord)
-  | ({ readonly type: 'RemoveAccessControlEntryRecord' } & RemoveAccessControlEntryRecord)
-  | ({ readonly type: 'RemoveDelegationTokenRecord' } & RemoveDelegationTokenRecord)
-  | ({ readonly type: 'RemoveUserScramCredentialRecord' } & RemoveUserScramCredentialRecord)
-  | ({ readonly type: 'UserScramCredentialRecord' } & UserScramCredentialRecord)
-  | ({ readonly type: 'NoOpRecord' } & NoOpRecord)
+export type MetadataRecord = {
+  [Type in MetadataRecordType]: { readonly type: Type } & ReturnType<Codecs[Type]['decode']>
+}[MetadataRecordType]
 
 /** Any metadata record, as input for encoding. Fields with a default value are optional. */
-export type MetadataRecordInput =
-  | ({ readonly type: 'RegisterBrokerRecord' } & RegisterBrokerRecordInput)
-  | ({ readonly type: 'UnregisterBrokerRecord' } & UnregisterBrokerRecordInput)
-  | ({ readonly type: 'TopicRecord' } & TopicRecordInput)
-  | ({ readonly type: 'PartitionRecord' } & PartitionRecordInput)
-  | ({ readonly type: 'ConfigRecord' } & ConfigRecordInput)
-  | ({ readonly type: 'PartitionChangeRecord' } & PartitionChangeRecordInput)
-  | ({ readonly type: 'FenceBrokerRecord' } & FenceBrokerRecordInput)
-  | ({ readonly type: 'UnfenceBrokerRecord' } & UnfenceBrokerRecordInput)
-  | ({ readonly type: 'RemoveTopicRecord' } & RemoveTopicRecordInput)
-  | ({ readonly type: 'FeatureLevelRecord' } & FeatureLevelRecordInput)
-  | ({ readonly type: 'ProducerIdsRecord' } & ProducerIdsRecordInput)
-  | ({ readonly type: 'BrokerRegistrationChangeRecord' } & BrokerRegistrationChangeRecordInput)
-  | ({ readonly type: 'AccessControlEntryRecord' } & AccessControlEntryRecordInput)
-  | ({ readonly type: 'ClientQuotaRecord' } & ClientQuotaRecordInput)
-  | ({ readonly type: 'DelegationTokenRecord' } & DelegationTokenRecordInput)
-  | ({ readonly type: 'RemoveAccessControlEntryRecord' } & RemoveAccessControlEntryRecordInput)
-  | ({ readonly type: 'RemoveDelegationTokenRecord' } & RemoveDelegationTokenRecordInput)
-  | ({ readonly type: 'RemoveUserScramCredentialRecord' } & RemoveUserScramCredentialRecordInput)
-  | ({ readonly type: 'UserScramCredentialRecord' } & UserScramCredentialRecordInput)
-  | ({ readonly type: 'NoOpRecord' } & NoOpRecordInput)
+export type MetadataRecordInput = {
+  [Type in MetadataRecordType]: { readonly type: Type } & Parameters<Codecs[Type]['encode']>[1]
+}[MetadataRecordType]
 
 /** The name of a record type. */
-export type MetadataRecordType = MetadataRecord['type']
+export type MetadataRecordType = keyof Codecs
+
+type Codecs = typeof codecs
 
 const FRAME_VERSION = 1
 /** Initial buffer size in bytes. Most metadata records are smaller. */
 const INITIAL_BUFFER_BYTES = 512
 
-const codecs: Readonly<Record<MetadataRecordType, RecordCodec<unknown, unknown>>> = {
+const codecs = {
   RegisterBrokerRecord: registerBrokerRecord,
   UnregisterBrokerRecord: unregisterBrokerRecord,
   TopicRecord: topicRecord,
@@ -179,7 +77,7 @@ const codecByTypeId: ReadonlyMap<number | null, RecordCodec<unknown, unknown>> =
 
 /** Encodes a metadata record as the value of a log record. */
 export function encodeMetadataRecord(record: MetadataRecordInput): Buffer {
-  const codec = codecs[record.type]
+  const codec: RecordCodec<unknown, unknown> = codecs[record.type]
   const writer = new Writer(INITIAL_BUFFER_BYTES)
   writer.unsignedVarint(FRAME_VERSION)
   writer.unsignedVarint(codec.recordType ?? 0)

@@ -1,86 +1,28 @@
 /** Records of consumer groups (KIP-848): key types 3 to 8 and 16 of `__consumer_offsets`. */
-import {
-  type ConsumerGroupCurrentMemberAssignmentKey,
-  consumerGroupCurrentMemberAssignmentKey,
-} from '../../wire/generated/consumer-group-current-member-assignment-key.ts'
-import {
-  type ConsumerGroupCurrentMemberAssignmentValue,
-  consumerGroupCurrentMemberAssignmentValue,
-} from '../../wire/generated/consumer-group-current-member-assignment-value.ts'
-import {
-  type ConsumerGroupMemberMetadataKey,
-  consumerGroupMemberMetadataKey,
-} from '../../wire/generated/consumer-group-member-metadata-key.ts'
+import { consumerGroupCurrentMemberAssignmentKey } from '../../wire/generated/consumer-group-current-member-assignment-key.ts'
+import { consumerGroupCurrentMemberAssignmentValue } from '../../wire/generated/consumer-group-current-member-assignment-value.ts'
+import { consumerGroupMemberMetadataKey } from '../../wire/generated/consumer-group-member-metadata-key.ts'
 import {
   type ConsumerGroupMemberMetadataValue,
   consumerGroupMemberMetadataValue,
 } from '../../wire/generated/consumer-group-member-metadata-value.ts'
-import {
-  type ConsumerGroupMetadataKey,
-  consumerGroupMetadataKey,
-} from '../../wire/generated/consumer-group-metadata-key.ts'
-import {
-  type ConsumerGroupMetadataValue,
-  consumerGroupMetadataValue,
-} from '../../wire/generated/consumer-group-metadata-value.ts'
-import {
-  type ConsumerGroupPartitionMetadataKey,
-  consumerGroupPartitionMetadataKey,
-} from '../../wire/generated/consumer-group-partition-metadata-key.ts'
-import {
-  type ConsumerGroupPartitionMetadataValue,
-  consumerGroupPartitionMetadataValue,
-} from '../../wire/generated/consumer-group-partition-metadata-value.ts'
-import {
-  type ConsumerGroupRegularExpressionKey,
-  consumerGroupRegularExpressionKey,
-} from '../../wire/generated/consumer-group-regular-expression-key.ts'
-import {
-  type ConsumerGroupRegularExpressionValue,
-  consumerGroupRegularExpressionValue,
-} from '../../wire/generated/consumer-group-regular-expression-value.ts'
-import {
-  type ConsumerGroupTargetAssignmentMemberKey,
-  consumerGroupTargetAssignmentMemberKey,
-} from '../../wire/generated/consumer-group-target-assignment-member-key.ts'
-import {
-  type ConsumerGroupTargetAssignmentMemberValue,
-  consumerGroupTargetAssignmentMemberValue,
-} from '../../wire/generated/consumer-group-target-assignment-member-value.ts'
-import {
-  type ConsumerGroupTargetAssignmentMetadataKey,
-  consumerGroupTargetAssignmentMetadataKey,
-} from '../../wire/generated/consumer-group-target-assignment-metadata-key.ts'
-import {
-  type ConsumerGroupTargetAssignmentMetadataValue,
-  consumerGroupTargetAssignmentMetadataValue,
-} from '../../wire/generated/consumer-group-target-assignment-metadata-value.ts'
-import type { AnyGroupRecord, GroupRecord, RecordTypes } from '../record-type.ts'
+import { consumerGroupMetadataKey } from '../../wire/generated/consumer-group-metadata-key.ts'
+import { consumerGroupMetadataValue } from '../../wire/generated/consumer-group-metadata-value.ts'
+import { consumerGroupPartitionMetadataKey } from '../../wire/generated/consumer-group-partition-metadata-key.ts'
+import { consumerGroupPartitionMetadataValue } from '../../wire/generated/consumer-group-partition-metadata-value.ts'
+import { consumerGroupRegularExpressionKey } from '../../wire/generated/consumer-group-regular-expression-key.ts'
+import { consumerGroupRegularExpressionValue } from '../../wire/generated/consumer-group-regular-expression-value.ts'
+import { consumerGroupTargetAssignmentMemberKey } from '../../wire/generated/consumer-group-target-assignment-member-key.ts'
+import { consumerGroupTargetAssignmentMemberValue } from '../../wire/generated/consumer-group-target-assignment-member-value.ts'
+import { consumerGroupTargetAssignmentMetadataKey } from '../../wire/generated/consumer-group-target-assignment-metadata-key.ts'
+import { consumerGroupTargetAssignmentMetadataValue } from '../../wire/generated/consumer-group-target-assignment-metadata-value.ts'
+import type { AnyGroupRecord, RecordOf } from '../record-type.ts'
 
 /** Any record of a consumer group. */
-export type ConsumerRecord =
-  | GroupRecord<'consumerGroup', ConsumerGroupMetadataKey, ConsumerGroupMetadataValue>
-  | GroupRecord<'consumerTopics', ConsumerGroupPartitionMetadataKey, ConsumerGroupPartitionMetadataValue>
-  | GroupRecord<'consumerMember', ConsumerGroupMemberMetadataKey, ConsumerGroupMemberMetadataValue>
-  | GroupRecord<
-      'consumerTarget',
-      ConsumerGroupTargetAssignmentMetadataKey,
-      ConsumerGroupTargetAssignmentMetadataValue
-    >
-  | GroupRecord<
-      'consumerMemberTarget',
-      ConsumerGroupTargetAssignmentMemberKey,
-      ConsumerGroupTargetAssignmentMemberValue
-    >
-  | GroupRecord<
-      'consumerMemberCurrent',
-      ConsumerGroupCurrentMemberAssignmentKey,
-      ConsumerGroupCurrentMemberAssignmentValue
-    >
-  | GroupRecord<'consumerRegex', ConsumerGroupRegularExpressionKey, ConsumerGroupRegularExpressionValue>
+export type ConsumerRecord = RecordOf<typeof consumerRecordTypes>
 
 /** The format of each record type. */
-export const consumerRecordTypes: RecordTypes<ConsumerRecord> = {
+export const consumerRecordTypes = {
   consumerGroup: { keyVersion: 3, key: consumerGroupMetadataKey, value: consumerGroupMetadataValue },
   consumerTopics: {
     keyVersion: 4,
@@ -91,7 +33,10 @@ export const consumerRecordTypes: RecordTypes<ConsumerRecord> = {
     keyVersion: 5,
     key: consumerGroupMemberMetadataKey,
     value: consumerGroupMemberMetadataValue,
-    detach: (value) => ({ ...value, classicMemberMetadata: copyBuffers(value.classicMemberMetadata) }),
+    detach: (value: ConsumerGroupMemberMetadataValue) => ({
+      ...value,
+      classicMemberMetadata: copyBuffers(value.classicMemberMetadata),
+    }),
   },
   consumerTarget: {
     keyVersion: 6,

@@ -1,5 +1,6 @@
 /** Extracts the member and the partitions from a ShareFetch or ShareAcknowledge request. */
 
+import type { AcknowledgementBatch } from '../../share/acknowledgements.ts'
 import type { PartitionAcknowledgements } from '../../share/share-service.ts'
 import { partitionKeyOf, type SessionMember } from '../../share/share-sessions.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
@@ -13,11 +14,7 @@ interface RequestTopic {
   readonly topicId: Uuid
   readonly partitions: readonly {
     readonly partitionIndex: number
-    readonly acknowledgementBatches: readonly {
-      readonly firstOffset: number
-      readonly lastOffset: number
-      readonly acknowledgeTypes: readonly number[]
-    }[]
+    readonly acknowledgementBatches: readonly AcknowledgementBatch[]
   }[]
 }
 

@@ -13,7 +13,8 @@ const MIN_ABSENCE_MS = 30_000
 /** A rolling deployment starts a member before it stops one. So a number of members is usual only after this time. */
 const USUAL_AFTER_MS = 10 * 60_000
 
-interface TimeRange {
+/** A range of time, in milliseconds since the epoch. */
+export interface TimeRange {
   readonly fromMs: number
   readonly toMs: number
 }

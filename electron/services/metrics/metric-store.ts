@@ -8,6 +8,7 @@
  */
 import pLimit from 'p-limit'
 import { AppError } from '#contract/errors'
+import type { TimeRange } from '#contract/logic/health/lag-history'
 import { METRICS_INTERVAL_MS, type MetricEvent, type MetricQuery, type MetricSeries } from '#contract/metrics'
 import type { ConnectionId } from '#contract/values'
 import type { Database, SqlRow } from '../../store/database.ts'
@@ -33,11 +34,6 @@ const ROW_LIMITS = { details: 40_000_000, summaries: 10_000_000, series: 100_000
 
 export interface TimedSample extends Sample {
   readonly seconds: number
-}
-
-interface TimeRange {
-  readonly fromMs: number
-  readonly toMs: number
 }
 
 /** The time buckets of a chart. Bucket `index` starts at `fromSeconds + index * stepSeconds`. */

@@ -17,13 +17,14 @@ import { useCurrentPage, useSearchState } from '../../navigation/navigation.tsx'
 import { usePageState } from '../../navigation/page-state.ts'
 import { Badge, StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
+import type { TimeRange } from '../../ui/charts/time-series.ts'
 import { Notice } from '../../ui/notice.tsx'
 import { Page } from '../../ui/page.tsx'
 import { PageTabs } from '../../ui/page-tabs.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
 import { TabPanel } from '../../ui/tabs.tsx'
 import { ClientDetails } from './client-details.tsx'
-import { ClientTimeline, type TimeSpan } from './client-timeline.tsx'
+import { ClientTimeline } from './client-timeline.tsx'
 import { DeriveAclsDialog } from './derive-acls-dialog.tsx'
 import { FindingList } from './finding-list.tsx'
 import { ObservedSettings } from './observed-settings.tsx'
@@ -51,7 +52,7 @@ function ApplicationPage({ client }: { readonly client: string }) {
   const [chosenPeriodMs, setPeriodMs] = usePageState('period', 0)
   const [fittingPeriodMs, setFittingPeriodMs] = useState<number | null>(null)
   const periodMs = chosenPeriodMs || (fittingPeriodMs ?? DEFAULT_PERIOD_MS)
-  const [heldPeriod, setHeldPeriod] = useState<TimeSpan | null>(null)
+  const [heldPeriod, setHeldPeriod] = useState<TimeRange | null>(null)
   const [match, setMatch] = useState<FaultMatch>({ client, api: 'Produce' })
   const [isDeriving, setIsDeriving] = useState(false)
   const query = useQuery({

@@ -8,17 +8,13 @@ import { formatInteger } from '#contract/logic/text/format-number'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'
 import { formatTimeOfDay } from '../../lib/format-time.ts'
+import type { TimeRange } from '../../ui/charts/time-series.ts'
 import { Section } from '../../ui/section.tsx'
-
-export interface TimeSpan {
-  readonly fromMs: number
-  readonly toMs: number
-}
 
 interface ClientTimelineProps {
   readonly application: Observed<ApplicationDetail>
-  readonly heldPeriod: TimeSpan | null
-  readonly onHold: (period: TimeSpan) => void
+  readonly heldPeriod: TimeRange | null
+  readonly onHold: (period: TimeRange) => void
   readonly aside: ReactNode
 }
 

@@ -21,20 +21,20 @@ import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.
 import { Timestamp } from '../../domain/values/values.tsx'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
+import type { TimeRange } from '../../ui/charts/time-series.ts'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { DataTable, type DataTableHandle } from '../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { FilterBox } from '../../ui/filter-box.tsx'
 import { Name } from '../../ui/name/name.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
-import type { TimeSpan } from './client-timeline.tsx'
 import { RecordLinks } from './finding-list.tsx'
 
 interface RequestPanelProps {
   readonly client: string
   /** Null while the list follows the newest requests. */
-  readonly heldPeriod: TimeSpan | null
-  readonly onHold: (period: TimeSpan | null) => void
+  readonly heldPeriod: TimeRange | null
+  readonly onHold: (period: TimeRange | null) => void
   readonly onFail: (request: KeptRequest) => void
 }
 

@@ -8,8 +8,8 @@ import { toVisibleText } from '../../domain/clients/client-links.tsx'
 import { MissingValue, Timestamp } from '../../domain/values/values.tsx'
 import { StateDot, type StateTone } from '../../ui/badge.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
+import type { TimeRange } from '../../ui/charts/time-series.ts'
 import { AuditRecords } from './audit-records.tsx'
-import type { TimeSpan } from './client-timeline.tsx'
 import { SettingBox } from './finding-list.tsx'
 
 export const FAULT_TEXTS: Readonly<Record<SurvivalFault, { readonly title: string; readonly plan: string }>> =
@@ -66,7 +66,7 @@ export const ROW_HEADERS = ['Fault', 'Result', '#In', '#Once', '#Lost', '#Twice'
 
 interface ResultRowProps {
   readonly row: SurvivalRow
-  readonly onOpen: (period: TimeSpan) => void
+  readonly onOpen: (period: TimeRange) => void
   readonly onSelect: () => void
 }
 

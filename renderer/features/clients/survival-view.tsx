@@ -21,6 +21,7 @@ import { Timestamp } from '../../domain/values/values.tsx'
 import { saveFile } from '../../lib/save-file.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button, LinkButton } from '../../ui/button.tsx'
+import type { TimeRange } from '../../ui/charts/time-series.ts'
 import { Fold } from '../../ui/fold.tsx'
 import { Notice } from '../../ui/notice.tsx'
 import { PageScroll } from '../../ui/page.tsx'
@@ -30,7 +31,6 @@ import { SelectField } from '../../ui/select-field.tsx'
 import { Checkbox } from '../../ui/text-field.tsx'
 import { AuditChart } from './audit-chart.tsx'
 import { AuditRuleFields, toAuditDraft, toAuditRule, useAuditDraft } from './audit-rule-fields.tsx'
-import type { TimeSpan } from './client-timeline.tsx'
 import { RulePanel } from './rule-panel.tsx'
 import { FAULT_TEXTS, ResultRow, ROW_HEADERS, VERDICTS } from './survival-row.tsx'
 import { useClientChange } from './use-client-change.tsx'
@@ -38,7 +38,7 @@ import { useClientChange } from './use-client-change.tsx'
 interface SurvivalViewProps {
   readonly application: Application
   readonly match: FaultMatch
-  readonly onOpen: (period: TimeSpan) => void
+  readonly onOpen: (period: TimeRange) => void
 }
 
 export function SurvivalView({ application, match, onOpen }: SurvivalViewProps) {

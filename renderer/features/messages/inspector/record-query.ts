@@ -1,20 +1,13 @@
 import { queryOptions } from '@tanstack/react-query'
 import type { AppClient } from '#contract'
 import type { Payload, RecordDetail, ValueChunk } from '#contract/messages'
-import type { PayloadFormats } from '#contract/payload-formats'
 import type { ConnectionId } from '#contract/values'
 import { connectionKey } from '../../../bridge/contract-requests.ts'
 import { HAS_RECORDS_META } from '../../../domain/records/use-masking.ts'
+import type { RecordLocation } from '../../../domain/records/use-record.ts'
 import { nextFrame } from '../../../lib/next-frame.ts'
 
-export interface RecordAddress {
-  readonly topic: string
-  readonly topicId: string | null
-  readonly partition: number
-  readonly offset: number
-  readonly timestampMs?: RecordDetail['timestampMs']
-  readonly formats: PayloadFormats
-}
+export type RecordAddress = Omit<RecordLocation, 'connectionId'>
 
 /**
  * Records never change, so a cached record never becomes stale. The query key includes the topic id and the
