@@ -245,7 +245,14 @@ describe('the collector', () => {
       nextReply = reply
       await takeNextSample()
       expect(collector.listAlertGaps(connectionId)).toEqual(
-        reply === workingReply ? [] : [expect.stringContaining('not checked for node x')],
+        reply === workingReply
+          ? []
+          : [
+              expect.objectContaining({
+                code: 'unreadable',
+                message: expect.stringContaining('not checked for node x'),
+              }),
+            ],
       )
     }
   })

@@ -106,10 +106,12 @@ describeManual('the HTTP routes and the JSON of the released manual', () => {
   itHasFields(page, 'warnings', () =>
     control(`/topics/orders/records?filter=${encodeURIComponent('nothing = 1')}`),
   )
-  itHasFields(page, 'verdict summary counts partitions records notes', async () => {
+  const audit = () => control('/audit', { from: ['orders'], to: ['invoices'], waitMs: 0, graceMs: 0 })
+  itHasFields(page, 'verdict summary counts partitions records', async () => {
     await control('/topics', { topic: 'invoices' })
-    return control('/audit', { from: ['orders'], to: ['invoices'], waitMs: 0, graceMs: 0 })
+    return audit()
   })
+  itKeeps('finds', { page, text: 'records, notes' }, async () => expect(await audit()).toContain('"notes":'))
   itHasFields(page, 'controlPort controlToken', async () => JSON.stringify(lines))
   const services = 'schemaRegistry connect ksql restProxy'
   itHasFields(

@@ -11,6 +11,11 @@ interface UpgradeStep {
 
 /** The examples of the released manual that no longer work. */
 export const UPGRADE_STEPS: readonly UpgradeStep[] = [
+  { page: 'reference/control-port', example: 'records, notes', step: 'except for the `notes` of an audit' },
+  { page: 'guides/my-access', example: 'gaps', step: '`gaps`, `warnings`' },
+  { page: 'guides/my-access', example: 'extent', step: 'its `extent` is gone' },
+  { page: 'guides/my-access', example: 'reason', step: "A gap's `reason` is the `message`" },
+  { page: 'guides/assistants', example: 'cut', step: '`notes` or `cut`' },
   {
     page: 'reference/sql',
     example: 'loupe sql --mixed-as-text',

@@ -221,8 +221,8 @@ it('says that no record has a field, also beside a record that cannot be decoded
   const filters = parseFilters(['log.level = error and status=402'], false)
   const input = { ...DEFAULT_SCAN_INPUT, connectionId: small.connectionId, topic: 'logs', filters }
   const scan = (each: ScanInput | TopicsScan) => small.services.messages.scan(each, CALL_CONTEXT)
-  expect(await describeUnknownFields(scan, { input, hasMatch: false })).toEqual([
-    'No record that could be read has the field status.',
+  expect(await describeUnknownFields(scan, { input, hasMatch: false })).toMatchObject([
+    { message: 'No record that could be read has the field status.' },
   ])
 })
 

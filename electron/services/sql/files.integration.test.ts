@@ -203,12 +203,17 @@ it('reads a saved query that an editor stored as UTF-16', async () => {
 })
 
 it.each([
-  ['n // 0, n % 0', [null, null]],
-  ['list_transform([n], x -> x + 1)', ['[8]']],
   ["city ~ 'en', city !~ 'en', city ~ 'G.*'", ['false', 'true', 'true']],
   ['(SELECT column_type FROM (DESCRIBE SELECT NULL AS a))', ['INTEGER']],
 ])('keeps the result that DuckDB 1.5 gave for %s', async (columns, row) => {
   expect((await query('n,city\n7,Gent\n', `SELECT ${columns} FROM 'a.csv'`)).rows).toEqual([row])
+})
+
+it.each([
+  ['n // 0', 'TRY('],
+  ['list_transform([n], x -> x + 1)', 'lambda x'],
+])('says what to write instead of %s, which DuckDB 1.5 accepted', async (column, hint) => {
+  await expect(query('n\n7\n', `SELECT ${column} FROM 'a.csv'`)).rejects.toThrow(hint)
 })
 
 it('shows a tuple as a JSON array', async () => {
@@ -273,8 +278,8 @@ it.each([
   ["'3' LIKE j->'a'->>'b'", 'true'],
   ["true AND NOT (j)::JSON->'a'->>'b' IS NULL AND j->'l'->0->>'$' IN ('1')", 'true'],
   ["CASE j->'a'->>'b' = '3' WHEN false THEN 1 WHEN true THEN 2 END", '2'],
-  ["list_transform(['b'], x -> 'a' || x)", '["ab"]'],
-  ['list_transform([0], x -> (\'["p"]\'->>x))', '["p"]'],
+  ["list_transform(['b'], lambda x: 'a' || x)", '["ab"]'],
+  ['list_transform([0], lambda x: (\'["p"]\'->>x))', '["p"]'],
 ])('follows the JSON arrows in %s', async (expression, value) => {
   const text = `SELECT ${expression} FROM (SELECT '{"a":{"b":3},"l":[1,2]}' AS j)`
   expect((await app.run(text, { parameters: { last: '-1' } })).rows).toEqual([[value]])
