@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { Caveats } from './caveat.ts'
 import { Offset, PartitionIndex } from './values.ts'
 
 /** Maximum number of bars of a histogram. */
@@ -22,7 +23,7 @@ export const Histogram = z.object({
   isSampled: z.boolean().optional(),
   /** Number of offsets in the whole range. Compacted and transactional topics have fewer records than offsets. */
   recordCount: z.number().int(),
-  /** Partitions whose offsets could not be read. The counts do not include them. */
-  missingPartitions: z.array(PartitionIndex),
+  /** Names the partitions whose offsets could not be read. The counts do not include them. */
+  caveats: Caveats,
 })
 export type Histogram = z.infer<typeof Histogram>

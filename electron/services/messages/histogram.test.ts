@@ -1,4 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
+import { KafkaError } from '#broker'
 import { ManualClock } from '#broker/base/clock'
 import { SeededRandom } from '#broker/base/random'
 import type { RangeInput } from '#contract/messages'
@@ -93,6 +94,24 @@ describe('the histogram of a topic', () => {
     expect(listOffsets.mock.calls.length).toBeLessThan(15)
   })
 
+  it('names the partitions that the counts omit', async () => {
+    const client = createFakeClient([[1_000, 2_000], [1_000]])
+    const { listOffsets } = client.admin
+    const error = new KafkaError('LEADER_NOT_AVAILABLE')
+    vi.spyOn(client.admin, 'listOffsets').mockImplementation(async (...args) =>
+      (await listOffsets(...args)).map((row) => (row.partition === 1 ? { ...row, offset: -1, error } : row)),
+    )
+    const options = {
+      signal: new AbortController().signal,
+      clock: new ManualClock(),
+      random: new SeededRandom(1),
+    }
+    expect(await estimateHistogram(client, { ...INPUT, topics: ['t'] }, options)).toMatchObject({
+      recordCount: 2,
+      caveats: [{ code: 'unreadable', effect: 'incomplete', topic: 't', partitions: [1] }],
+    })
+  })
+
   it('has no buckets if the timestamps are in nanoseconds', async () => {
     expect(await estimate([[1.798e18, 1.799e18]])).toMatchObject({ counts: [], recordCount: 2 })
   })
@@ -113,7 +132,7 @@ describe('the histogram of a topic', () => {
       counts: Array.from({ length: 10 }, () => 1),
       edges: [{ partition: 0, offsets: Array.from({ length: 11 }, (_, index) => 50 + index) }],
       recordCount: 10,
-      missingPartitions: [],
+      caveats: [],
     })
   })
 

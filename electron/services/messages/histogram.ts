@@ -4,7 +4,9 @@
  * records into a bucket although they are older, the histogram comes from samples instead (`histogram-samples.ts`).
  */
 import type { Clock } from '#broker/base/clock'
+import { formatNames } from '#broker/base/format-names'
 import { MAX_TIMESTAMP } from '#broker/wire/special-timestamps'
+import { type Caveat, incomplete } from '#contract/caveat'
 import type { Histogram } from '#contract/histogram'
 import type { HistogramInput, ScanInput } from '#contract/messages'
 import { MAX_DATE_MS } from '#contract/values'
@@ -15,7 +17,7 @@ import {
   LOOKUP_TIMEOUT_MS,
   samplePartitions,
 } from '../shared/offsets/offsets-at-times.ts'
-import { countOffsets, planScan } from '../shared/records/scan-ranges.ts'
+import { countOffsets, planScan, type UnreadablePartition } from '../shared/records/scan-ranges.ts'
 import {
   probeForOlderBatch,
   type SampleContext,
@@ -55,8 +57,8 @@ export async function estimateHistogram(
     .flatMap(({ topic, ranges }) => ranges.map((range) => ({ ...range, topic })))
     .filter(({ from, to }) => from < to)
   const recordCount = countOffsets(nonEmptyRanges)
-  const missingPartitions = plans.flatMap(({ unreadable }) => unreadable.map(({ partition }) => partition))
-  const histogramWithoutBuckets = { fromMs: 0, toMs: 0, counts: [], recordCount, missingPartitions }
+  const caveats = plans.flatMap(({ topic, unreadable }) => describeOmittedPartitions(topic, unreadable))
+  const histogramWithoutBuckets = { fromMs: 0, toMs: 0, counts: [], recordCount, caveats }
   if (recordCount === 0) return histogramWithoutBuckets
   const lookup = { client, input, signal, ranges: chooseRanges(nonEmptyRanges, input) }
   let span = await findTimeSpan(lookup, runtime.clock.nowMs())
@@ -80,8 +82,16 @@ export async function estimateHistogram(
     counts: counts.map((count) => (count > 0 ? Math.max(1, Math.round(count * factor)) : 0)),
     ...(sampled === null ? { edges: toEdges(lookup, buckets) } : { isSampled: true }),
     recordCount,
-    missingPartitions,
+    caveats,
   }
+}
+
+function describeOmittedPartitions(topic: string, unreadable: readonly UnreadablePartition[]): Caveat[] {
+  if (unreadable.length === 0) return []
+  const partitions = unreadable.map(({ partition }) => partition).sort((a, b) => a - b)
+  const names = `${partitions.length === 1 ? 'partition' : 'partitions'} ${formatNames(partitions.map(String))}`
+  const message = `The chart omits ${names} of ${topic}. ${unreadable[0]?.error}`
+  return [incomplete('unreadable', message, { subject: 'partitions', topic, partitions })]
 }
 
 /** A topic that cannot be planned is left out, because the scan reports it. @throws if that is true of all. */

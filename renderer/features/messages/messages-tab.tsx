@@ -28,6 +28,7 @@ import { RecordGrid } from './record-grid.tsx'
 import { RecreatedTopicNote } from './recreated-topic-note.tsx'
 import { storeScanSpeed } from './run/scan-speed.ts'
 import { ScanStatusBar } from './run/scan-status-bar.tsx'
+import { failedPartitions } from './scan/scan-model.ts'
 import { DeadLettersNote, LiveGapNote, ScanNotes, UnreadTailNote } from './scan-notes.tsx'
 import { formatScanSummary } from './scan-summary.ts'
 import { OwnTopicActions, useEditInOwnTopic } from './several-topics.tsx'
@@ -264,6 +265,8 @@ function RecordsPane({
           scan.model.deleted ?? [],
           scan.model.defaults ?? [],
           scan.model.bypass ?? [],
+          // ScanNotes names the partitions that the scan cannot read either.
+          failedPartitions(scan.model).length > 0 ? [] : (messages.histogram?.caveats ?? []),
         ].flat()}
       />
       <UnreadTailNote scan={scan} onReadAll={messages.readToLogEnd} />
