@@ -105,6 +105,16 @@ describe('while a broker is down', () => {
     expect(exitCode).toBe(1)
   })
 
+  it.each([[['sql', 'SELECT records FROM kafka.topics']], [['transactions', 'list']]])(
+    '%j fails, because it lacks the partitions without a leader',
+    async (args) => {
+      expect(await run(...args)).toMatchObject({
+        exitCode: 1,
+        caveats: expect.arrayContaining([expect.objectContaining({ code: 'unreadable' })]),
+      })
+    },
+  )
+
   it('has the caveats in a JSON object', async () => {
     const { stdout } = await run('topics', 'describe', 'orders', '--format', 'json')
     expect(JSON.parse(stdout).caveats).toMatchObject([{ effect: 'incomplete', partitions: lostPartitions }])

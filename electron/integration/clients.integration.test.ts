@@ -482,7 +482,7 @@ describe('Does it survive?', () => {
       .poll(async () => (await cluster.clients.describe('typed')).reads[0]?.recordCount, WAIT)
       .toBeGreaterThan(0)
     const asRemote = await listGroupClients(
-      { admin: own.admin, findHidden: async () => [] },
+      { admin: own.admin, metadata: (options) => own.metadata(options), findHidden: async () => [] },
       AbortSignal.timeout(WAIT_TIMEOUT_MS),
     )
     expect(asRemote.clients.find(({ name }) => name === 'typed')).toMatchObject({

@@ -4,6 +4,7 @@ import { groupBy } from '#broker/base/group-by'
 import { incomplete } from '#contract/caveat'
 import { type Observed } from '#contract/clients'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
+import { listGroupsOfAllCoordinators } from '../shared/cluster/missing-coordinators.ts'
 import { describeSilentCoordinators } from '../shared/cluster/result-caveats.ts'
 
 const MAX_GROUPS = 500
@@ -12,11 +13,11 @@ const REMOTE_GAP =
 
 /** Returns what any Kafka cluster can tell about its applications. */
 export async function listGroupClients(
-  client: Pick<ClusterView, 'admin' | 'findHidden'>,
+  client: Pick<ClusterView, 'admin' | 'findHidden' | 'metadata'>,
   signal: AbortSignal,
 ): Promise<Observed<ClientList>> {
   const { admin } = client
-  const { groups, failedBrokers } = await admin.listGroups({ signal })
+  const { groups, failedBrokers } = await listGroupsOfAllCoordinators(client, { signal })
   const hidden = await client.findHidden(['groups'], signal)
   const groupIds = groups.filter(({ state }) => state !== 'Empty').map(({ groupId }) => groupId)
   const descriptions = await admin.describeGroups(groupIds.slice(0, MAX_GROUPS), { signal })

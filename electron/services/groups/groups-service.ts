@@ -14,6 +14,7 @@ import {
   withAppErrors,
 } from '../shared/cluster/cluster-access.ts'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
+import { isOfflineCoordinator, listGroupsOfAllCoordinators } from '../shared/cluster/missing-coordinators.ts'
 import { describeSilentCoordinators } from '../shared/cluster/result-caveats.ts'
 import {
   COORDINATOR_TIMEOUT_MS,
@@ -26,7 +27,6 @@ import { asSentence } from '../shared/runtime/sentence.ts'
 import { deleteGroup } from './delete-group.ts'
 import { readGroup, toGroupKind } from './group-detail.ts'
 import { createGroupMembers } from './group-members.ts'
-import { findUnreachableCoordinators, OFFSETS_TOPIC } from './missing-coordinators.ts'
 
 export function createGroupsService(access: ClusterAccess, clock: Clock): AppServices['groups'] {
   return {
@@ -34,11 +34,8 @@ export function createGroupsService(access: ClusterAccess, clock: Clock): AppSer
     list: ({ connectionId }, { signal }) =>
       withAppErrors('Listing groups', async () => {
         const client = access.client(connectionId)
-        const [{ groups, failedBrokers }, offsetsTopicMetadata] = await Promise.all([
-          client.admin.listGroups({ signal }),
-          client.metadata({ topics: [OFFSETS_TOPIC], fresh: true, signal }),
-        ])
-        const firstFailure = failedBrokers[0]
+        const { groups, failedBrokers } = await listGroupsOfAllCoordinators(client, { signal })
+        const firstFailure = failedBrokers.find(({ error }) => !isOfflineCoordinator(error))
         if (groups.length === 0 && firstFailure !== undefined) throw firstFailure.error
         return {
           groups: groups
@@ -50,12 +47,7 @@ export function createGroupsService(access: ClusterAccess, clock: Clock): AppSer
             }))
             .sort((a, b) => (a.groupId < b.groupId ? -1 : 1)),
           caveats: [
-            ...describeSilentCoordinators(
-              findUnreachableCoordinators(
-                failedBrokers.map(({ brokerId }) => brokerId),
-                offsetsTopicMetadata,
-              ),
-            ),
+            ...describeSilentCoordinators(failedBrokers.map(({ brokerId }) => brokerId)),
             ...(await client.findHidden(['groups'], signal)),
           ],
         }

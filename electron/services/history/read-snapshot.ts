@@ -7,6 +7,7 @@ import { type Caveat } from '#contract/caveat'
 import type { Figure } from '#contract/figure'
 import { sumLags } from '#contract/logic/health/lag'
 import { withFollowers } from '../shared/cluster/followers.ts'
+import { addOfflineCoordinators, OFFSETS_TOPIC } from '../shared/cluster/missing-coordinators.ts'
 import { listUnreadGroups } from '../shared/cluster/result-caveats.ts'
 import { computeLag, type GroupWithOffsets, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { readEndOffsetsWith, STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
@@ -91,7 +92,7 @@ export async function readOffsetsSnapshot(
     readStableOffsets(client, groups, { endOffsets, memory, signal }),
   ])
   return {
-    caveats: listUnreadGroups(listing, groups),
+    caveats: listUnreadGroups(addOfflineCoordinators(listing, metadata, OFFSETS_TOPIC), groups),
     isIncomplete: listing.failedBrokers.length > 0 || groups.some(({ error }) => error !== null),
     lacksGroups: listing.failedBrokers.length > 0 || groups.some(({ error }) => error?.isRetriable),
     timeMs,

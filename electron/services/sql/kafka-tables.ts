@@ -74,6 +74,16 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
           { connectionId, names: topics.map(({ name }) => name) },
           { signal },
         )
+        // An upper bound is what the column means. Any other doubt comes from partitions that were not read.
+        for (const { name, records } of stats)
+          if (records.kind === 'atLeast' || records.kind === 'unknown')
+            context.addCaveat(
+              incomplete(
+                'unreadable',
+                `The records and the size of ${name} are incomplete. ${records.reason}`,
+                { subject: 'partitions', topic: name },
+              ),
+            )
         return topics.map((entry, index) => [
           entry.name,
           entry.partitionCount,

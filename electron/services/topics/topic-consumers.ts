@@ -5,6 +5,7 @@ import { type Caveat } from '#contract/caveat'
 import { numberOf } from '#contract/figure'
 import { MAX_CONSUMER_GROUPS, type TopicConsumer } from '#contract/topics'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
+import { listGroupsOfAllCoordinators } from '../shared/cluster/missing-coordinators.ts'
 import { listUnreadGroups } from '../shared/cluster/result-caveats.ts'
 import { readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { readLags } from '../shared/offsets/read-lags.ts'
@@ -19,7 +20,7 @@ export async function readTopicConsumers(
 ): Promise<{ groups: TopicConsumer[]; caveats: Caveat[] }> {
   const [listing, { topics }] = await Promise.all([
     groupIds === undefined
-      ? client.admin.listGroups({ signal })
+      ? listGroupsOfAllCoordinators(client, { signal })
       : { groups: groupIds.map((groupId) => ({ groupId })), failedBrokers: [] },
     client.metadata({ topics: [topic], signal }),
   ])

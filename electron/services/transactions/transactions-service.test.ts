@@ -99,12 +99,19 @@ describe('a transaction', () => {
      * open.
      */
     readonly openOffsets: readonly number[]
+    readonly hasDeadCoordinator?: boolean
   }) => {
     const openOffsets = [...options.openOffsets]
     const partitions = [{ partition: 0, leaderId: 1 }]
+    const topics = [{ name: 'orders', partitions }]
+    const deadPartition = { partition: 0, leaderId: -1, replicas: [2], offlineReplicas: [2] }
+    if (options.hasDeadCoordinator) topics.push({ name: '__transaction_state', partitions: [deadPartition] })
     const client = {
       findHidden: async () => [],
-      metadata: async () => ({ topics: new Map([['orders', { name: 'orders', partitions }]]) }),
+      metadata: async () => ({
+        brokers: [{ brokerId: 1 }],
+        topics: new Map(topics.map((topic) => [topic.name, topic])),
+      }),
       admin: {
         listTransactions: async () => options.listing,
         describeProducers: async () => [
@@ -162,6 +169,16 @@ describe('a transaction', () => {
   ])('is not hanging if it %s', async (_what, listing, openOffsets) => {
     const { producers } = await readOverview({ listing, openOffsets })
     expect(producers).toMatchObject([{ isHanging: false }])
+  })
+
+  it('is not hanging if its coordinator may be a dead broker, which no request reaches', async () => {
+    const { producers, caveats } = await readOverview({
+      listing: { transactions: [], failedBrokers: [] },
+      openOffsets: [40, 40],
+      hasDeadCoordinator: true,
+    })
+    expect(producers).toMatchObject([{ isHanging: false }])
+    expect(caveats).toContainEqual(expect.objectContaining({ code: 'unreadable', brokerIds: [2] }))
   })
 
   it('is not shown as open after it has ended, although the coordinator still returns its start time', async () => {

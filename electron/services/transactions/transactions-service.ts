@@ -1,6 +1,6 @@
 /** The `transactions` service: lists and aborts open and hanging transactions. */
 
-import type { KafkaClient, KafkaError } from '#broker'
+import type { ClusterMetadata, KafkaClient, KafkaError } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { int64FromJson, int64ToJson } from '#broker/base/int64'
 import { SECOND_MS } from '#broker/base/units'
@@ -14,6 +14,7 @@ import { readIdentities } from '../shared/changes/identity.ts'
 import { runCheckedRequest } from '../shared/changes/logged-change.ts'
 import { APPLIED, requireApplied } from '../shared/changes/outcome.ts'
 import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
+import { addOfflineCoordinators, TRANSACTIONS_TOPIC } from '../shared/cluster/missing-coordinators.ts'
 import { isRefusal } from '../shared/rights/refusals.ts'
 
 /**
@@ -34,8 +35,17 @@ export function createTransactionsService(access: ClusterAccess, clock: Clock): 
     overview: ({ connectionId }, { signal }) =>
       withAppErrors('Reading the transactions', async () => {
         const client = access.client(connectionId)
-        const { producers, unreadCount, refusedCount, missingApi } = await readProducers(client, signal)
-        const { transactions, failedBrokers } = await client.admin.listTransactions({ signal })
+        const metadata = await client.metadata({ fresh: true, signal })
+        const { producers, unreadCount, refusedCount, missingApi } = await readProducers(
+          client,
+          metadata,
+          signal,
+        )
+        const { transactions, failedBrokers } = addOfflineCoordinators(
+          await client.admin.listTransactions({ signal }),
+          metadata,
+          TRANSACTIONS_TOPIC,
+        )
         const caveats = await client.findHidden(['topics', 'transactions'], signal)
         const mayHideTransactions = caveats.some(({ subject }) => subject === 'transactions')
         if (refusedCount > 0)
@@ -146,6 +156,7 @@ type ProducerState = Omit<Producer, 'transactionalId' | 'isHanging'>
 
 async function readProducers(
   client: KafkaClient,
+  { topics }: ClusterMetadata,
   signal: AbortSignal,
 ): Promise<{
   readonly producers: readonly ProducerState[]
@@ -153,7 +164,6 @@ async function readProducers(
   readonly refusedCount: number
   readonly missingApi: KafkaError | null | undefined
 }> {
-  const { topics } = await client.metadata({ fresh: true, signal })
   const sortedTopics = [...topics.values()].sort((a, b) => (a.name < b.name ? -1 : 1))
   const allPartitions = sortedTopics.flatMap(({ name, partitions }) =>
     partitions.filter(({ leaderId }) => leaderId >= 0).map(({ partition }) => ({ topic: name, partition })),
@@ -162,12 +172,17 @@ async function readProducers(
     allPartitions.slice(0, MAX_PRODUCER_PARTITIONS),
     { signal },
   )
+  const leaderlessCount = sortedTopics.flatMap(({ partitions }) => partitions).length - allPartitions.length
   const failedCount = partitionProducers.filter(({ error }) => error !== null && !isMissingApi(error)).length
   const refusedCount = partitionProducers.filter(({ error }) => isRefusal(error)).length
   return {
     refusedCount,
     missingApi: partitionProducers.map(({ error }) => error).find(isMissingApi),
-    unreadCount: failedCount - refusedCount + Math.max(0, allPartitions.length - MAX_PRODUCER_PARTITIONS),
+    unreadCount:
+      leaderlessCount +
+      failedCount -
+      refusedCount +
+      Math.max(0, allPartitions.length - MAX_PRODUCER_PARTITIONS),
     producers: partitionProducers.flatMap(({ topic, partition, producers }) =>
       producers.map(
         (producer): ProducerState => ({

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { ClusterMetadata } from '#broker'
-import { findUnreachableCoordinators, OFFSETS_TOPIC } from './missing-coordinators.ts'
+import { type ClusterMetadata, KafkaError } from '#broker'
+import { addOfflineCoordinators, OFFSETS_TOPIC } from './missing-coordinators.ts'
 
 const metadata = (
   onlineBrokerIds: readonly number[],
@@ -31,13 +31,22 @@ const metadata = (
   ]),
 })
 
-describe('findUnreachableCoordinators', () => {
+function listFailedIds(brokerIds: readonly number[], clusterMetadata: ClusterMetadata): number[] {
+  const failedBrokers = brokerIds.map((brokerId) => ({
+    brokerId,
+    error: new KafkaError('REQUEST_TIMED_OUT'),
+  }))
+  const listing = addOfflineCoordinators({ failedBrokers }, clusterMetadata, OFFSETS_TOPIC)
+  return listing.failedBrokers.map(({ brokerId }) => brokerId)
+}
+
+describe('addOfflineCoordinators', () => {
   it('returns no broker if all brokers respond', () => {
-    expect(findUnreachableCoordinators([], metadata([1, 2], [{ leaderId: 1, replicas: [1] }]))).toEqual([])
+    expect(listFailedIds([], metadata([1, 2], [{ leaderId: 1, replicas: [1] }]))).toEqual([])
   })
 
   it('returns the brokers that did not respond', () => {
-    expect(findUnreachableCoordinators([2], metadata([1, 2], [{ leaderId: 2, replicas: [2] }]))).toEqual([2])
+    expect(listFailedIds([2], metadata([1, 2], [{ leaderId: 2, replicas: [2] }]))).toEqual([2])
   })
 
   it('returns a broker that is down if it hosts a leaderless `__consumer_offsets` partition', () => {
@@ -49,14 +58,14 @@ describe('findUnreachableCoordinators', () => {
         { leaderId: 1, replicas: [1] },
       ],
     )
-    expect(findUnreachableCoordinators([], clusterMetadata)).toEqual([3])
+    expect(listFailedIds([], clusterMetadata)).toEqual([3])
   })
 
   it('does not return an offline broker whose `__consumer_offsets` partitions have new leaders', () => {
-    expect(findUnreachableCoordinators([], metadata([1, 2], [{ leaderId: 1, replicas: [3, 1] }]))).toEqual([])
+    expect(listFailedIds([], metadata([1, 2], [{ leaderId: 1, replicas: [3, 1] }]))).toEqual([])
   })
 
   it('returns no broker if the metadata does not contain `__consumer_offsets`', () => {
-    expect(findUnreachableCoordinators([], { ...metadata([1], []), topics: new Map() })).toEqual([])
+    expect(listFailedIds([], { ...metadata([1], []), topics: new Map() })).toEqual([])
   })
 })
