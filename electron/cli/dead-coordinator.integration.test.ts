@@ -1,14 +1,19 @@
 /** Kafka omits a dead broker from its metadata, so no request fails although its groups and transactions are missing. */
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
-import { KafkaClient, type RunningCluster, systemRuntime } from '#broker'
+import { type RunningCluster, systemRuntime } from '#broker'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
+import { readOffsetsSnapshot } from '../services/history/read-snapshot.ts'
+import { ClusterView } from '../services/shared/cluster/cluster-view.ts'
+import { readTopicLags } from '../services/topics/topic-lags.ts'
 import { runInProcess } from '../testing/run-in-process.ts'
 
 const dataDirectory = createTemporaryFolder()
 let cluster: RunningCluster
-let kafka: KafkaClient
+let kafka: ClusterView
+const run = (line: string) =>
+  runInProcess([...line.split(' '), '-b', cluster.bootstrap, '--data-dir', dataDirectory])
 
 beforeAll(async () => {
   cluster = await startTestCluster({
@@ -23,12 +28,15 @@ beforeAll(async () => {
       'transaction.state.log.min.isr': '1',
     },
   })
-  kafka = new KafkaClient({
+  kafka = new ClusterView({
+    link: null,
     runtime: systemRuntime,
     clientId: 'test',
     bootstrapServers: cluster.bootstrap.split(','),
   })
-  await kafka.admin.createTopics([{ name: 'orders', partitionCount: 1, replicationFactor: 2 }])
+  await kafka.admin.createTopics(
+    ['orders', 'unread'].map((name) => ({ name, partitionCount: 1, replicationFactor: 2 })),
+  )
   // One of these groups has its coordinator on each broker.
   for (const groupId of ['a', 'b'])
     await kafka.admin.alterGroupOffsets(groupId, [{ topic: 'orders', partition: 0, offset: 0 }])
@@ -47,14 +55,33 @@ afterAll(async () => {
 it.each(['groups list', 'clients list', 'transactions list'])(
   '%s names the dead coordinator',
   async (line) => {
-    const { exitCode, caveats } = await runInProcess([
-      ...line.split(' '),
-      '-b',
-      cluster.bootstrap,
-      '--data-dir',
-      dataDirectory,
-    ])
+    const { exitCode, caveats } = await run(line)
     expect(caveats).toContainEqual(expect.objectContaining({ code: 'unreadable', brokerIds: [2] }))
     expect(exitCode).toBe(1)
   },
 )
+
+it('health says that the groups of the dead coordinator were not checked', async () => {
+  const { stdout } = await run('health')
+  expect(stdout).toContain('Lag was not checked for all groups: Broker 2')
+  expect(stdout).toContain('The Streams and share groups of broker 2 were not checked')
+})
+
+it('does not call a topic unused or without an owner', async () => {
+  const { stderr } = await run('topics delete unread --dry-run')
+  expect(stderr).toContain('It may be in use. Not all groups can be read.')
+  expect(stderr).toContain('It may belong to a service')
+})
+
+it('marks the highest lag of a topic as a lower bound', async ({ signal }) => {
+  const { lags, caveats } = await readTopicLags(kafka, { clock: systemRuntime.clock, signal })
+  expect(lags).toMatchObject([{ topic: 'orders', lag: { kind: 'atLeast' } }])
+  expect(caveats).toMatchObject([{ code: 'unreadable', brokerIds: [2] }])
+})
+
+it('marks a sample that lacks the groups of the dead coordinator', async ({ signal }) => {
+  expect(await readOffsetsSnapshot(kafka, { nowMs: Date.now, signal })).toMatchObject({
+    isIncomplete: true,
+    lacksGroups: true,
+  })
+})

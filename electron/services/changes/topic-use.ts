@@ -7,6 +7,7 @@ import { incomplete, listMessages, type WithCaveats } from '#contract/caveat'
 import { formatInteger } from '#contract/logic/text/format-number'
 import type { ChangeContext } from '../shared/changes/change-handler.ts'
 import { abortAfter } from '../shared/cluster/link.ts'
+import { listGroupsOfAllCoordinators } from '../shared/cluster/missing-coordinators.ts'
 import { type GroupWithOffsets, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
 import { findTopicOwner, formatOwner } from '../shared/owners/owners.ts'
@@ -22,7 +23,7 @@ export async function readGroups({
   const options = { signal, timeoutMs: STATS_TIMEOUT_MS }
   try {
     const [{ groups, failedBrokers }, hidden] = await Promise.all([
-      client.admin.listGroups(options),
+      listGroupsOfAllCoordinators(client, options),
       client.findHidden(['groups'], signal),
     ])
     const groupIds = groups.slice(0, MAX_GROUPS).map(({ groupId }) => groupId)

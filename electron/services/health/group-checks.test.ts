@@ -1,6 +1,10 @@
 import { expect, it, vi } from 'vitest'
-import { KafkaError } from '#broker'
+import { type KafkaClient, KafkaError } from '#broker'
 import { findGroupProblems } from './group-checks.ts'
+
+// The cast is safe, because the check calls only the methods that each test defines.
+const toClient = (admin: object) =>
+  ({ admin, metadata: async () => ({ brokers: [], topics: new Map() }) }) as unknown as KafkaClient
 
 it('says that the groups of a broker were not checked if it cannot list them', async ({ signal }) => {
   const failedBrokers = [{ brokerId: 2, error: new KafkaError('COORDINATOR_LOAD_IN_PROGRESS') }]
@@ -9,7 +13,7 @@ it('says that the groups of a broker were not checked if it cannot list them', a
     describeGroups: async () => [],
     describeConfigs: async () => [],
   }
-  expect(await findGroupProblems({ admin }, signal)).toEqual({
+  expect(await findGroupProblems(toClient(admin), signal)).toEqual({
     items: [],
     caveats: [
       expect.objectContaining({
@@ -40,7 +44,7 @@ it.for([
       describeGroups: async () => [],
       describeConfigs: vi.fn().mockResolvedValue([{ configs, error: null }]),
     }
-    const { items } = await findGroupProblems({ admin }, signal)
+    const { items } = await findGroupProblems(toClient(admin), signal)
     expect(items.map(({ tone }) => tone)).toEqual(tones)
   },
 )

@@ -1,24 +1,27 @@
 /** Groups that have members and little lag, but do not work: Streams groups that wait, and share groups that drop dead letters. */
 
-import type { Admin, KafkaError } from '#broker'
+import type { Admin, KafkaClient, KafkaError } from '#broker'
 import { mergeCaveats, toFailureCaveat } from '#contract/caveat'
 import type { AttentionItem } from '#contract/health'
 import { findStreamsProblem } from '#contract/logic/health/workload-problems'
+import { listGroupsOfAllCoordinators } from '../shared/cluster/missing-coordinators.ts'
 import { COORDINATOR_TIMEOUT_MS } from '../shared/offsets/group-offsets.ts'
 import { isRefusal } from '../shared/rights/refusals.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
 import type { Findings } from './cluster-checks.ts'
 
 type Problem = Omit<AttentionItem, 'since'>
-type GroupReader = { readonly admin: Pick<Admin, 'listGroups' | 'describeGroups' | 'describeConfigs'> }
+type GroupReader = Pick<KafkaClient, 'admin' | 'metadata'>
 type Resource = Parameters<Admin['describeConfigs']>[0][number]
 
-export async function findGroupProblems({ admin }: GroupReader, signal: AbortSignal): Promise<Findings> {
+export async function findGroupProblems(client: GroupReader, signal: AbortSignal): Promise<Findings> {
+  const { admin } = client
   const options = { signal, timeoutMs: COORDINATOR_TIMEOUT_MS }
   // The check of the brokers reports a cluster that does not answer.
-  const { groups, failedBrokers } = await admin
-    .listGroups(options)
-    .catch(() => ({ groups: [], failedBrokers: [] }))
+  const { groups, failedBrokers } = await listGroupsOfAllCoordinators(client, options).catch(() => ({
+    groups: [],
+    failedBrokers: [],
+  }))
   const caveats = failedBrokers.map(({ brokerId, error }) =>
     toFailureCaveat(
       error,

@@ -71,10 +71,11 @@ export async function readOffsetsSnapshot(
   { nowMs, signal, memory }: SnapshotOptions,
 ): Promise<OffsetsSnapshot> {
   const options = { signal, timeoutMs: SNAPSHOT_TIMEOUT_MS }
-  const [metadata, listing] = await Promise.all([
+  const [metadata, liveListing] = await Promise.all([
     client.metadata({ fresh: true, signal }),
     client.admin.listGroups(options),
   ])
+  const listing = addOfflineCoordinators(liveListing, metadata, OFFSETS_TOPIC)
   const partitions = [...metadata.topics.values()]
     .flatMap(({ name, partitions }) => partitions.map(({ partition }) => ({ topic: name, partition })))
     .slice(0, MAX_SAMPLED_PARTITIONS)
@@ -92,7 +93,7 @@ export async function readOffsetsSnapshot(
     readStableOffsets(client, groups, { endOffsets, memory, signal }),
   ])
   return {
-    caveats: listUnreadGroups(addOfflineCoordinators(listing, metadata, OFFSETS_TOPIC), groups),
+    caveats: listUnreadGroups(listing, groups),
     isIncomplete: listing.failedBrokers.length > 0 || groups.some(({ error }) => error !== null),
     lacksGroups: listing.failedBrokers.length > 0 || groups.some(({ error }) => error?.isRetriable),
     timeMs,

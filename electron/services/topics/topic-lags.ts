@@ -6,6 +6,7 @@ import { type Caveat, explainCaveats } from '#contract/caveat'
 import { numberOf, withDoubt } from '#contract/figure'
 import type { TopicLag } from '#contract/topics'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
+import { listGroupsOfAllCoordinators } from '../shared/cluster/missing-coordinators.ts'
 import { listUnreadGroups } from '../shared/cluster/result-caveats.ts'
 import { readOffsetsOfGroups } from '../shared/offsets/group-offsets.ts'
 import { readLags } from '../shared/offsets/read-lags.ts'
@@ -21,7 +22,7 @@ export async function readTopicLags(
   client: ClusterView,
   { clock, signal }: { readonly clock: Clock; readonly signal: AbortSignal },
 ): Promise<{ readonly lags: TopicLag[]; readonly caveats: Caveat[] }> {
-  const listing = await client.admin.listGroups({ signal })
+  const listing = await listGroupsOfAllCoordinators(client, { signal })
   const hidden = await client.findHidden(['groups'], signal)
   const checkedGroups = listing.groups.slice(0, MAX_GROUPS)
   const filterGroupIds = (isShare: boolean) =>

@@ -5,6 +5,7 @@ import type { KafkaClient } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { type Caveat, toFailureCaveat } from '#contract/caveat'
 import type { KsqlQuery, KsqlSource } from '#contract/ksql'
+import { listGroupsOfAllCoordinators } from '../cluster/missing-coordinators.ts'
 import { type ConnectClient, connectorPath } from '../connect/connect-client.ts'
 import { inParallel } from '../runtime/in-parallel.ts'
 import type { OwnerFacts } from './owners.ts'
@@ -36,7 +37,7 @@ export async function readOwnerFacts({
     return null
   }
   const [listing, connectors, catalog] = await Promise.all([
-    client.admin.listGroups({ signal }).catch(noteGap('groups')),
+    listGroupsOfAllCoordinators(client, { signal }).catch(noteGap('groups')),
     Promise.all(connectClusters.map((rest) => readConnectors(rest).catch(noteGap('connectors')))),
     readCatalog().catch(noteGap('queries')),
   ])
