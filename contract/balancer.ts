@@ -63,6 +63,8 @@ export const BrokerLoad = z.object({
   id: z.int(),
   rack: z.string().nullable(),
   isUp: z.boolean(),
+  /** Set if the broker has a replica of a partition without a leader. Both of its sizes are then lower bounds. */
+  isSizePartial: z.literal(true).optional(),
   before: Load,
   after: Load,
 })

@@ -1,7 +1,8 @@
 /** The waves and the duration of a plan, and the JSON of `kafka-reassign-partitions`. */
 import { z } from 'zod'
-import { Assignment, type BalanceRequest, type Move, type Pace } from '../../balancer.ts'
+import { Assignment, type BalanceRequest, type BrokerLoad, type Move, type Pace } from '../../balancer.ts'
 import { AppError } from '../../errors.ts'
+import { ACCURACY_MARKS } from '../../figure.ts'
 import { parseJsonFile } from '../text/text-file.ts'
 
 /** A wave also has the moves that copy nothing, up to this many partitions in all. */
@@ -20,6 +21,16 @@ export function addedBy({ from, to }: Pick<Move, 'from' | 'to'>): number[] {
 /** Returns the bytes that the moves copy. */
 export function bytesToCopy(moves: readonly Move[]): number {
   return moves.reduce((total, move) => total + move.sizeBytes * addedBy(move).length, 0)
+}
+
+/** Formats a size of a broker. A partial size is marked as a lower bound, or is unknown if nothing was measured. */
+export function formatBrokerSize(
+  { isSizePartial }: Pick<BrokerLoad, 'isSizePartial'>,
+  sizeBytes: number,
+  format: (sizeBytes: number) => string,
+): string {
+  if (!isSizePartial) return format(sizeBytes)
+  return sizeBytes === 0 ? 'unknown' : `${ACCURACY_MARKS.atLeast.sign}${format(sizeBytes)}`
 }
 
 /** Returns the moves of the wave that starts at an index. It has at least one. */

@@ -7,6 +7,7 @@ import { MIB } from '#broker/base/units'
 import {
   BalanceRequest,
   type BalanceRun,
+  type BrokerLoad,
   FORCE_CANCEL_EFFECT,
   MAX_WAVE_REPLICAS,
   type Pace,
@@ -16,6 +17,7 @@ import {
   bytesToCopy,
   DEFAULT_PACE,
   estimateMs,
+  formatBrokerSize,
   readReassignmentFile,
   toReassignChange,
   writeReassignmentFile,
@@ -107,10 +109,7 @@ async function planAndRun(
       reason,
     })),
     notes: [
-      ...brokers.map(
-        ({ id, before, after }) =>
-          `Broker ${id}: ${before.replicaCount} → ${after.replicaCount} replicas, ${before.leaderCount} → ${after.leaderCount} leaders, ${toMib(before.sizeBytes)} → ${toMib(after.sizeBytes)} MiB.`,
-      ),
+      ...brokers.map(describeLoad),
       ...missed,
       `${countOf(moves.length, 'partition')}, ${toMib(bytesToCopy(moves))} MiB to copy, about ${Math.ceil(estimateMs(moves, pace) / 1_000)} s at ${toMib(pace.bytesPerSecond)} MiB/s.`,
     ],
@@ -162,6 +161,14 @@ async function follow(
     const isAsWanted = state === 'done' ? message === null : state === wantedState
     return isAsWanted && skippedCount === 0 ? 0 : EXIT_CODES.failed
   }
+}
+
+function describeLoad(load: BrokerLoad): string {
+  const { id, before, after } = load
+  const sizes = [before, after].map(({ sizeBytes }) =>
+    formatBrokerSize(load, sizeBytes, (bytes) => `${toMib(bytes)} MiB`),
+  )
+  return `Broker ${id}: ${before.replicaCount} → ${after.replicaCount} replicas, ${before.leaderCount} → ${after.leaderCount} leaders, ${sizes.join(' → ')}.`
 }
 
 function toMib(bytes: number): number {

@@ -40,6 +40,7 @@ export async function readFacts({ admin }: KafkaClient, signal: AbortSignal): Pr
         replicas,
         inSyncReplicas,
         sizeBytes: sizes.get(name) ?? 0,
+        isSizePartial: leaderId < 0,
         obstacle,
       }
     }),

@@ -16,6 +16,8 @@ export interface PartitionFacts {
   readonly replicas: readonly number[]
   readonly inSyncReplicas: readonly number[]
   readonly sizeBytes: number
+  /** True if the partition has no leader. `sizeBytes` is then 0, or the size of a replica that is behind. */
+  readonly isSizePartial?: boolean
   /** Why the partition cannot change now, or null. It completes "The partition …". */
   readonly obstacle: string | null
 }

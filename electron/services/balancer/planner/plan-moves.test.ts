@@ -237,3 +237,18 @@ it('warns first about the partition with the fewest replicas, and counts the top
   expect(notes[0]).toContain('mixed gets a replication factor of 1')
   expect(notes.at(-1)).toContain('2 other topics')
 })
+
+it('does not call the bytes even if a running broker has a partition of unknown size', () => {
+  const { brokers, partitions } = cluster()
+  const facts = {
+    brokers,
+    partitions: partitions.map((partition, index) =>
+      index === 0 ? { ...partition, isSizePartial: true, obstacle: 'has no leader to copy from' } : partition,
+    ),
+  }
+  const result = plan(facts, BALANCE)
+  expect(result.goals).toContainEqual({ name: 'Even bytes', isMet: false, text: 'Size unknown' })
+  expect(result.brokers.filter(({ isSizePartial }) => isSizePartial).map(({ id }) => id)).toEqual(
+    partitions[0]?.replicas.toSorted(),
+  )
+})

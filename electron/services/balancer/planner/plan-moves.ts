@@ -4,6 +4,7 @@
  * one gets a problem instead of moves. Only the task `balance` copies replicas for the other goals.
  */
 
+import { countOf } from '#broker/base/count-of'
 import { formatNames } from '#broker/base/format-names'
 import { groupBy } from '#broker/base/group-by'
 import {
@@ -13,7 +14,7 @@ import {
   MAX_MOVES,
   type Move,
 } from '#contract/balancer'
-import { advice } from '#contract/caveat'
+import { advice, approximate, type Caveat } from '#contract/caveat'
 import { addedBy } from '#contract/logic/changes/reassignment'
 import { findNearestName } from '#contract/logic/text/nearest-name'
 import { assignReplicas, placeReplicas, repair } from './hard-goals.ts'
@@ -57,10 +58,13 @@ export function planMoves(facts: ClusterFacts, request: BalanceRequest): Balance
     )
   const after = measure(placement)
   const none = { sizeBytes: 0, replicaCount: 0, leaderCount: 0 }
+  const unmeasuredPartitions = facts.partitions.filter(({ isSizePartial }) => isSizePartial)
+  const unmeasuredBrokerIds = new Set(unmeasuredPartitions.flatMap(({ replicas }) => replicas))
   const brokers = placement.brokers.map(({ id, rack, isUp }) => ({
     id,
     rack,
     isUp,
+    ...(unmeasuredBrokerIds.has(id) && { isSizePartial: true as const }),
     before: before.get(id) ?? none,
     after: after.get(id) ?? none,
   }))
@@ -69,8 +73,21 @@ export function planMoves(facts: ClusterFacts, request: BalanceRequest): Balance
     brokers,
     goals: describeGoals(placement, brokers, request),
     problems,
-    caveats: listNotes(placement, request).map((note) => advice(note)),
+    caveats: [
+      ...describePartialSizes(unmeasuredPartitions.length, brokers),
+      ...listNotes(placement, request).map((note) => advice(note)),
+    ],
   }
+}
+
+/** The plan is approximate and not incomplete, because a partition without a leader never moves. */
+function describePartialSizes(partitionCount: number, loads: readonly BrokerLoad[]): Caveat[] {
+  if (partitionCount === 0) return []
+  const brokerIds = loads.filter(({ isSizePartial }) => isSizePartial).map(({ id }) => id)
+  const names = `${brokerIds.length === 1 ? 'broker' : 'brokers'} ${formatNames(brokerIds.map(String))}`
+  const message = `The size of ${countOf(partitionCount, 'partition')} without a leader is unknown, so ${names} can hold more data than the plan shows.`
+  const downIds = loads.filter(({ isSizePartial, isUp }) => isSizePartial && !isUp).map(({ id }) => id)
+  return [approximate('unreadable', message, { subject: 'sizes', brokerIds: downIds })]
 }
 
 function measure({ brokers, partitions }: Placement): Map<number, BrokerLoad['before']> {
@@ -149,7 +166,10 @@ function describeGoals(
     ),
   )
   const even = (name: string, field: keyof BrokerLoad['after']) => {
-    const values = loads.filter((_, index) => brokers[index]?.isActive).map(({ after }) => after[field])
+    const activeLoads = loads.filter((_, index) => brokers[index]?.isActive)
+    if (field === 'sizeBytes' && activeLoads.some(({ isSizePartial }) => isSizePartial))
+      return { name, isMet: false, text: 'Size unknown' }
+    const values = activeLoads.map(({ after }) => after[field])
     const { average, low, high } = (field === 'sizeBytes' ? bandOfBytes : bandOfCounts)(
       values,
       request.tolerancePercent / 100,

@@ -1,4 +1,5 @@
 import type { BrokerLoad } from '#contract/balancer'
+import { formatBrokerSize } from '#contract/logic/changes/reassignment'
 import { formatBytes } from '#contract/logic/text/format-bytes'
 import { formatInteger } from '#contract/logic/text/format-number'
 import { BrokerChip, brokerColor } from '../../../domain/cluster/broker-chip.tsx'
@@ -6,9 +7,9 @@ import { PlainTable } from '../../../ui/plain-table.tsx'
 import { RatioBar } from '../../../ui/progress.tsx'
 
 const MEASURES = [
-  { field: 'sizeBytes', title: 'Size of the replicas', format: formatBytes },
-  { field: 'replicaCount', title: 'Replicas', format: formatInteger },
-  { field: 'leaderCount', title: 'Preferred leaders', format: formatInteger },
+  { field: 'sizeBytes', title: 'Size of the replicas', format: formatSize },
+  { field: 'replicaCount', title: 'Replicas', format: (count: number) => formatInteger(count) },
+  { field: 'leaderCount', title: 'Preferred leaders', format: (count: number) => formatInteger(count) },
 ] as const
 
 /** Each broker before (grey) and after (in its colour) a plan. */
@@ -41,7 +42,7 @@ export function LoadTable({
           </tr>
         </thead>
         <tbody>
-          {brokers.map(({ id, rack, isUp, before, after }) => (
+          {brokers.map(({ id, rack, isUp, isSizePartial, before, after }) => (
             <tr key={id}>
               <th scope="row">
                 <span className="row">
@@ -55,8 +56,8 @@ export function LoadTable({
                     <RatioBar ratio={before[field] / most} color="var(--line-strong)" />
                     <RatioBar ratio={after[field] / most} color={brokerColor(id)} />
                   </span>
-                  <span className="secondary">{format(before[field])} → </span>
-                  {format(after[field])}
+                  <span className="secondary">{format(before[field], { isSizePartial })} → </span>
+                  {format(after[field], { isSizePartial })}
                 </td>
               ))}
             </tr>
@@ -65,4 +66,8 @@ export function LoadTable({
       </PlainTable>
     </section>
   )
+}
+
+function formatSize(sizeBytes: number, load: Pick<BrokerLoad, 'isSizePartial'>): string {
+  return formatBrokerSize(load, sizeBytes, formatBytes)
 }
