@@ -4,6 +4,7 @@ import { KafkaClient, type RunningCluster, systemRuntime } from '#broker'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
+import { UNKNOWN_LAG_REASON } from '#contract/logic/health/lag'
 import { runInProcess } from '../testing/run-in-process.ts'
 
 const dataDirectory = createTemporaryFolder()
@@ -77,6 +78,11 @@ it('says in every format that a lag is only a lower bound', async () => {
   })
 })
 
+it('prints the delay as seconds in CSV, and with its unit in a pipe', async () => {
+  expect((await run('groups', 'list', '--format', 'csv')).stdout).toMatch(/^billing,\w+,\w+,0,4,\d+,/m)
+  expect((await run('groups', 'list')).stdout).toMatch(/^billing .* 4 +\D?\d+ (s|min) /m)
+})
+
 describe('while a broker is down', () => {
   let lostPartitions: number[]
   beforeAll(async () => {
@@ -114,6 +120,32 @@ describe('while a broker is down', () => {
       })
     },
   )
+
+  it.each(['table', 'csv'])(
+    'says once for all groups that a lag could not be read, as %s',
+    async (format) => {
+      const offsets = [0, 1, 2, 3].map((partition) => ({ topic: 'orders', partition, offset: 0 }))
+      await kafka.admin.alterGroupOffsets('shipping', offsets)
+      const { stderr, exitCode } = await run('groups', 'list', '--format', format)
+      expect(stderr.split(UNKNOWN_LAG_REASON), stderr).toHaveLength(2)
+      expect(exitCode).toBe(1)
+    },
+  )
+
+  it('does not show the size of the dead broker as exact in a plan of the balancer', async () => {
+    const { stderr, caveats, exitCode } = await run(
+      'balancer',
+      'move',
+      '__consumer_offsets',
+      '0',
+      '1',
+      '--dry-run',
+    )
+    expect(stderr).toMatch(/Broker 1: .* leaders, [\d.]+ MiB → [\d.]+ MiB/)
+    expect(stderr).toMatch(/Broker 2: .* leaders, (≥|unknown)/)
+    expect(caveats).toContainEqual(expect.objectContaining({ subject: 'sizes', brokerIds: [2] }))
+    expect(exitCode).toBe(0)
+  })
 
   it('has the caveats in a JSON object', async () => {
     const { stdout } = await run('topics', 'describe', 'orders', '--format', 'json')

@@ -41,8 +41,6 @@ const list = readCommand({
       { clients: rows, findings: findings.map(toFindingRow) },
     )
 
-    if (!isObserved)
-      call.terminal.note('For `loupe cluster --ephemeral`, pass --control-port to both commands.')
     if (!call.flags.check && !check.isRequested) return 0
     if (rows.length === 0)
       call.terminal.note(

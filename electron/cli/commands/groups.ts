@@ -192,13 +192,20 @@ export const groups: CommandGroup = {
   commands: [list, describe, reset, remove],
 }
 
-/** JSON has the verdict's code, and the other formats have its words. */
+/** JSON has the verdict's code, and the other formats have its words. CSV has the delay in seconds. */
 function toVerdictCells({ flags }: OutputCall, stats: GroupStats | undefined) {
   const kind = stats?.verdict.kind ?? 'unknown'
   return {
-    delay: toDelayCell(stats?.delay),
+    delay: flags.format === 'csv' ? toWholeSeconds(stats?.delay) : toDelayCell(stats?.delay),
     verdict: flags.format === 'json' ? kind : VERDICT_LABELS[kind].toLowerCase(),
   }
+}
+
+function toWholeSeconds(delay: Figure | undefined): Figure | null {
+  if (delay === undefined || delay.kind === 'unknown') return null
+  return delay.kind === 'exact'
+    ? { ...delay, value: Math.round(delay.value) }
+    : { ...delay, roughValue: Math.round(delay.roughValue) }
 }
 
 /** Every delay is an estimate, so only a bound is marked. */

@@ -3,7 +3,7 @@
 import { countOf } from '#broker/base/count-of'
 import { isObject } from '#broker/base/objects'
 import { SENTENCE_FIELD, showQuotes } from '#broker/base/quoted-text'
-import { approximate, type Caveat, mergeCaveats } from '#contract/caveat'
+import { approximate, type Caveat, listMessages, mergeCaveats } from '#contract/caveat'
 import { ACCURACY_MARKS, type Figure, numberOf } from '#contract/figure'
 import { formatCsvText } from '#contract/logic/text/csv-text'
 import type { BackendCall, Call } from '../call.ts'
@@ -26,7 +26,7 @@ export type OutputCall = Pick<Call<typeof FORMAT_FLAGS>, 'flags' | 'terminal'> &
 
 /** Prints the given fields of each row. JSON is an array. */
 export async function printRows<Field extends string>(
-  { flags, terminal }: OutputCall,
+  { flags, terminal, listCaveats }: OutputCall,
   fields: readonly Field[],
   rows: readonly Readonly<Record<Field, Cell>>[],
 ): Promise<void> {
@@ -44,15 +44,18 @@ export async function printRows<Field extends string>(
       describeRoughCells(
         field,
         rows.map((row) => row[field]),
+        listCaveats?.() ?? [],
       ),
     ),
   )
 }
 
-/** A number in CSV has no mark, because programs add it up. */
-function describeRoughCells(field: string, cells: readonly Cell[]): Caveat[] {
+/** A number in CSV has no mark, because programs add it up. The reason is omitted if a caveat of the result gives it. */
+function describeRoughCells(field: string, cells: readonly Cell[], caveats: readonly Caveat[]): Caveat[] {
   const figures = cells.flatMap((cell) => (isFigure(cell) && 'roughValue' in cell ? cell : []))
-  const message = `The ${field} is not exact in ${countOf(figures.length, 'row')}. ${figures[0]?.reason}`
+  const reportedReasons = new Set(listMessages(caveats))
+  const reason = figures.find((figure) => !reportedReasons.has(figure.reason))?.reason ?? ''
+  const message = `The ${field} is not exact in ${countOf(figures.length, 'row')}. ${reason}`.trimEnd()
   return figures.length === 0 ? [] : [approximate('unknown', message)]
 }
 

@@ -106,7 +106,7 @@ async function readSummaries(
       error !== null
         ? [toFailureCaveat(error, `Group ${group.groupId}: ${formatItemError(error)}`, fields)]
         : partitions.some(({ lagRecords }) => lagRecords === null)
-          ? [incomplete('unreadable', `Group ${group.groupId}: ${UNKNOWN_LAG_REASON}`, fields)]
+          ? [incomplete('unreadable', UNKNOWN_LAG_REASON, { subject: 'partitions' })]
           : []
     return {
       groupId: group.groupId,
