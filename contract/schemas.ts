@@ -286,6 +286,7 @@ export const schemas = {
       referencedBy: z.array(z.object({ subject: SubjectName, version: z.number().int() })),
       topics: z.array(z.string()),
       groups: z.array(LaggingGroup),
+      caveats: Caveats.optional(),
     }),
   }),
   check: query({

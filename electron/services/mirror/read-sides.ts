@@ -14,6 +14,7 @@ import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/wire/special-times
 import { type Caveat, incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
+import { listGroupsOfAllCoordinators } from '../shared/cluster/missing-coordinators.ts'
 import type { MirrorView, SideName } from './mirror-view.ts'
 import type { Bounds, GroupOffsets } from './worker-contract.ts'
 
@@ -141,7 +142,7 @@ export function readGroups(view: MirrorView, side: SideName, knownIds: readonly 
   return onSide(view, side, async () => {
     const { admin } = view.client(side)
     const [listing, hidden] = await Promise.all([
-      admin.listGroups(options),
+      listGroupsOfAllCoordinators(view.client(side), options),
       view.client(side).rights.findHidden(['groups'], signal),
     ])
     const groups = listing.groups.filter(

@@ -1,10 +1,14 @@
 /** Finds the consumer groups that have lag, and estimates which schema versions their unread records use. */
+
 import { type KafkaClient, readRecord } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { partitionKey } from '#broker/base/partition-key'
 import type { Random } from '#broker/base/random'
+import type { WithCaveats } from '#contract/caveat'
 import type { LaggingGroup } from '#contract/schemas'
 import { GroupId } from '#contract/values'
+import { listGroupsOfAllCoordinators } from '../shared/cluster/missing-coordinators.ts'
+import { listUnreadGroups } from '../shared/cluster/result-caveats.ts'
 import { computeLag, type GroupWithOffsets, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { readEndOffsets } from '../shared/offsets/read-offsets.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
@@ -32,13 +36,13 @@ interface GroupLag {
 }
 
 /** Returns the groups that have unread records in the topics, highest lag first. */
-export async function readLaggingGroups(options: LaggingGroupsOptions): Promise<LaggingGroup[]> {
+export async function readLaggingGroups(options: LaggingGroupsOptions): Promise<WithCaveats<LaggingGroup[]>> {
   const { client, topics, signal } = options
-  if (topics.length === 0) return []
-  const { groups } = await client.admin.listGroups({ signal })
+  if (topics.length === 0) return { value: [], caveats: [] }
+  const listing = await listGroupsOfAllCoordinators(client, { signal })
   const groupsWithOffsets = await readGroupsWithOffsets(
     client,
-    groups.map(({ groupId }) => groupId),
+    listing.groups.map(({ groupId }) => groupId),
     { signal },
   )
   const lags = await readLags(groupsWithOffsets, options)
@@ -47,7 +51,7 @@ export async function readLaggingGroups(options: LaggingGroupsOptions): Promise<
     MAX_PARALLEL_READS,
     (recordPosition) => readSample(recordPosition, options),
   )
-  return lags
+  const value = lags
     .toSorted((a, b) => b.lagRecords - a.lagRecords)
     .map(({ groupId, topic, lagRecords, ranges }) => ({
       groupId: GroupId.parse(groupId),
@@ -55,6 +59,7 @@ export async function readLaggingGroups(options: LaggingGroupsOptions): Promise<
       lagRecords,
       versions: estimateVersions({ ranges, lagRecords }, samples),
     }))
+  return { value, caveats: listUnreadGroups(listing, groupsWithOffsets) }
 }
 
 /** Returns one entry for each group and topic with unread records. */

@@ -35,11 +35,13 @@ export async function readUsage(subject: string, options: UsageOptions): Promise
     readReferencedBy(reader, { subject, versions: activeVersions, signal }),
     findSubjectTopics(subject, options),
   ])
+  const { value: groups, caveats } = await readLaggingGroups({ ...options, ...subjectTopics })
   return {
     references: [...references],
     referencedBy,
     topics: [...subjectTopics.topics],
-    groups: await readLaggingGroups({ ...options, ...subjectTopics }),
+    groups,
+    ...(caveats.length > 0 && { caveats: [...caveats] }),
   }
 }
 

@@ -10,7 +10,7 @@ import { UsageList, UsagePlaceholder } from './references-tab.tsx'
 
 /** Lists the topics that use this subject, and each consumer group's unread records by schema version. */
 export function UsageTab({ usage }: { readonly usage: UseQueryResult<SubjectUsage> }) {
-  const caveats = useHidden(['topics', 'groups'])
+  const caveats = [...useHidden(['topics', 'groups']), ...(usage.data?.caveats ?? [])]
   if (usage.data === undefined) return <UsagePlaceholder usage={usage} what="The topics and groups" />
   const { topics, groups } = usage.data
   return (

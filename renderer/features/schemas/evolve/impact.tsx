@@ -29,7 +29,7 @@ export interface ImpactProps {
  * Shows how the edited schema would decode existing records, and which consumer groups have not read those records yet.
  */
 export function Impact({ subject, draftState, usage }: ImpactProps) {
-  const caveats = useHidden(['groups'])
+  const caveats = [...useHidden(['groups']), ...(usage?.caveats ?? [])]
   if (usage === undefined || usage.topics.length === 0) return null
   return (
     <>
