@@ -3,6 +3,7 @@
 import { z } from 'zod'
 import { Caveats } from './caveat.ts'
 import { mutation, query, stream } from './define.ts'
+import { Choice } from './errors.ts'
 import { Figure } from './figure.ts'
 import { CsvForm } from './logic/text/csv-text.ts'
 import { ENCODINGS } from './logic/text/text-encoding.ts'
@@ -20,7 +21,7 @@ import {
   TimestampMs,
   TopicName,
 } from './values.ts'
-import { Partitioner, WritePlan } from './write-plan.ts'
+import { Allowances, Partitioner, WritePlan } from './write-plan.ts'
 
 /** The start of the transactional id and of the group of each copy. */
 export const COPY_ID_PREFIX = 'loupe-copy-'
@@ -150,9 +151,9 @@ export const TopicTarget = z.object({
   type: z.literal('topic'),
   connectionId: ConnectionId,
   topic: TopicName,
-  /** `auto` keeps the partition if the target has the partitions of the source, and no rule changes the key. */
+  /** `auto` puts a key where the producers of the target do. If the target does not show that, it keeps the partition where it can. */
   partitioning: z.enum(['auto', 'same', 'key']).default('auto'),
-  /** Places the records that go by key. Without it, an import follows the topic's records, and a copy uses murmur2. */
+  /** Places the records that go by key. Without it, they follow the records of the target, or else those of the source. */
   partitioner: Partitioner.optional(),
   /** The same as the format `text` in `formats`. A copy that 0.8.0 or an earlier release has started can have it. */
   textParts: z.array(z.enum(['key', 'value'])).optional(),
@@ -172,6 +173,8 @@ export const TopicTarget = z.object({
   subject: z.string().min(1).max(1_024).optional(),
   ignoreRules: IgnoredRules,
   usesTransactions: z.boolean().default(true),
+  /** Leaves out the records whose keys have newer values in a compacted topic, without asking. */
+  skipOutdated: z.boolean().optional(),
 })
 export type TopicTarget = z.infer<typeof TopicTarget>
 
@@ -205,6 +208,7 @@ export const CopySpec = z.object({
   speed: CopySpeed.default({ type: 'full' }),
   /** The copy stops before a bad record if it has already skipped this many. */
   maxSkipped: z.number().int().min(0).max(MAX_SKIPPED_RECORDS).default(100),
+  allow: Allowances,
 })
 export type CopySpec = z.infer<typeof CopySpec>
 /** A `CopySpec` that may omit its defaults. */
@@ -273,7 +277,7 @@ export const CopyPlan = z.object({
       hasTransactions: z.boolean(),
       /** The subjects whose latest schemas encode the text of a file. */
       encodingSubjects: z.array(z.string()),
-      /** For an import. Pass it to `start`, which then writes exactly what the rows show. */
+      /** For a topic that exists. Pass it to `start`, which then writes exactly what the rows show. */
       writePlan: WritePlan.optional(),
     })
     .nullable(),
@@ -317,6 +321,8 @@ export const Copy = z.object({
   message: z.string().nullable(),
   /** What a failed copy needs, if resuming it as it is cannot succeed. Only the process that ran it knows this. */
   remedy: CopyRemedy.optional(),
+  /** The ways in which a copy can continue that has stopped at a refused record. */
+  choices: z.array(Choice).readonly().optional(),
   progress: CopyProgress,
 })
 export type Copy = z.infer<typeof Copy>
@@ -324,8 +330,8 @@ export type Copy = z.infer<typeof Copy>
 const CopyId = z.object({ id: z.string() })
 const StartInput = CopySpec.extend({
   /**
-   * Continues this copy instead of starting one. Only the connections, the speed and `maxSkipped` can differ from its
-   * start. A command needs this, because a connection from its flags ends with its process.
+   * Continues this copy instead of starting one. Only the connections, the speed, `maxSkipped` and the choices of a refusal can
+   * differ from its start. A command needs this, because a connection from its flags ends with its process.
    */
   resumes: z.string().optional(),
   writePlan: WritePlan.optional(),
@@ -376,11 +382,13 @@ export const copy = {
     output: z.object({}),
   }),
   adjust: mutation({
-    doc: 'Changes the speed of a copy at once, or the number of records that it may skip when it resumes.',
+    doc: 'Changes the speed of a copy at once, or how it continues when it resumes.',
     effect: 'local-setting',
     input: CopyId.extend({
       speed: CopySpeed.optional(),
       maxSkipped: CopySpec.shape.maxSkipped.unwrap().optional(),
+      /** One of the copy's `choices`. */
+      choice: Choice.optional(),
     }),
     output: z.object({}),
   }),

@@ -4,6 +4,7 @@ import { z } from 'zod'
 import { Caveats } from './caveat.ts'
 import { mutation, query, stream } from './define.ts'
 import { DirectSchema } from './direct-schema.ts'
+import { WireError } from './errors.ts'
 import { FormatName, PayloadFormats } from './payload-formats.ts'
 import { MAX_DESCRIPTOR_SET_BYTES, SchemaFiles } from './proto-schema.ts'
 import {
@@ -18,7 +19,7 @@ import {
   SizeBytes,
   TimestampMs,
 } from './values.ts'
-import { WritePlan } from './write-plan.ts'
+import { Allowances, WritePlan } from './write-plan.ts'
 
 /** Maximum number of types of one topic among which a text chooses. */
 export const MAX_RECORD_TYPES = 8
@@ -84,7 +85,12 @@ export const PayloadInput = z.discriminatedUnion('type', [
       .max(MAX_VALUE_BYTES * 2)
       .optional(),
   }),
-  z.object({ type: z.literal('base64'), base64: z.base64().max(MAX_VALUE_BYTES * 2) }),
+  z.object({
+    type: z.literal('base64'),
+    base64: z.base64().max(MAX_VALUE_BYTES * 2),
+    /** For a file. If it contains JSON that the topic's consumers need in another form, it is encoded like a text. */
+    jsonEncoding: z.object({ schema: EncodingSchema.optional(), format: FormatName }).optional(),
+  }),
 ])
 export type PayloadInput = z.infer<typeof PayloadInput>
 
@@ -106,6 +112,7 @@ export const ProduceInput = z.object({
   /** If null, the current time is used. */
   timestampMs: RecordTimestamp.nullable(),
   plan: ShownPlan,
+  allow: Allowances,
   compression: Compression,
   confirmation: Confirmation,
 })
@@ -168,6 +175,7 @@ export const RunInput = z.object({
   /** If true, template expressions such as `{{uuid}}` are expanded. If false, the text is sent unchanged. */
   fillsTemplates: z.boolean(),
   plan: ShownPlan,
+  allow: Allowances,
   compression: Compression,
   confirmation: Confirmation,
 })
@@ -252,6 +260,7 @@ export const BatchInput = z.object({
   topic: z.string(),
   records: z.array(BatchRecord).max(MAX_BATCH_RECORDS).or(LineRecords),
   plan: ShownPlan,
+  allow: Allowances,
 })
 export type BatchInput = z.infer<typeof BatchInput>
 
@@ -265,7 +274,11 @@ export const FeedInput = BatchInput.extend({
 export type FeedInput = z.infer<typeof FeedInput>
 
 /** The first record of a batch that cannot be encoded, or that the broker did not acknowledge. */
-export const BatchProblem = z.object({ index: z.number().int(), message: z.string() })
+export const BatchProblem = z.object({
+  index: z.number().int(),
+  message: z.string(),
+  choices: WireError.shape.choices,
+})
 export type BatchProblem = z.infer<typeof BatchProblem>
 
 /** The `producing` service. */
@@ -281,6 +294,7 @@ export const producing = {
       isLenient: z.boolean().optional(),
       /** That of the records, if the user has chosen one. */
       timestampMs: RecordTimestamp.optional(),
+      allow: Allowances,
     }),
     output: PlannedTopic.extend({
       /** What the plan guesses. A send reports those that it has used as its caveats. */
@@ -365,6 +379,7 @@ export const producing = {
       value: true,
       headers: true,
       plan: true,
+      allow: true,
     }).extend({ timestampMs: RecordTimestamp.nullish() }),
     output: z.string(),
   }),

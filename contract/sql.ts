@@ -9,6 +9,7 @@ import { CsvForm } from './logic/text/csv-text.ts'
 import { PayloadFormats } from './payload-formats.ts'
 import { PlannedTopic } from './producing.ts'
 import { Confirmation, ConnectionId, IgnoredRules, TimestampMs, TopicName } from './values.ts'
+import { Allowances, Partitioner } from './write-plan.ts'
 
 /** The size of the chunks in which `addFile` receives a file. */
 export const FILE_CHUNK_BYTES = 1_048_576
@@ -170,6 +171,8 @@ const ProduceRowsInput = z.object({
   /** If true, text gets no envelope, type header or binary integer, and keys go by Kafka's default. */
   isLiteral: z.boolean().optional(),
   planned: PlannedTopic.optional(),
+  allow: Allowances,
+  partitioner: Partitioner.optional(),
 })
 
 const EmptyObject = z.object({})

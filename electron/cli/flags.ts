@@ -1,5 +1,7 @@
 /** Typed flags. A command lists its flags once; the help, the parser and the completion are derived from the list. */
+
 import { AppError } from '#contract/errors'
+import { Allowance } from '#contract/write-plan'
 import { parseIntegerOption, UsageError } from '../flags/options.ts'
 
 export interface Flag<Value> {
@@ -181,6 +183,13 @@ export const CHANGE_FLAGS = {
 }
 
 /** For the commands that encode records with a schema. */
+export const ALLOW_FLAG: Flag<Allowance[]> = {
+  ...listFlag('NAME', `give up a guarantee that a refusal names: ${Allowance.options.join(', ')}`),
+  choices: Allowance.options,
+  parse: (texts, name) =>
+    texts.flatMap((text) => text.split(',')).map((text) => parseChoice(text, Allowance.options, `--${name}`)),
+}
+
 export const IGNORE_RULE_FLAG = listFlag(
   'NAME',
   'write without applying this schema rule, such as an ENCRYPT rule',

@@ -146,6 +146,7 @@ export async function produce(
   const { caveats } = await produceTextRecords(await test.reachApp(), topic, {
     ...options,
     isLiteral: true,
+    allow: ['expired'], // a test cluster deletes nothing while a test runs
   })
   const printed = printedNotes.get(test) ?? new BoundedCache<string, true>(MAX_PRINTED_NOTES)
   printedNotes.set(test, printed)

@@ -29,6 +29,7 @@ import { waitForRegistry } from '../connection/wait-for-registry.ts'
 import { describeSkipped, followCopy } from '../copies/follow-copy.ts'
 import { withInputFile } from '../copies/stage-input.ts'
 import {
+  ALLOW_FLAG,
   choiceFlag,
   type FlagValues,
   FORMAT_FLAGS,
@@ -83,6 +84,7 @@ const PIPELINE_FLAGS = {
     max: MAX_SKIPPED_RECORDS,
   }),
   'ignore-rule': IGNORE_RULE_FLAG,
+  allow: ALLOW_FLAG,
   resume: textFlag('ID', 'continue an interrupted or failed run of the same command'),
 }
 
@@ -93,6 +95,7 @@ const TARGET_FLAGS = {
   timestamps: choiceFlag('the timestamps to write', ['keep', 'now'], 'keep'),
   schemas: choiceFlag('map schema ids, keep the bytes, or write JSON', ['map', 'keep', 'json'], 'map'),
   subject: textFlag('NAME', 'the subject of the values in the target (default: TOPIC-value)'),
+  'skip-outdated': switchFlag('leave out records whose keys have newer values in a compacted target'),
   'no-transactions': switchFlag('write without transactions; after a crash, records can arrive twice'),
 }
 
@@ -320,6 +323,7 @@ async function copyToTopic(
     schemas,
     subject,
     ...(flags['ignore-rule'].length > 0 && { ignoreRules: [...flags['ignore-rule']] }),
+    skipOutdated: flags['skip-outdated'],
     usesTransactions: !flags['no-transactions'],
   }
   const spec = { ...CopySpec.parse({ ...toPipeline(flags), source, target }), target }
@@ -334,7 +338,6 @@ async function copyToTopic(
     object,
     records: null,
     bytes: null,
-    isEstimate: null,
     ...facts,
   })
   const rows = [
@@ -413,5 +416,6 @@ function toPipeline(flags: FlagValues<typeof PIPELINE_FLAGS>): Omit<CopySpec, 's
         ? { type: flags['as-recorded'] ? 'recorded' : 'full' }
         : { type: 'rate', recordsPerSecond: flags.rate },
     maxSkipped: flags['max-skipped'] ?? 0,
+    allow: flags.allow,
   }
 }

@@ -3,9 +3,7 @@
 import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
 import { countOf } from '#broker/base/count-of'
-import { describeError } from '#broker/base/logger'
-import { advice } from '#contract/caveat'
-import { AppError } from '#contract/errors'
+import { AppError, refusal } from '#contract/errors'
 import { formatShellCommand } from '#contract/logic/shell/shell-command'
 import { parseRecordTimestamp } from '#contract/logic/time/parse-time'
 import { FormatName } from '#contract/payload-formats'
@@ -19,7 +17,15 @@ import type { ChangeCall } from '../call.ts'
 import { confirmPlan } from '../changes/confirm-plan.ts'
 import { changeCommand } from '../command.ts'
 import { waitForRegistry } from '../connection/wait-for-registry.ts'
-import { choiceFlag, IGNORE_RULE_FLAG, integerFlag, listFlag, switchFlag, textFlag } from '../flags.ts'
+import {
+  ALLOW_FLAG,
+  choiceFlag,
+  IGNORE_RULE_FLAG,
+  integerFlag,
+  listFlag,
+  switchFlag,
+  textFlag,
+} from '../flags.ts'
 import {
   findTopicEncoding,
   PARTITIONER_FLAG,
@@ -29,6 +35,7 @@ import {
 import { FeedWindow } from '../records/feed-window.ts'
 import { checkFileNames, readFileBatches } from '../records/file-batches.ts'
 import { listFormatFlags, OWN_FORMAT_FLAGS, readFormatFlags } from '../records/format-flags.ts'
+import { joinIndentedJson } from '../records/join-indented.ts'
 import { readLineBatches } from '../records/line-batches.ts'
 import { printRows } from '../terminal/output.ts'
 import { openStdin } from '../terminal/read-input.ts'
@@ -56,13 +63,8 @@ const FLAGS = {
   'value-format': { ...choiceFlag('', FormatName.options, undefined), description: 'the same for values' },
   ...OWN_FORMAT_FLAGS,
   'ignore-rule': IGNORE_RULE_FLAG,
+  allow: ALLOW_FLAG,
 }
-
-/** The start of a line of `loupe consume --format json` or `kcat -J`. */
-const RECORD_LINE = /^\{("topic":"[^"]*",)?"partition":\d+,"offset":\d+,/
-
-/** A first line that ends with an opening bracket, with or without a key before it. */
-const INDENTED_JSON = /^[^\n{[]*[{[]{1,2}\r?(?:\n|$)/
 
 /** For a user who may not read the configs of the topic. */
 const DEFAULT_MAX_MESSAGE_BYTES = 1_048_588
@@ -99,6 +101,7 @@ export const produce = changeCommand({
         ...(await readFormatFlags(call)),
         ignoreRules: [...flags['ignore-rule']],
         timestampMs,
+        allow: flags.allow,
       }),
     ).catch((error: unknown) => {
       throw addCreateHint(call, error)
@@ -108,7 +111,10 @@ export const produce = changeCommand({
       action: 'Produce',
       object: topic,
       key: hasKeys ? encoding.key.description : null,
-      value: isExact ? `the bytes of ${countOf(files.length, 'file')}` : encoding.value.description,
+      value:
+        isExact && encoding.value.schema === null
+          ? `the bytes of ${countOf(files.length, 'file')}`
+          : encoding.value.description,
       ...(timestampMs !== undefined && {
         timestamp:
           Number(timestampMs) <= MAX_DATE_MS ? new Date(Number(timestampMs)).toISOString() : timestampMs,
@@ -117,9 +123,9 @@ export const produce = changeCommand({
     const caveats = encoding.caveats ?? []
     const input = { topic, files, isExact, encoding, headers, timestampMs }
     // Nobody should confirm files that cannot be encoded. A pipe cannot be read twice, but is never asked about.
-    if (terminal.canAsk && !flags['dry-run'] && !isExact && files.length > 0 && files.every(isRegularFile)) {
+    if (terminal.canAsk && !flags['dry-run'] && files.length > 0 && files.every(isRegularFile)) {
       const { problem } = await feedRecords(call, { ...input, confirmation: null })
-      if (problem !== null) throw new AppError('invalid-input', `${problem} Nothing was written.`)
+      if (problem !== null) throw problem.withMessage(`${problem.message} Nothing was written.`)
     }
     const notes = flags.tombstones
       ? [
@@ -136,12 +142,14 @@ export const produce = changeCommand({
     if (process.stdin.isTTY && files.length === 0)
       terminal.note('Type one record per line. End with Ctrl-D (on Windows, Ctrl-C).')
     const { recordCount, problem } = await feedRecords(call, { ...input, confirmation })
+    if (problem?.code === 'refused' && (recordCount === 0 || confirmation === null))
+      throw problem.withMessage(`${problem.message} Nothing was written.`)
     const recordsText = countOf(recordCount, 'record')
     if (confirmation !== null) await printRows(call, ['topic', 'written'], [{ topic, written: recordCount }])
     const outcome =
       confirmation === null ? `${recordsText} can be encoded.` : `Written to ${topic}: ${recordsText}.`
     if (problem !== null || confirmation === null || terminal.signal.aborted)
-      terminal.note(`${problem ?? ''} ${outcome}`.trim())
+      terminal.note(`${problem?.message ?? ''} ${outcome}`.trim())
     return problem === null ? 0 : EXIT_CODES.failed
   },
 })
@@ -180,7 +188,7 @@ interface Feed {
   readonly topic: string
   /** Without files, the records are the lines of stdin. */
   readonly files: readonly string[]
-  /** True if the files are sent as they are. */
+  /** True if no format is chosen for the files, so that only JSON is encoded. */
   readonly isExact: boolean
   readonly encoding: TopicEncoding
   readonly headers: ProduceInput['headers']
@@ -207,7 +215,14 @@ async function feedRecords(call: ProduceCall, feed: Feed) {
   const { client, connectionId, flags, terminal } = call
   const { topic, files, encoding, confirmation } = feed
   const plan = withPartitioner(encoding.plan, flags.partitioner)
-  const target = { connectionId, topic, plan, feedId: randomUUID(), compression: flags.compression }
+  const target = {
+    connectionId,
+    topic,
+    plan,
+    allow: flags.allow,
+    feedId: randomUUID(),
+    compression: flags.compression,
+  }
   const window = new FeedWindow()
   let recordCount = 0
   const sendRecords = async (batch: Batch) => {
@@ -231,10 +246,8 @@ async function feedRecords(call: ProduceCall, feed: Feed) {
       writtenCount > problem.index
         ? ` Later ${files.length > 0 ? 'files' : 'lines'} were written to other partitions.`
         : ''
-    throw new AppError(
-      'invalid-input',
-      `${batch.nameRecord(problem.index)}: ${asSentence(problem.message)}${laterText}`,
-    )
+    const message = `${batch.nameRecord(problem.index)}: ${asSentence(problem.message)}${laterText}`
+    throw problem.choices ? refusal(message, problem.choices) : new AppError('invalid-input', message)
   }
   const batches = files.length > 0 ? readFiles(call, feed, window) : readLines(call, feed, window)
   let error: unknown = null
@@ -247,7 +260,7 @@ async function feedRecords(call: ProduceCall, feed: Feed) {
   await sendRecords(LAST_BATCH).catch((cause: unknown) => (error ??= cause))
   if (error === null) return { recordCount, problem: null }
   if (!(error instanceof AppError) || error.code === 'disconnected') throw error
-  return { recordCount, problem: describeError(error) }
+  return { recordCount, problem: error }
 }
 
 /** Skips empty lines. */
@@ -266,20 +279,14 @@ async function* readLines(
     partition: flags.partition ?? null,
     hasTombstones: flags.tombstones,
   }
-  for await (const { bytes, lineNumbers } of readLineBatches(openStdin(terminal.signal), {
+  const stdin = openStdin(terminal.signal)
+  const input = flags['value-format'] === 'text' ? stdin : joinIndentedJson(stdin)
+  for await (const { bytes, lineNumbers } of readLineBatches(input, {
     signal: terminal.signal,
     separator,
     maxLineBytes: encoding.maxMessageBytes ?? DEFAULT_MAX_MESSAGE_BYTES,
     window,
   })) {
-    if (lineNumbers[0] === 1 && RECORD_LINE.test(bytes.toString('latin1', 0, 400)))
-      terminal.note(
-        'Line 1 describes a whole record, but produce writes each line as a value. To restore keys and headers, use loupe import.',
-      )
-    if (lineNumbers[0] === 1 && INDENTED_JSON.test(bytes.toString('utf8', 0, 400)))
-      terminal.note(
-        'The input looks like indented JSON, but produce writes each line as a record. To send it as one record, pass it as a file, or pipe it through jq -c.',
-      )
     yield {
       records: { ...sharedFields, bytes: sendBytes(bytes) },
       recordCount: lineNumbers.length,
@@ -303,14 +310,12 @@ async function* readFiles(
   const toValue = (bytes: Buffer): PayloadInput => {
     if (bytes.length === 0) return { type: flags.tombstones ? 'null' : 'empty' }
     if (!isExact) return toPayloadInput(bytes.toString(), encoding.value)
-    if (encoding.value.schema !== null && /^\s*[[{]/.test(bytes.toString('latin1', 0, 400)))
-      terminal.report([
-        advice(
-          "A file looks like JSON and is sent unchanged. Use --value-format registry to encode it with the topic's schema.",
-          'risk',
-        ),
-      ])
-    return { type: 'base64', base64: bytes.toString('base64') }
+    const { format, schema } = encoding.value
+    return {
+      type: 'base64',
+      base64: bytes.toString('base64'),
+      jsonEncoding: { format, schema: schema ?? undefined },
+    }
   }
   const maxFileBytes = encoding.maxMessageBytes ?? DEFAULT_MAX_MESSAGE_BYTES
   for await (const batch of readFileBatches(files, { terminal, isText: !isExact, maxFileBytes, window }))

@@ -1,8 +1,10 @@
 /** Shows the progress of a copy until it ends. Ctrl-C pauses it, so that the command can say exactly how far it got. */
+
 import { countOf } from '#broker/base/count-of'
 import type { Copy, SkippedRecord } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import type { ClusterCall } from '../call.ts'
+import { formatChoices } from '../terminal/format-choices.ts'
 import { printRows } from '../terminal/output.ts'
 import { EXIT_CODES } from '../terminal/terminal.ts'
 
@@ -19,7 +21,7 @@ export async function followCopy(call: ClusterCall, id: string): Promise<number>
   const pause = () => void client.copy.control({ id, action: 'pause' }).catch(() => {}) // the stream reports a lost app
   terminal.signal.addEventListener('abort', pause, { once: true })
   if (terminal.signal.aborted) pause()
-  const { state, message, remedy, progress } = await (terminal.signal.aborted
+  const { state, message, remedy, choices, progress } = await (terminal.signal.aborted
     ? waitForEnd(call, id)
     : terminal.withoutInterruption(() => waitForEnd(call, id)))
   clearTimeout(hintTimer)
@@ -33,7 +35,7 @@ export async function followCopy(call: ClusterCall, id: string): Promise<number>
   if (message !== null) terminal.note(message)
   if (state === 'paused' || (state === 'failed' && remedy !== 'new-copy'))
     terminal.note(
-      `To continue where it stopped, repeat the command with --resume ${id}${remedy === 'more-skips' ? ' and a higher --max-skipped' : ''}`,
+      `To continue where it stopped, repeat the command with --resume ${id}${remedy === 'more-skips' ? ' and a higher --max-skipped' : ''}${choices ? ` and one of these:\n${formatChoices(choices).trimEnd()}` : ''}`,
     )
   return state === 'done' && skipped.length === 0 ? 0 : EXIT_CODES.failed
 }

@@ -1,14 +1,13 @@
 /** The tools that change a cluster. On a remote cluster they only stage the change, and the user applies it in the app. */
 
 import { z } from 'zod'
-import { MASK } from '#broker/base/mask'
 import { advice, approximate } from '#contract/caveat'
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { toReviewedChange, toStagedChange } from '#contract/logic/changes/change-batches'
 import { requireAllDone } from '#contract/logic/changes/change-results'
 import { TopicName } from '#contract/values'
-import { PartitionerChoice } from '#contract/write-plan'
+import { Allowance, PartitionerChoice } from '#contract/write-plan'
 import { planReset, planTopicChanges } from '../changes/plan-changes.ts'
 import { parseResetTarget } from '../read-cluster.ts'
 import { produceTextRecords, RecordInput } from '../records/text-records.ts'
@@ -125,6 +124,7 @@ export const CHANGE_TOOLS: readonly Tool[] = [
       topic: z.string(),
       records: z.array(AssistantRecord).min(1).max(MAX_PRODUCED_RECORDS),
       partitioner: PartitionerChoice.default('auto').describe("auto follows the topic's records"),
+      allow: z.array(Allowance).default([]).describe('Only what a refusal has named, and the user wants'),
       literal: z
         .boolean()
         .default(false)
@@ -132,25 +132,18 @@ export const CHANGE_TOOLS: readonly Tool[] = [
           "Do not add the envelope or type header that the topic's records use, and accept masked text",
         ),
     },
-    run: async ({ topic, records, partitioner, literal }, target) => {
+    run: async ({ topic, records, partitioner, literal, allow }, target) => {
       if (target.access !== 'apply')
         throw new AppError(
           'read-only',
           `Assistants cannot produce to ${target.name}, because records cannot be staged.`,
         )
       // A masked record is good enough as test data, so a throw-away cluster takes it.
-      if (
-        !literal &&
-        target.clusters.find(target.name) === undefined &&
-        JSON.stringify(records).includes(MASK)
-      )
-        throw new AppError(
-          'invalid-input',
-          `A record contains ${MASK}, which masking shows in place of the real data. Nothing was written. Ask the user to send the record again in Loupe. To write this text anyway, set literal.`,
-        )
+      const isThrowAway = target.clusters.find(target.name) !== undefined
       return produceTextRecords({ ...target, connectionId: target.writableId }, topic, {
         partitioner,
         isLiteral: literal,
+        allow: isThrowAway ? [...allow, 'placeholders'] : allow,
         records: records.map((record) => ({
           ...record,
           key: toText(record.key),

@@ -3,7 +3,7 @@ import type { AppClient } from '#contract'
 import type { PayloadFormat } from '#contract/payload-formats'
 import type { PartEncoding, PayloadInput } from '#contract/producing'
 import type { Int64 } from '#contract/values'
-import { PartitionerChoice } from '#contract/write-plan'
+import { type Allowance, PartitionerChoice } from '#contract/write-plan'
 import { choiceFlag } from '../flags.ts'
 import type { ClusterContext } from '../read-cluster.ts'
 import { chooseFormats, withTopicSuggestion } from './read-records.ts'
@@ -23,13 +23,21 @@ export async function findTopicEncoding(
   choices?: Readonly<Record<'key' | 'value', PayloadFormat | undefined>> & {
     readonly ignoreRules: string[]
     readonly timestampMs: Int64 | undefined
+    readonly allow: Allowance[]
   },
 ): Promise<TopicEncoding> {
   const context = { client, connectionId, topic, ...options }
   const formats = await chooseFormats(context, choices)
   return withTopicSuggestion(context, () =>
     client.producing.target(
-      { connectionId, topic, formats, ignoreRules: choices?.ignoreRules, timestampMs: choices?.timestampMs },
+      {
+        connectionId,
+        topic,
+        formats,
+        ignoreRules: choices?.ignoreRules,
+        timestampMs: choices?.timestampMs,
+        allow: choices?.allow,
+      },
       options,
     ),
   )

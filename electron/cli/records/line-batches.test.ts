@@ -8,11 +8,17 @@ import { TopicFitter } from '../../services/shared/payloads/topic-fitter.ts'
 import { readLineBatches } from './line-batches.ts'
 
 const fitter = new TopicFitter(
-  planWrite({ topic: 'lines', partitionCount: 1, records: [], hasFailed: false }),
+  planWrite({ topic: 'lines', partitionCount: 1, records: [], hasFailed: false }, {}),
 )
 const follower = new KeyFollower(fitter, {
-  add: () => {},
-  find: async () => () => ({ value: [], caveats: [] }),
+  // The login may not read the topic, so a tombstone searches nothing.
+  client: {
+    metadata: async () => ({
+      topics: new Map([['lines', { error: null, partitions: [], authorizedOperations: 0 }]]),
+    }),
+  } as never,
+  schemas: null,
+  signal: new AbortController().signal,
 })
 const LINES = ['', 'a→', 'é→😀→', '\ufeffb→b', '→c\rd', `long→${'x'.repeat(50)}`]
 const FAULTS = [

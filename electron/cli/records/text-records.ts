@@ -3,11 +3,11 @@
 import { randomUUID } from 'node:crypto'
 import { z } from 'zod'
 import { approximate } from '#contract/caveat'
-import { AppError } from '#contract/errors'
+import { AppError, refusal } from '#contract/errors'
 import { describeUnknownFields } from '#contract/logic/records/unknown-fields'
 import type { ReadEvent, ScanInput, WholeRecord } from '#contract/messages'
 import type { PayloadInput } from '#contract/producing'
-import { type PartitionerChoice, withPartitioner } from '#contract/write-plan'
+import { type Allowance, type PartitionerChoice, withPartitioner } from '#contract/write-plan'
 import { asSentence } from '../../services/shared/runtime/sentence.ts'
 import type { ClusterContext } from '../read-cluster.ts'
 import { cutPage } from './cut-page.ts'
@@ -51,11 +51,13 @@ export async function produceTextRecords(
     records,
     isLiteral = false,
     partitioner,
+    allow = [],
   }: {
     readonly records: readonly z.output<typeof RecordInput>[]
     /** If true, plain text gets no envelope and no header: a test can leave them out on purpose. */
     readonly isLiteral?: boolean
     readonly partitioner?: PartitionerChoice | undefined
+    readonly allow?: readonly Allowance[]
   },
 ) {
   const found = await findTopicEncoding(target, topic)
@@ -68,6 +70,7 @@ export async function produceTextRecords(
     connectionId: target.connectionId,
     topic,
     plan: withPartitioner(found.plan, partitioner),
+    allow: [...allow, ...(isLiteral ? (['unreadable', 'placeholders'] as const) : [])],
     records: records.map((record) => toBatchRecord(record, encoding)),
   }
   const { producing } = target.client
@@ -87,10 +90,8 @@ export async function produceTextRecords(
       partitioner: batch.plan.placement.partitioner,
       caveats: hasBase64Text ? [...caveats, BASE64_AS_TEXT] : caveats,
     }
-  throw new AppError(
-    'invalid-input',
-    `records[${problem.index}]: ${asSentence(problem.message)} Records written: ${writtenCount}.`,
-  )
+  const message = `records[${problem.index}]: ${asSentence(problem.message)} Records written: ${writtenCount}.`
+  throw problem.choices ? refusal(message, problem.choices) : new AppError('invalid-input', message)
 }
 
 export async function readRecords(

@@ -8,7 +8,8 @@ import { MAX_OUTAGE_MS } from '#broker/http/wait-out-outage'
 import { systemRandom } from '#broker/node/system/system-random'
 import { listMessages } from '#contract/caveat'
 import { type Copy, type CopyProgress, CopyRemedy, type CopyState } from '#contract/copy'
-import { AppError } from '#contract/errors'
+import { AppError, type Choice, listChoices } from '#contract/errors'
+import { applyWriteChoice } from '#contract/logic/copies/apply-choice'
 import { plural } from '#contract/logic/text/format-number'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import type { JobContext, JobRunner } from '../shared/runtime/job-runner.ts'
@@ -39,6 +40,7 @@ export class CopyJob {
   readonly #wakeUp = new ChangeNotifier()
   #progress: CopyProgress
   #remedy: Copy['remedy']
+  #choices: readonly Choice[] = []
   #wish: 'run' | 'pause' | 'cancel' | 'close' = 'run'
   #job: { readonly id: string; whenEnded: Promise<unknown> } | null = null
   #stopRun: (() => void) | null = null
@@ -60,6 +62,7 @@ export class CopyJob {
       message,
       state: this.isInterrupted ? 'paused' : this.stored.state,
       ...(this.#remedy && { remedy: this.#remedy }),
+      ...(this.stored.state === 'failed' && this.#choices.length > 0 && { choices: this.#choices }),
       progress: this.#progress,
     }
   }
@@ -92,9 +95,18 @@ export class CopyJob {
   async adjust({
     speed,
     maxSkipped,
-  }: { [Name in 'speed' | 'maxSkipped']?: StoredCopy['spec'][Name] | undefined }): Promise<void> {
+    choice,
+  }: { [Name in 'speed' | 'maxSkipped']?: StoredCopy['spec'][Name] | undefined } & {
+    readonly choice?: Choice | undefined
+  }): Promise<void> {
     const { spec, id } = this.stored
-    this.#save({ spec: { ...spec, speed: speed ?? spec.speed, maxSkipped: maxSkipped ?? spec.maxSkipped } })
+    const chosen = this.#choices.find(
+      ({ option, value }) => option === choice?.option && value === choice.value,
+    )
+    const change = chosen && applyWriteChoice(spec, chosen)
+    this.#save({
+      spec: { ...spec, ...change, speed: speed ?? spec.speed, maxSkipped: maxSkipped ?? spec.maxSkipped },
+    })
     // The original timing needs a run that merges the partitions.
     if (speed?.type === 'recorded' && spec.speed.type !== 'recorded') this.#stopRun?.()
     else if (speed !== undefined && this.#stopRun !== null)
@@ -159,6 +171,7 @@ export class CopyJob {
             outage = { sinceMs: clock.monotonicMs(), readCount, retryCount: 0 }
           const reason = asSentence(describeError(error))
           this.#remedy = CopyRemedy.safeParse(error instanceof AppError && error.detail['remedy']).data
+          this.#choices = listChoices(error)
           if (!isTemporary(error) || clock.monotonicMs() - outage.sinceMs > MAX_OUTAGE_MS)
             throw new AppError('broker-error', this.#end('failed', `${reason} ${this.#describeCounts()}`), {
               cause: error,

@@ -230,7 +230,7 @@ export class CopyService {
     return stored
   }
 
-  #resumeWith(id: string, { source, target, rules, speed, maxSkipped }: CopySpec): StoredCopy {
+  #resumeWith(id: string, { source, target, rules, speed, maxSkipped, allow = [] }: CopySpec): StoredCopy {
     const copy = this.#require(id)
     const { spec, title, message } = copy.stored
     if (copy.isFinished) throw new AppError('invalid-input', `This copy has ended. ${message}`)
@@ -243,12 +243,18 @@ export class CopyService {
       )
     const connectionOf = (end: typeof source | typeof target) =>
       end.type === 'topic' ? { connectionId: end.connectionId } : {}
+    const choices = target.type === 'topic' && {
+      ...(target.timestamps === 'now' && { timestamps: target.timestamps }),
+      ...(target.schemas === 'json' && { schemas: target.schemas }),
+      ...(target.partitioner !== undefined && { partitioner: target.partitioner }),
+    }
     copy.steer('run', {
       ...spec,
       speed,
       maxSkipped,
+      allow: [...new Set([...(spec.allow ?? []), ...allow])],
       source: { ...spec.source, ...connectionOf(source) },
-      target: { ...spec.target, ...connectionOf(target) },
+      target: { ...spec.target, ...connectionOf(target), ...choices },
     })
     return copy.stored
   }

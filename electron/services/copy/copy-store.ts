@@ -13,6 +13,7 @@ import { JsonStore } from '../../store/json-store.ts'
 import { convertNotesToCaveats } from '../../store/notes-to-caveats.ts'
 import { toFileError } from '../shared/runtime/file-error.ts'
 import { checkpointPath, createFirstCheckpoint, openCheckpoints } from './checkpoint.ts'
+import { migrateWritePlan } from './migrate-write-plan.ts'
 import { Decisions, ResolvedSpec } from './worker-contract.ts'
 
 const StoredCopy = Copy.omit({ progress: true }).extend({
@@ -108,7 +109,7 @@ export class CopyStore {
       file,
       schema: StoredCopy.nullable(),
       initialValue: null,
-      migrations: [convertNotesToCaveats],
+      migrations: [convertNotesToCaveats, migrateWritePlan],
       logger: this.#logger,
     })
   }

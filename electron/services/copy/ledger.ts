@@ -23,8 +23,8 @@ const UNDECODED_NOTE =
 const REPEATED_NOTE =
   'The broker refused a record, and the copy has no transactions, so records near it can have arrived twice.'
 
-/** A bad record exceeds the number of records that the copy may skip. */
-export class SkipLimitError extends Error {}
+/** A bad record needs a choice, or exceeds the number of records that the copy may skip. */
+export class SkipLimitError extends BadRecordError {}
 
 interface LedgerParts<Output> {
   readonly call: RunCall
@@ -80,10 +80,11 @@ export class Ledger<Output> {
     else if (outcome instanceof BadRecordError) {
       const skipped = toSkippedRecord(record, outcome, call)
       const count = this.#counts.skipped
-      if (count >= call.spec.maxSkipped)
-        throw new SkipLimitError(
-          `Stopped at ${describePlace(skipped)}${count === 0 ? '' : `, after ${count} skipped records`}. ${skipped.reason}`,
-        )
+      const { choices } = outcome
+      if (count >= call.spec.maxSkipped || choices.length > 0) {
+        const message = `Stopped at ${describePlace(skipped)}${count === 0 ? '' : `, after ${count} skipped records`}. ${skipped.reason}`
+        throw Object.assign(new SkipLimitError(message), { choices })
+      }
       this.#counts.skipped = this.#skipped.push(skipped)
     } else {
       this.#outputs.push(outcome)

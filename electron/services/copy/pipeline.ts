@@ -1,8 +1,10 @@
 /** Filters and transforms records, and converts them for a target. A plan and a run use the same pipeline. */
+
 import { KafkaError } from '#broker'
+import { describeError } from '#broker/base/logger'
 import { TimeLimitError, TimeLimiter } from '#broker/ecosystem/time-limit'
 import type { CopySpec } from '#contract/copy'
-import { AppError } from '#contract/errors'
+import { AppError, listChoices } from '#contract/errors'
 import { RecordMatcher } from '../shared/records/record-matcher.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
 import { describeMergedKeys, KeyMerges } from './key-merges.ts'
@@ -47,7 +49,7 @@ export class Pipeline<Output> {
   readonly #matcher: RecordMatcher
   readonly #readsValues: boolean
   readonly #steps: readonly RuleStep[]
-  readonly #convert: (record: SourceRecord, original: SourceRecord) => Output
+  readonly #convert: (record: SourceRecord, original: SourceRecord) => Output | null
   readonly #timeLimiter: TimeLimiter | null
 
   /** `convert` can throw BadRecordError and LoadNeeded. @throws AppError for an invalid filter or rule. */
@@ -55,7 +57,7 @@ export class Pipeline<Output> {
     spec: Pick<CopySpec, 'filters' | 'predicate' | 'rules'> & Partial<Pick<CopySpec, 'target'>>,
     options: RuleSettings & {
       readonly payloads: PayloadReader
-      readonly convert: (record: SourceRecord, original: SourceRecord) => Output
+      readonly convert: (record: SourceRecord, original: SourceRecord) => Output | null
     },
   ) {
     this.#payloads = options.payloads
@@ -142,6 +144,9 @@ export class Pipeline<Output> {
       return output
     } catch (error) {
       if (error instanceof BadRecordError) return error
+      // A copy has no option for a header, which a rule sets instead.
+      const choices = listChoices(error).filter(({ option }) => option !== 'header')
+      if (choices.length > 0) return Object.assign(new BadRecordError(describeError(error)), { choices })
       if (error instanceof KafkaError) return new BadRecordError(asSentence(error.message)) // damaged headers
       throw error
     }

@@ -4,39 +4,34 @@ import { type OffsetRange, systemRuntime } from '#broker'
 import { openEnvelope } from '#broker/base/paths/wrappers'
 import { Masker } from '#broker/serde/masker'
 import { approximate, incomplete, mergeCaveats } from '#contract/caveat'
-import type { CopyPlan, CopySpeed, FileLayout, SampleRecord } from '#contract/copy'
-import { AppError } from '#contract/errors'
+import type { CopyPlan, CopySpeed, FileLayout, SampleRecord, TopicTarget } from '#contract/copy'
+import { AppError, refusal } from '#contract/errors'
 import { exactFigure, withDoubt } from '#contract/figure'
-import { describeReadableFields } from '#contract/logic/copies/describe-copy'
 import { describeLayout } from '#contract/logic/copies/file-layout'
 import { readInteger } from '#contract/logic/records/hex-text'
 import { describeUnreadTail } from '#contract/logic/records/range'
-import type { TextPayload, TextRecord } from '#contract/logic/records/record-text'
+import type { TextPayload } from '#contract/logic/records/record-text'
 import { PREVIEW_CHARACTERS, WIDE_PREVIEW_CHARACTERS } from '#contract/messages'
 import { formatHex } from '../shared/payloads/payload-format.ts'
 import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
-import { TopicFitter } from '../shared/payloads/topic-fitter.ts'
 import { describeHeldRanges, waitForTransactions } from '../shared/records/held-records.ts'
 import { narrowSample } from '../shared/records/narrow-sample.ts'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
 import { addMargin, MARGIN_BYTES } from '../shared/records/time-range.ts'
 import { createLineConverter, toTextRecord } from './files/export-line.ts'
 import { requireDuckDb } from './files/parquet.ts'
-import { planImport } from './files/plan-import.ts'
-import { listReadableFields } from './list-readable-fields.ts'
 import { maskBeforeScripts } from './mask-before-scripts.ts'
 import { type Clients, describeRegistries, openSource } from './open-source.ts'
 import type { PayloadReader } from './payload-reader.ts'
-import { DROPPED_TOMBSTONES_NOTE, Pipeline } from './pipeline.ts'
-import { mergesKeys, planTopicTarget } from './plan-target.ts'
+import { Pipeline } from './pipeline.ts'
+import { planRules } from './plan-rules.ts'
+import { planTopicTarget } from './plan-target.ts'
 import { RecordConverter, sizeOf } from './record-converter.ts'
-import { toSkippedRecord } from './skipped-record.ts'
+import { describePlace, toSkippedRecord } from './skipped-record.ts'
 import { BadRecordError, PARTS, type SourceRecord } from './source-record.ts'
 import { NO_SUBJECTS, planSubjects } from './target-subjects.ts'
 import { describeTopic } from './target-topic.ts'
 import { planSourceRanges, rangesOfSelection } from './topic-source.ts'
-import { describeUnknownTypes } from './transform/fit-types.ts'
-import { describeUnusedRule } from './unused-rules.ts'
 import type { Decisions, PlanCall } from './worker-contract.ts'
 
 const SAMPLE_RECORDS = 10_000
@@ -45,8 +40,6 @@ const TRANSACTION_WAIT_MS = 2_000
 const SAMPLE_BYTES = 16 * 1024 * 1024
 const PREVIEW_ROWS = 20
 const PREVIEW_HEADERS = 50
-/** The records in which a name like that of an unused rule is sought. */
-const NAME_SAMPLE_RECORDS = 200
 const MAX_LISTED_SKIPPED = 20
 
 interface PlanContext {
@@ -63,64 +56,71 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
   const isExact = source.isWholeSource
   const masker = call.screenMasking === undefined ? null : new Masker(call.screenMasking)
   const compression = 'compression' in reader ? reader.compression : 'none'
-  const topicPlan =
-    target.type === 'topic'
-      ? await planTopicTarget(target, {
-          ...source,
-          ...context,
-          ...call,
-          client: context.clients.of(call.targetAddress),
-        })
-      : null
   const registries = describeRegistries(call)
-  const writePlan =
-    target.type === 'topic' && spec.source.type === 'file' && topicPlan?.decisions.newTopic === null
-      ? (call.writePlan ??
-        (await planImport(target, {
-          client: context.clients.of(call.targetAddress),
-          registry: registries.registry,
-          signal: context.signal,
-        })))
-      : undefined
-  const converter =
-    target.type === 'topic' && topicPlan !== null
-      ? new RecordConverter({
-          ...registries,
-          findClusterId: () => context.clients.readClusterId(call.targetAddress, context.signal),
-          ...topicPlan.decisions,
-          topic: topicPlan.topic,
-          target,
-          compression,
-          payloads,
-          isDryRun: true,
-          fitter: writePlan ? new TopicFitter(writePlan) : null,
-          client: context.clients.of(call.targetAddress),
-          signal: context.signal,
-        })
-      : null
+  const openTarget = async (topicTarget: TopicTarget) => {
+    const client = context.clients.of(call.targetAddress)
+    const topicPlan = await planTopicTarget(topicTarget, {
+      ...source,
+      ...context,
+      ...call,
+      ...registries,
+      client,
+    })
+    const converter = new RecordConverter({
+      ...registries,
+      ...topicPlan.decisions,
+      findClusterId: () => context.clients.readClusterId(call.targetAddress, context.signal),
+      spec: { ...spec, target: topicTarget },
+      compression,
+      payloads,
+      isDryRun: true,
+      client,
+      signal: context.signal,
+    })
+    return { topicPlan, converter }
+  }
+  const { topicPlan = null, converter = null } = target.type === 'topic' ? await openTarget(target) : {}
   if (target.type === 'file' && target.format === 'parquet') (await requireDuckDb()).close()
   const toLine = target.type === 'file' ? createLineConverter(target, { payloads, masker }) : null
-  const convert = (after: SourceRecord) => {
-    const converted = converter?.convert(after)
+  const convert = (after: SourceRecord, before: SourceRecord) => {
+    const converted = converter?.convert(after, before)
+    if (converted === null) return null
     return { after, converted, sizeBytes: converted ? sizeOf(converted) : (toLine?.(after).length ?? 0) }
   }
   const pipeline = new Pipeline(spec, { ...call, payloads, convert, findsSuspects: true })
   const outcomes = await pipeline.process(sample)
   const results = sample.map((before, index) => ({ before, outcome: outcomes[index] ?? null }))
+  for (const { before, outcome } of results)
+    if (outcome instanceof BadRecordError && outcome.choices.length > 0) {
+      const place = describePlace(toSkippedRecord(before, outcome, call))
+      throw refusal(`${outcome.message} The first such record is at ${place}.`, outcome.choices)
+    }
   const written = results.flatMap(({ before, outcome }) =>
     outcome === null || outcome instanceof BadRecordError ? [] : { before, ...outcome },
   )
-  await converter?.place(written.flatMap(({ converted }) => converted ?? []))
   const skipped = results.flatMap(({ before, outcome }) =>
     outcome instanceof BadRecordError ? toSkippedRecord(before, outcome, call) : [],
   )
   const scale = sample.length === 0 ? 0 : sourceCount / sample.length
   const recordCount = Math.round(written.length * scale)
+  const sizeBytes = Math.round(written.reduce((sum, record) => sum + record.sizeBytes, 0) * scale)
+  await converter?.checkPlan(
+    written.flatMap(({ converted }) => converted ?? []),
+    sizeBytes,
+  )
   const shown =
     spec.source.type === 'file'
       ? written
       : written.toReversed().sort((a, b) => Number(b.before.timestampMs) - Number(a.before.timestampMs))
-  const readable = await describeReadable(sample, { call, payloads, isExact })
+  const rules = await planRules(pipeline, {
+    call,
+    payloads,
+    masker,
+    sample,
+    isExact,
+    written: written.map(({ before }) => before),
+    isCompacted: converter?.fitter.rules.isCompacted === true,
+  })
   const pairs = shown.slice(0, PREVIEW_ROWS).map(({ before, after, converted }) => ({
     before,
     after,
@@ -140,13 +140,6 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
         )
       : NO_SUBJECTS
   const schemas = [...(converter?.mappings ?? []), ...subjects.mappings]
-  const unusedRules = spec.rules.flatMap((rule, index) =>
-    'target' in rule && written.length > 0 && !pipeline.appliedRules.has(index) ? [rule] : [],
-  )
-  const namedRecords =
-    unusedRules.length === 0
-      ? []
-      : await readTexts(written.slice(-NAME_SAMPLE_RECORDS), { call, payloads, masker })
   const refused = schemas.find(({ reason }) => reason !== null)
   const emptyProblem =
     sample.length === 0 && 'layout' in reader && !reader.mayBeEmpty ? describeEmptyFile(reader.layout) : null
@@ -164,32 +157,11 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
       (spec.source.type === 'file'
         ? 'The file contains no records.'
         : 'The range contains no records. Check its start and its end.'),
-    target.type === 'topic' &&
-    topicPlan?.topic.configs['cleanup.policy']?.includes('compact') === true &&
-    (pipeline.keyWarning !== null || spec.rules.some(mergesKeys))
-      ? `A rule makes different keys equal, and ${target.topic} is compacted, so it keeps only the last of their records. Hash the key instead.`
-      : pipeline.keyWarning !== null && pipeline.keyWarning,
-    ...pipeline.ruleWarnings,
-    ...((await converter?.listRuleWarnings()) ?? []),
-    ...unusedRules.map((rule) => describeUnusedRule(rule, namedRecords)),
-    ...describeUnknownTypes(pipeline.unknownTypes),
-    target.type === 'topic' && pipeline.hasDroppedTombstones && DROPPED_TOMBSTONES_NOTE,
-    pipeline.hasMaskedRemoval &&
-      "A field that the schema in Connect's envelope requires is masked instead of removed, because JsonConverter would refuse the record.",
-    converter?.hasVendorIds === true &&
-      'Schema ids of AWS Glue and Apicurio stay as they are, so readers of the target need the registry of the source.',
-    converter?.hasUnmappedSchemas === true &&
-      'The target has no schema registry, so the schema ids stay as they are. You can write plain JSON instead.',
-    masker !== null &&
-      (converter === null
-        ? 'Masking is on, so the file is masked too.'
-        : 'Masking hides parts of this preview, but not of the copied records. Add a rule to mask them.'),
-    ...readable,
   ].filter((warning) => warning !== false)
   const plan: CopyPlan = {
     sourceRecordCount: toFigure(sourceCount),
     recordCount: toFigure(recordCount),
-    sizeBytes: toFigure(Math.round(written.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) * scale)),
+    sizeBytes: toFigure(sizeBytes),
     durationMs: estimateDuration(spec.speed, { recordCount, scale, sample }),
     sample: {
       read: sample.length,
@@ -202,20 +174,21 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
     file: 'layout' in reader ? reader.layout : null,
     topic: topicPlan && {
       isNew: topicPlan.decisions.newTopic !== null,
-      partitionCount: topicPlan.topic.partitionCount,
+      partitionCount: topicPlan.decisions.writePlan.placement.partitionCount,
       partitioning: topicPlan.decisions.partitioning,
       hasTransactions: topicPlan.decisions.hasTransactions,
       encodingSubjects: converter?.encodingSubjects ?? [],
-      writePlan,
+      writePlan: topicPlan.decisions.newTopic === null ? topicPlan.decisions.writePlan : undefined,
     },
     schemas,
-    hasUnusedMask: unusedRules.some(({ action }) => action !== 'set'),
+    hasUnusedMask: rules.hasUnusedMask,
     caveats: mergeCaveats([
       ...source.caveats,
       ...reader.caveats,
       ...(converter?.caveats ?? []),
       ...subjects.caveats,
       ...(topicPlan?.caveats ?? []),
+      ...rules.caveats,
       ...risks.map((message) => approximate('risk', message)),
     ]),
     problem:
@@ -235,7 +208,6 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
     targetClusterId: await context.clients.readClusterId(call.targetAddress, context.signal),
     compression,
     plainParts: call.spec.source.type === 'file' ? await converter?.listPlainParts() : undefined,
-    writePlan,
     valueSchemaIds: isExact ? (converter?.mapper?.valueIds ?? []) : [],
   }
   return { plan, decisions }
@@ -419,42 +391,4 @@ function describeEmptyFile(layout: FileLayout): string {
   ]
     .filter(Boolean)
     .join(' ')
-}
-
-/** Returns the records as they were before the rules. */
-async function readTexts(
-  pairs: readonly { readonly before: SourceRecord }[],
-  { call, payloads, masker }: Parameters<typeof describeRows>[1],
-): Promise<TextRecord[]> {
-  const convert = (record: SourceRecord) => toTextRecord(record, payloads, masker)
-  const pipeline = new Pipeline({ filters: [], predicate: '', rules: [] }, { ...call, payloads, convert })
-  const outcomes = await pipeline.process(pairs.map(({ before }) => before))
-  return outcomes.flatMap((outcome) =>
-    outcome === null || outcome instanceof BadRecordError ? [] : [outcome],
-  )
-}
-
-/** Names all that stays readable, if the user may expect the result to be masked. */
-async function describeReadable(
-  sample: readonly SourceRecord[],
-  { isExact, ...source }: Parameters<typeof listReadableFields>[1] & { readonly isExact: boolean },
-): Promise<string[]> {
-  const { spec, screenMasking, leavesProduction = false } = source.call
-  const isMasked =
-    spec.rules.some(({ action }) => action !== 'set' && action !== 'script') ||
-    (spec.target.type === 'file' && screenMasking !== undefined)
-  if (!isMasked && !leavesProduction) return []
-  try {
-    const fields = await listReadableFields(sample, source)
-    return [
-      ...describeReadableFields(fields),
-      fields.losesUnknownBytes &&
-        'Some records lose the bytes that their schema or format does not describe, such as unknown fields of Protobuf.',
-      !isExact && 'Loupe has checked only a sample. Other records can have more fields that stay readable.',
-    ].filter((sentence) => sentence !== false)
-  } catch (error) {
-    // A registry that does not answer must not block a copy that needs no schemas.
-    if (!(error instanceof AppError)) throw error
-    return [`Loupe cannot list the fields that stay readable. ${error.message}`]
-  }
 }

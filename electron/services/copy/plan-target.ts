@@ -1,21 +1,31 @@
 /** Decides how a copy writes to a topic, and finds what the user should know first. */
 
-import { type KafkaClient, partitionForKey, systemRuntime } from '#broker'
-import { approximate, type Caveat } from '#contract/caveat'
+import { type KafkaClient, type OffsetRange, systemRuntime } from '#broker'
+import type { RegistryEndpoint } from '#broker/registry-client/registry-client'
+import { advice, approximate, type Caveat } from '#contract/caveat'
 import type { CopyRule, TopicTarget } from '#contract/copy'
+import { type TopicConfigs, type WritePlan, withPartitioner } from '#contract/write-plan'
+import { detectPartitioner, MIN_KEYS, PARTITIONERS } from '../shared/cluster/key-partition.ts'
+import { CURRENT_TIME, TopicRules } from '../shared/payloads/topic-rules.ts'
+import { readNewest } from '../shared/payloads/topic-sample.ts'
+import type { Clients } from './open-source.ts'
+import { planEmptyWrite, planTargetWrite } from './plan-target-write.ts'
 import type { SourceRecord } from './source-record.ts'
 import {
   describeTopic,
   findTransactionObstacle,
   MAX_NEW_PARTITIONS,
   readDefaultLimits,
-  type TopicConfigs,
   type TopicFacts,
 } from './target-topic.ts'
-import type { Decisions, ResolvedSpec } from './worker-contract.ts'
+import type { Decisions, PlanCall, ResolvedSpec } from './worker-contract.ts'
 
 /** The configs that a new topic takes from its source, so that it accepts and keeps the same records. */
 const COPIED_CONFIGS = ['cleanup.policy', 'max.message.bytes', 'retention.ms']
+const MAX_COMPARED_KEYS = 200
+const MAX_OLDEST_PARTITIONS = 16
+const OLDEST_FETCH_BYTES = 16 * 1024
+const OLDEST_TIMEOUT_MS = 8_000
 /** Kafka's default of `retention.ms`. */
 const DEFAULT_RETENTION_MS = 7 * 24 * 3_600_000
 /** Matches `key = `, `key += ` and `[key, value] = `, but neither `value.key = ` nor a new variable. */
@@ -30,86 +40,199 @@ interface TargetContext {
   readonly sample: readonly SourceRecord[]
   readonly isWholeSource: boolean
   readonly isTargetReadOnly: boolean
+  readonly clients: Clients
+  readonly sourceAddress: PlanCall['sourceAddress']
+  readonly ranges: readonly OffsetRange[]
+  readonly registry: RegistryEndpoint | null
+  /** The plan that the user has seen. */
+  readonly writePlan?: WritePlan | undefined
   readonly signal: AbortSignal
 }
 
 interface TargetPlan {
-  readonly topic: Omit<TopicFacts, 'topicId'>
-  readonly decisions: Pick<Decisions, 'partitioning' | 'hasTransactions' | 'newTopic'>
+  readonly decisions: Pick<
+    Decisions,
+    'partitioning' | 'hasTransactions' | 'newTopic' | 'expiresInSource' | 'targetBefore'
+  > & { readonly writePlan: WritePlan }
   readonly caveats: readonly Caveat[]
 }
 
+/** @throws AppError with code `refused` if the oldest record would expire; KafkaError. */
 export async function planTopicTarget(target: TopicTarget, context: TargetContext): Promise<TargetPlan> {
-  const { client, spec, sourceTopic, sample, signal } = context
+  const { client, spec, sourceTopic, signal } = context
   const name = target.topic
   const existing = await describeTopic(client, name, signal)
-  let obstacle = target.usesTransactions ? null : 'Transactions are turned off'
-  if (obstacle === null && !context.isTargetReadOnly) obstacle = await findTransactionObstacle(client, signal)
   const neededCount = countSourcePartitions(context)
-  const hasPartitions = neededCount > 0
-  const oldestMs = sample.reduce(
-    (oldest, { timestampMs }) => (timestampMs < 0 ? oldest : Math.min(oldest, Number(timestampMs))),
-    Number.POSITIVE_INFINITY,
-  )
-  const ageMs = target.timestamps === 'keep' ? systemRuntime.clock.nowMs() - oldestMs : 0
+  const findObstacle = async () => {
+    if (!target.usesTransactions) return 'Transactions are turned off'
+    return context.isTargetReadOnly ? null : findTransactionObstacle(client, signal)
+  }
+  const [obstacle, existingPlan, { oldestMs, expiresInSource }] = await Promise.all([
+    findObstacle(),
+    existing && (context.writePlan ?? planTargetWrite(target, { ...context, facts: existing })),
+    measureAge(target, existing, context),
+  ])
   const topic = existing ?? {
     partitionCount:
       target.partitionCount ??
       sourceTopic?.partitionCount ??
       Math.min(MAX_NEW_PARTITIONS, Math.max(1, neededCount)),
-    configs: chooseConfigs(sourceTopic, ageMs),
+    configs: chooseConfigs(sourceTopic, oldestMs),
   }
   const configs = existing?.configs ?? { ...(await readDefaultLimits(client, signal)), ...topic.configs }
-  const fits = neededCount <= topic.partitionCount
-  const { source } = spec
-  const namesPartitions =
-    source.type === 'file' ||
-    source.records?.some(({ targetPartition }) => targetPartition !== undefined) === true
-  // With another number of partitions, producers would send a key elsewhere than its copied records.
-  const isAlike = namesPartitions || sourceTopic?.partitionCount === topic.partitionCount
-  const canKeep = hasPartitions && fits && isAlike && !spec.rules.some(changesKey)
-  const partitioning = target.partitioning === 'auto' ? (canKeep ? 'same' : 'key') : target.partitioning
+  const { partitioning, writePlan } = choosePartitioning(target, {
+    ...context,
+    neededCount,
+    plan: existingPlan ?? planEmptyWrite(target, { ...topic, configs }),
+  })
+  const rules = openRules(name, configs, spec)
+  // The sample has only the newest records of a topic. Its records pass the pipeline, which checks them.
+  if (sourceTopic !== null && !context.isWholeSource && !expiresInSource && isUnfiltered(spec))
+    rules.checkAge(oldestMs, [CURRENT_TIME])
   const isCountOpen =
-    sourceTopic === null && hasPartitions && !context.isWholeSource && target.partitionCount === undefined
+    sourceTopic === null && neededCount > 0 && !context.isWholeSource && target.partitionCount === undefined
+  const { source } = spec
   const isOwnSource =
     source.type === 'topic' &&
     source.topic === name &&
     (source.connectionId === target.connectionId ||
       (typeof existing?.topicId === 'string' && existing.topicId === sourceTopic?.topicId))
-  const usesAppendTime = configs['message.timestamp.type'] === 'LogAppendTime'
-  const hashesTo = (count: number) =>
-    sample.every((record) => {
-      const key = record.partition === null ? null : record.key()
-      return key === null || partitionForKey(key, count) === record.partition
-    })
+  const hasRecords = !writePlan.isEmpty && !writePlan.isBlind
+  const notes = [
+    isOwnSource
+      ? `${name} is also the source. The copy ends at the records that exist at its start, so it cannot loop.`
+      : hasRecords && `${name} already has records. These are added to them, even if they are the same.`,
+    neededCount > topic.partitionCount &&
+      target.partitioning === 'auto' &&
+      `The source has ${neededCount} partitions, but ${name} has ${topic.partitionCount}. The records are partitioned by key.`,
+    rules.usesAppendTime &&
+      target.timestamps === 'keep' &&
+      `${name} uses LogAppendTime, so the broker replaces the timestamps.`,
+  ].filter((note) => note !== false)
   const warnings = [
     obstacle !== null && `${obstacle}. After a crash or an outage, some records can arrive twice.`,
-    isOwnSource &&
-      `${name} is also the source. The copy ends at the records that exist at its start, so it cannot loop.`,
-    source.type === 'file' &&
-      target.partitioning === 'auto' &&
-      canKeep &&
-      hashesTo(neededCount) &&
-      !hashesTo(topic.partitionCount) &&
-      `The records keep the partitions that the file names, but ${name} has more partitions, so a producer can send the same keys to other ones. To prevent this, partition by key.`,
-    !fits &&
-      target.partitioning !== 'key' &&
-      `The source has ${neededCount} partitions, but ${name} has ${topic.partitionCount}. ${partitioning === 'key' ? 'The records are partitioned by key.' : 'The records of the other partitions are skipped.'}`,
     sourceTopic === null &&
-      ageMs > 0 &&
       oldestMs >= 1e9 &&
       oldestMs < 1e10 &&
       'The timestamps look like seconds, but Kafka reads them as milliseconds, in 1970. The JavaScript rule “timestamp *= 1000” converts them.',
-    usesAppendTime &&
-      target.timestamps === 'keep' &&
-      `${name} uses LogAppendTime, so the broker replaces the timestamps.`,
   ].filter((warning) => warning !== false)
-  const newTopic = existing === null ? { ...topic, isCountOpen } : null
+  const checksKeys = rules.isCompacted && hasRecords && spec.allow?.includes('outdated') !== true
   return {
-    topic: { ...topic, configs },
-    caveats: warnings.map((message) => approximate('risk', message)),
-    decisions: { partitioning, hasTransactions: obstacle === null, newTopic },
+    caveats: [
+      ...warnings.map((message) => approximate('risk', message)),
+      ...notes.map((note) => advice(note)),
+    ],
+    decisions: {
+      partitioning,
+      writePlan,
+      expiresInSource,
+      hasTransactions: obstacle === null,
+      newTopic: existing === null ? { ...topic, isCountOpen } : null,
+      targetBefore: checksKeys ? await readEnds(name, context) : undefined,
+    },
   }
+}
+
+/** A key goes where the producers of the target put it. If the target does not show that, they are like those of the source. */
+function choosePartitioning(
+  target: TopicTarget,
+  context: TargetContext & { readonly plan: WritePlan; readonly neededCount: number },
+): { readonly partitioning: Decisions['partitioning']; readonly writePlan: WritePlan } {
+  const { spec, sourceTopic, sample, plan, neededCount } = context
+  const { partitionCount, reason, hasKeys } = plan.placement
+  const showsPlaces = reason === 'chosen' || reason === 'detected' || (reason === 'default' && hasKeys)
+  const keys = sample.flatMap((record) => {
+    const key = record.partition === null ? null : record.key()
+    return key?.length && record.partition !== null ? { key, partition: record.partition } : []
+  })
+  const distinctKeys = [...new Map(keys.map((each) => [each.key.toString('latin1'), each])).values()].slice(
+    -MAX_COMPARED_KEYS,
+  )
+  const sourcePartitioner =
+    distinctKeys.length < MIN_KEYS
+      ? undefined
+      : detectPartitioner(distinctKeys, sourceTopic?.partitionCount ?? neededCount)?.partitioner
+  const writePlan = showsPlaces || hasKeys || plan.isBlind ? plan : withPartitioner(plan, sourcePartitioner)
+  if (target.partitioning !== 'auto') return { partitioning: target.partitioning, writePlan }
+  const { source } = spec
+  const isNamed =
+    source.type === 'topic' &&
+    source.records?.some(({ targetPartition }) => targetPartition !== undefined) === true
+  const home = PARTITIONERS[writePlan.placement.partitioner]
+  const isAtHome = keys.every(({ key, partition }) => home(key, partitionCount) === partition)
+  const keepsKeys = showsPlaces
+    ? isAtHome && (context.isWholeSource || keys.length === 0)
+    : (sourceTopic?.partitionCount ?? neededCount) === partitionCount ||
+      (source.type === 'file' && (isAtHome || sourcePartitioner === undefined))
+  const canKeep = neededCount > 0 && neededCount <= partitionCount && !spec.rules.some(changesKey)
+  return { partitioning: canKeep && (isNamed || keepsKeys) ? 'same' : 'key', writePlan }
+}
+
+/**
+ * A topic keeps expired records until their whole segment has expired. Such records last as long in a target with at least the same
+ * retention, so `expiresInSource` says that their age needs no check.
+ */
+async function measureAge(target: TopicTarget, existing: TopicFacts | null, context: TargetContext) {
+  const { spec, sourceTopic, sample, isWholeSource, ranges, signal } = context
+  if (target.timestamps === 'now') return { oldestMs: Number.POSITIVE_INFINITY, expiresInSource: false }
+  const times = sample.flatMap(({ timestampMs }) => (timestampMs < 0 ? [] : Number(timestampMs)))
+  const sourceRules = openRules('', sourceTopic?.configs ?? {}, spec)
+  const rules = existing === null ? sourceRules : openRules(target.topic, existing.configs, spec)
+  const expiresInSource =
+    Number.isFinite(sourceRules.retentionMs) &&
+    sourceRules.retentionMs <= rules.retentionMs &&
+    times.some((timestampMs) => !rules.isExpired(timestampMs))
+  const mayExpire =
+    existing === null
+      ? sourceTopic?.configs['retention.ms'] === undefined
+      : Number.isFinite(rules.retentionMs)
+  if (spec.source.type === 'topic' && !isWholeSource && !expiresInSource && mayExpire)
+    await readNewest(context.clients.of(context.sourceAddress), spec.source.topic, {
+      signal,
+      timeoutMs: OLDEST_TIMEOUT_MS,
+      fetchBytes: OLDEST_FETCH_BYTES,
+      limit: () =>
+        ranges
+          .filter(({ from, to }) => to > from)
+          .slice(0, MAX_OLDEST_PARTITIONS)
+          .map((range) => ({ ...range, to: range.from + 1 })),
+      onRecord: ({ timestampMs }) => void (timestampMs >= 0 && times.push(Number(timestampMs))),
+    })
+  return {
+    oldestMs: times.reduce((oldest, time) => Math.min(oldest, time), Number.POSITIVE_INFINITY),
+    expiresInSource,
+  }
+}
+
+function openRules(
+  topic: string,
+  configs: TopicConfigs,
+  { allow = [] }: Pick<ResolvedSpec, 'allow'>,
+): TopicRules {
+  return new TopicRules({ topic, configs, allow, nowMs: () => systemRuntime.clock.nowMs() })
+}
+
+function isUnfiltered({ filters, predicate, rules }: ResolvedSpec): boolean {
+  return filters.length === 0 && predicate === '' && rules.every(({ action }) => action !== 'script')
+}
+
+async function readEnds(
+  topic: string,
+  { client, signal }: TargetContext,
+): Promise<Decisions['targetBefore']> {
+  const atMs = systemRuntime.clock.nowMs()
+  const endOffsets: Record<string, number> = {}
+  await readNewest(client, topic, {
+    signal,
+    timeoutMs: OLDEST_TIMEOUT_MS,
+    fetchBytes: 0,
+    limit: (ranges) => {
+      for (const { partition, to } of ranges) endOffsets[partition] = to
+      return []
+    },
+    onRecord: () => {},
+  })
+  return { atMs, endOffsets }
 }
 
 /** Returns 0 for a file without partitions. */
@@ -122,10 +245,14 @@ function countSourcePartitions({ spec: { source }, sourceTopic, sample }: Target
   return countOf(source.partitions) || (sourceTopic?.partitionCount ?? 0)
 }
 
-function chooseConfigs(sourceTopic: TopicFacts | null, ageMs: number): TopicConfigs {
+function chooseConfigs(sourceTopic: TopicFacts | null, oldestMs: number): TopicConfigs {
   const configs = Object.entries(sourceTopic?.configs ?? {}).filter(([name]) => COPIED_CONFIGS.includes(name))
-  const retentionMs = Number(sourceTopic?.configs['retention.ms'] ?? DEFAULT_RETENTION_MS)
-  return { ...Object.fromEntries(configs), ...(ageMs > retentionMs ? { 'retention.ms': '-1' } : {}) }
+  const rules = openRules(
+    '',
+    { 'retention.ms': String(DEFAULT_RETENTION_MS), ...Object.fromEntries(configs) },
+    {},
+  )
+  return { ...Object.fromEntries(configs), ...(rules.isExpired(oldestMs) && { 'retention.ms': '-1' }) }
 }
 
 /** True if the rule always makes keys equal. */

@@ -2,12 +2,12 @@
 
 import { assert } from '#broker/base/assert'
 import { AppError } from '#contract/errors'
-import { TopicFitter } from '../shared/payloads/topic-fitter.ts'
+import { withPartitioner } from '#contract/write-plan'
+import { withFurtherTombstones } from '../shared/payloads/key-follower.ts'
 import type { Checkpoint, CheckpointStore } from './checkpoint.ts'
-import { planImport } from './files/plan-import.ts'
 import { type Clients, describeRegistries, type openSource } from './open-source.ts'
-import { RecordConverter } from './record-converter.ts'
-import type { TargetRecord } from './row-placer.ts'
+import { planEmptyWrite, planTargetWrite } from './plan-target-write.ts'
+import { RecordConverter, type TargetRecord } from './record-converter.ts'
 import { registerSubjects } from './target-subjects.ts'
 import { createTopic, describeTopic, MAX_NEW_PARTITIONS, requireSameTopic } from './target-topic.ts'
 import { openTopicWriter } from './topic-writer.ts'
@@ -63,18 +63,27 @@ export async function prepareTopicTarget(call: RunCall, options: TargetOptions) 
   const { reader, payloads } = await open(sink.start)
   const registries = describeRegistries(call)
   const needsPlan = call.spec.source.type === 'file' && decisions.newTopic === null && !call.isCancelled
-  const writePlan = needsPlan
-    ? (decisions.writePlan ?? (await planImport(target, { client, registry: registries.registry, signal })))
-    : null
+  const writePlan =
+    decisions.writePlan ??
+    (needsPlan
+      ? await planTargetWrite(target, { ...registries, client, facts: topic, signal })
+      : planEmptyWrite(target, topic))
   const converter = new RecordConverter({
     ...decisions,
     ...registries,
     findClusterId: async () => decisions.targetClusterId,
-    target,
-    topic,
+    spec: { ...call.spec, target },
+    // The user can have changed the topic after a stop.
+    writePlan: {
+      ...writePlan,
+      configs: topic.configs,
+      placement: {
+        ...withPartitioner(writePlan, target.partitioner).placement,
+        partitionCount: topic.partitionCount,
+      },
+    },
     payloads,
     isDryRun: false,
-    fitter: writePlan && new TopicFitter(writePlan),
     client,
     signal,
   })
@@ -98,8 +107,12 @@ export async function prepareTopicTarget(call: RunCall, options: TargetOptions) 
       ...sink,
       convert: converter.convert,
       write: async (records: readonly TargetRecord[], idOf: (index: number) => string) => {
-        await converter.place(records)
-        await sink.write(records, idOf)
+        const { records: all, origins } = withFurtherTombstones(await converter.place(records))
+        const idOfPlace = (index: number) => {
+          const origin = origins?.[index] ?? index
+          return `${idOf(origin)}${origins?.[index - 1] === origin ? `,${index - (origins?.indexOf(origin) ?? 0)}` : ''}`
+        }
+        await sink.write(all, idOfPlace)
       },
       mappings: () => [...converter.mappings, ...subjects.mappings],
       caveats: () => [...converter.caveats, ...subjects.caveats],

@@ -6,40 +6,55 @@ import { listWriteRules } from '#broker/registry-client/write-rules'
 import { isInternalFormat } from '#broker/serde/formats/internal-records'
 import { isWindowFormat } from '#broker/serde/formats/windowed-key'
 import { readSchemaFrame, SCHEMA_HEADERS, withSchemaFrame } from '#broker/serde/schema-frame'
+import { readText } from '#broker/serde/text-decoder'
 import { isVendorKey } from '#broker/serde/vendor-frame'
 import type { CompressionName } from '#broker/wire/compression/codec'
 import type { RecordHeader } from '#broker/wire/record'
 import { encodeBatch } from '#broker/wire/record-batch-records'
 import { advice, approximate, type Caveat } from '#contract/caveat'
 import type { SchemaMapping, TopicTarget } from '#contract/copy'
+import { AppError, type Choice } from '#contract/errors'
 import { describeFormat } from '#contract/payload-formats'
-import { PARTITIONERS } from '../shared/cluster/key-partition.ts'
+import type { WritePlan } from '#contract/write-plan'
+import { checkWriteRules } from '../shared/payloads/check-write-rules.ts'
+import { describeHabit } from '../shared/payloads/describe-plan.ts'
+import { KeyFollower, type PlacedRecord } from '../shared/payloads/key-follower.ts'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
 import { decodeAs, isUtf8 } from '../shared/payloads/payload-format.ts'
+import { hasSchemaId } from '../shared/payloads/plan-write.ts'
 import { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
-import type { TopicFitter } from '../shared/payloads/topic-fitter.ts'
+import { mayBeEnvelope, TopicFitter } from '../shared/payloads/topic-fitter.ts'
+import { CURRENT_TIME } from '../shared/payloads/topic-rules.ts'
 import type { Cell } from './files/file-rows.ts'
-import { BINARY_VALUES_NOTE } from './files/file-source.ts'
 import { fitSchema } from './files/fit-schema.ts'
 import { chooseImportFormat, encodeInFormat, type ImportFormat, isPayload } from './files/import-format.ts'
 import { type Encoding, loadEncodings } from './files/load-encodings.ts'
+import { NewerKeys } from './newer-keys.ts'
 import type { PayloadReader } from './payload-reader.ts'
-import { RowPlacer, type TargetRecord } from './row-placer.ts'
 import { SchemaMapper } from './schema-mapper.ts'
 import { BadRecordError, LoadNeeded, PARTS, type SourceRecord } from './source-record.ts'
-import type { TopicFacts } from './target-topic.ts'
+import type { Decisions, ResolvedSpec } from './worker-contract.ts'
 
 /** More than the size of a batch header and of a record without its key, value and headers. */
 const BATCH_OVERHEAD_BYTES = 128
-const INT64_BYTES = 8
+/** A registry counts its ids from 1, or from 100,000. */
+const MAX_PLAUSIBLE_ID = 2 ** 24
+const MAX_COMPRESSION_RATIO = 10
+const TIME_CHOICES = [CURRENT_TIME]
+const PLAIN_JSON: Choice = { label: 'Write plain JSON', option: 'schemas', value: 'json' }
 const NO_HEADERS: readonly RecordHeader[] = []
 
-export interface ConverterOptions {
-  readonly plainParts?: readonly PayloadPart[] | undefined
-  readonly target: TopicTarget
-  readonly topic: Omit<TopicFacts, 'topicId'>
-  readonly partitioning: 'same' | 'key'
+export interface TargetRecord extends BatchRecord, PlacedRecord {
+  key: Buffer | null
+  value: Buffer | null
+  partition: number | null
+}
+
+export interface ConverterOptions
+  extends Pick<Decisions, 'partitioning' | 'plainParts' | 'expiresInSource' | 'targetBefore'> {
+  readonly spec: ResolvedSpec & { readonly target: TopicTarget }
+  readonly writePlan: WritePlan
   readonly compression: CompressionName
   readonly payloads: PayloadReader
   readonly registry: RegistryEndpoint | null
@@ -48,8 +63,7 @@ export interface ConverterOptions {
   /** Of the target, for its associations. */
   readonly findClusterId: () => Promise<string | null | undefined>
   readonly isDryRun: boolean
-  /** Completes the rows of a file without partitions as the target's own producers would. An export stays as it is. */
-  readonly fitter: TopicFitter | null
+
   /** Of the target, in which a tombstone's key is searched. */
   readonly client: KafkaClient
   readonly signal: AbortSignal
@@ -62,14 +76,15 @@ interface Content {
 }
 
 export class RecordConverter {
-  /** True if a record had a schema that the target's registry cannot get, because the target has none. */
-  hasUnmappedSchemas = false
-  /** True if a record has kept an id of AWS Glue or Apicurio. */
-  hasVendorIds = false
-  readonly #options: ConverterOptions
+  readonly fitter: TopicFitter
+  readonly #options: ConverterOptions & { readonly target: TopicTarget }
   readonly #targetSchemas: SchemaDecoders | null
   readonly #mapper: SchemaMapper | null
-  readonly #placer: RowPlacer | null
+  /** Null for an empty target, in which no key can be found. */
+  readonly #follower: KeyFollower | null
+  readonly #newerKeys: NewerKeys | null
+  /** The parts that must be compared with the records of the target. */
+  readonly #checkedParts: readonly PayloadPart[]
   readonly #readsSchemas: boolean
   readonly #encodings = new Map<PayloadPart, readonly Encoding[]>()
   /** Only in a dry run. */
@@ -77,15 +92,15 @@ export class RecordConverter {
   readonly #formats: Readonly<Record<PayloadPart, ImportFormat | null>>
   /** The parts whose text was encoded in the format of the topic, which the user may have selected long ago. */
   readonly #formatCaveats = new Map<PayloadPart, Caveat>()
-  readonly #limits
   readonly #notes = new Set<string>()
-  #hasExpiredRecords = false
 
   constructor(options: ConverterOptions) {
-    const { target, payloads, isDryRun, isSameRegistry, topic } = options
+    const { spec, payloads, isDryRun, isSameRegistry, writePlan, targetBefore, client, signal } = options
+    const { target, allow = [] } = spec
     const registry = options.registry && target.schemas === 'map' ? openRegistry(options.registry) : null
     const source = payloads.schemas
-    this.#options = options
+    this.#options = { ...options, target }
+    this.fitter = new TopicFitter(writePlan, allow)
     this.#formats = { key: chooseImportFormat(target, 'key'), value: chooseImportFormat(target, 'value') }
     this.#targetSchemas = registry && new SchemaDecoders(registry, systemRuntime.clock)
     this.#mapper =
@@ -100,30 +115,29 @@ export class RecordConverter {
             isDryRun,
           })
         : null
-    const { fitter, client, signal } = options
-    this.#placer =
-      fitter && new RowPlacer(fitter, { client, signal, topic: target.topic, schemas: this.#targetSchemas })
+    this.#follower = writePlan.isEmpty
+      ? null
+      : new KeyFollower(this.fitter, { client, signal, schemas: this.#targetSchemas })
+    this.#newerKeys =
+      targetBefore === undefined || allow.includes('outdated')
+        ? null
+        : new NewerKeys({
+            client,
+            signal,
+            isDryRun,
+            topic: target.topic,
+            before: targetBefore,
+            keepsTimestamps: target.timestamps === 'keep' && !this.fitter.rules.usesAppendTime,
+          })
+    this.#checkedParts = PARTS.filter(
+      (part) =>
+        target.schemas === 'map' &&
+        this.#formats[part] === null &&
+        describeHabit(writePlan[part], part) !== null,
+    )
     const warnsOfSchemas = isDryRun && target.schemas === 'map' && registry === null
     this.#readsSchemas =
       target.schemas === 'json' || (source !== null && (this.#mapper !== null || warnsOfSchemas))
-    const checksTime = topic.configs['message.timestamp.type'] !== 'LogAppendTime'
-    const limitOf = (name: string) => Number(topic.configs[name] ?? Number.POSITIVE_INFINITY)
-    const timeLimitOf = (side: string) =>
-      checksTime
-        ? Math.min(
-            limitOf(`message.timestamp.${side}.max.ms`),
-            limitOf('message.timestamp.difference.max.ms'),
-          )
-        : Number.POSITIVE_INFINITY
-    const expires = checksTime && topic.configs['cleanup.policy'] !== 'compact' && limitOf('retention.ms') > 0
-    this.#limits = {
-      retainedFromMs: expires ? systemRuntime.clock.nowMs() - limitOf('retention.ms') : 0,
-      maxBytes: limitOf('max.message.bytes'),
-      needsKey: topic.configs['cleanup.policy']?.includes('compact') === true,
-      earliestMs: systemRuntime.clock.nowMs() - timeLimitOf('before'),
-      afterMs: timeLimitOf('after'),
-      startedAtMs: systemRuntime.clock.nowMs(),
-    }
   }
 
   get mapper(): SchemaMapper | null {
@@ -135,15 +149,12 @@ export class RecordConverter {
     const caveats = [...(this.#mapper?.notes ?? []), ...this.#notes].map((note) =>
       approximate('converted', note),
     )
-    caveats.push(...this.#formatCaveats.values(), ...(this.#options.fitter?.caveats ?? []))
-    if (this.#hasExpiredRecords)
-      caveats.push(
-        approximate(
-          'risk',
-          `Some records are older than the retention of ${this.#options.target.topic}, so the broker can delete them at any time. Use the current time to keep them.`,
-        ),
-      )
-    return caveats
+    return [
+      ...caveats,
+      ...this.#formatCaveats.values(),
+      ...this.fitter.caveats,
+      ...(this.#newerKeys?.caveats ?? []),
+    ]
   }
 
   get mappings(): SchemaMapping[] {
@@ -164,19 +175,27 @@ export class RecordConverter {
     return parts
   }
 
-  /** Warns of the target's write rules if records keep their own schemas, which nothing compares with them. */
-  async listRuleWarnings(): Promise<string[]> {
-    const { isSameRegistry, target } = this.#options
-    if (!isSameRegistry) return []
-    const subject = target.subject ?? `${target.topic}-value`
+  /** Checks what only the whole sample shows. `sizeBytes` is the estimate for the copy. @throws AppError. */
+  async checkPlan(records: readonly TargetRecord[], sizeBytes: number): Promise<void> {
+    const { target, compression, writePlan } = this.#options
+    if (target.skipOutdated !== true) this.#newerKeys?.checkChoice()
+    const storedBytes = compression === 'none' ? sizeBytes : sizeBytes / MAX_COMPRESSION_RATIO
+    this.fitter.rules.checkVolume(storedBytes, writePlan.placement.partitionCount)
+    await Promise.all([this.place(records), this.#checkWriteRules()])
+  }
+
+  /** Within one registry, records keep their own schemas, so nothing else compares them with the rules of the target. */
+  async #checkWriteRules(): Promise<void> {
+    const { isSameRegistry, target, spec } = this.#options
+    if (!isSameRegistry || spec.source.type !== 'topic') return
     // Such a copy needs no registry, so it does not fail with one.
-    const latest = await this.#targetSchemas?.registry.version(subject, 'latest').catch(() => undefined)
-    return listWriteRules(latest?.schema ?? {})
-      .filter(({ name }) => !target.ignoreRules?.includes(name))
-      .map(
-        ({ name, type }) =>
-          `${subject} has the write rule ${name} (${type}), which a copy does not execute. A field that is clear text in the source stays so.`,
-      )
+    const readLatest = async (subject: string) =>
+      (await this.#targetSchemas?.registry.version(subject, 'latest').catch(() => undefined))?.schema ?? {}
+    const schema = await readLatest(target.subject ?? `${target.topic}-value`)
+    if (listWriteRules(schema).length === 0) return
+    const executedRules = listWriteRules(await readLatest(`${spec.source.topic}-value`))
+    const ignoredNames = [...(target.ignoreRules ?? []), ...executedRules.map(({ name }) => name)]
+    checkWriteRules(schema, ignoredNames, { keepsBytes: true })
   }
 
   /** Returns what a consumer reads in a part that `convert` has encoded from text. Null for any other part. */
@@ -186,28 +205,39 @@ export class RecordConverter {
   }
 
   /** Completes the results of `convert`, in the order in which they are written. */
-  async place(records: readonly TargetRecord[]): Promise<void> {
-    await this.#placer?.place(records)
+  async place(records: readonly TargetRecord[]): Promise<readonly TargetRecord[]> {
+    const unplaced = records.filter(({ key, partition }) => key !== null && partition === null)
+    if (this.#follower !== null) await this.#follower.place(unplaced)
+    else for (const record of unplaced) record.partition = this.fitter.place(record)
+    return records
   }
 
-  /** @throws BadRecordError; LoadNeeded. */
-  readonly convert = (record: SourceRecord): TargetRecord => {
+  /**
+   * Returns null for a record that would replace a newer one. `original` is the record before the rules.
+   * @throws BadRecordError; LoadNeeded; AppError with code `refused`.
+   */
+  readonly convert = (record: SourceRecord, original: SourceRecord): TargetRecord | null => {
+    const { fitter } = this
+    const { target, spec, expiresInSource } = this.#options
     const headers = record.headerCount === 0 ? NO_HEADERS : record.headers()
     const content: Content = { key: record.key(), value: record.value(), headers }
-    if (this.#readsSchemas || record.details !== null)
-      for (const part of PARTS) this.#convertPart(record, part, content)
+    if (spec.source.type === 'file') fitter.checkPlaceholder(original.bytes)
+    if (this.#readsSchemas || record.details !== null || this.#checkedParts.length > 0)
+      for (const part of PARTS) this.#fitPart(record, part, content)
+    if (target.schemas === 'map') fitter.checkHeaders(content)
     const { key, value } = content
-    const { target } = this.#options
-    if (key === null && this.#limits.needsKey)
-      throw new BadRecordError(`${target.topic} is compacted, so each record needs a key.`)
+    const ownTimeMs = record.details?.hasNoTimestamp === true ? null : Number(record.timestampMs)
+    const timestampMs = target.timestamps === 'now' ? null : ownTimeMs
+    const rejection = fitter.rules.findRejection(key !== null, timestampMs)
+    if (rejection !== null) throw new BadRecordError(rejection)
     const partition = this.#choosePartition(record, content)
     this.#checkSize(content)
-    this.#noteForeignId(record, value)
+    this.#checkForeignId(record, value)
+    if (timestampMs !== null && expiresInSource !== true) fitter.rules.checkAge(timestampMs, TIME_CHOICES)
+    if (key !== null && ownTimeMs !== null && ownTimeMs >= 0 && this.#newerKeys?.isOutdated(key, ownTimeMs))
+      return null
     const keyInput = value === null ? this.#describeKey(record, key) : null
-    if (target.timestamps === 'now' || record.details?.hasNoTimestamp === true)
-      return { key, value, headers: content.headers, partition, ...keyInput }
-    this.#checkTimestamp(Number(record.timestampMs))
-    this.#hasExpiredRecords ||= record.timestampMs >= 0 && record.timestampMs < this.#limits.retainedFromMs
+    if (timestampMs === null) return { key, value, headers: content.headers, partition, ...keyInput }
     return { key, value, headers: content.headers, partition, timestampMs: record.timestampMs, ...keyInput }
   }
 
@@ -223,44 +253,58 @@ export class RecordConverter {
     return { keyInput: { type: 'text', format: partition === null ? 'auto' : 'text', schema } }
   }
 
-  /** An id that Loupe cannot map can name another schema in the target. A large Int64 only begins like an id. */
-  #noteForeignId({ details }: SourceRecord, value: Buffer | null): void {
-    if (this.#targetSchemas === null || value?.[0] !== 0 || value.length === INT64_BYTES) return
+  /** An id that Loupe cannot map can name another schema in the target. Other binary data rarely starts with a plausible id. */
+  #checkForeignId({ details }: SourceRecord, value: Buffer | null): void {
+    if (this.#targetSchemas === null || value === null || !hasSchemaId(value)) return
+    const id = value.readUInt32BE(1)
     const lacksRegistry = this.#options.payloads.schemas === null
-    if (!(lacksRegistry || details?.cells?.value?.isBase64) || readSchemaFrame(value) === null) return
-    this.#notes.add(
-      lacksRegistry
-        ? 'Some values seem to have schema ids, but the source has no schema registry. The ids stay as they are, and can name other schemas in the target. Add the registry to the source.'
-        : BINARY_VALUES_NOTE,
+    if (!(lacksRegistry || details?.cells?.value?.isBase64) || id === 0 || id > MAX_PLAUSIBLE_ID) return
+    this.fitter.refuseUnless(
+      'unreadable',
+      `A value has the schema id ${id}, but ${lacksRegistry ? 'the source has no schema registry' : 'the file does not contain that schema'}. In the registry of the target, the id can name another schema.${lacksRegistry ? ' Add the registry to the source.' : ''}`,
     )
   }
 
-  #convertPart(record: SourceRecord, part: PayloadPart, content: Content): void {
+  #fitPart(record: SourceRecord, part: PayloadPart, content: Content): void {
+    const { fitter } = this
+    const bytes = content[part]
+    if (bytes === null) return
+    const isText = record.details?.isText?.[part] === true
+    const isChecked = this.#checkedParts.includes(part)
+    const cell = record.details?.cells?.[part] ?? null
+    const chosen = this.#formats[part]
+    if (isText && chosen !== null) {
+      const keepsBytes = bytes.length === 0 || (record.partition !== null && isPayload(bytes, chosen))
+      if (!keepsBytes) content[part] = this.#encodeInFormat(bytes, chosen, { part, cell })
+      return
+    }
+    const needsSchema =
+      isChecked &&
+      fitter.plan[part].kind === 'schema' &&
+      bytes.length > 0 &&
+      typeof readText(bytes) === 'string'
+    if (isText || needsSchema) content[part] = this.#encodeText(bytes, part, cell)
+    else if (this.#readsSchemas) this.#mapSchema(record, part, content)
+    if (((isText || needsSchema) && content[part] !== bytes) || this.#options.target.schemas !== 'map') return
+    if (isChecked) content.headers = fitter.completeHeaders(bytes, part, content.headers)
+    // A record of an export keeps its form, but its envelope can be a printed one.
+    const isRow = record.partition === null && !(fitter.isPlain && fitter.fitsAsItIs(bytes, part))
+    if (isText && (isRow || mayBeEnvelope(bytes))) {
+      const fitted = fitter.encodeText(bytes.toString(), part)
+      if (Buffer.isBuffer(fitted)) content[part] = fitted
+      else fitter.refuseMisfit(part, fitted.message)
+    } else if (isChecked && record.partition !== null)
+      fitter.checkBytes(
+        content[part] ?? bytes,
+        part,
+        bytes[0] === 0 && fitter.plan[part].kind === 'json' ? [PLAIN_JSON] : [],
+      )
+  }
+
+  #mapSchema(record: SourceRecord, part: PayloadPart, content: Content): void {
     const { payloads, target } = this.#options
     const bytes = content[part]
     if (bytes === null) return
-    if (record.details?.isText?.[part] === true) {
-      const cell = record.details.cells?.[part] ?? null
-      const chosen = this.#formats[part]
-      if (chosen !== null) {
-        const keepsBytes = bytes.length === 0 || (record.partition !== null && isPayload(bytes, chosen))
-        if (!keepsBytes) content[part] = this.#encodeInFormat(bytes, chosen, { part, cell })
-        return
-      }
-      const encoded = this.#encodeText(bytes, part, cell)
-      content[part] = encoded
-      const { fitter } = this.#options
-      if (fitter === null || record.partition !== null || encoded !== bytes || target.schemas !== 'map')
-        return
-      if (fitter.isPlain) return
-      const text = bytes.toString()
-      content.headers = fitter.completeHeaders(text, part, content.headers)
-      const fitted = fitter.encodeText(text, part)
-      if (Buffer.isBuffer(fitted)) content[part] = fitted
-      else fitter.reportMisfit(part, fitted.message)
-      return
-    }
-    if (!this.#readsSchemas) return
     payloads.open(record)
     const payload = payloads.schemaPayload(part)
     const headerName = SCHEMA_HEADERS[part]
@@ -276,13 +320,14 @@ export class RecordConverter {
       return
     }
     if (payload === null) return
-    if (isVendorKey(payload.key)) {
-      this.hasVendorIds = true
-      return
-    }
-    const id = this.#mapper?.targetId(payload.key, part)
-    if (id === undefined) this.hasUnmappedSchemas = true
-    else if (!payload.isInHeader) content[part] = withSchemaFrame(id, payload.bytes)
+    const id = isVendorKey(payload.key) ? undefined : this.#mapper?.targetId(payload.key, part)
+    if (id === undefined) {
+      const reason = isVendorKey(payload.key)
+        ? 'Loupe cannot map the schema ids of AWS Glue and Apicurio'
+        : 'The target has no schema registry'
+      const message = `${reason}, so only consumers with the registry of the source could read the copy.`
+      this.fitter.refuseUnless('unreadable', message, [PLAIN_JSON])
+    } else if (!payload.isInHeader) content[part] = withSchemaFrame(id, payload.bytes)
     else
       content.headers = content.headers.map(({ key, value }) => ({
         key,
@@ -328,8 +373,9 @@ export class RecordConverter {
     if (encodings.length === 0) {
       const { subject, schemas } = this.#options.target
       if (part === 'value' && subject !== undefined && schemas === 'map')
-        this.#notes.add(
-          `The target has no subject ${subject}, so text is written without a schema. Check the name and the registry.`,
+        throw new AppError(
+          'not-found',
+          `The target has no subject ${subject}. Check the name and the registry.`,
         )
       return bytes
     }
@@ -353,17 +399,17 @@ export class RecordConverter {
 
   #loadEncodings(part: PayloadPart): Promise<readonly Encoding[]> {
     const schemas = this.#targetSchemas
-    return schemas === null ? Promise.resolve([]) : loadEncodings(part, { ...this.#options, schemas })
+    return schemas === null
+      ? Promise.resolve([])
+      : loadEncodings(part, { ...this.#options, fitter: this.fitter, schemas })
   }
 
   #choosePartition({ partition, details }: SourceRecord, { key }: Content): number | null {
-    const { partitioning, topic, target, fitter } = this.#options
-    const { partitionCount } = topic
+    const { partitioning, writePlan, target } = this.#options
+    const { partitionCount } = writePlan.placement
     const samePartition = details?.targetPartition ?? partition
-    const chosen = target.partitioner ?? 'murmur2'
     if (partitioning === 'key' || samePartition === null) {
-      // `place` chooses for the rows of a file.
-      if (key !== null) return fitter === null ? PARTITIONERS[chosen](key, partitionCount) : null
+      if (key !== null) return null // `place` chooses
       return samePartition === null ? null : samePartition % partitionCount // keeps the order of records without a key
     }
     if (samePartition < partitionCount) return samePartition
@@ -373,7 +419,7 @@ export class RecordConverter {
   }
 
   #checkSize(content: Content): void {
-    const { maxBytes } = this.#limits
+    const { maxBytes } = this.fitter.rules
     if (sizeOf(content) + BATCH_OVERHEAD_BYTES <= maxBytes) return
     const { compression, target } = this.#options
     const sizeBytes = encodeBatch({ records: [{ ...content, timestampMs: 0 }], compression }).length
@@ -381,15 +427,6 @@ export class RecordConverter {
       throw new BadRecordError(
         `The record needs ${sizeBytes} bytes, but max.message.bytes of ${target.topic} is ${maxBytes}.`,
       )
-  }
-
-  #checkTimestamp(timestampMs: number): void {
-    const { earliestMs, afterMs, startedAtMs } = this.#limits
-    const isLate = timestampMs > startedAtMs + afterMs && timestampMs > systemRuntime.clock.nowMs() + afterMs
-    if (timestampMs === -1 || !(isLate || timestampMs < earliestMs)) return
-    throw new BadRecordError(
-      `The timestamp is outside message.timestamp.${isLate ? 'after' : 'before'}.max.ms of ${this.#options.target.topic}. Use the current time instead.`,
-    )
   }
 }
 

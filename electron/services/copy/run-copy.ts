@@ -7,7 +7,7 @@ import { ChangeNotifier } from '#broker/base/change-notifier'
 import { silentLogger } from '#broker/base/logger'
 import { Masker } from '#broker/serde/masker'
 import type { CopySpeed } from '#contract/copy'
-import { AppError } from '#contract/errors'
+import { AppError, refusal } from '#contract/errors'
 import { partialPath } from '../shared/runtime/partial-path.ts'
 import { cannotResume } from './cannot-resume.ts'
 import { type Checkpoint, type CheckpointStore, openCheckpoints } from './checkpoint.ts'
@@ -72,6 +72,10 @@ export class CopyRun {
       void clients.close()
     }
     signal.addEventListener('abort', abort, { once: true })
+    // A key can be in several partitions of the source, and its newest value must be written last.
+    const { partitioning, writePlan } = call.decisions
+    const joinsHistories =
+      partitioning === 'key' && writePlan?.configs['cleanup.policy']?.includes('compact') === true
     const open = async ({ progress, rowCount }: Checkpoint) => {
       const opened = await openSource(call, {
         clients,
@@ -79,7 +83,7 @@ export class CopyRun {
         rowCount,
         topicId: call.decisions.sourceId,
         layoutVersion: call.decisions.layoutVersion,
-        isMerged: target.type === 'file' || speed.type !== 'full',
+        isMerged: target.type === 'file' || speed.type !== 'full' || joinsHistories,
         temporaryPath: `${call.checkpointFile}.rows`,
         signal: this.#stopper.signal,
       })
@@ -145,7 +149,9 @@ export class CopyRun {
         if (!this.isStopReason(error) && !(error instanceof SkipLimitError)) throw error
         yield await ledger.commit(false)
         if (error instanceof SkipLimitError)
-          throw new AppError('invalid-input', error.message, { detail: { remedy: 'more-skips' } })
+          throw error.choices.length > 0
+            ? refusal(error.message, error.choices)
+            : new AppError('invalid-input', error.message, { detail: { remedy: 'more-skips' } })
         return
       }
       const last = await ledger.commit(isComplete)

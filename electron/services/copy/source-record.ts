@@ -12,6 +12,7 @@ import {
 } from '#broker/wire/record'
 import { type Caveat } from '#contract/caveat'
 import type { CopyProgress } from '#contract/copy'
+import type { Choice } from '#contract/errors'
 import type { Cell } from './files/file-rows.ts'
 
 export const PARTS = ['key', 'value'] as const
@@ -85,8 +86,10 @@ export interface Source {
   readonly caveats: readonly Caveat[]
 }
 
-/** One record cannot be copied. The copy lists it with this message. */
-export class BadRecordError extends Error {}
+/** One record cannot be copied. The copy lists it with this message. If it has choices, the copy stops instead. */
+export class BadRecordError extends Error {
+  choices: readonly Choice[] = []
+}
 
 /** A record needs something that is not loaded yet, such as a schema. Await `load`, and then repeat the step. */
 export class LoadNeeded extends Error {

@@ -3,7 +3,9 @@
 import { type KafkaClient, KafkaError, systemRuntime } from '#broker'
 import { findCoordinator } from '#broker/wire/generated/find-coordinator'
 import { COPY_ID_PREFIX } from '#contract/copy'
+import type { TopicConfigs } from '#contract/write-plan'
 import { waitForLeaders } from '../shared/cluster/wait-for-leaders.ts'
+import { readConfigs } from '../shared/payloads/topic-sample.ts'
 import { cannotResume } from './cannot-resume.ts'
 
 /** Maximum number of partitions that a file can make Loupe create. */
@@ -14,12 +16,12 @@ const FIRST_VERSION_FOR_SEVERAL_KEYS = 4
 /** The broker config that is the default of each limit of a topic. */
 const BROKER_LIMITS = {
   'max.message.bytes': 'message.max.bytes',
+  'retention.bytes': 'log.retention.bytes',
+  'segment.bytes': 'log.segment.bytes',
   'message.timestamp.type': 'log.message.timestamp.type',
   'message.timestamp.before.max.ms': 'log.message.timestamp.before.max.ms',
   'message.timestamp.after.max.ms': 'log.message.timestamp.after.max.ms',
 }
-
-export type TopicConfigs = Readonly<Record<string, string>>
 
 export interface TopicFacts {
   readonly topicId: string | null
@@ -115,16 +117,5 @@ export function requireSameTopic(
   throw cannotResume(
     'not-found',
     `The target topic ${name} was deleted, and with it the records that were copied.`,
-  )
-}
-
-async function readConfigs(
-  client: KafkaClient,
-  resource: { readonly type: 'topic' | 'broker'; readonly name: string },
-  signal: AbortSignal,
-): Promise<TopicConfigs> {
-  const [result] = await client.admin.describeConfigs([{ ...resource, omitsDetails: true }], { signal })
-  return Object.fromEntries(
-    result?.configs.flatMap(({ name, value }) => (value === null ? [] : [[name, value]])) ?? [],
   )
 }

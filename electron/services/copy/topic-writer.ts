@@ -11,11 +11,11 @@ import {
 import { RefusedRecordError } from '#broker/client/producer/produce-response'
 import type { CompressionName } from '#broker/wire/compression/codec'
 import { COPY_ID_PREFIX } from '#contract/copy'
+import type { TopicConfigs } from '#contract/write-plan'
 import { asSentence } from '../shared/runtime/sentence.ts'
 import { Arrivals } from './arrivals.ts'
 import { cannotResume } from './cannot-resume.ts'
 import type { Checkpoint } from './checkpoint.ts'
-import type { TopicConfigs } from './target-topic.ts'
 import { RefusalError, type Writer } from './writer.ts'
 
 const BATCH_BYTES = 512 * 1024

@@ -65,8 +65,12 @@ export const Decisions = z.object({
     .optional(),
   /** The parts that had no subject in the target. Their text stays text, also after the import has registered the file's schemas. */
   plainParts: z.array(z.enum(['key', 'value'])).optional(),
-  /** Only for an import into a topic that exists. An import that 0.5.0 or an earlier release has started lacks it. */
+  /** Absent for a file, and for most copies that 0.9.0 or an earlier release has started. */
   writePlan: WritePlan.optional(),
+  /** True if the source deletes records at least as soon as the target does. */
+  expiresInSource: z.boolean().optional(),
+  /** The end of each partition of a compacted target before the copy. Absent if no record can replace a newer one. */
+  targetBefore: z.object({ atMs: z.number(), endOffsets: z.record(z.string(), z.number()) }).optional(),
 })
 export type Decisions = z.infer<typeof Decisions>
 
@@ -81,7 +85,7 @@ export interface PlanCall extends RuleSettings {
   readonly screenMasking: MaskingRules | undefined
   /** If true, a plan lists the readable fields also if nothing masks them. */
   readonly leavesProduction?: boolean
-  /** The plan of an import that the user has seen. */
+  /** The plan that the user has seen. */
   readonly writePlan?: WritePlan | undefined
 }
 

@@ -18,7 +18,7 @@ export interface Writer<Output> {
   /** The checkpoint from which the copy continues. */
   readonly start: Checkpoint
   /** @throws BadRecordError; LoadNeeded. */
-  readonly convert: (record: SourceRecord) => Output
+  readonly convert: (record: SourceRecord, original: SourceRecord) => Output | null
   /** Resolves when the writer can take more. `idOf` names an output in a RefusalError, which `commit` can throw too. */
   write(outputs: readonly Output[], idOf: (index: number) => string): Promise<void>
   /**

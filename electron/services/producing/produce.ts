@@ -92,8 +92,13 @@ export async function produceRecord(options: ProduceOptions): Promise<ProducedRe
 /** Marks an error as one that came before anything was sent. */
 export function toUnsentError(cause: unknown): unknown {
   if (!(cause instanceof AppError)) return cause
-  const { code, message, isRetriable, detail } = cause
-  return new AppError(code, message, { isRetriable, detail: { ...detail, mayBeWritten: false }, cause })
+  const { code, message, isRetriable, detail, choices } = cause
+  return new AppError(code, message, {
+    isRetriable,
+    choices,
+    detail: { ...detail, mayBeWritten: false },
+    cause,
+  })
 }
 
 function toDeliveryError(

@@ -8,21 +8,23 @@ import { sampleText } from '#broker/serde/text-schema'
 import type { AppServices } from '#contract'
 import type { Compression, PartEncoding, ProduceInput } from '#contract/producing'
 import type { ConnectionId } from '#contract/values'
+import { Allowance } from '#contract/write-plan'
 import { type LoggedChange, runLoggedChange } from '../shared/changes/logged-change.ts'
 import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
-import { KeyFollower } from '../shared/payloads/key-follower.ts'
+import { listGuesses } from '../shared/payloads/describe-plan.ts'
+import { KeyFollower, type PlacedRecord } from '../shared/payloads/key-follower.ts'
 import { openEncoding } from '../shared/payloads/open-encoding.ts'
 import { createPayloadEncoder, encodeText, openTypes } from '../shared/payloads/payload-encoder.ts'
-import { planWrite } from '../shared/payloads/plan-write.ts'
+import { readWritePlan } from '../shared/payloads/plan-write.ts'
 import { findProduceTarget } from '../shared/payloads/produce-target.ts'
 import {
   createSchemaCache,
   type SchemaCache,
   type SchemaDecoders,
 } from '../shared/payloads/schema-decoders.ts'
-import { StoredKeys } from '../shared/payloads/stored-keys.ts'
-import { listGuesses, TopicFitter } from '../shared/payloads/topic-fitter.ts'
-import { readTopicMetadata, readTopicSample } from '../shared/payloads/topic-sample.ts'
+
+import { TopicFitter } from '../shared/payloads/topic-fitter.ts'
+import { readTopicMetadata } from '../shared/payloads/topic-sample.ts'
 import { DELIVERY_TIMEOUT_MS, produceRecord, toUnsentError } from './produce.ts'
 import { ProduceRunManager, type StartJob } from './produce-run-manager.ts'
 import { readDescriptorSet } from './read-descriptor-set.ts'
@@ -34,7 +36,7 @@ import { writeCurl } from './write-curl.ts'
 const NEVER = new AbortController().signal
 
 type OtherServices = Pick<AppServices, 'topics' | 'schemas'>
-type WriteAddress = Pick<ProduceInput, 'connectionId' | 'topic' | 'plan'>
+type WriteAddress = Pick<ProduceInput, 'connectionId' | 'topic' | 'plan' | 'allow'>
 type ProduceService = AppServices['producing']
 
 export class ProducingService implements ProduceService {
@@ -54,7 +56,7 @@ export class ProducingService implements ProduceService {
     dependencies: {
       readonly clock: Clock
       readonly startJob: StartJob
-      /** Only `target` and the check of a timestamp need them. */
+      /** Only `target` needs them. */
       readonly services?: () => OtherServices
       /** The URL of the REST proxy of a local cluster. */
       readonly restProxyOf?: (connectionId: ConnectionId) => string | null
@@ -71,7 +73,7 @@ export class ProducingService implements ProduceService {
 
   readonly target: ProduceService['target'] = async (input, { signal }) => {
     assert(this.#services !== undefined, 'the producing service has the services that it calls')
-    const { key, value, plan, configs } = await findProduceTarget({
+    const { key, value, plan } = await findProduceTarget({
       ...input,
       services: this.#services(),
       client: this.#access.client(input.connectionId),
@@ -80,17 +82,16 @@ export class ProducingService implements ProduceService {
     })
     const isAutomatic = ({ format, schema }: PartEncoding) => format === 'auto' && schema === null
     const guesses = listGuesses(plan, { key: isAutomatic(key), value: isAutomatic(value) })
-    const caveats = listTimestampCaveats(configs, {
-      timestampMs: input.timestampMs,
-      nowMs: this.#clock.nowMs(),
-    })
+    const { rules } = new TopicFitter(plan, input.allow)
+    rules.checkAge(Number(input.timestampMs ?? -1))
+    const caveats = listTimestampCaveats(rules, input.timestampMs)
     return {
       key,
       value,
       plan,
       guesses,
       ...(caveats.length > 0 && { caveats }),
-      maxMessageBytes: Number(configs['max.message.bytes']) || null,
+      maxMessageBytes: Number.isFinite(rules.maxBytes) ? rules.maxBytes : null,
     }
   }
 
@@ -121,17 +122,22 @@ export class ProducingService implements ProduceService {
       return runLoggedChange(this.#access, change, async () => {
         const fitter = await this.#openFitter(input, signal)
         const parts = fitter.encodeParts(input, encode)
-        const { key, value, headers, partition } = await this.#place(parts, { input, fitter, signal })
-        const producedRecord = await produceRecord({
-          client: this.#access.client(input.connectionId),
-          producer: () => this.#getOrCreateProducer(input.connectionId, input.compression),
-          input: { ...input, key, value, headers, partition },
-          clock: this.#clock,
-          signal,
-        })
+        const record = await this.#place(parts, { input, fitter, signal })
+        const produce = (place: Pick<typeof record, 'key' | 'partition'>) =>
+          produceRecord({
+            client: this.#access.client(input.connectionId),
+            producer: () => this.#getOrCreateProducer(input.connectionId, input.compression),
+            input: { ...input, ...record, ...place },
+            clock: this.#clock,
+            signal,
+          })
+        const [producedRecord] = await Promise.all([
+          produce(record),
+          ...(record.furtherPlaces ?? []).map(produce),
+        ])
         return {
           ...producedRecord,
-          caveats: [...fitter.caveats, ...(await this.#checkTimestamp(input, signal))],
+          caveats: [...fitter.caveats, ...listTimestampCaveats(fitter.rules, input.timestampMs)],
         }
       })
     })
@@ -139,10 +145,8 @@ export class ProducingService implements ProduceService {
   readonly checkBatch: ProduceService['checkBatch'] = async (input, { signal }) => {
     const { connectionId, topic } = input
     const fitter = await this.#openFitter(input, signal)
-    const { encodedRecords, problem } = await encodeBatch(
-      input,
-      this.#schemaDecodersFor(connectionId),
-      this.#openFollower(input, fitter, signal),
+    const { encodedRecords, problem } = await this.#readBeforeSend(topic, () =>
+      encodeBatch(input, this.#schemaDecodersFor(connectionId), this.#openFollower(input, fitter, signal)),
     )
     const { caveats } = fitter
     const firstPartition = encodedRecords[0]?.partition ?? null
@@ -160,11 +164,13 @@ export class ProducingService implements ProduceService {
   }
 
   readonly sendBatch: ProduceService['sendBatch'] = (input) =>
-    this.#feeds.send(input, {
-      producer: this.#getOrCreateProducer(input.connectionId, input.compression),
-      schemas: this.#schemaDecodersFor(input.connectionId),
-      openFollower: async () => this.#openFollower(input, await this.#openFitter(input, NEVER), NEVER),
-    })
+    withAppErrors(`Producing to ${input.topic}`, () =>
+      this.#feeds.send(input, {
+        producer: this.#getOrCreateProducer(input.connectionId, input.compression),
+        schemas: this.#schemaDecodersFor(input.connectionId),
+        openFollower: async () => this.#openFollower(input, await this.#openFitter(input, NEVER), NEVER),
+      }),
+    )
 
   readonly curl: ProduceService['curl'] = (input, { signal }) =>
     withAppErrors('Writing the curl command', async () => {
@@ -194,11 +200,17 @@ export class ProducingService implements ProduceService {
   readonly partitionsOf: ProduceService['partitionsOf'] = ({ connectionId, topic, keys, plan }, { signal }) =>
     withAppErrors(`Reading the partitions of ${topic}`, async () => {
       const encode = await createPayloadEncoder(keys, this.#schemaDecodersFor(connectionId))
-      const fitter = await this.#openFitter({ connectionId, topic, plan }, signal)
-      return keys.map(
-        (key) =>
-          fitter.encode({ key, value: { type: 'empty' }, headers: [], partition: null }, encode).partition,
-      )
+      // The send refuses a key. This only shows where it would go.
+      const fitter = await this.#openFitter({ connectionId, topic, plan, allow: Allowance.options }, signal)
+      return keys.map((input) => {
+        const parts = fitter.encodeParts(
+          { key: input, value: { type: 'empty' }, headers: [], partition: null },
+          encode,
+        )
+        return parts.key && fitter.placer.isUnplaced(parts.key)
+          ? null
+          : fitter.place({ ...parts, partition: null })
+      })
     })
 
   readonly readDescriptorSet: ProduceService['readDescriptorSet'] = readDescriptorSet
@@ -227,22 +239,13 @@ export class ProducingService implements ProduceService {
       : { sizeBytes: null, problem: result }
   }
 
-  async #checkTimestamp({ connectionId, topic, timestampMs }: ProduceInput, signal: AbortSignal) {
-    if (timestampMs === null) return []
-    const configs = await this.#services?.()
-      .topics.configs({ connectionId, name: topic }, { signal })
-      .catch(() => []) // the record is written, so the send must not fail
-    const valueByName = Object.fromEntries(configs?.map(({ name, value }) => [name, value]) ?? [])
-    return listTimestampCaveats(valueByName, { timestampMs, nowMs: this.#clock.nowMs() })
-  }
-
   /** Only a caller that has shown no plan gets a new one. */
-  async #openFitter({ connectionId, topic, plan }: WriteAddress, signal: AbortSignal): Promise<TopicFitter> {
-    if (plan !== undefined) return new TopicFitter(plan)
-    const sample = await this.#readBeforeSend(topic, () =>
-      readTopicSample(this.#access.client(connectionId), topic, signal),
-    )
-    return new TopicFitter(planWrite(sample))
+  async #openFitter(
+    { connectionId, topic, plan, allow }: WriteAddress,
+    signal: AbortSignal,
+  ): Promise<TopicFitter> {
+    const read = () => readWritePlan(this.#access.client(connectionId), topic, signal)
+    return new TopicFitter(plan ?? (await this.#readBeforeSend(topic, read)).plan, allow)
   }
 
   async #place(
@@ -257,22 +260,16 @@ export class ProducingService implements ProduceService {
       readonly signal: AbortSignal
     },
   ) {
-    const record = { ...parts, partition: input.partition }
-    await this.#openFollower(input, fitter, signal).place([record], input.key)
+    const record: typeof parts & PlacedRecord = { ...parts, partition: input.partition }
+    await this.#readBeforeSend(input.topic, () =>
+      this.#openFollower(input, fitter, signal).place([record], input.key),
+    )
     return record
   }
 
-  #openFollower(
-    { connectionId, topic }: WriteAddress,
-    fitter: TopicFitter,
-    signal: AbortSignal,
-  ): KeyFollower {
+  #openFollower({ connectionId }: WriteAddress, fitter: TopicFitter, signal: AbortSignal): KeyFollower {
     const client = this.#access.client(connectionId)
-    const keys = new StoredKeys({ client, topic, schemas: this.#schemaDecodersFor(connectionId) })
-    return new KeyFollower(fitter, {
-      find: (wanted, options) => this.#readBeforeSend(topic, () => keys.find(wanted, { ...options, signal })),
-      add: (record) => keys.add(record),
-    })
+    return new KeyFollower(fitter, { client, schemas: this.#schemaDecodersFor(connectionId), signal })
   }
 
   #readBeforeSend<Result>(topic: string, read: () => Promise<Result>): Promise<Result> {

@@ -1,10 +1,12 @@
 /** Produces the records that a command sends in batches, and writes one entry to the activity log for all of them. */
 
-import { BatchSendError, type Producer } from '#broker'
+import { type BatchRecord, BatchSendError, type Producer } from '#broker'
 import type { CancelTimer, Clock } from '#broker/base/clock'
 import { int64FromJson } from '#broker/base/int64'
+import { MASK } from '#broker/base/mask'
 import { KIB } from '#broker/base/units'
 import { ValuePacker } from '#broker/client/producer/value-packer'
+import { isJson } from '#broker/serde/text-decoder'
 import { AppError } from '#contract/errors'
 import {
   type BatchInput,
@@ -21,7 +23,11 @@ import {
 } from '../shared/changes/logged-change.ts'
 import { findDoubt } from '../shared/changes/outcome.ts'
 import type { RecordActivity } from '../shared/cluster/cluster-access.ts'
-import type { KeyFollower } from '../shared/payloads/key-follower.ts'
+import {
+  type KeyFollower,
+  type PlacedRecord,
+  withFurtherTombstones,
+} from '../shared/payloads/key-follower.ts'
 import { findLines } from '../shared/payloads/line-bytes.ts'
 import { createPayloadEncoder } from '../shared/payloads/payload-encoder.ts'
 import { isUtf8 } from '../shared/payloads/payload-format.ts'
@@ -33,6 +39,9 @@ export const BATCH_BYTES = 512 * KIB
 
 /** A feed that is silent for this long is logged, because its command may have been killed. It can still go on. */
 const IDLE_LOG_DELAY_MS = 60_000
+
+/** An envelope can contain times in the form in which Loupe prints them. */
+const ENVELOPE_LINE = /\{"(?:schema|payload)":/
 
 type LineRecords = Exclude<BatchInput['records'], readonly unknown[]>
 
@@ -47,13 +56,25 @@ interface Feed {
 }
 
 /** Encodes records up to the first invalid one. */
-export async function encodeBatch(input: BatchInput, schemas: SchemaDecoders | null, follower: KeyFollower) {
+export async function encodeBatch(
+  input: BatchInput,
+  schemas: SchemaDecoders | null,
+  follower: KeyFollower,
+): Promise<{
+  readonly encodedRecords: (BatchRecord & PlacedRecord)[]
+  readonly problem: BatchProblem | null
+}> {
   const { fitter } = follower
   if (isPlain(input.records, fitter)) {
-    const keyInput = { type: 'text', format: input.records.keyEncoding.format } as const
-    return { encodedRecords: await follower.place(splitLines(input.records), keyInput), problem: null }
+    const { keyEncoding, valueEncoding } = input.records
+    const lines = splitLines(input.records)
+    const fits = ({ key, value }: (typeof lines)[number]) =>
+      (key === null || keyEncoding.format !== 'auto' || fitter.fitsAsItIs(key, 'key')) &&
+      (value === null || valueEncoding.format !== 'auto' || fitter.fitsAsItIs(value, 'value'))
+    const keyInput = { type: 'text', format: keyEncoding.format } as const
+    if (lines.every(fits)) return { encodedRecords: await follower.place(lines, keyInput), problem: null }
   }
-  const records = listRecords(input)
+  const records = listRecords(input).map((record) => ({ ...record, value: asText(record.value, fitter) }))
   const encode = await createPayloadEncoder(
     [...records.map(({ key }) => key), ...records.map(({ value }) => value)],
     schemas,
@@ -62,7 +83,7 @@ export async function encodeBatch(input: BatchInput, schemas: SchemaDecoders | n
   for (const [index, { timestampMs, ...record }] of records.entries()) {
     try {
       encodedRecords.push({
-        ...fitter.encodeParts(record, encode),
+        ...fitter.encodeParts({ ...record, timestampMs }, encode),
         partition: record.partition,
         keyInput: record.key,
         ...(timestampMs === null ? {} : { timestampMs: int64FromJson(timestampMs) }),
@@ -71,7 +92,11 @@ export async function encodeBatch(input: BatchInput, schemas: SchemaDecoders | n
       if (!(error instanceof AppError)) throw error
       return {
         encodedRecords: await follower.place(encodedRecords),
-        problem: { index, message: error.message },
+        problem: {
+          index,
+          message: error.message,
+          ...(error.choices.length > 0 && { choices: error.choices }),
+        },
       }
     }
   }
@@ -81,10 +106,24 @@ export async function encodeBatch(input: BatchInput, schemas: SchemaDecoders | n
 /** True for lines that are written as they are, without headers or a timestamp. */
 function isPlain(records: BatchInput['records'], fitter: TopicFitter): records is LineRecords {
   if (Array.isArray(records) || !fitter.isPlain || records.headers.length > 0) return false
-  if (records.timestampMs !== undefined) return false
+  const bytes = receiveBytes(records.bytes)
+  const { keys, timestampMs } = records
+  const hasMask = bytes.includes(MASK) || ('text' in keys && keys.text?.includes(MASK) === true)
+  if (timestampMs !== undefined || hasMask || ENVELOPE_LINE.test(bytes.toString('latin1', 0, 1_000)))
+    return false
   return [records.keyEncoding, records.valueEncoding].every(
     ({ schema, format = 'text' }) => schema === undefined && isUtf8(format),
   )
+}
+
+/** Returns the content of a JSON file as text, if the topic's producers would not write that text as it is. */
+function asText(input: PayloadInput, { plan }: TopicFitter): PayloadInput {
+  if (input.type !== 'base64' || input.jsonEncoding === undefined) return input
+  const { schema, format } = input.jsonEncoding
+  if (schema === undefined && format !== 'auto' && plan.value.guess === null) return input
+  const text = Buffer.from(input.base64, 'base64').toString()
+  const json = text.replace(/^\ufeff/, '')
+  return isJson(json) && !text.includes('\ufffd') ? { type: 'text', text: json, schema, format } : input
 }
 
 function listRecords({ records }: BatchInput) {
@@ -159,13 +198,22 @@ export class RecordFeeds {
     const packer = this.#feeds.get(feedId)?.packer ?? new ValuePacker(BATCH_BYTES)
     const batch = this.#packValues(input, fitter, packer) ?? (await encodeBatch(input, schemas, follower))
     let problem: BatchProblem | null = batch.problem
+    // The user repeats a refused write with a choice, so it should not have begun.
+    const isRefused = problem?.choices !== undefined && !this.#feeds.has(feedId)
+    if (isRefused) return { writtenCount: 0, problem, caveats: fitter.caveats }
     let failure: WriteFailure | undefined = problem ?? undefined
     let writtenCount = batch.encodedRecords.length
     let refusedIndexes: number[] | undefined
+    const { records, origins } = Array.isArray(batch.encodedRecords)
+      ? withFurtherTombstones(batch.encodedRecords)
+      : { records: batch.encodedRecords, origins: null }
     try {
-      if (writtenCount > 0) await producer.sendBatch(topic, batch.encodedRecords)
+      if (writtenCount > 0) await producer.sendBatch(topic, records)
     } catch (error) {
-      const errorByIndex = error instanceof BatchSendError ? error.errorByIndex : null
+      const errorByIndex =
+        error instanceof BatchSendError
+          ? new Map([...error.errorByIndex].map(([index, cause]) => [origins?.[index] ?? index, cause]))
+          : null
       const index = Math.min(...(errorByIndex?.keys() ?? [0]))
       const mayBeWritten = error instanceof BatchSendError ? error.mayBeWritten : findDoubt(error) !== null
       failure = describeWriteFailure(errorByIndex?.get(index) ?? error, mayBeWritten)
@@ -193,6 +241,11 @@ export class RecordFeeds {
   #packValues({ records }: FeedInput, fitter: TopicFitter, packer: ValuePacker) {
     if (!isPlain(records, fitter) || 'separator' in records.keys || records.keys.text !== null) return null
     const { bytes, ranges } = readLines(records)
+    if (
+      records.valueEncoding.format === 'auto' &&
+      !ranges.every((range) => fitter.fitsAsItIs(bytes, 'value', range))
+    )
+      return null
     const fields = { partition: records.partition, timestampMs: Math.floor(this.#clock.nowMs()) }
     return { encodedRecords: packer.pack(bytes, ranges, fields), problem: null }
   }

@@ -6,6 +6,7 @@ import type { ClusterChange } from '#contract/changes'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { requireDone } from '#contract/logic/changes/single-change'
+import type { Allowance } from '#contract/write-plan'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
 import type { HeaderRow } from '../shared/records/header-rows.ts'
 import { fetchTopicMetadata } from '../shared/records/scan-ranges.ts'
@@ -181,6 +182,9 @@ function toCopy(row: HeaderRow, input: SendInput) {
   }
 }
 
+/** A dead letter is usually unlike the other records, and must keep its bytes. */
+const AS_IT_IS: Allowance[] = ['unreadable', 'placeholders', 'unchecked']
+
 /** Returns the rows that were surely not written. */
 async function sendCopies(
   context: RecoveryContext,
@@ -190,7 +194,15 @@ async function sendCopies(
   const { connectionId, deadLetterTopic: topic, signal } = input
   const records = rows.map((row) => toCopy(row, input))
   const { problem, refusedIndexes } = await context.services.producing.sendBatch(
-    { connectionId, topic, records, feedId: randomUUID(), isLast: true, compression: 'none' },
+    {
+      connectionId,
+      topic,
+      records,
+      allow: AS_IT_IS,
+      feedId: randomUUID(),
+      isLast: true,
+      compression: 'none',
+    },
     { signal },
   )
   if (problem === null) return []
@@ -213,7 +225,7 @@ async function sendCopy(
   const copy = toCopy(row, input)
   try {
     await context.services.producing.send(
-      { connectionId, topic, ...copy, compression: isCompressed ? 'gzip' : 'none' },
+      { connectionId, topic, ...copy, allow: AS_IT_IS, compression: isCompressed ? 'gzip' : 'none' },
       { signal },
     )
     return addsKey

@@ -21,6 +21,7 @@ import type {
   SqlStatement,
   TopicScan,
 } from '#contract/sql'
+import type { Allowance } from '#contract/write-plan'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import type { ProduceTarget } from '../shared/payloads/produce-target.ts'
 import type { ParsedStatement, ScanRequirements } from './parse-statement.ts'
@@ -104,7 +105,7 @@ export interface ProduceCall {
   readonly address: ClusterAddress
   readonly target: ProduceTarget
   readonly options: SqlProducePlan['options']
-  readonly nowMs: number
+  readonly allow: readonly Allowance[]
 }
 
 const defineMethod = <Input, Output>(doc: string) =>

@@ -25,7 +25,7 @@ export class PartEncoder {
   /** True if the topic has neither a schema nor a chosen format, so its newest records show how text is written. */
   readonly isAutomatic: boolean
   readonly #part: PayloadPart
-  /** Set if the encoding is only a guess, which never refuses a text. */
+  /** Set if the encoding is only a guess, so that the user can allow a text that does not fit. */
   readonly #onMisfit: ((reason: string) => void) | null
   readonly #encoding: Pick<TextEncoding, 'schema'> & Pick<PartEncoding, 'format'>
   /** One for each type of the topic. The first that fits is used. */
@@ -42,7 +42,7 @@ export class PartEncoder {
     this.isAutomatic = format === 'auto' && schema === null
     this.description = description
     const isGuess = schema === null && (this.isAutomatic || fitter.plan[part].guess !== null)
-    this.#onMisfit = isGuess ? (reason) => fitter.reportMisfit(part, reason) : null
+    this.#onMisfit = isGuess ? (reason) => fitter.refuseMisfit(part, reason) : null
     this.#part = part
     this.#encoding = { format, schema: types[0]?.schema }
     this.#encoders = types.map(

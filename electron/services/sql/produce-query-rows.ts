@@ -1,12 +1,15 @@
 /** Checks and produces the rows of a stored result. Both run in the engine thread, because encoding takes CPU time. */
 
 import type { KafkaClient, ProducerRecord } from '#broker'
+import { describeError } from '#broker/base/logger'
 import { approximate } from '#contract/caveat'
-import { AppError } from '#contract/errors'
+import { AppError, listChoices, refusal } from '#contract/errors'
 import type { SqlProducePlan, SqlRow } from '#contract/sql'
 import { withAppErrors } from '../shared/cluster/cluster-access.ts'
+import { KeyFollower, withFurtherTombstones } from '../shared/payloads/key-follower.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import { TopicFitter } from '../shared/payloads/topic-fitter.ts'
+import type { TopicRules } from '../shared/payloads/topic-rules.ts'
 import type { ProduceCall } from './engine-contract.ts'
 import { PartEncoder } from './part-encoder.ts'
 import { RowRecords } from './row-records.ts'
@@ -29,37 +32,32 @@ export async function planProduce(
   call: ProduceCall,
   dependencies: ProduceDependencies,
 ): Promise<SqlProducePlan> {
-  const { target, options, nowMs } = call
-  const records = await openRowRecords(call, dependencies)
-  const retentionMs = target.configs['cleanup.policy']?.includes('delete')
-    ? Number(target.configs['retention.ms'])
-    : -1
-  const usesAppendTime = target.configs['message.timestamp.type'] === 'LogAppendTime'
+  const { target, options } = call
+  const { records, place, rules } = await openRowRecords(call, dependencies)
   let example: string | null = null
   let problem: string | null = null
   let checkedCount = 0
-  let expiredCount = 0
   try {
     for await (const batch of readBatches(call, dependencies))
-      for (const row of batch) {
-        example ??= records.valueText(row)?.slice(0, MAX_EXAMPLE_CHARACTERS) ?? null
-        const record = records.toRecord(row)
-        checkTopicRules(record, call)
-        if (retentionMs > 0 && !usesAppendTime && Number(record.timestampMs) < nowMs - retentionMs)
-          expiredCount += 1
-        checkedCount += 1
-      }
+      await place(
+        batch.map((row) => {
+          example ??= records.valueText(row)?.slice(0, MAX_EXAMPLE_CHARACTERS) ?? null
+          const record = records.toRecord(row)
+          checkTopicRules(record, target.topic, rules)
+          checkedCount += 1
+          return record
+        }),
+      )
   } catch (error) {
+    // A query sets a header with its column `_headers`.
+    const choices = listChoices(error).filter(({ option }) => option !== 'header')
+    if (choices.length > 0) throw refusal(`Row ${checkedCount + 1}: ${describeError(error)}`, choices)
     if (!(error instanceof AppError && error.code === 'invalid-input')) throw error
     problem = `Row ${checkedCount + 1}: ${error.message}`
   }
   const { counts, fieldColumns } = records
   const fieldNames = fieldColumns.map(({ name }) => name)
   const notes = [
-    [
-      expiredCount,
-      'a timestamp older than the retention of the topic, so the broker can delete the record at any time',
-    ],
     [
       counts.withOmittedFields,
       'NULL in a field that does not allow it. The field is left out, or gets its default',
@@ -77,7 +75,7 @@ export async function planProduce(
         : records.describe('value'),
     fieldNames,
     hasHeaders: records.hasColumn('_headers'),
-    timestamp: usesAppendTime ? 'broker' : records.hasColumn('_timestamp') ? 'column' : 'now',
+    timestamp: rules.usesAppendTime ? 'broker' : records.hasColumn('_timestamp') ? 'column' : 'now',
     example,
     planned: { key: target.key, value: target.value, plan: target.plan },
     options,
@@ -104,14 +102,14 @@ export async function* produceQueryRows(
   dependencies: ProduceDependencies,
 ): AsyncGenerator<number> {
   const { topic } = call.target
-  const records = await openRowRecords(call, dependencies)
+  const { records, place } = await openRowRecords(call, dependencies)
   const producer = dependencies.client.producer({ deliveryTimeoutMs: DELIVERY_TIMEOUT_MS })
   let producedCount = 0
   try {
     for await (const batch of readBatches(call, dependencies)) {
-      const batchRecords = batch.map((row) => ({ topic, ...records.toRecord(row) }))
+      const batchRecords = await place(batch.map((row) => records.toRecord(row)))
       await withAppErrors(`Producing to ${topic} after ${producedCount} records`, () =>
-        Promise.all(batchRecords.map((record) => producer.send(record))),
+        Promise.all(batchRecords.map((record) => producer.send({ ...record, topic }))),
       )
       producedCount += batch.length
       yield producedCount
@@ -122,13 +120,18 @@ export async function* produceQueryRows(
 }
 
 async function openRowRecords(
-  { result, target, options }: ProduceCall,
-  { schemas }: ProduceDependencies,
-): Promise<RowRecords> {
-  const fitter = new TopicFitter(target.plan)
+  { result, target, options, allow }: ProduceCall,
+  { schemas, client, signal }: ProduceDependencies,
+) {
+  const fitter = new TopicFitter(target.plan, allow)
   const key = await PartEncoder.open('key', target.key, { schemas, fitter })
   const value = await PartEncoder.open('value', target.value, { schemas, fitter })
-  return new RowRecords(result.columns, { key, value, fitter }, options)
+  const follower = new KeyFollower(fitter, { client, schemas, signal })
+  const keyInput = { type: 'text', format: target.key.format, schema: target.key.schema ?? undefined }
+  const records = new RowRecords(result.columns, { key, value, fitter }, options)
+  const place = async (rows: ReturnType<RowRecords['toRecord']>[]) =>
+    withFurtherTombstones(await follower.place(rows, keyInput)).records
+  return { records, place, rules: fitter.rules }
 }
 
 async function* readBatches(
@@ -149,21 +152,19 @@ async function* readBatches(
 /** @throws AppError with code `invalid-input` for a record that the broker would reject. */
 function checkTopicRules(
   { key, value, headers = [], timestampMs }: Omit<ProducerRecord, 'topic'>,
-  { target: { topic, configs }, nowMs }: ProduceCall,
+  topic: string,
+  rules: TopicRules,
 ): void {
   const reject = (message: string) => new AppError('invalid-input', message)
-  if (key === null && configs['cleanup.policy']?.includes('compact'))
-    throw reject(`${topic} is compacted, so each record needs a key. Name a column _key.`)
+  const rejection = rules.findRejection(key !== null, timestampMs === undefined ? null : Number(timestampMs))
+  if (rejection !== null)
+    throw reject(
+      `${rejection} ${key === null && rules.isCompacted ? 'Name a column _key.' : 'To do so, leave out _timestamp.'}`,
+    )
   const sizeBytes = [key, value, ...headers.flatMap((header) => [header.key, header.value])].reduce(
     (sum, part) => sum + (part?.length ?? 0),
     RECORD_OVERHEAD_BYTES,
   )
-  if (sizeBytes > Number(configs['max.message.bytes'] ?? Number.NaN))
+  if (sizeBytes > rules.maxBytes)
     throw reject(`The record has about ${sizeBytes} bytes, which is more than max.message.bytes of ${topic}.`)
-  if (timestampMs === undefined || configs['message.timestamp.type'] === 'LogAppendTime') return
-  const limitName = `message.timestamp.${timestampMs < nowMs ? 'before' : 'after'}.max.ms`
-  if (Math.abs(Number(timestampMs) - nowMs) > Number(configs[limitName] ?? Number.NaN))
-    throw reject(
-      `Its timestamp is outside ${limitName} of ${topic}. Leave out _timestamp to use the current time.`,
-    )
 }

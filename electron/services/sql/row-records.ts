@@ -12,6 +12,7 @@ import { readInteger } from '#contract/logic/records/hex-text'
 import { classifySqlType, formatRowAsJson } from '#contract/logic/sql/sql-text'
 import { parseIsoTimeMs } from '#contract/logic/time/record-time'
 import type { SqlColumn, SqlProduceOptions, SqlRow } from '#contract/sql'
+import type { PlacedRecord } from '../shared/payloads/key-follower.ts'
 import type { TopicFitter } from '../shared/payloads/topic-fitter.ts'
 import type { PartEncoder } from './part-encoder.ts'
 
@@ -32,7 +33,7 @@ const NOT_FINITE: Readonly<Record<string, string>> = {
 }
 
 type Encoders = Readonly<Record<'key' | 'value', PartEncoder> & { fitter: TopicFitter }>
-type RowRecord = Omit<ProducerRecord, 'topic'>
+type RowRecord = Omit<ProducerRecord, 'topic'> & PlacedRecord
 
 export class RowRecords {
   /** The columns that become the fields of the value. */
@@ -88,12 +89,14 @@ export class RowRecords {
     }
     if (this.#hasHex) this.counts.withHex += 1
     const { fitter, value } = this.#encoders
-    const isText = value.isAutomatic && record.value !== null && this.#cell(row, '_bytes') === null
+    const isText = value.isAutomatic && this.#cell(row, '_bytes') === null
     let headers: readonly RecordHeader[] = record.headers
     if (this.#encoders.key.isAutomatic && record.key !== null)
-      headers = fitter.completeHeaders(String(record.key), 'key', headers)
-    if (isText) headers = fitter.completeHeaders(String(record.value), 'value', headers)
-    return { ...record, headers, partition: fitter.place({ ...record, partition: null }) }
+      headers = fitter.completeHeaders(record.key, 'key', headers)
+    if (isText && record.value !== null) headers = fitter.completeHeaders(record.value, 'value', headers)
+    fitter.checkHeaders({ ...record, headers })
+    fitter.rules.checkAge(record.timestampMs ?? -1)
+    return { ...record, headers, partition: null }
   }
 
   /** Returns the text that is encoded as the value, or null if the row has no values. */

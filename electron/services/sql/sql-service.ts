@@ -27,6 +27,7 @@ import {
   type TopicScan,
 } from '#contract/sql'
 import { type ConnectionId, withoutVariant } from '#contract/values'
+import { withPartitioner } from '#contract/write-plan'
 import type { WorkspaceStore } from '../../store/workspace-store.ts'
 import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
 import { Outage } from '../shared/cluster/outage.ts'
@@ -433,18 +434,21 @@ export class SqlService {
       topic,
       options,
       isLiteral,
+      allow = [],
+      partitioner,
       ...choices
     }: Parameters<AppServices['sql']['planProduce']>[0],
     { signal }: CallContext,
   ): Promise<ProduceCall> {
-    const { access, clock } = this.#dependencies
+    const { access } = this.#dependencies
     const result = this.#getVisibleResult(runId)
     if (this.#history.runs.some(({ id, maskingId }) => id === runId && maskingId !== undefined))
       throw new AppError(
         'invalid-input',
         'This result can contain masked values. Turn masking off and run the query again.',
       )
-    const target = await this.#findTarget({ ...choices, connectionId, topic }, signal)
+    const found = await this.#findTarget({ ...choices, connectionId, topic }, signal)
+    const target = { ...found, plan: withPartitioner(found.plan, partitioner) }
     return {
       result,
       address: access.address(connectionId),
@@ -453,7 +457,7 @@ export class SqlService {
         writesTombstones: result.columns.some(({ name }) => name === '_offset' || name === '_value'),
         writesHexAsBytes: true,
       },
-      nowMs: clock.nowMs(),
+      allow: isLiteral === true ? [...allow, 'unreadable'] : allow,
     }
   }
 

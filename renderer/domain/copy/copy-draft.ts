@@ -45,6 +45,7 @@ export const CopyDraft = z.object({
   fileTarget: FileTarget,
   speed: CopySpeed,
   maxSkipped: CopySpec.shape.maxSkipped,
+  allow: CopySpec.shape.allow,
   /** Set once the copy has started. */
   copyId: z.string().nullable(),
 })

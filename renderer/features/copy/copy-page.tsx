@@ -93,7 +93,9 @@ function DraftCopy({ id, draft, copies, onChange }: DraftCopyProps) {
       planError={planQuery.error}
       onChange={(change) => {
         start.reset()
-        onChange(change)
+        // An allowance is for the records and the target that its refusal has named.
+        const keepsAllowances = Object.keys(change).every((name) => name === 'speed' || name === 'maxSkipped')
+        onChange(keepsAllowances ? change : { ...change, allow: undefined })
       }}
       actions={
         <Button
@@ -111,10 +113,7 @@ function DraftCopy({ id, draft, copies, onChange }: DraftCopyProps) {
       {upload.status !== null || typeof previewSpec === 'string' ? (
         <EmptyState title="No preview yet">{upload.status ?? (typeof spec === 'string' && spec)}</EmptyState>
       ) : listChoices(planQuery.error).length > 0 ? (
-        <FailureNotice
-          error={planQuery.error}
-          onChoose={(choice) => onChange({ file: applyChoice(draft.file, choice) })}
-        />
+        <FailureNotice error={planQuery.error} onChoose={(choice) => onChange(applyChoice(draft, choice))} />
       ) : planQuery.isError ? (
         <ErrorState
           title="The copy cannot be previewed"

@@ -31,7 +31,7 @@ export function toSpec(draft: CopyDraft, time: TimeContext): CopySpec | string {
     return draft.topicTarget.topic.trim() === ''
       ? 'Choose the target topic, or enter a new name.'
       : `Check the target. ${topicTarget.error?.issues[0]?.message}`
-  const { predicate, speed, maxSkipped } = draft
+  const { predicate, speed, maxSkipped, allow } = draft
   return {
     source,
     filters: filters.filter((filter) => typeof filter !== 'string'),
@@ -40,6 +40,7 @@ export function toSpec(draft: CopyDraft, time: TimeContext): CopySpec | string {
     target,
     speed,
     maxSkipped,
+    allow,
   }
 }
 

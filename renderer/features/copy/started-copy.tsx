@@ -94,6 +94,20 @@ export function StartedCopy({ copy, copies }: { readonly copy: Copy; readonly co
               Open the target
             </Button>
           )}
+          {copy.choices?.map((choice) => (
+            <Button
+              key={choice.label}
+              onClick={() =>
+                request.mutate(() =>
+                  client.copy
+                    .adjust({ id, choice })
+                    .then(() => client.copy.control({ id, action: 'resume' })),
+                )
+              }
+            >
+              {choice.label}
+            </Button>
+          ))}
           {!isFinished(copy) && (
             <Button
               icon={isStopped ? <Play size={13} /> : <Pause size={13} />}

@@ -1,14 +1,17 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
+import { type Choice, listChoices } from '#contract/errors'
 import { plural } from '#contract/logic/text/format-number'
 import type { SqlProduceOptions, SqlProducePlan } from '#contract/sql'
 import { isPlumbing } from '#contract/topics'
+import { type Allowance, Partitioner, withAllowance } from '#contract/write-plan'
 import { useClient } from '../../bridge/client-context.tsx'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useConnection, useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { IgnoreRules, refusedRulesOf } from '../../domain/records/ignore-rules.tsx'
 import { HAS_RECORDS_META } from '../../domain/records/use-masking.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { FailureNotice } from '../../domain/requests/failure-notice.tsx'
 import { topicQueries } from '../../domain/requests/queries.ts'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { SuggestField } from '../../ui/suggest-field.tsx'
@@ -35,7 +38,14 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
   const [options, setOptions] = useState<SqlProduceOptions>()
   const [ignoreRules, setIgnoreRules] = useState<string[]>()
   const [isLiteral, setLiteral] = useState(false)
-  const input = { runId, connectionId, topic, ignoreRules, isLiteral, ...(options && { options }) }
+  const [chosen, setChosen] = useState<{ allow?: Allowance[]; partitioner?: Partitioner }>({})
+  const choose = (choice: Choice) =>
+    setChosen({
+      ...chosen,
+      allow: withAllowance(chosen.allow, choice),
+      ...(choice.option === 'partitioner' && { partitioner: Partitioner.parse(choice.value) }),
+    })
+  const input = { ...chosen, runId, connectionId, topic, ignoreRules, isLiteral, ...(options && { options }) }
   const isExistingTopic = topics.includes(topic)
   const planQuery = useQuery({
     queryKey: ['sql', 'produce', input],
@@ -69,7 +79,13 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
       title={`Produce ${recordCountText}`}
       onClose={onClose}
       onSubmit={() => disabledReason === null && mutate()}
-      result={problem !== null && <DialogProblem>{problem}</DialogProblem>}
+      result={
+        listChoices(planQuery.error).length > 0 ? (
+          <FailureNotice error={planQuery.error} onChoose={choose} />
+        ) : (
+          problem !== null && <DialogProblem>{problem}</DialogProblem>
+        )
+      }
       footer={
         <DialogFooter
           confirmLabel="Produce"
@@ -88,6 +104,7 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
           setOptions(undefined)
           setIgnoreRules(undefined)
           setLiteral(false)
+          setChosen({})
           reset()
         }}
         suggestions={isExistingTopic ? topics.filter((name) => name !== topic) : topics}

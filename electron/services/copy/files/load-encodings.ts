@@ -21,7 +21,7 @@ const NO_TYPES: readonly UsedType[] = [{}]
 interface EncodingContext {
   readonly target: TopicTarget
   readonly schemas: SchemaDecoders
-  readonly fitter: TopicFitter | null
+  readonly fitter: TopicFitter
   readonly findClusterId: () => Promise<string | null | undefined>
 }
 
@@ -35,7 +35,7 @@ export async function loadEncodings(part: PayloadPart, context: EncodingContext)
   const ownSubject =
     chosenSubject ?? (await findSubject(schemas.registry, { topic: target.topic, part, findClusterId }))
   const ownId = await schemas.findLatestId(ownSubject)
-  const usedTypes = chosenSubject === undefined ? (context.fitter?.plan[part].types ?? []) : []
+  const usedTypes = chosenSubject === undefined ? (context.fitter.plan[part].types ?? []) : []
   const encodings = new Map<string, Encoding>()
   for (const { subject: usedSubject, message } of usedTypes.length > 0 ? usedTypes : NO_TYPES) {
     const subject = ownId === null ? usedSubject : ownSubject

@@ -1,14 +1,18 @@
 /**
- * Places encoded records. Compaction removes a value only for a key with the same bytes in the same partition, so a tombstone gets
- * both from the newest value of its key. A value gets the bytes if only the version of the key's schema would make them differ.
+ * Places encoded records. Compaction removes a value only for a key with the same bytes in the same partition, so a tombstone is
+ * written once for each form and partition in which its key has a value. A value gets the stored bytes of its key if only the version
+ * of the key's schema would make them differ.
  */
+import type { KafkaClient } from '#broker'
 import { formatNames } from '#broker/base/format-names'
 import { findEnvelope } from '#broker/base/paths/wrappers'
 import { readSchemaFrame } from '#broker/serde/schema-frame'
-import { advice, approximate } from '#contract/caveat'
+import { advice } from '#contract/caveat'
+import { planFormerPartitions, readOldestKeys } from './former-partitions.ts'
 import type { StoredKey } from './key-index.ts'
 import { KEPT_KEY } from './key-placer.ts'
-import type { KeyHistory, SearchGoal, StoredKeys } from './stored-keys.ts'
+import type { SchemaDecoders } from './schema-decoders.ts'
+import { type KeyHistory, type SearchLimits, StoredKeys } from './stored-keys.ts'
 import type { TopicFitter } from './topic-fitter.ts'
 
 /** How the user has given a key. */
@@ -20,109 +24,170 @@ export interface KeyInput {
   readonly envelope?: unknown
 }
 
-interface EncodedRecord {
+interface Place {
+  readonly key: Buffer
+  readonly partition: number
+}
+
+export interface PlacedRecord {
   key: Buffer | null
   readonly value: Buffer | null
   partition: number | null
-  readonly keyInput?: KeyInput
+  keyInput?: KeyInput
+  /** Where a tombstone must be written too. See `withFurtherTombstones`. */
+  furtherPlaces?: readonly Place[]
 }
 
-interface Keys extends Pick<StoredKeys, 'add'> {
-  readonly find: (
-    keys: readonly Buffer[],
-    options: { readonly goal: SearchGoal },
-  ) => Promise<(key: Buffer) => KeyHistory>
+interface KeySource {
+  readonly client: KafkaClient
+  readonly schemas: SchemaDecoders | null
+  readonly signal: AbortSignal
+  readonly limits?: Partial<SearchLimits>
 }
 
 /** A record that follows an earlier one of its key. */
 interface Follower {
-  readonly record: EncodedRecord
+  readonly record: PlacedRecord
   readonly key: Buffer
   readonly input: KeyInput | undefined
-}
-
-interface Choice {
-  /** The value whose bytes and partition the record gets. */
-  readonly target: StoredKey | undefined
-  /** The other values of the key. */
-  readonly rest: readonly StoredKey[]
-  /** True if the user has typed bytes that the topic has had, so that no other form is meant. */
-  readonly isExact: boolean
 }
 
 const STORED_FORM = advice(
   'The topic has a key in another form, such as an earlier version of its schema. The record gets the same bytes.',
 )
 const NO_VALUE = advice('The topic has no value for the key, so the tombstone deletes nothing.')
+const SEVERAL_PLACES = advice(
+  'A key can have a value in several partitions or forms, so its tombstone is written to each of them.',
+)
 
 export class KeyFollower {
   readonly fitter: TopicFitter
-  readonly #keys: Keys
+  readonly #source: KeySource
+  readonly #keys: StoredKeys
   /** True once the topic has been read. From then on, the written records must be noted. */
-  #notesWrites: boolean
+  #notesWrites = false
+  /** True if a value was placed before that. A search can miss it, because the writer need not wait for the broker. */
+  #hasUnnotedValues = false
+  #listFormerPartitions: ((key: Buffer) => number[]) | null = null
 
-  /** `isPipelined` is for a writer that does not wait for the broker, so that a search could miss its earlier records. */
-  constructor(fitter: TopicFitter, keys: Keys, { isPipelined = false } = {}) {
-    this.#notesWrites = isPipelined
+  constructor(fitter: TopicFitter, source: KeySource) {
     this.fitter = fitter
-    this.#keys = keys
+    this.#source = source
+    this.#keys = new StoredKeys({ ...source, topic: fitter.plan.topic })
   }
 
-  /** Sets the key and the partition of each record, in the order in which they are written. */
-  async place<Item extends EncodedRecord>(records: Item[], sharedInput?: KeyInput): Promise<Item[]> {
-    const wanted = records.flatMap(({ key, value }) =>
-      key !== null && this.#follows(key, value) ? [key] : [],
+  /**
+   * Sets the key and the partition of each record, in the order in which they are written.
+   * @throws AppError with code `refused`; the errors of `StoredKeys.find`.
+   */
+  async place<Item extends PlacedRecord>(records: Item[], sharedInput?: KeyInput): Promise<Item[]> {
+    const { client, signal } = this.#source
+    const { plan } = this.fitter
+    const wanted = records.flatMap((record) =>
+      record.key !== null && this.#follows(record) ? [record.key] : [],
     )
     // A value with a new key must not wait for a search of the whole topic.
-    const goal = wanted.length > 0 && records.some(({ value }) => value === null) ? 'all' : 'recent'
-    const lookUp = wanted.length === 0 ? null : await this.#keys.find(wanted, { goal })
+    const isDeleting = records.some(({ key, value }) => key !== null && value === null)
+    const goal = isDeleting ? 'all' : plan.placement.reason === 'no-fit' ? 'newest' : 'recent'
+    const lookUp = wanted.length === 0 ? null : await this.#keys.find(wanted, { goal, signal })
     this.#notesWrites ||= lookUp !== null
+    if (
+      isDeleting &&
+      lookUp !== null &&
+      this.#mayHaveOldValues &&
+      wanted.some((key) => lookUp(key).caveats.length > 0)
+    )
+      this.#listFormerPartitions ??= planFormerPartitions(
+        plan.placement,
+        await readOldestKeys(client, plan.topic, signal),
+      )
     for (const record of records) {
       const { key, value } = record
-      if (lookUp === null || key === null || !this.#follows(key, value))
+      if (lookUp === null || key === null || !this.#follows(record))
         record.partition = this.fitter.place(record)
       else {
         const follower = { record, key, input: record.keyInput ?? sharedInput }
         if (value === null) this.#placeTombstone(follower, lookUp(key))
         else this.#placeValue(follower, lookUp(key))
       }
-      if (this.#notesWrites && record.key !== null && record.partition !== null)
-        this.#keys.add({ key: record.key, partition: record.partition, isTombstone: value === null })
+      this.#note(record)
     }
     return records
   }
 
-  #follows(key: Buffer, value: Buffer | null): boolean {
-    const { evolvedKeyId } = this.fitter.plan
-    return value === null || (evolvedKeyId !== undefined && readSchemaFrame(key)?.key === evolvedKeyId)
+  /** True if a value that a search has not reached can be in any partition, and stays there. */
+  get #mayHaveOldValues(): boolean {
+    const { plan, rules } = this.fitter
+    return rules.isCompacted && !plan.isBlind && plan.placement.partitionCount > 1
+  }
+
+  #follows({ key, value, partition }: PlacedRecord): boolean {
+    const { plan, placer } = this.fitter
+    if (value === null || key === null) return value === null
+    if (partition === null && placer.isUnplaced(key)) return true
+    return plan.evolvedKeyId !== undefined && readSchemaFrame(key)?.key === plan.evolvedKeyId
+  }
+
+  #note({ key, value, partition, furtherPlaces = [] }: PlacedRecord): void {
+    if (key === null || partition === null) return
+    this.#hasUnnotedValues ||= !this.#notesWrites
+    for (const place of this.#notesWrites ? [{ key, partition }, ...furtherPlaces] : [])
+      this.#keys.add({ ...place, isTombstone: value === null })
   }
 
   #placeValue(follower: Follower, history: KeyHistory): void {
-    // Without an earlier form, the key has the latest schema, as the topic's own producers write it. That needs no note.
-
-    this.#takeBytes(follower, this.#choose(follower, history.value).target)
-    follower.record.partition = this.fitter.place(follower.record)
+    const { record, key } = follower
+    // Without an earlier form, the key has the latest schema, as the topic's own producers write it.
+    const [newest] = this.#listValues(follower, history.value).reachable
+    const isUnplaced = this.fitter.placer.isUnplaced(key)
+    if (newest !== undefined) this.#takeBytes(follower, bytesOf(newest))
+    record.partition = isUnplaced && newest !== undefined ? newest.partition : this.fitter.place(record)
   }
 
   #placeTombstone(follower: Follower, history: KeyHistory): void {
     const { fitter } = this
-    const { record } = follower
-
-    const choice = this.#choose(follower, history.value)
-    const { target, rest } = choice
-    this.#takeBytes(follower, target)
-    if (rest.length > 0) this.#reportRest(choice)
-    else if (target === undefined && history.caveats.length === 0) fitter.report(NO_VALUE)
-    for (const { message } of history.caveats) this.#reportGap(follower, choice, message)
-    if (target === undefined) record.partition = fitter.place(record, { isSearched: true })
-    else if (record.partition === null) {
-      record.partition = target.partition
-      if (target.partition !== fitter.placer.findHome(bytesOf(target))) fitter.report(KEPT_KEY)
+    const { record, key } = follower
+    const { reachable, rest } = this.#listValues(follower, history.value)
+    const isSearched = history.caveats.length === 0
+    if (!isSearched) this.#checkForms(history)
+    const places = reachable.map((value) => ({ key: bytesOf(value), partition: value.partition }))
+    const addPlace = (place: Place) => {
+      if (!places.some((other) => other.partition === place.partition && other.key.equals(place.key)))
+        places.push(place)
     }
+    if (record.partition === null) {
+      const isChosen = fitter.plan.placement.reason === 'chosen'
+      // An unread value can have the given bytes.
+      for (const form of isSearched ? [places[0]?.key ?? key] : [...places.map((place) => place.key), key]) {
+        const isNeeded = !isSearched || places.length === 0 || this.#hasUnnotedValues
+        if (isNeeded && !fitter.placer.isUnplaced(form))
+          addPlace({ key: form, partition: fitter.place({ ...record, key: form }) ?? 0 })
+        if (!isSearched && !isChosen)
+          for (const partition of this.#listFormerPartitions?.(form) ?? []) addPlace({ key: form, partition })
+      }
+    }
+    const [first = { key, partition: record.partition ?? fitter.placer.findHome(key) }, ...others] = places
+    if (others.length > 0) fitter.report(SEVERAL_PLACES)
+    else if (record.partition === null && first.partition !== fitter.placer.findHome(first.key))
+      fitter.report(KEPT_KEY)
+    if (rest.length > 0) fitter.report(describeRest(rest), 'other place')
+    else if (reachable.length === 0 && isSearched && !this.#hasUnnotedValues) fitter.report(NO_VALUE)
+    this.#takeBytes(follower, first.key)
+    record.partition = first.partition
+    if (others.length > 0) record.furtherPlaces = others
   }
 
-  /** Chooses the newest value that the user's bytes, format, partition and partitioner allow. */
-  #choose({ record, key, input }: Follower, places: readonly StoredKey[]): Choice {
+  /** A search that has not read every key cannot rule out a value whose key has other bytes. */
+  #checkForms({ caveats }: KeyHistory): void {
+    const { plan } = this.fitter
+    const gap = caveats.find(({ code }) => code !== 'limited' || plan.evolvedKeyId !== undefined)
+    if (gap === undefined || plan.isBlind) return
+    const message = `${plan.topic} can have the key in another version of its schema, which the tombstone would not delete. ${gap.message}`
+    this.fitter.refuseUnless('unchecked', message)
+  }
+
+  /** Returns the values of a key, the newest first, that the user's bytes, format, partition and partitioner allow, and the others. */
+  #listValues({ record, key, input }: Follower, places: readonly StoredKey[]) {
     const { plan, placer } = this.fitter
     const hasSameBytes = (place: StoredKey) => key.equals(bytesOf(place))
     // A tombstone counts too: sending it a second time must not delete another form.
@@ -133,8 +198,10 @@ export class KeyFollower {
         : place.partition === record.partition
     const mayTakeBytes = !isExact && isEncodedByLoupe(input)
     const values = places.filter(({ valueDigest }) => valueDigest !== null)
-    const target = values.find((place) => (mayTakeBytes || hasSameBytes(place)) && isAllowedPartition(place))
-    return { target, rest: values.filter((place) => place !== target), isExact }
+    const reachable = values.filter(
+      (place) => (mayTakeBytes || hasSameBytes(place)) && isAllowedPartition(place),
+    )
+    return { reachable, rest: values.filter((place) => !reachable.includes(place)) }
   }
 
   /** False if Loupe has added a schema id or an envelope, so that the user has not chosen the bytes. */
@@ -144,47 +211,32 @@ export class KeyFollower {
     return this.fitter.plan.key.envelope === null || input?.text === text || findEnvelope(text) === null
   }
 
-  #takeBytes({ record, key }: Follower, target: StoredKey | undefined): void {
-    if (target === undefined || key.equals(bytesOf(target))) return
-    record.key = bytesOf(target)
+  #takeBytes({ record, key }: Follower, bytes: Buffer): void {
+    if (key.equals(bytes)) return
+    record.key = bytes
     this.fitter.report(STORED_FORM)
   }
+}
 
-  /** Says which values a tombstone does not delete. */
-  #reportRest({ target, rest, isExact }: Choice): void {
-    const partitions = [...new Set(rest.map(({ partition }) => partition))].sort((a, b) => a - b)
-    const where = `${partitions.length === 1 ? 'partition' : 'partitions'} ${formatNames(partitions.map(String))}`
-    const warn = (subject: string, message: string) =>
-      this.fitter.report(approximate('risk', message), subject)
-    if (target === undefined)
-      return warn(
-        'other place',
-        `With the chosen bytes or partition, a tombstone deletes nothing. Its key has a value with other bytes or in another place, in ${where}.`,
-      )
-    const hasOtherBytes = isExact && rest.some(({ key }) => key !== target.key)
-    warn(
-      'several places',
-      `A key is stored in several forms or partitions. The tombstone deletes one value, and another stays in ${where}. ${hasOtherBytes ? 'Send a tombstone with the bytes of each.' : 'Send it again for each.'}`,
-    )
-  }
+/** Returns the records to write. `origins` has the index in `records` for each of them, unless there are no further tombstones. */
+export function withFurtherTombstones<Item extends Pick<PlacedRecord, 'furtherPlaces'>>(
+  records: readonly Item[],
+) {
+  if (records.every(({ furtherPlaces }) => furtherPlaces === undefined)) return { records, origins: null }
+  const groups = records.map((record) => [
+    record,
+    ...(record.furtherPlaces ?? []).map((place) => ({ ...record, ...place })),
+  ])
+  return { records: groups.flat(), origins: groups.flatMap((group, index) => group.map(() => index)) }
+}
 
-  /** Says what the unread records can change. */
-  #reportGap({ record, key }: Follower, { target }: Choice, gap: string): void {
-    const { plan, report } = this.fitter
-    const warn = (doubt: string) => report(approximate('unknown', `${doubt} ${gap}`), doubt)
-    // The fitter says of a topic that cannot be read at all that it cannot follow it.
-    if (plan.isBlind && target === undefined) return
-    if (target === undefined)
-      warn('Loupe could not find a value of a key, so its tombstone may delete nothing.')
-    else if (record.key !== key)
-      warn(
-        'A tombstone gets the bytes of another form of its key. Loupe could not rule out older values, also with the given bytes.',
-      )
-    else if (plan.placement.partitionCount > 1 || plan.evolvedKeyId !== undefined)
-      warn(
-        'A tombstone deletes one value of its key. Loupe could not rule out an older value in another partition or form, which would stay.',
-      )
-  }
+function describeRest(rest: readonly StoredKey[]) {
+  const partitions = [...new Set(rest.map(({ partition }) => partition))].sort((a, b) => a - b)
+  const where = `${partitions.length === 1 ? 'partition' : 'partitions'} ${formatNames(partitions.map(String))}`
+  return advice(
+    `The tombstone has the bytes and the partition that you have chosen. A value of the key with other bytes or in another place stays in ${where}.`,
+    'risk',
+  )
 }
 
 function bytesOf({ key }: StoredKey): Buffer {

@@ -46,7 +46,10 @@ function learn(partitionCount: number, places: readonly (readonly [Buffer, numbe
   expect(JSON.stringify(placement)).not.toContain('key-')
   return (key: Buffer, isTombstone = false) => {
     const caveats: Caveat[] = []
-    const partition = new KeyPlacer(placement, (caveat) => caveats.push(caveat)).place(key, isTombstone)
+    const partition = new KeyPlacer({ topic: 't', placement }, (caveat) => caveats.push(caveat)).place(
+      key,
+      isTombstone,
+    )
     return { partition, codes: caveats.map(({ code }) => code) }
   }
 }
@@ -72,15 +75,15 @@ it.each(listSeeds(30))('follows the producer, also after partitions were added (
   for (const key of KEYS) expect(place(key)).toEqual({ partition: produce(key, count), codes })
   for (const [key, partition] of places) {
     expect(place(key, true).partition).toBe(partition)
-    expect(place(key).codes.includes('risk')).toBe(partition !== produce(key, count))
+    expect(place(key).codes.includes('hint')).toBe(partition !== produce(key, count))
   }
 })
 
-it('keeps a known key in its place if no partitioner fits, and warns of any other', () => {
+it('keeps a known key in its place if no partitioner fits, and refuses any other', () => {
   const places = KEYS.map((key, index) => [key, index % 6] as const)
   const place = learn(6, places)
   for (const [key, partition] of places) expect(place(key).partition).toBe(partition)
-  expect(place(Buffer.from('new'), true).codes).toEqual(['assumed'])
+  expect(() => place(Buffer.from('new'))).toThrow('fit no known partitioner')
 })
 
 it.each([1, 2, 3, 7])(
@@ -113,5 +116,5 @@ it('leaves a key where another client has put it, but not after one record that 
     ...others.map((key) => [key, partitionForKey(key, 6)] as const),
   ]
   expect(learn(6, places)(stray)).toEqual({ partition: (home + 1) % 6, codes: ['guessed-partitioner'] })
-  expect(learn(6, [...places, [stray, home]])(stray)).toEqual({ partition: home, codes: ['risk'] })
+  expect(learn(6, [...places, [stray, home]])(stray)).toEqual({ partition: home, codes: ['hint'] })
 })

@@ -6,8 +6,9 @@ import { crc32 } from 'node:zlib'
 import { murmur2 } from '#broker'
 import { assert } from '#broker/base/assert'
 import { groupBy } from '#broker/base/group-by'
-import { advice, approximate, type Caveat } from '#contract/caveat'
-import type { Placement } from '#contract/write-plan'
+import { advice, type Caveat } from '#contract/caveat'
+import { refusal } from '#contract/errors'
+import { Partitioner, type Placement, type WritePlan } from '#contract/write-plan'
 import { detectPartitioner, MIN_KEYS, PARTITIONERS } from '../cluster/key-partition.ts'
 import type { TopicSample } from './topic-sample.ts'
 
@@ -18,14 +19,14 @@ import type { TopicSample } from './topic-sample.ts'
 const MIN_BUSY_KEYS = 3
 const MIN_BUSY_RECORDS = 20
 const MIN_ODDS = 200
+const MIN_SPREAD_KEYS = 3
 
 export const KEPT_KEY = advice(
   'A key that the topic already has goes to its partition.',
   'guessed-partitioner',
 )
-const MOVED_KEY = approximate(
-  'risk',
-  'An earlier record with the same key is in another partition, so a consumer can read the two in any order.',
+const MOVED_KEY = advice(
+  "A key goes where the topic's producers put it now. An earlier record with that key is in another partition.",
 )
 
 export function planPlacement({ topic, partitionCount, records }: TopicSample): Placement {
@@ -52,35 +53,63 @@ export function planPlacement({ topic, partitionCount, records }: TopicSample): 
       detection !== null && (detection.fit === 'grown' || older.some((each) => each.partition === home))
     return { digest: digestKey(record.key), partition: record.partition, hasMoved }
   })
-  const doubt = strayKeys.length === 0 ? 'default' : newest.length < MIN_KEYS ? 'few-keys' : 'no-fit'
-  return { partitionCount, partitioner, reason: detection === null ? doubt : 'detected', strayKeys }
+  // Producers that spread one key over the partitions have no place for it.
+  const isSpread =
+    histories.filter((history) => new Set(history.map(({ partition }) => partition)).size > 1).length >=
+    MIN_SPREAD_KEYS
+  const doubt =
+    strayKeys.length === 0 || isSpread ? 'default' : newest.length < MIN_KEYS ? 'few-keys' : 'no-fit'
+  const reason = detection === null ? doubt : 'detected'
+  // Without a partitioner, every known key stays where it is.
+  const knownKeys =
+    reason === 'no-fit'
+      ? newest.map(({ key, partition }) => ({ digest: digestKey(key), partition, hasMoved: false }))
+      : strayKeys
+  return {
+    partitionCount,
+    partitioner,
+    reason,
+    hasKeys: newest.length > 0 && !(isSpread && detection === null),
+    strayKeys: knownKeys,
+  }
 }
 
 /** Returns what a user must know about the place of a new key. Nothing needs to be said of Kafka's default. */
 export function describePlacement({ partitioner, reason }: Placement): Caveat | null {
-  const fallback = `so new keys go by ${partitioner}, Kafka's default. To be sure, choose the partitioner.`
   if (reason === 'few-keys')
-    return advice(`The topic has too few keys to show its partitioner, ${fallback}`, 'assumed')
-  if (reason === 'no-fit')
-    return approximate('assumed', `The topic's keys fit no known partitioner, ${fallback}`)
+    return advice(
+      `The topic has too few keys to show its partitioner, so new keys go by ${partitioner}, Kafka's default.`,
+      'assumed',
+    )
   return reason === 'detected' && partitioner !== 'murmur2'
     ? advice(`Keys go by the partitioner ${partitioner}, like the topic's.`, 'guessed-partitioner')
     : null
 }
 
 export class KeyPlacer {
+  readonly #topic: string
   readonly #placement: Placement
   readonly #caveat: Caveat | null
   readonly #report: (caveat: Caveat) => void
   readonly #strayKeys: Map<string, Omit<Placement['strayKeys'][number], 'digest'>>
 
-  constructor(placement: Placement, report: (caveat: Caveat) => void) {
+  constructor(
+    { topic, placement }: Pick<WritePlan, 'topic' | 'placement'>,
+    report: (caveat: Caveat) => void,
+  ) {
+    this.#topic = topic
     this.#placement = placement
     this.#caveat = describePlacement(placement)
     this.#report = report
     this.#strayKeys = new Map(placement.strayKeys.map((stray) => [stray.digest, stray]))
   }
 
+  /** True if only a search of the topic can tell where the key belongs. */
+  isUnplaced(key: Buffer): boolean {
+    return this.#placement.reason === 'no-fit' && !this.#strayKeys.has(digestKey(key))
+  }
+
+  /** @throws AppError with code `refused` if the producers have a partitioner of their own. */
   place(key: Buffer, isTombstone: boolean): number {
     const digest = this.#strayKeys.size === 0 ? '' : digestKey(key)
     const stray = this.#strayKeys.get(digest)
@@ -92,6 +121,13 @@ export class KeyPlacer {
       this.#report(MOVED_KEY)
       this.#strayKeys.delete(digest) // a later tombstone must delete this record
     }
+    if (this.#placement.reason === 'no-fit')
+      throw refusal(
+        `The keys of ${this.#topic} fit no known partitioner, so Loupe cannot tell where its producers would put a new key. Choose the partition or a partitioner.`,
+        Partitioner.options
+          .slice(0, 3)
+          .map((value) => ({ label: `Use ${value}`, option: 'partitioner', value })),
+      )
     if (this.#caveat !== null) this.#report(this.#caveat)
     return this.findHome(key)
   }

@@ -12,20 +12,18 @@ import { MAX_RECORD_TYPES, type PartEncoding, type PlannedTopic } from '#contrac
 import type { ConnectionId } from '#contract/values'
 import { withPartitioner } from '#contract/write-plan'
 import { withAppErrors } from '../cluster/cluster-access.ts'
+import { describeHabit } from './describe-plan.ts'
 import { isUtf8 } from './payload-format.ts'
-import { planWrite } from './plan-write.ts'
+import { readWritePlan } from './plan-write.ts'
 import { readSampledPayloads, type SampledPayload, type UsedSchema } from './read-sampled-payloads.ts'
 import type { SchemaDecoders } from './schema-decoders.ts'
 import type { PayloadPart } from './schema-payload.ts'
-import { describeHabit } from './topic-fitter.ts'
-import { readTopicSample, type TopicSample } from './topic-sample.ts'
+import type { TopicSample } from './topic-sample.ts'
 
 const SCHEMA_TYPE_NAMES = { AVRO: 'Avro', PROTOBUF: 'Protobuf', JSON: 'JSON' } as const
 
 export interface ProduceTarget extends PlannedTopic {
   readonly topic: string
-  /** The configs of the topic by name. Empty if the user may not read them. */
-  readonly configs: Readonly<Record<string, string | null>>
 }
 
 interface TargetContext extends CallContext {
@@ -50,17 +48,12 @@ type FoundEncoding = PartEncoding & { readonly isGuess?: boolean }
 export async function findProduceTarget(context: TargetContext): Promise<ProduceTarget> {
   const { services, connectionId, topic } = context
   await services.topics.get({ connectionId, name: topic }, context)
-  const [configs, planned] = await Promise.all([
-    services.topics.configs({ connectionId, name: topic }, context).catch(ifCode(['broker-error'], [])),
-    context.planned ?? planTopic(context),
-  ])
-  return { ...planned, topic, configs: Object.fromEntries(configs.map(({ name, value }) => [name, value])) }
+  return { ...(context.planned ?? (await planTopic(context))), topic }
 }
 
 async function planTopic(context: TargetContext): Promise<PlannedTopic> {
   const { client, topic, signal } = context
-  const sample = await withAppErrors(`Reading ${topic}`, () => readTopicSample(client, topic, signal))
-  const plan = planWrite(sample)
+  const { sample, plan } = await withAppErrors(`Reading ${topic}`, () => readWritePlan(client, topic, signal))
   const planPart = async (part: PayloadPart) => {
     const { isGuess, ...found } = await findEncoding(part, sample, context).catch(
       (error: unknown): FoundEncoding => {

@@ -1,9 +1,11 @@
 /** The search for keys and the placing of tombstones, on a topic in memory. The truth is a full read of that topic. */
+
 import { expect, it, vi } from 'vitest'
+import { partitionForKey } from '#broker'
 import { SeededRandom } from '#broker/base/random'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
 import { listSeeds } from '#broker/testing/case-counts'
-import { KeyFollower } from './key-follower.ts'
+import { KeyFollower, type PlacedRecord, withFurtherTombstones } from './key-follower.ts'
 import { planWrite } from './plan-write.ts'
 import { StoredKeys } from './stored-keys.ts'
 import { TopicFitter } from './topic-fitter.ts'
@@ -41,15 +43,13 @@ function createTopic(partitionCount: number) {
   const open = (options: object) =>
     new StoredKeys({ client: partitions as never, topic: 't', schemas: null, ...options })
   const sendTombstone = async (text: string, limits = {}) => {
-    const fitter = new TopicFitter(planWrite({ topic: 't', partitionCount, records: [], hasFailed: false }))
-    const keys = open({ limits })
-    const follower = new KeyFollower(fitter, {
-      find: (wanted, options) => keys.find(wanted, { ...options, signal }),
-      add: (record) => keys.add(record),
-    })
-    const record = { key: Buffer.from(text), value: null, partition: null }
+    const sample = { topic: 't', partitionCount, records: [], hasFailed: false }
+    const fitter = new TopicFitter(planWrite(sample, { 'cleanup.policy': 'compact' }))
+    const follower = new KeyFollower(fitter, { client: partitions as never, schemas: null, signal, limits })
+    const record: PlacedRecord = { key: Buffer.from(text), value: null, partition: null }
     await follower.place([record], { type: 'text', format: 'auto' })
-    write(Number(record.partition), record.key, null)
+    for (const { partition, key } of withFurtherTombstones([record]).records)
+      write(Number(partition), key ?? '', null)
     return { key: String(record.key), warnings: fitter.caveats.filter(({ effect }) => effect !== 'advice') }
   }
   const listLive = () =>
@@ -62,27 +62,34 @@ function createTopic(partitionCount: number) {
 }
 
 it.for(listSeeds(40))(
-  'deletes every value of a key or warns, and keeps bytes that the topic has had, seed %i',
+  'deletes every value of a key, also if the search reads only a part, seed %i',
   async (seed) => {
     const random = new SeededRandom(seed)
-    const topic = createTopic(2 + random.below(3))
-    const spell = (id: number) => `{"id":${' '.repeat(random.below(2))}${id}}`
-    for (let count = random.below(30); count > 0; count -= 1)
-      topic.write(
-        random.below(topic.partitions.length),
-        spell(random.below(6)),
-        random.below(4) === 0 ? null : 'v',
-      )
+    const partitionCount = 2 + random.below(8)
+    const topic = createTopic(partitionCount)
+    // Partitions are added while the producer writes.
+    for (let count = 1 + random.below(partitionCount); count <= partitionCount; count += 1 + random.below(3))
+      for (let index = 0; index < 200; index += 1) {
+        const key = `key-${random.below(80)}`
+        topic.write(partitionForKey(Buffer.from(key), count), key, random.below(8) === 0 ? null : 'v')
+      }
     for (let id = 0; id < 12; id += 1) {
-      const [text, isLimited] = [spell(id % 6), random.below(2) === 0]
-      const hasBytes = topic.partitions.flat().some(({ key }) => String(key) === text)
-      const { key, warnings } = await topic.sendTombstone(text, isLimited ? SMALL : {})
-      const isLeft = topic.listLive().some((each) => JSON.parse(each).id === id % 6)
-      if (!isLimited) expect([warnings.length > 0, hasBytes ? key : text]).toEqual([isLeft, text])
-      else if (isLeft || (hasBytes && key !== text)) expect(warnings).not.toEqual([])
+      const others = topic.listLive().filter((key) => key !== `key-${id}`)
+      expect(await topic.sendTombstone(`key-${id}`, id % 2 === 0 ? SMALL : {})).toMatchObject({
+        warnings: [],
+      })
+      expect(topic.listLive()).toEqual(others)
     }
   },
 )
+
+it('sends one tombstone to a large topic that has always had its partitions', async () => {
+  const topic = createTopic(6)
+  for (let id = 0; id < 300; id += 1)
+    topic.write(partitionForKey(Buffer.from(`key-${id}`), 6), `key-${id}`, 'v')
+  await topic.sendTombstone('key-0', SMALL)
+  expect(topic.partitions.flat()).toHaveLength(301)
+})
 
 it('gives a tombstone the bytes of its value only if the topic never had the typed ones', async () => {
   const topic = createTopic(1)
@@ -91,12 +98,6 @@ it('gives a tombstone the bytes of its value only if the topic never had the typ
   for (const _ of [1, 2]) await topic.sendTombstone('{"id": 1}')
   expect(topic.listLive()).toEqual(['{"id":1}'])
   expect(await topic.sendTombstone('{ "id": 1 }')).toEqual({ key: '{"id":1}', warnings: [] })
-})
-
-it('says that a writer without a search can leave a value', () => {
-  const fitter = new TopicFitter(planWrite({ topic: 't', partitionCount: 2, records: [], hasFailed: false }))
-  fitter.place({ key: Buffer.from('k'), value: null, partition: null })
-  expect(fitter.caveats).toMatchObject([{ code: 'unknown' }])
 })
 
 const SCHEMA = {

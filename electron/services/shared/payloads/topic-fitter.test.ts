@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { RecordView } from '#broker/wire/record'
 import type { PayloadInput } from '#contract/producing'
-import type { WritePlan } from '#contract/write-plan'
+import type { Allowance, WritePlan } from '#contract/write-plan'
 import { createPayloadEncoder } from './payload-encoder.ts'
 import { planWrite } from './plan-write.ts'
 import { TopicFitter } from './topic-fitter.ts'
@@ -21,11 +21,19 @@ function plan(count: number, value: string | Buffer, headers: Record<string, str
     timestampMs: 0,
     view: new RecordView(),
   }
-  return planWrite({ topic: 't', partitionCount: 1, records: Array(count).fill(record), hasFailed: false })
+  return planWrite(
+    { topic: 't', partitionCount: 1, records: Array(count).fill(record), hasFailed: false },
+    {},
+  )
 }
 
-function send(writePlan: WritePlan, text: string, more: Partial<PayloadInput> = {}, names: string[] = []) {
-  const fitter = new TopicFitter(writePlan)
+function send(
+  writePlan: WritePlan & { allow?: Allowance[] },
+  text: string,
+  more: Partial<PayloadInput> = {},
+  names: string[] = [],
+) {
+  const fitter = new TopicFitter(writePlan, writePlan.allow)
   const input = { type: 'text', text, format: 'auto', ...more } as PayloadInput
   const given = names.map((key) => ({ key, value: { type: 'empty' } as const }))
   const { value, headers } = fitter.encode(
@@ -39,18 +47,17 @@ function send(writePlan: WritePlan, text: string, more: Partial<PayloadInput> = 
   ]
 }
 
+const MISFIT = 'consumers could fail on it'
 const LONG = Buffer.from('000000000000002a', 'hex')
 
-it.each([1, 2])('adds nothing on the evidence of %i records, and says so', (count) => {
-  expect(send(plan(count, envelop('{"n":1}')), '{"n":2}')).toEqual(['{"n":2}', '', 'assumed'])
-  expect(send(plan(count, '[]', LIST), '[1]')).toEqual(['[1]', '', 'assumed'])
-  expect(send(plan(count, LONG), '42')).toEqual(['42', '', 'risk'])
-})
-
-it('follows three records, and says so', () => {
-  expect(send(plan(3, envelop('{"n":1}')), '{"n":2}')).toEqual([envelop('{"n":2}'), '', 'guessed-value'])
-  expect(send(plan(3, '[]', LIST), '[1]')).toEqual(['[1]', '__TypeId__,__ContentTypeId__', 'guessed-value'])
-  expect(send(plan(3, LONG), '42')).toEqual([LONG.toString('latin1'), '', 'guessed-value'])
+it.each([1, 3])('follows %i records, and says so', (count) => {
+  expect(send(plan(count, envelop('{"n":1}')), '{"n":2}')).toEqual([envelop('{"n":2}'), '', 'guessed-value'])
+  expect(send(plan(count, '[]', LIST), '[1]')).toEqual([
+    '[1]',
+    '__TypeId__,__ContentTypeId__',
+    'guessed-value',
+  ])
+  expect(send(plan(count, LONG), '42')).toEqual([LONG.toString('latin1'), '', 'guessed-value'])
   expect(send(plan(3, envelop('{"n":1.50}', DECIMAL)), '{"n":"2"}')[0]).toBe(envelop('{"n":2.00}', DECIMAL))
   expect(send(plan(3, envelop('{"n":"AA=="}', DECIMAL)), '{"n":19.99}')[0]).toBe(
     envelop('{"n":"B88="}', DECIMAL),
@@ -60,33 +67,57 @@ it('follows three records, and says so', () => {
 it('says nothing of an ordinary topic, of a chosen format, and of a text that has its envelope', () => {
   expect(send(plan(9, '{}'), '{}')).toEqual(['{}', '', ''])
   expect(send(plan(9, envelop('{"n":1}')), '{}', { format: 'text' })).toEqual(['{}', '', ''])
-  expect(send(plan(9, envelop('{"n":1}')), envelop('5'))).toEqual([envelop('5'), '', ''])
+  expect(send(plan(9, envelop('{"n":1}')), envelop('{ "n": 5 }'))).toEqual([envelop('{ "n": 5 }'), '', ''])
   expect(send(plan(9, '[]', LIST), '{}', {}, ['__TypeId__'])).toEqual(['{}', '__TypeId__', ''])
 })
 
 it.each(['not json', '{"n":1.5}', '{"n":32768}', '{"m":1}', '{}'])(
-  'sends %s as it is, unless the envelope is chosen',
+  'refuses %s for a topic with an envelope',
   (text) => {
     const writePlan = plan(3, envelop('{"n":1}'))
-    expect(send(writePlan, text)).toEqual([text, '', 'risk'])
+    expect(() => send(writePlan, text)).toThrow(MISFIT)
+    expect(send({ ...writePlan, allow: ['unreadable'] }, text)).toEqual([text, '', ''])
     expect(() => send(writePlan, text, { envelope: envelop('{"n":1}') })).toThrow('does not match')
   },
 )
 
-it('sends as it is what does not fit a Long, a class or the format of the newest record', () => {
-  expect(send(plan(3, LONG), '9223372036854775808')).toEqual(['9223372036854775808', '', 'risk'])
-  expect(send(plan(3, '[]', LIST), '{}')).toEqual(['{}', '', 'risk'])
+it('refuses what does not fit a Long, a class, JSON or the format of the newest record', () => {
+  expect(() => send(plan(3, LONG), '9223372036854775808')).toThrow(MISFIT)
+  expect(() => send(plan(3, '[]', LIST), '{}')).toThrow(MISFIT)
+  expect(() => send(plan(3, '{}'), '{"a":1,}')).toThrow(MISFIT)
+  expect(send(plan(2, '{}'), 'hello')).toEqual(['hello', '', ''])
   const plain = plan(0, '')
   const guess = { format: 'cbor', hasSchema: false, description: 'CBOR' } as const
-  expect(send({ ...plain, value: { ...plain.value, guess } }, '{', { format: 'cbor' })).toEqual([
-    '{',
-    '',
-    'risk',
-  ])
+  expect(() => send({ ...plain, value: { ...plain.value, guess } }, '{', { format: 'cbor' })).toThrow(MISFIT)
   expect(() => send(plain, '{', { format: 'cbor' })).toThrow('does not match')
 })
 
 it('says that the records could not be read, and keeps no payload in a plan', () => {
   expect(send({ ...plan(0, ''), isBlind: true }, 'x')).toEqual(['x', '', 'assumed'])
   expect(JSON.stringify(plan(3, envelop('{"n":"secret"}', { type: 'string' })))).not.toContain('secret')
+})
+
+it('stores the printed times of an envelope as the converter does', () => {
+  const date = { type: 'int32', name: 'io.debezium.time.Date' }
+  expect(send(plan(0, ''), envelop('{"n":"2027-01-05"}', date))[0]).toBe(envelop('{"n":20823}', date))
+})
+
+it("tells Spring's classes apart by their fields, or names them", () => {
+  const { value: paid } = plan(3, '{"id":1,"amount":2}', { __TypeId__: 'Paid' })
+  const types = ['Paid', 'Sent'].map((text, index) => ({
+    headers: [{ key: '__TypeId__', text }],
+    kinds: ['object'],
+    fields: ['id', index === 0 ? 'amount' : 'carrier'],
+  }))
+  const fitter = new TopicFitter({ ...plan(0, ''), value: { ...paid, springTypes: types } })
+  const complete = (json: string) => fitter.completeHeaders(Buffer.from(json), 'value', [])
+  expect(String(complete('{"carrier":"a","id":1}')[0]?.value)).toBe('Sent')
+  expect(() => complete('{"id":1}')).toThrow('several classes')
+})
+
+it('refuses an event without the headers of CloudEvents, and masked text', () => {
+  const events = plan(3, '{}', { ce_specversion: '1.0' })
+  expect(() => send(events, '{}', {}, ['ce_specversion', 'ce_id'])).toThrow('ce_source and ce_type')
+  expect(send(events, '{}', {}, ['ce_specversion', 'ce_id', 'ce_source', 'ce_type'])[0]).toBe('{}')
+  expect(() => send(plan(0, ''), '{"a":"••••"}', { format: 'text' })).toThrow('masking')
 })

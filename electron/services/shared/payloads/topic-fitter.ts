@@ -1,22 +1,36 @@
 /**
- * Carries out a `WritePlan`: completes records as the topic's own producers would, and says what it has added. A guess never
- * refuses: text that does not fit it is sent as it is, which is how people test a dead-letter queue. A format, a schema or a
+ * Carries out a `WritePlan`. Every record that Loupe writes to a topic passes through it. It completes a record as the topic's own
+ * producers would, and refuses one that their consumers could not read, or that retention would delete. A format, a schema or a
  * partition that the user has chosen stays.
  */
 
+import { systemRuntime } from '#broker'
+import { MASK } from '#broker/base/mask'
 import { findEnvelope } from '#broker/base/paths/wrappers'
+import { isJson, readText } from '#broker/serde/text-decoder'
 import type { RecordHeader } from '#broker/wire/record'
-import { advice, approximate, type Caveat } from '#contract/caveat'
-import { AppError } from '#contract/errors'
+import type { Caveat } from '#contract/caveat'
+import { AppError, type Choice, refusal } from '#contract/errors'
 import type { PayloadInput } from '#contract/producing'
-import type { PartPlan, WritePlan } from '#contract/write-plan'
+import { type Allowance, allowChoice, type WritePlan } from '#contract/write-plan'
+import {
+  BLIND,
+  describeEncodingGuess,
+  describeFormatGuess,
+  describeHabit,
+  describeTypeGuess,
+} from './describe-plan.ts'
 import { type EncodingProblem, tryEncodeText } from './encode-text.ts'
-import { describePlacement, KeyPlacer } from './key-placer.ts'
+import { KeyPlacer } from './key-placer.ts'
 import { encodeText, type PayloadEncoder } from './payload-encoder.ts'
-import { EVENT_HEADER, findJsonKind, SPRING_HEADERS } from './plan-write.ts'
+import { storePrintedEnvelope } from './printed-envelope.ts'
+import { describeMissingEventHeaders, findSpringTypes, SPRING_HEADERS } from './required-headers.ts'
 import type { PayloadPart } from './schema-payload.ts'
+import { TopicRules } from './topic-rules.ts'
 
-const PARTS = ['key', 'value'] as const
+/** Parsing is slower than writing, so only so many payloads of a write are parsed. Of later JSON, only the brackets are checked. */
+const MAX_PARSED_PAYLOADS = 2_000
+const MASK_BYTES = Buffer.from(MASK)
 
 /** A record as text or as bytes. */
 export interface RecordParts<Payload> {
@@ -31,11 +45,25 @@ type TextInput = Extract<PayloadInput, { type: 'text' }>
 export class TopicFitter {
   readonly plan: WritePlan
   readonly placer: KeyPlacer
+  readonly rules: TopicRules
+  /** True if a text is written as it is, without headers, so that `fitsAsItIs` and `checkPlaceholder` are all that it needs. */
+  readonly isPlain: boolean
+  readonly #allow: readonly Allowance[]
   readonly #caveats = new Map<string, Caveat>()
+  #parsedCount = 0
 
-  constructor(plan: WritePlan) {
+  constructor(plan: WritePlan, allow: readonly Allowance[] = []) {
     this.plan = plan
-    this.placer = new KeyPlacer(plan.placement, this.report)
+    this.#allow = allow
+    this.placer = new KeyPlacer(plan, this.report)
+    this.rules = new TopicRules({ ...plan, allow, nowMs: () => systemRuntime.clock.nowMs() })
+    this.isPlain =
+      !plan.hasEvents &&
+      !plan.isBlind &&
+      [plan.key, plan.value].every(
+        ({ envelope, integerFormat, springTypes }) =>
+          envelope === null && integerFormat === null && springTypes.length === 0,
+      )
   }
 
   /** What the user must know about the records so far. */
@@ -48,26 +76,33 @@ export class TopicFitter {
     if (!this.#caveats.has(subject)) this.#caveats.set(subject, caveat)
   }
 
-  /** True if `encode` changes nothing but the partition of a text, and has nothing to report. */
-  get isPlain(): boolean {
-    const { plan } = this
-    return !plan.hasEvents && !plan.isBlind && PARTS.every((part) => describeHabit(plan[part], part) === null)
+  /** @throws AppError with code `refused`, unless the user has given the allowance. */
+  refuseUnless(allowance: Allowance, message: string, choices: readonly Choice[] = []): void {
+    if (!this.#allow.includes(allowance)) throw refusal(message, [...choices, allowChoice(allowance)])
   }
 
-  /** @throws AppError with code `invalid-input`. */
+  /** @throws AppError with code `invalid-input` or `refused`. */
   encode(record: RecordParts<PayloadInput>, encode: PayloadEncoder) {
     const parts = this.encodeParts(record, encode)
     return { ...parts, partition: this.place({ ...parts, partition: record.partition }) }
   }
 
   /** Like `encode`, but does not choose the partition. */
-  encodeParts(record: RecordParts<PayloadInput>, encode: PayloadEncoder) {
+  encodeParts(
+    record: RecordParts<PayloadInput> & { readonly timestampMs?: unknown },
+    encode: PayloadEncoder,
+  ) {
     const { key, value, headers } = this.complete(record)
-    return {
+    for (const input of [key, value, ...headers.map((header) => header.value)])
+      if (input.type === 'text') this.checkPlaceholder(input.text)
+    const parts = {
       key: this.#encodePart(key, 'key', encode),
       value: this.#encodePart(value, 'value', encode),
       headers: headers.map((header) => ({ key: header.key, value: encode(header.value) })),
     }
+    this.checkHeaders(parts)
+    this.rules.checkAge(Number(record.timestampMs ?? -1))
+    return parts
   }
 
   /** Adds the envelopes, the formats of integers, and the type headers. */
@@ -80,52 +115,82 @@ export class TopicFitter {
         headers.push({ key, value: { type: 'text', text } })
       const result = this.#fit(input, part)
       if ('type' in result) return result
-      this.reportMisfit(part, result.message)
+      this.refuseMisfit(part, result.message)
       return input
     }
     return { key: fit('key'), value: fit('value'), headers }
   }
 
-  /** Encodes the text of a row or a file, if the topic has no schema for it. The caller handles a misfit. */
+  /** Encodes the text of a row or a file, if the topic has no schema for it. The caller passes a problem to `refuseMisfit`. */
   encodeText(text: string, part: PayloadPart): Buffer | EncodingProblem {
     const result = this.#fit({ type: 'text', text }, part)
     return 'type' in result ? encodeText(result) : result
   }
 
-  /** Returns the headers for a key or value that `encodeText` has encoded. */
+  /** Returns the headers for a key or value that is JSON. */
   completeHeaders(
-    text: string,
+    payload: Buffer,
     part: PayloadPart,
     headers: readonly RecordHeader[],
   ): readonly RecordHeader[] {
-    const missing = this.#listMissingHeaders(text, part, headers)
+    if (this.plan[part].springTypes.length === 0) return headers
+    const missing = this.#listMissingHeaders(payload.toString(), part, headers)
     if (missing.length === 0) return headers
     return [...headers, ...missing.map((header) => ({ key: header.key, value: Buffer.from(header.text) }))]
   }
 
-  /** Says that a text is sent as it is, because it does not fit what the plan has guessed. */
-  reportMisfit(part: PayloadPart, reason: string): void {
-    const plan = this.plan[part]
-    const guess = plan.guess?.description ?? describeHabit(plan, part)
-    const message = `A ${part} is sent as it is, because it does not fit the topic's records (${guess}). ${reason}`
-    this.report(approximate('risk', message), `misfit ${part}`)
+  /** A fast check of a text for a plain write. If it returns false, `encodeParts` knows the reason. */
+  fitsAsItIs(bytes: Buffer, part: PayloadPart, { start = 0, end = bytes.length } = {}): boolean {
+    const { kind } = this.plan[part]
+    if (kind === null || start === end) return true
+    // In ASCII, each closing bracket is two places behind its opening one.
+    const first = bytes[start]
+    const hasBrackets = (first === 0x7b || first === 0x5b) && bytes[end - 1] === first + 2
+    if (kind === 'json' && hasBrackets && this.#parsedCount >= MAX_PARSED_PAYLOADS) return true
+    if (kind === 'schema') return first === 0
+    const isParsed = this.#parsedCount++ < MAX_PARSED_PAYLOADS
+    if (kind === 'json') return isJson(bytes.toString('utf8', start, end))
+    return !isParsed || typeof readText(bytes.subarray(start, end)) !== 'string'
   }
 
-  /** Returns null if the record has neither a partition nor a key. `isSearched` says that the topic was searched for the key. */
-  place(
-    { key, value, partition }: Omit<RecordParts<Buffer | null>, 'headers'>,
-    { isSearched = false } = {},
-  ): number | null {
+  /** Refuses a key or value that is written as it is, if it is not of the topic's kind. */
+  checkBytes(bytes: Buffer, part: PayloadPart, choices: readonly Choice[] = []): void {
+    const lacksEnvelope = this.plan[part].envelope !== null && bytes.length > 0 && !mayBeEnvelope(bytes)
+    if (lacksEnvelope || !this.fitsAsItIs(bytes, part)) this.refuseMisfit(part, '', choices)
+  }
+
+  checkHeaders({ value, headers }: Pick<RecordParts<Buffer | null>, 'value' | 'headers'>): void {
+    const missingNames = this.plan.hasEvents && value !== null ? describeMissingEventHeaders(headers) : null
+    if (missingNames === null) return
+    const message = `The records of ${this.plan.topic} are CloudEvents, whose consumers need these further headers: ${missingNames}.`
+    this.refuseUnless('unreadable', message)
+  }
+
+  /** Refuses text that masking has changed. */
+  checkPlaceholder(text: string | Buffer): void {
+    if (!(typeof text === 'string' ? text.includes(MASK) : text.includes(MASK_BYTES))) return
+    const message = `The record contains ${MASK}, which masking shows in place of the real data.`
+    this.refuseUnless('placeholders', message)
+  }
+
+  refuseMisfit(part: PayloadPart, reason: string, choices: readonly Choice[] = []): void {
+    const plan = this.plan[part]
+    const form = plan.guess?.description ?? describeHabit(plan, part)
+    const message = `The ${part} is not like those of ${this.plan.topic} (${form}), so their consumers could fail on it. ${reason}`
+    this.refuseUnless('unreadable', message.trim(), choices)
+  }
+
+  /** Returns null if the record has neither a partition nor a key. @throws AppError with code `refused`. */
+  place({ key, value, partition }: Omit<RecordParts<Buffer | null>, 'headers'>): number | null {
     if (partition !== null || key === null) return partition
-    const { isBlind, placement, evolvedKeyId } = this.plan
-    const mayHavePlaces = placement.partitionCount > 1 || evolvedKeyId !== undefined
-    if (value === null && !isSearched && mayHavePlaces) this.report(UNSEARCHED)
+    const { isBlind, placement } = this.plan
     if (isBlind && placement.partitionCount > 1 && placement.reason !== 'chosen') this.report(BLIND)
     return this.placer.place(key, value === null)
   }
 
   #encodePart(input: PayloadInput, part: PayloadPart, encode: PayloadEncoder): Buffer | null {
     const { guess } = this.plan[part]
+    if (input.type === 'base64') this.checkBytes(Buffer.from(input.base64, 'base64'), part)
     if (input.type !== 'text' || guess === null) return encode(input, this.report)
     if ((input.format ?? 'auto') !== guess.format || (input.schema !== undefined) !== guess.hasSchema)
       return encode(input, this.report)
@@ -136,118 +201,64 @@ export class TopicFitter {
     } catch (error) {
       // A registered schema is a contract with the consumers, whichever way Loupe has found it.
       if (guess.hasSchema || !(error instanceof AppError)) throw error
-      this.reportMisfit(part, error.message)
+      this.refuseMisfit(part, error.message)
       return Buffer.from(input.text)
     }
   }
 
   #fit(input: TextInput, part: PayloadPart): TextInput | EncodingProblem {
     const plan = this.plan[part]
-    const { envelope, integerFormat, doubt } = plan
+    const { envelope, integerFormat } = plan
+    const { text } = input
     if (this.plan.isBlind) this.report(BLIND)
-    const isInteger = integerFormat !== null && /^-?\d+$/.test(input.text)
-    if (!isInteger && doubt === 'bytes') this.report(describeDoubt(doubt, part))
-    const lacksEnvelope =
-      (envelope !== null || doubt === 'few-envelopes') && findEnvelope(input.text) === null
-    if (lacksEnvelope && doubt === 'few-envelopes') this.report(describeDoubt(doubt, part))
-    const result = isInteger
-      ? encodeText({ text: input.text, format: integerFormat })
-      : lacksEnvelope && envelope !== null && tryEncodeText(input.text, { envelope })
-    if (result === false) return input
+    if (input.sourceBase64 !== undefined || text === '') return input
+    if (mayBeEnvelope(text) && findEnvelope(text) !== null) {
+      const stored = storePrintedEnvelope(text, {
+        hasNumericDecimals: envelope?.hasNumericDecimals ?? false,
+        isChecked: envelope !== null && this.#parsedCount++ < MAX_PARSED_PAYLOADS,
+      })
+      return Buffer.isBuffer(stored) ? { ...input, text: stored.toString() } : (stored ?? input)
+    }
+    const isInteger = integerFormat !== null && /^-?\d+$/.test(text)
+    if (!isInteger && envelope === null) {
+      const isLikeOthers = plan.kind === null || this.fitsAsItIs(Buffer.from(text), part)
+      return isLikeOthers ? input : { message: '', start: 0, end: text.length }
+    }
+    const result = tryEncodeText(
+      text,
+      isInteger ? { format: integerFormat } : { envelope: envelope ?? undefined },
+    )
     if (!Buffer.isBuffer(result)) return result
     this.report(describeEncodingGuess(plan, part))
     return isInteger ? { ...input, format: integerFormat } : { ...input, text: result.toString() }
   }
 
   #listMissingHeaders(text: string, part: PayloadPart, headers: readonly { readonly key: string }[]) {
-    const { springType, doubt } = this.plan[part]
-    if (part === 'value' && this.plan.hasEvents && headers.every(({ key }) => key !== EVENT_HEADER))
-      this.report(
-        describeRisk('are CloudEvents. Add the headers ce_specversion, ce_id, ce_source and ce_type'),
-      )
-    const hasTypes = springType !== null || doubt === 'few-types' || doubt === 'several-types'
+    const plan = this.plan[part]
     // Half of the family from the user and half from the topic would name a class that nobody has.
-    if (!hasTypes || headers.some(({ key }) => SPRING_HEADERS[part].includes(key))) return []
-    if (springType === null) {
-      if (doubt !== null) this.report(describeDoubt(doubt, part))
+    if (plan.springTypes.length === 0 || headers.some(({ key }) => SPRING_HEADERS[part].includes(key)))
       return []
-    }
-    if (!springType.kinds.includes(findJsonKind(text) ?? '')) {
-      this.reportMisfit(part, `Theirs are JSON of the kind ${springType.kinds.join(' or ')}.`)
-      return []
-    }
-    this.report(describeTypeGuess(springType, part))
-    return springType.headers
+    const [type, ...others] = findSpringTypes(plan, text)
+    if (type === undefined) this.refuseMisfit(part, 'It is not the same kind of JSON.')
+    else if (others.length > 0) {
+      const choices = [type, ...others].flatMap(({ headers: [header, more] }) =>
+        header && !more
+          ? { label: header.text, option: 'header', value: `${header.key}=${header.text}` }
+          : [],
+      )
+      const message = `The consumers of ${this.plan.topic} need the class of a ${part} in the header ${SPRING_HEADERS[part][0]}, and the topic has several classes.`
+      this.refuseUnless('unreadable', message, choices)
+    } else this.report(describeTypeGuess(type, part))
+    return type === undefined || others.length > 0 ? [] : type.headers
   }
 }
 
-/** Returns a few words for what happens to text in the format `auto`, or null if it is sent as it is, like the topic's own. */
-export function describeHabit(plan: PartPlan, part: PayloadPart): string | null {
-  if (plan.envelope !== null) return 'Connect envelope'
-  if (plan.integerFormat !== null) return plan.integerFormat === 'int64' ? 'Long' : 'Integer'
-  if (plan.doubt === 'bytes') return 'Text, although the topic has bytes'
-  if (plan.springType !== null) return `JSON with the header ${SPRING_HEADERS[part][0]}`
-  return plan.doubt === null ? null : 'Text as it is'
+/** True if a payload starts like Connect's envelope. */
+export function mayBeEnvelope(payload: Buffer | string): boolean {
+  const start = typeof payload === 'string' ? payload.slice(0, 40) : payload.toString('latin1', 0, 40)
+  return /^\s*\{\s*"(?:schema|payload)"/.test(start)
 }
-
-/**
- * Returns what the plan would say of a new key and a value that fit it, for a panel to show before anything is sent.
- * `isAutomatic` is false for a part whose format or schema is known.
- */
-export function listGuesses(plan: WritePlan, isAutomatic: Readonly<Record<PayloadPart, boolean>>): Caveat[] {
-  const describePart = (part: PayloadPart) => {
-    const { guess, envelope, integerFormat, springType } = plan[part]
-    if (guess !== null) return [describeFormatGuess(guess, part)]
-    if (!isAutomatic[part]) return []
-    return [
-      (envelope ?? integerFormat) === null ? null : describeEncodingGuess(plan[part], part),
-      springType && describeTypeGuess(springType, part),
-    ]
-  }
-  return [...PARTS.flatMap(describePart), plan.isBlind ? BLIND : describePlacement(plan.placement)].filter(
-    (caveat) => caveat !== null,
-  )
-}
-
-const BLIND = approximate(
-  'assumed',
-  "The topic's records could not be read, so Loupe cannot follow their format and their partitioner.",
-)
-
-const UNSEARCHED = approximate(
-  'unknown',
-  'Loupe has not searched the topic for the key of a tombstone, so a value in another form or partition can stay.',
-)
 
 function isAutomatic(input: PayloadInput): input is TextInput {
   return input.type === 'text' && input.format === 'auto' && !input.schema && input.envelope === undefined
-}
-
-function describeFormatGuess({ description }: NonNullable<PartPlan['guess']>, part: PayloadPart): Caveat {
-  return advice(`The ${part} is encoded like the topic's: ${description}.`, `guessed-${part}`)
-}
-
-function describeEncodingGuess(plan: PartPlan, part: PayloadPart): Caveat {
-  const change =
-    plan.envelope === null ? `is a binary ${describeHabit(plan, part)}` : "gets Connect's envelope"
-  return advice(`The ${part} ${change}, like the topic's.`, `guessed-${part}`)
-}
-
-function describeTypeGuess({ headers }: NonNullable<PartPlan['springType']>, part: PayloadPart): Caveat {
-  const names = headers.map(({ key }) => key).join(', ')
-  return advice(`The ${part} gets Spring's ${names}, like the topic's.`, `guessed-${part}`)
-}
-
-function describeDoubt(doubt: NonNullable<PartPlan['doubt']>, part: PayloadPart): Caveat {
-  const [header] = SPRING_HEADERS[part]
-  if (doubt === 'bytes')
-    return describeRisk(`have bytes as their ${part}, not text. Choose their format or schema`)
-  if (doubt === 'several-types')
-    return describeRisk(`name their class in the header ${header}, and have several. Add this header`)
-  const habit = doubt === 'few-types' ? `the header ${header}` : "Connect's envelope"
-  return advice(`The ${part} is sent as it is. Too few records have ${habit} for Loupe to add it.`, 'assumed')
-}
-
-function describeRisk(text: string): Caveat {
-  return approximate('risk', `The topic's records ${text}, or its consumers may not read yours.`)
 }

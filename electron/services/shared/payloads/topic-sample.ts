@@ -1,4 +1,5 @@
 /** Reads the newest records of a topic as bytes, to learn how its producers write. They never leave the service. */
+
 import {
   type KafkaClient,
   KafkaError,
@@ -10,6 +11,7 @@ import {
 import { KIB } from '#broker/base/units'
 import { RecordView } from '#broker/wire/record'
 import { AppError } from '#contract/errors'
+import type { TopicConfigs } from '#contract/write-plan'
 import { toOperations } from '../rights/rights.ts'
 
 /** Timeout for a whole produce call. */
@@ -79,6 +81,8 @@ interface NewestRead {
   /** Leaves out the records of aborted transactions. Those of open ones still count. */
   readonly skipsAborted?: boolean
   readonly fetchBytes: number
+  /** Leaves out the records before the first one with at least this timestamp. */
+  readonly sinceMs?: number
   /** True to bypass the metadata cache, which can lack partitions that were just added. */
   readonly isFresh?: boolean
   /** Chooses what to read of the partitions that have records. */
@@ -100,7 +104,11 @@ export async function readNewest(client: KafkaClient, topic: string, read: Newes
   const timeout = AbortSignal.timeout(timeoutMs)
   const options = { signal: AbortSignal.any([signal, timeout]), isolation: 'readUncommitted' } as const
   try {
-    const bounds = { start: { type: 'earliest' }, end: { type: 'latest' } } as const
+    const { sinceMs } = read
+    const start = sinceMs
+      ? ({ type: 'timestamp', timestampMs: sinceMs } as const)
+      : ({ type: 'earliest' } as const)
+    const bounds = { start, end: { type: 'latest' } } as const
     const { ranges } = await planRanges(client, { ...options, ...bounds, topic, partitions }, options)
     const chosenRanges = read
       .limit(ranges.filter(({ from, to }) => to > from))
@@ -172,4 +180,16 @@ export async function readTopicMetadata({
     throw topic?.error ?? new AppError('not-found', `Topic ${name} does not exist.`)
   }
   return topic
+}
+
+/** Returns no configs if the login may not read them. @throws KafkaError. */
+export async function readConfigs(
+  client: KafkaClient,
+  resource: { readonly type: 'topic' | 'broker'; readonly name: string },
+  signal: AbortSignal,
+): Promise<TopicConfigs> {
+  const [result] = await client.admin.describeConfigs([{ ...resource, omitsDetails: true }], { signal })
+  return Object.fromEntries(
+    result?.configs.flatMap(({ name, value }) => (value === null ? [] : [[name, value]])) ?? [],
+  )
 }

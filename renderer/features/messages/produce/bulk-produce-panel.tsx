@@ -1,16 +1,19 @@
 import { Pause, Play, Square } from 'lucide-react'
 import { type ReactNode, useMemo, useState } from 'react'
+import type { Choice } from '#contract/errors'
 import { formatBytes } from '#contract/logic/text/format-bytes'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { RUN_HEADER, type RunStatus } from '#contract/producing'
+import { type Allowance, withAllowance } from '#contract/write-plan'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
+import { FailureNotice } from '../../../domain/requests/failure-notice.tsx'
 import { nowMs } from '../../../lib/now.ts'
 import { Button } from '../../../ui/button.tsx'
 import { KeyHint } from '../../../ui/key-hint.tsx'
-import { Notice } from '../../../ui/notice.tsx'
 import { Progress } from '../../../ui/progress.tsx'
+import { applyChoice } from './apply-choice.ts'
 import { BulkSettingsForm } from './bulk-settings-form.tsx'
 import {
   type BulkSettings,
@@ -59,13 +62,21 @@ export function BulkProducePanel(props: ProducePanelProps & { readonly modeSwitc
     [draft, key.encoding, value.encoding],
   )
   const preparedRecord = useEncodedSizes(preparedText, value.encoding)
-  const start = async () => {
+  const [allowed, setAllowed] = useState<Allowance[]>([])
+  const start = async (allow: Allowance[] = []) => {
+    setAllowed(allow)
     const id = await control.start(async () => ({
       draft: withEncodings(draft, { key: key.encoding, value: await value.load() }),
       keyPattern: settings.distribution === 'none' ? undefined : await keyPattern.load(),
       plan: shownPlan.read(),
+      allow,
     }))
     if (id !== null) onFollowRun(id)
+  }
+  const choose = (choice: Choice) => {
+    const nextDraft = applyChoice(draft, choice)
+    if (nextDraft === null) void start(withAllowance(allowed, choice))
+    else setDraft(nextDraft)
   }
   const updateSettings = (next: BulkSettings) => {
     setDraft({ ...draft, many: next })
@@ -138,11 +149,7 @@ export function BulkProducePanel(props: ProducePanelProps & { readonly modeSwitc
           </div>
         )}
       </div>
-      {control.problem !== null && (
-        <Notice tone="bad" role="alert">
-          {control.problem}
-        </Notice>
-      )}
+      {control.problem !== null && <FailureNotice error={control.problem} onChoose={choose} />}
       <footer className="produce-footer">
         <div className="fill">
           <RunProgress run={run} />

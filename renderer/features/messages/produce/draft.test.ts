@@ -229,6 +229,7 @@ it.each([
     const draft = draftFromRecord(createRecord({ partition: 4, key: textPayload('c-1') }))
     const placed = keepSourcePartition(draft, {
       reason,
+      hasKeys: true,
       partitioner: 'murmur2',
       partitionCount: 6,
       strayKeys: [],

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { MASK } from '#broker/base/mask'
 import type { Caveat } from '#contract/caveat'
 import type { PayloadInput } from '#contract/producing'
 import { LinkButton } from '../../../ui/button.tsx'
@@ -57,7 +58,7 @@ export function PlanLine(props: PlanLineProps & { readonly children?: ReactNode 
 
 /** Says what becomes of the bytes of a copied value. */
 export function describeCopiedBytes(value: PayloadDraft, input: PayloadInput): string {
-  if (value.source === undefined || input.type !== 'text') return ''
+  if (value.source === undefined || input.type !== 'text' || input.text.includes(MASK)) return ''
   const isEncoded = (input.schema ?? input.format ?? input.envelope) !== undefined
   if (
     input.sourceBase64 !== undefined ||

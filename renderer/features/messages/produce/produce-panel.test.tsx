@@ -11,13 +11,16 @@ import { ProducePanel } from './produce-panel.tsx'
 import { useCopyToDraft } from './use-copy-to-draft.tsx'
 
 const TEXT = { format: 'auto', schema: null, description: 'UTF-8 text' } as const
-const PART = { guess: null, integerFormat: null, envelope: null, springType: null, doubt: null }
+const PART = { guess: null, integerFormat: null, envelope: null, springTypes: [], kind: null }
 const PLAN: WritePlan = {
+  topic: 'orders',
+  configs: {},
+  isEmpty: false,
   key: PART,
   value: PART,
   hasEvents: false,
   isBlind: false,
-  placement: { partitionCount: 6, partitioner: 'crc32', reason: 'detected', strayKeys: [] },
+  placement: { partitionCount: 6, partitioner: 'crc32', reason: 'detected', hasKeys: true, strayKeys: [] },
 }
 
 const textPayload = (content: string): Payload => ({

@@ -1,13 +1,15 @@
 import { type ReactNode, useDeferredValue, useEffect, useMemo, useState } from 'react'
-import { MASK } from '#broker/base/mask'
+import type { Choice } from '#contract/errors'
 import { AppError } from '#contract/errors'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { Compression, type ProducedRecord } from '#contract/producing'
+import { type Allowance, withAllowance } from '#contract/write-plan'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
+import { FailureNotice } from '../../../domain/requests/failure-notice.tsx'
 import { cx } from '../../../lib/cx.ts'
 import { nowMs } from '../../../lib/now.ts'
 import { Button, LinkButton } from '../../../ui/button.tsx'
@@ -16,6 +18,7 @@ import { KeyHint } from '../../../ui/key-hint.tsx'
 import { PopoverButton } from '../../../ui/popover-button.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
+import { applyChoice } from './apply-choice.ts'
 import { BulkProducePanel } from './bulk-produce-panel.tsx'
 import { EMPTY_DRAFT, isEdited, keepSourcePartition, withEncodings } from './draft.ts'
 import { useDraft } from './draft-store.ts'
@@ -37,7 +40,7 @@ import { SentList } from './sent-list.tsx'
 import { createSentRow } from './sent-row.ts'
 import { type SentEntry, useSentList } from './sent-store.ts'
 import { getTemplateSuggestions } from './template-suggestions.ts'
-import { type Sender, useSend } from './use-send.ts'
+import { type Sender, type SendRequest, useSend } from './use-send.ts'
 import { identifyTombstone, useTombstoneCheck } from './use-tombstone-check.ts'
 import { ValueEditor } from './value-editor.tsx'
 import './produce.css'
@@ -237,7 +240,10 @@ function useRecordForm({ topic, partitionCount, onSent }: ProducePanelProps) {
       problems: [...timeProblems, ...result.problems],
     }
   }
-  const submit = async (allowsInvalidJson = false) => {
+  const submit = async (
+    allowsInvalidJson = false,
+    allow: Allowance[] = allowsInvalidJson ? ['unreadable'] : [],
+  ) => {
     if (readOnlyReason !== null || sender.isBusy) return
     const encodings = await Promise.all([keyState.load(), valueState.load()]).catch((error: unknown) => {
       sender.setProblem(errorMessage(error))
@@ -250,7 +256,7 @@ function useRecordForm({ topic, partitionCount, onSent }: ProducePanelProps) {
     setBlockingProblems(problems)
     sender.setProblem(problems[0]?.message ?? null)
     if (problems.length > 0) return
-    const producedRecord = await sender.send({ prepared: finalRecord, draft, plan: shownPlan.read() })
+    const producedRecord = await sender.send({ prepared: finalRecord, draft, plan: shownPlan.read(), allow })
     shownPlan.renew()
     if (producedRecord === null) return
     markSent(draft)
@@ -265,12 +271,17 @@ function useRecordForm({ topic, partitionCount, onSent }: ProducePanelProps) {
     if (problem !== undefined) throw new AppError('invalid-input', problem.message)
     return client.producing.curl({ ...record, connectionId, topic, plan: shownPlan.read() })
   }
+  const sendAgain = async (request: SendRequest) => {
+    const producedRecord = await sender.send(request)
+    if (producedRecord !== null) onSent(createSentRow(request.prepared.record, producedRecord))
+  }
   const keyText = prepared.record.key.type === 'text' ? prepared.record.key.text : ''
   return {
     draft,
     setDraft: (next: typeof draft) => {
       // The validation error and the acknowledgement refer to the previous draft.
-      if (blockingProblems.length > 0 || sender.producedRecord !== null) sender.setProblem(null)
+      if (blockingProblems.length > 0 || sender.producedRecord !== null || sender.refusal)
+        sender.setProblem(null)
       setBlockingProblems([])
       setDraft(next)
     },
@@ -293,11 +304,17 @@ function useRecordForm({ topic, partitionCount, onSent }: ProducePanelProps) {
         throw error
       }),
     sendAgain: async ({ record, sizeBytes }: Pick<SentEntry, 'record' | 'sizeBytes'>) => {
-      const producedRecord =
-        record === null
-          ? null
-          : await sender.send({ prepared: { record, sizeBytes }, draft: null, plan: shownPlan.read() })
-      if (producedRecord !== null && record !== null) onSent(createSentRow(record, producedRecord))
+      if (record !== null)
+        await sendAgain({ prepared: { record, sizeBytes }, draft: null, plan: shownPlan.read() })
+    },
+    choose: (choice: Choice) => {
+      const { request } = sender.refusal ?? {}
+      const nextDraft = applyChoice(draft, choice)
+      const allow = withAllowance(request?.allow, choice)
+      sender.setProblem(null)
+      if (nextDraft !== null) setDraft(nextDraft)
+      else if (request?.draft === null) void sendAgain({ ...request, allow })
+      else void submit(allow.includes('unreadable'), allow)
     },
     suggest: draft.fillsTemplates
       ? (line: string, caret: number) =>
@@ -340,10 +357,7 @@ function Notices({
   readonly form: RecordForm
 }) {
   const { draft, setDraft, sender, isBlockedByJson, submit, shownPlan } = form
-  const parts = [draft.key, draft.value, ...draft.headers.map(({ value }) => value)]
-  const hasMasks = parts.some(
-    ({ mode, text, source }) => mode === 'text' && source?.text.includes(MASK) && text.includes(MASK),
-  )
+
   const { input } = form.prepared.value
   const loss =
     input.type === 'text' && input.sourceBase64 === undefined ? draft.value.source?.loss : undefined
@@ -356,7 +370,8 @@ function Notices({
   return (
     <>
       {readOnlyReason !== null && <Notice role="note">{readOnlyReason}</Notice>}
-      {sender.problem !== null && (
+      {sender.refusal && <FailureNotice error={sender.refusal.error} onChoose={form.choose} />}
+      {sender.problem !== null && !sender.refusal && (
         <Notice tone="bad" role="alert">
           <span>{sender.problem}</span>
           {isBlockedByJson && (
@@ -366,11 +381,7 @@ function Notices({
           )}
         </Notice>
       )}
-      {hasMasks && (
-        <Notice tone="notice" role="note">
-          The copy contains {MASK} in place of masked values and is sent unchanged.
-        </Notice>
-      )}
+
       {loss !== undefined && (
         <Notice tone="notice" role="note">
           {loss} If you edit the value, it is encoded only from its text.

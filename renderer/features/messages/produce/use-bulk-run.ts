@@ -1,15 +1,15 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
+import { AppError } from '#contract/errors'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { formatInteger } from '#contract/logic/text/format-number'
 import { MAX_UNCONFIRMED_RECORDS, type PayloadInput, type RunStatus } from '#contract/producing'
-import type { WritePlan } from '#contract/write-plan'
+import type { Allowance, WritePlan } from '#contract/write-plan'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useContractStream } from '../../../bridge/contract-requests.ts'
 import { useLatest } from '../../../bridge/use-stream.ts'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
-import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { nowMs } from '../../../lib/now.ts'
 import { type PayloadDraft, type ProduceDraft, toEncodingInput } from './draft.ts'
 import { prepareRecord, toUnexpandedInput } from './prepare-record.ts'
@@ -18,6 +18,7 @@ interface RunDraft {
   readonly draft: ProduceDraft
   readonly keyPattern: PayloadInput | undefined
   readonly plan: WritePlan | undefined
+  readonly allow: Allowance[]
 }
 
 export interface RunControl {
@@ -25,7 +26,8 @@ export interface RunControl {
   readonly run: RunStatus | null
   readonly isActive: boolean
   readonly isStarting: boolean
-  readonly problem: string | null
+  /** The error of the last call. Null if nothing has failed. */
+  readonly problem: unknown
   /** Returns the id of the run, or null if the run did not start. */
   readonly start: (loadDraft: () => Promise<RunDraft>) => Promise<string | null>
   readonly change: (change: { ratePerSecond?: number; total?: number; isPaused?: boolean }) => void
@@ -40,7 +42,7 @@ export function useBulkRun(topic: string): RunControl {
   const client = useClient()
   const connectionId = useConnectionId()
   const { confirm } = useGuardedAction()
-  const [problem, setProblem] = useState<string | null>(null)
+  const [problem, setProblem] = useState<unknown>(null)
   const openStream = useContractStream('producing.watchRun', { connectionId, topic })
   const run = useLatest(openStream).latest ?? null
   const startMutation = useMutation({
@@ -51,7 +53,7 @@ export function useBulkRun(topic: string): RunControl {
     try {
       return await task()
     } catch (error) {
-      setProblem(errorMessage(error))
+      setProblem(error)
       return null
     }
   }
@@ -67,13 +69,13 @@ export function useBulkRun(topic: string): RunControl {
   const start = async (loadDraft: () => Promise<RunDraft>) => {
     const runDraft = await callAndShowError(loadDraft)
     if (runDraft === null) return null
-    const { draft, keyPattern, plan } = runDraft
+    const { draft, keyPattern, plan, allow } = runDraft
     const { ratePerSecond, total, seed, ...keys } = draft.many
     const { problems, value } = prepareRecord(draft, { seed, nowMs: nowMs() })
     const firstProblem =
       problems.find(({ part }) => part !== 'key') ?? (await findEncodingProblem(draft.value, value.input))
     if (firstProblem !== undefined) {
-      setProblem(firstProblem.message)
+      setProblem(new AppError('invalid-input', firstProblem.message))
       return null
     }
     const confirmationResult = await confirm({
@@ -97,6 +99,7 @@ export function useBulkRun(topic: string): RunControl {
         value: toUnexpandedInput(draft.value),
         headers: draft.headers.map(({ key, value }) => ({ key, value: toUnexpandedInput(value) })),
         plan,
+        allow,
         fillsTemplates: draft.fillsTemplates,
         compression: draft.compression,
         ...confirmationResult,

@@ -1,6 +1,6 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useRef, useState } from 'react'
-import { AppError } from '#contract/errors'
+import { AppError, listChoices } from '#contract/errors'
 import type { ProducedRecord, ProduceInput } from '#contract/producing'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../../bridge/client-context.tsx'
@@ -27,6 +27,7 @@ export interface SendRequest {
   /** The draft to restore if the broker rejects the record. Null for a resend. */
   readonly draft: ProduceDraft | null
   readonly plan: ProduceInput['plan']
+  readonly allow?: ProduceInput['allow']
 }
 
 export interface Sender {
@@ -35,6 +36,8 @@ export interface Sender {
   readonly isBusy: boolean
   readonly producedRecord: ProducedRecord | null
   readonly problem: string | null
+  /** The ways to send a refused record, with the request that was refused. */
+  readonly refusal?: { readonly error: unknown; readonly request: SendRequest }
   /** Shows a validation error in place of the last result. Pass null to clear both. */
   readonly setProblem: (problem: string | null) => void
 }
@@ -49,7 +52,8 @@ export function useSend(topic: string, sentList: SentList): Sender {
   const produceMutation = useProduce()
   const [outcome, setOutcome] = useState<Outcome>(NO_OUTCOME)
   const inFlightRequest = useRef<AbortController | null>(null)
-  const send = async ({ prepared, draft, plan }: SendRequest) => {
+  const send = async (request: SendRequest) => {
+    const { prepared, draft, plan, allow } = request
     if (inFlightRequest.current !== null) return null
     const abortController = new AbortController()
     inFlightRequest.current = abortController
@@ -57,7 +61,7 @@ export function useSend(topic: string, sentList: SentList): Sender {
     try {
       const confirmation = await confirm()
       if (confirmation === null) return null
-      const input = { ...prepared.record, connectionId, topic, plan, ...confirmation }
+      const input = { ...prepared.record, connectionId, topic, plan, allow, ...confirmation }
       const producedRecord = await produceMutation.mutateAsync({ input, signal: abortController.signal })
       sentList.add(
         createSentEntry(prepared, { atMs: nowMs(), stored: producedRecord, problem: null, draft: null }),
@@ -67,8 +71,9 @@ export function useSend(topic: string, sentList: SentList): Sender {
     } catch (error) {
       const problem = abortController.signal.aborted ? CANCELLED_MESSAGE : errorMessage(error)
       if (error instanceof AppError && error.code === 'confirmation-required') confirmations.clear()
-      sentList.add(createSentEntry(prepared, { atMs: nowMs(), stored: null, problem, draft }))
-      setOutcome({ producedRecord: null, problem })
+      const isRefused = listChoices(error).length > 0
+      if (!isRefused) sentList.add(createSentEntry(prepared, { atMs: nowMs(), stored: null, problem, draft }))
+      setOutcome({ producedRecord: null, problem, ...(isRefused && { refusal: { error, request } }) })
       return null
     } finally {
       inFlightRequest.current = null
@@ -83,7 +88,7 @@ export function useSend(topic: string, sentList: SentList): Sender {
   }
 }
 
-type Outcome = Pick<Sender, 'producedRecord' | 'problem'>
+type Outcome = Pick<Sender, 'producedRecord' | 'problem' | 'refusal'>
 
 const NO_OUTCOME: Outcome = { producedRecord: null, problem: null }
 

@@ -1,6 +1,7 @@
 import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { approximate, type Caveat } from '#contract/caveat'
+import { listChoices } from '#contract/errors'
 import type { ProduceInput } from '#contract/producing'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { connectionKey } from '../../../bridge/contract-requests.ts'
@@ -51,6 +52,8 @@ export function useTombstoneCheck(
   if (id === null) return null
   if (isSent) return { partition: null, caveats: null }
   const failure =
-    error && approximate('unknown', `Loupe could not search for the key. ${errorMessage(error)}`)
+    error &&
+    listChoices(error).length === 0 &&
+    approximate('unknown', `Loupe could not search for the key. ${errorMessage(error)}`)
   return { partition: data?.firstPartition ?? null, caveats: failure ? [failure] : (data?.caveats ?? []) }
 }

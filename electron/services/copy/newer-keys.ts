@@ -1,0 +1,99 @@
+/** Keeps a copy from replacing a newer value or a deletion in a compacted topic with an old record. */
+import type { KafkaClient } from '#broker'
+import { countOf } from '#broker/base/count-of'
+import { MIB } from '#broker/base/units'
+import { advice, type Caveat } from '#contract/caveat'
+import { type Choice, refusal } from '#contract/errors'
+import { allowChoice } from '#contract/write-plan'
+import { readNewest } from '../shared/payloads/topic-sample.ts'
+import { LoadNeeded } from './source-record.ts'
+import type { Decisions } from './worker-contract.ts'
+
+const MAX_KEYS = 5_000_000
+const PLAN_TIMEOUT_MS = 10_000
+const RUN_TIMEOUT_MS = 3_600_000
+const SKIP_OUTDATED: Choice = { label: 'Leave them out', option: 'skipOutdated', value: true }
+
+interface NewerKeysOptions {
+  readonly client: KafkaClient
+  readonly topic: string
+  readonly before: NonNullable<Decisions['targetBefore']>
+  /** False if the copy gives its records the current time, so that their timestamps do not tell them from those of producers. */
+  readonly keepsTimestamps: boolean
+  /** A plan reads only what it can in a few seconds. */
+  readonly isDryRun: boolean
+  readonly signal: AbortSignal
+}
+
+export class NewerKeys {
+  readonly #options: NewerKeysOptions
+  /** The time of the newest record of each key, by its bytes as Latin-1. */
+  readonly #times = new Map<string, number>()
+  /** The keys whose last record so far was left out. Only a plan needs them. */
+  readonly #outdatedKeys = new Set<string>()
+  #readSinceMs = Number.POSITIVE_INFINITY
+  #hasLeftOut = false
+
+  constructor(options: NewerKeysOptions) {
+    this.#options = options
+  }
+
+  get caveats(): Caveat[] {
+    const message = `Records are left out if ${this.#options.topic} has a newer value or a deletion for their key. They count as filtered.`
+    return this.#hasLeftOut ? [advice(message)] : []
+  }
+
+  /** Call it in the order of the source. @throws LoadNeeded. */
+  isOutdated(key: Buffer, timestampMs: number): boolean {
+    // Recent records need only the end of the target. A second read takes the rest, so that there is no third.
+    if (timestampMs < this.#readSinceMs)
+      throw new LoadNeeded(() => this.#read(Number.isFinite(this.#readSinceMs) ? 0 : timestampMs))
+    if (this.#times.size === 0) return false
+    const text = key.toString('latin1')
+    const isOutdated = (this.#times.get(text) ?? -1) > timestampMs
+    this.#hasLeftOut ||= isOutdated
+    if (isOutdated && this.#options.isDryRun) this.#outdatedKeys.add(text)
+    else this.#outdatedKeys.delete(text)
+    return isOutdated
+  }
+
+  /**
+   * A restore can be meant to take changes back, or to fill gaps. An old record that the source itself replaces needs no choice.
+   * @throws AppError with code `refused`.
+   */
+  checkChoice(): void {
+    const { size } = this.#outdatedKeys
+    if (size === 0) return
+    throw refusal(
+      `${this.#options.topic} is compacted, and has a newer value or a deletion for at least ${countOf(size, 'key')} of these records.`,
+      [SKIP_OUTDATED, allowChoice('outdated')],
+    )
+  }
+
+  async #read(sinceMs: number): Promise<void> {
+    const { client, topic, before, keepsTimestamps, isDryRun, signal } = this.#options
+    const times = this.#times
+    const { hasFailed } = await readNewest(client, topic, {
+      signal,
+      sinceMs,
+      timeoutMs: isDryRun ? PLAN_TIMEOUT_MS : RUN_TIMEOUT_MS,
+      fetchBytes: MIB,
+      skipsAborted: true,
+      limit: (ranges) => ranges,
+      onRecord: (record, partition) => {
+        const timestampMs = Number(record.timestampMs)
+        const isOwn =
+          record.offset >= (before.endOffsets[partition] ?? 0) &&
+          !(keepsTimestamps && timestampMs >= before.atMs)
+        const key = isOwn || times.size >= MAX_KEYS ? undefined : record.key()?.toString('latin1')
+        if (key !== undefined && timestampMs > (times.get(key) ?? sinceMs)) times.set(key, timestampMs)
+      },
+    })
+    if (times.size >= MAX_KEYS || (hasFailed && !isDryRun))
+      throw refusal(
+        `${topic} is compacted, and Loupe could not ${hasFailed ? 'read it' : 'keep all its keys in memory'} to find the keys that have newer values.`,
+        [allowChoice('outdated')],
+      )
+    this.#readSinceMs = sinceMs
+  }
+}
