@@ -20,6 +20,7 @@ import {
   RecordTimestamp,
   TimestampMs,
   TopicName,
+  TypeName,
 } from './values.ts'
 import { Allowances, Partitioner, WritePlan } from './write-plan.ts'
 
@@ -171,6 +172,8 @@ export const TopicTarget = z.object({
   schemas: z.enum(['map', 'keep', 'json']).default('map'),
   /** The subject of the values. The default is the name of the topic with `-value`. */
   subject: z.string().min(1).max(1_024).optional(),
+  keyType: TypeName,
+  valueType: TypeName,
   ignoreRules: IgnoredRules,
   usesTransactions: z.boolean().default(true),
   /** Leaves out the records whose keys have newer values in a compacted topic, without asking. */

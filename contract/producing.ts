@@ -18,6 +18,7 @@ import {
   RecordTimestamp,
   SizeBytes,
   TimestampMs,
+  TypeName,
 } from './values.ts'
 import { Allowances, WritePlan } from './write-plan.ts'
 
@@ -295,6 +296,8 @@ export const producing = {
       /** That of the records, if the user has chosen one. */
       timestampMs: RecordTimestamp.optional(),
       allow: Allowances,
+      keyType: TypeName,
+      valueType: TypeName,
     }),
     output: PlannedTopic.extend({
       /** What the plan guesses. A send reports those that it has used as its caveats. */

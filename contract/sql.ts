@@ -8,7 +8,7 @@ import { mutation, query, stream } from './define.ts'
 import { CsvForm } from './logic/text/csv-text.ts'
 import { PayloadFormats } from './payload-formats.ts'
 import { PlannedTopic } from './producing.ts'
-import { Confirmation, ConnectionId, IgnoredRules, TimestampMs, TopicName } from './values.ts'
+import { Confirmation, ConnectionId, IgnoredRules, TimestampMs, TopicName, TypeName } from './values.ts'
 import { Allowances, Partitioner } from './write-plan.ts'
 
 /** The size of the chunks in which `addFile` receives a file. */
@@ -173,6 +173,8 @@ const ProduceRowsInput = z.object({
   planned: PlannedTopic.optional(),
   allow: Allowances,
   partitioner: Partitioner.optional(),
+  keyType: TypeName,
+  valueType: TypeName,
 })
 
 const EmptyObject = z.object({})

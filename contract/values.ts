@@ -113,3 +113,6 @@ export const IgnoredRules = z.array(z.string().max(256)).max(100).optional()
  */
 export const Identity = z.record(z.string(), z.string())
 export type Identity = z.infer<typeof Identity>
+
+/** The subject or the Protobuf message of a key or value, in a topic that has several types. */
+export const TypeName = z.string().max(4_096).optional()

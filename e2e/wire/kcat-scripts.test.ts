@@ -271,9 +271,12 @@ describe('produce', REQUIRES_KCAT, () => {
   it('names the command that creates a missing topic, and says what becomes of a timestamp', async () => {
     const [, command = ''] = /run: loupe (.*)/.exec((await run('produce timed --yes', 'a')).stderr) ?? []
     await loupe.run([...command.split(' '), '--yes'])
-    expect((await run('produce timed --timestamp 2001-01-01T00:00Z --yes', 'a')).stderr).toContain(
-      'retention of 7 d',
-    )
+    const old = 'produce timed --timestamp 2001-01-01T00:00Z --yes'
+    expect(await run(old, 'b')).toMatchObject({
+      status: 3,
+      stderr: expect.stringContaining('--allow expired'),
+    })
+    await run(`${old} --allow expired`, 'a')
     expect(await kcat('timed', '-f', '%T %s')).toBe('978307200000 a')
     await run('topics alter timed --config message.timestamp.type=LogAppendTime --yes')
     expect((await run('produce timed --timestamp now --dry-run', 'a')).stderr).toContain(

@@ -1,4 +1,5 @@
-/** The real consumer is the judge of what Loupe writes: it must read back what was typed, or Loupe must have added nothing. */
+/** The real consumer is the judge of what Loupe writes: it must read back what was typed, or Loupe must have refused it. */
+
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
@@ -10,6 +11,7 @@ import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
+import type { Allowance } from '#contract/write-plan'
 import { toPayloadInput } from '../../electron/cli/records/encode-records.ts'
 import { createRealTopics, loadRealData } from '../../electron/testing/real-data/real-data.ts'
 import { runInProcess } from '../../electron/testing/run-in-process.ts'
@@ -41,11 +43,12 @@ async function openTopic(topic: string) {
   const address = { connectionId: app.connectionId, topic }
   const { producing } = app.services
   const target = await producing.target({ ...address, formats: AUTOMATIC_FORMATS }, CALL_CONTEXT)
-  return (name: string, key: string | null, value: string) =>
+  return (name: string, key: string | null, value: string, allow: Allowance[] = []) =>
     producing.send(
       {
         ...address,
         plan: target.plan,
+        allow,
         key: toPayloadInput(key, target.key),
         value: toPayloadInput(value, target.value),
         headers: [{ key: 'case', value: { type: 'text', text: name } }],
@@ -98,11 +101,19 @@ it("is what Java's JsonConverter and Spring's JsonDeserializer read", {
     const send = await openTopic(topic)
     for (const { text, read } of values) {
       const name = `${topic} ${text}`
-      const { caveats = [], sizeBytes } = await send(name, text, text)
+      if (read === undefined)
+        await expect(send(name, text, text), name).rejects.toMatchObject({ code: 'refused' })
+      // The converter must refuse what Loupe has refused.
+      const { caveats = [], sizeBytes } = await send(
+        name,
+        text,
+        text,
+        read === undefined ? ['unreadable'] : [],
+      )
       expect(
         caveats.map(({ code }) => code),
         name,
-      ).toEqual(read === undefined ? ['risk', 'risk'] : ['guessed-key', 'guessed-value'])
+      ).toEqual(read === undefined ? [] : ['guessed-key', 'guessed-value'])
       if (read === undefined) expect(sizeBytes).toBe(2 * Buffer.byteLength(text))
       expected.set(name, read === undefined ? ['refused', 'refused'] : [read, read])
     }
@@ -124,7 +135,7 @@ it("is what Java's JsonConverter and Spring's JsonDeserializer read", {
     ['cdc.public.invoices', '{"id":2147483647}', 'not json', [{ id: '2147483647' }, 'refused']],
   ] as const
   for (const [topic, keyText, valueText, read] of realCases) {
-    await (await openTopic(topic))(topic, keyText, valueText)
+    await (await openTopic(topic))(topic, keyText, valueText, read[1] === 'refused' ? ['unreadable'] : [])
     expected.set(topic, read)
   }
   const file = path.join(folder, 'read.json')

@@ -146,7 +146,8 @@ export async function produce(
   const { caveats } = await produceTextRecords(await test.reachApp(), topic, {
     ...options,
     isLiteral: true,
-    allow: ['expired'], // a test cluster deletes nothing while a test runs
+    // A test knows its own topics, and has no way to make a choice.
+    allow: ['expired', 'unchecked'],
   })
   const printed = printedNotes.get(test) ?? new BoundedCache<string, true>(MAX_PRINTED_NOTES)
   printedNotes.set(test, printed)

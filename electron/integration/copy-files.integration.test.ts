@@ -103,13 +103,13 @@ describe('files', () => {
     expect((await fixture.run({ source, target })).message).toMatch(/1 skipped.*can have arrived twice/)
   })
 
-  it('warns if the keys of an export belong in other partitions of a wider topic', async () => {
+  it('moves the keys of an export to their partitions in a wider topic', async () => {
     const rows = numbered(20).map(({ key }) => `${partitionForKey(key, 2)},${String(key)},1\n`)
     const source = writeFile('two.csv', `partition,key,value\n${rows.join('')}`)
     const plan = (partitionCount: number) =>
       fixture.plan({ source, target: { ...toLaptop('two'), partitionCount } })
-    expect((await plan(2)).warnings).toEqual([])
-    expect((await plan(6)).warnings).toEqual([expect.stringContaining('partition by key')])
+    expect((await plan(2)).topic?.partitioning).toBe('same')
+    expect((await plan(6)).topic?.partitioning).toBe('key')
   })
 
   it('previews a new topic with the limits of its broker', async () => {

@@ -208,10 +208,20 @@ describe('a copy between topics', () => {
     ])
   })
 
-  it('reports records outside the sample that retention will delete', async () => {
+  it('refuses records outside the sample that retention would delete', async () => {
     const source = await fill('aged', [{ timestampMs: 5 }, ...numbered(10_000)])
     await createTopic(laptop, 'aged', { configs: { 'retention.ms': '86400000' } })
-    expect((await fixture.run({ source, target: toLaptop('aged') })).message).toContain('retention of aged')
+    const target = toLaptop('aged')
+    await expect(fixture.plan({ source, target })).rejects.toThrow('retention of aged')
+    // With a filter, only the run can tell whether the old record is copied.
+    const stopped = await fixture.run({ source, target, predicate: 'true' })
+    expect(stopped).toMatchObject({ state: 'failed', counts: { written: 0, skipped: 0 } })
+    const [choice] = (await fixture.waitForEnd(stopped.id)).choices ?? []
+    await fixture.services.copy.adjust({ id: stopped.id, choice }, CALL_CONTEXT)
+    await fixture.services.copy.control({ id: stopped.id, action: 'resume' }, CALL_CONTEXT)
+    await fixture.waitFor(stopped.id, ({ state }) => state === 'done')
+    const [[first] = []] = await readPartitions(laptop, 'aged')
+    expect(Number(first?.timestampMs)).toBeGreaterThan(Date.now() - 3_600_000)
   })
 
   it('copies a topic into itself once', async () => {
@@ -349,13 +359,15 @@ describe('schemas', () => {
     expect(await valuesOf('taken')).toEqual(['{"id":1,"card":"4111"}'])
   })
 
-  it('warns of ids from a source without a registry, and of a missing subject', async () => {
+  it('refuses ids from a source without a registry, and a missing subject', async () => {
     const bareId = await fixture.connect('Bare', { bootstrap: clusters[0]?.bootstrap ?? '' })
     const target = { ...toLaptop('bare'), subject: 'misspelled' }
-    const copied = await fixture.plan({ source: wholeTopic(bareId, 'payments'), target })
-    expect(copied.warnings).toEqual([expect.stringContaining('the source has no schema registry')])
-    const imported = await fixture.plan({ source: writeFile('bare.ndjson', '{"id":1}'), target })
-    expect(imported.warnings).toEqual([expect.stringContaining('no subject misspelled')])
+    await expect(fixture.plan({ source: wholeTopic(bareId, 'payments'), target })).rejects.toThrow(
+      'the source has no schema registry',
+    )
+    await expect(fixture.plan({ source: writeFile('bare.ndjson', '{"id":1}'), target })).rejects.toThrow(
+      'no subject misspelled',
+    )
   })
 
   it('registers the schemas that a schema refers to', async () => {

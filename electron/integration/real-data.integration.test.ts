@@ -344,14 +344,18 @@ describe('what Loupe sends', () => {
             : openEnvelope(real[part].text)
         const key = shown('key') ?? ({ type: 'base64', base64: real.key.base64 ?? '' } as const)
         const isTombstone = run % 3 === 2 || real.value.kind === 'null'
-        const sent = await send(topic, key, isTombstone ? null : shown('value'))
+        const headers = real.headers.flatMap(({ key: name, value }) =>
+          name.startsWith('ce_')
+            ? { key: name, value: { type: 'text' as const, text: value.text ?? '' } }
+            : [],
+        )
+        const sent = await send(topic, key, isTombstone ? null : shown('value'), { headers })
         expect([sent.partition, sent.key.base64]).toEqual([real.partition, real.key.base64])
         // Protobuf allows fields in any order, and default values.
         const form = real.value.schema?.type === 'PROTOBUF' ? 'text' : 'base64'
         if (!isTombstone)
           expect([sent.value[form], sent.value.schema]).toEqual([real.value[form], real.value.schema])
-        const warnings = sent.caveats.filter(({ effect }) => effect !== 'advice')
-        expect(warnings).toHaveLength(topic === 'events.binary' && !isTombstone ? 1 : 0)
+        expect(sent.caveats.filter(({ effect }) => effect !== 'advice')).toEqual([])
       }
     },
   )
@@ -440,12 +444,12 @@ describe('what Loupe sends', () => {
     expect(plain.headers).toEqual([])
   })
 
-  it('goes to a chosen partition, and warns of other text than a number among Longs', async () => {
-    const sent = await send('streams.visits', 'first', 'x', { partition: 5 })
-    expect(sent).toMatchObject({
-      partition: 5,
-      caveats: [{ message: expect.stringContaining('bytes as their key') }],
+  it('goes to a chosen partition, and refuses other text than a number among Longs', async () => {
+    await expect(send('streams.visits', 'first', 'x', { partition: 5 })).rejects.toMatchObject({
+      code: 'refused',
     })
+    const sent = await send('streams.visits', 'first', 'x', { partition: 5, allow: ['unreadable'] })
+    expect(sent).toMatchObject({ partition: 5, key: { text: 'first' } })
   })
 
   it('is refused if it fits no type of the topic', async () => {
@@ -454,10 +458,8 @@ describe('what Loupe sends', () => {
     )
   })
 
-  it('is sent as it is, with a note, if it does not fit a guessed envelope', async () => {
-    const sent = await send('cdc.public.invoices', '1001', null)
-    expect(sent.key.text).toBe('1001')
-    expect(sent.caveats[0]?.message).toContain('the type struct')
+  it('is refused if it does not fit a guessed envelope', async () => {
+    await expect(send('cdc.public.invoices', '1001', null)).rejects.toThrow('the type struct')
   })
 
   it(

@@ -253,7 +253,7 @@ describe('a schema with a write rule', () => {
     await createTopic('closed', [RULE])
     await start(['produce', 'open', '--yes'], `${VALUE}\n`).result
     const copy = await start(['copy', 'open', 'closed', '--dry-run']).result
-    expect(copy.stderr).toContain('which a copy does not execute')
+    expect(copy.stderr).toContain(REFUSAL)
     await start(['export-records', 'open', 'open.ndjson']).result
     expect((await start(['import', 'open.ndjson', 'closed', '--yes']).result).stderr).toContain(REFUSAL)
   })

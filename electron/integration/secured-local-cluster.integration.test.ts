@@ -46,6 +46,9 @@ it('refuses the mask in the record of an assistant', async () => {
     const [content] = (await assistant.callTool({ name: 'produce_records', arguments: input })).content
     return JSON.parse(content?.type === 'text' ? content.text : '')
   }
-  expect((await produce(false)).error).toContain('Nothing was written')
+  expect(await produce(false)).toMatchObject({
+    error: expect.stringContaining('Records written: 0'),
+    choices: [{ arguments: { allow: 'placeholders' } }],
+  })
   expect(await produce(true)).toMatchObject({ writtenCount: 1 })
 })

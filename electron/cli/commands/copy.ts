@@ -43,7 +43,7 @@ import {
   textFlag,
 } from '../flags.ts'
 import { PARTITIONER_FLAG } from '../records/encode-records.ts'
-import { OWN_FORMAT_FLAGS, readFormatFlags } from '../records/format-flags.ts'
+import { OWN_FORMAT_FLAGS, readWriteFormats } from '../records/format-flags.ts'
 import { parseFilters, withTopicSuggestion } from '../records/read-records.ts'
 import { toScanInput } from './consume.ts'
 import { CONSUME_FLAGS } from './consume-flags.ts'
@@ -215,9 +215,9 @@ export const importRecords = changeCommand({
         type: parseChoice(type, ColumnType.options, `The type of ${name}`),
       })),
     }
-    const formats = await readFormatFlags(call)
+    const choices = await readWriteFormats(call)
     return withInputFile(call, { file, isResumed: flags.resume !== undefined }, (filePath) =>
-      copyToTopic(call, { source: { ...source, path: filePath }, connection, topic, formats }),
+      copyToTopic(call, { source: { ...source, path: filePath }, connection, topic, ...choices }),
     )
   },
 })
@@ -298,9 +298,8 @@ async function copyToTopic(
     source,
     connection,
     topic,
-    formats,
-  }: {
-    readonly formats?: TopicTarget['formats']
+    ...choices
+  }: Pick<TopicTarget, 'formats' | 'keyType' | 'valueType'> & {
     readonly source: CopySpecInput['source']
     readonly connection: ConnectionProfile
     readonly topic: string
@@ -317,7 +316,7 @@ async function copyToTopic(
     topic,
     partitioning,
     ...(flags.partitioner !== 'auto' && { partitioner: flags.partitioner }),
-    ...(formats && { formats }),
+    ...choices,
     partitionCount: flags.partitions,
     timestamps,
     schemas,

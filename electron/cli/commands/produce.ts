@@ -34,7 +34,7 @@ import {
 } from '../records/encode-records.ts'
 import { FeedWindow } from '../records/feed-window.ts'
 import { checkFileNames, readFileBatches } from '../records/file-batches.ts'
-import { listFormatFlags, OWN_FORMAT_FLAGS, readFormatFlags } from '../records/format-flags.ts'
+import { listFormatFlags, OWN_FORMAT_FLAGS, readWriteFormats } from '../records/format-flags.ts'
 import { joinIndentedJson } from '../records/join-indented.ts'
 import { readLineBatches } from '../records/line-batches.ts'
 import { printRows } from '../terminal/output.ts'
@@ -98,7 +98,7 @@ export const produce = changeCommand({
     const timestampMs = parseTimestamp(flags.timestamp)
     const encoding = await waitForRegistry(terminal, async () =>
       findTopicEncoding(call, topic, {
-        ...(await readFormatFlags(call)),
+        ...(await readWriteFormats(call)),
         ignoreRules: [...flags['ignore-rule']],
         timestampMs,
         allow: flags.allow,

@@ -6,7 +6,7 @@ import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { toReviewedChange, toStagedChange } from '#contract/logic/changes/change-batches'
 import { requireAllDone } from '#contract/logic/changes/change-results'
-import { TopicName } from '#contract/values'
+import { TopicName, TypeName } from '#contract/values'
 import { Allowance, PartitionerChoice } from '#contract/write-plan'
 import { planReset, planTopicChanges } from '../changes/plan-changes.ts'
 import { parseResetTarget } from '../read-cluster.ts'
@@ -124,7 +124,13 @@ export const CHANGE_TOOLS: readonly Tool[] = [
       topic: z.string(),
       records: z.array(AssistantRecord).min(1).max(MAX_PRODUCED_RECORDS),
       partitioner: PartitionerChoice.default('auto').describe("auto follows the topic's records"),
-      allow: z.array(Allowance).default([]).describe('Only what a refusal has named, and the user wants'),
+      allow: z
+        .array(Allowance)
+        .or(Allowance)
+        .default([])
+        .describe('Only what a refusal has named, and the user wants'),
+      keyType: TypeName,
+      valueType: TypeName.describe('One of several types that a refusal has named'),
       literal: z
         .boolean()
         .default(false)
@@ -132,7 +138,7 @@ export const CHANGE_TOOLS: readonly Tool[] = [
           "Do not add the envelope or type header that the topic's records use, and accept masked text",
         ),
     },
-    run: async ({ topic, records, partitioner, literal, allow }, target) => {
+    run: async ({ topic, records, literal, allow, ...choices }, target) => {
       if (target.access !== 'apply')
         throw new AppError(
           'read-only',
@@ -141,9 +147,9 @@ export const CHANGE_TOOLS: readonly Tool[] = [
       // A masked record is good enough as test data, so a throw-away cluster takes it.
       const isThrowAway = target.clusters.find(target.name) !== undefined
       return produceTextRecords({ ...target, connectionId: target.writableId }, topic, {
-        partitioner,
+        ...choices,
         isLiteral: literal,
-        allow: isThrowAway ? [...allow, 'placeholders'] : allow,
+        allow: [allow, isThrowAway ? (['placeholders'] as const) : []].flat(),
         records: records.map((record) => ({
           ...record,
           key: toText(record.key),

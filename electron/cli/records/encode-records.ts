@@ -2,8 +2,7 @@
 import type { AppClient } from '#contract'
 import type { PayloadFormat } from '#contract/payload-formats'
 import type { PartEncoding, PayloadInput } from '#contract/producing'
-import type { Int64 } from '#contract/values'
-import { type Allowance, PartitionerChoice } from '#contract/write-plan'
+import { PartitionerChoice } from '#contract/write-plan'
 import { choiceFlag } from '../flags.ts'
 import type { ClusterContext } from '../read-cluster.ts'
 import { chooseFormats, withTopicSuggestion } from './read-records.ts'
@@ -14,32 +13,25 @@ export const PARTITIONER_FLAG = choiceFlag(
   'auto',
 )
 
+type TargetInput = Parameters<AppClient['producing']['target']>[0]
+
 export type TopicEncoding = Awaited<ReturnType<AppClient['producing']['target']>>
 
 /** Returns the plan for a write. It uses the chosen format, or else the subject of the topic, or else the format of its newest record. */
 export async function findTopicEncoding(
   { client, connectionId, options }: ClusterContext,
   topic: string,
-  choices?: Readonly<Record<'key' | 'value', PayloadFormat | undefined>> & {
-    readonly ignoreRules: string[]
-    readonly timestampMs: Int64 | undefined
-    readonly allow: Allowance[]
-  },
+  {
+    formats: chosenFormats,
+    ...choices
+  }: Omit<TargetInput, 'connectionId' | 'topic' | 'formats'> & {
+    readonly formats?: Readonly<Record<'key' | 'value', PayloadFormat | undefined>>
+  } = {},
 ): Promise<TopicEncoding> {
   const context = { client, connectionId, topic, ...options }
-  const formats = await chooseFormats(context, choices)
+  const formats = await chooseFormats(context, chosenFormats)
   return withTopicSuggestion(context, () =>
-    client.producing.target(
-      {
-        connectionId,
-        topic,
-        formats,
-        ignoreRules: choices?.ignoreRules,
-        timestampMs: choices?.timestampMs,
-        allow: choices?.allow,
-      },
-      options,
-    ),
+    client.producing.target({ ...choices, connectionId, topic, formats }, options),
   )
 }
 

@@ -34,13 +34,26 @@ export const OWN_FORMAT_FLAGS = {
   'value-schema': listFlag('FILE', 'the same for values'),
   'key-avro-subject': textFlag('SUBJECT[:VERSION]', 'the Avro schema of keys without a schema id'),
   'value-avro-subject': textFlag('SUBJECT[:VERSION]', 'the same for values'),
-  'key-type': textFlag('NAME', 'the full name of the message or record of keys, if the schema has several'),
+  'key-type': textFlag('NAME', 'the full name of the message or record of keys, if there are several'),
   'value-type': textFlag('NAME', 'the same for values'),
 }
 
 /** Returns undefined for a part without such flags. */
 export async function readFormatFlags(call: FormatCall): Promise<Record<Part, PayloadFormat | undefined>> {
   return { key: await readFormat(call, 'key'), value: await readFormat(call, 'value') }
+}
+
+/** Like `readFormatFlags`. For a write, a type without a schema file is one of those that the topic has. */
+export async function readWriteFormats(call: FormatCall) {
+  const typeOf = (part: Part) =>
+    listFormatFlags(call.flags, part).length === 0 ? call.flags[`${part}-type`] : undefined
+  const [keyType, valueType] = [typeOf('key'), typeOf('value')]
+  const flags = {
+    ...call.flags,
+    ...(keyType && { 'key-type': undefined }),
+    ...(valueType && { 'value-type': undefined }),
+  }
+  return { formats: await readFormatFlags({ ...call, flags }), keyType, valueType }
 }
 
 /** Returns the flags that choose the format of a part. */

@@ -2,6 +2,7 @@
 
 import { randomUUID } from 'node:crypto'
 import { z } from 'zod'
+import { formatNames } from '#broker/base/format-names'
 import { approximate } from '#contract/caveat'
 import { AppError, refusal } from '#contract/errors'
 import { describeUnknownFields } from '#contract/logic/records/unknown-fields'
@@ -52,15 +53,19 @@ export async function produceTextRecords(
     isLiteral = false,
     partitioner,
     allow = [],
+    keyType,
+    valueType,
   }: {
     readonly records: readonly z.output<typeof RecordInput>[]
     /** If true, plain text gets no envelope and no header: a test can leave them out on purpose. */
     readonly isLiteral?: boolean
     readonly partitioner?: PartitionerChoice | undefined
     readonly allow?: readonly Allowance[]
+    readonly keyType?: string | undefined
+    readonly valueType?: string | undefined
   },
 ) {
-  const found = await findTopicEncoding(target, topic)
+  const found = await findTopicEncoding(target, topic, { keyType, valueType })
   const choose = (part: 'key' | 'value') =>
     isLiteral && found[part].format === 'auto' && found[part].schema === null
       ? { ...found[part], format: 'text' as const, description: 'UTF-8 text' }
@@ -91,7 +96,12 @@ export async function produceTextRecords(
       caveats: hasBase64Text ? [...caveats, BASE64_AS_TEXT] : caveats,
     }
   const message = `records[${problem.index}]: ${asSentence(problem.message)} Records written: ${writtenCount}.`
-  throw problem.choices ? refusal(message, problem.choices) : new AppError('invalid-input', message)
+  // Each record has its own headers, so a header is no argument of the call.
+  const choices = problem.choices?.filter(({ option }) => option !== 'header')
+  const headers = problem.choices?.flatMap(({ option, label }) => (option === 'header' ? label : [])) ?? []
+  throw choices
+    ? refusal(headers.length === 0 ? message : `${message} The classes are ${formatNames(headers)}.`, choices)
+    : new AppError('invalid-input', message)
 }
 
 export async function readRecords(

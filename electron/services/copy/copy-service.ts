@@ -247,6 +247,8 @@ export class CopyService {
       ...(target.timestamps === 'now' && { timestamps: target.timestamps }),
       ...(target.schemas === 'json' && { schemas: target.schemas }),
       ...(target.partitioner !== undefined && { partitioner: target.partitioner }),
+      ...(target.keyType !== undefined && { keyType: target.keyType }),
+      ...(target.valueType !== undefined && { valueType: target.valueType }),
     }
     copy.steer('run', {
       ...spec,

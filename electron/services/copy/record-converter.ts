@@ -92,7 +92,6 @@ export class RecordConverter {
   readonly #formats: Readonly<Record<PayloadPart, ImportFormat | null>>
   /** The parts whose text was encoded in the format of the topic, which the user may have selected long ago. */
   readonly #formatCaveats = new Map<PayloadPart, Caveat>()
-  readonly #notes = new Set<string>()
 
   constructor(options: ConverterOptions) {
     const { spec, payloads, isDryRun, isSameRegistry, writePlan, targetBefore, client, signal } = options
@@ -146,9 +145,7 @@ export class RecordConverter {
 
   /** Describes all converted records, so a run also reports what the sample of its plan did not show. */
   get caveats(): Caveat[] {
-    const caveats = [...(this.#mapper?.notes ?? []), ...this.#notes].map((note) =>
-      approximate('converted', note),
-    )
+    const caveats = [...(this.#mapper?.notes ?? [])].map((note) => approximate('converted', note))
     return [
       ...caveats,
       ...this.#formatCaveats.values(),
@@ -382,8 +379,9 @@ export class RecordConverter {
     const results = encodings.map((encoding) => fitSchema(bytes.toString(), cell, encoding))
     const [first, second] = results.filter((result) => Buffer.isBuffer(result))
     if (second !== undefined)
-      this.#notes.add(
-        `Some rows fit several types of ${this.#options.target.topic}. They get the one that it has had most recently.`,
+      this.fitter.refuseSeveralTypes(
+        part,
+        encodings.flatMap(({ name }, index) => (Buffer.isBuffer(results[index]) ? name : [])),
       )
     if (first !== undefined) {
       const codec = this.#options.isDryRun ? encodings[results.indexOf(first)]?.codec : undefined

@@ -37,7 +37,10 @@ export class PartEncoder {
     {
       types,
       fitter,
-    }: { readonly types: readonly Pick<TextEncoding, 'schema'>[]; readonly fitter: TopicFitter },
+    }: {
+      readonly types: readonly (Pick<TextEncoding, 'schema'> & { readonly name?: string | undefined })[]
+      readonly fitter: TopicFitter
+    },
   ) {
     this.isAutomatic = format === 'auto' && schema === null
     this.description = description
@@ -45,12 +48,22 @@ export class PartEncoder {
     this.#onMisfit = isGuess ? (reason) => fitter.refuseMisfit(part, reason) : null
     this.#part = part
     this.#encoding = { format, schema: types[0]?.schema }
+    const encodeAs = (text: string, type: Pick<TextEncoding, 'schema'>) =>
+      this.isAutomatic ? fitter.encodeText(text, part) : tryEncodeText(text, { format, schema: type.schema })
     this.#encoders = types.map(
-      (type): Encode =>
-        (text) =>
-          this.isAutomatic
-            ? fitter.encodeText(text, part)
-            : tryEncodeText(text, { format, schema: type.schema }),
+      (type, index): Encode =>
+        (text) => {
+          const result = encodeAs(text, type)
+          const others = Buffer.isBuffer(result)
+            ? types.slice(index + 1).filter((other) => Buffer.isBuffer(encodeAs(text, other)))
+            : []
+          if (others.length > 0)
+            fitter.refuseSeveralTypes(
+              part,
+              [type, ...others].map(({ name = '' }) => name),
+            )
+          return result
+        },
     )
   }
 

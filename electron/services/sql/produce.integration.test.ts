@@ -192,14 +192,17 @@ it('describes the records, and applies the rules of the topic before it writes',
   })
   const plan = async (text: string) =>
     app.services.sql.planProduce(await inputFor(text, 'strict'), CALL_CONTEXT)
+  await expect(
+    plan("SELECT 'k' AS _key, 1 AS n, TIMESTAMP '2020-01-01' AS _timestamp"),
+  ).rejects.toMatchObject({ choices: [{ option: 'allow', value: 'expired' }] })
   expect(
-    await plan("SELECT 'k' AS _key, 1 AS n, TIMESTAMP '2020-01-01' AS _timestamp, 0 AS _partition"),
+    await plan(`SELECT 'k' AS _key, 1 AS n, ${Date.now()} AS _timestamp, 0 AS _partition`),
   ).toMatchObject({
     key: 'UTF-8 text',
     value: 'JSON',
     example: '{"n":1}',
     timestamp: 'column',
-    caveats: [{ code: 'risk', message: expect.stringContaining('older than the retention') }],
+    caveats: [],
     problem: null,
   })
   expect((await plan('SELECT 1 AS n')).problem).toContain('needs a key')

@@ -494,7 +494,7 @@ export class SqlService {
   async #findTarget(
     input: Pick<
       Parameters<AppServices['sql']['planProduce']>[0],
-      'connectionId' | 'topic' | 'ignoreRules' | 'planned'
+      'connectionId' | 'topic' | 'ignoreRules' | 'planned' | 'keyType' | 'valueType'
     >,
     signal: AbortSignal,
   ): Promise<ProduceTarget> {

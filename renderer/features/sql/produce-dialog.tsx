@@ -4,7 +4,7 @@ import { type Choice, listChoices } from '#contract/errors'
 import { plural } from '#contract/logic/text/format-number'
 import type { SqlProduceOptions, SqlProducePlan } from '#contract/sql'
 import { isPlumbing } from '#contract/topics'
-import { type Allowance, Partitioner, withAllowance } from '#contract/write-plan'
+import { type Allowance, withAllowance } from '#contract/write-plan'
 import { useClient } from '../../bridge/client-context.tsx'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useConnection, useConnectionId } from '../../domain/connection/connection-context.tsx'
@@ -38,13 +38,9 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
   const [options, setOptions] = useState<SqlProduceOptions>()
   const [ignoreRules, setIgnoreRules] = useState<string[]>()
   const [isLiteral, setLiteral] = useState(false)
-  const [chosen, setChosen] = useState<{ allow?: Allowance[]; partitioner?: Partitioner }>({})
+  const [chosen, setChosen] = useState<{ allow?: Allowance[] }>({})
   const choose = (choice: Choice) =>
-    setChosen({
-      ...chosen,
-      allow: withAllowance(chosen.allow, choice),
-      ...(choice.option === 'partitioner' && { partitioner: Partitioner.parse(choice.value) }),
-    })
+    setChosen({ ...chosen, [choice.option]: choice.value, allow: withAllowance(chosen.allow, choice) })
   const input = { ...chosen, runId, connectionId, topic, ignoreRules, isLiteral, ...(options && { options }) }
   const isExistingTopic = topics.includes(topic)
   const planQuery = useQuery({

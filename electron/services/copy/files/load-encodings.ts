@@ -1,4 +1,5 @@
 /** Finds the schemas with which an import encodes text. */
+
 import { findSubject } from '#broker/registry-client/find-subject'
 import { withConditions } from '#broker/registry-client/write-rules'
 import { parseAvroSchema } from '#broker/serde/avro/avro-codec'
@@ -7,12 +8,13 @@ import type { TopicTarget } from '#contract/copy'
 import { MAX_RECORD_TYPES } from '#contract/producing'
 import type { PartPlan } from '#contract/write-plan'
 import { checkWriteRules } from '../../shared/payloads/check-write-rules.ts'
+import { chooseType } from '../../shared/payloads/choose-type.ts'
 import type { SchemaDecoders } from '../../shared/payloads/schema-decoders.ts'
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
 import type { TopicFitter } from '../../shared/payloads/topic-fitter.ts'
 import type { TargetSchema } from './fit-schema.ts'
 
-export type Encoding = TargetSchema & { readonly subject: string }
+export type Encoding = TargetSchema & { readonly subject: string; readonly name: string }
 
 type UsedType = NonNullable<PartPlan['types']>[number]
 
@@ -46,7 +48,7 @@ export async function loadEncodings(part: PayloadPart, context: EncodingContext)
     checkWriteRules(schema, target.ignoreRules)
     const codec = await withConditions(openSchemaCodec(schema, { message }), schema, target.ignoreRules)
     const avroType = schema.type === 'AVRO' ? parseAvroSchema(schema) : null
-    encodings.set(`${subject} ${message}`, { subject, id, codec, avroType })
+    encodings.set(`${subject} ${message}`, { subject, name: message ?? subject, id, codec, avroType })
   }
-  return [...encodings.values()]
+  return [...chooseType([...encodings.values()], target[`${part}Type`])]
 }

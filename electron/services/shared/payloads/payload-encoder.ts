@@ -4,7 +4,6 @@ import { jsonPathAtRange, parseJsonNode } from '#broker/serde/json-text/json-nod
 import { keepLayout } from '#broker/serde/json-text/keep-layout'
 import { hasNumericDecimals } from '#broker/serde/model/write-envelope'
 import { PayloadError } from '#broker/serde/payload-error'
-import { approximate, type Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import type { EncodingSchema, PayloadInput } from '#contract/producing'
 import { checkWriteRules } from './check-write-rules.ts'
@@ -16,7 +15,10 @@ import type { SchemaDecoders } from './schema-decoders.ts'
  * Returns the bytes to produce. Returns null for a null payload, such as a tombstone. @throws AppError with code
  * `invalid-input`. `AppError.detail` contains the position of the error in the text.
  */
-export type PayloadEncoder = (input: PayloadInput, report?: (caveat: Caveat) => void) => Buffer | null
+export type PayloadEncoder = (
+  input: PayloadInput,
+  onSeveralTypes?: (names: string[]) => void,
+) => Buffer | null
 
 type TextInput = Extract<PayloadInput, { type: 'text' }>
 
@@ -43,7 +45,7 @@ export async function createPayloadEncoder(
       for (const { id } of schema.types ?? [schema])
         checkWriteRules(await schemas.registry.schema(id), schema.ignoreRules)
   }
-  return (input, report) => {
+  return (input, onSeveralTypes) => {
     switch (input.type) {
       case 'null':
         return null
@@ -54,7 +56,7 @@ export async function createPayloadEncoder(
       case 'text': {
         if (input.sourceBase64 !== undefined) return Buffer.from(input.sourceBase64, 'base64')
         const types = input.schema && encodings.get(JSON.stringify(input.schema))
-        const result = encodeText(input, types, report)
+        const result = encodeText(input, types, onSeveralTypes)
         if (Buffer.isBuffer(result)) return result
         throw toInvalidTextError(input, result)
       }
@@ -77,7 +79,7 @@ export function openTypes(schema: EncodingSchema, schemas: SchemaDecoders | null
 export function encodeText(
   { text, format, envelope }: Pick<TextInput, 'text' | 'format' | 'envelope'>,
   types: readonly OpenedType[] = [{ schema: undefined }],
-  report?: (caveat: Caveat) => void,
+  onSeveralTypes?: (names: string[]) => void,
 ): Buffer | EncodingProblem {
   if (envelope !== undefined && types[0]?.schema === undefined) {
     const result = tryEncodeText(text, {
@@ -92,14 +94,9 @@ export function encodeText(
   }
   if (types.length === 1) return tryEncodeText(text, { format, schema: types[0]?.schema })
   const results = types.map(({ name, schema }) => ({ name, result: tryEncodeText(text, { format, schema }) }))
-  const [first, second] = results.filter(({ result }) => Buffer.isBuffer(result))
-  if (first && second)
-    report?.(
-      approximate(
-        'assumed',
-        `The text fits ${first.name} and ${second.name}. Loupe used the first, which the topic has had more recently.`,
-      ),
-    )
+  const fitting = results.filter(({ result }) => Buffer.isBuffer(result))
+  const [first] = fitting
+  if (fitting.length > 1) onSeveralTypes?.(fitting.map(({ name = '' }) => name))
   const reasons = results.flatMap(({ name, result }) =>
     Buffer.isBuffer(result) ? [] : `${name}: ${result.message}`,
   )

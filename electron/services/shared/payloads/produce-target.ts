@@ -12,6 +12,7 @@ import { MAX_RECORD_TYPES, type PartEncoding, type PlannedTopic } from '#contrac
 import type { ConnectionId } from '#contract/values'
 import { withPartitioner } from '#contract/write-plan'
 import { withAppErrors } from '../cluster/cluster-access.ts'
+import { chooseType } from './choose-type.ts'
 import { describeHabit } from './describe-plan.ts'
 import { isUtf8 } from './payload-format.ts'
 import { readWritePlan } from './plan-write.ts'
@@ -35,6 +36,8 @@ interface TargetContext extends CallContext {
   /** The formats that the user has selected in the message browser. */
   readonly formats: PayloadFormats
   readonly ignoreRules?: string[] | undefined
+  readonly keyType?: string | undefined
+  readonly valueType?: string | undefined
   /** If true, a part whose encoding cannot be found has a `problem`, and the call does not fail. */
   readonly isLenient?: boolean | undefined
   /** What an earlier call has found and the user has seen. The records are then not read again. */
@@ -164,15 +167,19 @@ async function findEncoding(
     .versions({ connectionId, subject }, context)
     .catch(ifCode(['not-found', 'unsupported'], []))
   const latest = versions.find(({ isDeleted }) => !isDeleted)
-  const suffix = `${message === null ? '' : `, message ${message}`}${isAutomatic ? '' : `, in a ${format} key`}`
   // One subject has several types only in Protobuf.
   const mayHaveTypes = usedSchema !== undefined && (latest === undefined || latest.type === 'PROTOBUF')
-  const types = mayHaveTypes ? await listTypes(payloads, { schemas, subject, latestId: latest?.id }) : []
+  const chosenName = context[`${part}Type`]
+  const types = chooseType(
+    mayHaveTypes ? await listTypes(payloads, { schemas, subject, latestId: latest?.id }) : [],
+    chosenName,
+  )
   const choice = {
-    message,
+    message: chosenName === undefined ? message : (types[0]?.message ?? null),
     ignoreRules,
     ...(types.length > 1 && { types: types.map(({ id, message, name }) => ({ id, message, name })) }),
   }
+  const suffix = `${choice.message === null ? '' : `, message ${choice.message}`}${isAutomatic ? '' : `, in a ${format} key`}`
   if (latest !== undefined)
     return {
       format,
@@ -183,7 +190,11 @@ async function findEncoding(
     }
   if (usedSchema === undefined) return withoutSchema
   const [type] = types
-  if (type?.key !== usedSchema.key || usedSchema.type === null)
+  if (
+    type === undefined ||
+    (chosenName === undefined && type.key !== usedSchema.key) ||
+    usedSchema.type === null
+  )
     throw new AppError(
       'unsupported',
       `The ${part}s of ${topic} use the schema ${usedSchema.key}, which Loupe cannot use for encoding. Register it as the subject ${subject}.`,

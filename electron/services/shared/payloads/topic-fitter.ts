@@ -180,6 +180,12 @@ export class TopicFitter {
     this.refuseUnless('unreadable', message.trim(), choices)
   }
 
+  /** With the allowance, a text gets the first of the types, which the topic has had most recently. */
+  refuseSeveralTypes(part: PayloadPart, names: readonly string[]): void {
+    const choices = names.map((name) => ({ label: name, option: `${part}Type`, value: name }))
+    this.refuseUnless('unchecked', `The ${part} fits several types of ${this.plan.topic}.`, choices)
+  }
+
   /** Returns null if the record has neither a partition nor a key. @throws AppError with code `refused`. */
   place({ key, value, partition }: Omit<RecordParts<Buffer | null>, 'headers'>): number | null {
     if (partition !== null || key === null) return partition
@@ -190,12 +196,13 @@ export class TopicFitter {
 
   #encodePart(input: PayloadInput, part: PayloadPart, encode: PayloadEncoder): Buffer | null {
     const { guess } = this.plan[part]
+    const onSeveralTypes = (names: readonly string[]) => this.refuseSeveralTypes(part, names)
     if (input.type === 'base64') this.checkBytes(Buffer.from(input.base64, 'base64'), part)
-    if (input.type !== 'text' || guess === null) return encode(input, this.report)
+    if (input.type !== 'text' || guess === null) return encode(input, onSeveralTypes)
     if ((input.format ?? 'auto') !== guess.format || (input.schema !== undefined) !== guess.hasSchema)
-      return encode(input, this.report)
+      return encode(input, onSeveralTypes)
     try {
-      const bytes = encode(input, this.report)
+      const bytes = encode(input, onSeveralTypes)
       this.report(describeFormatGuess(guess, part))
       return bytes
     } catch (error) {

@@ -74,7 +74,7 @@ export function BulkProducePanel(props: ProducePanelProps & { readonly modeSwitc
     if (id !== null) onFollowRun(id)
   }
   const choose = (choice: Choice) => {
-    const nextDraft = applyChoice(draft, choice)
+    const nextDraft = applyChoice(draft, choice, { key: key.encoding, value: value.encoding })
     if (nextDraft === null) void start(withAllowance(allowed, choice))
     else setDraft(nextDraft)
   }

@@ -309,7 +309,7 @@ function useRecordForm({ topic, partitionCount, onSent }: ProducePanelProps) {
     },
     choose: (choice: Choice) => {
       const { request } = sender.refusal ?? {}
-      const nextDraft = applyChoice(draft, choice)
+      const nextDraft = applyChoice(draft, choice, { key: keyState.encoding, value: valueState.encoding })
       const allow = withAllowance(request?.allow, choice)
       sender.setProblem(null)
       if (nextDraft !== null) setDraft(nextDraft)
