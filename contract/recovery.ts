@@ -16,6 +16,7 @@ import {
   TimestampMs,
   TopicName,
 } from './values.ts'
+import { Allowances, PartitionerChoice } from './write-plan.ts'
 
 /** Maximum number of dead letters in one response. */
 export const DEAD_LETTER_PAGE_RECORDS = 5_000
@@ -73,6 +74,8 @@ const TopicFields = { connectionId: ConnectionId, topic: z.string() }
 const PositionFields = { partition: PartitionIndex, offset: Offset.min(0) }
 const SendBackRecord = z.object({ ...PositionFields, targetTopic: TopicName })
 
+const WriteFields = { allow: Allowances, partitioner: PartitionerChoice.optional() }
+
 const FollowedLetter = z.object({
   ...PositionFields,
   newer: z.object({ topic: z.string(), ...PositionFields, isTombstone: z.boolean() }),
@@ -89,13 +92,15 @@ const SendBackPlan = z.object({
   followed: z.array(FollowedLetter),
   /** The letters with a key for which Loupe could not rule out a newer record. */
   unchecked: z.array(z.object(PositionFields)),
+  /** The letters that are, or can be, an outdated state of their key. `sendBack` leaves each out, unless it gets the allowance. */
+  held: z.array(z.object({ ...PositionFields, allowance: z.enum(['outdated', 'unchecked']) })),
   /** Where Loupe has looked for newer records, and when it began. Null if it has searched no topic. */
   search: z.object({ topics: z.array(z.string()), atMs: TimestampMs }).nullable(),
   /** Set if the plan was made for sending. `sendBack` takes it. */
   id: z.string().optional(),
   caveats: Caveats,
 })
-/** What a search for newer records has found. A letter is in at most one list. */
+/** What a search for newer records has found. A letter is in at most one of the first three lists. */
 export type SendBackPlan = z.infer<typeof SendBackPlan>
 
 /** What happens if the key of a letter has got a newer record since the plan. `stop` writes no letter of the call. */
@@ -160,25 +165,30 @@ export const recovery = {
       topicId: z.string().nullable(),
       headerNames: DeadLetterHeaders.nullable(),
       records: z.array(SendBackRecord).min(1).max(MAX_PLANNED_LETTERS),
-      /** If true, the service remembers the search, so that `sendBack` can continue it. */
+      /** If true, the service remembers the search, so that `sendBack` can continue it, and refuses letters that do not fit their target. */
       isForSending: z.boolean().optional(),
+      /** True if `sendBack` will replace the value. */
+      isEdited: z.boolean().optional(),
+      ...WriteFields,
       /** The letters that the caller will not send. No caveat warns of sending them. */
       leavesOut: z.array(z.enum(['outdated', 'followed'])).optional(),
     }),
     output: SendBackPlan,
   }),
   sendBack: mutation({
-    doc: 'Produces dead letters to their target topics without the dead letter headers, and remembers them. A record returns to its original partition if a header names it.',
+    doc: 'Produces dead letters to their target topics without the dead letter headers, and remembers them. A key goes where the producers of the target put it, and a tombstone to every partition of its key.',
     effect: 'cluster-change',
     input: z.object({
       ...TopicFields,
       topicId: z.string().nullable(),
       headerNames: DeadLetterHeaders.nullable(),
       records: z.array(SendBackRecord).min(1).max(MAX_SEND_BACK_RECORDS),
+      /** A timestamp that the target would not keep becomes the current time. */
       keepsTimestamps: z.boolean(),
+      ...WriteFields,
       /** Replaces the value of a single record. Refused while masking is on. */
       editedValue: PayloadInput.optional(),
-      /** Continues the search of this plan immediately before and after the write. */
+      /** Continues the search of this plan immediately before and after the write. Without it, the call makes its own plan. */
       plan: NewerRecordChoices.extend({ id: z.string() }).optional(),
       confirmation: Confirmation,
     }),
@@ -187,7 +197,7 @@ export const recovery = {
       sentCount: z.number().int(),
       /** Why the plan no longer holds, or null. The call has then written nothing, and needs a new plan. */
       planChange: z.string().nullable(),
-      /** The letters that were left out, because their key has got a newer record since the plan. */
+      /** The letters that were left out, because the plan holds them, or because their key has got a newer record since then. */
       skipped: z.array(z.object(PositionFields)),
       /** They name the records with the key of a letter that have arrived since the plan. */
       caveats: Caveats,

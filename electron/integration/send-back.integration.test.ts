@@ -1,4 +1,5 @@
 /** Send back searches again before and after it writes. The truth is a full read of the topics. */
+import { crc32 } from 'node:zlib'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { KafkaClient, type RunningCluster } from '#broker'
 import { SeededRandom } from '#broker/base/random'
@@ -109,7 +110,11 @@ it('writes nothing if the plan has changed, even for a letter of a later call', 
   expect((await send('forgotten', 'stop')).planChange).toBe('The plan has expired.')
   const second = await plan()
   expect(second.outdated).toMatchObject([{ offset: 1 }])
-  expect(await send(second.id, 'stop')).toMatchObject({ sentCount: 2, planChange: null, caveats: [] })
+  expect(await send(second.id, 'stop')).toMatchObject({
+    sentCount: 1,
+    planChange: null,
+    skipped: [{ offset: 1 }],
+  })
 })
 
 it('reports a record that arrives between its last search and the end of its write', async () => {
@@ -128,4 +133,124 @@ it('reports a record that arrives between its last search and the end of its wri
     sentCount: 1,
     caveats: [{ code: 'risk', message: expect.stringContaining('raced 0:1 for the letter 0:0') }],
   })
+})
+
+const text = (value: string) => Buffer.from(value)
+const toHeaders = (headers: Record<string, string | number>) =>
+  Object.entries(headers).map(([key, value]) => ({ key, value: text(String(value)) }))
+
+/** Sends the letters without a plan, as a caller that has shown none. */
+async function sendLetters(
+  target: string,
+  letters: Parameters<SqlFixture['produce']>[1],
+  options: Partial<Parameters<SqlFixture['services']['recovery']['sendBack']>[0]> = {},
+) {
+  const topic = `${target}.dlq${(letterTopicCount += 1)}`
+  await app.createTopic(topic)
+  await app.produce(topic, letters)
+  const { recovery } = app.services
+  const address = { connectionId: app.connectionId, topic, headerNames: null }
+  const topicId = (await recovery.deadLetters(address, CALL_CONTEXT)).letters[0]?.topicId ?? null
+  const records = letters.map((_, offset) => ({ partition: 0, offset, targetTopic: target }))
+  return recovery.sendBack({ ...address, topicId, records, keepsTimestamps: true, ...options }, CALL_CONTEXT)
+}
+let letterTopicCount = 0
+
+async function createTarget(topic: string, partitionCount: number, configs = {}) {
+  const change = { type: 'createTopic', topic, partitionCount, replicationFactor: 1, configs } as const
+  await app.services.changes.apply({ connectionId: app.connectionId, changes: [{ change }] }, CALL_CONTEXT)
+}
+
+const KEYS = Array.from({ length: 60 }, (_, index) => text(`o-${index}`))
+const VALUE = text('{"n":1}')
+
+it.each([
+  ['no partition', () => ({})],
+  ['the partition of a smaller topic', (key: Buffer) => ({ 'original.partition': crc32(key) % 4 })],
+])("puts a key where the target's producers do, if its letter names %s", async (name, toPlace) => {
+  const topic = name.replaceAll(' ', '-')
+  await createTarget(topic, 6)
+  await app.produce(
+    topic,
+    KEYS.map((key) => ({ key, value: VALUE, partition: crc32(key) % 6 })),
+  )
+  const letters = KEYS.map((key) => ({
+    key,
+    value: VALUE,
+    headers: toHeaders({ 'original.topic': topic, ...toPlace(key) }),
+  }))
+  expect(await sendLetters(topic, letters)).toMatchObject({ sentCount: KEYS.length })
+  const { rows } = await app.run(`SELECT count(DISTINCT (_key, _partition)) FROM "${topic}"`)
+  expect(rows.map(Number)).toEqual([KEYS.length])
+})
+
+it('refuses a new key for an unknown partitioner, unless the letter names its partition', async () => {
+  await createTarget('by-hand', 6)
+  await app.produce(
+    'by-hand',
+    KEYS.map((key, index) => ({ key, value: VALUE, partition: index % 6 })),
+  )
+  const toLetter = (headers = {}) => ({
+    key: text('new'),
+    value: VALUE,
+    headers: toHeaders({ 'original.topic': 'by-hand', ...headers }),
+  })
+  await expect(sendLetters('by-hand', [toLetter()])).rejects.toMatchObject({ code: 'refused' })
+  await sendLetters('by-hand', [toLetter({ 'original.partition': 5 })])
+  expect((await app.run(`SELECT _partition FROM "by-hand" WHERE _key = 'new'`)).rows.map(Number)).toEqual([5])
+})
+
+it('holds an outdated or unchecked state, and sends a tombstone to every partition of its key', async () => {
+  await createTarget('prices', 3, { 'cleanup.policy': 'compact' })
+  await app.produce(
+    'prices',
+    [0, 2].map((partition) => ({ key: text('lamp'), value: VALUE, partition })),
+  )
+  const headers = toHeaders({ 'original.topic': 'prices', 'original.partition': 0, 'original.offset': 7 })
+  const [tombstone, vanished] = [
+    { key: text('lamp'), value: null, headers },
+    { key: text('desk'), value: VALUE, headers },
+  ]
+  expect(await sendLetters('prices', [tombstone, vanished])).toMatchObject({
+    sentCount: 0,
+    skipped: [{ offset: 0 }, { offset: 1 }],
+  })
+  expect(await sendLetters('prices', [tombstone, vanished], { allow: ['outdated'] })).toMatchObject({
+    sentCount: 1,
+    skipped: [{ offset: 1 }],
+  })
+  const { rows } = await app.run('SELECT _partition FROM prices WHERE _offset = 1 ORDER BY 1')
+  expect(rows.map(Number)).toEqual([0, 2])
+})
+
+it('gives the current time only to a letter that retention would delete', async () => {
+  await createTarget('short', 1, { 'retention.ms': '3600000' })
+  const letters = [7_200_000, 600_000].map((ageMs) => ({
+    key: null,
+    value: VALUE,
+    headers: toHeaders({ 'original.topic': 'short', 'original.timestamp': Date.now() - ageMs }),
+  }))
+  await sendLetters('short', letters)
+  const { rows } = await app.run(
+    `SELECT round((${Date.now()} - epoch_ms(_timestamp)) / 600000) FROM short ORDER BY _offset`,
+  )
+  expect(rows.map((row) => Math.abs(Number(row)))).toEqual([0, 1])
+})
+
+it('refuses an edited or foreign value that does not fit, and keeps the bytes of its own letter', async () => {
+  await createTarget('typed', 1)
+  await app.produce(
+    'typed',
+    KEYS.map(() => ({ key: null, value: VALUE })),
+  )
+  const toLetters = (topic: string) => [
+    { key: null, value: text('{broken'), headers: toHeaders({ 'original.topic': topic }) },
+  ]
+  const sendEdited = (edited: string) =>
+    sendLetters('typed', toLetters('typed'), { editedValue: { type: 'text', text: edited } })
+  await expect(sendEdited('{"n":')).rejects.toMatchObject({ choices: [{ value: 'unreadable' }] })
+  await expect(sendEdited('{"n":"••••"}')).rejects.toMatchObject({ choices: [{ value: 'placeholders' }] })
+  await expect(sendLetters('typed', toLetters('other'))).rejects.toMatchObject({ code: 'refused' })
+  expect(await sendEdited('{"n":2}')).toMatchObject({ sentCount: 1 })
+  expect(await sendLetters('typed', toLetters('typed'))).toMatchObject({ sentCount: 1 })
 })

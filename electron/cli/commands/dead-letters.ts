@@ -7,10 +7,11 @@ import { AppError } from '#contract/errors'
 import { describeSearch } from '#contract/logic/records/describe-search'
 import { PREVIEW_CHARACTERS, type ScanRange } from '#contract/messages'
 import { type DeadLetter, MAX_SEND_BACK_RECORDS, type NewerRecordChoices } from '#contract/recovery'
+import { PartitionerChoice } from '#contract/write-plan'
 import type { ChangeCall, ClusterCall } from '../call.ts'
 import { confirmPlan, formatPlan } from '../changes/confirm-plan.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
-import { listFlag, switchFlag, textFlag } from '../flags.ts'
+import { ALLOW_FLAG, choiceFlag, listFlag, switchFlag, textFlag } from '../flags.ts'
 import { printObject, printRows, reportFailures } from '../terminal/output.ts'
 
 type Page = Awaited<ReturnType<ClusterCall['client']['recovery']['deadLetters']>>
@@ -25,9 +26,17 @@ const SEND_FLAGS = {
   ...SELECTION_FLAGS,
   to: textFlag('TOPIC', 'send to this topic instead'),
   again: switchFlag('include dead letters that have already been sent back'),
-  'skip-outdated': switchFlag('skip change events and compacted records whose key has a newer record'),
+  'skip-outdated': switchFlag(
+    'skip change events and compacted records whose key has a newer record (the default)',
+  ),
   'only-newest': switchFlag('skip every dead letter whose key has a newer record, including ordinary events'),
-  'keep-timestamps': switchFlag('keep the timestamps of the dead letters'),
+  'keep-timestamps': switchFlag('keep the timestamps of the dead letters, if the target keeps such records'),
+  partitioner: choiceFlag(
+    "how to place keys; auto follows the target's producers",
+    PartitionerChoice.options,
+    'auto',
+  ),
+  allow: ALLOW_FLAG,
 }
 
 type SendCall = ChangeCall<typeof SEND_FLAGS>
@@ -76,7 +85,15 @@ export const deadLetters: CommandGroup = {
               `The dead letter ${partition}:${offset} does not identify its original topic. Pass --to.`,
             )
           })
-        const source = { connectionId, topic, topicId: letters[0]?.topicId ?? null, headerNames: null }
+        const topicId = letters[0]?.topicId ?? null
+        const source = {
+          connectionId,
+          topic,
+          topicId,
+          headerNames: null,
+          allow: flags.allow,
+          partitioner: flags.partitioner,
+        }
         if (letters.length > waiting.length)
           terminal.note(
             `Left out, because they were already sent back: ${letters.length - waiting.length}. Use --again to include them.`,
@@ -85,7 +102,11 @@ export const deadLetters: CommandGroup = {
         let sentCount = 0
         const failures: string[] = []
         for (let isFirstPlan = true; records.length > 0; isFirstPlan = false) {
-          const { id = '', kept, ...plan } = await planSend(call, { ...source, records })
+          const { id = '', kept, uncheckedCount, ...plan } = await planSend(call, { ...source, records })
+          if (uncheckedCount > 0)
+            failures.push(
+              `Not sent, because Loupe cannot rule out a newer state of their key: ${uncheckedCount}. Use --allow unchecked to send them.`,
+            )
           if (!isFirstPlan && !isAsked(call)) {
             terminal.printToStderr(`The plan is now:\n${await formatPlan(plan)}`)
             terminal.report(plan.caveats)
@@ -120,12 +141,20 @@ export const deadLetters: CommandGroup = {
 /** Returns the plan, and the letters that the flags keep. */
 async function planSend({ client, flags, terminal, options }: SendCall, request: Request) {
   const leavesOut = [
-    ...(flags['skip-outdated'] || flags['only-newest'] ? (['outdated'] as const) : []),
+    ...(sendsOutdated(flags) ? [] : (['outdated'] as const)),
     ...(flags['only-newest'] ? (['followed'] as const) : []),
   ]
   const plan = await client.recovery.planSendBack({ ...request, leavesOut, isForSending: true }, options)
   const leftOut = new Set(leavesOut.flatMap((kind) => plan[kind].map(placeOf)))
-  const kept = request.records.filter((record) => !leftOut.has(placeOf(record)))
+  const unchecked = new Set(
+    plan.held
+      .filter(({ allowance }) => allowance === 'unchecked' && !flags.allow.includes(allowance))
+      .map(placeOf)
+      .filter((place) => !leftOut.has(place)),
+  )
+  const kept = request.records.filter(
+    (record) => !leftOut.has(placeOf(record)) && !unchecked.has(placeOf(record)),
+  )
   const rows = [...groupBy(kept, ({ targetTopic }) => targetTopic)].map(([target, { length }]) => ({
     action: 'Send back',
     target,
@@ -134,14 +163,18 @@ async function planSend({ client, flags, terminal, options }: SendCall, request:
   if (leftOut.size > 0) terminal.note(`Left out, because their key has a newer record: ${leftOut.size}.`)
   const hints = [
     plan.outdated.length > 0 &&
-      leavesOut.length === 0 &&
-      'Use --skip-outdated to skip the outdated dead letters.',
+      !sendsOutdated(flags) &&
+      'Use --allow outdated to send the outdated dead letters too.',
     plan.followed.length > 0 &&
       !flags['only-newest'] &&
       'Use --only-newest to skip every dead letter whose key has a newer record.',
     plan.search !== null && describeSearch(plan.search, (timeMs) => new Date(timeMs).toISOString()),
   ].flatMap((hint) => (hint === false ? [] : advice(hint)))
-  return { id: plan.id, kept, rows, caveats: [...plan.caveats, ...hints] }
+  return { id: plan.id, kept, uncheckedCount: unchecked.size, rows, caveats: [...plan.caveats, ...hints] }
+}
+
+function sendsOutdated(flags: SendCall['flags']): boolean {
+  return flags.allow.includes('outdated') && !flags['skip-outdated'] && !flags['only-newest']
 }
 
 function describeTombstones(records: Request['records'], letters: readonly DeadLetter[]): string[] {
@@ -161,7 +194,7 @@ function isAsked({ flags, terminal, connection }: SendCall): boolean {
 function chooseForNewerRecords(call: SendCall, isFirstPlan: boolean): NewerRecordChoices {
   if (call.flags['only-newest']) return { outdated: 'skip', followed: 'skip' }
   return {
-    outdated: call.flags['skip-outdated'] ? 'skip' : 'stop',
+    outdated: sendsOutdated(call.flags) ? 'stop' : 'skip',
     followed: isFirstPlan && isAsked(call) ? 'stop' : 'send',
   }
 }

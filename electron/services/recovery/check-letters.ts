@@ -7,6 +7,7 @@ import { type KafkaClient, KafkaError } from '#broker'
 import { countOf } from '#broker/base/count-of'
 import { formatNames } from '#broker/base/format-names'
 import { groupBy } from '#broker/base/group-by'
+import type { Int64 } from '#broker/base/int64'
 import { describeError } from '#broker/base/logger'
 import { openEnvelope } from '#broker/base/paths/wrappers'
 import { readSchemaFrame } from '#broker/serde/schema-frame'
@@ -30,7 +31,7 @@ export interface RawLetter {
   readonly partition: number
   readonly offset: number
   readonly targetTopic: string
-  readonly timestampMs: number
+  readonly timestampMs: Int64
   readonly key: Buffer | null
   readonly value: Buffer | null
   readonly headers: readonly { readonly key: string; readonly value: Buffer | null }[]
@@ -108,18 +109,39 @@ export async function checkLetters(
       }
       return [{ partition, offset, newer, mayBeNeeded: doubt !== null }]
     })
-  const keylessCount = views.filter(([letter]) => letter?.key === null && letter.meaning === 'state').length
+  const keylessStates = views.flatMap(([letter]) =>
+    letter?.key === null && letter.meaning === 'state' ? letter : [],
+  )
+  const keylessCount = keylessStates.length
+  const held = [...findingsByLetter.values()].flatMap(findHold)
   const keyless = `Without a key, ${countOf(keylessCount, 'change event')} cannot be checked for a newer state of the row.`
   return {
     outdated: listFollowed(true),
     followed: listFollowed(false),
     unchecked: findings.filter(isUnchecked).map(({ partition, offset }) => ({ partition, offset })),
+    held: [
+      ...held,
+      ...keylessStates.map(
+        ({ partition, offset }) => ({ partition, offset, allowance: 'unchecked' }) as const,
+      ),
+    ],
     watched,
     caveats: [
       ...describeFindings(findings, check.leavesOut ?? []),
       ...(keylessCount > 0 ? [advice(keyless, 'unknown')] : []),
     ],
   }
+}
+
+/** Takes the findings of one letter. A letter that can be the state of its key is sent only if it is known to be current. */
+function findHold(findings: readonly Finding[]): SendBackPlan['held'] {
+  const outdated = findings.find((finding) => classify(finding) === 'outdated')
+  const doubtful = findings.find(({ type, meaning }) => type !== 'current' && meaning !== 'event')
+  const finding = outdated ?? doubtful
+  if (finding === undefined) return []
+  return [
+    { partition: finding.partition, offset: finding.offset, allowance: outdated ? 'outdated' : 'unchecked' },
+  ]
 }
 
 function classify({ type, meaning }: Finding): 'outdated' | 'followed' | null {

@@ -5,6 +5,7 @@
 import { KafkaError } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
+import type { SendBackPlan } from '#contract/recovery'
 import type { StoredKey } from '../shared/payloads/key-index.ts'
 import { StoredKeys } from '../shared/payloads/stored-keys.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
@@ -44,14 +45,23 @@ type Source = Pick<ConstructorParameters<typeof StoredKeys>[0], 'client' | 'sche
 type Place = Pick<WatchedLetter, 'partition' | 'offset'>
 
 export class KeyWatch {
+  readonly held: SendBackPlan['held']
   readonly #topics: readonly WatchedTopic[]
   /** The first arrival that changes what the plan has said about a letter, by the place of the letter. */
   readonly #changes = new Map<string, Arrival>()
   readonly #finishedLetters = new Set<string>()
   readonly #ownRecords = new Set<string>()
 
-  constructor(topics: readonly WatchedTopic[]) {
+  constructor(topics: readonly WatchedTopic[], held: SendBackPlan['held']) {
     this.#topics = topics
+    this.held = held
+  }
+
+  /** True if a letter that waits to be sent is the state of its key. */
+  get hasStates(): boolean {
+    return this.#topics.some(({ letters }) =>
+      letters.some((letter) => letter.isState && !this.#finishedLetters.has(positionKey(letter))),
+    )
   }
 
   /** The letters that wait to be sent, and whose key has got a newer record that the plan has not shown. */

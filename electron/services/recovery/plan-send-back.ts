@@ -6,18 +6,26 @@ import type { SendBackPlan } from '#contract/recovery'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import { checkLetters, type RawLetter } from './check-letters.ts'
 import { KeyWatch } from './key-watch.ts'
+import { LetterFitter, type RestoredRecord } from './letter-fitter.ts'
 import { readSources, withSource } from './read-sources.ts'
-import { type InputOf, type RecoveryContext, scanLetters, toBytes } from './recovery-context.ts'
+import { type InputOf, type RecoveryContext, scanLetters, toRecordBytes } from './recovery-context.ts'
 import { positionKey } from './sent-store.ts'
 
 type Input = InputOf<'planSendBack'>
 
+const NO_BYTES = Buffer.alloc(0)
+
+/** @throws AppError with code `refused` if the plan is for sending, and a letter does not fit its target. */
 export async function planSendBack(
   context: RecoveryContext,
   input: Input,
   { signal, schemas }: { readonly signal: AbortSignal; readonly schemas: SchemaDecoders | null },
 ): Promise<{ readonly plan: SendBackPlan; readonly watch: KeyWatch }> {
   const { connectionId, headerNames, leavesOut } = input
+  const client = context.access.client(connectionId)
+  const fitter =
+    input.isForSending === true ? await LetterFitter.open(input, { client, schemas, signal }) : null
+  const keys = new Map<string, RestoredRecord>()
   let atMs = 0
   const unread = new Map(input.records.map((request) => [positionKey(request), request]))
   async function* readLetters(): AsyncGenerator<RawLetter> {
@@ -31,31 +39,36 @@ export async function planSendBack(
         const request = unread.get(positionKey(row))
         if (request === undefined || typeof sources.get(row) === 'string') continue
         unread.delete(positionKey(row))
-        const { key, value, headers, timestampMs } = withSource(row, sources)
-        yield {
-          ...request,
-          timestampMs: Number(timestampMs),
-          key: toBytes(key),
-          value: toBytes(value),
-          headers: headers.map((header) => ({ key: header.key, value: toBytes(header.value) })),
-        }
+        const letter = { ...request, ...toRecordBytes(withSource(row, sources)) }
+        if (fitter !== null && input.isEdited !== true) fitter.checkForeign(letter)
+        // Only the place of a value can be refused, and that needs nothing but its key.
+        if (fitter !== null && letter.value !== null)
+          keys.set(positionKey(letter), { ...fitter.restore(letter), value: NO_BYTES, headers: [] })
+        yield letter
       }
     }
     signal.throwIfAborted()
     atMs = context.clock.nowMs()
   }
   const { watched, ...found } = await checkLetters(readLetters(), {
-    client: context.access.client(connectionId),
+    client,
     schemas,
     headerNames,
     leavesOut,
     signal,
     readIsCompacted: (name) => readIsCompacted(context, { connectionId, name }, signal),
   })
+  for (const letter of found.held)
+    if (!input.allow?.includes(letter.allowance)) keys.delete(positionKey(letter))
+  await fitter?.place([...keys.values()])
   const message = `Loupe could not read ${countOf(unread.size, 'letter')}, so it could not check them for newer records.`
-  const caveats = [...found.caveats, ...(unread.size === 0 ? [] : [approximate('unknown', message)])]
+  const caveats = [
+    ...found.caveats,
+    ...(fitter?.caveats ?? []),
+    ...(unread.size === 0 ? [] : [approximate('unknown', message)]),
+  ]
   const search = watched.length === 0 ? null : { topics: watched.map(({ topic }) => topic), atMs }
-  return { plan: { ...found, search, caveats }, watch: new KeyWatch(watched) }
+  return { plan: { ...found, search, caveats }, watch: new KeyWatch(watched, found.held) }
 }
 
 /** Returns null if the configs cannot be read. */

@@ -12,9 +12,11 @@ interface Recheck {
   readonly gaps: readonly string[]
   /** The places of the letters of this call. */
   readonly places: ReadonlySet<string>
+  /** True if a letter must not be sent while there are gaps. */
+  readonly needsCheck: boolean
 }
 
-export function recheckPlan({ changes, gaps, places }: Recheck, choices: NewerRecordChoices) {
+export function recheckPlan({ changes, gaps, places, needsCheck }: Recheck, choices: NewerRecordChoices) {
   const choose = (choice: NewerRecordChoices['followed']) =>
     changes.filter(({ letter }) => choices[letter.isState ? 'outdated' : 'followed'] === choice)
   const isInCall = ({ letter }: Arrival) => places.has(positionKey(letter))
@@ -24,7 +26,7 @@ export function recheckPlan({ changes, gaps, places }: Recheck, choices: NewerRe
   const unread = gaps.length === 0 ? null : describeGaps('since the plan', gaps)
   const changed = stopping.length === 0 ? null : describeArrivals('Since the plan', stopping)
   return {
-    planChange: changed ?? (choices.followed === 'stop' ? unread : null),
+    planChange: changed ?? (needsCheck || choices.followed === 'stop' ? unread : null),
     skipped: skipped.filter(isInCall).map(({ letter: { partition, offset } }) => ({ partition, offset })),
     caveats: [
       describe(skipped.filter(isInCall), (sentence) =>

@@ -1,13 +1,14 @@
 /** What the parts of the `recovery` service share: their dependencies, and reading records. */
 import type { Clock } from '#broker/base/clock'
 import { groupBy } from '#broker/base/group-by'
+import { int64FromJson } from '#broker/base/int64'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import type { ScanInput } from '#contract/messages'
 import type { Database } from '../../store/database.ts'
 import type { WorkspaceStore } from '../../store/workspace-store.ts'
 import type { ClusterAccess, ClusterAddress } from '../shared/cluster/cluster-access.ts'
-import type { HeaderRowEvent, RowContent, RowPayload } from '../shared/records/header-rows.ts'
+import type { HeaderRow, HeaderRowEvent, RowContent, RowPayload } from '../shared/records/header-rows.ts'
 
 export type InputOf<Method extends keyof AppServices['recovery']> = Parameters<
   AppServices['recovery'][Method]
@@ -97,6 +98,16 @@ export function listProblems(progress: Extract<HeaderRowEvent, { type: 'progress
 /** Converts a payload that was read with the content `bytes`. */
 export function toBytes({ kind, text }: RowPayload): Buffer | null {
   return kind === 'null' ? null : Buffer.from(text, 'base64')
+}
+
+/** Converts a row that was read with the content `bytes`. */
+export function toRecordBytes({ key, value, headers, timestampMs }: HeaderRow) {
+  return {
+    timestampMs: int64FromJson(timestampMs),
+    key: toBytes(key),
+    value: toBytes(value),
+    headers: headers.map((header) => ({ key: header.key, value: toBytes(header.value) })),
+  }
 }
 
 export function toPayloadInput(bytes: Buffer | null) {

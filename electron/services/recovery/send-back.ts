@@ -4,31 +4,33 @@
  */
 
 import { KafkaError } from '#broker'
-import { int64FromJson, int64ToJson } from '#broker/base/int64'
+import { countOf } from '#broker/base/count-of'
+import { groupBy } from '#broker/base/group-by'
 import { describeError } from '#broker/base/logger'
 import { KIB } from '#broker/base/units'
-import { AppError } from '#contract/errors'
+import { advice, type Caveat, incomplete } from '#contract/caveat'
+import { AppError, listChoices } from '#contract/errors'
 import {
   describeWriteFailure,
   runLoggedChange,
   toBatchOutcomeFields,
 } from '../shared/changes/logged-change.ts'
-import { findDoubt } from '../shared/changes/outcome.ts'
 import { withAppErrors } from '../shared/cluster/cluster-access.ts'
+import { withFurtherTombstones } from '../shared/payloads/key-follower.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import type { HeaderRow } from '../shared/records/header-rows.ts'
 import { fetchTopicMetadata } from '../shared/records/scan-ranges.ts'
-import { restoreOriginal } from './dead-letter-headers.ts'
 import type { KeyWatch } from './key-watch.ts'
-import { readSources, type SourceRows, withSource } from './read-sources.ts'
+import { LetterFitter, type RestoredRecord } from './letter-fitter.ts'
+import { planSendBack } from './plan-send-back.ts'
+import { readSources, withSource } from './read-sources.ts'
 import { describeRace, recheckPlan } from './recheck-plan.ts'
 import {
   type InputOf,
   listProblems,
   type RecoveryContext,
   scanLetters,
-  toBytes,
-  toPayloadInput,
+  toRecordBytes,
 } from './recovery-context.ts'
 import { positionKey, rememberSent } from './sent-store.ts'
 
@@ -46,14 +48,24 @@ interface SendOptions {
   readonly watch: KeyWatch | undefined
 }
 
+interface Delivery {
+  readonly request: Request
+  readonly record: RestoredRecord
+}
+
+/** Nobody has read the plan of a call that passes none, so a change of that plan stops nothing. */
+const UNSEEN_PLAN = { outdated: 'skip', followed: 'send' } as const
+/** The plan has shown these caveats. */
+const PLACEMENT_CODES: readonly Caveat['code'][] = ['guessed-partitioner', 'assumed']
+
 const NOTHING_SENT = { sentCount: 0, failures: [], storageProblem: null }
 
 export async function sendBack(
   context: RecoveryContext,
   input: Input,
-  { signal, schemas, watch }: SendOptions,
+  { signal, schemas, watch: plannedWatch }: SendOptions,
 ) {
-  const { connectionId, topic, records, editedValue, plan } = input
+  const { connectionId, topic, records, editedValue, plan, allow = [] } = input
   if (editedValue !== undefined && records.length > 1)
     throw new AppError('invalid-input', 'Only one record can be edited at a time.')
   if (editedValue !== undefined && context.access.address(connectionId).masking !== undefined)
@@ -61,47 +73,59 @@ export async function sendBack(
       'invalid-input',
       'An edited value could contain masked text. Turn masking off and edit it again.',
     )
-  const partitionCounts = new Map<string, number>()
-  for (const target of new Set(records.map(({ targetTopic }) => targetTopic))) {
+  const targets = [...new Set(records.map(({ targetTopic }) => targetTopic))]
+  const source = { client: context.access.client(connectionId), schemas }
+  for (const target of targets) {
     if (target === topic)
       throw new AppError('invalid-input', `${topic} is the dead letter topic itself. Choose another topic.`)
-    const metadata = await withAppErrors(`Sending to ${target}`, () =>
-      fetchTopicMetadata(context.access.client(connectionId), target, {
-        signal,
-        isFresh: true,
-      }),
+    await withAppErrors(`Sending to ${target}`, () =>
+      fetchTopicMetadata(source.client, target, { signal, isFresh: true }),
     )
-    partitionCounts.set(target, metadata.partitions.length)
   }
-  if (plan !== undefined && watch === undefined)
+  const request = { ...input, isForSending: true, isEdited: editedValue !== undefined }
+  const watch =
+    plan === undefined ? (await planSendBack(context, request, { signal, schemas })).watch : plannedWatch
+  if (watch === undefined)
     return { ...NOTHING_SENT, planChange: 'The plan has expired.', skipped: [], caveats: [] }
-  const source = { client: context.access.client(connectionId), schemas }
-  const { gaps } = (await watch?.readArrivals(source, signal)) ?? { gaps: [] }
-  const check =
-    plan && watch
-      ? recheckPlan({ changes: watch.changes, gaps, places: new Set(records.map(positionKey)) }, plan)
-      : { planChange: null, skipped: [], caveats: [] }
-  if (check.planChange !== null)
-    return { ...NOTHING_SENT, planChange: check.planChange, skipped: [], caveats: [] }
-  watch?.finish(check.skipped)
+  // Like the write, the searches of the fitter cannot be cancelled.
+  const fitter = await LetterFitter.open(input, { ...source, signal: new AbortController().signal })
+  const places = new Set(records.map(positionKey))
+  const allHeld = watch.held.filter(({ allowance }) => !allow.includes(allowance))
+  const held = allHeld.filter((letter) => places.has(positionKey(letter)))
+  watch.finish(allHeld)
+  const { gaps } = await watch.readArrivals(source, signal)
+  const needsCheck = watch.hasStates && !allow.includes('unchecked')
+  const recheck = recheckPlan({ changes: watch.changes, gaps, places, needsCheck }, plan ?? UNSEEN_PLAN)
+  if (recheck.planChange !== null)
+    return { ...NOTHING_SENT, planChange: recheck.planChange, skipped: [], caveats: [] }
+  const check = {
+    ...recheck,
+    skipped: [...held.map(({ partition, offset }) => ({ partition, offset })), ...recheck.skipped],
+    caveats: [...describeHeld(held), ...recheck.caveats],
+  }
+  watch.finish(check.skipped)
   const skippedPlaces = new Set(check.skipped.map(positionKey))
   const wanted = records.filter((record) => !skippedPlaces.has(positionKey(record)))
   if (wanted.length === 0) return { ...NOTHING_SENT, ...check }
   const outcome = ({ sent, failures }: Awaited<ReturnType<typeof sendRecords>>) => ({
-    after: `${sent.length} of ${records.length} to ${[...partitionCounts.keys()].join(', ')}`,
+    after: `${sent.length} of ${records.length} to ${targets.join(', ')}`,
     ...toBatchOutcomeFields(failures.find(({ mayBeWritten }) => mayBeWritten) ?? failures[0]),
   })
   const { sent, ...result } = await runLoggedChange(
     context.access,
     { connectionId, objectName: topic, log: { action: 'Send back dead letters', outcome } },
-    () => sendRecords(context, { ...input, records: wanted }, { partitionCounts, watch }),
+    () => sendRecords(context, { ...input, records: wanted }, { fitter, watch }),
   )
   // Like the write, this search cannot be cancelled, because the caller must get the result.
-  const race = await watch?.readArrivals(source, new AbortController().signal)
-  watch?.finish(wanted)
+  const race = await watch.readArrivals(source, new AbortController().signal)
+  watch.finish(wanted)
   const sentPlaces = new Set(sent.map(positionKey))
-  const arrivals = race?.arrivals.filter(({ letter }) => sentPlaces.has(positionKey(letter))) ?? []
-  const caveats = [...check.caveats, ...describeRace(arrivals, race?.gaps ?? [])]
+  const arrivals = race.arrivals.filter(({ letter }) => sentPlaces.has(positionKey(letter)))
+  const caveats = [
+    ...check.caveats,
+    ...fitter.caveats.filter(({ code }) => !PLACEMENT_CODES.includes(code)),
+    ...describeRace(arrivals, race.gaps),
+  ]
   return { ...result, ...check, sentCount: sent.length, caveats }
 }
 
@@ -109,10 +133,7 @@ export async function sendBack(
 async function sendRecords(
   context: RecoveryContext,
   input: Input,
-  {
-    partitionCounts,
-    watch,
-  }: Pick<SendOptions, 'watch'> & { readonly partitionCounts: ReadonlyMap<string, number> },
+  { fitter, watch }: { readonly fitter: LetterFitter; readonly watch: KeyWatch },
 ) {
   const { connectionId, topic, topicId, editedValue } = input
   const { signal } = new AbortController()
@@ -123,47 +144,65 @@ async function sendRecords(
   const producer = client.producer({ deliveryTimeoutMs: DELIVERY_TIMEOUT_MS })
   // A size limit applies to the compressed batch. Not every service accepts compression, so it is the second choice.
   const compressor = client.producer({ deliveryTimeoutMs: DELIVERY_TIMEOUT_MS, compression: 'gzip' })
-  const send = async (row: HeaderRow, sources: SourceRows) => {
-    const request = unread.get(positionKey(row))
-    if (request === undefined || row.topicId !== topicId) return
-    unread.delete(positionKey(row))
-    const { targetTopic } = request
-    let mayBeWritten = false
-    try {
-      const record = toOriginalRecord(withSource(row, sources), input, {
-        topic: targetTopic,
-        partitionCount: partitionCounts.get(targetTopic) ?? 0,
-      })
+  const send = async ({ request, record }: Delivery) => {
+    unread.delete(positionKey(request))
+    let writtenCount = 0
+    const writes = withFurtherTombstones([record]).records.map(async (placed) => {
+      let mayBeWritten = false
       const options = { onWriteStateChange: (isPossible: boolean) => (mayBeWritten = isPossible) }
-      const written =
-        editedValue === undefined
-          ? await producer.send(record, options).catch((error: unknown) => {
-              if (!(error instanceof KafkaError && error.errorName === 'MESSAGE_TOO_LARGE')) throw error
-              return compressor.send(record, options)
-            })
-          : await sendEdited(context, record, { ...input, editedValue })
-      watch?.noteWrite(targetTopic, written)
-      sent.push(request)
-    } catch (error) {
-      if (editedValue !== undefined)
-        failures.push({
-          ...request,
-          message: describeError(error),
-          mayBeWritten: findDoubt(error) === 'lasting',
+      try {
+        const written = await producer.send(placed, options).catch((error: unknown) => {
+          if (!(error instanceof KafkaError && error.errorName === 'MESSAGE_TOO_LARGE')) throw error
+          return compressor.send(placed, options)
         })
-      else failures.push({ ...request, ...describeWriteFailure(error, mayBeWritten) })
+        watch.noteWrite(record.topic, written)
+        writtenCount += 1
+        return []
+      } catch (error) {
+        return [{ error, mayBeWritten }]
+      }
+    })
+    const [failure] = (await Promise.all(writes)).flat()
+    if (failure === undefined) sent.push(request)
+    else
+      failures.push({
+        ...request,
+        ...describeWriteFailure(failure.error, failure.mayBeWritten || writtenCount > 0),
+      })
+  }
+  const prepare = async (rows: readonly HeaderRow[]) => {
+    const sources = await readSources(context, connectionId, rows)
+    const deliveries: Delivery[] = []
+    for (const row of rows) {
+      const request = unread.get(positionKey(row))
+      const source = sources.get(row)
+      if (request === undefined || row.topicId !== topicId) continue
+      if (typeof source === 'string') {
+        unread.delete(positionKey(row))
+        failures.push({ ...request, message: source })
+        continue
+      }
+      const letter = { ...request, ...toRecordBytes(withSource(row, sources)) }
+      if (editedValue === undefined) fitter.checkForeign(letter)
+      const record = fitter.restore(letter)
+      deliveries.push({
+        request,
+        record: editedValue ? await fitter.edit(record, editedValue, context) : record,
+      })
     }
+    await fitter.place(deliveries.map(({ record }) => record))
+    return deliveries
   }
   let readProblem: string | undefined
   try {
     for await (const event of scanLetters(context, input, signal)) {
       if (event.type === 'records') {
         const rows = event.records.filter((row) => unread.has(positionKey(row)))
-        const sources = await readSources(context, connectionId, rows)
-        await sendInOrder(rows, (row) => send(row, sources))
+        await sendInOrder(await prepare(rows), send)
       } else if (event.type === 'progress') [readProblem] = listProblems(event)
     }
   } catch (error) {
+    if (listChoices(error).length > 0 && sent.length + failures.length === 0) throw error
     readProblem = describeError(error)
   } finally {
     await Promise.all([producer.close(), compressor.close()])
@@ -178,55 +217,24 @@ async function sendRecords(
   return { sent, failures, storageProblem }
 }
 
-async function sendInOrder(rows: readonly HeaderRow[], send: (row: HeaderRow) => Promise<void>) {
+async function sendInOrder(deliveries: readonly Delivery[], send: (delivery: Delivery) => Promise<void>) {
   const sends: Promise<void>[] = []
-  for (const row of rows) {
-    const isLarge = row.value.sizeBytes > MAX_PIPELINED_BYTES
+  for (const delivery of deliveries) {
+    const isLarge = (delivery.record.value?.length ?? 0) > MAX_PIPELINED_BYTES
     if (isLarge) await Promise.all(sends.splice(0))
-    sends.push(send(row))
+    sends.push(send(delivery))
     if (isLarge) await Promise.all(sends.splice(0))
   }
   await Promise.all(sends)
 }
 
-function toOriginalRecord(
-  row: HeaderRow,
-  { headerNames, keepsTimestamps }: Input,
-  { topic, partitionCount }: { readonly topic: string; readonly partitionCount: number },
-) {
-  const original = restoreOriginal(
-    row.headers.map(({ key, value }) => ({ key, value: toBytes(value) })),
-    headerNames,
-  )
-  const partition = Number(original.partition ?? -1)
-  const timestampMs = original.timestampMs ?? int64FromJson(row.timestampMs)
-  return {
-    topic,
-    partition: original.topic === topic && partition >= 0 && partition < partitionCount ? partition : null,
-    key: original.isKeyless ? null : toBytes(row.key),
-    value: toBytes(row.value),
-    headers: original.headers,
-    ...(keepsTimestamps && timestampMs >= 0 ? { timestampMs } : {}),
-  }
-}
-
-/** The `producing` service encodes the text with its schema or format. */
-function sendEdited(
-  { services }: RecoveryContext,
-  record: ReturnType<typeof toOriginalRecord>,
-  { connectionId, editedValue }: Input & { readonly editedValue: NonNullable<Input['editedValue']> },
-) {
-  return services.producing.send(
-    {
-      connectionId,
-      topic: record.topic,
-      partition: record.partition,
-      key: toPayloadInput(record.key),
-      value: editedValue,
-      headers: record.headers.map(({ key, value }) => ({ key, value: toPayloadInput(value) })),
-      timestampMs: record.timestampMs === undefined ? null : int64ToJson(record.timestampMs),
-      compression: 'none',
-    },
-    new AbortController(),
+function describeHeld(held: KeyWatch['held']): Caveat[] {
+  return [...groupBy(held, ({ allowance }) => allowance)].map(([allowance, { length }]) =>
+    allowance === 'outdated'
+      ? advice(`Loupe has left out ${countOf(length, 'outdated letter')}.`)
+      : incomplete(
+          'unknown',
+          `Loupe has left out ${countOf(length, 'letter')} that it could not check for a newer state.`,
+        ),
   )
 }

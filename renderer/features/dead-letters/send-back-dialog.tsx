@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
 import { groupBy } from '#broker/base/group-by'
 import { type Caveat, mergeCaveats } from '#contract/caveat'
+import { type Choice, listChoices } from '#contract/errors'
 import { describeSearch } from '#contract/logic/records/describe-search'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { PayloadInput } from '#contract/producing'
@@ -13,12 +14,14 @@ import {
   type NewerRecordChoices,
 } from '#contract/recovery'
 import { TopicName } from '#contract/values'
+import { PartitionerChoice, withAllowance } from '#contract/write-plan'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useConnection, useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { FailureNotice } from '../../domain/requests/failure-notice.tsx'
 import { formatDateTime } from '../../lib/format-time.ts'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
@@ -28,7 +31,7 @@ import { Dialog, DialogProblem } from '../../ui/dialog.tsx'
 import { Progress } from '../../ui/progress.tsx'
 import { Checkbox, TextArea, TextField } from '../../ui/text-field.tsx'
 import { keepLineEndings } from './keep-line-endings.ts'
-import { TYPING_PAUSE_MS, useSendBackPlan } from './use-send-back-plan.ts'
+import { TYPING_PAUSE_MS, useSendBackPlan, type WriteChoices } from './use-send-back-plan.ts'
 
 const MAX_LISTED_PROBLEMS = 20
 
@@ -55,7 +58,8 @@ export function SendBackDialog(props: SendBackDialogProps) {
   const [keepsTimestamps, setKeepsTimestamps] = useState(true)
   const [formProblem, setFormProblem] = useState<string | null>(null)
   const { timeZone } = useSettings().settings
-  const { run, changeCount, start, stop } = useSendBack(props)
+  const { run, changeCount, start, stop, reset } = useSendBack(props)
+  const [writeChoices, setWriteChoices] = useState<WriteChoices>({})
   const targetOf = ({ originalTopic }: DeadLetter) => otherTopic.trim() || (originalTopic ?? '')
   const hasTargets = props.letters.every((letter) => TopicName.safeParse(targetOf(letter)).success)
   const plan = useSendBackPlan({
@@ -64,16 +68,31 @@ export function SendBackDialog(props: SendBackDialogProps) {
     isEnabled: hasTargets,
     revision: changeCount,
     isForSending: true,
+    isEdited: edit !== undefined,
+    choices: writeChoices,
   })
   const [includesOutdated, setIncludesOutdated] = useState(false)
   const [omitsFollowed, setOmitsFollowed] = useState(false)
+  const [includesUnchecked, setIncludesUnchecked] = useState(false)
+  const allow = [
+    ...(writeChoices.allow ?? []),
+    ...(includesOutdated ? (['outdated'] as const) : []),
+    ...(includesUnchecked ? (['unchecked'] as const) : []),
+  ]
   const letters = props.letters.filter((letter) => {
-    const newer = plan.newerOf(letter)
-    return newer === undefined || (newer.isOutdated ? includesOutdated : !omitsFollowed)
+    const allowance = plan.allowanceOf(letter)
+    if (allowance !== undefined && !allow.includes(allowance)) return false
+    return !omitsFollowed || plan.newerOf(letter)?.isOutdated !== false
   })
+  const uncheckedCount = props.letters.filter((letter) => plan.allowanceOf(letter) === 'unchecked').length
+  const refusal = plan.refusal ?? run?.refusal ?? null
+  const choose = (choice: Choice) => {
+    reset()
+    setWriteChoices(applyChoice(writeChoices, choice))
+  }
   const textProblem = useTextProblem(edit, text)
   const submit = () => {
-    if (hasTargets && plan.isPending) return
+    if ((hasTargets && plan.isPending) || plan.refusal !== null) return
     if (letters.length === 0)
       return setFormProblem('There is nothing to send. Include the excluded records, or cancel.')
     setFormProblem(hasTargets ? null : 'Not every record has a valid target. Enter the name of a topic.')
@@ -81,7 +100,8 @@ export function SendBackDialog(props: SendBackDialogProps) {
     // The keys of a busy topic get newer events all the time, so these stop only the first plan.
     const followed = changeCount === 0 ? 'stop' : omitsFollowed ? 'skip' : 'send'
     const choices = plan.id === undefined ? undefined : ({ id: plan.id, outdated: 'stop', followed } as const)
-    if (hasTargets) void start({ letters, targetOf, keepsTimestamps, editedValue, plan: choices })
+    const write = { ...writeChoices, allow }
+    if (hasTargets) void start({ letters, targetOf, keepsTimestamps, editedValue, plan: choices, write })
   }
   // If nothing was sent, the form returns, so that the edit is not lost.
   if (run !== null && (run.isRunning || run.sentCount > 0))
@@ -123,6 +143,16 @@ export function SendBackDialog(props: SendBackDialogProps) {
           isChecked={includesOutdated}
           onChange={(next) => {
             setIncludesOutdated(next)
+            setFormProblem(null)
+          }}
+        />
+      )}
+      {uncheckedCount > 0 && (
+        <Checkbox
+          label={`Also send the ${plural(uncheckedCount, 'record')} that Loupe could not check`}
+          isChecked={includesUnchecked}
+          onChange={(next) => {
+            setIncludesUnchecked(next)
             setFormProblem(null)
           }}
         />
@@ -177,12 +207,19 @@ export function SendBackDialog(props: SendBackDialogProps) {
       />
       <Checkbox
         label="Keep the timestamps"
-        help="Retention deletes records based on their timestamps."
+        help="A record that is too old for the retention of its target gets the current time."
         isChecked={keepsTimestamps}
         onChange={setKeepsTimestamps}
       />
+      {refusal !== null && <FailureNotice error={refusal} onChoose={choose} />}
     </ConfirmDialog>
   )
+}
+
+function applyChoice(choices: WriteChoices, choice: Choice): WriteChoices {
+  return choice.option === 'partitioner'
+    ? { ...choices, partitioner: PartitionerChoice.parse(choice.value) }
+    : { ...choices, allow: withAllowance(choices.allow, choice) }
 }
 
 /** Returns why the edited text does not fit its schema or format, so that the user learns it before confirming. */
@@ -239,6 +276,8 @@ interface Run {
   readonly totalCount: number
   readonly problems: readonly string[]
   readonly caveats: readonly Caveat[]
+  /** An error with choices. Nothing was sent. */
+  readonly refusal?: unknown
 }
 
 interface Choices {
@@ -247,6 +286,7 @@ interface Choices {
   readonly keepsTimestamps: boolean
   readonly editedValue: EditedValue | undefined
   readonly plan: (NewerRecordChoices & { readonly id: string }) | undefined
+  readonly write: WriteChoices
 }
 
 /** Sends the records oldest first, in calls of limited size. Stopping takes effect between two calls. */
@@ -258,7 +298,7 @@ function useSendBack({ topic, headerNames, onSent, onClose }: SendBackDialogProp
   const [changeCount, setChangeCount] = useState(0)
   const isStopped = useRef(false)
   useEffect(() => () => void (isStopped.current = true), [])
-  const start = async ({ letters, targetOf, editedValue, keepsTimestamps, plan }: Choices) => {
+  const start = async ({ letters, targetOf, editedValue, keepsTimestamps, plan, write }: Choices) => {
     isStopped.current = false
     const records = letters.toReversed().map((letter) => ({
       partition: letter.partition,
@@ -272,11 +312,13 @@ function useSendBack({ topic, headerNames, onSent, onClose }: SendBackDialogProp
       headerNames,
       keepsTimestamps,
       plan,
+      ...write,
       confirmation: topic,
     }
     let sentCount = 0
     const problems: string[] = []
     let caveats: Caveat[] = []
+    let refusal: unknown
     try {
       for (let index = 0; index < records.length && !isStopped.current; index += MAX_SEND_BACK_RECORDS) {
         setRun({ isRunning: true, sentCount, totalCount: letters.length, problems: [...problems], caveats })
@@ -303,11 +345,12 @@ function useSendBack({ topic, headerNames, onSent, onClose }: SendBackDialogProp
         )
       }
     } catch (error) {
-      problems.unshift(errorMessage(error))
+      if (sentCount === 0 && listChoices(error).length > 0) refusal = error
+      else problems.unshift(errorMessage(error))
     }
-    setRun({ isRunning: false, sentCount, totalCount: letters.length, problems, caveats })
+    setRun({ isRunning: false, sentCount, totalCount: letters.length, problems, caveats, refusal })
     if (sentCount > 0) onSent(sentCount)
     if (sentCount === letters.length && problems.length + caveats.length === 0) onClose()
   }
-  return { run, changeCount, start, stop: () => void (isStopped.current = true) }
+  return { run, changeCount, start, reset: () => setRun(null), stop: () => void (isStopped.current = true) }
 }

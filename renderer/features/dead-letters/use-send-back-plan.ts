@@ -2,13 +2,21 @@ import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { useId, useMemo } from 'react'
 import { approximate } from '#contract/caveat'
+import { listChoices } from '#contract/errors'
 import type { DeadLetter, DeadLetterHeaders, FollowedLetter } from '#contract/recovery'
 import { TopicName } from '#contract/values'
+import type { Allowance, PartitionerChoice } from '#contract/write-plan'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 
 export const TYPING_PAUSE_MS = 400
+
+/** What the user has chosen after a refusal. */
+export interface WriteChoices {
+  readonly allow?: Allowance[]
+  readonly partitioner?: PartitionerChoice
+}
 
 interface PlanRequest {
   readonly topic: string
@@ -20,6 +28,8 @@ interface PlanRequest {
   /** Another number asks again. */
   readonly revision: number
   readonly isForSending: boolean
+  readonly isEdited?: boolean
+  readonly choices?: WriteChoices
 }
 
 /** The newer record of a letter's key. */
@@ -59,12 +69,14 @@ export function useSendBackPlan({
   isEnabled,
   revision,
   isForSending,
+  isEdited,
+  choices,
 }: PlanRequest) {
   const client = useClient()
   const connectionId = useConnectionId()
   const [target] = useDebouncedValue(otherTopic, TYPING_PAUSE_MS)
   const { data, error, isPending } = useQuery({
-    queryKey: ['planSendBack', useId(), otherTopic, revision],
+    queryKey: ['planSendBack', useId(), otherTopic, revision, choices],
     queryFn: ({ signal }) => {
       const records = letters.map(({ partition, offset, originalTopic }) => ({
         partition,
@@ -73,7 +85,7 @@ export function useSendBackPlan({
       }))
       const topicId = letters[0]?.topicId ?? null
       return client.recovery.planSendBack(
-        { connectionId, topic, topicId, headerNames, records, isForSending },
+        { connectionId, topic, topicId, headerNames, records, isForSending, isEdited, ...choices },
         { signal },
       )
     },
@@ -92,8 +104,13 @@ export function useSendBackPlan({
     return (letter: DeadLetter) => records.get(placeOf(letter))
   }, [data])
   const unchecked = useMemo(() => new Set(data?.unchecked.map(placeOf)), [data])
+  const held = useMemo(() => new Map(data?.held.map((letter) => [placeOf(letter), letter.allowance])), [data])
+  const refusal = listChoices(error).length > 0 ? error : null
   return {
     isPending,
+    refusal,
+    /** Returns the allowance without which the service leaves the letter out. */
+    allowanceOf: (letter: DeadLetter) => held.get(placeOf(letter)),
     id: data?.id,
     search: data?.search ?? null,
     isUnchecked: (letter: DeadLetter) => unchecked.has(placeOf(letter)),
@@ -101,7 +118,7 @@ export function useSendBackPlan({
     followedCount: data?.followed.length ?? 0,
     newerOf,
     caveats:
-      error === null
+      error === refusal
         ? (data?.caveats ?? [])
         : [
             approximate(

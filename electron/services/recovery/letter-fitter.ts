@@ -1,0 +1,183 @@
+/** Applies the write plans of their targets to dead letters. Only a value that the user has edited gets other bytes. */
+import type { KafkaClient } from '#broker'
+import { assert } from '#broker/base/assert'
+import { groupBy } from '#broker/base/group-by'
+import type { Int64 } from '#broker/base/int64'
+import { findEnvelope } from '#broker/base/paths/wrappers'
+import { advice, type Caveat } from '#contract/caveat'
+import type { PayloadInput } from '#contract/producing'
+import { withPartitioner } from '#contract/write-plan'
+import { PARTITIONERS } from '../shared/cluster/key-partition.ts'
+import { KeyFollower, type PlacedRecord } from '../shared/payloads/key-follower.ts'
+import { createPayloadEncoder } from '../shared/payloads/payload-encoder.ts'
+import { readWritePlan } from '../shared/payloads/plan-write.ts'
+import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
+import { TopicFitter } from '../shared/payloads/topic-fitter.ts'
+import { readTopicFormats } from '../shared/payloads/topic-formats.ts'
+import type { RawLetter } from './check-letters.ts'
+import { restoreOriginal } from './dead-letter-headers.ts'
+import { type InputOf, type RecoveryContext, toPayloadInput } from './recovery-context.ts'
+
+type Input = Pick<
+  InputOf<'sendBack'>,
+  'connectionId' | 'headerNames' | 'records' | 'allow' | 'partitioner'
+> & {
+  readonly keepsTimestamps?: boolean
+}
+
+interface Source {
+  readonly client: KafkaClient
+  readonly schemas: SchemaDecoders | null
+  readonly signal: AbortSignal
+}
+
+/** The record that a letter becomes. `partition` is null until a key is placed. */
+export interface RestoredRecord extends PlacedRecord {
+  readonly topic: string
+  readonly headers: RawLetter['headers']
+  readonly timestampMs?: Int64
+}
+
+export class LetterFitter {
+  readonly #input: Input
+  readonly #source: Source
+  readonly #followers: ReadonlyMap<string, KeyFollower>
+
+  private constructor(input: Input, source: Source, followers: ReadonlyMap<string, KeyFollower>) {
+    this.#input = input
+    this.#source = source
+    this.#followers = followers
+  }
+
+  /** @throws the errors of `readWritePlan`. */
+  static async open(input: Input, source: Source): Promise<LetterFitter> {
+    const followers = new Map<string, KeyFollower>()
+    for (const topic of new Set(input.records.map(({ targetTopic }) => targetTopic))) {
+      const { plan } = await readWritePlan(source.client, topic, source.signal)
+      const fitter = new TopicFitter(withPartitioner(plan, input.partitioner), input.allow)
+      followers.set(topic, new KeyFollower(fitter, source))
+    }
+    return new LetterFitter(input, source, followers)
+  }
+
+  get caveats(): Caveat[] {
+    return [...this.#followers.values()].flatMap(({ fitter }) => fitter.caveats)
+  }
+
+  /** Removes the dead letter headers, and chooses the timestamp. */
+  restore({ targetTopic: topic, ...letter }: RawLetter): RestoredRecord {
+    const { headerNames, keepsTimestamps, allow = [] } = this.#input
+    const { fitter } = this.#followerOf(topic)
+    const original = restoreOriginal(letter.headers, headerNames)
+    const key = original.isKeyless ? null : letter.key
+    const partition = Number(original.partition ?? -1)
+    const isInTopic =
+      original.topic === topic && partition >= 0 && partition < fitter.plan.placement.partitionCount
+    const timestampMs = original.timestampMs ?? letter.timestampMs
+    const record = {
+      topic,
+      key,
+      value: letter.value,
+      headers: original.headers,
+      partition: isInTopic && (key === null || keepsPartition(fitter, key, partition)) ? partition : null,
+    }
+    if (keepsTimestamps !== true || timestampMs < 0) return record
+    const isLost =
+      (fitter.rules.isExpired(Number(timestampMs)) && !allow.includes('expired')) ||
+      fitter.rules.findRejection(true, Number(timestampMs)) !== null
+    if (!isLost) return { ...record, timestampMs }
+    fitter.report(advice(`A letter gets the current time if ${topic} would not keep it with its timestamp.`))
+    return record
+  }
+
+  /** The consumers of its own topic have already met a letter. Those of another topic must be able to read it. @throws AppError. */
+  checkForeign({ targetTopic, headers, value }: RawLetter): void {
+    const { headerNames } = this.#input
+    const ownName = headers.find(({ key }) => headerNames?.topic && key === headerNames.topic)
+    const original = restoreOriginal(headers, headerNames)
+    if (value === null || (ownName?.value?.toString() ?? original.topic) === targetTopic) return
+    const { fitter } = this.#followerOf(targetTopic)
+    fitter.checkBytes(value, 'value')
+    fitter.checkHeaders({ value, headers: original.headers })
+  }
+
+  /** Replaces the value. A text without a schema is encoded as the target's values are. @throws AppError. */
+  async edit(
+    record: RestoredRecord,
+    edited: PayloadInput,
+    context: RecoveryContext,
+  ): Promise<RestoredRecord> {
+    const { fitter } = this.#followerOf(record.topic)
+    const input = await this.#chooseEncoding(edited, fitter, context)
+    const headers = record.headers.map(({ key, value }) => ({ key, value: toPayloadInput(value) }))
+    const parts = fitter.encodeParts(
+      { key: { type: 'null' }, value: input, headers, partition: null },
+      await createPayloadEncoder([input], this.#source.schemas),
+    )
+    if (parts.value !== null) {
+      fitter.checkPlaceholder(parts.value)
+      fitter.checkBytes(parts.value, 'value')
+    }
+    return { ...record, value: parts.value, headers: parts.headers }
+  }
+
+  /** Sets the partitions. A tombstone also gets its further places. @throws the errors of `KeyFollower.place`. */
+  async place(records: readonly RestoredRecord[]): Promise<void> {
+    for (const [topic, ofTopic] of groupBy(records, (record) => record.topic)) {
+      const follower = this.#followerOf(topic)
+      const { isEmpty, isBlind } = follower.fitter.plan
+      const tombstones = ofTopic.flatMap((record) => {
+        const { key, value, partition } = record
+        const isNamed = key !== null && value === null && partition !== null
+        return isNamed && !isEmpty && !isBlind ? { record, key, partition } : []
+      })
+      for (const { record } of tombstones) record.partition = null
+      await follower.place([...ofTopic])
+      // A consumer of the original partition can still have the key, even if the log no longer does.
+      for (const { record, key, partition } of tombstones) {
+        const places = record.furtherPlaces ?? []
+        if ([record, ...places].every((place) => place.partition !== partition))
+          record.furtherPlaces = [...places, { key, partition }]
+      }
+    }
+  }
+
+  async #chooseEncoding(
+    edited: PayloadInput,
+    { plan }: TopicFitter,
+    { services, workspace }: RecoveryContext,
+  ): Promise<PayloadInput> {
+    const hasEncoding = plan.value.kind === 'schema' || plan.value.envelope !== null
+    if (edited.type !== 'text' || (edited.schema ?? edited.envelope) !== undefined || !hasEncoding)
+      return edited
+    const address = { connectionId: this.#input.connectionId, topic: plan.topic }
+    const formats = await readTopicFormats(workspace, address)
+    const { value } = await services.producing.target({ ...address, formats, isLenient: true }, this.#source)
+    // The stored bytes of the letter keep what its text does not show, unless the letter gets a schema that it did not have.
+    if (value.schema !== null)
+      return { type: 'text', text: edited.text, format: value.format, schema: value.schema }
+    return findEnvelope(Buffer.from(edited.sourceBase64 ?? '', 'base64').toString()) === null
+      ? { type: 'text', text: edited.text, format: 'auto' }
+      : edited
+  }
+
+  #followerOf(topic: string): KeyFollower {
+    const follower = this.#followers.get(topic)
+    assert(follower !== undefined, 'every target has a plan', { topic })
+    return follower
+  }
+}
+
+/**
+ * The original partition shows where the producers put a key, even if they use a partitioner of their own. It is outdated if the
+ * topic's partitioner has chosen it for fewer partitions, because the producers then put the key elsewhere.
+ */
+function keepsPartition({ plan, placer }: TopicFitter, key: Buffer, partition: number): boolean {
+  const { reason, hasKeys, partitioner, partitionCount } = plan.placement
+  if (reason === 'chosen') return false
+  const isKnown = reason === 'detected' || (reason === 'default' && hasKeys)
+  if (!isKnown || placer.findHome(key) === partition) return true
+  for (let count = partition + 1; count < partitionCount; count += 1)
+    if (PARTITIONERS[partitioner](key, count) === partition) return false
+  return true
+}
