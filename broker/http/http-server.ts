@@ -19,6 +19,7 @@ import { jsonReply, sendReply } from './http-reply.ts'
 import { HttpRequest } from './http-request.ts'
 import { type HttpRoute, matchRoute } from './http-routes.ts'
 import { nodeHttp } from './node-http.ts'
+import { parseAuthorization } from './parse-authorization.ts'
 
 const LOOPBACK_HOST = '127.0.0.1'
 const LOOPBACK_NAMES: ReadonlySet<string> = new Set([LOOPBACK_HOST, 'localhost', '[::1]'])
@@ -37,7 +38,7 @@ export interface HttpServerOptions {
   /** A name that the `Host` header may contain besides the loopback names, such as `host.docker.internal`. */
   readonly additionalHost?: string | undefined
   readonly logger: Logger
-  /** The token that clients send as `Authorization: Bearer …`. If undefined, no token is required. */
+  /** The token that clients send as `Authorization: Bearer …`, or as the password of any user. If undefined, no token is required. */
   readonly token?: string | undefined
   /**
    * If set, the server uses HTTPS and requests an optional client certificate. This function is called for each
@@ -192,8 +193,10 @@ export function checkToken(
   { headers }: Pick<http.IncomingMessage, 'headers'>,
   token: string | undefined,
 ): void {
-  const authorization = (headers.authorization ?? '').replace(/^bearer /i, 'Bearer ') // RFC 9110 ignores the case
-  if (token === undefined || isSameSecret(authorization, `Bearer ${token}`)) return
+  if (token === undefined) return
+  // The clients of ksqlDB and of Connect often support only Basic authentication.
+  const caller = parseAuthorization(headers.authorization ?? '')
+  if (caller !== null && isSameSecret('token' in caller ? caller.token : caller.password, token)) return
   throw new HttpError(401, 'The token is missing or wrong.', { 'www-authenticate': 'Bearer' })
 }
 

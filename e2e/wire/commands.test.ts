@@ -79,7 +79,7 @@ describe('a command', () => {
     },
   )
 
-  it('generates a token for the records, clients and files of a secured cluster', async () => {
+  it('generates a token for all routes of a secured cluster', async () => {
     const command = launch([process.execPath, ...clusterArgs(), '--control-port', '0', '--security', 'ssl'])
     await command.whenReady()
     const { controlPort, controlToken } = JSON.parse(command.stdout())
@@ -92,7 +92,8 @@ describe('a command', () => {
     for (const { method, path } of routes)
       expect.soft(await statusOf(`${method} ${path.replaceAll(/\{\w+\}/g, 'a')}`), path).toBe(401)
     expect(await statusOf('GET /clients', { authorization: `Bearer ${controlToken}` })).toBe(200)
-    expect(await statusOf('GET /status')).toBe(200)
+    for (const route of ['GET /status', 'POST /brokers/1/kill']) expect(await statusOf(route)).toBe(401)
+    expect(await statusOf('GET /status', { authorization: `Basic ${btoa(`any:${controlToken}`)}` })).toBe(200)
   })
 
   it('opens the control port with a token, and exits with code 1 if that port is already in use', async () => {

@@ -18,7 +18,7 @@ import { HttpError } from '#broker/http/http-error'
 import { jsonReply } from '#broker/http/http-reply'
 import type { HttpRequest } from '#broker/http/http-request'
 import type { HttpRoute } from '#broker/http/http-routes'
-import { checkToken, type HttpServer, openHttpServer } from '#broker/http/http-server'
+import { type HttpServer, openHttpServer } from '#broker/http/http-server'
 import { asSentence } from '../services/shared/runtime/sentence.ts'
 import { createClientRoutes } from './client-routes.ts'
 
@@ -54,12 +54,12 @@ export type ControlledCluster = Pick<
   | 'quorumLeader'
 >
 
-export type ControlServer = HttpServer & { readonly dataToken: string | undefined }
+export type ControlServer = HttpServer & { readonly generatedToken: string | undefined }
 
 /**
  * Starts the HTTP server of the control port. Port 0 selects a free port. Rejects with the system's error when the port
  * cannot be opened. With a `token`, every request needs the header `Authorization: Bearer TOKEN`. Without one, a secured
- * cluster generates `dataToken` for the routes that reach records, clients or files.
+ * cluster generates such a token.
  */
 export async function openControlPort(
   cluster: ControlledCluster,
@@ -69,17 +69,9 @@ export async function openControlPort(
     routes = [],
   }: { readonly token?: string | undefined; readonly routes?: readonly HttpRoute[] } = {},
 ): Promise<ControlServer> {
-  const dataToken = token === undefined && cluster.options.client !== null ? randomUUID() : undefined
-  const dataRoutes = [...createClientRoutes(labOf(cluster)), ...routes].map(
-    (route): HttpRoute => ({
-      ...route,
-      handle: (request) => {
-        checkToken(request, dataToken)
-        return route.handle(request)
-      },
-    }),
-  )
-  return Object.assign(await serve([...createRoutes(cluster), ...dataRoutes], port, token), { dataToken })
+  const generatedToken = token === undefined && cluster.options.client !== null ? randomUUID() : undefined
+  const allRoutes = [...createRoutes(cluster), ...createClientRoutes(labOf(cluster)), ...routes]
+  return Object.assign(await serve(allRoutes, port, token ?? generatedToken), { generatedToken })
 }
 
 /** Serves only clients and faults, to the commands that can read the address file with the token. */

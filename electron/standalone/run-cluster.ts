@@ -274,7 +274,7 @@ function describeCluster(
     ...clusterServices.urls,
     ...(controlServer === null
       ? {}
-      : { controlPort: controlServer.port, controlToken: controlServer.dataToken }),
+      : { controlPort: controlServer.port, controlToken: controlServer.generatedToken }),
   }
   return { bootstrap, clusterId, readyMs, brokers, ...services }
 }

@@ -83,6 +83,7 @@ export async function openRestProxy(
     ],
     additionalHost: containerHost,
     certificates: security?.certificates,
+    token: options.token,
     originPolicy: 'deny-all',
     logger,
     errorBody: (error) => errorBody(error, dialect),

@@ -20,6 +20,8 @@ export interface ProxyOptions extends RestProxyOptions {
   readonly schemaRegistry?: HttpEndpoint | null | undefined
   /** If true, a caller without credentials gets the SASL login of the proxy. */
   readonly sharesLogin?: boolean | undefined
+  /** If set, every request must carry it. Only for a cluster without SASL. */
+  readonly token?: string | undefined
   /** If true, only GET is served. That excludes consumers, because they join a group and commit. */
   readonly isReadOnly?: boolean | undefined
 }

@@ -7,6 +7,7 @@ import { UsageError } from '../../flags/options.ts'
 import { approveService, SERVICE_FLAGS } from '../changes/approve-service.ts'
 import { plainCommand } from '../command.ts'
 import { readAddress } from '../connection/select-connection.ts'
+import { chooseServiceToken, SHARE_LOGIN_FLAG } from '../connection/service-token.ts'
 import { ADDRESS_FLAGS, integerFlag, listFlag, textFlag } from '../flags.ts'
 import { readUserFile } from '../terminal/read-input.ts'
 
@@ -30,6 +31,7 @@ export const connect = plainCommand({
       'an Apache Kafka 4 installation to use for Java plugins, instead of downloading it',
     ),
     env: listFlag('NAME', 'an environment variable that configs may use as ${env:NAME}'),
+    'share-login': SHARE_LOGIN_FLAG,
     ...ADDRESS_FLAGS,
     ...SERVICE_FLAGS,
   },
@@ -57,14 +59,15 @@ export const connect = plainCommand({
     const { startConnect } = await import('#broker')
     const { toServiceAccess } = await import('../connection/service-access.ts')
     const { schemaRegistry, ...access } = toServiceAccess(address)
+    const token = chooseServiceToken({ ...access, schemaRegistry }, flags['share-login'])
     const properties = file === undefined ? {} : parseProperties(await readUserFile(file, terminal))
     const worker = await startConnect({
       ...access,
       port: flags.port ?? null,
-      connect: { ...options, properties, schemaRegistry },
+      connect: { ...options, properties, schemaRegistry, token },
     })
     terminal.allowSlowStop()
-    await terminal.print(`${JSON.stringify({ connect: worker.url })}\n`)
+    await terminal.print(`${JSON.stringify({ connect: worker.url, token })}\n`)
     if (!terminal.signal.aborted) await once(terminal.signal, 'abort')
     await worker.stop()
   },

@@ -8,6 +8,7 @@ import { UsageError } from '../../flags/options.ts'
 import { approveService, SERVICE_FLAGS } from '../changes/approve-service.ts'
 import { type CommandGroup, changeCommand, plainCommand } from '../command.ts'
 import { readAddress } from '../connection/select-connection.ts'
+import { chooseServiceToken, SHARE_LOGIN_FLAG } from '../connection/service-token.ts'
 import { ADDRESS_FLAGS, integerFlag, textFlag } from '../flags.ts'
 import { KSQL_FLAGS, runKsql } from '../sql/run-ksql.ts'
 import { readUserFile } from '../terminal/read-input.ts'
@@ -81,6 +82,7 @@ const serve = plainCommand({
       'ID',
       'determines the name of the topic that stores the statements (default: default)',
     ),
+    'share-login': SHARE_LOGIN_FLAG,
     ...FUNCTION_FLAGS,
     ...ADDRESS_FLAGS,
     ...SERVICE_FLAGS,
@@ -100,13 +102,14 @@ const serve = plainCommand({
     const { startKsql } = await import('#broker')
     const { toServiceAccess } = await import('../connection/service-access.ts')
     const { schemaRegistry, ...access } = toServiceAccess(address)
+    const token = chooseServiceToken({ ...access, schemaRegistry }, flags['share-login'])
     const server = await startKsql({
       ...access,
       port: flags.port ?? null,
-      ksql: { ...options, serviceId, schemaRegistry, isReadOnly },
+      ksql: { ...options, serviceId, schemaRegistry, isReadOnly, token },
     })
     terminal.allowSlowStop()
-    await terminal.print(`${JSON.stringify({ ksql: server.url })}\n`)
+    await terminal.print(`${JSON.stringify({ ksql: server.url, token })}\n`)
     if (!terminal.signal.aborted) await once(terminal.signal, 'abort')
     await server.stop()
   },

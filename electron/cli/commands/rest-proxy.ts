@@ -6,7 +6,8 @@ import { UsageError } from '../../flags/options.ts'
 import { approveService, SERVICE_FLAGS } from '../changes/approve-service.ts'
 import { plainCommand } from '../command.ts'
 import { readAddress } from '../connection/select-connection.ts'
-import { ADDRESS_FLAGS, choiceFlag, integerFlag, switchFlag } from '../flags.ts'
+import { chooseServiceToken, SHARE_LOGIN_FLAG } from '../connection/service-token.ts'
+import { ADDRESS_FLAGS, choiceFlag, integerFlag } from '../flags.ts'
 
 export const restProxy = plainCommand({
   usage: 'rest-proxy',
@@ -25,7 +26,7 @@ export const restProxy = plainCommand({
       DIALECTS,
       'confluent',
     ),
-    'share-login': switchFlag('callers without credentials use the SASL login of --command-config'),
+    'share-login': SHARE_LOGIN_FLAG,
     ...ADDRESS_FLAGS,
     ...SERVICE_FLAGS,
   },
@@ -40,12 +41,22 @@ export const restProxy = plainCommand({
     const { startRestProxy } = await import('#broker')
     const { toServiceAccess } = await import('../connection/service-access.ts')
     const { schemaRegistry, ...access } = toServiceAccess(address)
+    // With SASL, each caller sends a login of its own.
+    const token = access.credentials?.sasl
+      ? undefined
+      : chooseServiceToken({ ...access, schemaRegistry }, flags['share-login'])
     const server = await startRestProxy({
       ...access,
       port: flags.port ?? null,
-      restProxy: { dialect: flags.dialect, sharesLogin: flags['share-login'], schemaRegistry, isReadOnly },
+      restProxy: {
+        dialect: flags.dialect,
+        sharesLogin: flags['share-login'],
+        schemaRegistry,
+        isReadOnly,
+        token,
+      },
     })
-    await terminal.print(`${JSON.stringify({ restProxy: server.url })}\n`)
+    await terminal.print(`${JSON.stringify({ restProxy: server.url, token })}\n`)
     if (!terminal.signal.aborted) await once(terminal.signal, 'abort')
     await server.stop()
   },
