@@ -5,6 +5,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { renameSync } from '../files/held-files.ts'
+import { OWNER_ONLY, restrictToOwner } from '../files/owner-only.ts'
 import { queryProcessStartMs } from './process-start.ts'
 
 /**
@@ -31,8 +32,8 @@ export class DataDirectoryError extends Error {
 }
 
 /**
- * Creates `lockFile` in `directory`, and creates the directory if it is missing. Returns a function that removes the
- * lock; calling that function again has no effect. @throws DataDirectoryError LOCKED or NOT_WRITABLE if the directory
+ * Creates `lockFile` in `directory`, and creates the directory if it is missing. Only its owner can then read it. Returns
+ * a function that removes the lock; calling that function again has no effect. @throws DataDirectoryError LOCKED or NOT_WRITABLE if the directory
  * cannot be locked.
  */
 export function lockDirectory(directory: string, lockFile: string): () => void {
@@ -41,6 +42,7 @@ export function lockDirectory(directory: string, lockFile: string): () => void {
   try {
     makeDirectories(absolutePath)
     acquireLock(absolutePath, file)
+    restrictToOwner(absolutePath)
   } catch (error) {
     if (error instanceof DataDirectoryError) throw error
     throw new DataDirectoryError(
@@ -70,7 +72,7 @@ function makeDirectories(directory: string): void {
   }
   for (const missingDirectory of missingDirectories.reverse()) {
     try {
-      fs.mkdirSync(missingDirectory)
+      fs.mkdirSync(missingDirectory, OWNER_ONLY)
     } catch (error) {
       if (!isSystemError(error) || error.code !== 'EEXIST') throw error // EEXIST: another process has just created it
     }

@@ -15,7 +15,7 @@ const MAX_LOG_BYTES = 5 * MIB
 export function openAppLogger(dataDirectory: string, nowMs: () => number): Logger {
   const folder = path.join(dataDirectory, 'logs')
   const file = path.join(folder, 'loupe.log')
-  fs.mkdirSync(folder, { recursive: true })
+  fs.mkdirSync(folder, { recursive: true, mode: 0o700 })
   let sizeBytes = fs.statSync(file, { throwIfNoEntry: false })?.size ?? 0
   const write = (record: LogRecord) => {
     const line = `${JSON.stringify(record)}\n`

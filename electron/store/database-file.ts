@@ -118,7 +118,7 @@ function isDamage(error: unknown, pattern: RegExp): boolean {
 
 /** Builds the file under another name, because a kill would otherwise leave a partial file that looks damaged. */
 async function createFile(file: string, options: DatabaseFileOptions): Promise<void> {
-  fs.mkdirSync(path.dirname(file), { recursive: true })
+  fs.mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 })
   const newFile = `${file}.new`
   for (const suffix of ['', LOG_SUFFIX]) fs.rmSync(newFile + suffix, { force: true })
   const instance = await openAndMigrate(newFile, options)

@@ -38,7 +38,7 @@ export class JsonStore<T> {
   /** Replaces the value and writes it to disk synchronously. Throws if the folder is not writable. */
   save(value: T): void {
     const { file, migrations } = this.#options
-    fs.mkdirSync(path.dirname(file), { recursive: true })
+    fs.mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 })
     const content = `${JSON.stringify({ version: migrations.length, data: value }, null, 2)}\n`
     replaceFileSync(file, content, { mode: 0o600 })
     this.#value = value

@@ -133,7 +133,7 @@ export class WorkspaceStore {
     const file = path.join(this.#directory, fileNameOf(name))
     const value = this.#entries.get(name)?.value ?? null
     if (value === null) return fs.rm(file, { force: true })
-    await fs.mkdir(this.#directory, { recursive: true })
+    await fs.mkdir(this.#directory, { recursive: true, mode: 0o700 })
     await replaceFile(file, JSON.stringify({ name, value } satisfies z.infer<typeof StoredFile>), {
       mode: 0o600,
     })

@@ -3,6 +3,7 @@ import path from 'node:path'
 import { promisify } from 'node:util'
 import { type Disk, DiskError, type DiskErrorCode, type DiskFile, type DiskSpace } from '../../base/disk.ts'
 import { renameSync, retryWhileHeld } from '../../files/held-files.ts'
+import { OWNER_ONLY, restrictToOwner } from '../../files/owner-only.ts'
 
 /**
  * The real disk, based on `node:fs`. Reads and writes are synchronous, because they usually only copy bytes
@@ -43,7 +44,10 @@ export function createNodeDisk(platform: NodeJS.Platform = process.platform): Di
     exists: (filePath) => fs.existsSync(filePath),
     list: (directory) => whenReleased(directory, () => listDirectory(directory)),
     makeDirectory: (directory) =>
-      whenReleased(directory, () => void fs.mkdirSync(directory, { recursive: true })),
+      whenReleased(directory, () => {
+        if (fs.mkdirSync(directory, { recursive: true, mode: OWNER_ONLY }) === undefined)
+          restrictToOwner(directory)
+      }),
     rename: (from, to) => withDiskErrors(from, () => renameSync(from, to, platform)),
     removeFile: (filePath) => whenReleased(filePath, () => fs.rmSync(filePath, { force: true })),
     removeTree: (directory) =>

@@ -21,6 +21,6 @@ export function readHistory(file: string): string[] {
 export function addToHistory(file: string, entry: string): void {
   if (entry.length > MAX_ENTRY_LENGTH || MAY_HAVE_SECRET.test(entry)) return
   const entries = [...new Set([entry, ...readHistory(file)])].slice(0, MAX_HISTORY_ENTRIES)
-  fs.mkdirSync(path.dirname(file), { recursive: true })
+  fs.mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 })
   fs.writeFileSync(file, JSON.stringify({ version: 1, entries }), { mode: 0o600 })
 }

@@ -20,7 +20,7 @@ export class StagedFiles {
 
   async append(filePath: string, bytes: Buffer): Promise<void> {
     try {
-      await fs.mkdir(path.dirname(filePath), { recursive: true })
+      await fs.mkdir(path.dirname(filePath), { recursive: true, mode: 0o700 })
       await fs.appendFile(filePath, bytes, { mode: 0o600 })
     } catch (error) {
       await fs.rm(filePath, { force: true })

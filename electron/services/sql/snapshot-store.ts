@@ -49,7 +49,7 @@ export class SnapshotStore {
    */
   save(key: string, snapshot: Snapshot, addedFiles: readonly string[]): Snapshot {
     const folder = this.#snapshotFolder(key)
-    fs.mkdirSync(folder, { recursive: true })
+    fs.mkdirSync(folder, { recursive: true, mode: 0o700 })
     const files = [...snapshot.files]
     for (const addedFile of addedFiles) {
       const destination = path.join(folder, `${randomUUID()}.parquet`)

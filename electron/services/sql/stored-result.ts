@@ -50,7 +50,7 @@ export async function exportResult(result: ExportCall, signal: AbortSignal): Pro
   const { format, filePath } = result
   if (fs.existsSync(filePath))
     throw new AppError('already-exists', `${filePath} already exists. Enter another name.`)
-  fs.mkdirSync(path.dirname(filePath), { recursive: true })
+  fs.mkdirSync(path.dirname(filePath), { recursive: true, mode: 0o700 })
   const formatLines = format === 'csv' ? formatCsv : formatJson
   try {
     await withResultConnection<unknown>(result, signal, (connection) =>

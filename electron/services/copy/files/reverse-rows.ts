@@ -10,7 +10,7 @@ export function reverseRows(rows: FileRows, temporaryPath: string, signal: Abort
     notes: rows.notes,
     fraction: () => fraction,
     async *chunks() {
-      await mkdir(path.dirname(temporaryPath), { recursive: true })
+      await mkdir(path.dirname(temporaryPath), { recursive: true, mode: 0o700 })
       const file = await open(temporaryPath, 'w+', 0o600)
       try {
         const blocks: { readonly position: number; readonly sizeBytes: number }[] = []
