@@ -101,10 +101,15 @@ export const EARLIER_MASKING_RULES = {
 
 type Rules = Readonly<Record<'fields' | 'patterns', readonly string[]>>
 
-/** Returns the defaults, followed by the rules that the user has added. They replace the defaults of earlier versions. */
+/**
+ * Returns the defaults, followed by the rules that the user has added. A list with all defaults of earlier versions has inherited them,
+ * so they are replaced. In any other list, such a rule can be the user's own.
+ */
 export function addDefaultRules(rules: Rules): typeof DEFAULT_MASKING_RULES {
   const merge = (list: keyof Rules) => {
-    const ownRules = rules[list].filter((rule) => !EARLIER_MASKING_RULES[list].includes(rule))
+    const earlierRules = EARLIER_MASKING_RULES[list]
+    const isInherited = earlierRules.every((rule) => rules[list].includes(rule))
+    const ownRules = rules[list].filter((rule) => !isInherited || !earlierRules.includes(rule))
     return [...new Set([...DEFAULT_MASKING_RULES[list], ...ownRules])]
   }
   return { fields: merge('fields'), patterns: merge('patterns') }

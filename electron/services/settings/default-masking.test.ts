@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { Masker } from '#broker/serde/masker'
 import { addDefaultRules, DEFAULT_MASKING_RULES, EARLIER_MASKING_RULES } from '#contract/default-masking'
 import { MaskingRules } from '#contract/settings'
+import { createSettingsService } from './settings-service.ts'
 
 const masker = new Masker(MaskingRules.parse(DEFAULT_MASKING_RULES))
 
@@ -90,4 +91,19 @@ it('replaces the earlier defaults, and keeps the rules that a user has added', (
     fields: [...EARLIER_MASKING_RULES.fields, 'salary'],
   })
   expect(rules).toEqual({ ...DEFAULT_MASKING_RULES, fields: [...DEFAULT_MASKING_RULES.fields, 'salary'] })
+})
+
+it("keeps a user's rule that was also a default of earlier versions", () => {
+  const { fields } = addDefaultRules({ fields: ['*name', '*token*'], patterns: [] })
+  expect(fields).toEqual([...DEFAULT_MASKING_RULES.fields, '*name', '*token*'])
+})
+
+it('refuses a check that does not exist, but not a repetition', async () => {
+  const service = createSettingsService({ update: () => null } as never) // only `update` is called
+  const save = (pattern: string) =>
+    service.update({ maskingRules: { fields: [], patterns: [pattern] } }, new AbortController())
+  for (const pattern of ['{phone}', '{Email}', '{iban}|{jwt}'])
+    await expect(save(pattern)).rejects.toThrow('{card-number}')
+  for (const pattern of ['{iban}', String.raw`\d{4}\p{Greek}\x{fe}`, String.raw`\{phone}`])
+    await save(pattern)
 })

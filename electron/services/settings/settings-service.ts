@@ -1,6 +1,7 @@
 /** The `settings` service: reads and writes the settings, and notifies every window. */
 import { describeError } from '#broker/base/logger'
 import { Masker } from '#broker/serde/masker'
+import { VALUE_CHECKS } from '#broker/serde/value-checks'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { SettingsStore } from '../../store/settings-store.ts'
@@ -15,6 +16,7 @@ export function createSettingsService(store: SettingsStore): AppServices['settin
       } catch (cause) {
         throw new AppError('invalid-input', describeError(cause), { cause })
       }
+      for (const pattern of change.maskingRules?.patterns ?? []) checkPattern(pattern)
       return store.update(change)
     },
     watch: (_input, { signal }) =>
@@ -24,4 +26,15 @@ export function createSettingsService(store: SettingsStore): AppServices['settin
         signal,
       ),
   }
+}
+
+/** RE2 takes `{phone}` as these seven characters, so the rule would hide nothing. @throws AppError. */
+function checkPattern(pattern: string): void {
+  const name = /(?<!\\[pPx]?)\{[a-z][\w -]{0,40}\}/i.exec(pattern)?.[0]
+  if (name === undefined || VALUE_CHECKS.has(pattern)) return
+  const checks = [...VALUE_CHECKS.keys()].join(', ')
+  throw new AppError(
+    'invalid-input',
+    `The pattern ${pattern} is not a check, so it would hide only the text ${name}. Write a regular expression, or one of these checks on a line of its own: ${checks}.`,
+  )
 }
