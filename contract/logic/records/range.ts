@@ -5,8 +5,9 @@
 
 import { z } from 'zod'
 import type { ScanEnd, SeekPosition } from '../../messages.ts'
+import type { Int64 } from '../../values.ts'
 import { plural } from '../text/format-number.ts'
-import { parseTime, type TimeContext } from '../time/parse-time.ts'
+import { parseEndTime, parsePastTime, type TimeContext } from '../time/parse-time.ts'
 
 /** An empty `from` means the beginning of the log, and an empty `to` its end. */
 export const Range = z.object({ from: z.string().max(1_100), to: z.string().max(100) })
@@ -43,16 +44,16 @@ const INVALID_OFFSET_MESSAGE = `Enter an offset from 0 to ${Number.MAX_SAFE_INTE
 export function parseStart(text: string, context: TimeContext): SeekPosition | string {
   const [, groupId] = /^group\s+(\S.*)$/.exec(text.trim()) ?? []
   if (groupId !== undefined) return { type: 'group', groupId }
-  return text.trim() === '' ? { type: 'earliest' } : parseTimeOrOffset(text, context)
+  return text.trim() === '' ? { type: 'earliest' } : parseTimeOrOffset(text, parsePastTime(text, context))
 }
 
 /**
  * Parses the end position. Returns an error message if the text is invalid. The user enters an inclusive offset, but
  * the result is exclusive.
  */
-export function parseEnd(text: string, context: TimeContext): ScanEnd | string {
+export function parseEnd(text: string, context: TimeContext, startText = ''): ScanEnd | string {
   if (text.trim() === '') return { type: 'latest' }
-  const position = parseTimeOrOffset(text, context)
+  const position = parseTimeOrOffset(text, parseEndTime(text, context, startText))
   if (typeof position === 'string' || position.type !== 'offset') return position
   return { type: 'offset', offset: Math.min(position.offset + 1, Number.MAX_SAFE_INTEGER) }
 }
@@ -75,13 +76,12 @@ export function withLogEnd(end: ScanEnd, readsToLogEnd: boolean | undefined): Sc
   return end.type === 'timestamp' && readsToLogEnd === true ? { ...end, readsToLogEnd } : end
 }
 
-function parseTimeOrOffset(text: string, context: TimeContext) {
+function parseTimeOrOffset(text: string, timestampMs: Int64 | null) {
   const [, offsetText] = /^offset\s+(\S.*)$/.exec(text.trim()) ?? []
   if (offsetText !== undefined) {
     const isValidOffset = /^\d{1,16}$/.test(offsetText) && Number.isSafeInteger(Number(offsetText))
     return isValidOffset ? ({ type: 'offset', offset: Number(offsetText) } as const) : INVALID_OFFSET_MESSAGE
   }
-  const timestampMs = parseTime(text, context)
   return timestampMs === null
     ? `“${text.trim()}” is not a time. ${TIME_HELP}`
     : ({ type: 'timestamp', timestampMs } as const)

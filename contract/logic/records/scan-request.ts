@@ -38,7 +38,7 @@ export type ScanRequestResult =
 /** Returns the scan that reads the records of a view. */
 export function buildScanRequest(view: MessagesView, context: RequestContext): ScanRequestResult {
   const from = view.isLive ? ({ type: 'live' } as const) : parseStart(view.range.from, context)
-  const to = view.isLive ? ({ type: 'latest' } as const) : parseEnd(view.range.to, context)
+  const to = view.isLive ? ({ type: 'latest' } as const) : parseEnd(view.range.to, context, view.range.from)
   const partitions = partitionsToRead(view, context)
   const filters = view.conditions.map((condition) =>
     toRecordFilter(condition, { ...context, isCaseSensitive: view.isCaseSensitive }),

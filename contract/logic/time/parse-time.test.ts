@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parseTime } from './parse-time.ts'
+import { parseEndTime, parsePastTime, parseTime } from './parse-time.ts'
 
 const nowMs = Date.parse('2026-03-01T12:00:00Z')
 const utcOptions = { timeZone: 'utc', nowMs } as const
@@ -50,4 +50,14 @@ describe('parseTime', () => {
   it.each(['', 'soon', '42', '2026-13-40', '25:99', 'ago'])('rejects "%s"', (text) => {
     expect(parseTime(text, utcOptions)).toBeNull()
   })
+})
+
+it.each([
+  ['22:30', '23:00', '2026-02-28T22:30Z', '2026-02-28T23:00Z'],
+  ['22:30', '1:00', '2026-02-28T22:30Z', '2026-03-01T01:00Z'],
+  ['11:00', '13:00', '2026-03-01T11:00Z', '2026-03-01T13:00Z'],
+  ['00:30+14:00', 'now', '2026-03-01T10:30Z', '2026-03-01T12:00Z'],
+  ['today 22:30', '23:00', '2026-03-01T22:30Z', '2026-03-01T23:00Z'],
+])('takes the range from %s to %s in a log as %s to %s', (from, to, ...times) => {
+  expect([parsePastTime(from, utcOptions), parseEndTime(to, utcOptions, from)]).toEqual(times.map(Date.parse))
 })

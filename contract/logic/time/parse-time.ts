@@ -31,6 +31,25 @@ export interface TimeContext {
  * the current day.
  */
 export function parseTime(text: string, context: TimeContext): Int64 | null {
+  return parseOnDay(text, context, 0)
+}
+
+/** Like `parseTime`, for a start in a log: a time of day without a date is its latest occurrence that has passed. */
+export function parsePastTime(text: string, context: TimeContext): Int64 | null {
+  if (!/^["'[(]?\d\d?:\d\d/.test(text.trim())) return parseTime(text, context)
+  // A time with another zone can be on the previous or the next day.
+  const times = [-2, -1, 0, 1].map((dayCount) => parseOnDay(text, context, dayCount))
+  return times.findLast((timeMs) => Number(timeMs) <= context.nowMs) ?? null
+}
+
+/** Parses the end of a range. A time of day is in the past like that of a start, if the range starts at an earlier time. */
+export function parseEndTime(text: string, context: TimeContext, startText: string): Int64 | null {
+  const [startMs, endMs] = [parsePastTime(startText, context), parsePastTime(text, context)]
+  return startMs !== null && Number(endMs) > Number(startMs) ? endMs : parseTime(text, context)
+}
+
+/** A time without a date is `dayCount` days after the current day. */
+function parseOnDay(text: string, context: TimeContext, dayCount: number): Int64 | null {
   const bareText = text.trim().replace(/^["'[(]([^,]*(?:,[^,]*)?)["'\])]$/, '$1')
   if (bareText === 'now') return context.nowMs
   const ageMs = parseDuration(bareText.replace(/(?<!\s)\s+ago$/, ''))
@@ -45,7 +64,7 @@ export function parseTime(text: string, context: TimeContext): Int64 | null {
   const fullText =
     day === ''
       ? bareText
-      : `${resolveDate(day, context.nowMs + zone.offsetMsAt(context.nowMs))}${/^\d/.test(clock) ? ' ' : ''}${clock}`
+      : `${resolveDate(day, context.nowMs + zone.offsetMsAt(context.nowMs) + dayCount * DAY_MS)}${/^\d/.test(clock) ? ' ' : ''}${clock}`
   // A typed time may lack the space before its clock, or the clock itself. In a record, `2026-03-01-0500` is a name.
   const timeText = fullText
     .replace(/^(\d{4}-\d\d-\d\d)(?=\d\d?:)/, '$1 ')

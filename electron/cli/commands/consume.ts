@@ -127,7 +127,7 @@ export async function toScanInput(call: ClusterCall<RangeFlags>, topic: string):
 function parseSelection(call: ClusterCall<RangeFlags>): Omit<ScanInput, 'topic'> {
   const { flags, connectionId } = call
   const from = parseAsUsage(() => parseStart(flags.from))
-  const to = parseAsUsage(() => parseEnd(flags.to))
+  const to = parseAsUsage(() => parseEnd(flags.to, flags.from))
   if (isReversedRange(from, to)) throw new UsageError(`--from ${flags.from} is after --to ${flags.to}.`)
   return {
     connectionId,

@@ -227,14 +227,17 @@ function readSpec({ flags }: ExactCall) {
     throw new UsageError('--rewind needs --group, and --record or --since.')
   if ((flags.group ?? flags.record ?? flags.topic[0] ?? flags.whole[0]) === undefined)
     throw new UsageError('--exact needs --group, --record or --topic.')
-  const toMs = (text: string) => Number(parseTimeText(text))
+  const toMs = (text: string, startText?: string) => Number(parseTimeText(text, startText))
   return {
     groupId: flags.group ?? null,
     record: topic === undefined ? null : { topic, partition: Number(partition), offset: Number(offset) },
     period:
       flags.since === undefined
         ? null
-        : { fromMs: toMs(flags.since), toMs: flags.until === undefined ? null : toMs(flags.until) },
+        : {
+            fromMs: toMs(flags.since),
+            toMs: flags.until === undefined ? null : toMs(flags.until, flags.since),
+          },
     beforeCount: flags.before ?? DEFAULT_RANGE.beforeCount,
     afterCount: flags.after ?? DEFAULT_RANGE.afterCount,
     topics: [...flags.topic],

@@ -81,7 +81,7 @@ export const RECORD_TOOLS: readonly Tool[] = [
     ) => {
       const range = {
         from: parseStart(from),
-        to: withLogEnd(parseEnd(to), readToEnd),
+        to: withLogEnd(parseEnd(to, from), readToEnd),
         partitions,
         order,
         limit,

@@ -6,7 +6,7 @@ import { AppError } from '#contract/errors'
 import { toRecordFilter } from '#contract/logic/filter/condition'
 import { parseExpression, parseFilterText } from '#contract/logic/filter/parse-expression'
 import { findNearestName } from '#contract/logic/text/nearest-name'
-import { parseTime } from '#contract/logic/time/parse-time'
+import { parseEndTime, parsePastTime } from '#contract/logic/time/parse-time'
 import type { ReadEvent, ScanEnd, SeekPosition } from '#contract/messages'
 import type { PayloadFormat, PayloadFormats } from '#contract/payload-formats'
 import type { RecordFilter } from '#contract/record-filter'
@@ -17,9 +17,14 @@ export type ReadProgress = Extract<ReadEvent, { type: 'progress' }>
 
 const TIME_EXAMPLES = '14:30, yesterday, 2h, or 2026-03-01T09:15Z'
 
-/** Parses a time, in the local time zone unless it names another. @throws AppError with code `invalid-input`. */
-export function parseTimeText(text: string): Int64 {
-  const timestampMs = parseTime(text, { timeZone: 'local', nowMs: Date.now() })
+/**
+ * Parses a time, in the local time zone unless it names another. Pass `startText` for the end of a range.
+ * @throws AppError with code `invalid-input`.
+ */
+export function parseTimeText(text: string, startText?: string): Int64 {
+  const context = { timeZone: 'local', nowMs: Date.now() }
+  const timestampMs =
+    startText === undefined ? parsePastTime(text, context) : parseEndTime(text, context, startText)
   if (timestampMs !== null) return timestampMs
   throw new AppError('invalid-input', `"${text}" is not a time, such as ${TIME_EXAMPLES}.`)
 }
@@ -28,16 +33,20 @@ export function parseTimeText(text: string): Int64 {
 export function parseStart(text = 'earliest'): Exclude<SeekPosition, { type: 'live' }> {
   if (text === 'earliest' || text === 'beginning') return { type: 'earliest' }
   if (text.startsWith('group:')) return { type: 'group', groupId: text.slice('group:'.length) }
-  const position = parseEnd(text)
+  const position = parsePosition(text)
   return position.type === 'latest' ? { type: 'offset', offset: Number.MAX_SAFE_INTEGER } : position
 }
 
 /** Parses `latest`, an offset or a time. */
-export function parseEnd(text = 'latest'): ScanEnd {
+export function parseEnd(text = 'latest', startText = ''): ScanEnd {
+  return parsePosition(text, startText)
+}
+
+function parsePosition(text: string, startText?: string): ScanEnd {
   if (text === 'latest' || text === 'end') return { type: 'latest' }
   const [, offset] = /^(?:offset:(?=\d{1,15}$)|(?=\d{1,11}$))(\d+)$/.exec(text) ?? []
   return offset === undefined
-    ? { type: 'timestamp', timestampMs: parseTimeText(text) }
+    ? { type: 'timestamp', timestampMs: parseTimeText(text, startText) }
     : { type: 'offset', offset: Number(offset) }
 }
 

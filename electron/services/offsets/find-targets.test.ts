@@ -38,3 +38,9 @@ it.each<ResetStrategy>([
     error: expect.stringContaining('NETWORK_EXCEPTION'),
   })
 })
+
+it('refuses a time in the future', async () => {
+  const clock = new ManualClock()
+  const strategy = { type: 'time', timestampMs: clock.nowMs() + 3_600_000 } as const
+  await expect(findTargets({ clock } as never, strategy, [])).rejects.toMatchObject({ code: 'refused' }) // nothing is read
+})

@@ -5,7 +5,8 @@ import type { Clock } from '#broker/base/clock'
 import { clampInt64, type Int64, int64FromJson } from '#broker/base/int64'
 import { partitionKey } from '#broker/base/partition-key'
 import type { AppServices } from '#contract'
-import { AppError } from '#contract/errors'
+import { AppError, refusal } from '#contract/errors'
+import { formatDuration } from '#contract/logic/text/format-duration'
 import type { RecordPreview, ScanInput } from '#contract/messages'
 import type { ResetStrategy } from '#contract/offsets'
 import type { PayloadFormats } from '#contract/payload-formats'
@@ -20,6 +21,9 @@ const MAX_PARALLEL_SEARCHES = 4
 
 /** Maximum time to find the first matching record in all partitions. */
 const MATCH_TIMEOUT_MS = 60_000
+
+/** The clocks of producers can be ahead by this much. */
+const MAX_CLOCK_SKEW_MS = 60_000
 
 export interface TargetLookupContext {
   readonly client: KafkaClient
@@ -109,10 +113,16 @@ function targetsFromOffsets(
 }
 
 async function targetsAtTime(
-  { client, signal }: TargetLookupContext,
+  { client, clock, signal }: TargetLookupContext,
   timestampMs: number,
   positions: readonly GroupPosition[],
 ): Promise<ReadonlyMap<string, ResetTarget>> {
+  const aheadMs = timestampMs - clock.nowMs()
+  if (aheadMs > MAX_CLOCK_SKEW_MS)
+    throw refusal(
+      `The time is ${formatDuration(aheadMs)} in the future, so the group would skip every record. Check its date and its time zone.`,
+      [{ label: 'Reset to the end', option: 'to', value: 'latest' }],
+    )
   const readOffsetsAt = (partitions: readonly TopicPartition[], timeMs: number) =>
     readOffsets(
       client,

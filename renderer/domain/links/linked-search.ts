@@ -11,7 +11,7 @@ import { readFieldCell } from '#contract/logic/records/cells'
 import { WHOLE_LOG } from '#contract/logic/records/range'
 import { toSavedSearch } from '#contract/logic/records/view-file'
 import { parseDurationValue } from '#contract/logic/time/parse-duration'
-import { parseTime, type TimeContext } from '#contract/logic/time/parse-time'
+import { parseEndTime, parsePastTime, parseTime, type TimeContext } from '#contract/logic/time/parse-time'
 import { parseEpoch, parseRecordTime } from '#contract/logic/time/record-time'
 import type { RecordPreview } from '#contract/messages'
 import { FormatName, type PayloadFormats } from '#contract/payload-formats'
@@ -77,14 +77,17 @@ export function toLinkedSearch(shown: ShownSearch): { parameters: PageSearch; no
 
 const ABSOLUTE_TIME = /^\d+$|^\d{4}-.*(?:Z|[+-]\d\d:\d\d)$/
 
-function toAbsoluteTime(text: string, context: TimeContext): string {
-  const timeMs = ABSOLUTE_TIME.test(text) ? null : parseTime(text, context)
+function toAbsoluteTime(text: string, context: TimeContext, parse = parseTime): string {
+  const timeMs = ABSOLUTE_TIME.test(text) ? null : parse(text, context)
   return typeof timeMs === 'number' ? formatPinnedTime(timeMs, context.timeZone) : text
 }
 
 /** “Last hour” also has an end. Without it, newer records would push the sender's out of the list. */
 function toAbsoluteRange({ from, to }: MessagesView['range'], shown: ShownSearch): MessagesView['range'] {
-  const range = { from: toAbsoluteTime(from, shown), to: toAbsoluteTime(to, shown) }
+  const range = {
+    from: toAbsoluteTime(from, shown, parsePastTime),
+    to: toAbsoluteTime(to, shown, (text) => parseEndTime(text, shown, from)),
+  }
   if (range.from === from || to.trim() !== '') return range
   // A producer's clock can be ahead.
   const endMs = shown.rows.reduce((end, row) => Math.max(end, Number(row.timestampMs) + 1), shown.nowMs)

@@ -2,7 +2,7 @@
 import { type CopyPlace, DEFAULT_RANGE, type ExactCopySpec, type MaskingChoices } from '#contract/exact-copy'
 import { formatPlace } from '#contract/logic/copies/describe-copy'
 import { formatShellCommand } from '#contract/logic/shell/shell-command'
-import { parseTime, type TimeContext } from '#contract/logic/time/parse-time'
+import { parseEndTime, parsePastTime, type TimeContext } from '#contract/logic/time/parse-time'
 
 /** Where the dialog was opened. */
 export interface ReproduceRequest {
@@ -72,8 +72,8 @@ export function toChoices({ keepsUndecodable, exceptFields, masksNames }: Reprod
 export function toSpec(draft: ReproduceDraft, time: TimeContext): ExactCopySpec | string {
   const { record, beforeCount, afterCount } = draft
   const isPeriod = draft.range === 'period'
-  const fromMs = parseTime(draft.since, time)
-  const toMs = draft.until.trim() === '' ? undefined : parseTime(draft.until, time)
+  const fromMs = parsePastTime(draft.since, time)
+  const toMs = draft.until.trim() === '' ? undefined : parseEndTime(draft.until, time, draft.since)
   if (isPeriod && (fromMs === null || toMs === null))
     return 'Enter times such as 14:30, 2h or 2026-03-01 09:15.'
   if (!isPeriod && (beforeCount === null || !afterCount)) return 'Enter the numbers of records.'

@@ -3,7 +3,7 @@ import { Play } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
 import type { AuditOptions, AuditReport } from '#broker/applications/model/audit'
 import { describeAuditRule, describeOffsets } from '#broker/applications/model/describe-audit'
-import { parseTime } from '#contract/logic/time/parse-time'
+import { parsePastTime } from '#contract/logic/time/parse-time'
 import type { SqlProgress } from '#contract/sql'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
@@ -64,7 +64,7 @@ export function AuditView() {
     },
   })
   const { from, to, ...rule } = toAuditRule(draft)
-  const sinceMs = since.trim() === '' ? undefined : parseTime(since, { timeZone, nowMs: nowMs() })
+  const sinceMs = since.trim() === '' ? undefined : parsePastTime(since, { timeZone, nowMs: nowMs() })
   const options = from &&
     to &&
     sinceMs !== null && { ...rule, from, to, sinceMs: sinceMs === undefined ? undefined : Number(sinceMs) }

@@ -53,7 +53,7 @@ function toSource(draft: CopyDraft, time: TimeContext): CopySource | string {
   const topic = draft.topic.trim()
   if (topic === '') return 'Choose the source topic.'
   const from = parseStart(draft.range.from, time)
-  const to = parseEnd(draft.range.to, time)
+  const to = parseEnd(draft.range.to, time, draft.range.from)
   const partitions = parsePartitions(draft.partitions, MAX_PARTITIONS)
   if (typeof from === 'string') return from
   if (typeof to === 'string') return to

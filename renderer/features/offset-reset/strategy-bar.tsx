@@ -2,7 +2,7 @@ import { ChevronDown } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { parseDuration } from '#contract/logic/time/parse-duration'
-import { parseTime } from '#contract/logic/time/parse-time'
+import { parsePastTime } from '#contract/logic/time/parse-time'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { formatDateTime, zoneLabel } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
@@ -144,7 +144,7 @@ function TimeField({ draft, onChange }: FieldProps) {
       text={text}
       unit={<span className="muted">{zoneLabel(timeZone, draft.timestampMs)}</span>}
       onApply={(enteredText) => {
-        const timestampMs = parseTime(enteredText, { timeZone, nowMs: nowMs() })
+        const timestampMs = parsePastTime(enteredText, { timeZone, nowMs: nowMs() })
         if (typeof timestampMs !== 'number')
           return 'Enter a time such as 14:30, yesterday 9:00 or 2026-03-01 09:15.'
         // Round down to a whole second unless the user typed milliseconds. A relative time such as "2 h ago" inherits

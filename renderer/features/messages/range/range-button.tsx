@@ -79,7 +79,7 @@ function CustomRangeForm({ topic, range, onChange }: Omit<RangeButtonProps, 'isL
   const [to, setTo] = useState(range.to)
   const context = { timeZone, nowMs: nowMs() }
   const start = parseStart(from, context)
-  const end = parseEnd(to, context)
+  const end = parseEnd(to, context, from)
   const parseError = [start, end].find((bound) => typeof bound === 'string')
   const isEndNotAfterStart =
     typeof start !== 'string' &&
