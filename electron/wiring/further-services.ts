@@ -202,6 +202,7 @@ export function createFurtherServices(
       clock,
       database,
       workspace,
+      writes: core.recoveryWrites,
       readRows: reader.records.readRows,
       services: { access: reading.areas.access, topics: reading.areas.topics, changes, producing },
     }),

@@ -30,6 +30,7 @@ import { type HostPlace, LocalClusters } from '../services/local-cluster/local-c
 import { toRemoteTierConfigs } from '../services/local-cluster/remote-tier-configs.ts'
 import type { Reader } from '../services/messages/open-reader.ts'
 import { ReaderThread } from '../services/messages/reader-thread.ts'
+import { RecoveryWrites } from '../services/recovery/recovery-writes.ts'
 import { KeptBatches } from '../services/shared/fetching/kept-batches.ts'
 import type { SqlOptions } from '../services/sql/sql-service.ts'
 import { Database } from '../store/database.ts'
@@ -81,6 +82,7 @@ export interface Core extends Stores {
   readonly keptBatches: KeptBatches | undefined
   readonly jobs: JobManager
   readonly reader: Reader
+  readonly recoveryWrites: RecoveryWrites
 }
 
 /** The code of the demo, which a command loads only with the services that can start it. */
@@ -103,7 +105,8 @@ export async function openCore(context: AppContext, demo: DemoCode): Promise<Cor
   resources.defer(() => jobs.dispose())
   const reader = context.reader ?? new ReaderThread(logger.child('reader'))
   resources.defer(() => reader.dispose())
-  const core: Core = { ...stores, clusters, connections, keptBatches, jobs, reader }
+  const recoveryWrites = new RecoveryWrites(context.clock)
+  const core: Core = { ...stores, clusters, connections, keptBatches, jobs, reader, recoveryWrites }
   return core
 }
 
@@ -202,7 +205,11 @@ function createClusterHost(
         isResting: () => clusterHost.rest.isResting,
         isMasking: () => settings.value.isMasking,
         onError: (message) => logger.warn('demo', { message }),
-        listApplications: async () => (await core().clusters.findLab(id)?.clients.list())?.clients ?? [],
+        listApplications: async () =>
+          core().recoveryWrites.omitFrom(
+            (await core().clusters.findLab(id)?.clients.list())?.clients ?? [],
+            id,
+          ),
         onVisitor: (sentence) => context.printNotice(`${sentence} You can remove the demo in the window.`),
       }),
     removeDemo: (cluster, removal) => {

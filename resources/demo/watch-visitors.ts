@@ -1,4 +1,4 @@
-/** Notices when one of the user's applications uses a topic of the demo, and leaves it the topics that it writes. */
+/** Notices when the user or one of their applications uses a topic of the demo, and leaves it the topics that it writes. */
 import type { KafkaClient } from '#broker'
 import type { Application } from '#broker/applications/model/application'
 import { type Clock, delay } from '#broker/base/clock'
@@ -31,9 +31,11 @@ export async function watchVisitors(
 ): Promise<void> {
   for (;;) {
     await delay(clock, CHECK_INTERVAL_MS, signal)
-    const visitors = (await listApplications()).filter(({ name, isOwn }) => !isOwn && !isDemoClient(name))
+    const visitors = (await listApplications()).filter(({ name }) => !isDemoClient(name))
     const findUse = (kind: 'reads' | 'writes') =>
       visitors
+        // Records that the user writes with Loupe must not expire either.
+        .filter(({ isOwn }) => !isOwn || kind === 'writes')
         .flatMap(({ name, [kind]: uses }) => uses.map(({ topic }) => ({ name, topic })))
         .find(({ topic }) => ownTopics.has(topic))
     const [write, read] = [findUse('writes'), findUse('reads')]

@@ -9,6 +9,7 @@ import type { Database } from '../../store/database.ts'
 import type { WorkspaceStore } from '../../store/workspace-store.ts'
 import type { ClusterAccess, ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import type { HeaderRow, HeaderRowEvent, RowContent, RowPayload } from '../shared/records/header-rows.ts'
+import type { RecoveryWrites } from './recovery-writes.ts'
 
 export type InputOf<Method extends keyof AppServices['recovery']> = Parameters<
   AppServices['recovery'][Method]
@@ -19,6 +20,7 @@ export interface RecoveryContext {
   readonly clock: Clock
   readonly database: Database
   readonly workspace: Pick<WorkspaceStore, 'read'>
+  readonly writes: RecoveryWrites
   readonly readRows: (
     call: ClusterAddress & { readonly input: ScanInput; readonly content: RowContent },
     context: CallContext,

@@ -72,7 +72,13 @@ export function createRecoveryService(context: RecoveryContext): AppServices['re
         return { name, exists: topics.has(name) }
       }),
     skipRecord: (input, { signal }) =>
-      withAppErrors('Skipping the record', () => skipRecord(context, input, signal)),
+      withAppErrors('Skipping the record', () =>
+        context.writes.track(
+          input.connectionId,
+          input.deadLetterTopic === null ? [] : [input.deadLetterTopic],
+          () => skipRecord(context, input, signal),
+        ),
+      ),
   }
 }
 

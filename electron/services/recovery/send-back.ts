@@ -114,7 +114,10 @@ export async function sendBack(
   const { sent, ...result } = await runLoggedChange(
     context.access,
     { connectionId, objectName: topic, log: { action: 'Send back dead letters', outcome } },
-    () => sendRecords(context, { ...input, records: wanted }, { fitter, watch }),
+    () =>
+      context.writes.track(connectionId, targets, () =>
+        sendRecords(context, { ...input, records: wanted }, { fitter, watch }),
+      ),
   )
   // Like the write, this search cannot be cancelled, because the caller must get the result.
   const race = await watch.readArrivals(source, new AbortController().signal)
