@@ -127,7 +127,7 @@ afterAll(async () => {
   fixture.remove()
 })
 
-it('warns about fewer partitions, a smaller size limit and schema ids before the start', async () => {
+it('refuses a target that would be wrong, and warns about a smaller size limit', async () => {
   await Promise.all([east.create('big', 3), west.create('big', 1, { 'max.message.bytes': '1000' })])
   await Promise.all([
     east.register('int'),
@@ -135,9 +135,18 @@ it('warns about fewer partitions, a smaller size limit and schema ids before the
     east.write('big', [Buffer.from([0, 0, 0, 0, 1, 2])]),
   ])
   const text = await plan({ topics: 'big' })
-  expect(text).toContain('warning: big has 1 of the 3 partitions')
+  expect(text).not.toContain('partition')
   expect(text).toContain('warning: big accepts 1000 bytes')
-  expect(text).toContain('has another schema with the id 1, which big uses')
+  expect(text).toMatch(/error: .* has another schema with the id 1, which big uses/)
+  await west.write('big', range(0, 1))
+  await west.admin.alterConfigs({ type: 'topic', name: 'big' }, [
+    { name: 'cleanup.policy', value: 'compact', operation: 'set' },
+  ])
+  await expect.poll(() => plan({ topics: 'big' })).toContain('error: big already contains records')
+  expect(await plan({ topics: 'big' })).toContain('error: big has 1 partition, but big has 3')
+  expect(
+    await plan({ topics: 'big', settings: 'loupe.allow=outdated, moved-keys,unreadable' }),
+  ).not.toContain('error')
   expect(await plan({})).toBe('')
   await expect(plan({ topics: '(' })).rejects.toMatchObject({ code: 'invalid-input' })
 })

@@ -9,6 +9,7 @@
 export { type ConfigRemark, checkConfig, toPortableConfig } from './checks/check-config.ts'
 export { JAVA_DIFFERENCES } from './checks/java-differences.ts'
 export {
+  ALLOW_SETTING,
   type Checkpoint,
   decodeCheckpoint,
   decodeHeartbeat,
@@ -17,8 +18,10 @@ export {
   explainIdleGroupSync,
   findMirrorRole,
   HEARTBEATS_TOPIC,
+  type MirrorAllowance,
   MirrorNames,
   OffsetTranslator,
+  offerAllowance,
   toMirrorConfigs,
   toSiblingConfig,
 } from './connectors/mirror/index.ts'

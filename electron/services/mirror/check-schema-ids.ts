@@ -8,12 +8,14 @@ import type { MirrorStatus } from '#contract/mirror'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
 import type { MirrorView } from './mirror-view.ts'
 import { fetchRanges, readBounds, type SideTopics } from './read-sides.ts'
+import { refuseUnless } from './refuse-unless.ts'
 
 const SAMPLE_RECORDS = 20
 const MAX_SAMPLED_PARTITIONS = 200
 const MAX_IDS = 100
 const MAX_NAMED_IDS = 5
 const LACKS_ID = 'lacks the schema id'
+const HAS_OTHER_SCHEMA = 'has another schema with the id'
 /** Confluent's wire format: a zero, then the id. */
 const PREFIX_BYTES = 5
 
@@ -36,18 +38,21 @@ export async function checkSchemaIds(
       const difference = await compareSchemaId(id, registries)
       if (difference === null) continue
       if (to && difference === 'missing') missingSchemaIds.push(id)
-      const problem = difference === 'missing' ? LACKS_ID : 'has another schema with the id'
+      const problem = difference === 'missing' ? LACKS_ID : HAS_OTHER_SCHEMA
       const subject = to
         ? `The registry of ${target.name} ${problem}`
         : `${target.name} has no registry for the schema id`
       usesByProblem.set(subject, [...(usesByProblem.get(subject) ?? []), `${id}, which ${topic} uses`])
     }
-    const findings: MirrorStatus['findings'] = [...usesByProblem].map(([subject, uses]) => ({
-      level: 'warning',
-      text: `${subject} ${uses.slice(0, MAX_NAMED_IDS).join('; ')}${uses.length > MAX_NAMED_IDS ? `; and ${uses.length - MAX_NAMED_IDS} more` : ''}.`,
-      fix: 'Ids are copied as they are. Readers need a registry with the ids of the source.',
-      ...(subject.endsWith(LACKS_ID) && { missingSchemaIds }),
-    }))
+    const findings = [...usesByProblem].flatMap(([subject, uses]): MirrorStatus['findings'] => {
+      const finding = {
+        text: `${subject} ${uses.slice(0, MAX_NAMED_IDS).join('; ')}${uses.length > MAX_NAMED_IDS ? `; and ${uses.length - MAX_NAMED_IDS} more` : ''}.`,
+        fix: 'Ids are copied as they are. Readers need a registry with the ids of the source.',
+      }
+      // A missing schema can be copied later, and no reader takes the records for something else meanwhile.
+      if (subject.endsWith(HAS_OTHER_SCHEMA)) return refuseUnless(view, 'unreadable', finding)
+      return [{ level: 'warning', ...finding, ...(subject.endsWith(LACKS_ID) && { missingSchemaIds }) }]
+    })
     return [...findings, ...caveats.map(({ message: text }) => ({ level: 'warning', text }) as const)]
   } catch (error) {
     return [{ level: 'warning', text: `The schema ids cannot be compared: ${describeError(error)}` }]

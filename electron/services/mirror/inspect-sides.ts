@@ -1,12 +1,16 @@
 /** Checks both clusters before a mirror starts. */
 
 import type { ClusterMetadata } from '#broker'
+import { countOf } from '#broker/base/count-of'
+import type { MirrorAllowance } from '#broker/ecosystem/connect/index'
 import { listMessages } from '#contract/caveat'
 import type { ServerFinding } from '#contract/connect'
 import { isSameCluster } from '../shared/cluster/is-same-cluster.ts'
+import { TopicRules } from '../shared/payloads/topic-rules.ts'
 import { checkSchemaIds } from './check-schema-ids.ts'
 import type { MirrorView } from './mirror-view.ts'
 import { readBounds, readTopicConfigs, readTopics, type SideTopics } from './read-sides.ts'
+import { refuseUnless } from './refuse-unless.ts'
 import type { Inspection } from './worker-contract.ts'
 
 const SIZE_LIMIT = 'max.message.bytes'
@@ -66,10 +70,39 @@ async function compareTopics(
     const findings: ServerFinding[] = []
     const warn = (text: string, fix: string) => findings.push({ level: 'warning', text, fix })
     const remoteCount = target.counts.get(topic) ?? count
-    if (remoteCount < count)
-      warn(
-        `${remoteTopic} has ${remoteCount} of the ${count} partitions of ${topic}.`,
-        'The mirror adds the others, so keys that were written there move to other partitions.',
+    const refuse = (allowance: MirrorAllowance, text: string, fix: string) =>
+      findings.push(...refuseUnless(view, allowance, { text, fix }))
+    const isFilled = filledTopics.has(topic)
+    if (remoteCount > count || (remoteCount < count && isFilled))
+      refuse(
+        'moved-keys',
+        `${remoteTopic} has ${countOf(remoteCount, 'partition')}, but ${topic} has ${count}, so a key would be in different partitions.`,
+        'Mirror into a topic that does not exist yet.',
+      )
+    const [own, remote] = [toRules(topic, configs.get(topic)), toRules(remoteTopic, remoteConfigs.get(topic))]
+    const setsRetention = copiesConfigs && configs.get(topic)?.get('retention.ms')?.sourceId === TOPIC_CONFIG
+    if (isFilled && (remote.isCompacted || (own.isCompacted && copiesConfigs)))
+      refuse(
+        'outdated',
+        `${remoteTopic} already contains records, and with compaction a copy can replace a newer value.`,
+        'Mirror into an empty topic.',
+      )
+    else if (isFilled && setsRetention && own.retentionMs < remote.retentionMs)
+      refuse(
+        'expired',
+        `${remoteTopic} already contains records, and would get the shorter retention of ${topic}.`,
+        'Mirror into an empty topic, or set sync.topic.configs.enabled=false.',
+      )
+    else if (isFilled) warn(`${remoteTopic} already contains records.`, 'The copies follow them.')
+    if (
+      !copiesConfigs &&
+      configs.has(topic) &&
+      (remote.retentionMs < own.retentionMs || (remote.isCompacted && !own.isCompacted))
+    )
+      refuse(
+        'expired',
+        `${remoteTopic} would delete copies that ${topic} keeps, because its retention or its cleanup policy differs.`,
+        'Change these configs, or let the mirror copy them.',
       )
     const limit = configs.get(topic)?.get(SIZE_LIMIT)
     const isCopied = limit?.sourceId === TOPIC_CONFIG && (copiesConfigs || !target.counts.has(topic))
@@ -83,9 +116,16 @@ async function compareTopics(
           ? `The mirror raises ${SIZE_LIMIT}.`
           : `A larger record stops the mirror. Raise ${SIZE_LIMIT} on the target.`,
       )
-    if (filledTopics.has(topic)) warn(`${remoteTopic} already contains records.`, 'The copies follow them.')
     return findings
   })
+}
+
+/** A topic that does not exist, or whose configs cannot be read, has no limits. */
+function toRules(topic: string, entries: ReadonlyMap<string, { readonly value: string | null }> = new Map()) {
+  const configs = Object.fromEntries(
+    [...entries].flatMap(([name, { value }]) => (value === null ? [] : [[name, value]])),
+  )
+  return new TopicRules({ topic, configs, allow: [], nowMs: Date.now })
 }
 
 /** NaN if the user may not read the configs of brokers. */

@@ -17,4 +17,5 @@ export {
   encodeHeartbeat,
   encodeOffsetSync,
 } from './mirror-records.ts'
+export { ALLOW_SETTING, type MirrorAllowance, offerAllowance } from './mirror-settings.ts'
 export { OffsetTranslator } from './offset-translator.ts'

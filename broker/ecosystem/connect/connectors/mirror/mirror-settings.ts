@@ -18,6 +18,17 @@ export const IDENTITY_POLICY = `${PACKAGE}.IdentityReplicationPolicy`
 /** Matches the settings of the Kafka clients. */
 export const CLIENT_SETTINGS = /^((source|target)\.cluster|((source|target)\.)?(consumer|producer|admin))\./
 
+/** Lists the guarantees that the user gives up for a mirror. */
+export const ALLOW_SETTING = 'loupe.allow'
+
+/** A value of `ALLOW_SETTING`. */
+export type MirrorAllowance = 'expired' | 'moved-keys' | 'outdated' | 'unreadable'
+
+/** Returns the sentence with which a refusal offers an allowance. */
+export function offerAllowance(allowance: MirrorAllowance): string {
+  return `To mirror it all the same, add ${allowance} to the setting ${ALLOW_SETTING}.`
+}
+
 /** A timer cannot wait much longer. */
 const MAX_INTERVAL_MS = 2 ** 31 - 1
 const MIN_INTERVAL_MS = 100
@@ -147,6 +158,11 @@ export const SOURCE_SETTINGS: readonly SettingDefinition[] = [
     },
     { name: `${side}.cluster.basic.auth.user.info`, type: 'PASSWORD', doc: 'Its USER:PASSWORD.' },
   ]),
+  {
+    name: ALLOW_SETTING,
+    type: 'LIST',
+    doc: 'The guarantees to give up, as a refusal names them: expired, moved-keys, outdated, unreadable. Only in Loupe.',
+  },
   ...withoutEffect('offset.lag.max use.incremental.alter.configs add.source.alias.to.metrics'),
   ...refused(`config.property.filter.class=${PACKAGE}.DefaultConfigPropertyFilter`),
 ]

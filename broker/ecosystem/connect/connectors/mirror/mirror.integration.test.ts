@@ -204,17 +204,43 @@ describe('mirroring', () => {
     await stop()
   })
 
-  it('warns about acks=0, and when it removes the retention of a copy', async () => {
+  it('warns about acks=0, and never lowers the retention of a copy to a default', async () => {
     await createTopic(east.client, 'unacknowledged')
-    await createTopic(west.client, 'east.unacknowledged', { configs: { 'retention.ms': '-1' } })
+    await createTopic(west.client, 'east.unacknowledged', {
+      configs: { 'retention.ms': '-1', 'retention.bytes': '5000000' },
+    })
     await send('unacknowledged', 0, 3)
     const stop = await start(
       west,
       configsOf('unacknowledged', { settings: { 'producer.override.acks': '0' } }).source,
     )
-    await expectLog('removes retention.ms from east.unacknowledged')
     await expectLog('as with acks=0')
+    await expect.poll(() => configOf('east.unacknowledged', 'retention.bytes'), SOON).toBe('-1')
+    expect(await configOf('east.unacknowledged', 'retention.ms')).toBe('-1')
     await stop()
+  })
+
+  const expectRefusal = async (topic: string, text: string, options: Partial<MirrorDefinition> = {}) => {
+    const { source } = configsOf(topic, options)
+    const stop = await start(west, source)
+    await expect
+      .poll(async () => (await west.call(`GET /connectors/${source['name']}/status`)).text, SOON)
+      .toContain(text)
+    await stop()
+  }
+
+  it('refuses a target with more partitions, and a compacted one with a newer value', async () => {
+    await createTopic(east.client, 'wider')
+    await createTopic(west.client, 'east.wider', { partitionCount: 3 })
+    await expectRefusal('wider', 'add moved-keys to')
+    const configs = { 'cleanup.policy': 'compact' }
+    const write = ({ client }: ConnectFixture, topic: string, timestampMs: number) =>
+      client.producer().send({ topic, key: Buffer.from('k'), value: Buffer.from(topic), timestampMs })
+    await createTopic(east.client, 'stale', { configs })
+    await createTopic(west.client, 'east.stale', { configs })
+    await Promise.all([write(east, 'stale', 1_000), write(west, 'east.stale', 2_000)])
+    await expectRefusal('stale', 'add outdated to')
+    expect(await valuesOf('east.stale')).toBe('east.stale')
   })
 
   it('sends a group that is before all offset syncs to the start of the copy', async () => {
@@ -367,7 +393,7 @@ describe('mirroring', () => {
     await stop()
   })
 
-  it('warns about a schema id that means something else on the target', async () => {
+  it('copies a schema id that means something else on the target only if that is allowed', async () => {
     for (const [{ cluster }, type] of [
       [east, 'string'],
       [west, 'long'],
@@ -379,9 +405,12 @@ describe('mirroring', () => {
       })
     await east.produce('typed', [{ value: Buffer.from([0, 0, 0, 0, 1, 2, 97]) }])
     const settings = { 'source.cluster.schema.registry.url': east.cluster.schemaRegistry ?? '' }
+    const target = { alias: 'west', properties: {} }
+    await expectRefusal('typed', 'add unreadable to', { settings, target })
+    expect(await valuesOf('east.typed')).toBe('')
     const stop = await start(
       west,
-      configsOf('typed', { settings, target: { alias: 'west', properties: {} } }).source,
+      configsOf('typed', { settings: { ...settings, 'loupe.allow': 'unreadable' }, target }).source,
     )
     await expectLog(
       'use the schema id 1, but the registry of the target west has another schema with this id',

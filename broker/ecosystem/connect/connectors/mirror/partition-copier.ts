@@ -18,6 +18,7 @@ import { ConnectError } from '../../../../serde/model/data-error.ts'
 import type { RecordView } from '../../../../wire/record.ts'
 import { RetriableError } from '../../errors.ts'
 import type { OffsetFields, SourceBatch, SourceContext } from '../../plugin.ts'
+import { checkTargets } from './check-targets.ts'
 import type { Mirror } from './mirror-sides.ts'
 import type { OffsetSyncWriter } from './offset-sync-writer.ts'
 import { hasDiverged, toRecordMark } from './record-mark.ts'
@@ -106,6 +107,10 @@ export class PartitionCopier {
       if (next?.topicId !== copy.topicId) this.#remove(copy)
     }
     const added = partitions.filter((partition) => !this.#copies.has(partitionKey(partition)))
+    await checkTargets(
+      this.#mirror,
+      added.filter((partition) => this.#readOffset(partition) === null && !this.#context.isPreview),
+    )
     const starts = await findStarts(this.#mirror, added, (partition) => this.#readOffset(partition))
     for (const [index, partition] of added.entries()) this.#add(partition, starts[index] ?? null)
     this.#changes.notify()
@@ -204,6 +209,7 @@ export class PartitionCopier {
       this.#changes.notify()
     }
     await this.#makeRoom(topic, largestBytes)
+    await this.#schemaIds.settle()
     const describeTooLarge = (index: number) =>
       `Offset ${offsets[index]} of ${topic}-${partition} has a value of ${readValue(index)?.length ?? 0} bytes, and is too large for ${remoteTopic} on ${this.#mirror.target.label}. Raise max.message.bytes of that topic, or compress with producer.override.compression.type, and restart the task.`
     return { records: [], encoded: { topic: remoteTopic, records, onWritten, describeTooLarge }, ...position }

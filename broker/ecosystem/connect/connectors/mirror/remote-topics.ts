@@ -17,6 +17,8 @@ export const SIZE_LIMIT = 'max.message.bytes'
 /** Matches the configs that decide how long records stay. */
 export const RETENTION_CONFIG = /^(cleanup\.policy|retention\..*)$/
 
+const RETENTION_LIMIT = /^retention\.(ms|bytes)$/
+
 type Configs = readonly ConfigDescription[]
 
 /** Returns the topics of the source that the mirror selects. */
@@ -103,7 +105,8 @@ async function createTopic(
 
 /**
  * Kafka treats the size limit like any config. Loupe raises it to that of the source, also if that is a default of the
- * brokers, and never lowers it, because a record that does not fit stops the mirror.
+ * brokers, and never lowers it, because a record that does not fit stops the mirror. A retention that the source does not set is also
+ * only raised, because the target would otherwise delete copies that the source still has.
  */
 export function planConfigChanges({ settings }: Mirror, source: Configs, target: Configs): ConfigChange[] {
   const isCopied = createFilter(settings, { exclude: 'config.properties' })
@@ -116,7 +119,13 @@ export function planConfigChanges({ settings }: Mirror, source: Configs, target:
     if (name === SIZE_LIMIT && current !== undefined)
       return Number(current.value) < Number(value) ? [...set] : []
     if (sourceId === TOPIC_CONFIG) return isSetOnTarget && current.value === value ? [] : [...set]
+    if (RETENTION_LIMIT.test(name) && current !== undefined && !copiesDefaults)
+      return toLimit(current.value) < toLimit(value) ? [...set] : []
     if (copiesDefaults) return current === undefined || current.value === value ? [] : [...set]
     return isSetOnTarget ? [{ name, operation: 'delete', value: null }] : []
   })
+}
+
+function toLimit(value: string | null): number {
+  return Number(value ?? -1) < 0 ? Number.POSITIVE_INFINITY : Number(value)
 }

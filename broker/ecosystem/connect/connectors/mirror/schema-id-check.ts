@@ -1,10 +1,12 @@
-/** Warns about schema ids that mean something else on the target. A mirror copies them as they are. */
+/** A mirror copies schema ids as they are. It stops before an id that means another schema on the target, and warns of a missing one. */
 import pLimit from 'p-limit'
 import { describeError } from '../../../../base/logger.ts'
 import { basicAuthorization, type HttpEndpoint } from '../../../../http/http-client.ts'
 import { compareSchemaId } from '../../../../registry-client/compare-schema-id.ts'
 import { RegistryClient } from '../../../../registry-client/registry-client.ts'
+import { ConnectError } from '../../../../serde/model/data-error.ts'
 import type { RecordView } from '../../../../wire/record.ts'
+import { ALLOW_SETTING, offerAllowance } from './mirror-settings.ts'
 import type { Mirror } from './mirror-sides.ts'
 
 /** Binary values can look like any id, so only this many ids of a topic are looked up. */
@@ -12,11 +14,15 @@ const MAX_IDS_PER_TOPIC = 100
 /** Confluent's wire format: a zero, then the id. */
 const PREFIX_BYTES = 5
 
-/** Checks the ids of one task, in the background. */
+/** Checks the ids of one task. */
 export class SchemaIdCheck {
   readonly #mirror: Mirror
   readonly #idsByTopic = new Map<string, Set<number>>()
   readonly #inTurn = pLimit(1)
+  #lastCheck: Promise<void> | null = null
+  #conflict: string | null = null
+  /** After a registry has failed, the checks run in the background, so that its timeouts delay no record. */
+  #hasFailed = false
 
   constructor(mirror: Mirror) {
     this.#mirror = mirror
@@ -28,18 +34,26 @@ export class SchemaIdCheck {
     if (hasPrefix(bytes, valueStart, valueEnd)) this.#noticeId(topic, bytes.readInt32BE(valueStart + 1))
   }
 
+  /** Waits for the checks of the records so far. @throws ConnectError if one of them must not be written. */
+  async settle(): Promise<void> {
+    if (!this.#hasFailed) await this.#lastCheck
+    if (this.#conflict !== null) throw new ConnectError(this.#conflict)
+  }
+
   #noticeId(topic: string, id: number): void {
     const ids = this.#idsByTopic.get(topic) ?? new Set()
     if (id <= 0 || ids.has(id) || ids.size >= MAX_IDS_PER_TOPIC) return
     this.#idsByTopic.set(topic, ids.add(id))
     if (this.#mirror.names.isHeartbeatsTopic(topic)) return
-    this.#inTurn(() => this.#compare(topic, id)).catch((error: unknown) =>
-      this.#mirror.warn(`The schema ids in ${topic} cannot be compared: ${describeError(error)}`),
-    )
+    const check = this.#inTurn(() => this.#compare(topic, id)).catch((error: unknown) => {
+      this.#hasFailed = true
+      this.#mirror.warn(`The schema ids in ${topic} cannot be compared: ${describeError(error)}`)
+    })
+    this.#lastCheck = Promise.resolve(this.#lastCheck).then(() => (this.#hasFailed ? undefined : check))
   }
 
   async #compare(topic: string, id: number): Promise<void> {
-    const { target, warn, context } = this.#mirror
+    const { target, warn, context, settings } = this.#mirror
     const [sourceRegistry, targetRegistry] = [this.#findRegistry('source'), this.#findRegistry('target')]
     if (sourceRegistry === null || targetRegistry === null)
       return warn(
@@ -52,9 +66,9 @@ export class SchemaIdCheck {
     })
     if (difference === null) return
     const problem = difference === 'missing' ? 'lacks this id' : 'has another schema with this id'
-    warn(
-      `The records of ${topic} use the schema id ${id}, but the registry of ${target.label} ${problem}. Ids are copied as they are, so readers there cannot decode the records correctly.`,
-    )
+    const message = `The records of ${topic} use the schema id ${id}, but the registry of ${target.label} ${problem}. Ids are copied as they are, so readers there cannot decode the records correctly.`
+    if (difference === 'missing' || settings.list(ALLOW_SETTING).includes('unreadable')) return warn(message)
+    this.#conflict ??= `${message} Use a registry with the ids of the source. ${offerAllowance('unreadable')}`
   }
 
   #findRegistry(side: 'source' | 'target'): HttpEndpoint | null {
