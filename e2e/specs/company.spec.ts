@@ -190,7 +190,7 @@ test('shows each name of a plan and of staged changes whole', async ({ loupe: { 
     `{resource: {type: topic, name: "${name}", patternType: ${patternType}}, operations: [Write], type: deny}`
   const documents = [
     `${head('KafkaTopic', TOPIC)} {config: {message.timestamp.before.max.ms: 86400000}}`,
-    `${head('KafkaUser', 'checkout-service-payment-authorization-reader')} {authorization: {type: simple, acls: [${acl(TOPIC, 'prefix')}, ${acl('payments.*', 'literal')}]}}`,
+    `${head('KafkaUser', 'checkout-service-payment-authorization-reader')} {authorization: {type: simple, acls: [${acl(TOPIC, 'prefix')}, ${acl('payments.', 'prefix')}]}}`,
   ]
   fs.writeFileSync(file, documents.join('\n---\n'))
   await goTo(page, 'Config as code')
@@ -199,10 +199,10 @@ test('shows each name of a plan and of staged changes whole', async ({ loupe: { 
   await click(page, 'Open')
   await expect(page.locator(DIALOG)).toBeHidden()
   await click(page, 'Plan')
-  await expect(page.getByRole('region', { name: 'Plan' })).toContainText('"payments.*" (literal, no prefix)')
+  await expect(page.getByRole('region', { name: 'Plan' })).toContainText('payments.*')
   await expectWhole(page, 'plan', '.configuration-plan-lines')
   await click(page, /^Stage \d+ changes/)
-  await expect(page.getByRole('region', { name: 'Staged changes' })).toContainText('(literal, no prefix)')
+  await expect(page.getByRole('region', { name: 'Staged changes' })).toContainText('payments.*')
   await expectWhole(page, 'staged changes', '.changes')
   const style = await page.addStyleTag({
     content:

@@ -127,18 +127,13 @@ describe('without the app', () => {
     expect(await run(line)).toEqual({ status, stdout: '', stderr: expect.stringContaining(text) })
   })
 
-  it('allows everything without an authorizer, and names ACLs that would match nothing', async () => {
+  it('allows everything without an authorizer, and refuses ACLs that would match nothing', async () => {
     expect(await runJson('acls check --principal User:a --operation Read --topic orders')).toMatchObject({
       isAllowed: true,
       decidedBy: 'no-authorizer',
     })
-    const { stderr } = await run('acls add --principal user:a --operation Read,Write --topic a* --host web')
-    for (const text of [
-      'does not match User:a',
-      'is not an IP address',
-      'is not a wildcard',
-      'No authorizer',
-    ])
+    const { stderr } = await run('acls add --principal user:a --operation Read,Write --topic a*b --host web')
+    for (const text of ['does not match User:a', 'is not an IP address', 'matches no topic'])
       expect(stderr).toContain(text)
   })
 

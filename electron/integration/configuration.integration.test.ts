@@ -2,6 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { KafkaClient, systemRuntime } from '#broker'
 import { scaleTimeout, WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { aclText } from '#contract/acls'
 import { BalanceRequest } from '#contract/balancer'
@@ -143,6 +144,7 @@ it('does not save over the change of another program', async () => {
 it('updates the ACLs of a role, and loses none that moves to a user or another role', async () => {
   const user = (...names: string[]) =>
     resource('KafkaUser', 'billing', {
+      authentication: { type: 'scram-sha-512' },
       authorization: {
         acls: names.map((name) => ({ resource: { type: 'topic', name }, operations: ['Read'] })),
       },
@@ -178,7 +180,7 @@ it('counts an ACL that two roles of one plan share once', async () => {
     (await plan(...input)).steps.map(({ preview }) => preview.consequence.match(/\d+/g)?.join())
   expect(await listEffects(text)).toEqual(['1,0', '0,0'])
   await apply(text)
-  const user = resource('KafkaUser', 'billing', {})
+  const user = resource('KafkaUser', 'billing', { authentication: { type: 'scram-sha-512' } })
   expect(await listEffects(user, shop, prune)).toEqual(['0,0', '0,1'])
   await apply(user, shop, prune)
 })
@@ -195,8 +197,16 @@ it('promotes no min.insync.replicas above the replicas, and says what a scope mi
   const topic = (spec: object) => resource('KafkaTopic', 'single', { partitions: 1, replicas: 1, ...spec })
   const strictTopic = topic({ config: { 'min.insync.replicas': 2 } })
   await apply(topic({}))
-  await apply(strictTopic, LOCAL)
-  expect((await plan(strictTopic)).steps[0]?.preview.caveats).toMatchObject([{ code: 'risk' }])
+  await apply(topic({}), LOCAL)
+  const strictness = [{ name: 'min.insync.replicas', value: '2', operation: 'set' }] as const
+  const local = (await app.services.connections.list({}, context)).find(({ id }) => id === LOCAL)
+  const client = new KafkaClient({
+    bootstrapServers: local?.bootstrapServers.split(',') ?? [],
+    runtime: systemRuntime,
+  })
+  await client.admin.alterConfigs({ type: 'topic', name: 'single' }, strictness).finally(() => client.close())
+  await expect.poll(() => plan(strictTopic, LOCAL)).toMatchObject({ steps: [] })
+  expect((await plan(strictTopic)).problems).toEqual([expect.stringContaining('would be 2')])
   const patterns = ['single', 'singel', '_sch*']
   expect(await compare(patterns.map((pattern) => ({ kind: 'topic', pattern })))).toMatchObject({
     differences: [{ property: 'min.insync.replicas', change: null }],
@@ -434,7 +444,7 @@ it('neither plans nor starts the drain of a broker while topics can be hidden', 
   }))
   await change({ type: 'setPassword', user: 'mover', mechanism: 'SCRAM-SHA-512', password })
   await apply(
-    resource('KafkaUser', 'mover', { authorization: { acls } }) +
+    resource('KafkaUser', 'mover', { authentication: { type: 'scram-sha-512' }, authorization: { acls } }) +
       resource('KafkaTopic', 'seen', { partitions: 2, replicas: 1 }),
   )
   const { id } = await connections.attach(

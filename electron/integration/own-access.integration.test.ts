@@ -171,7 +171,7 @@ it('warns if a file takes ACLs from the principal of the connection', async () =
         },
       },
     ],
-    caveats: [{ message: expect.stringContaining('keeps its password') }],
+    problems: [expect.stringContaining('could still log in')],
   })
 })
 

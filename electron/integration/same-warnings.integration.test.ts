@@ -15,6 +15,8 @@ interface RiskyChange {
   readonly isConsequence?: boolean
   readonly command: string
   /** Absent if YAML or the tools cannot express the change. */
+  /** True if the change cannot mean what was typed. `warning` is then its problem. */
+  readonly isRefused?: boolean
   readonly yaml?: object
   readonly tool?: readonly [string, object]
 }
@@ -48,6 +50,7 @@ const RISKY_CHANGES: Record<ClusterChange['type'], RiskyChange[] | null> = {
     {
       change: { type: 'createTopic', topic: 'new', partitionCount: 1, replicationFactor: 1, configs: STRICT },
       warning: 'min.insync.replicas of new would be 2',
+      isRefused: true,
       command: 'topics create new --replication-factor 1 --config min.insync.replicas=2',
       yaml: topicYaml('new', STRICT),
       tool: ['create_topic', { topic: 'new', replicationFactor: 1, configs: STRICT }],
@@ -57,6 +60,7 @@ const RISKY_CHANGES: Record<ClusterChange['type'], RiskyChange[] | null> = {
     {
       change: { type: 'topicConfig', topic: 'plain', config: 'min.insync.replicas', value: '2' },
       warning: 'min.insync.replicas of plain would be 2',
+      isRefused: true,
       command: 'topics alter plain --config min.insync.replicas=2',
       yaml: topicYaml('plain', STRICT),
       tool: ['change_topic', { topic: 'plain', configs: STRICT }],
@@ -128,6 +132,7 @@ const RISKY_CHANGES: Record<ClusterChange['type'], RiskyChange[] | null> = {
     {
       change: { type: 'quota', entity: { user: 'User:ops' }, quota: 'producer_byte_rate', value: 1024 },
       warning: 'limits nobody',
+      isRefused: true,
       command: 'quotas alter --user User:ops --set producer_byte_rate=1024',
     },
   ],
@@ -209,7 +214,29 @@ beforeAll(async () => {
 })
 afterAll(() => resources.disposeAsync())
 
-it.for(Object.values(RISKY_CHANGES).flatMap((each) => each ?? []))(
+const SAMPLES = Object.values(RISKY_CHANGES).flatMap((each) => each ?? [])
+
+it.for(SAMPLES.filter(({ isRefused }) => isRefused))('refuses: $warning', async ({ change, warning }) => {
+  const { changes } = surfaces.client
+  expect(listMessages((await changes.risks({ connectionId, changes: [change] })).caveats).join()).toContain(
+    warning,
+  )
+  expect(await changes.apply({ connectionId, changes: [{ change }] })).toMatchObject([
+    { state: 'failed', error: expect.stringContaining(warning) },
+  ])
+})
+
+it('adds no ACL if one of them cannot match', async () => {
+  const changes = ['good', 'pay.*'].map((resourceName) => ({
+    change: { type: 'createAcl', acl: { ...ACL, resourceType: 'TOPIC', resourceName } } as const,
+  }))
+  expect(await surfaces.client.changes.apply({ connectionId, changes })).toMatchObject([
+    { state: 'failed', error: expect.stringContaining('another ACL') },
+    { state: 'failed', error: expect.stringContaining('not a wildcard') },
+  ])
+})
+
+it.for(SAMPLES.filter(({ isRefused }) => !isRefused))(
   'says everywhere: $warning',
   async ({ change, warning, isConsequence, command, yaml, tool }) => {
     const { client } = surfaces
@@ -233,12 +260,13 @@ it.for(Object.values(RISKY_CHANGES).flatMap((each) => each ?? []))(
   },
 )
 
-it('removes the ACL of a prefix by the name that a plan prints', async () => {
+it('adds and removes the ACL of a prefix by the name that a plan prints', async () => {
   const run = (line: string) =>
     surfaces.command(connectionId, `acls ${line} --principal User:pay --operation Read --yes`.split(' '))
   const list = async () => JSON.stringify(await surfaces.client.acls.list({ connectionId }))
-  await run('add --topic payments. --prefixed')
+  await run('add --topic payments.*')
   await expect.poll(list).toContain('User:pay')
+  expect(await list()).not.toContain('payments.*')
   await run('remove --topic payments.*')
   await expect.poll(list).not.toContain('User:pay')
 })

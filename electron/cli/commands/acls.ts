@@ -86,6 +86,17 @@ function changeAcls(name: 'add' | 'remove', type: 'createAcl' | 'deleteAcl') {
       const permission = call.flags.deny ? 'DENY' : 'ALLOW'
       const accesses = parseAccess(call.flags)
       const changes = accesses.map((access): ClusterChange => {
+        // As in the window, a trailing `*` means a prefix.
+        if (type === 'createAcl' && /[^*]\*$/.test(access.resourceName))
+          return {
+            type,
+            acl: {
+              ...access,
+              resourceName: access.resourceName.slice(0, -1),
+              permission,
+              pattern: 'PREFIXED',
+            },
+          }
         const pattern = call.flags.prefixed && access.resourceType !== 'CLUSTER' ? 'PREFIXED' : 'LITERAL'
         return { type, acl: { ...access, permission, pattern } }
       })

@@ -1,9 +1,9 @@
 /** The change handlers that create or delete one ACL. */
 
-import { CLUSTER_RESOURCE_NAME } from '#broker/security/acl'
 import { ACL_WILDCARD, type Acl, aclCommand, aclKey, resourceText, toKafkaCliName } from '#contract/acls'
 import type { ClusterChange } from '#contract/changes'
 import { type AclChanges, createLockoutCheck } from '#contract/logic/access/acl-lockout'
+import { listAclMistakes } from '#contract/logic/access/acl-mistakes'
 import { compareValue, sentOnce } from '../shared/changes/carry-out.ts'
 import type { ChangeContext, ChangeDescription, ChangeHandler } from '../shared/changes/change-handler.ts'
 import { toOutcome } from '../shared/changes/outcome.ts'
@@ -102,23 +102,19 @@ function describeAclChange(
     consequence: describeConsequence(isCreation, acl),
     isPermanent: false,
     command: formatKafkaCommand(address, aclCommand(isCreation ? '--add' : '--remove', acl)),
-    undo: { type: isCreation ? 'deleteAcl' : 'createAcl', acl },
-    problem:
-      typeof aclKeysOrError === 'string'
-        ? aclKeysOrError
-        : (checkAclExistence(isCreation, exists) ?? checkClusterName(change)),
+    // `leftAs` marks an undo, which may restore an ACL with a mistake.
+    undo: {
+      type: isCreation ? 'deleteAcl' : 'createAcl',
+      acl,
+      ...(listAclMistakes(acl).length > 0 && { leftAs: {} }),
+    },
+    problem: typeof aclKeysOrError === 'string' ? aclKeysOrError : checkAclExistence(isCreation, exists),
   }
 }
 
 function checkAclExistence(isCreation: boolean, exists: boolean): string | null {
   if (isCreation === exists) return exists ? 'This ACL already exists.' : 'This ACL does not exist.'
   return null
-}
-
-function checkClusterName({ type, acl }: AclChange): string | null {
-  return type === 'createAcl' && acl.resourceType === 'CLUSTER' && acl.resourceName !== CLUSTER_RESOURCE_NAME
-    ? `The cluster has the resource name ${CLUSTER_RESOURCE_NAME} in every ACL.`
-    : null
 }
 
 function describeConsequence(isCreation: boolean, { permission }: Acl): string {

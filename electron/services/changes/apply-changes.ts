@@ -4,6 +4,7 @@ import { assert } from '#broker/base/assert'
 import { groupBy } from '#broker/base/group-by'
 import type { AppServices } from '#contract'
 import { type ChangeResult, type ClusterChange, isPermanentDeletion } from '#contract/changes'
+import { listAclMistakes } from '#contract/logic/access/acl-mistakes'
 import { getConfigResource } from '#contract/logic/changes/change-batches'
 import { plural } from '#contract/logic/text/format-number'
 import { carryOut } from '../shared/changes/carry-out.ts'
@@ -36,6 +37,8 @@ interface PreparedStep {
 
 const RESULT_STATES = { applied: 'done', 'not-applied': 'failed', unknown: 'unknown' } as const
 
+const OTHER_ACL_REFUSAL = { reason: 'Not added, because another ACL is invalid.', isOutdated: false }
+
 /** Permanent deletions run last, and only if all other changes were applied. */
 export async function applyChanges(
   access: ClusterAccess,
@@ -45,6 +48,11 @@ export async function applyChanges(
   const steps: PreparedStep[] = []
   for (const [index, step] of (await describeChanges(context)).entries())
     steps.push(await prepare({ ...changes[index], ...step, isUndo }, context))
+  // An Allow without the Deny beside it would open more than the user means.
+  if (steps.some(isInvalidAcl))
+    for (const [index, step] of steps.entries())
+      if (step.change.type === 'createAcl')
+        steps[index] = { ...step, refusal: step.refusal ?? OTHER_ACL_REFUSAL }
   const results = new Map<PreparedStep, ChangeResult>()
   const followsFailure = ({ earlierIndexes }: PreparedStep) =>
     steps.some((step, index) => earlierIndexes.includes(index) && results.get(step)?.state !== 'done')
@@ -73,6 +81,10 @@ export async function applyChanges(
   return steps.map(
     (step) => results.get(step) ?? { target: step.target, state: 'skipped', error, undo: null },
   )
+}
+
+function isInvalidAcl({ change, refusal }: PreparedStep): boolean {
+  return change.type === 'createAcl' && refusal !== null && listAclMistakes(change.acl).length > 0
 }
 
 type RequestedStep = Step & ApplyInput['changes'][number] & Pick<ApplyInput, 'isUndo'>

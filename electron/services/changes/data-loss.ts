@@ -97,9 +97,21 @@ export async function describeDataLoss(losses: readonly DataLoss[], context: Cha
     countRecords(visibleLosses, context),
     context.signal,
   )
-  if (typeof counts === 'string') return `Deletes ${victims}. ${counts}${hiddenText}`
+  if (typeof counts === 'string')
+    return `Deletes ${victims}. ${counts} ${await describeReaders(visibleLosses, context)}${hiddenText}`
   if (counts.lostCount === 0) return `Deletes no record now, but later ${victims}.${hiddenText}`
   return `Deletes up to ${counts.lostCount.toLocaleString('en')} of ${counts.totalCount.toLocaleString('en')} records now: ${victims}. Kafka works on whole segments, so some can stay longer.${await describeUnread(counts.byPartition, context)}${hiddenText}`
+}
+
+/** Without the offsets of the deleted records, any group of these topics can lose some. */
+async function describeReaders(losses: readonly DataLoss[], context: ChangeContext): Promise<string> {
+  const topics = new Set(losses.map(({ topic }) => topic))
+  const { value: readers, caveats } = await readGroups(context)
+  const groupIds = readers
+    .filter(({ offsets }) => offsets.some(({ topic }) => topics.has(topic)))
+    .map(({ group }) => group.groupId)
+  const names = groupIds.length === 0 ? [] : [`These groups can lose records: ${formatNames(groupIds)}.`]
+  return ['Loupe cannot check that all groups have read them.', ...names, ...listMessages(caveats)].join(' ')
 }
 
 interface PartitionLoss {

@@ -10,6 +10,7 @@ import { findMissingPermissions } from '../shared/rights/missing-permissions.ts'
 import { getHandler, HANDLERS, targetOf } from './change-handlers.ts'
 import { findLateDeletion } from './earlier-changes.ts'
 import { findConflicts } from './find-conflicts.ts'
+import { findMistakes } from './find-mistakes.ts'
 import { listNeeds } from './list-needs.ts'
 import { findServiceIdentity } from './service-identity.ts'
 
@@ -48,6 +49,7 @@ export async function describeChanges(context: ChangeContext): Promise<Step[]> {
     return { change, description }
   })
   const refusals = await findMissingPermissions(context.client, changes.map(listNeeds), context.signal)
+  const mistakes = await findMistakes(context)
   const conflicts = findConflicts(steps, context)
   return steps.map(({ change, description }, index) => {
     const topics = listTopics(change)
@@ -55,6 +57,7 @@ export async function describeChanges(context: ChangeContext): Promise<Step[]> {
     const fullIdentity = { ...identity, ...description.identity }
     const problem =
       findReplacement(change.boundTo, fullIdentity) ??
+      mistakes[index] ??
       description.problem ??
       refusals[index] ??
       findLateDeletion(change, changes)

@@ -1,4 +1,4 @@
-/** Finds changes that Kafka accepts, but that do harm or do not do what the user means. It blocks none of them. */
+/** Finds changes that Kafka accepts, and that the user can mean, but that can do harm. It blocks none of them. */
 
 import { KafkaError } from '#broker'
 import { advice, approximate, type Caveat, mergeCaveats, type WithCaveats } from '#contract/caveat'
@@ -7,10 +7,8 @@ import { checkTopicName } from '#contract/logic/changes/topic-name'
 import { expandRole } from '#contract/roles'
 import type { ChangeContext } from '../shared/changes/change-handler.ts'
 import { findOwnPrincipal } from '../shared/rights/own-principal.ts'
-import { listAclMistakes } from './acl-mistakes.ts'
 import { describeChanges, type Step } from './describe-changes.ts'
-
-const MIN_IN_SYNC = 'min.insync.replicas'
+import { findMistakes } from './find-mistakes.ts'
 
 /** Describing these costs many requests, and their handlers report no risk that their dialogs lack. So a dialog does without it while the user types. */
 const COSTLY_TYPES: ReadonlySet<ClusterChange['type']> = new Set([
@@ -33,17 +31,16 @@ export async function listWarnings(context: ChangeContext): Promise<Caveat[]> {
   const reaches = steps.flatMap(({ description: { affects } }) =>
     affects === undefined ? [] : toRisk(`This change is cluster-wide. It affects ${affects}.`),
   )
-  return mergeCaveats([...reaches, ...(await findRisks(context, steps)).flat()])
+  const mistakes = (await findMistakes(context)).flatMap((mistake) =>
+    mistake === null ? [] : toRisk(mistake),
+  )
+  return mergeCaveats([...mistakes, ...reaches, ...(await findRisks(context, steps)).flat()])
 }
 
 /** Returns the caveats of each change: those of its description among `steps`, and those that need further reading. */
 export function findRisks(context: ChangeContext, steps: readonly Step[]): Promise<Caveat[][]> {
   const { client, signal, changes } = context
   let users: ReturnType<typeof client.admin.listScramUsers> | undefined
-  const names = changes.flatMap((each) =>
-    each.type === 'topicConfig' && each.config === MIN_IN_SYNC ? each.topic : [],
-  )
-  let metadata: ReturnType<typeof client.metadata> | undefined
   let ownNames: Promise<WithCaveats<readonly string[]>> | undefined
   const descriptions = new Map(steps.map(({ change, description }) => [change, description]))
 
@@ -57,13 +54,6 @@ export function findRisks(context: ChangeContext, steps: readonly Step[]): Promi
         return [toRisk(`This takes access from ${loser}, which can lock this connection out.`)]
       return [...own.caveats]
     }
-    if (change.type === 'createAcl') return listAclMistakes(change.acl).map(toRisk)
-    if (change.type === 'quota' && change.value !== null && /^user:/i.test(change.entity.user ?? ''))
-      return [
-        toRisk(
-          `A quota names a user without “User:”, so this one limits nobody. Write ${change.entity.user?.slice('User:'.length)}.`,
-        ),
-      ]
     if (change.type === 'setPassword') {
       users ??= client.admin.listScramUsers({ signal })
       const isChanged = (mechanism: string) =>
@@ -80,22 +70,7 @@ export function findRisks(context: ChangeContext, steps: readonly Step[]): Promi
     }
     if (change.type === 'createTopic') {
       const { notice } = checkTopicName(change.topic, [])
-      const minCount = Number(change.configs[MIN_IN_SYNC] ?? 1)
-      // The default replication factor is at most the number of brokers.
-      const replicaCount =
-        change.replicationFactor ??
-        (minCount > 1 ? (await client.metadata({ topics: [], signal })).brokers.length : 1)
-      return [
-        ...(notice === null ? [] : [advice(notice)]),
-        ...checkMinInSync(change.topic, minCount, replicaCount),
-      ]
-    }
-    if (change.type === 'topicConfig' && change.config === MIN_IN_SYNC) {
-      metadata ??= client.metadata({ topics: names, signal })
-      const partitions = (await metadata).topics.get(change.topic)?.partitions ?? []
-      // Event Hubs lists no replicas.
-      const counts = new Set(partitions.map(({ replicas }) => replicas.length).filter((count) => count > 0))
-      return checkMinInSync(change.topic, Number(change.value), Math.min(...counts))
+      return notice === null ? [] : [advice(notice)]
     }
     return []
   }
@@ -141,15 +116,6 @@ async function readOwnNames({
   const message = `Loupe cannot check whether this takes access from this connection, because ${doubt}.`
   const isUnsure = doubt !== null && (usesRules || names.length === 0)
   return { value: names, caveats: isUnsure ? [advice(message, 'unknown')] : [] }
-}
-
-function checkMinInSync(topic: string, minCount: number, replicaCount: number): Caveat[] {
-  if (!(minCount > replicaCount)) return []
-  return [
-    toRisk(
-      `${MIN_IN_SYNC} of ${topic} would be ${minCount}, but its replication factor is at most ${replicaCount}. Older brokers then refuse every write with acks=all, and newer ones keep fewer copies than you ask for.`,
-    ),
-  ]
 }
 
 function toRisk(message: string): Caveat {

@@ -22,5 +22,9 @@ export function fitTopic(
       configs[name] =
         name === 'min.insync.replicas' && /^\d+$/.test(value) ? String(limit(name, Number(value))) : value
   }
+  if (replicationFactor && Number(configs['min.insync.replicas']) > replicationFactor) {
+    notes.push(`min.insync.replicas is lowered to ${replicationFactor}, the replication factor.`)
+    configs['min.insync.replicas'] = String(replicationFactor)
+  }
   return { topic: { partitionCount: topic.partitionCount, replicationFactor, configs }, notes }
 }

@@ -85,8 +85,12 @@ export async function planFiles(
     problems,
     warnings: ofSchemas,
   } = await resolveSchemas(cluster, files, actual)
+  const passwords = listKeptPasswords(files, actual)
+  // A cluster that starts with these files can have its passwords from elsewhere, and must still start.
+  const passwordList = localBrokerCount === undefined ? plan.problems : warnings
+  passwordList.push(...passwords.problems)
   plan.problems.push(...problems)
-  warnings.push(...actual.warnings, ...ofSchemas, ...listKeptPasswords(files, actual))
+  warnings.push(...actual.warnings, ...ofSchemas, ...passwords.warnings)
   const wanted = { ...files.state, schema: schemas }
   const own = await readOwnPrincipal(cluster, actual)
   const changes: PlannedChange[] = []
@@ -186,16 +190,19 @@ async function previewChanges(
 }
 
 /** Strimzi deletes such a password, and sets one that differs. Loupe does neither, because it cannot be restored. */
-function listKeptPasswords(files: ConfigFiles, actual: ClusterState): string[] {
-  return [...files.state.user].flatMap(([name, { mechanisms, password }]) => {
-    if (!actual.user.get(name)?.mechanisms.includes('SCRAM-SHA-512')) return []
+function listKeptPasswords(files: ConfigFiles, actual: ClusterState) {
+  const kept = { problems: new Array<string>(), warnings: new Array<string>() }
+  for (const [name, { mechanisms, password }] of files.state.user) {
+    if (!actual.user.get(name)?.mechanisms.includes('SCRAM-SHA-512')) continue
     const place = files.locate('user', name)
     if (mechanisms.length === 0)
-      return `${place}: ${name} has no authentication, but keeps its password. Strimzi would delete it; delete the user in the app to do the same.`
-    return password === toSecretPlaceholder({ owner: name, key: 'password' })
-      ? []
-      : `${place}: The password in the Secret is ignored, because ${name} has one.`
-  })
+      kept.problems.push(
+        `${place}: ${name} has no authentication, but could still log in with its password. To keep the password, add authentication with the type scram-sha-512. To end it, delete the user first.`,
+      )
+    else if (password !== toSecretPlaceholder({ owner: name, key: 'password' }))
+      kept.warnings.push(`${place}: The password in the Secret is ignored, because ${name} has one.`)
+  }
+  return kept
 }
 
 async function readOwnPrincipal(cluster: LiveCluster, { user, role }: ClusterState): Promise<OwnPrincipal> {

@@ -177,10 +177,10 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
     command: [`topics alter ${TOPIC} --config retention.ms=2d --dry-run`, PLAN],
     tool: ['change_topic', { topic: TOPIC, configs: { 'retention.ms': '2 days' }, dryRun: true }, PLAN],
   },
-  'What would more copies in sync than there are change?': {
-    window: planOf({ type: 'topicConfig', topic: TOPIC, config: 'min.insync.replicas', value: '2' }),
-    command: [`topics alter ${TOPIC} --config min.insync.replicas=2 --dry-run`, PLAN],
-    tool: ['change_topic', { topic: TOPIC, configs: { 'min.insync.replicas': '2' }, dryRun: true }, PLAN],
+  'What would compaction change?': {
+    window: planOf({ type: 'topicConfig', topic: TOPIC, config: 'cleanup.policy', value: 'compact' }),
+    command: [`topics alter ${TOPIC} --config cleanup.policy=compact --dry-run`, PLAN],
+    tool: ['change_topic', { topic: TOPIC, configs: { 'cleanup.policy': 'compact' }, dryRun: true }, PLAN],
   },
   'What would a new topic be like?': {
     window: planOf({
@@ -220,8 +220,8 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
         permission: 'ALLOW',
         operation: 'READ',
         resourceType: 'GROUP',
-        pattern: 'LITERAL',
-        resourceName: 'bill*',
+        pattern: 'PREFIXED',
+        resourceName: 'bill',
       },
     }),
     command: ['acls add --principal User:svc --operation Read --group bill* --dry-run', PLAN],

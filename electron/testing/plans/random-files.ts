@@ -42,7 +42,10 @@ export function generateFiles(
     ),
     ...some('u-a', 'u-b').map((name) =>
       toResource('KafkaUser', name, {
-        authentication: pick(undefined, undefined, { type: 'scram-sha-512' }),
+        // A file must not take the authentication from a user that has a password.
+        authentication: pick(...(facts[`user/${name}/password`] ? [] : [undefined, undefined]), {
+          type: 'scram-sha-512',
+        }),
         authorization: {
           acls: some('x', 'y').map((topic) => ({
             resource: { type: 'topic', name: topic },

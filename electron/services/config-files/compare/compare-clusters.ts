@@ -2,6 +2,7 @@
 
 import { advice, mergeCaveats } from '#contract/caveat'
 import type { ClusterDifference, ObjectScope } from '#contract/config-files'
+import { listAclMistakes } from '#contract/logic/access/acl-mistakes'
 import { findOwnPrincipal } from '../../shared/rights/own-principal.ts'
 import { findMinInSyncRisk } from '../cluster-state.ts'
 import { findKeptObjects, getPrunedTopic } from '../find-kept-objects.ts'
@@ -66,14 +67,16 @@ export async function compareClusters(
       const risk = topic && findMinInSyncRisk(topic, change.value)
       if (risk) return { ...difference, change: null, note: `It stays. ${risk}` }
     }
+    const [mistake] = change?.type === 'createAcl' ? listAclMistakes(change.acl) : []
+    if (mistake !== undefined) return { ...difference, change: null, note: `It is left out. ${mistake}` }
     if (change?.type !== 'createTopic') return difference
     // The single replica of a development cluster must not reach production.
     const replicationFactor = Math.min(
       brokers.length,
       Math.max(defaultReplicaCount, change.replicationFactor ?? 1),
     )
-    if (replicationFactor === change.replicationFactor) return difference
     const isUnwritable = Number(change.configs['min.insync.replicas']) > replicationFactor
+    if (replicationFactor === change.replicationFactor && !isUnwritable) return difference
     const configs = {
       ...change.configs,
       ...(isUnwritable && { 'min.insync.replicas': String(replicationFactor) }),

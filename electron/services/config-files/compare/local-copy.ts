@@ -6,6 +6,7 @@ import { listMessages } from '#contract/caveat'
 import { type ClusterChange, getChangedObjectName, getConfirmationText, MAX_CHANGES } from '#contract/changes'
 import { CopySpec, MAX_SKIPPED_RECORDS, TopicTarget } from '#contract/copy'
 import { AppError } from '#contract/errors'
+import { listAclMistakes } from '#contract/logic/access/acl-mistakes'
 import type { PayloadFormats } from '#contract/payload-formats'
 import { type ConnectionId, isLocalId, withoutVariant } from '#contract/values'
 import { toAppError } from '../../shared/cluster/cluster-access.ts'
@@ -66,6 +67,11 @@ async function copyCluster(run: Run): Promise<string> {
   const brokerCount = (await readMetadata(run.target)).brokers.length
   const changes = listDifferences({ source, target }).flatMap(
     ({ change, target: value }): ClusterChange[] => {
+      const [mistake] = change?.type === 'createAcl' ? listAclMistakes(change.acl) : []
+      if (mistake !== undefined) {
+        notes.push(`An ACL that matches nothing is left out. ${mistake}`)
+        return []
+      }
       if (change?.type !== 'createTopic')
         return change !== null && value === null && ['createAcl', 'quota', 'role'].includes(change.type)
           ? [change]

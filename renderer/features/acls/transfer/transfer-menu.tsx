@@ -2,6 +2,7 @@ import { Ellipsis } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import { aclKey, type ListedAcls } from '#contract/acls'
 import { MAX_CHANGES } from '#contract/changes'
+import { listAclMistakes } from '#contract/logic/access/acl-mistakes'
 import type { CsvForm } from '#contract/logic/text/csv-text'
 import { plural } from '#contract/logic/text/format-number'
 import { ChangeDialog } from '../../../domain/changes/change-dialog.tsx'
@@ -59,16 +60,23 @@ function ImportDialog({
   readonly onClose: () => void
 }) {
   const [text, setText] = useState('')
-  const { acls, problem, note } = useMemo(() => parseAcls(text), [text])
+  const { acls, problem: syntaxProblem, note } = useMemo(() => parseAcls(text), [text])
   const existingKeys = new Set(listing.acls.map(aclKey))
   const missingAcls = acls.filter((acl) => !existingKeys.has(aclKey(acl)))
-  const aclsToAdd = missingAcls.slice(0, MAX_CHANGES)
+  const problem = syntaxProblem ?? missingAcls.flatMap(listAclMistakes)[0] ?? null
+  const aclsToAdd = problem === null ? missingAcls.slice(0, MAX_CHANGES) : []
   return (
     <ChangeDialog
       title="Import ACLs"
       confirmLabel={aclsToAdd.length === 0 ? 'Add' : `Add ${plural(aclsToAdd.length, 'ACL')}`}
       changes={aclsToAdd.map((acl) => ({ type: 'createAcl', acl }))}
-      problem={aclsToAdd.length === 0 ? 'The text contains no ACLs to add.' : null}
+      problem={
+        aclsToAdd.length > 0
+          ? null
+          : problem === null
+            ? 'The text contains no ACLs to add.'
+            : 'Correct the text first.'
+      }
       onClose={onClose}
     >
       <TextArea
@@ -81,7 +89,7 @@ function ImportDialog({
         error={problem}
       />
       <OpenFileButton onOpen={setText} />
-      {acls.length > 0 && (
+      {acls.length > 0 && problem === null && (
         <p className="secondary">
           {missingAcls.length} new, {acls.length - missingAcls.length} already in the cluster. No ACL is
           deleted.

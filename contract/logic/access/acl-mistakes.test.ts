@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Acl } from '#contract/acls'
+import type { Acl } from '../../acls.ts'
 import { listAclMistakes } from './acl-mistakes.ts'
 
 const ACL: Acl = {
@@ -23,7 +23,7 @@ it.each<readonly [Partial<Acl>, string | null]>([
   [{ resourceType: 'TOPIC', resourceName: ' salaries' }, 'matches no topic'],
   [{ resourceType: 'CLUSTER', pattern: 'LITERAL', resourceName: 'prod' }, 'Write kafka-cluster'],
   [{ host: 'localhost' }, 'not an IP address'],
-])('warns if an ACL with %j does not match as meant', (fields, warning) => {
+])('finds that an ACL with %j does not match as meant', (fields, warning) => {
   const acl = { ...ACL, ...fields }
   expect(listAclMistakes(acl)).toEqual(warning === null ? [] : [expect.stringContaining(warning)])
 })

@@ -1,8 +1,9 @@
 /** Finds ACLs that Kafka stores without an error, but that do not match what their author meant. */
 import { isHostRange } from '#broker/base/host-ranges'
-import { ACL_WILDCARD, type Acl, CLUSTER_RESOURCE_NAME } from '#contract/acls'
-import { TopicName } from '#contract/values'
+import { ACL_WILDCARD, type Acl, CLUSTER_RESOURCE_NAME } from '../../acls.ts'
+import { TopicName } from '../../values.ts'
 
+/** Returns one sentence or two for each mistake. */
 export function listAclMistakes(acl: Acl): string[] {
   return [checkPrincipal(acl), checkResource(acl), checkHost(acl)].filter((mistake) => mistake !== null)
 }
@@ -23,7 +24,7 @@ function checkResource({ resourceType, pattern, resourceName: name }: Acl): stri
     return `The * in “${name}” is not a wildcard. For a prefix, write “${name.slice(0, -1)}” with the pattern PREFIXED.`
   if (resourceType === 'TOPIC' && !TopicName.safeParse(name).success)
     return `“${name}” matches no topic: a topic name contains only letters, digits, dots, underscores and dashes.`
-  if (resourceType === 'CLUSTER' && pattern === 'LITERAL' && name !== CLUSTER_RESOURCE_NAME)
+  if (resourceType === 'CLUSTER' && name !== CLUSTER_RESOURCE_NAME)
     return `“${name}” matches no cluster. Write ${CLUSTER_RESOURCE_NAME}.`
   return name === name.trim() ? null : `The spaces around “${name}” are part of the name.`
 }

@@ -1,0 +1,57 @@
+/** Finds changes that Kafka accepts, but that cannot mean what was typed. They are refused, except as an undo. */
+import { KafkaError } from '#broker'
+import type { ClusterChange } from '#contract/changes'
+import { listAclMistakes } from '#contract/logic/access/acl-mistakes'
+import type { ChangeContext } from '../shared/changes/change-handler.ts'
+
+const MIN_IN_SYNC = 'min.insync.replicas'
+
+/** Returns the mistake of each change, or null. */
+export async function findMistakes({ client, signal, changes }: ChangeContext): Promise<(string | null)[]> {
+  const strictTopics = changes.flatMap((change) =>
+    'topic' in change && readMinInSync(change) > 1 ? change.topic : [],
+  )
+  const metadata =
+    strictTopics.length === 0
+      ? null
+      : await client.metadata({ topics: strictTopics, signal }).catch((error: unknown) => {
+          if (error instanceof KafkaError) return null // the description of the change reports the failure
+          throw error
+        })
+  return changes.map((change) => {
+    if (change.leftAs !== undefined) return null
+    if (change.type === 'createAcl') return listAclMistakes(change.acl).join(' ') || null
+    if (change.type === 'quota' && change.value !== null && /^user:/i.test(change.entity.user ?? ''))
+      return `A quota names a user without “User:”, so this one limits nobody. Write ${change.entity.user?.slice('User:'.length)}.`
+    if (metadata === null) return null
+    // The default replication factor is at most the number of brokers.
+    if (change.type === 'createTopic')
+      return checkMinInSync(change, change.replicationFactor ?? metadata.brokers.length)
+    if (change.type !== 'topicConfig') return null
+    if (
+      changes.some(
+        (other) => other.type === 'reassign' && other.moves.some(({ topic }) => topic === change.topic),
+      )
+    )
+      return null
+    // Event Hubs lists no replicas.
+    const counts = metadata.topics
+      .get(change.topic)
+      ?.partitions.map(({ replicas }) => replicas.length || Infinity)
+    return checkMinInSync(change, Math.min(...new Set(counts)))
+  })
+}
+
+function readMinInSync(change: ClusterChange): number {
+  if (change.type === 'createTopic') return Number(change.configs[MIN_IN_SYNC])
+  return change.type === 'topicConfig' && change.config === MIN_IN_SYNC ? Number(change.value) : 0
+}
+
+function checkMinInSync(
+  change: ClusterChange & { readonly topic: string },
+  replicaCount: number,
+): string | null {
+  const minCount = readMinInSync(change)
+  if (!(minCount > replicaCount)) return null
+  return `${MIN_IN_SYNC} of ${change.topic} would be ${minCount}, but its replication factor is at most ${replicaCount}. Older brokers then refuse every write with acks=all, and newer ones keep fewer copies than you ask for. Lower the value, or add replicas.`
+}
