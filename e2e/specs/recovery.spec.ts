@@ -161,3 +161,41 @@ test("edits a dead letter in Connect's envelope", async ({ loupe: { page } }) =>
     expect(sent.map(({ value }) => String(value))).toEqual([envelope('10115')])
   })
 })
+
+test('holds an unchecked change event, and refuses an edit that does not fit', async ({
+  loupe: { page },
+}) => {
+  const topic = 'stock'
+  await waitForLocalCluster(page)
+  const address = await nodeRow(page, 'Broker 1')
+    .getByText(/^127\.0\.0\.1:\d+$/)
+    .textContent()
+  await withKafkaClient(address ?? '', async (client) => {
+    await createTopic(client, { name: topic, values: ['{"n":1}', '{"n":2}', '{"n":3}'] })
+    await createTopic(client, { name: `${topic}.dlq`, values: [] })
+    const producer = client.producer()
+    const headers = [{ key: 'original.topic', value: Buffer.from(topic) }]
+    await producer.send({
+      topic: `${topic}.dlq`,
+      key: null,
+      value: Buffer.from('{"n":"many","__op":"u"}'),
+      headers,
+    })
+    await producer.close()
+  })
+  await goToRoute(page, `#/c/local/topics/${topic}.dlq/dead-letters`)
+  await page.getByRole('gridcell', { name: /many/ }).click()
+  await page.getByRole('button', { name: 'Edit and send back…' }).click()
+  const dialog = page.getByRole('dialog')
+  await expect(dialog).toContainText('Nothing to send back')
+  await dialog.getByRole('checkbox', { name: 'Also send the 1 record that Loupe could not check' }).check()
+  await dialog.getByRole('textbox', { name: 'Value' }).fill('{"n":"••••"}')
+  await dialog.getByRole('button', { name: 'Send back' }).click()
+  const choice = dialog.getByRole('button', { name: 'Write the masked text as data' })
+  await expect(choice).toBeInViewport()
+  await saveScreenshotVariants(page, 'send-back-refused')
+  await choice.click()
+  await expect(dialog.getByText('Looking for newer records')).toBeHidden()
+  await dialog.getByRole('button', { name: 'Send back' }).click()
+  await expect(page.getByText('Sent back 1 record.')).toBeVisible()
+})

@@ -202,6 +202,7 @@ it('promotes no min.insync.replicas above the replicas, and says what a scope mi
   const local = (await app.services.connections.list({}, context)).find(({ id }) => id === LOCAL)
   const client = new KafkaClient({
     bootstrapServers: local?.bootstrapServers.split(',') ?? [],
+    clientId: 'other-tool',
     runtime: systemRuntime,
   })
   await client.admin.alterConfigs({ type: 'topic', name: 'single' }, strictness).finally(() => client.close())
