@@ -13,3 +13,12 @@ export function listCaseVariants(character: string): readonly string[] {
   const folded = foldCase(character)
   return folded === 'σ' ? ['σ', 'ς', 'Σ'] : [character, folded, character.toUpperCase()]
 }
+
+/**
+ * True for an id such as `x7Kq2a`, in which letter case is significant: it has a digit, a lower-case letter, and an upper-case
+ * letter after its start. Hex digits and e-mail addresses are no such ids.
+ */
+export function isMixedCaseId(text: string): boolean {
+  const isMixed = /\d/.test(text) && /[a-z]/.test(text) && /[A-Z]/.test(text.slice(1))
+  return isMixed && /^[\w+/=-]+$/.test(text) && !/^(?:0x)?[\da-f-]{16,}$/i.test(text)
+}

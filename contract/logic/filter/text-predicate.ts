@@ -4,7 +4,7 @@ import { listByteTexts } from '../records/hex-text.ts'
 import { parseDurationValue, parseRecordDuration, SECONDS_PATTERN } from '../time/parse-duration.ts'
 import { compareValues, JSON_NUMBER_PATTERN } from './compare-values.ts'
 import { compileSpellingSearch } from './escaped-text.ts'
-import { foldCase } from './letter-case.ts'
+import { foldCase, isMixedCaseId } from './letter-case.ts'
 import { compileTimeComparison } from './time-value.ts'
 
 /** The texts that can be compared with a number. */
@@ -52,7 +52,8 @@ export function compileTextPredicate(
     if (isMeantAsTime && /\d/.test(text)) onUnreadableTime?.()
     return Number.NaN
   }
-  const normalizeCase = (text: string) => (isCaseSensitive ? text : foldCase(text))
+  const heedsCase = isCaseSensitive || (isEquality && isMixedCaseId(value))
+  const normalizeCase = (text: string) => (heedsCase ? text : foldCase(text))
   const searchText = normalizeCase(value)
   const byteTexts = listByteTexts(value)
   switch (operator) {

@@ -4,6 +4,7 @@ import { ANY_CHILD, isIndex } from '#broker/base/paths/value-view'
 import { findEnvelope } from '#broker/base/paths/wrappers'
 import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
 import { targetText } from '#contract/logic/filter/condition'
+import { isMixedCaseId } from '#contract/logic/filter/letter-case'
 import { NUMBER_START } from '#contract/logic/filter/text-predicate'
 import { fieldColumnId, pathOfColumn } from '#contract/logic/records/cells'
 import { listByteTexts, parseHexBytes } from '#contract/logic/records/hex-text'
@@ -389,7 +390,8 @@ function compareText(
   // A filter reads such a text as a time in several forms, which one cast does not cover.
   if (time !== undefined && !JSON_NUMBER_PATTERN.test(value)) return null
   const literal = quoteStringLiteral(value)
-  const [left, right] = isCaseSensitive ? [text, literal] : [`lower(${text})`, `lower(${literal})`]
+  const heedsCase = isCaseSensitive || (operator === 'equals' && isMixedCaseId(value))
+  const [left, right] = heedsCase ? [text, literal] : [`lower(${text})`, `lower(${literal})`]
   if (operator === 'exists') return `${text} IS NOT NULL`
   if (operator === 'contains') return `contains(${left}, ${right})`
   if (operator === 'matches') return `regexp_matches(${text}, ${literal}${isCaseSensitive ? '' : ", 'i'"})`
