@@ -85,6 +85,11 @@ export const PayloadInput = z.discriminatedUnion('type', [
       .base64()
       .max(MAX_VALUE_BYTES * 2)
       .optional(),
+    /** The bytes that the text was decoded from before its edit. The fields that their Protobuf schema lacks are kept. */
+    originalBase64: z
+      .base64()
+      .max(MAX_VALUE_BYTES * 2)
+      .optional(),
   }),
   z.object({
     type: z.literal('base64'),

@@ -71,6 +71,13 @@ export interface SchemaCodec {
   messageNameOf?(bytes: Buffer): string
   /** True if a payload that decodes has fields which the schema lacks. Only Protobuf has this method. */
   hasUnknownFields?(bytes: Buffer): boolean
+  /** Adds such fields of `original` to a result of `encode`. Only Protobuf has this method. @throws PayloadError. */
+  keepUnknownFields?(edited: Buffer, original: Buffer): Buffer
+  /**
+   * Converts the hex digits that a person has written for bytes, unless the text of the original payload has them too.
+   * Only Protobuf has this method. @throws PayloadError.
+   */
+  readHexBytes?(text: string, decodeOriginal: () => string): string
 }
 
 /** Selects the Protobuf message type, and a reader schema that differs from the writer schema. */

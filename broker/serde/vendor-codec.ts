@@ -25,6 +25,10 @@ export function openCodecOfKey(key: SchemaIdOrGuid, schema: SchemaText, message?
     const body = bytes.subarray(frame.prefix.length)
     return read(frame.isCompressed ? inflatePayload(body) : body)
   }
+  const wrap = (payload: Buffer) => {
+    const body = write(payload)
+    return Buffer.concat([frame.prefix, frame.isCompressed ? zlib.deflateSync(body) : body])
+  }
   return {
     decode: (bytes) => codec.decode(unwrap(bytes)),
     decodeWithDefaults: decodeWithDefaults && ((bytes) => decodeWithDefaults(unwrap(bytes))),
@@ -32,10 +36,7 @@ export function openCodecOfKey(key: SchemaIdOrGuid, schema: SchemaText, message?
       const decode = codec.compileSelection?.(selection, hasDefaults) ?? ((bytes) => codec.decode(bytes))
       return (bytes) => decode(unwrap(bytes))
     },
-    encode: (text) => {
-      const body = write(codec.encode(text))
-      return Buffer.concat([frame.prefix, frame.isCompressed ? zlib.deflateSync(body) : body])
-    },
+    encode: (text) => wrap(codec.encode(text)),
     needsTimeLimit: codec.needsTimeLimit === true,
     describeText: () => codec.describeText(),
     possibleNames: () => null,
@@ -44,6 +45,10 @@ export function openCodecOfKey(key: SchemaIdOrGuid, schema: SchemaText, message?
     messageNames: codec.messageNames,
     ...(schema.type === 'PROTOBUF' && {
       messageNameOf: (bytes: Buffer) => codec.messageNameOf?.(unwrap(bytes)) ?? '',
+      keepUnknownFields: (edited: Buffer, original: Buffer) =>
+        wrap(codec.keepUnknownFields?.(unwrap(edited), unwrap(original)) ?? unwrap(edited)),
+      readHexBytes: (text: string, decodeOriginal: () => string) =>
+        codec.readHexBytes?.(text, decodeOriginal) ?? text,
     }),
   }
 }

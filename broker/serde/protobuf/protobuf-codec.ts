@@ -11,12 +11,14 @@ import type { CodecOptions, GeneratedText, SchemaCodec, SchemaText } from '../sc
 import type { ReferencedSchema } from '../schema-source.ts'
 import { tolerateUnknownAnyTypes } from './any-types.ts'
 import { fillMessageDefaults, isWellKnown, readDeclaredDefault } from './fill-message-defaults.ts'
+import { convertHexBytes, MAY_HAVE_HEX } from './hex-bytes.ts'
 import { allMessages, encodeMessageIndexes, readMessageType } from './message-indexes.ts'
 import { keepNegativeZeros } from './negative-zeros.ts'
 import { type ProtoFile, parseProtoFile, parseProtoFiles } from './parse-protobuf.ts'
 import { isExtension, messagesUsedBy, protobufFieldNames, protobufNames } from './protobuf-names.ts'
 import { protobufTextSchema } from './protobuf-text-schema.ts'
 import { ProtobufSelector } from './select-protobuf.ts'
+import { hasUnknownFields, keepUnknownFields } from './unknown-fields.ts'
 
 /**
  * Creates the codec for a Protobuf schema. @throws InvalidSchemaError. The codec's methods throw PayloadError for an
@@ -52,6 +54,15 @@ export function openProtobufCodec({ text, references }: SchemaText, options: Cod
       const { type, end } = findPayloadType(file, bytes)
       return hasUnknownFields(type, bytes.subarray(end))
     },
+    keepUnknownFields: (edited, original) =>
+      withPayloadErrors(() => {
+        const [to, from] = [findPayloadType(file, edited), findPayloadType(file, original)]
+        if (to.type !== from.type) return edited
+        const messages = { edited: edited.subarray(to.end), original: original.subarray(from.end) }
+        return Buffer.concat([edited.subarray(0, to.end), keepUnknownFields(to.type, messages)])
+      }),
+    readHexBytes: (text, decodeOriginal) =>
+      readHexBytes(findMessageType(file, options.message), text, decodeOriginal),
   }
 }
 
@@ -76,6 +87,9 @@ export function openPlainProtobufCodec(
     possibleNames: () => protobufNames([type]),
     messageNames: allMessages(types).map(messageFullName),
     hasUnknownFields: (bytes) => hasUnknownFields(type, bytes),
+    keepUnknownFields: (edited, original) =>
+      withPayloadErrors(() => Buffer.from(keepUnknownFields(type, { edited, original }))),
+    readHexBytes: (text, decodeOriginal) => readHexBytes(type, text, decodeOriginal),
   }
 }
 
@@ -99,16 +113,9 @@ function findPayloadType(file: ProtoFile, bytes: Buffer): ReturnType<typeof read
   }
 }
 
-function hasUnknownFields(type: protobuf.Type, bytes: Buffer): boolean {
-  const reader = protobuf.Reader.create(bytes)
-  reader.discardUnknown = false
-  return containsUnknowns(type.decode(reader))
-}
-
-/** protobufjs keeps the unknown fields of each message in `$unknowns`, and limits the depth of messages. */
-function containsUnknowns(value: unknown): boolean {
-  if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return false
-  return Reflect.get(value, '$unknowns') !== undefined || Object.values(value).some(containsUnknowns)
+function readHexBytes(type: protobuf.Type, text: string, decodeOriginal: () => string): string {
+  if (!MAY_HAVE_HEX.test(text)) return text
+  return convertHexBytes(type, { text, root: parseJsonNode(text), decodedText: decodeOriginal() })
 }
 
 /** protobufjs joins the name anew for each use, and SQL asks for that of every record. */

@@ -130,8 +130,7 @@ export async function createPayloadReader(
 }
 
 function noteUnknownFields(codec: SchemaCodec, bytes: Buffer): Pick<Payload, 'caveats'> {
-  const message =
-    'The bytes have fields that the schema lacks. They are not shown, and an edited record loses them.'
+  const message = 'The bytes have fields that the schema lacks. They are not shown.'
   return codec.hasUnknownFields?.(bytes) ? { caveats: [incomplete('undecoded', message)] } : {}
 }
 

@@ -49,7 +49,9 @@ export class PartEncoder {
     this.#part = part
     this.#encoding = { format, schema: types[0]?.schema }
     const encodeAs = (text: string, type: Pick<TextEncoding, 'schema'>) =>
-      this.isAutomatic ? fitter.encodeText(text, part) : tryEncodeText(text, { format, schema: type.schema })
+      this.isAutomatic
+        ? fitter.encodeText(text, part)
+        : tryEncodeText(text, { format, schema: type.schema, isGenerated: true })
     this.#encoders = types.map(
       (type, index): Encode =>
         (text) => {

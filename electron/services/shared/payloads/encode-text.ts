@@ -8,7 +8,7 @@ import { keepLayout } from '#broker/serde/json-text/keep-layout'
 import { type Envelope, rewriteEnvelope, writeEnvelope } from '#broker/serde/model/write-envelope'
 import { PayloadError } from '#broker/serde/payload-error'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
-import { withSchemaFrame } from '#broker/serde/schema-frame'
+import { readSchemaFrame, withSchemaFrame } from '#broker/serde/schema-frame'
 import { InvalidSchemaError } from '#broker/serde/schema-source'
 import type { DecodedFormat } from '#contract/payload-formats'
 import { encodeAs } from './payload-format.ts'
@@ -26,6 +26,8 @@ export interface TextEncoding {
   readonly envelope?: Envelope | undefined
   /** The payload from which the text was decoded before its change. What the text does not show stays as it is there. */
   readonly original?: Buffer | undefined
+  /** True if a program has made the bytes in the text, so that hex digits in a bytes field of Protobuf are Base64. */
+  readonly isGenerated?: boolean
 }
 
 /** Why a text cannot be encoded, and the range of the error in the text. */
@@ -37,7 +39,7 @@ export interface EncodingProblem {
 
 export function tryEncodeText(
   text: string,
-  { format = 'text', schema, envelope, original }: TextEncoding,
+  { format = 'text', schema, envelope, original, isGenerated = false }: TextEncoding,
 ): Buffer | EncodingProblem {
   try {
     if (envelope !== undefined) return Buffer.from(writeEnvelope(envelope, text))
@@ -46,13 +48,35 @@ export function tryEncodeText(
       const written = rewriteEnvelope(stored, text)
       return Buffer.from(keepLayout(stored, written)?.text ?? written)
     }
-    const encodeWithSchema = schema === undefined ? null : (json: string) => encodeValueOrText(json, schema)
+    const encodeWithSchema =
+      schema === undefined
+        ? null
+        : (json: string) =>
+            schema.codec.keepUnknownFields === undefined
+              ? encodeValueOrText(json, schema)
+              : encodeProtobuf(json, schema, { original, isGenerated })
     return encodeAs(text, format, { encodeWithSchema, original })
   } catch (error) {
     if (!(error instanceof InvalidSchemaError || error instanceof PayloadError)) throw error
     const range = error instanceof PayloadError ? error.range : null
     return { message: error.message, start: range?.start ?? 0, end: range?.end ?? text.length }
   }
+}
+
+/** An original with another schema id is of another type, so its fields mean nothing here. */
+function encodeProtobuf(
+  text: string,
+  { codec, id }: NonNullable<TextEncoding['schema']>,
+  { original, isGenerated }: Pick<TextEncoding, 'original' | 'isGenerated'>,
+): Buffer {
+  const frame = original && id !== null ? readSchemaFrame(original) : null
+  const payload = id === null || frame?.key === id ? original?.subarray(frame?.sizeBytes) : undefined
+  const json = isGenerated
+    ? text
+    : (codec.readHexBytes?.(text, () => (payload ? codec.decode(payload) : '')) ?? text)
+  const edited = encodeValueOrText(json, { codec, id: null })
+  const bytes = (payload && codec.keepUnknownFields?.(edited, payload)) ?? edited
+  return id === null ? bytes : withSchemaFrame(id, bytes)
 }
 
 /** For a schema such as Avro's "string", the text needs no quotation marks. */

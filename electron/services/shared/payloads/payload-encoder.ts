@@ -77,7 +77,12 @@ export function openTypes(schema: EncodingSchema, schemas: SchemaDecoders | null
 
 /** Encodes with the first type that fits. */
 export function encodeText(
-  { text, format, envelope }: Pick<TextInput, 'text' | 'format' | 'envelope'>,
+  {
+    text,
+    format,
+    envelope,
+    originalBase64,
+  }: Pick<TextInput, 'text' | 'format' | 'envelope' | 'originalBase64'>,
   types: readonly OpenedType[] = [{ schema: undefined }],
   onSeveralTypes?: (names: string[]) => void,
 ): Buffer | EncodingProblem {
@@ -92,8 +97,12 @@ export function encodeText(
       message: `${result.message} The record has Connect's envelope; the format Text sends a text as it is.`,
     }
   }
-  if (types.length === 1) return tryEncodeText(text, { format, schema: types[0]?.schema })
-  const results = types.map(({ name, schema }) => ({ name, result: tryEncodeText(text, { format, schema }) }))
+  const original = originalBase64 === undefined ? undefined : Buffer.from(originalBase64, 'base64')
+  if (types.length === 1) return tryEncodeText(text, { format, schema: types[0]?.schema, original })
+  const results = types.map(({ name, schema }) => ({
+    name,
+    result: tryEncodeText(text, { format, schema, original }),
+  }))
   const fitting = results.filter(({ result }) => Buffer.isBuffer(result))
   const [first] = fitting
   if (fitting.length > 1) onSeveralTypes?.(fitting.map(({ name = '' }) => name))

@@ -140,9 +140,10 @@ function preparePayload(
       if (text === '') return NO_BYTES
       const problem = expressions.find((expression) => expression.problem !== null)?.problem ?? null
       const envelope = draft.envelope === undefined ? {} : { envelope: draft.envelope }
-      const bytes = text === draft.source?.text ? draft.source.bytes : undefined
-      const sourceBase64 =
-        bytes !== undefined && bytes.encoding === identifyEncoding(draft) ? bytes.base64 : null
+      const bytes = draft.source?.bytes
+      const base64 = bytes !== undefined && bytes.encoding === identifyEncoding(draft) ? bytes.base64 : null
+      const sourceBase64 = text === draft.source?.text ? base64 : null
+      const hasUnknownFields = draft.source?.loss !== undefined
       return {
         input: {
           type: 'text',
@@ -150,6 +151,7 @@ function preparePayload(
           ...toEncodingInput(draft),
           ...envelope,
           ...(sourceBase64 !== null && { sourceBase64 }),
+          ...(sourceBase64 === null && base64 && hasUnknownFields && { originalBase64: base64 }),
         },
         sizeBytes:
           sourceBase64 === null ? utf8Size(text) + sizeAroundPayload(draft) : atob(sourceBase64).length,

@@ -360,7 +360,9 @@ function Notices({
 
   const { input } = form.prepared.value
   const loss =
-    input.type === 'text' && input.sourceBase64 === undefined ? draft.value.source?.loss : undefined
+    input.type === 'text' && (input.sourceBase64 ?? input.originalBase64) === undefined
+      ? draft.value.source?.loss
+      : undefined
   const saidMessages = listOpenGuesses({ shownPlan, draft, hasKey: form.hasKey }).map(
     ({ message }) => message,
   )
@@ -384,7 +386,7 @@ function Notices({
 
       {loss !== undefined && (
         <Notice tone="notice" role="note">
-          {loss} If you edit the value, it is encoded only from its text.
+          {loss} With another schema or format, the record loses them.
         </Notice>
       )}
       <CaveatNotes caveats={caveats ?? []} />

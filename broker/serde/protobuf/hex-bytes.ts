@@ -1,0 +1,64 @@
+/** ProtoJSON has bytes as Base64. Hex digits are valid Base64 too, but would give other bytes than their author means. */
+import protobuf from 'protobufjs'
+import { quoteValue } from '../../base/quoted-text.ts'
+import type { JsonNode } from '../json-text/json-node.ts'
+import { PayloadError } from '../payload-error.ts'
+import { isWellKnown } from './fill-message-defaults.ts'
+
+/** Finds a string that may be hex. Most texts have none, and need no parsing. */
+export const MAY_HAVE_HEX = /"(?:0x[\da-f]*|[\da-f]{2}[\da-f ]*)"/i
+
+type StringNode = Extract<JsonNode, { kind: 'string' }>
+
+/**
+ * Returns the text with Base64 in place of `0x…` and of hex pairs with spaces. `decodedText` has the values that are known to be Base64.
+ * @throws PayloadError for other hex digits, which can be meant either way.
+ */
+export function convertHexBytes(
+  type: protobuf.Type,
+  {
+    text,
+    root,
+    decodedText,
+  }: { readonly text: string; readonly root: JsonNode; readonly decodedText: string },
+): string {
+  return listBytesNodes(type, root).reduceRight((result, node) => {
+    const { value, start, end } = node
+    if (decodedText.includes(`"${value}"`)) return result
+    if (/^(?:0x(?:[\da-f]{2})+|[\da-f]{2}(?: [\da-f]{2})+)$/i.test(value)) {
+      const base64 = Buffer.from(value.replace(/^0x| /gi, ''), 'hex').toString('base64')
+      return `${result.slice(0, start)}"${base64}"${result.slice(end)}`
+    }
+    // Four digits are too often Base64 by chance, and so are the letters A, which stand for zeros.
+    if (
+      /^(?:[\da-f]+|[\dA-F]+)$/.test(value) &&
+      value.length % 2 === 0 &&
+      value.length !== 4 &&
+      !value.includes('AAA')
+    )
+      throw new PayloadError(
+        `${quoteValue(value)} looks like hex, but a bytes field takes Base64. Write 0x before hex digits.`,
+        node,
+      )
+    return result
+  }, text)
+}
+
+function listBytesNodes(type: protobuf.Type, node: JsonNode): StringNode[] {
+  if (type.fullName === '.google.protobuf.BytesValue') return node.kind === 'string' ? [node] : []
+  if (node.kind !== 'object' || isWellKnown(type)) return []
+  return node.entries.flatMap(({ key, value }) => {
+    const field = type.fieldsArray.find(({ name, jsonName }) => name === key || jsonName === key)
+    if (field === undefined) return []
+    const { resolvedType } = field
+    const items =
+      value.kind === 'array'
+        ? value.items
+        : field.map && value.kind === 'object'
+          ? value.entries.map((entry) => entry.value)
+          : [value]
+    if (resolvedType instanceof protobuf.Type)
+      return items.flatMap((item) => listBytesNodes(resolvedType, item))
+    return field.type === 'bytes' ? items.filter((item) => item.kind === 'string') : []
+  })
+}
