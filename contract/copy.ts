@@ -185,7 +185,9 @@ export type TopicTarget = z.infer<typeof TopicTarget>
 export const FileTarget = z.object({
   type: z.literal('file'),
   path: z.string().max(4_096),
+  /** The name of the file takes precedence, unless `hasChosenFormat` is set. A name such as `a.xlsx` is then refused. */
   format: ExportFormat,
+  hasChosenFormat: z.boolean().optional(),
   csvForm: CsvForm.default('spreadsheet'),
   /** If true, tabs separate the cells of CSV. */
   usesTabs: z.boolean().optional(),
@@ -285,8 +287,6 @@ export const CopyPlan = z.object({
     })
     .nullable(),
   schemas: z.array(SchemaMapping),
-  /** True if a rule that hides data finds nothing in the sample. A caveat names it, and the user must confirm the copy. */
-  hasUnusedMask: z.boolean(),
   caveats: Caveats,
   /** Why the copy cannot start, or null. */
   problem: z.string().nullable(),

@@ -26,6 +26,9 @@ const ALLOWANCE_LABELS = {
   'merged-keys': 'Write it although keys become equal',
   placeholders: 'Write the masked text as data',
   'unused-rules': 'Continue although a rule hides nothing',
+  'readable-copies': 'Leave other copies of a hidden value readable',
+  unmasked: 'Copy the records unmasked',
+  'any-case': 'Ignore letter case',
   unchecked: 'Write it without this check',
 } as const
 

@@ -146,7 +146,7 @@ test('shows each masked value of a copy whole, and steps through the sample', as
     await page.getByRole('combobox', { name: `Part of rule ${index + 1}` }).fill(part)
   }
   await page.keyboard.press('Tab')
-  await expect(page.getByLabel('Copy even though a rule hides nothing')).toBeVisible()
+  await click(page, 'Continue although a rule hides nothing')
   const preview = previewOf(page)
   await expectReadable(preview, 'copy', ['2 changed', 'payer29@example.org', 'clerk29@example.org', '••••'])
   expect((await preview.boundingBox())?.height).toBeGreaterThan(330)

@@ -50,7 +50,7 @@ it('imports, copies and exports, and resumes after a bad line and after a kill',
 
   expect(
     await run(
-      'export-records people.copy out.json --filter key=7 --mask name --mask mial --set header:by=me',
+      'export-records people.copy out.json --filter key=7 --mask name --mask mial --allow unused-rules --set header:by=me',
     ),
   ).toMatchObject({
     status: 0,
@@ -83,7 +83,10 @@ it('prints look-alike records differently, imports them exactly, and counts form
   const client = createTestClient(cluster.bootstrap)
   expect(await readPartitions(client, 'texts.back')).toEqual(await readPartitions(client, 'texts'))
   await client.close()
-  expect((await run('export-records texts texts.csv')).stderr).toMatch(/3 cells as formulas.*--spreadsheet/)
+  await run('export-records texts texts.csv')
+  await run('export-records texts raw.csv --raw-text')
+  const countFormulas = (name: string) => fs.readFileSync(fileOf(name), 'utf8').match(/,"?[=+@]/g)?.length ?? 0
+  expect([countFormulas('texts.csv'), countFormulas('raw.csv') > 0]).toEqual([0, true])
 })
 
 it('imports a pipe through the app, resumes it, and fails if it finds no record', async () => {

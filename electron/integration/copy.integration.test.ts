@@ -192,7 +192,7 @@ describe('a copy between topics', () => {
     )
   })
 
-  it('warns of an empty range, and of masked keys that compaction would merge', async () => {
+  it('warns of an empty range, and refuses masked keys that compaction would merge', async () => {
     const source = await fill('merged', numbered(3))
     await createTopic(laptop, 'merged', { configs: { 'cleanup.policy': 'compact' } })
     const warningsOf = async (action: 'mask' | 'hash', range = {}) => {
@@ -201,7 +201,7 @@ describe('a copy between topics', () => {
         .warnings
     }
     const readable = 'No rule masks these fields: n in merged.'
-    expect(await warningsOf('mask')).toEqual([expect.stringContaining('keeps only the last'), readable])
+    await expect(warningsOf('mask')).rejects.toThrow('keep only the last')
     expect(await warningsOf('hash')).toEqual([readable])
     expect(await warningsOf('hash', { from: { type: 'offset', offset: 3 } })).toEqual([
       expect.stringContaining('contains no records'),

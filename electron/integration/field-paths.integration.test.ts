@@ -233,7 +233,7 @@ it('hides a masked field also in the text that has the defaults', async () => {
 
 it('masks both rows of a change event, with values that its schema accepts', async () => {
   const { stderr } = await loupe(
-    'copy customers customers.masked --mask email --hash balance --mask emial --yes',
+    'copy customers customers.masked --mask email --hash balance --mask emial --allow unused-rules --yes',
   )
   expect(stderr).toContain(
     'No record in the sample has the field emial, so its rule changes nothing. Did you mean email?',

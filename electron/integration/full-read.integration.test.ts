@@ -217,9 +217,9 @@ function listReaders(
       const { stdout, isMarked } = await run('consume', topic, '--format', 'json', ...flags(isFull))
       return { records: parseLines(stdout), isMarked }
     },
-    export: async (isFull) => {
+    export: async () => {
       const file = path.join(dataDirectory, `${crypto.randomUUID()}.ndjson`)
-      const { isMarked } = await run('export-records', topic, file, ...flags(isFull))
+      const { isMarked } = await run('export-records', topic, file, ...flags(false))
       return { records: parseLines(fs.readFileSync(file, 'utf8')), isMarked }
     },
     assistant: async (isFull) => {

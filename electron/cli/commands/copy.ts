@@ -55,7 +55,6 @@ const pick = <Name extends keyof typeof CONSUME_FLAGS>(...names: readonly Name[]
 const RANGE_FLAGS = pick(
   'from',
   'to',
-  'read-to-end',
   'partition',
   'read-uncommitted',
   'key-format',
@@ -75,6 +74,7 @@ const PIPELINE_FLAGS = {
   mask: listFlag('PART', 'hide a field such as card.number, or key, value or header:NAME'),
   hash: listFlag('PART', 'replace a part with a hash of the same type; equal values stay equal'),
   remove: listFlag('PART', 'remove a part'),
+  'masking-rules': switchFlag('mask what the masking rules of Settings hide'),
   set: pairsFlag('set a part'),
   transform: textFlag('SCRIPT', 'JavaScript that assigns key, value, headers or timestamp; it runs last'),
   rate: integerFlag('write at most this many records per second', { min: 1, max: 1e9 }),
@@ -236,6 +236,9 @@ export const exportRecords = clusterCommand({
       ExportFormat.options,
       undefined,
     ),
+    'raw-text': switchFlag(
+      'in CSV, omit the apostrophe that keeps a spreadsheet from running text as a formula',
+    ),
     ...RANGE_FLAGS,
     ...PIPELINE_FLAGS,
     ...FORMAT_FLAGS,
@@ -244,21 +247,13 @@ export const exportRecords = clusterCommand({
     const { flags, client, options } = call
     const [topic = '', file = ''] = call.args
     if (file === '-') throw new UsageError('export-records writes a file. For stdout, use loupe consume.')
-    const usesTabs = flags['file-format'] === undefined && /\.tsv$/i.test(file)
-    const format =
-      flags['file-format'] ??
-      ExportFormat.safeParse(path.extname(file).slice(1).toLowerCase()).data ??
-      (usesTabs ? 'csv' : 'ndjson')
-    if (flags['file-format'] === undefined && /\.(xlsx?|avro|gz|zip|zst)$/i.test(file))
-      call.terminal.note(
-        `Loupe cannot write ${path.extname(file)} files, so this file is written as uncompressed NDJSON. Use --file-format to choose another format.`,
-      )
     const target = {
       type: 'file',
       path: path.resolve(file),
-      format,
-      ...(usesTabs && { usesTabs }),
-      csvForm: flags.spreadsheet ? 'spreadsheet' : 'raw',
+      format: flags['file-format'] ?? 'ndjson',
+      hasChosenFormat: flags['file-format'] !== undefined,
+      usesTabs: flags['file-format'] === 'csv' && /\.tsv$/i.test(file),
+      csvForm: flags['raw-text'] ? 'raw' : 'spreadsheet',
       ...(flags['ignore-rule'].length > 0 && { ignoreRules: flags['ignore-rule'].slice() }),
     } as const
     const input = {
@@ -268,7 +263,7 @@ export const exportRecords = clusterCommand({
       resumes: flags.resume,
     }
     const { id } = await withTopicSuggestion({ ...call, ...options, topic }, async () => {
-      // An export shows no plan, but a misspelled rule must not leave a field unmasked without a word.
+      // An export shows no plan, but it lists what stays readable.
       if (flags.resume === undefined)
         call.terminal.report(
           (await waitForRegistry(call.terminal, () => client.copy.plan(input, options))).caveats,
@@ -281,7 +276,7 @@ export const exportRecords = clusterCommand({
 
 async function toTopicSource(call: ClusterCall<typeof RANGE_FLAGS & typeof PIPELINE_FLAGS>, topic: string) {
   const scan = await toScanInput(
-    { ...call, flags: { ...call.flags, limit: undefined, last: undefined } },
+    { ...call, flags: { ...call.flags, limit: undefined, last: undefined, 'read-to-end': false } },
     topic,
   )
   const { client, options, terminal } = call
@@ -403,6 +398,7 @@ function toPipeline(flags: FlagValues<typeof PIPELINE_FLAGS>): Omit<CopySpec, 's
     ...(['mask', 'hash', 'remove'] as const).flatMap((action) =>
       flags[action].map((text) => ({ action, target: toTarget(text) })),
     ),
+    ...(flags['masking-rules'] ? [{ action: 'maskingRules' as const }] : []),
     ...flags.set.map(([text, value]) => ({ action: 'set' as const, target: toTarget(text), value })),
     ...(flags.transform === undefined ? [] : [{ action: 'script' as const, source: flags.transform }]),
   ]

@@ -20,8 +20,6 @@ const Checkpoint = z.object({
   rowCount: z.number().int(),
   /** Number of bytes that were written to a file. */
   fileSizeBytes: z.number().int(),
-  /** Number of cells in a raw CSV file that a spreadsheet would run. */
-  formulaCount: z.number().int().optional(),
   targetTopicId: z.string().nullable(),
   /** True if all records are written. */
   isComplete: z.boolean(),

@@ -26,6 +26,7 @@ import { ServiceThread } from '../shared/runtime/service-thread.ts'
 import { watchValue } from '../shared/runtime/watch.ts'
 import { CopyJob } from './copy-job.ts'
 import { CopyStore, type StoredCopy } from './copy-store.ts'
+import { chooseFileFormat } from './files/choose-file-format.ts'
 import { StagedFiles } from './staged-files.ts'
 import { type PlanCall, type ResolvedSpec, workerContract } from './worker-contract.ts'
 
@@ -250,13 +251,14 @@ export class CopyService {
       ...(target.keyType !== undefined && { keyType: target.keyType }),
       ...(target.valueType !== undefined && { valueType: target.valueType }),
     }
+    const ignoreRules = [...new Set([...(spec.target.ignoreRules ?? []), ...(target.ignoreRules ?? [])])]
     copy.steer('run', {
       ...spec,
       speed,
       maxSkipped,
       allow: [...new Set([...(spec.allow ?? []), ...allow])],
       source: { ...spec.source, ...connectionOf(source) },
-      target: { ...spec.target, ...connectionOf(target), ...choices },
+      target: { ...spec.target, ...connectionOf(target), ...choices, ignoreRules },
     })
     return copy.stored
   }
@@ -268,8 +270,7 @@ export class CopyService {
         : source
     const name = resolvedSource.type === 'topic' ? resolvedSource.topic : path.parse(resolvedSource.path).name
     const resolved = { ...rest, source: resolvedSource }
-    if (target.type === 'file')
-      return { ...resolved, target: { ...target, path: this.#chooseFilePath(target, name) } }
+    if (target.type === 'file') return { ...resolved, target: this.#resolveFile(target, name) }
     if (resolvedSource.type === 'topic') return { ...resolved, target }
     const topicFormats = await readTopicFormats(this.#options.workspace, target)
     return { ...resolved, target: { ...target, topicFormats } }
@@ -286,6 +287,11 @@ export class CopyService {
       this.#stagedResult = { key, filePath }
     }
     return this.#stagedResult.filePath
+  }
+
+  #resolveFile(target: FileTarget, name: string): FileTarget {
+    const filePath = this.#chooseFilePath(target, name)
+    return { ...target, ...(target.hasChosenFormat !== true && chooseFileFormat(filePath)), path: filePath }
   }
 
   #chooseFilePath({ path: given, format }: FileTarget, name: string): string {
@@ -319,7 +325,7 @@ export class CopyService {
       spec,
       maskingRules,
       screenMasking: isScreenMasked ? maskingRules : undefined,
-      hashSecret: spec.rules.some(({ action }) => action === 'hash') ? this.#store.hashSecret() : '',
+      hashSecret: spec.rules.length > 0 ? this.#store.hashSecret() : '',
       sourceAddress: addressOf(spec.source),
       targetAddress: addressOf(spec.target),
       isTargetReadOnly:

@@ -9,6 +9,7 @@ import type { SkippedRecord } from '#contract/copy'
 import { describeUnreadableTime } from '#contract/logic/filter/time-value'
 import { toFileError } from '../shared/runtime/file-error.ts'
 import type { Checkpoint, CheckpointStore } from './checkpoint.ts'
+import { MATCH_CASE } from './letter-cases.ts'
 import { DROPPED_TOMBSTONES_NOTE, type Pipeline } from './pipeline.ts'
 import { describePlace, toSkippedRecord } from './skipped-record.ts'
 import { BadRecordError, type Source, type SourceRecord } from './source-record.ts'
@@ -80,7 +81,7 @@ export class Ledger<Output> {
     else if (outcome instanceof BadRecordError) {
       const skipped = toSkippedRecord(record, outcome, call)
       const count = this.#counts.skipped
-      const { choices } = outcome
+      const choices = outcome.choices.filter((choice) => choice !== MATCH_CASE)
       if (count >= call.spec.maxSkipped || choices.length > 0) {
         const message = `Stopped at ${describePlace(skipped)}${count === 0 ? '' : `, after ${count} skipped records`}. ${skipped.reason}`
         throw Object.assign(new SkipLimitError(message), { choices })
@@ -109,7 +110,7 @@ export class Ledger<Output> {
     const { reader, writer, refusals, call } = this.#parts
     const previous = this.#committed
     const { partitions, rowCount } = reader.position()
-    const { undecodedReason, unreadableTime, unknownTypes, ruleWarnings, keyWarning } = this.pipeline
+    const { undecodedReason, unreadableTime, unknownTypes, ruleWarnings } = this.pipeline
     const isRepeated = refusals.size > 0 && !call.decisions.hasTransactions
     const schemas = [...writer.mappings(), ...previous.progress.schemas]
     const progress = {
@@ -130,11 +131,7 @@ export class Ledger<Output> {
         ...(unreadableTime === null
           ? []
           : [incomplete('unreadable-time', describeUnreadableTime(unreadableTime))]),
-        ...[
-          ...describeUnknownTypes(unknownTypes),
-          ...ruleWarnings,
-          ...(keyWarning === null ? [] : [keyWarning]),
-        ].map((note) => approximate('risk', note)),
+        ...[...describeUnknownTypes(unknownTypes), ...ruleWarnings].map((note) => approximate('risk', note)),
         ...(call.spec.target.type === 'topic' && this.pipeline.hasDroppedTombstones
           ? [approximate('risk', DROPPED_TOMBSTONES_NOTE)]
           : []),

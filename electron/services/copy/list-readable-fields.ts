@@ -22,6 +22,7 @@ import { maskBeforeScripts } from './mask-before-scripts.ts'
 import type { PayloadReader } from './payload-reader.ts'
 import { Pipeline } from './pipeline.ts'
 import { BadRecordError, PARTS, type SourceRecord } from './source-record.ts'
+import { findHidden } from './transform/find-hidden.ts'
 import { hasUnknownBytes, unknownBytesPath } from './unknown-bytes.ts'
 import type { PlanCall } from './worker-contract.ts'
 
@@ -55,7 +56,11 @@ interface Result {
 /** @throws AppError if a registry or a user's code does not answer. */
 export async function listReadableFields(
   sample: readonly SourceRecord[],
-  { call, payloads }: { readonly call: PlanCall; readonly payloads: PayloadReader },
+  {
+    call,
+    payloads,
+    copiedPlaces,
+  }: { readonly copiedPlaces: readonly string[]; readonly call: PlanCall; readonly payloads: PayloadReader },
 ): Promise<MaskedFields & { readonly losesUnknownBytes: boolean }> {
   const { source, target, rules } = call.spec
   const screen = call.screenMasking === undefined ? null : new Masker(call.screenMasking)
@@ -63,6 +68,7 @@ export async function listReadableFields(
   const masker = isFile ? screen : null
   const hasScript = rules.some(({ action }) => action === 'script')
   const schemas = new BoundedCache<string, SchemaSummary>(MAX_CACHED_SCHEMAS)
+  const copies = new Set(copiedPlaces)
   const ruleTests = rules.map(compileReplaces)
   const writesBytes = masker === null && (isFile || target.schemas !== 'json')
   const read = (record: SourceRecord, recordMasker: Masker | null) => {
@@ -95,7 +101,7 @@ export async function listReadableFields(
     const keptParts = writesBytes ? after.unknownParts : []
     return {
       pieces: [
-        ...judge(after.leaves, { before: before.leaves, hasScript, replacers }),
+        ...judge(after.leaves, { before: before.leaves, hasScript, replacers, copies }),
         ...keptParts.map((part) => ({ path: unknownBytesPath(part), fate: 'kept' as const })),
       ],
       losesUnknownBytes: before.unknownParts.some((part) => !keptParts.includes(part)),
@@ -122,8 +128,8 @@ function compileReplaces(
   if (rule.action === 'script') return () => () => false
   if (rule.action === 'maskingRules')
     return () =>
-      ({ text }) =>
-        text === '0' || text === 'false'
+      ({ text, names }) =>
+        text === '0' || text === 'false' || (names[0] === 'key' && /^(?:-?\d+|[\da-f-]{32,36})$/.test(text))
   const { target } = rule
   if (target.type === 'header') {
     const matches = compileName(target.name)
@@ -133,7 +139,7 @@ function compileReplaces(
   }
   const part = target.type === 'field' || target.type === 'value' ? 'value' : 'key'
   return (views, payloads) => {
-    const fields = views[part].find('path' in target ? target.path : [], {
+    const fields = findHidden(views[part], 'path' in target ? target.path : [], {
       ...payloads.pathOptionsOf(part),
       findsSecrets: rule.action === 'mask' || rule.action === 'hash',
     })
@@ -148,7 +154,9 @@ function judge(
     before,
     hasScript,
     replacers,
+    copies,
   }: {
+    readonly copies: ReadonlySet<string>
     readonly before: readonly Leaf[]
     readonly hasScript: boolean
     readonly replacers: readonly Replaces[]
@@ -166,7 +174,10 @@ function judge(
     // Loupe cannot know how much of a value a function has kept.
     if (hasScript || PARTIAL_MASK.test(text)) return 'partly'
     // Other text can differ only because it is decoded differently, as after the header with its schema id is removed.
-    return replacers.some((replaces) => replaces(leaf)) ? 'replaced' : 'partly'
+    return copies.has(leaf.names.join(leaf.names[0] === 'header' ? ' ' : '.')) ||
+      replacers.some((replaces) => replaces(leaf))
+      ? 'replaced'
+      : 'partly'
   }
   return leaves.map((leaf) => ({ path: leaf.listedPath ?? leaf.path, fate: fateOf(leaf) }))
 }

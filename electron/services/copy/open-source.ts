@@ -57,7 +57,7 @@ export interface SourceOptions extends SourcePosition {
 }
 
 export async function openSource(
-  { spec: { source, target, rules }, sourceAddress }: PlanCall,
+  { spec: { source, target, rules, allow = [] }, sourceAddress }: PlanCall,
   options: SourceOptions,
 ): Promise<{ readonly reader: TopicReader | FileReader; readonly payloads: PayloadReader }> {
   const ignoreRules = target.ignoreRules ?? []
@@ -69,7 +69,12 @@ export async function openSource(
       target.type === 'topic'
         ? { key: chooseImportFormat(target, 'key'), value: chooseImportFormat(target, 'value') }
         : {}
-    const reader = await openFileReader(source, { ...options, scriptUsesTimestamp, formats })
+    const reader = await openFileReader(source, {
+      ...options,
+      scriptUsesTimestamp,
+      formats,
+      refusesLosses: target.type === 'topic' && !allow.includes('unreadable'),
+    })
     reader.schemas.ignoreRules = ignoreRules
     return {
       reader,

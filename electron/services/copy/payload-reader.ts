@@ -102,19 +102,27 @@ export class PayloadReader {
   }
 
   /** Encodes a changed text like the payload that it replaces. @throws BadRecordError. */
-  encode(part: PayloadPart, text: string): Buffer {
+  encode(part: PayloadPart, text: string, { keepsUnknownFields = false } = {}): Buffer {
     const decoded = this.decode(part)
     const schema = this.#decoded.schemaOf(part)
     if (decoded === null || decoded.format === 'connect') return Buffer.from(text)
     if (schema !== null && decoded.key !== undefined) {
-      if (decoded.format === undefined) return encodeLike(schema, text, this.#ignoreRules)
+      if (decoded.format === undefined)
+        return encodeLike(schema, text, {
+          ignoreRules: this.#ignoreRules,
+          keepsUnknownFields,
+          isGenerated: !keepsUnknownFields,
+        })
       throw new BadRecordError('A rule cannot change a windowed key that has a schema.')
     }
     const format = this.ownFormatOf(part)
+    const codec = format === null ? undefined : openOwnCodec(format)
+    const keepsOriginal = keepsUnknownFields || codec?.keepUnknownFields === undefined
     const result = tryEncodeText(text, {
       format: decoded.format,
-      schema: format === null ? undefined : { codec: openOwnCodec(format), id: null },
-      original: this.#record?.[part]() ?? undefined,
+      schema: codec && { codec, id: null },
+      original: (keepsOriginal && this.#record?.[part]()) || undefined,
+      isGenerated: !keepsUnknownFields,
     })
     if (Buffer.isBuffer(result)) return result
     throw new BadRecordError(`The changed ${part} does not match its format. ${result.message}`)

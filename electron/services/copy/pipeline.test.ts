@@ -197,18 +197,8 @@ async function listWarnings(
       ),
     ),
   )
-  return [...pipeline.ruleWarnings, ...(pipeline.keyWarning === null ? [] : [pipeline.keyWarning])]
+  return [...pipeline.ruleWarnings]
 }
-
-it('warns if the rules give different keys the same value', async () => {
-  const mask = (pins: number[]) =>
-    listWarnings(
-      pins.map((pin) => [`{"pin":${pin}}`, '{}']),
-      [{ action: 'maskingRules' }],
-    )
-  expect(await mask([1, 2])).toEqual([expect.stringContaining('Different keys get the same value')])
-  expect(await mask([1, 1])).toEqual([])
-})
 
 it('names the join that a hash breaks', async () => {
   const hash = (key: Buffer | string, type: string) => {
@@ -221,7 +211,4 @@ it('names the join that a hash breaks', async () => {
   }
   expect(await hash('7', 'int32')).toEqual([])
   expect(await hash('7', 'int16')).toEqual([expect.stringMatching(/id \(int16\).*A join of id/)])
-  expect(await hash(Buffer.from([0, 0, 0, 7]), 'int32')).toEqual([
-    expect.stringContaining('--key-format int32'),
-  ])
 })

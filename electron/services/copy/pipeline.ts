@@ -4,14 +4,20 @@ import { KafkaError } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { TimeLimitError, TimeLimiter } from '#broker/ecosystem/time-limit'
 import type { CopySpec } from '#contract/copy'
-import { AppError, listChoices } from '#contract/errors'
+import { AppError, listChoices, refusal } from '#contract/errors'
+import { type Allowance, allowChoice } from '#contract/write-plan'
 import { RecordMatcher } from '../shared/records/record-matcher.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
-import { describeMergedKeys, KeyMerges } from './key-merges.ts'
+import { identifyKey, KeyMerges, MAX_REMEMBERED_KEYS, refuseMergedKeys } from './key-merges.ts'
+import { LetterCases } from './letter-cases.ts'
 import type { PayloadReader } from './payload-reader.ts'
 import { BadRecordError, LoadNeeded, PARTS, type SourceRecord } from './source-record.ts'
-import { compileRule, type RuleSettings, type RuleStep } from './transform/compile-rule.ts'
+import { compileRule, hidesData, type RuleSettings, type RuleStep } from './transform/compile-rule.ts'
 import { Draft } from './transform/draft.ts'
+import { describeUnknownTypes } from './transform/fit-types.ts'
+import { compileCopyHiding } from './transform/hidden-copies.ts'
+import { watchSuspects } from './transform/watch-suspects.ts'
+import type { PartRule } from './unused-rules.ts'
 
 /** Time limit for a user's code. It covers a slice of records, which normally takes a few milliseconds. */
 const SLICE_TIMEOUT_MS = 5_000
@@ -30,6 +36,22 @@ export type Outcome<Output> = Output | null | BadRecordError
 export const DROPPED_TOMBSTONES_NOTE =
   'A tombstone has no value, so the filter leaves out the deletions. A row that was deleted in the source can stay in the target.'
 
+type PipelineSpec = Pick<CopySpec, 'filters' | 'predicate' | 'rules' | 'allow'> &
+  Partial<Pick<CopySpec, 'target'>>
+
+interface PipelineOptions<Output> extends RuleSettings {
+  readonly payloads: PayloadReader
+  readonly convert: (record: SourceRecord, original: SourceRecord) => Output | null
+  /** True if the target is a compacted topic. */
+  readonly isCompacted?: boolean
+  /** True if an earlier run has written records, whose keys this pipeline does not know. */
+  readonly isResumed?: boolean
+  /** If true, a field that only a guess would give the name of a hidden one is refused. That reads each record twice. */
+  readonly findsSuspects?: boolean
+  /** Receives each record after the rules, which is then not converted. */
+  readonly inspect?: (draft: Draft) => void
+}
+
 export class Pipeline<Output> {
   /** The indexes of the rules that have found the part that they name. */
   readonly appliedRules = new Set<number>()
@@ -37,38 +59,53 @@ export class Pipeline<Output> {
   hasMaskedRemoval = false
   /** The named types of changed values that Loupe could not check. */
   readonly unknownTypes = new Set<string>()
-  /** True if a condition on the value has dropped a tombstone, which has no value. */
+  /** True if a condition on the value has dropped a tombstone whose key the target may have received. */
   hasDroppedTombstones = false
   /** Set if a filter has seen the raw bytes of a payload that could not be decoded. */
   undecodedReason: string | null = null
   /** What the rules have done to single fields. */
   readonly ruleWarnings = new Set<string>()
-  readonly #keyMerges = new KeyMerges()
-  readonly #targetName: string
+  readonly #spec: PipelineSpec
+  readonly #options: PipelineOptions<Output>
+  /** Null if merged keys do no harm, or are allowed. */
+  readonly #keyMerges: KeyMerges | null
+  /** The source keys of the written records, if the filter would leave their tombstones out of a compacted target. */
+  readonly #writtenKeys: Set<string> | null
+  readonly #letterCases: LetterCases
+  readonly #suspectRules: readonly PartRule[]
+  readonly #hideCopies: ((draft: Draft) => void) | null
+  /** A field that the schema lacks can contain what a rule hides, so such a rule drops it. */
+  readonly #keepsUnknownFields: boolean
   readonly #payloads: PayloadReader
   readonly #matcher: RecordMatcher
   readonly #readsValues: boolean
   readonly #steps: readonly RuleStep[]
-  readonly #convert: (record: SourceRecord, original: SourceRecord) => Output | null
   readonly #timeLimiter: TimeLimiter | null
 
   /** `convert` can throw BadRecordError and LoadNeeded. @throws AppError for an invalid filter or rule. */
-  constructor(
-    spec: Pick<CopySpec, 'filters' | 'predicate' | 'rules'> & Partial<Pick<CopySpec, 'target'>>,
-    options: RuleSettings & {
-      readonly payloads: PayloadReader
-      readonly convert: (record: SourceRecord, original: SourceRecord) => Output | null
-    },
-  ) {
+  constructor(spec: PipelineSpec, options: PipelineOptions<Output>) {
+    const { rulePlan, hashSecret, isCompacted = false } = options
+    const allows = (name: Allowance) => spec.allow?.includes(name) === true
+    this.#spec = spec
+    this.#options = options
     this.#payloads = options.payloads
-    this.#convert = options.convert
-    this.#targetName = spec.target?.type === 'topic' ? spec.target.topic : 'the file'
+    this.#keyMerges = isCompacted && !allows('merged-keys') ? new KeyMerges() : null
+    this.#letterCases = new LetterCases(allows('any-case') ? [] : spec.filters)
+    const hidingRules = allows('readable-copies') ? [] : spec.rules.filter(hidesData)
+    this.#suspectRules = options.findsSuspects && !allows('unchecked') ? spec.rules.filter(hidesData) : []
+    // A copy that resumes with the allowance must hash its keys as before.
+    this.#hideCopies =
+      rulePlan === undefined || (hidingRules.length === 0 && rulePlan.copies.length === 0)
+        ? null
+        : compileCopyHiding(rulePlan, { hashSecret, checksKeys: !allows('readable-copies') })
+    this.#keepsUnknownFields = !spec.rules.some((rule) => hidesData(rule) || rule.action === 'maskingRules')
     this.#matcher = new RecordMatcher(spec)
     this.#readsValues =
       /\bvalue\b/.test(spec.predicate) ||
       spec.filters.some(
         ({ target, isNegated }) => !isNegated && (target.type === 'field' || target.type === 'value'),
       )
+    this.#writtenKeys = isCompacted && this.#readsValues ? new Set() : null
     const keepsRequiredFields = spec.target?.type === 'topic'
     this.#steps = spec.rules.map((rule) => compileRule(rule, { ...options, keepsRequiredFields }))
     this.#timeLimiter = spec.rules.some(({ action }) => action === 'script') ? new TimeLimiter() : null
@@ -76,11 +113,6 @@ export class Pipeline<Output> {
 
   get unreadableTime(): RecordMatcher['unreadableTime'] {
     return this.#matcher.unreadableTime
-  }
-
-  /** Null unless the rules have given different keys the same value. */
-  get keyWarning(): string | null {
-    return this.#keyMerges.hasMerged ? describeMergedKeys(this.#targetName) : null
   }
 
   /** Returns one outcome for each record. @throws AppError if a registry or a user's code does not answer. */
@@ -121,26 +153,13 @@ export class Pipeline<Output> {
     const { details } = record
     if (details?.problem !== undefined) return new BadRecordError(details.problem)
     try {
-      if (this.#matcher.isFiltering && !this.#matches(record)) {
-        this.hasDroppedTombstones ||= this.#readsValues && record.valueStart < 0 && record.keyStart >= 0
-        return null
-      }
-      if (this.#steps.length === 0 && details?.editedValue === undefined) return this.#convert(record, record)
-      const draft = new Draft(record, this.#payloads)
-      if (details?.editedValue !== undefined) draft.write('value', details.editedValue)
-      for (const [index, step] of this.#steps.entries()) {
-        const result = step(draft)
-        if (result !== 'absent') this.appliedRules.add(index)
-        this.hasMaskedRemoval ||= result === 'masked'
-        if (result === 'dropped') return null
-      }
-      for (const name of draft.unknownTypes)
-        if (this.unknownTypes.size < MAX_UNKNOWN_TYPES) this.unknownTypes.add(name)
-      for (const warning of draft.warnings)
-        if (this.ruleWarnings.size < MAX_RULE_WARNINGS) this.ruleWarnings.add(warning)
-      const result = draft.toRecord()
-      const output = this.#convert(result, record)
-      this.#keyMerges.add(record.key(), result.key())
+      if (this.#matcher.isFiltering && !this.#selects(record)) return null
+      const isChanged = this.#steps.length > 0 || details?.editedValue !== undefined
+      const result = isChanged ? this.#applyRules(record) : record
+      const output = result && this.#options.convert(result, record)
+      const key = this.#writtenKeys === null || output === null ? null : record.key()
+      if (key !== null && this.#writtenKeys !== null && this.#writtenKeys.size < MAX_REMEMBERED_KEYS)
+        this.#writtenKeys.add(identifyKey(key))
       return output
     } catch (error) {
       if (error instanceof BadRecordError) return error
@@ -150,6 +169,52 @@ export class Pipeline<Output> {
       if (error instanceof KafkaError) return new BadRecordError(asSentence(error.message)) // damaged headers
       throw error
     }
+  }
+
+  /** A tombstone has no value to match. In a compacted target it follows the values of its key, which would otherwise stay. */
+  #selects(record: SourceRecord): boolean {
+    const isMatch = this.#matches(record)
+    this.#letterCases.check(record, isMatch, this.#payloads)
+    const key = isMatch || !this.#readsValues || record.valueStart >= 0 ? null : record.key()
+    if (key === null) return isMatch
+    const keys = this.#writtenKeys
+    if (keys?.has(identifyKey(key))) return true
+    this.hasDroppedTombstones ||=
+      keys === null || keys.size >= MAX_REMEMBERED_KEYS || this.#options.isResumed === true
+    return false
+  }
+
+  /** Returns null if a rule drops the record. */
+  #applyRules(record: SourceRecord): SourceRecord | null {
+    const { target, allow } = this.#spec
+    const { rulePlan, inspect } = this.#options
+    const draft = new Draft(record, this.#payloads, rulePlan?.hasIntegerKeys)
+    if (record.details?.editedValue !== undefined) draft.write('value', record.details.editedValue)
+    const checkSuspects = watchSuspects(draft, this.#suspectRules)
+    for (const [index, step] of this.#steps.entries()) {
+      const result = step(draft)
+      if (result !== 'absent') this.appliedRules.add(index)
+      this.hasMaskedRemoval ||= result === 'masked'
+      if (result === 'dropped') return null
+    }
+    if (inspect !== undefined) {
+      inspect(draft)
+      return null
+    }
+    this.#hideCopies?.(draft)
+    checkSuspects()
+    const [unknownTypes] = describeUnknownTypes(draft.unknownTypes)
+    if (unknownTypes !== undefined && target?.type === 'topic' && !allow?.includes('unreadable'))
+      throw refusal(unknownTypes, [allowChoice('unreadable')])
+    for (const name of draft.unknownTypes)
+      if (this.unknownTypes.size < MAX_UNKNOWN_TYPES) this.unknownTypes.add(name)
+    for (const warning of draft.warnings)
+      if (this.ruleWarnings.size < MAX_RULE_WARNINGS) this.ruleWarnings.add(warning)
+    const result = draft.toRecord({ keepsUnknownFields: this.#keepsUnknownFields })
+    const [sourceKey, key] = this.#keyMerges === null ? [] : [record.key(), result.key()]
+    if (sourceKey && key && target?.type === 'topic' && this.#keyMerges?.isMerged(sourceKey, key))
+      throw refuseMergedKeys(target.topic)
+    return result
   }
 
   #matches(record: SourceRecord): boolean {

@@ -3,13 +3,13 @@
 import { type OffsetRange, systemRuntime } from '#broker'
 import { openEnvelope } from '#broker/base/paths/wrappers'
 import { Masker } from '#broker/serde/masker'
-import { approximate, incomplete, mergeCaveats } from '#contract/caveat'
+import { approximate, mergeCaveats } from '#contract/caveat'
 import type { CopyPlan, CopySpeed, FileLayout, SampleRecord, TopicTarget } from '#contract/copy'
 import { AppError, refusal } from '#contract/errors'
 import { exactFigure, withDoubt } from '#contract/figure'
 import { describeLayout } from '#contract/logic/copies/file-layout'
 import { readInteger } from '#contract/logic/records/hex-text'
-import { describeUnreadTail } from '#contract/logic/records/range'
+import { withLogEnd } from '#contract/logic/records/range'
 import type { TextPayload } from '#contract/logic/records/record-text'
 import { PREVIEW_CHARACTERS, WIDE_PREVIEW_CHARACTERS } from '#contract/messages'
 import { formatHex } from '../shared/payloads/payload-format.ts'
@@ -24,9 +24,11 @@ import { maskBeforeScripts } from './mask-before-scripts.ts'
 import { type Clients, describeRegistries, openSource } from './open-source.ts'
 import type { PayloadReader } from './payload-reader.ts'
 import { Pipeline } from './pipeline.ts'
+import { planHiddenCopies } from './plan-hidden-copies.ts'
 import { planRules } from './plan-rules.ts'
 import { planTopicTarget } from './plan-target.ts'
 import { RecordConverter, sizeOf } from './record-converter.ts'
+import { isKeyPlace } from './rule-plan.ts'
 import { describePlace, toSkippedRecord } from './skipped-record.ts'
 import { BadRecordError, PARTS, type SourceRecord } from './source-record.ts'
 import { NO_SUBJECTS, planSubjects } from './target-subjects.ts'
@@ -48,11 +50,17 @@ interface PlanContext {
 }
 
 /** @throws AppError if the source or the target cannot be opened, or a filter or rule is invalid; KafkaError. */
-export async function planCopy(call: PlanCall, context: PlanContext) {
-  const { spec } = call
+export async function planCopy(request: PlanCall, context: PlanContext) {
+  const { spec } = request
   const { target } = spec
-  const source = await readSample(call, context)
+  const source = await readSample(request, context)
   const { sample, payloads, reader, sourceCount } = source
+  const { rulePlan, places: copiedPlaces } = await planHiddenCopies(sample, { call: request, payloads })
+  const call = { ...request, rulePlan }
+  // A key that the plan hashes belongs in another partition, like one that a rule hashes.
+  const keyRules = rulePlan.copies.some(isKeyPlace)
+    ? [{ action: 'hash', target: { type: 'key' } } as const]
+    : []
   const isExact = source.isWholeSource
   const masker = call.screenMasking === undefined ? null : new Masker(call.screenMasking)
   const compression = 'compression' in reader ? reader.compression : 'none'
@@ -64,6 +72,7 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
       ...context,
       ...call,
       ...registries,
+      spec: { ...spec, rules: [...spec.rules, ...keyRules] },
       client,
     })
     const converter = new RecordConverter({
@@ -87,7 +96,8 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
     if (converted === null) return null
     return { after, converted, sizeBytes: converted ? sizeOf(converted) : (toLine?.(after).length ?? 0) }
   }
-  const pipeline = new Pipeline(spec, { ...call, payloads, convert, findsSuspects: true })
+  const isCompacted = converter?.fitter.rules.isCompacted === true
+  const pipeline = new Pipeline(spec, { ...call, payloads, convert, isCompacted, findsSuspects: true })
   const outcomes = await pipeline.process(sample)
   const results = sample.map((before, index) => ({ before, outcome: outcomes[index] ?? null }))
   for (const { before, outcome } of results)
@@ -112,14 +122,15 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
     spec.source.type === 'file'
       ? written
       : written.toReversed().sort((a, b) => Number(b.before.timestampMs) - Number(a.before.timestampMs))
-  const rules = await planRules(pipeline, {
+  const ruleCaveats = await planRules(pipeline, {
     call,
     payloads,
     masker,
     sample,
     isExact,
-    written: written.map(({ before }) => before),
-    isCompacted: converter?.fitter.rules.isCompacted === true,
+    written,
+    isCompacted,
+    copiedPlaces,
   })
   const pairs = shown.slice(0, PREVIEW_ROWS).map(({ before, after, converted }) => ({
     before,
@@ -181,14 +192,13 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
       writePlan: topicPlan.decisions.newTopic === null ? topicPlan.decisions.writePlan : undefined,
     },
     schemas,
-    hasUnusedMask: rules.hasUnusedMask,
     caveats: mergeCaveats([
       ...source.caveats,
       ...reader.caveats,
       ...(converter?.caveats ?? []),
       ...subjects.caveats,
       ...(topicPlan?.caveats ?? []),
-      ...rules.caveats,
+      ...ruleCaveats,
       ...risks.map((message) => approximate('risk', message)),
     ]),
     problem:
@@ -201,6 +211,7 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
     partitions: toPositions(source.ranges),
     sourceId: 'fingerprint' in reader ? reader.fingerprint : (source.sourceTopic?.topicId ?? null),
     layoutVersion: 5,
+    rulePlan,
     fileLayout: plan.file ?? undefined,
     newSubjects: subjects.schemas,
     caveats: source.caveats,
@@ -265,23 +276,24 @@ async function planSampleRanges(
   const client = clients.of(sourceAddress)
   const plan = async () => {
     const corePlan = await planSourceRanges(client, source, { signal })
-    const widePlan = await addMargin(client, corePlan, {
-      input: { ...source, order: 'newest' },
-      marginBytes: sourceAddress?.linkId === undefined ? MARGIN_BYTES.local : MARGIN_BYTES.remote,
-      runtime: systemRuntime,
-      signal,
-    })
+    const widen = (to: typeof source.to) =>
+      addMargin(client, corePlan, {
+        input: { ...source, to, order: 'newest' },
+        marginBytes: MARGIN_BYTES.local,
+        runtime: systemRuntime,
+        signal,
+      })
+    // A late record can be anywhere in the rest of the log, unless the first plan finds that the broker sets the timestamps.
+    const marginPlan = await widen(source.to)
+    const widePlan = marginPlan.tails.length === 0 ? marginPlan : await widen(withLogEnd(source.to, true))
     return { ...widePlan, coreRanges: corePlan.ranges }
   }
   const firstPlan = await plan()
   const held = { admin: client.admin, clock: systemRuntime.clock, signal }
   const heldRanges = await waitForTransactions(firstPlan.heldRanges, held, TRANSACTION_WAIT_MS)
   // A second plan includes the records behind the transactions that have ended.
-  const { ranges, tails, coreRanges } = firstPlan.heldRanges.length === 0 ? firstPlan : await plan()
-  const caveats = [
-    ...(tails.length > 0 ? [incomplete('late', describeUnreadTail(countOffsets(tails)))] : []),
-    ...(await describeHeldRanges(heldRanges, held)),
-  ]
+  const { ranges, coreRanges } = firstPlan.heldRanges.length === 0 ? firstPlan : await plan()
+  const caveats = await describeHeldRanges(heldRanges, held)
   if (countOffsets(ranges) <= SAMPLE_RECORDS)
     return { ranges, sampleRanges: ranges, sampledShare: 1, caveats }
   // The margin after a time range has few records of the range, so it would make a poor sample.

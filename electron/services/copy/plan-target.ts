@@ -255,12 +255,6 @@ function chooseConfigs(sourceTopic: TopicFacts | null, oldestMs: number): TopicC
   return { ...Object.fromEntries(configs), ...(rules.isExpired(oldestMs) && { 'retention.ms': '-1' }) }
 }
 
-/** True if the rule always makes keys equal. */
-export function mergesKeys(rule: CopyRule): boolean {
-  if (rule.action === 'set') return rule.target.type === 'key'
-  return rule.action === 'mask' && changesKey(rule)
-}
-
 export function changesKey(rule: CopyRule): boolean {
   if (rule.action === 'script') return KEY_ASSIGNMENT.test(rule.source)
   return 'target' in rule && (rule.target.type === 'key' || rule.target.type === 'keyField')

@@ -255,7 +255,13 @@ export class RecordConverter {
     if (this.#targetSchemas === null || value === null || !hasSchemaId(value)) return
     const id = value.readUInt32BE(1)
     const lacksRegistry = this.#options.payloads.schemas === null
-    if (!(lacksRegistry || details?.cells?.value?.isBase64) || id === 0 || id > MAX_PLAUSIBLE_ID) return
+    const cell = details?.cells?.value // kcat writes the bytes as they are
+    if (
+      !(lacksRegistry || cell?.isBase64 || cell?.text.startsWith('\0')) ||
+      id === 0 ||
+      id > MAX_PLAUSIBLE_ID
+    )
+      return
     this.fitter.refuseUnless(
       'unreadable',
       `A value has the schema id ${id}, but ${lacksRegistry ? 'the source has no schema registry' : 'the file does not contain that schema'}. In the registry of the target, the id can name another schema.${lacksRegistry ? ' Add the registry to the source.' : ''}`,

@@ -131,11 +131,14 @@ export class CopyRun {
     const stopSignal = this.#stopper.signal
     let ledger: Ledger<Output> | undefined
     try {
-      const { spec } = this.#call
+      const { spec, decisions } = this.#call
       const pipeline = new Pipeline(spec.target.type === 'file' ? maskBeforeScripts(this.#call) : spec, {
         ...this.#call,
         payloads,
         convert: writer.convert,
+        rulePlan: decisions.rulePlan,
+        isCompacted: decisions.writePlan?.configs['cleanup.policy']?.includes('compact') === true,
+        isResumed: writer.start.progress.counts.written > 0,
       })
       ledger = new Ledger({ ...parts, pipeline, call: this.#call, refusals: this.#refusals })
       yield ledger.saveStart()

@@ -97,8 +97,7 @@ export class SchemaMapper {
       if (found !== null) await this.#checkAddedRules(schema, targetSubject, found)
       return { ...mapping, targetId: found?.id ?? null, state: isNew ? 'new' : 'exists' }
     } catch (error) {
-      if (!(error instanceof AppError && error.code === 'invalid-input') || error.detail?.writeRules)
-        throw error
+      if (!(error instanceof AppError && error.code === 'invalid-input')) throw error
       const reason = asSentence(error.message.slice(0, MAX_REASON_CHARACTERS))
       return { ...mapping, targetId: null, state: 'incompatible', reason }
     }

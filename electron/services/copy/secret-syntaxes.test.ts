@@ -83,14 +83,14 @@ it('hides a secret in each syntax, alone and inside JSON', async () => {
   }
 })
 
-it('hides the neighbour of a credential on the screen, and a copy names that field', async () => {
+it('hides the neighbour of a credential on the screen, and a copy refuses that field', async () => {
   for (const syntax of [...GUESSED_LISTS, ...GUESSED_TEXTS]) {
     const text = json({ body: syntax('password', 'Qhead') })
     for (const result of Object.values(await maskEverywhere(text))) expect(result, text).not.toMatch(PARTS)
-    const warnings: string[] = []
     const target = { type: 'field' as const, path: ['body', 'password'] }
-    expect(await copy(text, { action: 'hash', target }, warnings)).toBe(text)
-    expect(warnings, text).toEqual([expect.stringMatching(/^The field body\S* is not changed/)])
+    await expect(copy(text, { action: 'hash', target })).rejects.toThrow(
+      /^The field body\S* would stay readable/,
+    )
   }
   const warnings: string[] = []
   await copy(json({ grant: 'password', client: 'web' }), { action: 'maskingRules' }, warnings)

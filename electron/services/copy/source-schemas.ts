@@ -175,7 +175,11 @@ export class FileSchemas implements SourceSchemas {
       bytes: originalBytes.subarray(frame.sizeBytes),
       isInHeader: false,
     }
-    return encodeLike({ payload, decoder: this.find(id) }, text, this.ignoreRules)
+    return encodeLike({ payload, decoder: this.find(id) }, text, {
+      ignoreRules: this.ignoreRules,
+      keepsUnknownFields: true,
+      isGenerated: false,
+    })
   }
 }
 
@@ -186,7 +190,15 @@ const messageCodecs = new WeakMap<SchemaCodec, Map<string, SchemaCodec>>()
 export function encodeLike(
   { payload, decoder }: Pick<PayloadWithDecoder, 'payload' | 'decoder'>,
   text: string,
-  ignoreRules: readonly string[],
+  {
+    ignoreRules = [],
+    keepsUnknownFields = false,
+    isGenerated = true,
+  }: {
+    readonly ignoreRules?: readonly string[]
+    readonly keepsUnknownFields?: boolean
+    readonly isGenerated?: boolean
+  } = {},
 ): Buffer {
   if ('reason' in decoder) throw new BadRecordError(decoder.reason)
   checkWriteRules(decoder.schema, ignoreRules)
@@ -205,6 +217,8 @@ export function encodeLike(
       codec: check === null ? codec : { ...codec, encode: (json) => check(codec.encode(json), ignoreRules) },
       id: null,
     },
+    original: keepsUnknownFields ? payload.bytes : undefined,
+    isGenerated,
   })
   if (!Buffer.isBuffer(bytes))
     throw new BadRecordError(`The changed text does not match schema ${payload.key}. ${bytes.message}`)

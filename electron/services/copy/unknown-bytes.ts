@@ -49,7 +49,6 @@ export function tryEncodePart(text: string, { part, payloads }: OpenPart): Buffe
       return encodeLike(
         { payload, decoder: { ...decoder, schema: { ...decoder.schema, ruleSet: undefined } } },
         text,
-        [],
       )
     if (decoded.format === 'connect' || typeof payload.key !== 'number' || payload.isInHeader) return null
     const windowedKey = tryEncodeText(text, {

@@ -19,6 +19,7 @@ import { query, stream } from '#contract/define'
 import type { MaskingRules } from '#contract/settings'
 import { WritePlan } from '#contract/write-plan'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
+import { RulePlan } from './rule-plan.ts'
 import type { RuleSettings } from './transform/compile-rule.ts'
 
 /** A copy whose SQL result has become a file, and whose file target has its name. */
@@ -67,6 +68,7 @@ export const Decisions = z.object({
   plainParts: z.array(z.enum(['key', 'value'])).optional(),
   /** Absent for a file, and for most copies that 0.9.0 or an earlier release has started. */
   writePlan: WritePlan.optional(),
+  rulePlan: RulePlan.optional(),
   /** True if the source deletes records at least as soon as the target does. */
   expiresInSource: z.boolean().optional(),
   /** The end of each partition of a compacted target before the copy. Absent if no record can replace a newer one. */

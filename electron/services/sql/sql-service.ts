@@ -40,6 +40,7 @@ import {
 import { createSchemaCache, type SchemaCache } from '../shared/payloads/schema-decoders.ts'
 import { readTopicFormats } from '../shared/payloads/topic-formats.ts'
 import { APP_WORKERS } from '../shared/runtime/app-workers.ts'
+import { isForeignFileName } from '../shared/runtime/export-file.ts'
 import type { JobRunner } from '../shared/runtime/job-runner.ts'
 import { ServiceThread } from '../shared/runtime/service-thread.ts'
 import {
@@ -138,6 +139,11 @@ export class SqlService {
         (await this.#getEngine()).rows({ ...this.#getVisibleResult(runId), offset }, context),
       export: async ({ runId, format, file, csvForm = 'spreadsheet' }, context) => {
         const filePath = path.resolve(filesFolder, file)
+        if (isForeignFileName(filePath))
+          throw new AppError(
+            'invalid-input',
+            `Loupe cannot write ${path.extname(file)} files. End the name with .${format}.`,
+          )
         await (await this.#getEngine()).export(
           { ...this.#getVisibleResult(runId), format, csvForm, filePath },
           context,

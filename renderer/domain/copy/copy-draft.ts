@@ -30,7 +30,6 @@ export const CopyDraft = z.object({
   connectionId: ConnectionId,
   topic: z.string(),
   range: Range,
-  readsToLogEnd: z.boolean().optional(),
   partitions: z.string(),
   hasUncommitted: z.boolean(),
   records: z.array(SelectedRecord).nullable(),

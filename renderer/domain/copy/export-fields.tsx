@@ -106,17 +106,3 @@ export function ShowFileButton({ path }: { readonly path: string }) {
 export function useIsDesktop(): boolean {
   return useQuery(contractQuery(useClient(), 'system.info', {})).data?.host === 'electron'
 }
-
-/** Offers the full read of a range that ends at a time. */
-export function LateRecordsCheckbox(props: {
-  readonly isChecked: boolean
-  readonly onChange: (isChecked: boolean) => void
-}) {
-  return (
-    <Checkbox
-      label="Read to the end of the topic"
-      help="Finds every record in the time range, including records that were written far out of order."
-      {...props}
-    />
-  )
-}

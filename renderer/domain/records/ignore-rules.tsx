@@ -1,6 +1,5 @@
 /** Lets the user write without the write rules of a schema, such as an ENCRYPT rule, one name at a time. */
-import { z } from 'zod'
-import { AppError } from '#contract/errors'
+import { listChoices } from '#contract/errors'
 import { Checkbox } from '../../ui/text-field.tsx'
 
 export interface IgnoreRulesProps {
@@ -27,6 +26,5 @@ export function IgnoreRules({ names, ignoredNames = [], onChange }: IgnoreRulesP
 
 /** Returns the rules for which the back end has refused a write. */
 export function refusedRulesOf(error: unknown): string[] {
-  const names = error instanceof AppError ? error.detail['writeRules'] : undefined
-  return typeof names === 'string' ? z.array(z.string()).parse(JSON.parse(names)) : []
+  return listChoices(error).flatMap(({ option, value }) => (option === 'ignoreRule' ? String(value) : []))
 }

@@ -1,7 +1,7 @@
 import { useDebouncedValue } from '@mantine/hooks'
 import { keepPreviousData, skipToken, useMutation, useQuery } from '@tanstack/react-query'
 import { Play } from 'lucide-react'
-import { useEffect, useMemo, useState } from 'react'
+import { useEffect, useMemo } from 'react'
 import type { Copy, CopyPlan, CopySpec } from '#contract/copy'
 import { listChoices } from '#contract/errors'
 import { formatFigure } from '#contract/figure'
@@ -70,10 +70,6 @@ function DraftCopy({ id, draft, copies, onChange }: DraftCopyProps) {
     const file = droppedFiles.get(id)
     if (file !== undefined && droppedFiles.delete(id)) upload.open(file)
   })
-  // The consent holds for the rules that the user has seen.
-  const [acceptedRules, setAcceptedRules] = useState<string | null>(null)
-  const rulesText = JSON.stringify(draft.rules)
-  const needsConsent = plan?.hasUnusedMask === true && acceptedRules !== rulesText
   const problem = planQuery.isError ? errorMessage(planQuery.error) : (plan?.problem ?? null)
   const disabledReason =
     readOnlyReason ??
@@ -82,10 +78,7 @@ function DraftCopy({ id, draft, copies, onChange }: DraftCopyProps) {
       ? spec
       : plan === undefined || isOutdated
         ? (problem ?? 'The preview is not ready yet.')
-        : (problem ??
-          (needsConsent
-            ? 'A rule does not hide anything. Correct the rule, or confirm it above the preview.'
-            : null)))
+        : problem)
   return (
     <CopyLayout
       {...{ draft, plan, copies, upload }}
@@ -128,8 +121,6 @@ function DraftCopy({ id, draft, copies, onChange }: DraftCopyProps) {
           spec={previewSpec}
           missingText={describeMissing(spec, plan)}
           isOutdated={isOutdated}
-          acceptsUnusedMask={!needsConsent}
-          onAcceptUnusedMask={(isAccepted) => setAcceptedRules(isAccepted ? rulesText : null)}
           startProblem={start.isError ? errorMessage(start.error) : null}
         />
       )}

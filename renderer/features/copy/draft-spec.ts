@@ -3,7 +3,7 @@ import { type CopyRule, type CopySource, type CopySpec, TopicTarget } from '#con
 import { parseRuleTarget } from '#contract/logic/copies/rule-target'
 import { Condition, targetText, toRecordFilter } from '#contract/logic/filter/condition'
 import { formatPartitions, parsePartitions } from '#contract/logic/records/partition-text'
-import { parseEnd, parseStart, withLogEnd } from '#contract/logic/records/range'
+import { parseEnd, parseStart } from '#contract/logic/records/range'
 import type { TimeContext } from '#contract/logic/time/parse-time'
 import type { ScanEnd, SeekPosition } from '#contract/messages'
 import { getFormatsStorageKey, PayloadFormats } from '#contract/payload-formats'
@@ -63,7 +63,7 @@ function toSource(draft: CopyDraft, time: TimeContext): CopySource | string {
     connectionId,
     topic,
     from,
-    to: withLogEnd(to, draft.readsToLogEnd),
+    to,
     partitions: [...partitions],
     isolation: draft.hasUncommitted ? 'readUncommitted' : 'readCommitted',
     formats:
@@ -116,7 +116,6 @@ function describeSource(source: CopySource, timeZone: TimeZone): DraftStart {
     connectionId: source.connectionId,
     topic: source.topic,
     range: { from: describe(source.from, 0), to: describe(source.to, -1) },
-    readsToLogEnd: source.to.type === 'timestamp' && source.to.readsToLogEnd,
     partitions: formatPartitions(source.partitions),
     hasUncommitted: source.isolation === 'readUncommitted',
     records: source.records ?? null,

@@ -11,7 +11,6 @@ import { cx } from '../../lib/cx.ts'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { Figure, Figures } from '../../ui/figure.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
-import { Checkbox } from '../../ui/text-field.tsx'
 import { CopyPreview } from './copy-preview.tsx'
 import { Notices, SchemasSection, SkippedSection } from './result-tables.tsx'
 
@@ -23,11 +22,9 @@ interface PlanPaneProps {
   readonly missingText: string | null
   /** Why the start has failed, or null. */
   readonly startProblem: string | null
-  readonly acceptsUnusedMask: boolean
-  readonly onAcceptUnusedMask: (isAccepted: boolean) => void
 }
 
-export function PlanPane({ plan, spec, isOutdated, startProblem, missingText, ...consent }: PlanPaneProps) {
+export function PlanPane({ plan, spec, isOutdated, startProblem, missingText }: PlanPaneProps) {
   const { sample, durationMs } = plan
   const isWholeSource = plan.sourceRecordCount.kind === 'exact'
   const layout = plan.file !== null && spec.source.type === 'file' ? describeLayout(plan.file) : null
@@ -68,13 +65,6 @@ export function PlanPane({ plan, spec, isOutdated, startProblem, missingText, ..
           <div className="copy-warnings" role="group" aria-label="Warnings" tabIndex={0}>
             <Notices problem={startProblem ?? plan.problem} caveats={plan.caveats} />
           </div>
-        )}
-        {missingText === null && plan.hasUnusedMask && (
-          <Checkbox
-            label="Copy even though a rule hides nothing"
-            isChecked={consent.acceptsUnusedMask}
-            onChange={consent.onAcceptUnusedMask}
-          />
         )}
       </div>
       <CopyPreview rows={plan.rows} spec={spec} isOutdated={isOutdated}>

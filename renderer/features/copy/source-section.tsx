@@ -8,7 +8,6 @@ import { convertRange, pinTime, unpinTime } from '#contract/logic/filter/pinned-
 import { RANGE_PRESETS, type Range } from '#contract/logic/records/range'
 import { plural } from '#contract/logic/text/format-number'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
-import { LateRecordsCheckbox } from '../../domain/copy/export-fields.tsx'
 import type { FileUpload } from '../../domain/copy/use-file-upload.ts'
 import { Button } from '../../ui/button.tsx'
 import { Section } from '../../ui/section.tsx'
@@ -59,9 +58,9 @@ export function SourceSection(props: SectionProps & { readonly upload: FileUploa
   )
 }
 
-function TopicSourceFields({ draft, plan, onChange }: SectionProps) {
+function TopicSourceFields({ draft, onChange }: SectionProps) {
   const { timeZone } = useSettings().settings
-  const { records, readsToLogEnd = false } = draft
+  const { records } = draft
   const range = convertRange(draft.range, unpinTime, timeZone)
   const changeRange = (part: Partial<Range>) =>
     onChange({ range: convertRange({ ...range, ...part }, pinTime, timeZone) })
@@ -103,12 +102,6 @@ function TopicSourceFields({ draft, plan, onChange }: SectionProps) {
             Copy a range instead
           </Button>
         </div>
-      )}
-      {(readsToLogEnd || plan?.caveats.some(({ code }) => code === 'late')) && (
-        <LateRecordsCheckbox
-          isChecked={readsToLogEnd}
-          onChange={(isChecked) => onChange({ readsToLogEnd: isChecked })}
-        />
       )}
     </>
   )

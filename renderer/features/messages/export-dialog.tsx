@@ -1,22 +1,24 @@
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { type Copy, CopySpec, type CopySpecInput, MAX_SKIPPED_RECORDS } from '#contract/copy'
-import { withLogEnd } from '#contract/logic/records/range'
+import type { Choice } from '#contract/errors'
 import { formatInteger } from '#contract/logic/text/format-number'
 import type { ScanInput } from '#contract/messages'
+import type { RecordFilter } from '#contract/record-filter'
+import { type Allowance, withAllowance } from '#contract/write-plan'
 import { useClient } from '../../bridge/client-context.tsx'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import {
   asFolderTarget,
   createFileTarget,
   ExportFields,
-  LateRecordsCheckbox,
   rememberFolder,
   ShowFileButton,
 } from '../../domain/copy/export-fields.tsx'
 import { isFinished, useCopies } from '../../domain/copy/use-copies.ts'
 import { useMaskingKey } from '../../domain/records/use-masking.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { FailureNotice } from '../../domain/requests/failure-notice.tsx'
 import { Button } from '../../ui/button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
 import { Notice } from '../../ui/notice.tsx'
@@ -25,8 +27,6 @@ import { Progress } from '../../ui/progress.tsx'
 export interface ExportDialogProps {
   readonly scan: ScanInput
   readonly isFiltered: boolean
-  /** True if the page has not searched the whole rest of the log for late records of its time range. */
-  readonly hasUnreadTail: boolean
   readonly onClose: () => void
 }
 
@@ -34,10 +34,11 @@ export interface ExportDialogProps {
  * Exports all matching records in the selected offset range. The export continues even if the user closes
  * the dialog or the page.
  */
-export function ExportDialog({ scan, isFiltered, hasUnreadTail, onClose }: ExportDialogProps) {
+export function ExportDialog({ scan, isFiltered, onClose }: ExportDialogProps) {
   const client = useClient()
   const [target, setTarget] = useState(createFileTarget)
-  const [readsToLogEnd, setReadsToLogEnd] = useState(false)
+  const [choices, setChoices] = useState<readonly Choice[]>([])
+  const matchesCase = choices.some(({ option }) => option === 'caseSensitive')
   const isLive = scan.from.type === 'live'
   const isMasking = useMaskingKey() !== ''
   const selection = {
@@ -45,9 +46,9 @@ export function ExportDialog({ scan, isFiltered, hasUnreadTail, onClose }: Expor
       ...scan,
       type: 'topic',
       from: isLive ? { type: 'earliest' } : scan.from,
-      to: withLogEnd(scan.to, readsToLogEnd),
     },
-    filters: scan.filters,
+    filters: matchesCase ? scan.filters.map(withMatchingCase) : scan.filters,
+    allow: choices.reduce<Allowance[]>((allow, choice) => withAllowance(allow, choice), []),
     predicate: scan.predicate,
     maxSkipped: MAX_SKIPPED_RECORDS,
   } satisfies Omit<CopySpecInput, 'target'>
@@ -66,7 +67,15 @@ export function ExportDialog({ scan, isFiltered, hasUnreadTail, onClose }: Expor
       onSubmit={() => started === undefined && !startExport.isPending && startExport.mutate()}
       result={
         <>
-          {startExport.isError && <p className="export-problem">{errorMessage(startExport.error)}</p>}
+          {startExport.isError && (
+            <FailureNotice
+              error={startExport.error}
+              onChoose={(choice) => {
+                setChoices([...choices, choice])
+                startExport.reset()
+              }}
+            />
+          )}
           {copy !== undefined && <ExportStatus copy={copy} />}
         </>
       }
@@ -91,11 +100,14 @@ export function ExportDialog({ scan, isFiltered, hasUnreadTail, onClose }: Expor
           the {isMasking ? 'masked' : 'complete'} key, value and headers.
         </p>
         {isMasking && <ReadableFields selection={selection} />}
-        {hasUnreadTail && <LateRecordsCheckbox isChecked={readsToLogEnd} onChange={setReadsToLogEnd} />}
         <ExportFields target={target} onChange={setTarget} />
       </div>
     </Dialog>
   )
+}
+
+function withMatchingCase({ or, ...filter }: RecordFilter): RecordFilter {
+  return { ...filter, isCaseSensitive: true, ...(or && { or: or.map(withMatchingCase) }) }
 }
 
 /** Lists what stays readable in a masked file. That depends neither on its format nor on its folder. */
@@ -120,7 +132,8 @@ function ReadableFields({ selection }: { readonly selection: Omit<CopySpecInput,
 /** Shows the progress of the export, or its result after it has finished. */
 function ExportStatus({ copy }: { readonly copy: Copy }) {
   const client = useClient()
-  const { id, state, message, progress } = copy
+  const { id, state, message, progress, choices = [] } = copy
+  const resume = () => client.copy.control({ id, action: 'resume' })
   if (isFinished(copy)) return <p>{message}</p>
   return (
     <>
@@ -130,8 +143,17 @@ function ExportStatus({ copy }: { readonly copy: Copy }) {
           <Progress ratio={progress.fraction} label="Exported" />
         </div>
         <span className="secondary nowrap">{formatInteger(progress.counts.written)} written</span>
-        {(state === 'failed' || state === 'paused') && (
-          <Button isSmall onClick={() => void client.copy.control({ id, action: 'resume' })}>
+        {choices.map((choice) => (
+          <Button
+            key={choice.label}
+            isSmall
+            onClick={() => void client.copy.adjust({ id, choice }).then(resume)}
+          >
+            {choice.label}
+          </Button>
+        ))}
+        {(state === 'failed' || state === 'paused') && choices.length === 0 && (
+          <Button isSmall onClick={() => void resume()}>
             Resume
           </Button>
         )}

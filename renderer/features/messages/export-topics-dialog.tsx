@@ -1,6 +1,5 @@
 import { useMutation } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
-import { withLogEnd } from '#contract/logic/records/range'
 import { plural } from '#contract/logic/text/format-number'
 import type { TopicsScan } from '#contract/messages'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -8,7 +7,6 @@ import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import {
   createFileTarget,
   ExportFields,
-  LateRecordsCheckbox,
   rememberFolder,
   ShowFileButton,
 } from '../../domain/copy/export-fields.tsx'
@@ -22,12 +20,10 @@ import type { ExportDialogProps } from './export-dialog.tsx'
 export function ExportTopicsDialog({
   scan,
   isFiltered,
-  hasUnreadTail,
   onClose,
 }: Omit<ExportDialogProps, 'scan'> & { readonly scan: TopicsScan }) {
   const client = useClient()
   const [target, setTarget] = useState(createFileTarget)
-  const [readsToLogEnd, setReadsToLogEnd] = useState(false)
   const controller = useRef<AbortController | null>(null)
   useEffect(() => () => controller.current?.abort(), [])
   const isLive = scan.from.type === 'live'
@@ -39,7 +35,7 @@ export function ExportTopicsDialog({
       controller.current = new AbortController()
       return client.messages.export(
         {
-          scan: { ...scan, from, to: withLogEnd(scan.to, readsToLogEnd) },
+          scan: { ...scan, from },
           folder,
           csvForm,
           format: format === 'parquet' ? 'ndjson' : format, // the dialog does not offer it
@@ -86,7 +82,6 @@ export function ExportTopicsDialog({
           {isLive ? 'that the topics have now' : 'in the selected range'} to one file, oldest first, with the
           topic and the {isMasking ? 'masked' : 'complete'} key, value and headers.
         </p>
-        {hasUnreadTail && <LateRecordsCheckbox isChecked={readsToLogEnd} onChange={setReadsToLogEnd} />}
         <ExportFields target={target} onChange={setTarget} omitsParquet />
       </div>
     </Dialog>

@@ -99,7 +99,6 @@ function ExportButton({ messages }: { readonly messages: MessageBrowserState }) 
   const only = input && toOnlyTopic(input)
   const dialogProps = {
     isFiltered: isFiltered(view),
-    hasUnreadTail: scan.model.unreadTailOffsets !== undefined,
     onClose: () => setOpen(false),
   }
   const disabledReason = input === null ? 'No records have been read yet.' : null

@@ -40,7 +40,9 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
   const [isLiteral, setLiteral] = useState(false)
   const [chosen, setChosen] = useState<{ allow?: Allowance[] }>({})
   const choose = (choice: Choice) =>
-    setChosen({ ...chosen, [choice.option]: choice.value, allow: withAllowance(chosen.allow, choice) })
+    choice.option === 'ignoreRule'
+      ? setIgnoreRules([...(ignoreRules ?? []), String(choice.value)])
+      : setChosen({ ...chosen, [choice.option]: choice.value, allow: withAllowance(chosen.allow, choice) })
   const input = { ...chosen, runId, connectionId, topic, ignoreRules, isLiteral, ...(options && { options }) }
   const isExistingTopic = topics.includes(topic)
   const planQuery = useQuery({

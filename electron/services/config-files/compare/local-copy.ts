@@ -5,7 +5,7 @@ import type { AppServices } from '#contract'
 import { listMessages } from '#contract/caveat'
 import { type ClusterChange, getChangedObjectName, getConfirmationText, MAX_CHANGES } from '#contract/changes'
 import { CopySpec, MAX_SKIPPED_RECORDS, TopicTarget } from '#contract/copy'
-import { AppError } from '#contract/errors'
+import { AppError, listChoices } from '#contract/errors'
 import { listAclMistakes } from '#contract/logic/access/acl-mistakes'
 import type { PayloadFormats } from '#contract/payload-formats'
 import { type ConnectionId, isLocalId, withoutVariant } from '#contract/values'
@@ -205,8 +205,23 @@ async function copyRecords(
     target,
     rules: [{ action: 'maskingRules' }],
     maxSkipped: MAX_SKIPPED_RECORDS,
+    // The topic has the configs of its source and no consumers, and masking replaces what it cannot decode.
+    allow: ['unreadable', 'unchecked'],
   })
-  const { id } = await services.copy.start({ ...spec, target, connectionId, confirmation: topic }, context)
+  const start = (change?: Pick<CopySpec, 'allow'> & { readonly target: TopicTarget }) =>
+    services.copy.start({ ...spec, target, ...change, connectionId, confirmation: topic }, context)
+  const { id } = await start().catch((error: unknown) => {
+    const choices = listChoices(error)
+    if (!choices.some(({ value }) => value === 'expired')) throw error
+    // The source has the same limit of its size, so it keeps no more than the copy does.
+    const isTooOld = choices.some(({ option }) => option === 'timestamps')
+    if (isTooOld)
+      notes.push(`The records of ${topic} are older than its retention, so they have the current time.`)
+    return start({
+      allow: [...(spec.allow ?? []), 'expired'],
+      target: { ...target, timestamps: isTooOld ? 'now' : 'keep' },
+    })
+  })
   try {
     for await (const copies of services.copy.watch({}, context)) {
       const copy = copies.find((each) => each.id === id)

@@ -3,9 +3,10 @@
 import path from 'node:path'
 import { approximate } from '#contract/caveat'
 import type { ColumnMapping, FileLayout, FileSource } from '#contract/copy'
-import { AppError } from '#contract/errors'
+import { AppError, refusal } from '#contract/errors'
 import { FORMAT_LABELS } from '#contract/logic/copies/file-layout'
 import { normalizeColumnName } from '#contract/logic/text/text-table'
+import { allowChoice } from '#contract/write-plan'
 import { toFileError } from '../../shared/runtime/file-error.ts'
 import type { Source, SourcePosition, SourceRecord } from '../source-record.ts'
 import { FileSchemas } from '../source-schemas.ts'
@@ -18,14 +19,11 @@ import { openRows } from './open-rows.ts'
 import { PartBytes } from './part-bytes.ts'
 import { reverseRows } from './reverse-rows.ts'
 import { detectColumns, findCell, findUnusedSqlColumns, toSourceRecord } from './row-record.ts'
-import { describeSqlLosses } from './sql-result-notes.ts'
+import { describeEmptyRows, describeSqlLosses } from './sql-result-notes.ts'
 import { adaptRow, detectTool, unwrapRecords } from './tool-exports.ts'
 
 /** The columns and the order are detected from this many rows. */
 const DETECTION_ROWS = 1_000
-
-export const BINARY_VALUES_NOTE =
-  'The file has binary values without schemas. Schema ids in them stay as they are, and fit only the registry of their source.'
 
 interface FileReaderOptions {
   /** Number of rows that an earlier run has read. */
@@ -38,6 +36,8 @@ interface FileReaderOptions {
   readonly scriptUsesTimestamp?: boolean
   /** Those of the target. They help to find the format of an exported record that was edited. */
   readonly formats?: Readonly<Partial<Record<'key' | 'value', ImportFormat | null>>>
+  /** If true, rows that have lost bytes of their records are refused. Otherwise a note describes the loss. */
+  readonly refusesLosses?: boolean
   readonly signal: AbortSignal
 }
 
@@ -135,9 +135,19 @@ export async function openFileReader(source: FileSource, options: FileReaderOpti
             isMilliseconds,
           }),
         )
-        for (const note of [...rawRows.notes, ...(tool === undefined ? [] : describeBinaryData(records))])
+        const losses = [
+          ...(tool === undefined ? [] : describeLostBytes(records)),
+          ...describeSqlLosses(chunk, columns),
+        ]
+        if (options.refusesLosses && losses.length > 0)
+          throw refusal(losses.join(' '), [allowChoice('unreadable')])
+        for (const note of [
+          ...rawRows.notes,
+          ...losses,
+          ...describeEmptyRows(chunk, columns),
+          ...parts.notes,
+        ])
           notes.add(note)
-        for (const note of [...describeSqlLosses(chunk, columns), ...parts.notes]) notes.add(note)
         if (schemas.hasUsedText)
           notes.add(
             'The line that carries a schema is missing, so the records with this schema are read from their text.',
@@ -208,13 +218,14 @@ function describeEarlyTimes(
   return has(/^(\d{4,8}|-(?!1$)\d+)$/) ? [`${problem} or earlier. Write a date as 2024-03-04.`] : []
 }
 
-function describeBinaryData(records: readonly SourceRecord[]): string[] {
-  const payloads = records.flatMap((record) => [record.key(), record.value()])
-  return [
-    payloads.some((bytes) => bytes?.includes('\ufffd')) &&
-      'Some records contain the replacement character U+FFFD. If they were binary, the program that wrote the file has lost their bytes.',
-    records.some((record) => record.value()?.[0] === 0) && BINARY_VALUES_NOTE,
-  ].filter((note) => note !== false)
+/** A text can contain U+FFFD. Together with control characters, it shows that a program has decoded binary data as text. */
+function describeLostBytes(records: readonly SourceRecord[]): string[] {
+  const isDamaged = (bytes: Buffer | null) => bytes?.includes('\ufffd') && bytes.some((byte) => byte < 9)
+  return records.some((record) => isDamaged(record.key()) || isDamaged(record.value()))
+    ? [
+        'Some binary records contain the replacement character U+FFFD, so the program that wrote the file has lost their bytes.',
+      ]
+    : []
 }
 
 async function readFirstRows(rows: FileRows): Promise<GoodRow[]> {

@@ -3,12 +3,9 @@
 import { existsSync } from 'node:fs'
 import { open, rm, truncate } from 'node:fs/promises'
 import { rename } from '#broker/files/held-files'
-import { approximate } from '#contract/caveat'
 import type { FileTarget } from '#contract/copy'
 import { AppError } from '#contract/errors'
-import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
 import { CSV_HEADER } from '#contract/logic/records/record-text'
-import { splitRows } from '#contract/logic/text/text-table'
 import { toFileError } from '../../shared/runtime/file-error.ts'
 import { partialPath } from '../../shared/runtime/partial-path.ts'
 import { cannotResume } from '../cannot-resume.ts'
@@ -17,11 +14,9 @@ import type { SourceRecord } from '../source-record.ts'
 import type { Writer } from '../writer.ts'
 import { convertToParquet } from './parquet.ts'
 
-const FORMULA_ADVICE = 'To prevent this, export with --spreadsheet, or without “Raw text” in the app.'
-
 /** Removes what an earlier run has written after `start`. @throws AppError with code `invalid-input`. */
 export async function openFileWriter(
-  { path: filePath, format, csvForm, usesTabs }: FileTarget,
+  { path: filePath, format, usesTabs }: FileTarget,
   { start, convert }: { readonly start: Checkpoint; readonly convert: (record: SourceRecord) => string },
 ): Promise<Writer<string>> {
   const partPath = partialPath(filePath)
@@ -29,7 +24,6 @@ export async function openFileWriter(
     task.catch((error: unknown) => Promise.reject(toFileError(error, filePath, 'written')))
   const file = await withFileErrors(open(partPath, 'a'))
   let sizeBytes = start.fileSizeBytes
-  let formulaCount = start.formulaCount ?? 0
   let isEmpty = start.progress.counts.written === 0
   const append = async (text: string) => {
     const bytes = Buffer.from(format === 'csv' && usesTabs ? separateWithTabs(text) : text)
@@ -54,25 +48,11 @@ export async function openFileWriter(
       if (lines.length === 0) return
       if (format === 'json') await append(`${isEmpty ? '' : ','}\n${lines.join(',\n')}`)
       else await append(format === 'csv' ? lines.join('') : `${lines.join('\n')}\n`)
-      if (format === 'csv' && csvForm === 'raw') for (const line of lines) formulaCount += countFormulas(line)
       isEmpty = false
     },
     async commit(checkpoint) {
       await withFileErrors(file.datasync())
-      const caveats = checkpoint.progress.caveats.filter(({ message }) => !message.endsWith(FORMULA_ADVICE))
-      if (formulaCount > 0)
-        caveats.push(
-          approximate(
-            'risk',
-            `A spreadsheet would run ${formulaCount.toLocaleString('en')} ${formulaCount === 1 ? 'cell as a formula' : 'cells as formulas'}. ${FORMULA_ADVICE}`,
-          ),
-        )
-      return {
-        ...checkpoint,
-        progress: { ...checkpoint.progress, caveats },
-        fileSizeBytes: sizeBytes,
-        formulaCount,
-      }
+      return { ...checkpoint, fileSizeBytes: sizeBytes }
     },
     async finish() {
       if (format === 'json') await append('\n]\n')
@@ -97,13 +77,4 @@ function separateWithTabs(csv: string): string {
     if (token === ',') return '\t'
     return unquoted?.includes('\t') ? `"${token}"` : token
   })
-}
-
-function countFormulas(line: string): number {
-  if (!/,("?[=+\-@]|"[\t\r])/.test(line)) return 0 // most lines need no splitting
-  const [row] = splitRows(line, ',')
-  return (
-    row?.cells.filter((cell) => cell !== null && /^[=+\-@\t\r]/.test(cell) && !JSON_NUMBER_PATTERN.test(cell))
-      .length ?? 0
-  )
 }

@@ -40,6 +40,15 @@ describe('the schema of the target', () => {
     return typeof result === 'string' ? result : JSON.parse(codec.decode(result.subarray(5))).a
   }
 
+  it('fills a nested field from the columns with its path', async () => {
+    const money = recordOf('Money', { amount: 'double', currency: 'string' })
+    expect(await fit('id,a.amount,a.currency\n5,12.5,EUR\n', money)).toEqual({
+      amount: 12.5,
+      currency: 'EUR',
+    })
+    expect(await fit('id,a.amount,a.currency\n5,,\n', ['null', money])).toBeNull()
+  })
+
   it.each([
     ['1,10', 'string', '1,10'],
     ['TRUE', ['null', 'string'], 'TRUE'],

@@ -10,6 +10,7 @@ import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
 import { tryEncodeText } from '../../shared/payloads/encode-text.ts'
 import { isBase64, listReadings } from './column-types.ts'
 import { type Cell, toCellJson } from './file-rows.ts'
+import { nestColumns } from './nest-columns.ts'
 
 /** Maximum number of other readings that are tried for the values of one record. */
 const MAX_READINGS = 1_000
@@ -28,11 +29,13 @@ export function fitSchema(plainText: string, cell: Cell, schema: TargetSchema): 
   const isLiteral =
     !isJson(plainText) || (avroType?.kind === 'string' && !plainText.startsWith('"') && plainText !== 'null')
   let text = isLiteral ? JSON.stringify(plainText) : plainText
-  if (
-    avroType !== null &&
-    [cell, ...(cell?.fields?.values() ?? [])].some((part) => part?.isBase64 || part?.base64Paths?.length)
+  const hasBase64 = [cell, ...(cell?.fields?.values() ?? [])].some(
+    (part) => part?.isBase64 || part?.base64Paths?.length,
   )
+  if (avroType !== null && hasBase64)
     text = withAvroBytes(text, { span: findJsonRoot(text), type: avroType, path: [] }, cell)
+  if (avroType?.kind === 'record') text = nestColumns(text, (path) => isOptional(avroType, path))
+  else if (schema.codec.messageNames.length > 0) text = nestColumns(text, () => true)
   const date = avroType && findCompactDate(text, avroType)
   if (date)
     return `near ${quoteValue(date)}. This number would count the days since 1970. Write a date as 2024-03-04.`
@@ -40,7 +43,7 @@ export function fitSchema(plainText: string, cell: Cell, schema: TargetSchema): 
   const attempts = new Map<string, { readonly problem: string; readonly readings: string[] }>()
   let numberProblem: string | undefined
   for (let count = 0; count <= MAX_READINGS; count += 1) {
-    const result = tryEncodeText(text, { schema })
+    const result = tryEncodeText(text, { schema, isGenerated: hasBase64 })
     if (Buffer.isBuffer(result)) return result
     const excerpt = text.slice(result.start, result.end)
     const problem = `near ${quoteValue(excerpt)}. ${result.message}`
@@ -102,6 +105,14 @@ function findCompactDate(text: string, rowType: AvroType): string | undefined {
     if (/^(\d{8}|0\d{5})(\.0+)?$/.test(content)) return content
   }
   return undefined
+}
+
+function isOptional(rowType: AvroType, path: readonly string[]): boolean {
+  const type = path.reduce<AvroType | undefined>((parent, name) => {
+    const record = withoutNull(parent)
+    return record && findChildType(record, name)
+  }, rowType)
+  return type?.kind === 'union'
 }
 
 /** Returns undefined for a union of several other types. */

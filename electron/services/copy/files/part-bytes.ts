@@ -78,10 +78,6 @@ export class PartBytes {
       throw new BadRecordError(
         `The edited ${part} cannot be written as ${describeMatch(match)}, like its original. ${result.message}${match.format === 'xml' ? ` For such a change, write the whole document as the ${part}.` : ''}`,
       )
-    if (match.encoding.schema?.codec.hasUnknownFields?.(originalBytes))
-      this.notes.add(
-        `The original of an edited ${part} has fields that its schema lacks. The record loses them.`,
-      )
     return result
   }
 
@@ -139,7 +135,7 @@ export class PartBytes {
     const encoding =
       typeof ownFormat === 'string'
         ? { format: ownFormat, original }
-        : { schema: { codec: openOwnCodec(ownFormat), id: null } }
+        : { schema: { codec: openOwnCodec(ownFormat), id: null }, original }
     return { text: decoded.text, encoding }
   }
 

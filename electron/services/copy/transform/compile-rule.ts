@@ -3,27 +3,39 @@
 import { MASK } from '#broker/base/mask'
 import { compileName, ROOT_PLACE } from '#broker/base/paths/field-rules'
 import { findLabelledValues, type IsWanted, replaceRanges } from '#broker/base/paths/text-labels'
-import { isIndex, type PathOptions, ValueView } from '#broker/base/paths/value-view'
+import { ANY_CHILD, isIndex, type PathOptions, ValueView } from '#broker/base/paths/value-view'
 import { findEnvelope } from '#broker/base/paths/wrappers'
-import { LONG_BYTES } from '#broker/base/units'
-import { type JsonNode, MAX_JSON_DEPTH, parseJsonNode } from '#broker/serde/json-text/json-node'
+import { isUnavailableJson } from '#broker/base/unavailable-value'
+import { type JsonNode, MAX_JSON_DEPTH } from '#broker/serde/json-text/json-node'
 import { Masker } from '#broker/serde/masker'
-import { PayloadError } from '#broker/serde/payload-error'
 import { isJson, readText } from '#broker/serde/text-decoder'
 import type { CopyRule } from '#contract/copy'
 import type { MaskingRules } from '#contract/settings'
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
 import { showsNumberKey } from '../../shared/records/masked-view.ts'
 import { parseOrNull } from '../embedded-json.ts'
+import type { RulePlan } from '../rule-plan.ts'
 import { BadRecordError, PARTS } from '../source-record.ts'
 import type { PartRule } from '../unused-rules.ts'
 import type { ConnectField } from './connect-field.ts'
-import type { Draft } from './draft.ts'
+import type { Draft, HiddenValue } from './draft.ts'
 import { JsonEdit, mapScalars } from './edit-json.ts'
 import { findField } from './find-field.ts'
+import { findData, findHidden } from './find-hidden.ts'
 import { createHashSubstitutes, fitTypes, MASK_SUBSTITUTES, type Substitutes } from './fit-types.ts'
 import { Hasher } from './hasher.ts'
-import { describeBinaryHash, describeGuessedField, describeSuspectedField } from './rule-warnings.ts'
+import { looksPersonal } from './hidden-copies.ts'
+import { readIntegerBytes, writeIntegerBytes } from './integer-bytes.ts'
+import {
+  createReplacer,
+  isDocument,
+  maskScalars,
+  parse,
+  type Replacer,
+  replacePart,
+  toJson,
+} from './replacer.ts'
+import { describeGuessedField } from './rule-warnings.ts'
 import { compileScriptRule } from './script-rule.ts'
 
 export interface RuleSettings {
@@ -31,30 +43,28 @@ export interface RuleSettings {
   readonly maskingRules: MaskingRules
   /** If true, a field that the schema of its envelope requires is masked instead of removed. */
   readonly keepsRequiredFields?: boolean
-  /** If true, a mask or a hash warns of the fields that only a guess would give its name. That reads each record twice. */
-  readonly findsSuspects?: boolean
+  /** Absent until the plan has examined its sample. */
+  readonly rulePlan?: RulePlan | undefined
 }
 
 /** `absent`: the record lacks the part that the rule names. `masked`: it could not remove a field. @throws BadRecordError. */
 export type RuleStep = (draft: Draft) => 'applied' | 'absent' | 'masked' | 'dropped'
 
-/** What a rule makes of a JSON value, of text and of bytes. Null removes them. */
-interface Replacer {
-  readonly json: (node: JsonNode) => string | null
-  readonly text: (text: string) => string | null
-  readonly bytes: (bytes: Buffer) => Buffer | null
-}
-
 interface Hiding {
   readonly part: PayloadPart
   readonly path: readonly string[] | null
+  readonly action: HiddenValue['action']
   readonly replacer: Replacer
   readonly substitutes: Substitutes
 }
 
+export function hidesData(rule: CopyRule): rule is Extract<CopyRule, { action: 'mask' | 'hash' | 'remove' }> {
+  return rule.action === 'mask' || rule.action === 'hash' || rule.action === 'remove'
+}
+
 /** @throws AppError with code `invalid-input` for invalid JavaScript or an invalid masking pattern. */
 export function compileRule(rule: CopyRule, settings: RuleSettings): RuleStep {
-  if (rule.action === 'maskingRules') return compileMasking(new Masker(settings.maskingRules))
+  if (rule.action === 'maskingRules') return compileMasking(settings)
   if (rule.action === 'script') {
     const run = compileScriptRule(rule.source)
     return (draft) => (run(draft) ? 'applied' : 'dropped')
@@ -66,12 +76,12 @@ export function compileRule(rule: CopyRule, settings: RuleSettings): RuleStep {
   if (action === 'mask' || action === 'hash') {
     const substitutes = action === 'mask' ? MASK_SUBSTITUTES : createHashSubstitutes(settings.hashSecret)
     const path = 'path' in target ? target.path : null
+    const hiding = { part, path, action, replacer, substitutes } as const
+    const [name] = part === 'value' && path?.length === 1 && path[0] !== ANY_CHILD ? path : []
+    const hideHeader = name === undefined ? null : compileHeaderRule(rule, name, replacer)
     return (draft) => {
-      if (path !== null && settings.findsSuspects) warnOfSuspects(draft, part, path)
-      const whole = action === 'hash' && path === null ? draft.read(part) : null
-      if (Buffer.isBuffer(whole) && (whole.length === 4 || whole.length === LONG_BYTES))
-        draft.warnings.add(describeBinaryHash(part, whole.length))
-      return hideFields(draft, { part, path, replacer, substitutes })
+      const result = hideFields(draft, hiding)
+      return hideHeader?.(draft) === 'applied' ? 'applied' : result
     }
   }
   if (!('path' in target)) return (draft) => replacePart(draft, part, { replacer, isSet: action === 'set' })
@@ -80,7 +90,7 @@ export function compileRule(rule: CopyRule, settings: RuleSettings): RuleStep {
     if (text === null) return 'absent'
     const root = openJson(text)
     const options = draft.pathOptionsOf(part)
-    const fields = root.find(target.path, options)
+    const fields = action === 'set' ? root.find(target.path, options) : findHidden(root, target.path, options)
     const edit = new JsonEdit(root)
     if (rule.action === 'set') {
       for (const field of fields) edit.replace(field, toFieldJson(rule.value, findField(field)))
@@ -88,26 +98,45 @@ export function compileRule(rule: CopyRule, settings: RuleSettings): RuleStep {
       draft.write(part, edit.text)
       return 'applied'
     }
+    rememberHidden(draft, fields, { action: 'remove', part })
     const required = fields.filter((field) => settings.keepsRequiredFields && findField(field)?.isRequired)
     for (const field of fields) edit.replace(field, required.includes(field) ? field.source : null)
     draft.write(part, edit.text)
     if (required.length === 0) return fields.length > 0 ? 'applied' : 'absent'
-    const mask = createReplacer({ action: 'mask', target }, new Hasher(''))
-    hideFields(draft, { part, path: target.path, replacer: mask, substitutes: MASK_SUBSTITUTES })
+    const mask = createReplacer({ action: 'mask' }, new Hasher(''))
+    hideFields(draft, {
+      part,
+      path: target.path,
+      action: 'mask',
+      replacer: mask,
+      substitutes: MASK_SUBSTITUTES,
+    })
     return 'masked'
   }
 }
 
 /** Masks or hashes the fields at a path, or with null the whole part. The schema of an envelope stays. */
-function hideFields(draft: Draft, { part, path, replacer, substitutes }: Hiding): ReturnType<RuleStep> {
+function hideFields(
+  draft: Draft,
+  { part, path, action, replacer, substitutes }: Hiding,
+): ReturnType<RuleStep> {
   const before = path === null ? draft.read(part) : draft.readJson(part)
-  if (typeof before !== 'string' || (path === null && !isDocument(draft, part, before)))
+  const digits = path === null ? draft.readInteger(part) : null
+  // Whoever hides the whole value wants to keep the keys and the headers.
+  const hasCopies = path !== null || part === 'key'
+  if (typeof before !== 'string' || digits !== null || (path === null && !isDocument(draft, part, before))) {
+    const text = digits ?? before
+    if (hasCopies && typeof text === 'string') draft.addHidden(text, { action, part })
     return path === null ? replacePart(draft, part, { replacer, isSet: false }) : 'absent'
+  }
   const root = openJson(before)
   const options = { ...draft.pathOptionsOf(part), findsSecrets: true }
-  const fields = path === null ? [findData(root)] : root.find(path, options)
+  const fields = path === null ? [findData(root)] : findHidden(root, path, options)
+  if (hasCopies) rememberHidden(draft, fields, { action, part })
   const edit = new JsonEdit(root)
   const texts = path === null ? [] : findLabelledTexts(root, { path, options })
+  for (const { value, ranges } of texts)
+    for (const { start, end } of ranges) draft.addHidden(value.text.slice(start, end), { action, part })
   for (const { value, ranges } of texts)
     edit.replace(
       value,
@@ -118,22 +147,48 @@ function hideFields(draft: Draft, { part, path, replacer, substitutes }: Hiding)
   return fields.length + texts.length > 0 ? 'applied' : 'absent'
 }
 
-/** A write changes only what its rule names, although the screen also hides what a text beside a field suggests. */
-function warnOfSuspects(draft: Draft, part: PayloadPart, path: readonly string[]): void {
-  const root = openJson(draft.readJson(part) ?? 'null')
+/**
+ * Returns the fields that only the text beside them names, as in `{"what": "password", "is": …}`. The screen hides them, but a
+ * write cannot know whether they are meant.
+ */
+export function findSuspects(draft: Draft, part: PayloadPart, path: readonly string[]): ValueView[] {
+  const text = draft.read(part)
+  if (typeof text !== 'string' || !isJson(text)) return []
+  const root = openJson(text)
   const options = { ...draft.pathOptionsOf(part), findsSecrets: true }
   const guessing = { ...options, followsGuesses: true }
-  const named = new Set(root.find(path, options))
+  const named = new Set(findHidden(root, path, options))
   const namedTexts = new Map(
     findLabelledTexts(root, { path, options }).map(({ value, ranges }) => [value, ranges]),
   )
-  const suspects = [
+  return [
     ...root.find(path, guessing).filter((field) => !named.has(field)),
     ...findLabelledTexts(root, { path, options: guessing }).flatMap(({ value, ranges }) =>
       ranges.length > (namedTexts.get(value)?.length ?? 0) ? value : [],
     ),
   ]
-  for (const field of suspects) draft.warnings.add(describeSuspectedField(field, part, path))
+}
+
+/**
+ * A removal often only reshapes a record, as when it drops a duplicate or a block of metadata. Unless a removed value looks
+ * personal, it is therefore hidden only in the other parts, and only if the rule names its field.
+ */
+function rememberHidden(
+  draft: Draft,
+  fields: readonly ValueView[],
+  { action, part }: { readonly action: 'mask' | 'hash' | 'remove'; readonly part: PayloadPart },
+): void {
+  for (const field of fields) {
+    const isObject = (field.unionValue ?? field).type === 'object' || field.embedded !== null
+    // The two rows of a change event have mostly equal values, and a rule for one row is not meant for the other.
+    if (isObject && /^(?:before|after|source)$/.test(field.name)) continue
+    for (const { type, text, source } of field.listScalars({ entersStrings: true })) {
+      if ((type !== 'string' && type !== 'number') || isUnavailableJson(source)) continue
+      if (action !== 'remove') draft.addHidden(text, { action, part })
+      else if (looksPersonal(text)) draft.addHidden(text, { action: 'mask', part })
+      else if (!isObject) draft.addHidden(text, { action: 'mask', part, sparesOwnPart: true })
+    }
+  }
 }
 
 /** A path can lead into a text that is not JSON, such as XML. There, its last name counts as a label at any depth. */
@@ -155,19 +210,6 @@ function findLabelledTexts(
     .filter(({ ranges }) => ranges.length > 0)
 }
 
-function isDocument(draft: Draft, part: PayloadPart, text: string): boolean {
-  return (draft.isEncodedJson(part) || /^\s*[[{"]/.test(text)) && isJson(text)
-}
-
-function isEnvelope(root: ValueView): boolean {
-  return root.wrappedPath[0] === 'payload'
-}
-
-/** Returns the payload of an envelope, and otherwise the whole value. */
-function findData(root: ValueView): ValueView {
-  return (isEnvelope(root) && root.children.find(({ name }) => name === 'payload')) || root
-}
-
 /** @throws BadRecordError if the text does not fit the field. */
 function toFieldJson(text: string, field: ConnectField | null): string {
   const json = [toJson(text), JSON.stringify(text)].find(
@@ -179,46 +221,6 @@ function toFieldJson(text: string, field: ConnectField | null): string {
   )
 }
 
-function createReplacer(rule: PartRule, hasher: Hasher): Replacer {
-  switch (rule.action) {
-    case 'remove':
-      return { json: () => null, text: () => null, bytes: () => null }
-    case 'set':
-      return { json: () => toJson(rule.value), text: () => rule.value, bytes: () => Buffer.from(rule.value) }
-    case 'mask':
-      return {
-        json: maskScalars,
-        text: (text) => (/^-?\d+$/.test(text) ? '0' : MASK),
-        bytes: (bytes) => Buffer.alloc(bytes.length),
-      }
-    case 'hash':
-      return {
-        json: (node) =>
-          mapScalars(node, (scalar) => {
-            if (scalar.kind === 'string') return JSON.stringify(hasher.hashText(scalar.value))
-            return scalar.kind === 'number' ? hasher.hashNumber(scalar.text) : String(scalar.value)
-          }),
-        text: (text) => hasher.hashText(text),
-        bytes: (bytes) => Buffer.alloc(bytes.length, hasher.hashBytes(bytes)),
-      }
-  }
-}
-
-function replacePart(
-  draft: Draft,
-  part: PayloadPart,
-  { replacer, isSet }: { readonly replacer: Replacer; readonly isSet: boolean },
-): ReturnType<RuleStep> {
-  const content = draft.read(part)
-  if (content === null && !isSet) return 'absent'
-  if (typeof content !== 'string') draft.write(part, replacer.bytes(content ?? Buffer.alloc(0)))
-  else {
-    const staysJson = draft.isEncodedJson(part) && isJson(content)
-    draft.write(part, staysJson ? replacer.json(parse(content)) : replacer.text(content))
-  }
-  return 'applied'
-}
-
 function compileHeaderRule(rule: PartRule, name: string, replacer: Replacer): RuleStep {
   const matches = compileName(name)
   return (draft) => {
@@ -228,7 +230,12 @@ function compileHeaderRule(rule: PartRule, name: string, replacer: Replacer): Ru
       if (rule.action === 'remove') return []
       if (header.value === null && rule.action !== 'set') return header
       const bytes = header.value ?? Buffer.alloc(0)
-      const text = readText(bytes)
+      const digits = rule.action === 'hash' ? readIntegerBytes(bytes) : null
+      const text = digits ?? readText(bytes)
+      if (rule.action !== 'set' && typeof text === 'string')
+        draft.addHidden(text, { action: rule.action, part: 'header' })
+      if (digits !== null)
+        return { key: header.key, value: writeIntegerBytes(replacer.text(digits) ?? '0', bytes.length) }
       return {
         key: header.key,
         value: typeof text === 'string' ? Buffer.from(replacer.text(text) ?? '') : replacer.bytes(bytes),
@@ -240,12 +247,24 @@ function compileHeaderRule(rule: PartRule, name: string, replacer: Replacer): Ru
   }
 }
 
-/** Binary data is hidden completely, as on the screen. */
-function compileMasking(masker: Masker): RuleStep {
+/** Binary data is hidden completely, as on the screen. In a key, hashes replace the masks, so that different keys stay different. */
+function compileMasking({ maskingRules, hashSecret }: RuleSettings): RuleStep {
   const hidden = Buffer.from(MASK)
+  const hasher = new Hasher(hashSecret)
+  const hash = createReplacer({ action: 'hash' }, hasher)
+  const hashScalars = (node: JsonNode) => hash.json(node) ?? 'null'
+  const keyMasker = new Masker(maskingRules, {
+    text: (text) => hasher.hashText(text),
+    json: (json) => hashScalars(parseOrNull(json) ?? parse(JSON.stringify(json))),
+  })
+  const hiders = {
+    key: { masker: keyMasker, hide: hashScalars, substitutes: createHashSubstitutes(hashSecret) },
+    value: { masker: new Masker(maskingRules), hide: maskScalars, substitutes: MASK_SUBSTITUTES },
+  }
   const maskText = (draft: Draft, part: PayloadPart, text: string) => {
+    const { masker, substitutes } = hiders[part]
     const fit = (after: string) =>
-      fitTypes({ source: ValueView.open(text), after }, { draft, part, substitutes: MASK_SUBSTITUTES })
+      fitTypes({ source: ValueView.open(text), after }, { draft, part, substitutes })
     const declaredNames = draft.pathOptionsOf(part)
     masker.onGuess = (field) => draft.warnings.add(describeGuessedField(field, part))
     if (findEnvelope(text) === null || !isJson(text)) {
@@ -261,15 +280,19 @@ function compileMasking(masker: Masker): RuleStep {
       place: masker.enter(ROOT_PLACE, data.storedPath).place,
     })
     const edit = new JsonEdit(root)
-    if (masked !== data.source) edit.replace(data, restoreTypes(parse(data.source), parse(masked), masker))
+    if (masked !== data.source)
+      edit.replace(data, restoreTypes(parse(data.source), parse(masked), hiders[part]))
     return fit(edit.text)
   }
+  const { masker } = hiders.value
   return (draft) => {
     for (const part of PARTS) {
       const content = draft.read(part)
       const isNumber = part === 'key' && Buffer.isBuffer(content) && showsNumberKey(content, masker)
-      if (content !== null && !isNumber)
-        draft.write(part, typeof content === 'string' ? maskText(draft, part, content) : hidden)
+      if (content === null || isNumber) continue
+      if (typeof content === 'string') draft.write(part, maskText(draft, part, content))
+      else
+        draft.write(part, part === 'key' ? Buffer.from(hasher.hashText(content.toString('base64'))) : hidden)
     }
     masker.onGuess = null
     draft.headers = draft.headers.map(({ key, value }) => {
@@ -284,26 +307,26 @@ function compileMasking(masker: Masker): RuleStep {
   }
 }
 
-function maskScalars(node: JsonNode): string {
-  return mapScalars(node, ({ kind }) => ({ string: `"${MASK}"`, number: '0', boolean: 'false' })[kind])
-}
-
 /** The masker turns a hidden number, null or object into a string, which a schema refuses. */
-function restoreTypes(source: JsonNode, masked: JsonNode | undefined, masker: Masker): string {
+function restoreTypes(
+  source: JsonNode,
+  masked: JsonNode | undefined,
+  hider: { readonly masker: Masker; readonly hide: (node: JsonNode) => string },
+): string {
   if (source.kind === 'array') {
     const items = masked?.kind === 'array' ? masked.items : []
-    return `[${source.items.map((item, index) => restoreTypes(item, items[index], masker)).join()}]`
+    return `[${source.items.map((item, index) => restoreTypes(item, items[index], hider)).join()}]`
   }
   if (source.kind !== 'object')
     return masked?.kind === source.kind
       ? mapScalars(masked, (scalar) =>
           scalar.kind === 'number' ? scalar.text : JSON.stringify(scalar.value),
         )
-      : maskScalars(source)
+      : hider.hide(source)
   const entries = masked?.kind === 'object' ? masked.entries : []
   const fields = source.entries.map(
     ({ key, value }, index) =>
-      `${JSON.stringify(masker.mask(key))}:${restoreTypes(value, entries[index]?.value, masker)}`,
+      `${JSON.stringify(hider.masker.mask(key))}:${restoreTypes(value, entries[index]?.value, hider)}`,
   )
   return `{${fields.join()}}`
 }
@@ -317,16 +340,4 @@ function openJson(text: string): ValueView {
 /** For valid JSON. Counting its brackets is much faster than a parse, and mostly enough. */
 function exceedsDepth(text: string): boolean {
   return (text.match(/[[{]/g)?.length ?? 0) > MAX_JSON_DEPTH && parseOrNull(text) === null
-}
-
-function toJson(text: string): string {
-  return isJson(text) ? text : JSON.stringify(text)
-}
-
-function parse(text: string): JsonNode {
-  try {
-    return parseJsonNode(text, { allowsDuplicateKeys: true })
-  } catch (error) {
-    throw error instanceof PayloadError ? new BadRecordError(error.message) : error
-  }
 }

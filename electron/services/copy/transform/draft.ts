@@ -1,6 +1,7 @@
 /** A record while the rules change it. A part that no rule changes keeps its bytes. */
 
 import type { Int64 } from '#broker/base/int64'
+import { MASK } from '#broker/base/mask'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { isJson } from '#broker/serde/text-decoder'
 import type { RecordHeader } from '#broker/wire/record'
@@ -8,6 +9,15 @@ import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
 import { findFileCodec } from '../exact/schema-names.ts'
 import type { PayloadReader } from '../payload-reader.ts'
 import { BadRecordError, SourceRecord } from '../source-record.ts'
+import { readIntegerBytes } from './integer-bytes.ts'
+
+/** How a value was hidden, and where it was. The copies of a removed value are masked. */
+export interface HiddenValue {
+  readonly action: 'mask' | 'hash'
+  readonly part: PayloadPart | 'header'
+  /** True if equal values in the same part stay. */
+  readonly sparesOwnPart?: boolean
+}
 
 export class Draft {
   readonly record: SourceRecord
@@ -17,13 +27,17 @@ export class Draft {
   readonly unknownTypes = new Set<string>()
   /** The sentences of `rule-warnings.ts`. */
   readonly warnings = new Set<string>()
+  /** The strings and numbers that the rules have hidden, by their text. */
+  readonly hidden = new Map<string, HiddenValue>()
   readonly #payloads: PayloadReader
+  readonly #hasIntegerKeys: boolean
   /** A string is text that is not encoded yet. */
   readonly #changes: Partial<Record<PayloadPart, string | Buffer | null>> = {}
   #validJson: string | null = null
 
   /** @throws The same errors as `PayloadReader.open`. */
-  constructor(record: SourceRecord, payloads: PayloadReader) {
+  constructor(record: SourceRecord, payloads: PayloadReader, hasIntegerKeys = false) {
+    this.#hasIntegerKeys = hasIntegerKeys
     payloads.open(record)
     this.record = record
     this.headers = record.headers()
@@ -34,13 +48,30 @@ export class Draft {
   /** Returns the text of a part, or its bytes if it is binary. */
   read(part: PayloadPart): string | Buffer | null {
     const change = this.#changes[part]
-    if (change !== undefined) return change
+    return change === undefined ? this.readOriginal(part) : change
+  }
+
+  /** Like `read`, before any rule. */
+  readOriginal(part: PayloadPart): string | Buffer | null {
     const bytes = this.record[part]()
     if (bytes === null) return null
     // The decoded text of a Kafka Connect envelope has converted dates and decimals, which its schema does not accept.
     if (this.#payloads.decode(part)?.format === 'connect') return bytes.toString()
     const text = this.#payloads.text(part, bytes)
     return typeof text === 'string' ? text : bytes
+  }
+
+  /** Returns the digits of a part that is an Integer or a Long without a selected format. Otherwise returns null. */
+  readInteger(part: PayloadPart): string | null {
+    const bytes = this.#changes[part] === undefined ? this.record[part]() : null
+    if (bytes === null || this.#payloads.formats[part] !== 'auto') return null
+    const digits = readIntegerBytes(bytes, part === 'key' && this.#hasIntegerKeys)
+    return digits === null || 'text' in (this.#payloads.decode(part) ?? {}) ? null : digits
+  }
+
+  /** Remembers a hidden text. An empty text, a zero and a mask reveal nothing. */
+  addHidden(text: string, value: HiddenValue): void {
+    if (text !== '' && text !== '0' && text !== MASK && !this.hidden.has(text)) this.hidden.set(text, value)
   }
 
   /** @throws BadRecordError for a binary part, so that a record never passes a rule unmasked. */
@@ -95,12 +126,12 @@ export class Draft {
   }
 
   /** @throws BadRecordError if a changed text does not match its schema or format. */
-  toRecord(): SourceRecord {
+  toRecord({ keepsUnknownFields = false } = {}): SourceRecord {
     const { record, headers, timestampMs } = this
     const toBytes = (part: PayloadPart) => {
       const change = this.#changes[part]
       if (change === undefined) return record[part]()
-      return typeof change === 'string' ? this.#payloads.encode(part, change) : change
+      return typeof change === 'string' ? this.#payloads.encode(part, change, { keepsUnknownFields }) : change
     }
     const details =
       timestampMs === record.timestampMs ? record.details : { ...record.details, hasNoTimestamp: false }

@@ -10,7 +10,7 @@ export function describeSuspectedField(
   part: PayloadPart,
   rulePath: readonly string[],
 ): string {
-  return `The field ${formatPath(field, part)} is not changed, although the text beside it suggests that it contains ${rulePath.join('.')}. To change it, add a rule for it.`
+  return `The field ${formatPath(field, part)} would stay readable, although the text beside it suggests that it contains ${rulePath.join('.')}. To hide it, add a rule for it.`
 }
 
 /** For a field that the masking rules of Settings hide. */
@@ -22,11 +22,6 @@ export function describeGuessedField(field: ValueView, part: PayloadPart): strin
 export function describeNarrowHash(field: ValueView, part: PayloadPart, type: string): string {
   const name = formatPath(field, part)
   return `The usual hash does not fit the type of ${name} (${type}), so this field gets another hash. A join of ${name} with a field or a key of another type will break.`
-}
-
-/** For a key or value that can be an Integer or a Long. */
-export function describeBinaryHash(part: PayloadPart, sizeBytes: number): string {
-  return `The ${part} is hashed as bytes, so a join of the ${part} with a hashed field will break. If the ${part} is a number, select its format, as with --${part}-format int${8 * sizeBytes}.`
 }
 
 /** The old and the new row of a change event have the same columns. */

@@ -1,20 +1,18 @@
 import { findRuleRefusal, listWriteRules } from '#broker/registry-client/write-rules'
 import type { SchemaText } from '#broker/serde/schema-codec'
-import { AppError } from '#contract/errors'
+import { refusal } from '#contract/errors'
 
-/** @throws AppError with code `invalid-input`. Its `detail.writeRules` is a JSON list of the names to ignore. */
+/** @throws AppError with code `refused`, which has the choice `ignoreRule` for each rule that Loupe does not execute. */
 export function checkWriteRules(
   schema: Pick<SchemaText, 'ruleSet'>,
   ignoredNames: readonly string[] = [],
   { keepsBytes = false } = {},
 ): void {
-  const refusal = findRuleRefusal(schema, {
-    ignoredNames,
-    keepsBytes,
-    advise: (names) =>
-      `select “Ignore the rule” in the app, or pass ${names.map((name) => `--ignore-rule ${name}`).join(' ')}`,
-  })
-  if (refusal === null) return
-  const writeRules = JSON.stringify(listWriteRules(schema).map(({ name }) => name))
-  throw new AppError('invalid-input', refusal, { detail: { writeRules } })
+  const advise = () => 'ignore each such rule'
+  const message = findRuleRefusal(schema, { ignoredNames, keepsBytes, advise })
+  if (message === null) return
+  const choices = listWriteRules(schema)
+    .filter(({ name, condition }) => (keepsBytes || condition === undefined) && !ignoredNames.includes(name))
+    .map(({ name }) => ({ label: `Ignore the rule ${name}`, option: 'ignoreRule', value: name }))
+  throw refusal(message, choices)
 }

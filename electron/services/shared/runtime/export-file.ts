@@ -30,6 +30,14 @@ export function buildExportFilePath({
   return path.join(targetFolder, `${name}-${time}.${format}`)
 }
 
+const FOREIGN_EXTENSION =
+  /\.(?:xls[xmb]?|ods|numbers|avro|orc|arrow|feather|pb|bson|cbor|msgpack|xml|html?|ya?ml|toml|pdf|docx?|sql|sqlite3?|db|duckdb|loupe|gz|gzip|tgz|tar|zip|zstd?|bz2|xz|lz4|snappy|br|7z|rar)$/i
+
+/** True if the name of a file promises a format or a compression that no export writes. */
+export function isForeignFileName(filePath: string): boolean {
+  return FOREIGN_EXTENSION.test(filePath)
+}
+
 /** Returns the Downloads folder, or the home folder if there is none. */
 export function findDownloadsFolder(): string {
   const downloads = path.join(os.homedir(), 'Downloads')

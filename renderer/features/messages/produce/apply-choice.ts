@@ -17,6 +17,17 @@ export function applyChoice(
     return { ...draft, [part]: { ...draft[part], schema: { ...latest, id, message, subject } } }
   }
   if (option === 'partitioner') return { ...draft, partitioner: Partitioner.parse(value) }
+  if (option === 'ignoreRule') {
+    const ignore = (part: 'key' | 'value') => {
+      const { schema } = encodings[part]
+      if (schema === null || !('id' in schema)) return draft[part]
+      return {
+        ...draft[part],
+        schema: { ...schema, ignoreRules: [...(schema.ignoreRules ?? []), String(value)] },
+      }
+    }
+    return { ...draft, key: ignore('key'), value: ignore('value') }
+  }
   if (option !== 'header') return null
   const [, key = '', text = ''] = /^([^=]*)=(.*)$/s.exec(String(value)) ?? []
   const id = Math.max(0, ...draft.headers.map((header) => header.id)) + 1
