@@ -171,7 +171,7 @@ test('holds an unchecked change event, and refuses an edit that does not fit', a
     .getByText(/^127\.0\.0\.1:\d+$/)
     .textContent()
   await withKafkaClient(address ?? '', async (client) => {
-    await createTopic(client, { name: topic, values: ['{"n":1}', '{"n":2}', '{"n":3}'] })
+    await createTopic(client, { name: topic, values: [] })
     await createTopic(client, { name: `${topic}.dlq`, values: [] })
     const producer = client.producer()
     const headers = [{ key: 'original.topic', value: Buffer.from(topic) }]

@@ -164,6 +164,7 @@ it.for(listSeeds(IS_FULL_RUN ? 14 : 3))(
       expect(await services.recovery.planSendBack(toRequest(latest), CALL_CONTEXT)).toEqual({
         outdated: [],
         followed: [],
+        held: [],
         unchecked: [],
         search: expect.anything(),
         caveats: [],

@@ -12,7 +12,7 @@ let cluster: RunningCluster
 let app: SqlFixture
 
 beforeAll(async () => {
-  cluster = await startTestCluster({ brokers: 1 })
+  cluster = await startTestCluster({ brokers: 1, schemaRegistry: true })
   app = await openSqlFixture(cluster)
 })
 afterAll(async () => {
@@ -253,4 +253,20 @@ it('refuses an edited or foreign value that does not fit, and keeps the bytes of
   await expect(sendLetters('typed', toLetters('other'))).rejects.toMatchObject({ code: 'refused' })
   expect(await sendEdited('{"n":2}')).toMatchObject({ sentCount: 1 })
   expect(await sendLetters('typed', toLetters('typed'))).toMatchObject({ sentCount: 1 })
+})
+
+it('gives an edited text the schema of its target', async () => {
+  await createTarget('avro', 1)
+  const schema = JSON.stringify({ type: 'record', name: 'Count', fields: [{ name: 'n', type: 'int' }] })
+  await fetch(`${cluster.schemaRegistry}/subjects/avro-value/versions`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ schema }),
+  })
+  const letters = [{ key: null, value: text('{"n":"x"}'), headers: toHeaders({ 'original.topic': 'avro' }) }]
+  const sendEdited = (edited: string) =>
+    sendLetters('avro', letters, { editedValue: { type: 'text', text: edited } })
+  expect(await sendEdited('{"n":"y"}')).toMatchObject({ sentCount: 0, failures: [{ offset: 0 }] })
+  expect(await sendEdited('{"n":2}')).toMatchObject({ sentCount: 1 })
+  expect((await app.run('SELECT n FROM avro')).rows.map(Number)).toEqual([2])
 })

@@ -17,6 +17,8 @@ export interface ConfirmDialogProps {
   readonly width?: number | undefined
   readonly isBusy?: boolean
   readonly problem?: string | null
+  /** A refusal with its choices. It takes the place of `problem`, which stays visible while the body scrolls. */
+  readonly failure?: ReactNode
   /** An alternative action, which is shown to the left of the buttons. */
   readonly aside?: ReactNode
 }
@@ -42,7 +44,10 @@ export function ConfirmDialog(props: ConfirmDialogProps) {
       {...(props.width === undefined ? {} : { width: props.width })}
       onClose={onCancel}
       onSubmit={submit}
-      result={problem !== null && problem !== undefined && <DialogProblem>{problem}</DialogProblem>}
+      result={
+        props.failure ||
+        (problem !== null && problem !== undefined && <DialogProblem>{problem}</DialogProblem>)
+      }
       footer={
         <DialogFooter
           confirmLabel={confirmLabel}

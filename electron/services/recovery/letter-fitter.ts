@@ -147,16 +147,16 @@ export class LetterFitter {
     { plan }: TopicFitter,
     { services, workspace }: RecoveryContext,
   ): Promise<PayloadInput> {
-    const hasEncoding = plan.value.kind === 'schema' || plan.value.envelope !== null
-    if (edited.type !== 'text' || (edited.schema ?? edited.envelope) !== undefined || !hasEncoding)
-      return edited
+    if (edited.type !== 'text' || (edited.schema ?? edited.envelope) !== undefined) return edited
     const address = { connectionId: this.#input.connectionId, topic: plan.topic }
     const formats = await readTopicFormats(workspace, address)
     const { value } = await services.producing.target({ ...address, formats, isLenient: true }, this.#source)
     // The stored bytes of the letter keep what its text does not show, unless the letter gets a schema that it did not have.
-    if (value.schema !== null)
+    // A topic with a subject can still have plain values.
+    if (value.schema !== null && (plan.value.kind ?? 'schema') === 'schema')
       return { type: 'text', text: edited.text, format: value.format, schema: value.schema }
-    return findEnvelope(Buffer.from(edited.sourceBase64 ?? '', 'base64').toString()) === null
+    return plan.value.envelope !== null &&
+      findEnvelope(Buffer.from(edited.sourceBase64 ?? '', 'base64').toString()) === null
       ? { type: 'text', text: edited.text, format: 'auto' }
       : edited
   }

@@ -188,12 +188,12 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
       topic: 'team.a_b',
       partitionCount: null,
       replicationFactor: null,
-      configs: { 'min.insync.replicas': '2' },
+      configs: { 'min.insync.replicas': '1' },
     }),
-    command: ['topics create team.a_b --config min.insync.replicas=2 --dry-run', PLAN],
+    command: ['topics create team.a_b --config min.insync.replicas=1 --dry-run', PLAN],
     tool: [
       'create_topic',
-      { topic: 'team.a_b', configs: { 'min.insync.replicas': '2' }, dryRun: true },
+      { topic: 'team.a_b', configs: { 'min.insync.replicas': '1' }, dryRun: true },
       PLAN,
     ],
   },
@@ -202,14 +202,14 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
     command: [`topics delete ${TOPIC} --dry-run`, PLAN],
     tool: ['delete_topic', { topic: TOPIC, dryRun: true }, PLAN],
   },
-  'What would a quota for a principal do?': {
+  'What would a quota for a user do?': {
     window: planOf({
       type: 'quota',
-      entity: { user: 'User:svc' },
+      entity: { user: 'svc' },
       quota: 'producer_byte_rate',
       value: 1_048_576,
     }),
-    command: ['quotas alter --user User:svc --set producer_byte_rate=1MiB --dry-run', PLAN],
+    command: ['quotas alter --user svc --set producer_byte_rate=1MiB --dry-run', PLAN],
   },
   'What would an ACL with a star do?': {
     window: planOf({

@@ -114,6 +114,7 @@ export function SendBackDialog(props: SendBackDialogProps) {
       {...(guard === 'typed' ? { nameToType: topic } : {})}
       isBusy={hasTargets && plan.isPending}
       problem={formProblem ?? textProblem ?? run?.problems[0] ?? run?.caveats[0]?.message ?? null}
+      failure={refusal !== null && <FailureNotice error={refusal} onChoose={choose} />}
       onCancel={onClose}
       onConfirm={submit}
     >
@@ -211,7 +212,6 @@ export function SendBackDialog(props: SendBackDialogProps) {
         isChecked={keepsTimestamps}
         onChange={setKeepsTimestamps}
       />
-      {refusal !== null && <FailureNotice error={refusal} onChoose={choose} />}
     </ConfirmDialog>
   )
 }
