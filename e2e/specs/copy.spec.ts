@@ -190,6 +190,39 @@ test('exports during a live tail, and imports the chosen file', { tag: '@electro
   )
 })
 
+test('asks which spelling to export, and whether to mask a copy', async ({
+  loupe: { page, dataDirectory },
+}) => {
+  await waitForLocalCluster(page)
+  const values = ['bob', 'Bob'].map((user) => Buffer.from(JSON.stringify({ user, email: 'bob@example.org' })))
+  await withKafkaClient(await readBrokerAddress(page), (client) =>
+    createTopic(client, { name: 'logins', values }),
+  )
+  await goToRoute(page, '#/c/local/topics/logins')
+  await page.getByRole('combobox', { name: 'Filter records' }).fill('user = bob')
+  await page.keyboard.press('Enter')
+  await click(page, 'Export')
+  const dialog = page.getByRole('dialog')
+  await dialog.getByLabel('Folder').fill(dataDirectory)
+  await dialog.getByRole('button', { name: 'Export' }).click()
+  await expect(dialog.getByRole('alert')).toContainText('ignores letter case')
+  await saveScreenshotVariants(page, 'export-refused')
+  await dialog.getByRole('button', { name: 'Match case' }).click()
+  await dialog.getByRole('button', { name: 'Export' }).click()
+  await expect(dialog).toContainText('1 record written')
+  await page.keyboard.press('Escape')
+  await page.keyboard.press('Control+Shift+H')
+  await click(page, 'Copy records')
+  await enter(page, section(page, 'To').getByRole('combobox', { name: 'Topic' }), 'logins.copy')
+  await click(page, 'Ignore letter case')
+  await expect(page.getByRole('alert')).toContainText('would receive them unmasked')
+  await saveScreenshotVariants(page, 'copy-refused')
+  await click(page, 'Mask the copied records')
+  await startCopying(page)
+  await expect(section(page, 'Progress')).toContainText('2 read: 2 written')
+  await page.keyboard.press('Control+Shift+H')
+})
+
 test('asks for the encoding, the second row and the decimal mark of a file', async ({
   loupe: { page, dataDirectory },
 }) => {
