@@ -152,6 +152,16 @@ it('keeps the keys different that the masking rules hide', async () => {
   expect(JSON.stringify(records)).not.toMatch(/example|choices/)
 })
 
+it('hides the key and the header that repeat a field which the masking rules hide', async () => {
+  const rows: Row[] = [
+    ['hunter2', { password: 'hunter2' }, 'hunter2'],
+    ['hunter2', null],
+  ]
+  const [record, tombstone] = await copy(rows, { rules: [{ action: 'maskingRules' }] })
+  expect(record).toEqual({ key: HASH, value: { password: '••••' }, header: '••••' })
+  expect(tombstone?.key).toBe(record?.key)
+})
+
 it('refuses the record whose key becomes equal to another, also to an unchanged one', async () => {
   const rows: Row[] = [
     ['a', {}],

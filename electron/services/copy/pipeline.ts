@@ -12,7 +12,13 @@ import { identifyKey, KeyMerges, MAX_REMEMBERED_KEYS, refuseMergedKeys } from '.
 import { LetterCases } from './letter-cases.ts'
 import type { PayloadReader } from './payload-reader.ts'
 import { BadRecordError, LoadNeeded, PARTS, type SourceRecord } from './source-record.ts'
-import { compileRule, hidesData, type RuleSettings, type RuleStep } from './transform/compile-rule.ts'
+import {
+  compileRule,
+  hidesAnyData,
+  hidesData,
+  type RuleSettings,
+  type RuleStep,
+} from './transform/compile-rule.ts'
 import { Draft } from './transform/draft.ts'
 import { describeUnknownTypes } from './transform/fit-types.ts'
 import { compileCopyHiding } from './transform/hidden-copies.ts'
@@ -91,14 +97,14 @@ export class Pipeline<Output> {
     this.#payloads = options.payloads
     this.#keyMerges = isCompacted && !allows('merged-keys') ? new KeyMerges() : null
     this.#letterCases = new LetterCases(allows('any-case') ? [] : spec.filters)
-    const hidingRules = allows('readable-copies') ? [] : spec.rules.filter(hidesData)
+    const hidingRules = allows('readable-copies') ? [] : spec.rules.filter(hidesAnyData)
     this.#suspectRules = options.findsSuspects && !allows('unchecked') ? spec.rules.filter(hidesData) : []
     // A copy that resumes with the allowance must hash its keys as before.
     this.#hideCopies =
       rulePlan === undefined || (hidingRules.length === 0 && rulePlan.copies.length === 0)
         ? null
         : compileCopyHiding(rulePlan, { hashSecret, checksKeys: !allows('readable-copies') })
-    this.#keepsUnknownFields = !spec.rules.some((rule) => hidesData(rule) || rule.action === 'maskingRules')
+    this.#keepsUnknownFields = !spec.rules.some(hidesAnyData)
     this.#matcher = new RecordMatcher(spec)
     this.#readsValues =
       /\bvalue\b/.test(spec.predicate) ||

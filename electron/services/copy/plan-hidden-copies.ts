@@ -6,7 +6,7 @@ import type { PayloadReader } from './payload-reader.ts'
 import { Pipeline } from './pipeline.ts'
 import type { RulePlan } from './rule-plan.ts'
 import type { SourceRecord } from './source-record.ts'
-import { hidesData } from './transform/compile-rule.ts'
+import { hidesAnyData, hidesData } from './transform/compile-rule.ts'
 import type { Draft } from './transform/draft.ts'
 import { findHidden } from './transform/find-hidden.ts'
 import { CopyFinder, hasWord, listHeaderSpots, listSpots, type Spot } from './transform/hidden-copies.ts'
@@ -40,7 +40,7 @@ export async function planHiddenCopies(
 ): Promise<{ readonly rulePlan: RulePlan; readonly places: readonly string[] }> {
   const { rules, allow } = call.spec
   const rulePlan: RulePlan = { copies: [], hasIntegerKeys: rules.length > 0 && hasIntegerKeys(sample) }
-  if (!rules.some(hidesData) || allow?.includes('readable-copies')) return { rulePlan, places: [] }
+  if (!rules.some(hidesAnyData) || allow?.includes('readable-copies')) return { rulePlan, places: [] }
   const names = rules.flatMap((rule) =>
     hidesData(rule) && rule.target.type === 'field' ? (findColumnName(rule.target.path) ?? []) : [],
   )

@@ -24,7 +24,7 @@ import { findField } from './find-field.ts'
 import { findData, findHidden } from './find-hidden.ts'
 import { createHashSubstitutes, fitTypes, MASK_SUBSTITUTES, type Substitutes } from './fit-types.ts'
 import { Hasher } from './hasher.ts'
-import { looksPersonal } from './hidden-copies.ts'
+import { listSpots, looksPersonal } from './hidden-copies.ts'
 import { readIntegerBytes, writeIntegerBytes } from './integer-bytes.ts'
 import {
   createReplacer,
@@ -60,6 +60,11 @@ interface Hiding {
 
 export function hidesData(rule: CopyRule): rule is Extract<CopyRule, { action: 'mask' | 'hash' | 'remove' }> {
   return rule.action === 'mask' || rule.action === 'hash' || rule.action === 'remove'
+}
+
+/** Like `hidesData`, but also true for the masking rules of the settings. */
+export function hidesAnyData(rule: CopyRule): boolean {
+  return hidesData(rule) || rule.action === 'maskingRules'
 }
 
 /** @throws AppError with code `invalid-input` for invalid JavaScript or an invalid masking pattern. */
@@ -290,7 +295,7 @@ function compileMasking({ maskingRules, hashSecret }: RuleSettings): RuleStep {
       const content = draft.read(part)
       const isNumber = part === 'key' && Buffer.isBuffer(content) && showsNumberKey(content, masker)
       if (content === null || isNumber) continue
-      if (typeof content === 'string') draft.write(part, maskText(draft, part, content))
+      if (typeof content === 'string') writeMasked(draft, part, maskText(draft, part, content))
       else
         draft.write(part, part === 'key' ? Buffer.from(hasher.hashText(content.toString('base64'))) : hidden)
     }
@@ -305,6 +310,16 @@ function compileMasking({ maskingRules, hashSecret }: RuleSettings): RuleStep {
     })
     return 'applied'
   }
+}
+
+/** Remembers what masking has hidden in the value, because the key or a header can repeat it without its name. */
+function writeMasked(draft: Draft, part: PayloadPart, masked: string): void {
+  const before = part === 'value' && masked !== draft.read(part) ? listSpots(draft, part) : []
+  draft.write(part, masked)
+  const remainingTexts = new Set(before.length === 0 ? [] : listSpots(draft, part).map(({ text }) => text))
+  for (const { text } of before)
+    if (!remainingTexts.has(text))
+      draft.addHidden(text, { action: 'mask', part, sparesOwnPart: true, isFromSettings: true })
 }
 
 /** The masker turns a hidden number, null or object into a string, which a schema refuses. */

@@ -17,6 +17,7 @@ export interface HiddenValue {
   readonly part: PayloadPart | 'header'
   /** True if equal values in the same part stay. */
   readonly sparesOwnPart?: boolean
+  readonly isFromSettings?: boolean
 }
 
 export class Draft {

@@ -132,7 +132,10 @@ export function compileCopyHiding(
     const finder = new CopyFinder(draft)
     hide(draft, { part: 'key', action: 'hash' }, (spot) => {
       if (places.has(spot.place)) return [spot.text]
-      if (!checksKeys || finder.findCertain(spot).length === 0) return []
+      const words = checksKeys ? finder.findCertain(spot) : []
+      if (words.length === 0) return []
+      // A local copy and a preview cannot ask.
+      if (words.every((word) => hidden.get(word)?.isFromSettings)) return [spot.text]
       throw refusal(
         'The key contains a value that a rule hides, unlike the keys of the sample. To hide it, start again with a rule that hashes the key.',
         [allowChoice('readable-copies')],
