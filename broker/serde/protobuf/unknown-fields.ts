@@ -2,6 +2,7 @@
 import protobuf from 'protobufjs'
 import { PayloadError } from '../payload-error.ts'
 
+/** True if the message, or a message inside it, has such a field. */
 export function hasUnknownFields(type: protobuf.Type, bytes: Uint8Array): boolean {
   return containsUnknowns(decodeWhole(type, bytes))
 }
