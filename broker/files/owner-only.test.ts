@@ -3,20 +3,25 @@ import path from 'node:path'
 import { expect, it } from 'vitest'
 import { lockDirectory } from '../cluster/directory-lock.ts'
 import { createNodeDisk } from '../node/system/node-disk.ts'
+import { skipUnless } from '../testing/requirements.ts'
 import { createTemporaryFolder } from '../testing/temporary-folder.ts'
 
-it.skipIf(process.platform === 'win32').each([
+it.each([
   ['a data directory', (folder: string) => lockDirectory(folder, 'test.lock')()],
   ['a folder of a log', (folder: string) => createNodeDisk().makeDirectory(folder)],
-])('lets only the owner read %s, even an existing one', (_, open) => {
-  const modes = [null, 0o755, 0o1777].map((mode) => {
-    const folder = path.join(createTemporaryFolder('modes'), 'data')
-    if (mode !== null) {
-      fs.mkdirSync(folder)
-      fs.chmodSync(folder, mode)
-    }
-    open(folder)
-    return fs.statSync(folder).mode & 0o7777
-  })
-  expect(modes).toEqual([0o700, 0o700, 0o1777])
-})
+])(
+  'lets only the owner read %s, even an existing one',
+  skipUnless(process.platform !== 'win32', 'Windows has no file modes'),
+  (_, open) => {
+    const modes = [null, 0o755, 0o1777].map((mode) => {
+      const folder = path.join(createTemporaryFolder('modes'), 'data')
+      if (mode !== null) {
+        fs.mkdirSync(folder)
+        fs.chmodSync(folder, mode)
+      }
+      open(folder)
+      return fs.statSync(folder).mode & 0o7777
+    })
+    expect(modes).toEqual([0o700, 0o700, 0o1777])
+  },
+)
