@@ -1,5 +1,7 @@
 /** Compares the broker and the commands of this build with those of the built checkout in `LOUPE_BENCH_BASELINE`. */
+
 import { spawnSync } from 'node:child_process'
+import fs from 'node:fs'
 import path from 'node:path'
 import { compareServers, toLoupeServer } from './compare-servers.ts'
 import { asBaseline, compareCosts, runInTurns, timeCommand } from './in-turns.ts'
@@ -35,6 +37,10 @@ async function compareCommands(
   const runOnly = (command: string) => timeCommand(command, folder)
   const readAll = (command: string, round: number) => read(command, { round, expected: 'all' })
   const search = (command: string, round: number) => read(command, { round, expected: 'matches' })
+  const exportAll = (command: string) => {
+    fs.rmSync(path.join(folder, 'export.ndjson'), { force: true })
+    return runOnly(command)
+  }
   const metrics: Metric[] = []
   for (const [name, args, measure] of [
     ['loupe topics list', 'topics list', runOnly],
@@ -43,6 +49,8 @@ async function compareCommands(
     ['loupe consume with a condition', `consume none --filter 'status = ${TERM}' --format raw`, search],
     ['loupe produce', 'produce target --yes < input', write],
     ['loupe copy', 'copy none target --yes', write],
+    ['loupe import', 'import input target --yes', write],
+    ['loupe export-records', 'export-records none export.ndjson', exportAll],
     ['loupe sql with GROUP BY', `sql 'SELECT status, count(*) FROM "none" GROUP BY 1'`, runOnly],
   ] as const) {
     const rounds = await runInTurns([loupe(checkout, args), loupe(baseline, args)], ROUNDS, measure)

@@ -85,7 +85,8 @@ it('prints look-alike records differently, imports them exactly, and counts form
   await client.close()
   await run('export-records texts texts.csv')
   await run('export-records texts raw.csv --raw-text')
-  const countFormulas = (name: string) => fs.readFileSync(fileOf(name), 'utf8').match(/,"?[=+@]/g)?.length ?? 0
+  const countFormulas = (name: string) =>
+    fs.readFileSync(fileOf(name), 'utf8').match(/,"?[=+@]/g)?.length ?? 0
   expect([countFormulas('texts.csv'), countFormulas('raw.csv') > 0]).toEqual([0, true])
 })
 

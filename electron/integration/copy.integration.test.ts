@@ -158,7 +158,11 @@ describe('a copy between topics', () => {
       for (const { key } of records) expect(partitionForKey(key ?? Buffer.alloc(0), 2)).toBe(partition)
     await createTopic(laptop, 'wider', { partitionCount: 5 })
     expect((await fixture.plan({ source, target: toLaptop('wider') })).topic?.partitioning).toBe('key')
-    const same = await fixture.run({ source, target: { ...toLaptop('narrow'), partitioning: 'same' } })
+    const same = await fixture.run({
+      source,
+      target: { ...toLaptop('narrow'), partitioning: 'same' },
+      allow: ['unreadable'],
+    })
     expect(same.counts).toEqual({ read: 9, written: 4, filtered: 0, skipped: 5 })
   })
 

@@ -416,7 +416,7 @@ describe('what Loupe sends', () => {
         ({ value }, index) => `imported-${index},"${value.text?.replaceAll('"', '""')}"`,
       )
       fs.writeFileSync(file, ['k,v', ...lines].join('\n'))
-      const flags = `--key-column k --value-column v -b ${cluster.bootstrap} --schema-registry ${cluster.schemaRegistry} --yes`
+      const flags = `--key-column k --key-format text --value-column v -b ${cluster.bootstrap} --schema-registry ${cluster.schemaRegistry} --yes`
       const result = await runInProcess(['import', file, topic, ...flags.split(' '), '--data-dir', folder])
       expect(result).toMatchObject({ exitCode: 0 })
       for (const [index, { value }] of originals.entries()) {
@@ -432,7 +432,7 @@ describe('what Loupe sends', () => {
     for (let count = 0; count < 21; count += 1)
       await send('json.stock', 'other', '{"sku":"x"}', { partition: 2 })
     expect(await send('json.stock', 'moved', null)).toMatchObject({ partition: 2 })
-    expect((await send('json.stock', 'moved ', null)).caveats[0]?.message).toContain('deletes nothing')
+    expect((await send('json.stock', 'moved ', null)).caveats.at(-1)?.message).toContain('deletes nothing')
   })
 
   it("has Spring's type header, unless the user chooses the format", async () => {

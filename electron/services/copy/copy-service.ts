@@ -204,12 +204,12 @@ export class CopyService {
         'invalid-input',
         `${MAX_OPEN_COPIES} copies are not finished. Cancel some of them first.`,
       )
-    const { plan, ...definition } = await this.#plan(input, context)
+    const { plan, copyId, ...definition } = await this.#plan(input, context)
     if (plan.problem !== null) throw new AppError('invalid-input', `${plan.problem} Nothing was written.`)
     const { spec } = definition
     const stored: StoredCopy = {
       ...definition,
-      id: randomUUID(),
+      id: copyId ?? randomUUID(),
       title: formatTitle(spec),
       state: 'running',
       isFromCommand: this.#options.isCommand === true,

@@ -221,7 +221,7 @@ export async function planCopy(request: PlanCall, context: PlanContext) {
     plainParts: call.spec.source.type === 'file' ? await converter?.listPlainParts() : undefined,
     valueSchemaIds: isExact ? (converter?.mapper?.valueIds ?? []) : [],
   }
-  return { plan, decisions }
+  return { plan, decisions, copyId: topicPlan?.copyId }
 }
 
 /** Reads the newest records of a topic, or the first ones of a selection or a file. */

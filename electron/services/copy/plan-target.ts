@@ -13,8 +13,8 @@ import { planEmptyWrite, planTargetWrite } from './plan-target-write.ts'
 import type { SourceRecord } from './source-record.ts'
 import {
   describeTopic,
-  findTransactionObstacle,
   MAX_NEW_PARTITIONS,
+  planTransactions,
   readDefaultLimits,
   type TopicFacts,
 } from './target-topic.ts'
@@ -55,6 +55,7 @@ interface TargetPlan {
     'partitioning' | 'hasTransactions' | 'newTopic' | 'expiresInSource' | 'targetBefore'
   > & { readonly writePlan: WritePlan }
   readonly caveats: readonly Caveat[]
+  readonly copyId: string | undefined
 }
 
 /** @throws AppError with code `refused` if the oldest record would expire; KafkaError. */
@@ -64,10 +65,10 @@ export async function planTopicTarget(target: TopicTarget, context: TargetContex
   const existing = await describeTopic(client, name, signal)
   const neededCount = countSourcePartitions(context)
   const findObstacle = async () => {
-    if (!target.usesTransactions) return 'Transactions are turned off'
-    return context.isTargetReadOnly ? null : findTransactionObstacle(client, signal)
+    if (target.usesTransactions && !context.isTargetReadOnly) return planTransactions(client, signal)
+    return { copyId: undefined, obstacle: target.usesTransactions ? null : 'Transactions are turned off' }
   }
-  const [obstacle, existingPlan, { oldestMs, expiresInSource }] = await Promise.all([
+  const [{ obstacle, copyId }, existingPlan, { oldestMs, expiresInSource }] = await Promise.all([
     findObstacle(),
     existing && (context.writePlan ?? planTargetWrite(target, { ...context, facts: existing })),
     measureAge(target, existing, context),
@@ -118,6 +119,7 @@ export async function planTopicTarget(target: TopicTarget, context: TargetContex
   ].filter((warning) => warning !== false)
   const checksKeys = rules.isCompacted && hasRecords && spec.allow?.includes('outdated') !== true
   return {
+    copyId,
     caveats: [
       ...warnings.map((message) => approximate('risk', message)),
       ...notes.map((note) => advice(note)),

@@ -1,5 +1,6 @@
 /** Looks up the target topic and its cluster, and creates the topic. */
 
+import { randomUUID } from 'node:crypto'
 import { type KafkaClient, KafkaError, systemRuntime } from '#broker'
 import { findCoordinator } from '#broker/wire/generated/find-coordinator'
 import { COPY_ID_PREFIX } from '#contract/copy'
@@ -12,6 +13,8 @@ import { cannotResume } from './cannot-resume.ts'
 export const MAX_NEW_PARTITIONS = 1_000
 const MAX_REPLICATION_FACTOR = 3
 const COORDINATOR_NOT_AVAILABLE = 15
+const UNAVAILABLE = false
+const MAX_TRIED_IDS = 24
 const FIRST_VERSION_FOR_SEVERAL_KEYS = 4
 /** The broker config that is the default of each limit of a topic. */
 const BROKER_LIMITS = {
@@ -69,13 +72,23 @@ export async function createTopic(
   await waitForLeaders(client, name, { clock: systemRuntime.clock, signal })
 }
 
-/** Returns why the cluster cannot run the transactions of a copy, or null if it can. @throws KafkaError. */
-export async function findTransactionObstacle(
-  client: KafkaClient,
-  signal: AbortSignal,
-): Promise<string | null> {
-  const key = `${COPY_ID_PREFIX}check`
+/**
+ * Returns why the cluster cannot run the transactions of a copy, or null if it can. The id of a copy determines its coordinators, so
+ * it also returns an id whose coordinators are not on a dead broker. @throws KafkaError.
+ */
+export async function planTransactions(client: KafkaClient, signal: AbortSignal) {
+  for (let attempt = 1; ; attempt += 1) {
+    const copyId = randomUUID()
+    const obstacle = await findObstacle(client, COPY_ID_PREFIX + copyId, signal)
+    if (obstacle !== UNAVAILABLE) return { copyId, obstacle }
+    // A coordinator whose topic is just being created will be there when the copy starts.
+    if (attempt === MAX_TRIED_IDS) return { copyId, obstacle: null }
+  }
+}
+
+async function findObstacle(client: KafkaClient, key: string, signal: AbortSignal) {
   const { brokers } = await client.metadata({ topics: [], signal })
+  let isAvailable = true
   const checks = [
     {
       keyType: 1,
@@ -104,8 +117,9 @@ export async function findTransactionObstacle(
     // The first request creates the coordinator's topic, unless the cluster has too few brokers for it.
     const configs = await readConfigs(client, { type: 'broker', name: String(brokers[0]?.brokerId) }, signal)
     if (Number(configs[config]) > brokers.length) return `The cluster has fewer brokers than its ${config}`
+    isAvailable = false
   }
-  return null
+  return isAvailable ? null : UNAVAILABLE
 }
 
 /** @throws AppError with code `not-found` if the topic is gone, or is another one with the same name. */

@@ -109,7 +109,7 @@ export const workerContract = {
     plan: query({
       doc: 'Runs a copy on a sample.',
       input: z.custom<PlanCall>(),
-      output: z.custom<{ plan: CopyPlan; decisions: Decisions }>(),
+      output: z.custom<{ plan: CopyPlan; decisions: Decisions; copyId: string | undefined }>(),
     }),
     run: stream({
       doc: 'Continues a copy from its checkpoint, and sends the progress after each commit.',
