@@ -3,8 +3,10 @@
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
+import { countRoundTrips, startCountingProxy } from '../electron/testing/counting-proxy.ts'
 import { compareServers, toLoupeServer } from './compare-servers.ts'
-import { asBaseline, compareCosts, runInTurns, timeCommand } from './in-turns.ts'
+import { VPN } from './far-link.ts'
+import { asBaseline, compareCosts, compareRounds, runInTurns, timeCommand } from './in-turns.ts'
 import { BASELINE, type Build, type LoupeProcess, withBuild, withLoupe } from './loupe-process.ts'
 import type { Metric } from './metric.ts'
 import { createOrderTopics, TERM } from './order-topics.ts'
@@ -56,5 +58,20 @@ async function compareCommands(
     const rounds = await runInTurns([loupe(checkout, args), loupe(baseline, args)], ROUNDS, measure)
     metrics.push(...compareCosts(rounds, name))
   }
-  return metrics
+  const proxy = await startCountingProxy(cluster.bootstrap, { delayMs: VPN.roundTripMs / 2 })
+  const produceOne = async (command: string) => {
+    proxy.take()
+    const cost = await runOnly(command.replace(cluster.bootstrap, proxy.bootstrap))
+    return { ...cost, roundTrips: countRoundTrips(proxy.take()) }
+  }
+  const args = 'produce small --key a --yes < line'
+  const rounds = await runInTurns([loupe(checkout, args), loupe(baseline, args)], ROUNDS, produceOne).finally(
+    () => proxy.close(),
+  )
+  const metric = 'loupe produce of one record, 80 ms away'
+  return [
+    ...metrics,
+    compareRounds(rounds, ({ roundTrips }) => roundTrips, { metric, unit: 'round trips' }),
+    compareRounds(rounds, ({ elapsedMs }) => elapsedMs, { metric: `${metric}: time`, unit: 'ms' }),
+  ]
 }

@@ -14,7 +14,12 @@ import type { AppClient } from '#contract'
 import { goToRoute } from '../e2e/screens/shell.ts'
 import { openBackend } from '../electron/cli/connection/backend.ts'
 import { readRecords } from '../electron/cli/records/text-records.ts'
-import { type Exchange, startCountingProxy, sumBytes } from '../electron/testing/counting-proxy.ts'
+import {
+  countRoundTrips,
+  type Exchange,
+  startCountingProxy,
+  sumBytes,
+} from '../electron/testing/counting-proxy.ts'
 import {
   grant,
   type Listeners,
@@ -160,9 +165,6 @@ async function connect({ client, listeners, resources }: Setup, name: string) {
   )
   return { proxy, connectionId: await saveConnection(client, name, proxy, 'reader') }
 }
-
-const countRoundTrips = (exchanges: readonly Exchange[]) =>
-  Math.max(0, ...exchanges.filter(({ isAnswered }) => isAnswered).map(({ depth }) => depth))
 
 const toRate = (exchanges: readonly Exchange[], durationMs: number) => (sumBytes(exchanges) * 60) / durationMs
 

@@ -146,3 +146,6 @@ function hasRefusal(value: unknown): boolean {
     key === 'errorCode' ? errorNameOf(Number(field)).endsWith('_AUTHORIZATION_FAILED') : hasRefusal(field),
   )
 }
+
+export const countRoundTrips = (exchanges: readonly Exchange[]) =>
+  Math.max(0, ...exchanges.filter(({ isAnswered }) => isAnswered).map(({ depth }) => depth))
