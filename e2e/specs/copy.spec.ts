@@ -212,7 +212,7 @@ test('asks which spelling to export, and whether to mask a copy', async ({
   await expect(dialog).toContainText('1 record written')
   await page.keyboard.press('Escape')
   await page.keyboard.press('Control+Shift+H')
-  await click(page, 'Copy records')
+  await page.getByLabel('Copy records', { exact: true }).click()
   await enter(page, section(page, 'To').getByRole('combobox', { name: 'Topic' }), 'logins.copy')
   await click(page, 'Ignore letter case')
   await expect(page.getByRole('alert')).toContainText('would receive them unmasked')
