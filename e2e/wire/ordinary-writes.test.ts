@@ -23,7 +23,7 @@ beforeAll(async () => {
 })
 afterAll(() => cluster.stop())
 
-it('refuses less than 2 % of the everyday writes', { timeout: scaleTimeout(240_000) }, async () => {
+it('refuses less than 2 % of the everyday writes', { timeout: scaleTimeout(240_000) }, async ({ annotate }) => {
   const address = [
     '-b',
     cluster.bootstrap,
@@ -67,6 +67,6 @@ it('refuses less than 2 % of the everyday writes', { timeout: scaleTimeout(240_0
     await write('produce', topic, save('value.json', toText(value)), ...keyFlags, ...eventFlags, '--yes')
     if (key !== null) await write('produce', topic, save('empty', ''), ...keyFlags, '--tombstones', '--yes')
   }
-  console.info(`${failures.length} of ${count} ordinary writes were refused or failed.`)
+  await annotate(`${failures.length} of ${count} ordinary writes were refused or failed.`)
   expect(failures.length, failures.join('\n')).toBeLessThan(MAX_REFUSED_SHARE * count)
 })

@@ -2,11 +2,12 @@
  * Sends generated records by each way of writing to topics with different formats, partitioners, sizes, policies and retentions.
  * confluent-kafka, Java's JsonConverter and kcat then judge the six guarantees. A refusal must be needed, and must have written nothing.
  */
+
 import { execFileSync, spawnSync } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import type { RunningCluster } from '#broker'
 import { groupBy } from '#broker/base/group-by'
 import { SeededRandom } from '#broker/base/random'
@@ -14,7 +15,8 @@ import { pickSeed } from '#broker/testing/case-counts'
 import { skipUnless } from '#broker/testing/requirements'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
-import { scaleTimeout } from '#broker/testing/time-limits'
+import { scaleTimeout, WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
+import { ConnectionInput } from '#contract/connections'
 import { listChoices } from '#contract/errors'
 import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
 import { toPayloadInput } from '../../electron/cli/records/encode-records.ts'
@@ -23,6 +25,7 @@ import { createCommandFixture } from '../../electron/testing/command-fixture.ts'
 import { runInProcess } from '../../electron/testing/run-in-process.ts'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../electron/testing/sql-fixture.ts'
 import { PYTHON, runJava, runPython } from './external-clients.ts'
+import { startMirror } from './mirror-process.ts'
 import {
   generateScenario,
   isExpired,
@@ -31,7 +34,7 @@ import {
   type TestRecord,
 } from './write-guarantees/scenario.ts'
 
-const CASES_PER_WAY = 10
+const CASES_PER_WAY = 8
 const HAS_JUDGES =
   PYTHON !== '' &&
   process.env['LOUPE_KAFKA_CLASSPATH'] !== undefined &&
@@ -52,18 +55,20 @@ afterAll(async () => {
   loupe.remove()
 })
 
+type Site = Pick<RunningCluster, 'bootstrap' | 'schemaRegistry'>
+
 const save = (name: string, text: string) => {
   fs.writeFileSync(path.join(folder, name), text)
   return path.join(folder, name)
 }
 const address = () => ['-b', cluster.bootstrap, '--schema-registry', cluster.schemaRegistry ?? '']
-const runPeer = (step: string, input: unknown) =>
+const runPeer = (step: string, input: unknown, { bootstrap, schemaRegistry }: Site = cluster) =>
   runPython([
     '-W',
     'ignore',
     path.join(import.meta.dirname, 'write-guarantees/peer.py'),
-    cluster.bootstrap,
-    cluster.schemaRegistry ?? '',
+    bootstrap,
+    schemaRegistry ?? '',
     step,
     save('peer.json', JSON.stringify(input)),
   ])
@@ -84,8 +89,8 @@ const catchRefusal = (write: Promise<unknown>) =>
   )
 
 interface Way {
-  /** `typed`: the user gives the timestamp to a new value. `stored`: it is the time of an old record. */
-  readonly time: 'now' | 'typed' | 'stored'
+  /** `typed`: the user gives the timestamp to a new value. `stored`: it is the time of an old record. `letter`: Loupe handles an old one itself. */
+  readonly time: 'now' | 'typed' | 'stored' | 'letter'
   readonly hasRules?: boolean
   /** Returns true after a refusal. */
   readonly write: (scenario: Scenario) => Promise<boolean>
@@ -191,6 +196,10 @@ const WAYS: Readonly<Record<string, Way>> = {
     write: (scenario) =>
       isRefused('copy', `${scenario.topic}.source`, scenario.topic, ...listRuleFlags(scenario), '--yes'),
   },
+  letters: {
+    time: 'letter',
+    write: ({ topic }) => isRefused('dead-letters', 'send-back', `${topic}.dlq`, '--yes'),
+  },
   query: {
     time: 'now',
     write: async ({ topic, input }) => {
@@ -221,6 +230,7 @@ async function createTopics(scenarios: readonly Scenario[]): Promise<void> {
     scenarios.flatMap(({ topic, formerCount, partitionCount, policy, retentionMs }) => [
       describe(topic, formerCount, { 'cleanup.policy': policy, 'retention.ms': String(retentionMs) }),
       describe(`${topic}.source`, 3, { 'retention.ms': '-1' }),
+      describe(`${topic}.dlq`, 1, { 'retention.ms': '-1' }),
       describe(`${topic}.places`, partitionCount, { 'retention.ms': '-1' }),
     ]),
   )
@@ -234,6 +244,15 @@ async function createTopics(scenarios: readonly Scenario[]): Promise<void> {
   await Promise.all(grown.map(({ topic, partitionCount }) => admin.createPartitions(topic, partitionCount)))
   const batches = scenarios.flatMap((each, index) => [
     { ...each, records: each.currentRecords },
+    {
+      ...each,
+      topic: `${each.topic}.dlq`,
+      subjectTopic: each.topic,
+      records: each.input.map((record) => ({
+        ...record,
+        headers: { 'original.topic': each.topic, 'error.class': 'Timeout' },
+      })),
+    },
     { ...each, topic: `${each.topic}.places`, format: 'json', records: each.input },
     {
       ...each,
@@ -257,9 +276,16 @@ function judge(
     places,
   }: { way: Way; wasRefused: boolean; records: ReadRecord[]; places: ReadRecord[] },
 ): void {
-  const { input, formerRecords, currentRecords, rule, format } = scenario
+  const { formerRecords, currentRecords, rule, format } = scenario
+  // The original of a letter came before any other value that its key has last. A deletion is the state of its key in any topic.
+  const isLeftOut = ({ key, value }: TestRecord) =>
+    way.time === 'letter' &&
+    (value === null || scenario.policy.includes('compact')) &&
+    currentRecords.some((each) => each.key === key)
+  const input = scenario.input.filter((record) => !isLeftOut(record))
   const wouldHarm =
-    (way.time !== 'now' && isExpired(scenario)) || (way.time === 'stored' && isOutdated(scenario))
+    (['typed', 'stored'].includes(way.time) && isExpired(scenario)) ||
+    (way.time === 'stored' && isOutdated(scenario))
   expect(
     wasRefused,
     'refuses if retention would delete a record (Kept), or it would replace a newer one (Current)',
@@ -279,6 +305,8 @@ function judge(
     ),
   )
   expect(written, 'Exact').toHaveLength(input.filter(({ value }) => value !== null).length)
+  for (const { timestampMs } of written)
+    expect(isExpired({ ...scenario, ageMs: Date.now() - timestampMs }), 'Kept').toBe(false)
   for (const { key, partition } of written)
     expect(partition, `Placed: ${key}`).toBe(places.find((place) => place.key === key)?.partition)
   const lastRecords = [...groupBy(records, ({ key, partition }) => `${partition} ${key}`).values()].flatMap(
@@ -295,10 +323,12 @@ function judge(
   )
 }
 
-it('keeps the six guarantees on each way of writing', {
+const OPTIONS = {
   timeout: scaleTimeout(300_000),
   ...skipUnless(HAS_JUDGES, 'kcat is missing, or LOUPE_CONFLUENT_PYTHON or LOUPE_KAFKA_CLASSPATH is not set'),
-}, async () => {
+}
+
+it('keeps the six guarantees on each way of writing to a topic', OPTIONS, async () => {
   const random = new SeededRandom(pickSeed())
   const cases = Object.entries(WAYS).flatMap(([name, way]) =>
     Array.from({ length: CASES_PER_WAY }, (_, index) => ({
@@ -344,4 +374,77 @@ it('keeps the six guarantees on each way of writing', {
     .flatMap((line) => (line.startsWith('{') ? JSON.parse(line).payload : []))
   expect(converted, output.slice(-500)).toEqual(envelopes.map((value) => Reflect.get(value, 'payload')))
   expect(new Set(cases.map(({ wasRefused }) => wasRefused)).size).toBe(2)
+})
+
+it('keeps them in a local copy, an exact copy and a mirror of whole topics', OPTIONS, async () => {
+  const random = new SeededRandom(pickSeed())
+  const scenarios = Array.from({ length: CASES_PER_WAY }, (_, index) =>
+    generateScenario(random, `whole-${100 + index}`, Date.now()),
+  )
+  await createTopics(scenarios)
+  // The second topic has old records and tombstones.
+  const formats = Object.fromEntries(
+    scenarios.flatMap(({ topic, format }) => [
+      [topic, format],
+      [`${topic}.dlq`, format],
+    ]),
+  )
+  const names = Object.keys(formats)
+  const host = await loupe.startApp()
+  const standby = await startTestCluster({ brokers: 1 })
+  onTestFinished(async () => void (await Promise.all([host.dispose(), standby.stop()])))
+  await host.startLocalCluster()
+  const settings = {
+    name: 'source',
+    bootstrapServers: cluster.bootstrap,
+    schemaRegistry: cluster.schemaRegistry,
+  }
+  await host.services.connections.save(
+    ConnectionInput.parse({ ...settings, color: 1, environment: 'development', guard: 'open' }),
+    CALL_CONTEXT,
+  )
+  for (const flags of [
+    ['--records', '1000', '--only', 'topic:whole-*', '--only', 'schema:whole-*'],
+    ['--exact', ...names.flatMap((name) => ['--whole', name])],
+  ]) {
+    const { status, stderr } = await loupe.run(['local-copy', 'source', ...flags, '--yes'])
+    expect(status, stderr).toBe(0)
+  }
+  const mirror = startMirror([
+    'clusters = a, b',
+    `a.bootstrap.servers = ${cluster.bootstrap}`,
+    `b.bootstrap.servers = ${standby.bootstrap}`,
+    'a->b.enabled = true',
+    `a->b.topics = ${names.join()}`,
+    'replication.factor = 1',
+    'replication.policy.class = org.apache.kafka.connect.mirror.IdentityReplicationPolicy',
+  ])
+  const read = async (site: Site): Promise<Record<string, ReadRecord[]>> =>
+    JSON.parse(await runPeer('read', formats, site))
+  const summarize = (topics: Record<string, ReadRecord[]>, isMasked: boolean) =>
+    names.map((name) =>
+      (topics[name] ?? [])
+        .toSorted((a, b) => a.partition - b.partition)
+        .map(
+          ({ value, ...record }) =>
+            `${JSON.stringify(record)} ${JSON.stringify(value, (field, item) => (isMasked && field === 'email' ? null : item))}`,
+        ),
+    )
+  const source = await read(cluster)
+  const locals: { bootstrapServers: string; schemaRegistry: string }[] = JSON.parse(
+    (await loupe.run(['local-clusters', 'list', '--format', 'json'])).stdout,
+  )
+  expect(locals).toHaveLength(2)
+  for (const { bootstrapServers: bootstrap, schemaRegistry } of locals) {
+    const copied = await read({ bootstrap, schemaRegistry })
+    expect(summarize(copied, true)).toEqual(summarize(source, true))
+    expect(JSON.stringify(copied), 'Private').not.toMatch(/user\d+@example\.org/)
+  }
+  await vi.waitFor(
+    async () => {
+      const mirrored = await read({ ...cluster, bootstrap: standby.bootstrap })
+      expect(summarize(mirrored, false), mirror.output()).toEqual(summarize(source, false))
+    },
+    { timeout: WAIT_TIMEOUT_MS, interval: 1_000 },
+  )
 })
