@@ -23,7 +23,9 @@ beforeAll(async () => {
 })
 afterAll(() => cluster.stop())
 
-it('refuses less than 2 % of the everyday writes', { timeout: scaleTimeout(240_000) }, async ({ annotate }) => {
+it('refuses less than 2 % of the everyday writes', { timeout: scaleTimeout(240_000) }, async ({
+  annotate,
+}) => {
   const address = [
     '-b',
     cluster.bootstrap,

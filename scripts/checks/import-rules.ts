@@ -149,7 +149,7 @@ export const importRules: readonly ImportRule[] = [
       to: /^electron\/services\/|^broker\/(client|config|registry-client|serde|wire)\//,
       // These start the services, or read what only the command has: its flags, its files and its standard input.
       allowedSources: new RegExp(
-        `${TEST_FILE.source}|/(own-services|select-connection|kubernetes-flags|service-access|stage-input|line-batches|json-lines|run-audit|commands/config-files)[.]ts$`,
+        `${TEST_FILE.source}|/(own-services|select-connection|kubernetes-flags|service-access|stage-input|line-batches|join-indented|json-lines|run-audit|commands/config-files)[.]ts$`,
       ),
       allowedTargets:
         /\/(sentence|format-permissions|json-node|topic-formats|role-topic|with-fault-errors|value-lines)[.]ts$/,

@@ -7,7 +7,7 @@ import { isInternalFormat } from '#broker/serde/formats/internal-records'
 import { isWindowFormat } from '#broker/serde/formats/windowed-key'
 import { readSchemaFrame, SCHEMA_HEADERS, withSchemaFrame } from '#broker/serde/schema-frame'
 import { readText } from '#broker/serde/text-decoder'
-import { isVendorKey } from '#broker/serde/vendor-frame'
+import { isVendorKey, parseVendorKey } from '#broker/serde/vendor-frame'
 import type { CompressionName } from '#broker/wire/compression/codec'
 import type { RecordHeader } from '#broker/wire/record'
 import { encodeBatch } from '#broker/wire/record-batch-records'
@@ -323,10 +323,11 @@ export class RecordConverter {
       return
     }
     if (payload === null) return
+    if (isVendorKey(payload.key) && this.#meansSameSchema(payload.key)) return
     const id = isVendorKey(payload.key) ? undefined : this.#mapper?.targetId(payload.key, part)
     if (id === undefined) {
       const reason = isVendorKey(payload.key)
-        ? 'Loupe cannot map the schema ids of AWS Glue and Apicurio'
+        ? "Loupe cannot map Apicurio's schema ids"
         : 'The target has no schema registry'
       const message = `${reason}, so only consumers with the registry of the source could read the copy.`
       this.fitter.refuseUnless('unreadable', message, [PLAIN_JSON])
@@ -339,6 +340,18 @@ export class RecordConverter {
             ? withSchemaFrame(id, value.subarray(readSchemaFrame(value)?.sizeBytes))
             : value,
       }))
+  }
+
+  /** An id of AWS Glue is a UUID, which names no other schema in any registry. @throws LoadNeeded. */
+  #meansSameSchema(key: string): boolean {
+    const { isSameRegistry, payloads } = this.#options
+    if (isSameRegistry || parseVendorKey(key).kind === 'glue') return true
+    const [own, target] = [payloads.schemas, this.#targetSchemas].map((schemas) => {
+      const decoder = schemas?.find(key)
+      if (schemas && decoder === undefined) throw new LoadNeeded(() => schemas.load(key))
+      return decoder && 'schema' in decoder ? decoder.schema.text : null
+    })
+    return own !== null && own === target
   }
 
   #encodeInFormat(
