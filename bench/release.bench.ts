@@ -3,7 +3,11 @@
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import { countRoundTrips, startCountingProxy } from '../electron/testing/counting-proxy.ts'
+import {
+  type CountingProxy,
+  countRoundTrips,
+  startCountingProxy,
+} from '../electron/testing/counting-proxy.ts'
 import { compareServers, toLoupeServer } from './compare-servers.ts'
 import { VPN } from './far-link.ts'
 import { asBaseline, compareCosts, compareRounds, runInTurns, timeCommand } from './in-turns.ts'
@@ -58,7 +62,15 @@ async function compareCommands(
     const rounds = await runInTurns([loupe(checkout, args), loupe(baseline, args)], ROUNDS, measure)
     metrics.push(...compareCosts(rounds, name))
   }
-  const proxy = await startCountingProxy(cluster.bootstrap, { delayMs: VPN.roundTripMs / 2 })
+  const proxy: CountingProxy = await startCountingProxy(cluster.bootstrap, {
+    delayMs: VPN.roundTripMs / 2,
+    // The broker advertises its own port, at which the command would bypass the proxy.
+    intercept: ({ api, response }) => {
+      const [host = '', port] = proxy.bootstrap.split(':')
+      if (api === 'Metadata') response.writeInt32BE(Number(port), response.indexOf(host) + host.length)
+      return response
+    },
+  })
   const produceOne = async (command: string) => {
     proxy.take()
     const cost = await runOnly(command.replace(cluster.bootstrap, proxy.bootstrap))

@@ -262,6 +262,9 @@ export class TopicFitter {
 
 /** True if a payload starts like Connect's envelope. */
 export function mayBeEnvelope(payload: Buffer | string): boolean {
+  // Most payloads start with another field, which shows without decoding them.
+  if (typeof payload !== 'string' && payload[1] === 0x22 && payload[2] !== 0x73 && payload[2] !== 0x70)
+    return false
   const start = typeof payload === 'string' ? payload.slice(0, 40) : payload.toString('latin1', 0, 40)
   return /^\s*\{\s*"(?:schema|payload)"/.test(start)
 }
