@@ -21,6 +21,7 @@ import {
   RecordTimestamp,
   SizeBytes,
 } from './values.ts'
+import { Allowances } from './write-plan.ts'
 
 /**
  * Maximum number of characters of a key or value in a row of the message grid. The full payload is loaded on demand.
@@ -552,6 +553,7 @@ export const messages = {
       folder: z.string().max(4_096),
       format: z.enum(['ndjson', 'json', 'csv']),
       csvForm: CsvForm,
+      allow: Allowances,
     }),
     output: z.object({ filePath: z.string(), recordCount: z.number().int(), caveats: Caveats }),
   }),

@@ -2,6 +2,7 @@
  * Letter case in searches. The Greek `Σ` has two lower-case forms, and `toLowerCase` chooses one by the letters around
  * it. A search must treat them as one letter, or `ΟΔΟΣ` is not found in `ΟΔΟΣΤΡΩΜΑ`.
  */
+import type { RecordFilter } from '../../record-filter.ts'
 
 /** Converts a text to lower case, so that a letter has the same form wherever it stands. */
 export function foldCase(text: string): string {
@@ -21,4 +22,9 @@ export function listCaseVariants(character: string): readonly string[] {
 export function isMixedCaseId(text: string): boolean {
   const isMixed = /\d/.test(text) && /[a-z]/.test(text) && /[A-Z]/.test(text.slice(1))
   return isMixed && /^[\w+/=-]+$/.test(text) && !/^(?:0x)?[\da-f-]{16,}$/i.test(text)
+}
+
+/** Returns the filter with all its conditions comparing letter case. */
+export function withMatchingCase({ or, ...filter }: RecordFilter): RecordFilter {
+  return { ...filter, isCaseSensitive: true, ...(or && { or: or.map(withMatchingCase) }) }
 }

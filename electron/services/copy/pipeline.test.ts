@@ -212,3 +212,29 @@ it('names the join that a hash breaks', async () => {
   expect(await hash('7', 'int32')).toEqual([])
   expect(await hash('7', 'int16')).toEqual([expect.stringMatching(/id \(int16\).*A join of id/)])
 })
+
+it('lets a tombstone pass a filter if its key can have been copied, and refuses if that is unknown', async () => {
+  const select = async (options: object) => {
+    const pipeline = new Pipeline(
+      { filters: [], predicate: 'value?.plan === "gold"', rules: [] },
+      {
+        payloads: new PayloadReader(null, { topic: 't' }),
+        convert: (record) => String(record.key()),
+        hashSecret: '',
+        maskingRules: { fields: [], patterns: [] },
+        isCompacted: true,
+        ...options,
+      },
+    )
+    const records = [['a', '{"plan":"gold"}'], ['a'], ['b']].map(([key = '', value], offset) =>
+      SourceRecord.create(
+        { key: Buffer.from(key), value: value ? Buffer.from(value) : null, headers: [], timestampMs: 1 },
+        { partition: 0, offset, details: null },
+      ),
+    )
+    return pipeline.process(records)
+  }
+  expect(await select({})).toEqual(['a', 'a', null])
+  expect(await select({ isResumed: true, wasEmpty: true })).toEqual(['a', 'a', 'b'])
+  expect(await select({ isResumed: true })).toMatchObject(['a', 'a', { choices: [{ value: 'unchecked' }] }])
+})

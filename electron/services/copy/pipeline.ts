@@ -6,10 +6,10 @@ import { TimeLimitError, TimeLimiter } from '#broker/ecosystem/time-limit'
 import type { CopySpec } from '#contract/copy'
 import { AppError, listChoices, refusal } from '#contract/errors'
 import { type Allowance, allowChoice } from '#contract/write-plan'
+import { LetterCases } from '../shared/records/letter-cases.ts'
 import { RecordMatcher } from '../shared/records/record-matcher.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
 import { identifyKey, KeyMerges, MAX_REMEMBERED_KEYS, refuseMergedKeys } from './key-merges.ts'
-import { LetterCases } from './letter-cases.ts'
 import type { PayloadReader } from './payload-reader.ts'
 import { BadRecordError, LoadNeeded, PARTS, type SourceRecord } from './source-record.ts'
 import {
@@ -50,6 +50,8 @@ interface PipelineOptions<Output> extends RuleSettings {
   readonly convert: (record: SourceRecord, original: SourceRecord) => Output | null
   /** True if the target is a compacted topic. */
   readonly isCompacted?: boolean
+  /** True if the target had no records before the copy. */
+  readonly wasEmpty?: boolean
   /** True if an earlier run has written records, whose keys this pipeline does not know. */
   readonly isResumed?: boolean
   /** If true, a field that only a guess would give the name of a hidden one is refused. That reads each record twice. */
@@ -180,14 +182,34 @@ export class Pipeline<Output> {
   /** A tombstone has no value to match. In a compacted target it follows the values of its key, which would otherwise stay. */
   #selects(record: SourceRecord): boolean {
     const isMatch = this.#matches(record)
-    this.#letterCases.check(record, isMatch, this.#payloads)
+    if (this.#letterCases.isChecking) this.#letterCases.check(this.#openTexts(record), isMatch)
     const key = isMatch || !this.#readsValues || record.valueStart >= 0 ? null : record.key()
     if (key === null) return isMatch
     const keys = this.#writtenKeys
     if (keys?.has(identifyKey(key))) return true
-    this.hasDroppedTombstones ||=
-      keys === null || keys.size >= MAX_REMEMBERED_KEYS || this.#options.isResumed === true
+    if (keys !== null && keys.size < MAX_REMEMBERED_KEYS && this.#options.isResumed !== true) return false
+    // A needless tombstone does no harm in a target that has only the records of this copy.
+    if (keys !== null && this.#options.wasEmpty === true) return true
+    if (keys !== null && !this.#spec.allow?.includes('unchecked'))
+      throw refusal(
+        'The filter cannot match a tombstone, and Loupe no longer knows whether it has copied its key. If the tombstone is left out, a deleted row can stay in the target.',
+        [{ ...allowChoice('unchecked'), label: 'Leave out such tombstones' }],
+      )
+    this.hasDroppedTombstones = true
     return false
+  }
+
+  #openTexts(record: SourceRecord) {
+    const payloads = this.#payloads
+    return {
+      listHeaders: () => record.headers().map(({ key, value }) => ({ key, text: value?.toString() })),
+      readPart: (part: 'key' | 'value') => {
+        const bytes = record[part]()
+        const text = bytes && payloads.text(part, bytes)
+        return typeof text === 'string' ? text : undefined
+      },
+      pathOptionsOf: (part: 'key' | 'value') => payloads.pathOptionsOf(part),
+    }
   }
 
   /** Returns null if a rule drops the record. */

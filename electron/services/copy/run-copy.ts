@@ -138,6 +138,7 @@ export class CopyRun {
         convert: writer.convert,
         rulePlan: decisions.rulePlan,
         isCompacted: decisions.writePlan?.configs['cleanup.policy']?.includes('compact') === true,
+        wasEmpty: decisions.writePlan?.isEmpty === true,
         isResumed: writer.start.progress.counts.written > 0,
       })
       ledger = new Ledger({ ...parts, pipeline, call: this.#call, refusals: this.#refusals })

@@ -1,8 +1,10 @@
 /** Writes the merged records of several topics to one file. The export of one topic is a copy, which can resume. */
+
 import { open, rm } from 'node:fs/promises'
 import type { z } from 'zod'
 import { rename } from '#broker/files/held-files'
 import type { Caveat } from '#contract/caveat'
+import { listChoices } from '#contract/errors'
 import {
   CSV_HEADER,
   recordAsCsv,
@@ -11,22 +13,26 @@ import {
   withJsonTopic,
 } from '#contract/logic/records/record-text'
 import type { messages, ReadEvent } from '#contract/messages'
+import type { RecordFilter } from '#contract/record-filter'
+import { LetterCases } from '../shared/records/letter-cases.ts'
 import { toFileError } from '../shared/runtime/file-error.ts'
 import { partialPath } from '../shared/runtime/partial-path.ts'
 
-type Target = Pick<z.infer<typeof messages.export.input>, 'format' | 'csvForm'> & {
+type Target = Pick<z.infer<typeof messages.export.input>, 'format' | 'csvForm' | 'allow'> & {
+  readonly filters: readonly RecordFilter[]
   readonly filePath: string
 }
 
 /** A file that is not complete is removed. */
 export async function exportTopics(
   events: AsyncIterable<ReadEvent>,
-  { filePath, format, csvForm }: Target,
+  { filePath, format, csvForm, filters, allow }: Target,
   signal: AbortSignal,
 ): Promise<z.infer<typeof messages.export.output>> {
   const partPath = partialPath(filePath)
   const fail = (error: unknown) => Promise.reject(toFileError(error, filePath, 'written'))
   const file = await open(partPath, 'wx').catch(fail)
+  const letterCases = new LetterCases(allow?.includes('any-case') ? [] : filters)
   let recordCount = 0
   let caveats: readonly Caveat[] = []
   try {
@@ -35,6 +41,8 @@ export async function exportTopics(
       if (event.type === 'progress') caveats = event.caveats
       if (event.type !== 'records') continue
       const lines = event.records.map((record, index) => {
+        const listHeaders = () => record.headers.map(({ key, value }) => ({ key, text: value.text }))
+        letterCases.check({ listHeaders, readPart: (part) => record[part].text }, true)
         if (format === 'csv') return withCsvTopic(recordAsCsv(record, csvForm), record, csvForm)
         const line = withJsonTopic(recordAsJson(record), record)
         return format === 'json' ? `${recordCount + index === 0 ? '' : ','}\n${line}` : `${line}\n`
@@ -50,6 +58,6 @@ export async function exportTopics(
   } catch (error) {
     await file.close()
     await rm(partPath, { force: true })
-    return fail(error)
+    return listChoices(error).length > 0 ? Promise.reject(error) : fail(error)
   }
 }

@@ -94,7 +94,11 @@ export function createMessagesService(
         { ...scan, ...whole, waitsForRegistry: true, readsWideValues: false },
         context,
       )
-      return exportTopics(records.read(call, context), { ...target, filePath }, context.signal)
+      return exportTopics(
+        records.read(call, context),
+        { ...target, filePath, filters: scan.filters },
+        context.signal,
+      )
     },
     get: async ({ connectionId, formats = AUTOMATIC_FORMATS, ...address }, context) =>
       records.get({ ...access.address(connectionId), address, formats }, context),

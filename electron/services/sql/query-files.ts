@@ -46,7 +46,7 @@ function decodeQuery(name: string, bytes: Buffer): string {
   try {
     return decodeTextFile(name, bytes)
   } catch (error) {
-    return `-- ${describeError(error).replace(/\s+/g, ' ')}\n${bytes}`
+    return `-- ${describeError(error).replace(/\s+/g, ' ')}\n${bytes.toString()}`
   }
 }
 

@@ -2,9 +2,9 @@ import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { type Copy, CopySpec, type CopySpecInput, MAX_SKIPPED_RECORDS } from '#contract/copy'
 import type { Choice } from '#contract/errors'
+import { withMatchingCase } from '#contract/logic/filter/letter-case'
 import { formatInteger } from '#contract/logic/text/format-number'
 import type { ScanInput } from '#contract/messages'
-import type { RecordFilter } from '#contract/record-filter'
 import { type Allowance, withAllowance } from '#contract/write-plan'
 import { useClient } from '../../bridge/client-context.tsx'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
@@ -104,10 +104,6 @@ export function ExportDialog({ scan, isFiltered, onClose }: ExportDialogProps) {
       </div>
     </Dialog>
   )
-}
-
-function withMatchingCase({ or, ...filter }: RecordFilter): RecordFilter {
-  return { ...filter, isCaseSensitive: true, ...(or && { or: or.map(withMatchingCase) }) }
 }
 
 /** Lists what stays readable in a masked file. That depends neither on its format nor on its folder. */

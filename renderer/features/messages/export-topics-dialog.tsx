@@ -1,7 +1,10 @@
 import { useMutation } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
+import type { Choice } from '#contract/errors'
+import { withMatchingCase } from '#contract/logic/filter/letter-case'
 import { plural } from '#contract/logic/text/format-number'
 import type { TopicsScan } from '#contract/messages'
+import { withAllowance } from '#contract/write-plan'
 import { useClient } from '../../bridge/client-context.tsx'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import {
@@ -11,7 +14,7 @@ import {
   ShowFileButton,
 } from '../../domain/copy/export-fields.tsx'
 import { useMaskingKey } from '../../domain/records/use-masking.ts'
-import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { FailureNotice } from '../../domain/requests/failure-notice.tsx'
 import { Button } from '../../ui/button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
 import type { ExportDialogProps } from './export-dialog.tsx'
@@ -29,13 +32,15 @@ export function ExportTopicsDialog({
   const isLive = scan.from.type === 'live'
   const isMasking = useMaskingKey() !== ''
   const { data, error, isPending, mutate } = useMutation({
-    mutationFn: () => {
+    mutationFn: (choice: Choice | null) => {
       const { path: folder, format, csvForm } = target
       const from = isLive ? ({ type: 'earliest' } as const) : scan.from
+      const filters = choice?.option === 'caseSensitive' ? scan.filters.map(withMatchingCase) : scan.filters
       controller.current = new AbortController()
       return client.messages.export(
         {
-          scan: { ...scan, from },
+          scan: { ...scan, from, filters },
+          allow: choice === null ? [] : withAllowance([], choice),
           folder,
           csvForm,
           format: format === 'parquet' ? 'ndjson' : format, // the dialog does not offer it
@@ -50,10 +55,10 @@ export function ExportTopicsDialog({
       isOpen
       title={`Export ${scan.topics.length} topics`}
       onClose={onClose}
-      onSubmit={() => data === undefined && !isPending && mutate()}
+      onSubmit={() => data === undefined && !isPending && mutate(null)}
       result={
         <>
-          {error !== null && <p className="export-problem">{errorMessage(error)}</p>}
+          {error !== null && <FailureNotice error={error} onChoose={mutate} />}
           {isPending && <p role="status">Exporting. Closing this dialog cancels the export.</p>}
           {data && (
             <p>

@@ -2,20 +2,26 @@
  * Notices when a filter that ignores letter case selects what may be different values. A search only shows such records, but a
  * write would hand out the records of another customer. `status = failed` may select `FAILED`, if that is the only spelling.
  */
-import type { RecordView } from '#broker'
-import { ValueView } from '#broker/base/paths/value-view'
+import { type PathOptions, ValueView } from '#broker/base/paths/value-view'
 import { quoteValue } from '#broker/base/quoted-text'
 import { type Choice, refusal } from '#contract/errors'
 import { foldCase, isMixedCaseId } from '#contract/logic/filter/letter-case'
 import type { RecordFilter } from '#contract/record-filter'
 import { allowChoice } from '#contract/write-plan'
-import type { PayloadReader } from './payload-reader.ts'
 
 /** It changes the selection, so only a copy that has not started can take this choice. */
 export const MATCH_CASE: Choice = { label: 'Match case', option: 'caseSensitive', value: true }
 
 /** The letter case of a UUID or of hex digits has no meaning. */
 const HEX_ID = /^(?:0x)?[\da-f-]{16,}$/i
+
+/** The decoded parts of a record. */
+interface RecordTexts {
+  readonly listHeaders: () => readonly { readonly key: string; readonly text: string | undefined }[]
+  /** Returns undefined for a part that is no text. */
+  readonly readPart: (part: 'key' | 'value') => string | undefined
+  readonly pathOptionsOf?: (part: 'key' | 'value') => PathOptions
+}
 
 export class LetterCases {
   readonly #comparisons: readonly RecordFilter[]
@@ -34,14 +40,16 @@ export class LetterCases {
       )
   }
 
-  /** `payloads` has the record open. @throws AppError with code `refused`. */
-  check(record: RecordView, isMatch: boolean, payloads: PayloadReader): void {
+  get isChecking(): boolean {
+    return this.#comparisons.length > 0
+  }
+
+  /** @throws AppError with code `refused`. */
+  check(record: RecordTexts, isMatch: boolean): void {
     for (const comparison of this.#comparisons) {
       if (comparison.isNegated === isMatch) continue
       const { value } = comparison
-      const texts = listTexts(record, comparison, payloads).filter(
-        (text) => foldCase(text) === foldCase(value),
-      )
+      const texts = listTexts(record, comparison).filter((text) => foldCase(text) === foldCase(value))
       const spelling = texts.includes(value) ? value : texts[0]
       if (spelling === undefined) continue
       const isId = isMixedCaseId(spelling) || /\p{Ll}\p{Lu}/u.test(value)
@@ -56,19 +64,18 @@ export class LetterCases {
   }
 }
 
-function listTexts(record: RecordView, { target }: RecordFilter, payloads: PayloadReader): string[] {
+function listTexts(record: RecordTexts, { target }: RecordFilter): string[] {
   if (target.type === 'header')
     return record
-      .headers()
-      .flatMap(({ key, value }) => (foldCase(key) === foldCase(target.name) && value?.toString()) || [])
+      .listHeaders()
+      .flatMap(({ key, text }) => (foldCase(key) === foldCase(target.name) && text) || [])
   if (!('path' in target) && target.type !== 'value') return []
   const part = target.type === 'keyField' ? 'key' : 'value'
-  const bytes = record[part]()
-  const text = bytes && payloads.text(part, bytes)
-  if (typeof text !== 'string') return []
+  const text = record.readPart(part)
+  if (text === undefined) return []
   if (!('path' in target)) return [text]
   return ValueView.open(text)
-    .find(target.path, { ...payloads.pathOptionsOf(part), findsCopies: false })
+    .find(target.path, { isCaseSensitive: false, ...record.pathOptionsOf?.(part), findsCopies: false })
     .flatMap((field) => field.listScalars({ entersStrings: false }))
     .map((scalar) => scalar.text)
 }
