@@ -53,7 +53,7 @@ export function useSend(topic: string, sentList: SentList): Sender {
   const [outcome, setOutcome] = useState<Outcome>(NO_OUTCOME)
   const inFlightRequest = useRef<AbortController | null>(null)
   const send = async (request: SendRequest) => {
-    const { prepared, draft, plan, allow } = request
+    const { prepared, draft, plan, allow = [] } = request
     if (inFlightRequest.current !== null) return null
     const abortController = new AbortController()
     inFlightRequest.current = abortController
