@@ -130,6 +130,9 @@ test('reports a target time or offset that is outside the log, and uses the log 
   const timeField = page.getByRole('textbox', { name: 'Date and time' })
   await timeField.fill('2090-01-01 12:00')
   await timeField.press('Enter')
+  await expect(page.getByText('in the future, so the group would skip every record').first()).toBeVisible()
+  await timeField.fill(new Date().toISOString())
+  await timeField.press('Enter')
   await expect(effectRegion(page)).toContainText(
     'all records are older than this time, so the new offset is the log end',
   )

@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import type { KafkaClient, RunningCluster } from '#broker'
+import { type KafkaClient, partitionForKey, type RunningCluster } from '#broker'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import { createTestClient, readPartitions } from '../testing/copy-fixture.ts'
@@ -91,6 +91,31 @@ it('asks before a restore replaces newer values, but not for history that the so
   expect(await readValues('prices')).toEqual(['first', 'second', 'old', 'second', 'old', null, 'second'])
   await run('copy backup prices --allow outdated')
   expect((await readValues('prices')).at(-1)).toBe('old')
+})
+
+it('copies a compacted topic again into the same partitions, also if partitions were added', async () => {
+  const configs = new Map([['cleanup.policy', 'compact']])
+  await client.admin.createTopics([{ name: 'grown', partitionCount: 8, replicationFactor: 1, configs }])
+  const producer = client.producer()
+  for (const [count, keyCount, ageMs] of [
+    [3, 40, 9_000],
+    [8, 20, 0],
+  ] as const)
+    for (let id = 0; id < keyCount; id += 1) {
+      const key = Buffer.from(`customer-${id}`)
+      await producer.send({
+        topic: 'grown',
+        key,
+        value: key,
+        partition: partitionForKey(key, count),
+        timestampMs: Date.now() - ageMs,
+      })
+    }
+  await producer.close()
+  for (const _ of [1, 2]) expect(await run('copy grown grown.copy')).toMatchObject({ status: 0 })
+  const listKeys = async (topic: string) =>
+    (await readPartitions(client, topic)).map((records) => new Set(records.map(({ key }) => String(key))))
+  expect(await listKeys('grown.copy')).toEqual(await listKeys('grown'))
 })
 
 it('refuses more bytes than the target keeps', async () => {

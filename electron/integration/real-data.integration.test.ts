@@ -458,8 +458,9 @@ describe('what Loupe sends', () => {
     )
   })
 
-  it('is refused if it does not fit a guessed envelope', async () => {
-    await expect(send('cdc.public.invoices', '1001', null)).rejects.toThrow('the type struct')
+  it('can be the only column of a key, and is refused if it does not fit a guessed envelope', async () => {
+    expect((await send('cdc.public.invoices', '1001', null)).key.text).toContain('{"id":1001}')
+    await expect(send('cdc.public.invoices', 'key-1', null)).rejects.toMatchObject({ code: 'refused' })
   })
 
   it(

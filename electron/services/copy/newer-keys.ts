@@ -29,8 +29,8 @@ export class NewerKeys {
   readonly #options: NewerKeysOptions
   /** The time of the newest record of each key, by its bytes as Latin-1. */
   readonly #times = new Map<string, number>()
-  /** The keys whose last record so far was left out. Only a plan needs them. */
-  readonly #outdatedKeys = new Set<string>()
+  /** By key: true if all its records so far were left out. Only a plan needs it. */
+  readonly #isKeyOutdated = new Map<string, boolean>()
   #readSinceMs = Number.POSITIVE_INFINITY
   #hasLeftOut = false
 
@@ -43,7 +43,7 @@ export class NewerKeys {
     return this.#hasLeftOut ? [advice(message)] : []
   }
 
-  /** Call it in the order of the source. @throws LoadNeeded. */
+  /** @throws LoadNeeded. */
   isOutdated(key: Buffer, timestampMs: number): boolean {
     // Recent records need only the end of the target. A second read takes the rest, so that there is no third.
     if (timestampMs < this.#readSinceMs)
@@ -52,8 +52,8 @@ export class NewerKeys {
     const text = key.toString('latin1')
     const isOutdated = (this.#times.get(text) ?? -1) > timestampMs
     this.#hasLeftOut ||= isOutdated
-    if (isOutdated && this.#options.isDryRun) this.#outdatedKeys.add(text)
-    else this.#outdatedKeys.delete(text)
+    if (this.#options.isDryRun)
+      this.#isKeyOutdated.set(text, isOutdated && this.#isKeyOutdated.get(text) !== false)
     return isOutdated
   }
 
@@ -62,7 +62,7 @@ export class NewerKeys {
    * @throws AppError with code `refused`.
    */
   checkChoice(): void {
-    const { size } = this.#outdatedKeys
+    const size = [...this.#isKeyOutdated.values()].filter(Boolean).length
     if (size === 0) return
     throw refusal(
       `${this.#options.topic} is compacted, and has a newer value or a deletion for at least ${countOf(size, 'key')} of these records.`,

@@ -150,10 +150,17 @@ function choosePartitioning(
   const distinctKeys = [...new Map(keys.map((each) => [each.key.toString('latin1'), each])).values()].slice(
     -MAX_COMPARED_KEYS,
   )
-  const sourcePartitioner =
+  const detection =
     distinctKeys.length < MIN_KEYS
-      ? undefined
-      : detectPartitioner(distinctKeys, sourceTopic?.partitionCount ?? neededCount)?.partitioner
+      ? null
+      : detectPartitioner(distinctKeys, sourceTopic?.partitionCount ?? neededCount)
+  const sourcePartitioner = detection?.partitioner
+  // An earlier copy of a topic whose partitions were added has its old keys in the same former partitions.
+  const hasSamePast =
+    detection?.fit === 'grown' &&
+    sourcePartitioner === plan.placement.partitioner &&
+    neededCount === partitionCount &&
+    plan.placement.strayKeys.some(({ hasMoved }) => hasMoved)
   const writePlan = showsPlaces || hasKeys || plan.isBlind ? plan : withPartitioner(plan, sourcePartitioner)
   if (target.partitioning !== 'auto') return { partitioning: target.partitioning, writePlan }
   const { source } = spec
@@ -167,7 +174,7 @@ function choosePartitioning(
     : (sourceTopic?.partitionCount ?? neededCount) === partitionCount ||
       (source.type === 'file' && (isAtHome || sourcePartitioner === undefined))
   const canKeep = neededCount > 0 && neededCount <= partitionCount && !spec.rules.some(changesKey)
-  return { partitioning: canKeep && (isNamed || keepsKeys) ? 'same' : 'key', writePlan }
+  return { partitioning: canKeep && (isNamed || keepsKeys || hasSamePast) ? 'same' : 'key', writePlan }
 }
 
 /**

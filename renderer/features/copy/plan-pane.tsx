@@ -74,7 +74,7 @@ export function PlanPane({ plan, spec, isOutdated, startProblem, missingText }: 
               `Loupe read ${sampleText}: ${formatInteger(sample.filtered)} filtered out, ${formatInteger(sample.skipped)} skipped.`}
           </EmptyState>
         )}
-        {sample.written > 0 && sample.skipped === 0 && (
+        {sample.written > 0 && sample.skipped === 0 && !spec.allow?.length && (
           <p className="copy-notice secondary">
             <Check size={13} className="copy-check" aria-hidden="true" /> {plural(sample.written, 'record')}{' '}
             {isWholeSource ? '' : 'of the sample '}passed all checks.

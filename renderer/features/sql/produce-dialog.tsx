@@ -62,7 +62,9 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
     ? 'Select an existing topic.'
     : isChecking
       ? 'Checking the rows.'
-      : planProblem
+      : listChoices(planQuery.error).length > 0
+        ? 'Choose how to continue.'
+        : planProblem
   const isConfirmed = guard !== 'typed' || typedName === topic
   const disabledReason = planReason ?? (isConfirmed ? null : `Type ${topic} to continue.`)
   const recordCountText = plural(rowCount, 'record')
@@ -122,7 +124,7 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
       <p className="secondary" role="status">
         {isChecking
           ? `Checking ${plural(rowCount, 'row')}…`
-          : planReason === null && 'All rows are valid for the topic.'}
+          : planReason === null && !chosen.allow?.length && 'All rows are valid for the topic.'}
       </p>
       {(isLiteral || plan?.caveats.some(({ code }) => code.startsWith('guessed'))) && (
         <Checkbox

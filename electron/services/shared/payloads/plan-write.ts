@@ -52,6 +52,11 @@ export function hasSchemaId(bytes: Buffer): boolean {
   return bytes[0] === 0 && bytes.length !== INT64_BYTES && readSchemaFrame(bytes) !== null
 }
 
+/** True for an object or a list. */
+export function isJsonDocument(text: string): boolean {
+  return /^\s*[[{]/.test(text) && isJson(text)
+}
+
 function planPart(allRecords: readonly SampledRecord[], part: PayloadPart): PartPlan {
   const records = allRecords.filter((record) => record[part]?.length)
   const payloads = records.flatMap((record) => record[part] ?? [])
@@ -76,9 +81,7 @@ function findKind(payloads: readonly Buffer[]): PartPlan['kind'] {
   if (have((bytes) => bytes[0] === 0 && readSchemaFrame(bytes) !== null) && payloads.some(hasSchemaId))
     return 'schema'
   if (have((bytes) => typeof readText(bytes) !== 'string')) return 'bytes'
-  const isDocument = (bytes: Buffer) =>
-    /^\s*[[{]/.test(bytes.toString('latin1', 0, 100)) && isJson(String(bytes))
-  return payloads.length >= MIN_JSON_RECORDS && have(isDocument) ? 'json' : null
+  return payloads.length >= MIN_JSON_RECORDS && have((bytes) => isJsonDocument(String(bytes))) ? 'json' : null
 }
 
 function planEnvelope(envelopes: readonly string[]): PartPlan['envelope'] {

@@ -7,7 +7,7 @@
 import { systemRuntime } from '#broker'
 import { MASK } from '#broker/base/mask'
 import { findEnvelope } from '#broker/base/paths/wrappers'
-import { isJson, readText } from '#broker/serde/text-decoder'
+import { readText } from '#broker/serde/text-decoder'
 import type { RecordHeader } from '#broker/wire/record'
 import type { Caveat } from '#contract/caveat'
 import { AppError, type Choice, refusal } from '#contract/errors'
@@ -23,10 +23,12 @@ import {
 import { type EncodingProblem, tryEncodeText } from './encode-text.ts'
 import { KeyPlacer } from './key-placer.ts'
 import { encodeText, type PayloadEncoder } from './payload-encoder.ts'
+import { isJsonDocument } from './plan-write.ts'
 import { storePrintedEnvelope } from './printed-envelope.ts'
 import { describeMissingEventHeaders, findSpringTypes, SPRING_HEADERS } from './required-headers.ts'
 import type { PayloadPart } from './schema-payload.ts'
 import { TopicRules } from './topic-rules.ts'
+import { wrapKeyField } from './wrap-key-field.ts'
 
 /** Parsing is slower than writing, so only so many payloads of a write are parsed. Of later JSON, only the brackets are checked. */
 const MAX_PARSED_PAYLOADS = 2_000
@@ -149,7 +151,7 @@ export class TopicFitter {
     if (kind === 'json' && hasBrackets && this.#parsedCount >= MAX_PARSED_PAYLOADS) return true
     if (kind === 'schema') return first === 0
     const isParsed = this.#parsedCount++ < MAX_PARSED_PAYLOADS
-    if (kind === 'json') return isJson(bytes.toString('utf8', start, end))
+    if (kind === 'json') return isJsonDocument(bytes.toString('utf8', start, end))
     return !isParsed || typeof readText(bytes.subarray(start, end)) !== 'string'
   }
 
@@ -169,7 +171,7 @@ export class TopicFitter {
   /** Refuses text that masking has changed. */
   checkPlaceholder(text: string | Buffer): void {
     if (!(typeof text === 'string' ? text.includes(MASK) : text.includes(MASK_BYTES))) return
-    const message = `The record contains ${MASK}, which masking shows in place of the real data.`
+    const message = `The record contains ${MASK}, which masking shows in place of the real data. To get that data, turn masking off and read the record again.`
     this.refuseUnless('placeholders', message)
   }
 
@@ -232,7 +234,7 @@ export class TopicFitter {
       return isLikeOthers ? input : { message: '', start: 0, end: text.length }
     }
     const result = tryEncodeText(
-      text,
+      part === 'key' && envelope !== null ? wrapKeyField(text, envelope.model) : text,
       isInteger ? { format: integerFormat } : { envelope: envelope ?? undefined },
     )
     if (!Buffer.isBuffer(result)) return result
@@ -246,7 +248,7 @@ export class TopicFitter {
     if (plan.springTypes.length === 0 || headers.some(({ key }) => SPRING_HEADERS[part].includes(key)))
       return []
     const [type, ...others] = findSpringTypes(plan, text)
-    if (type === undefined) this.refuseMisfit(part, 'It is not the same kind of JSON.')
+    if (type === undefined) this.refuseMisfit(part, '')
     else if (others.length > 0) {
       const choices = [type, ...others].flatMap(({ headers: [header, more] }) =>
         header && !more

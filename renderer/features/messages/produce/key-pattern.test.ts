@@ -16,3 +16,7 @@ it.each<readonly [FormatName | undefined, string | undefined, string]>([
   const keys = { distribution: 'inTurn', count: 100, prefix: '"k' } as const
   expect(createRunKeyInput(keys, pattern, { seed: 1, index: 6 })).toEqual({ type: 'text', text })
 })
+
+it('gives the service a number for keys that it makes into integers or envelopes', () => {
+  expect(createKeyPattern('auto', { sample: undefined, windowStartMs: 0 })).toBe('{{number}}')
+})

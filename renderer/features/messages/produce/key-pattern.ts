@@ -26,7 +26,7 @@ export function useKeyPattern({ encoding, load }: PayloadEncodingState) {
   const sample = useQuery(schemaDescriptionQuery(client, connectionId, encoding.schema)).data?.sample
   const toInput = (keyEncoding: DraftEncoding, keySample: string | undefined): PayloadInput | undefined => {
     const fields = toEncodingInput(keyEncoding)
-    if (Object.keys(fields).length === 0 || fields.format === 'auto') return undefined
+    if (Object.keys(fields).length === 0) return undefined
     return {
       type: 'text',
       text: createKeyPattern(keyEncoding.format, { sample: keySample, windowStartMs }),
@@ -63,7 +63,8 @@ export function createKeyPattern(
   if (sample !== undefined || isJsonFormat(format)) return json
   if (format === 'uuid') return UUID_PATTERN
   if (format === 'hex') return KEY_PLACEHOLDERS.digits
-  return /^(?:int|float)\d/.test(format ?? '') ? KEY_PLACEHOLDERS.number : KEY_PLACEHOLDERS.text
+  // The keys of a topic in the format `auto` are integers or envelopes, which the service makes of a number.
+  return /^(?:int\d|float\d|auto)/.test(format ?? '') ? KEY_PLACEHOLDERS.number : KEY_PLACEHOLDERS.text
 }
 
 /** The sample values that a key can replace. Protobuf writes a 64-bit number as a string. */

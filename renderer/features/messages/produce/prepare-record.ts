@@ -8,8 +8,9 @@ import { formatBytes } from '#contract/logic/text/format-bytes'
 import type { PayloadInput, ProduceInput } from '#contract/producing'
 import { MAX_VALUE_BYTES } from '#contract/values'
 import { bytesToBase64, parseHex, utf8Size } from '../../../lib/bytes.ts'
+import { parseJson } from '../../../lib/json-lossless.ts'
 import { identifyEncoding, type PayloadDraft, type ProduceDraft, toEncodingInput } from './draft.ts'
-import { findJsonProblem, MAX_COPIED_CHARACTERS, withoutMark } from './json-problem.ts'
+import { findJsonProblem, looksLikeJson, MAX_COPIED_CHARACTERS, withoutMark } from './json-problem.ts'
 import { isJsonFormat } from './payload-format.ts'
 import { restoreLayout } from './restore-layout.ts'
 
@@ -84,6 +85,14 @@ export function prepareRecord(draft: ProduceDraft, templateValues: TemplateValue
         part: 'value',
         message: `The value is not valid JSON. Line ${problem.line}: ${problem.message}`,
         canSendAsText: !hasSchema,
+      })
+    // A copy has the format of its record, so the service does not compare it with the topic.
+    const source = hasSchema || draft.value.envelope !== undefined ? '' : (draft.value.source?.text ?? '')
+    if (!looksLikeJson(withoutMark(value.input.text)) && looksLikeJson(source) && parseJson(source).isOk)
+      problems.push({
+        part: 'value',
+        message: 'The copied value was JSON, but this is not.',
+        canSendAsText: true,
       })
   }
   const headers = draft.headers.map((header, index) => {
