@@ -125,7 +125,7 @@ it.for(
     const spec = toSpec(topic, target, rules)
     // A narrow integer gets a hash of its own, which the plan must say.
     const expected =
-      /^(No rule masks|These fields show|The usual hash does not fit the type of \w+ \((int16|decimal)\))/
+      /^(No rule masks|These fields show|A hidden value also occurs|The usual hash does not fit the type of \w+ \((int16|decimal)\))/
     expect((await copies.plan(spec)).warnings.filter((text) => !expected.test(text))).toEqual([])
     expect(await copies.run(spec)).toMatchObject({ state: 'done', skipped: [] })
     await postgres.query(`create table ${target} ${definition}`)
@@ -152,14 +152,12 @@ it.for(
   }
 })
 
-it('names a type whose values it cannot check', LONG_TEST, async () => {
+it('refuses a type whose values it cannot check', LONG_TEST, async () => {
   await postgres.query(
     "create table shop (id int primary key, place point); insert into shop values (1, '(1,2)')",
   )
   const topic = await capture('shop', CONVERTERS.avro)
   await expect.poll(() => connect.read(topic), SOON).toHaveLength(1)
-  const { warnings } = await copies.plan(
-    toSpec(topic, 'shops', [{ action: 'hash', target: { type: 'field', path: ['place'] } }]),
-  )
-  expect(warnings).toContainEqual(expect.stringContaining('valid for io.debezium.data.geometry.Point'))
+  const spec = toSpec(topic, 'shops', [{ action: 'hash', target: { type: 'field', path: ['place'] } }])
+  await expect(copies.plan(spec)).rejects.toThrow('valid for io.debezium.data.geometry.Point')
 })
