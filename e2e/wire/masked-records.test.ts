@@ -147,11 +147,19 @@ interface Case {
   readonly secrets: RegExp
 }
 
-/** Chooses some of the fields, and an action for each. */
-function drawCase(topic: string, fields: readonly string[], prefix = ''): Case {
+/** Chooses some of the fields, and an action for each. `otherPlaces` has the further path at which a rule for a field must hide. */
+function drawCase(
+  topic: string,
+  fields: readonly string[],
+  { prefix = '', otherPlaces = {} }: { prefix?: string; otherPlaces?: Record<string, string> } = {},
+): Case {
   const chosen = [...new Set([pick(fields), ...fields.filter(() => random.below(2) === 0)])]
   const rules = chosen.map((field) => `${pick(['mask', 'hash'])} ${field}`)
-  return { topic, rules, secrets: new RegExp(`^${prefix}(${chosen.join('|')})($|\\.)`) }
+  const paths = [
+    `^${prefix}(${chosen.join('|')})($|\\.)`,
+    ...chosen.flatMap((field) => otherPlaces[field] ?? []),
+  ]
+  return { topic, rules, secrets: new RegExp(paths.join('|')) }
 }
 
 function listTypedCases(topic: string): Case[] {
@@ -233,7 +241,11 @@ it("is read by Java's JsonConverter", { ...LONG_TEST, ...REQUIRES_JAVA }, async 
       ...listTypedCases('typed.connect'),
       { topic: 'typed.connect', part: 'key', rules: ['hash key'], secrets: /./ },
       { topic, part: 'key', rules: [pick(['hash key', 'mask key', 'hash key.id'])], secrets: /^id$/ },
-      drawCase(topic, ['id', 'email', 'total', 'due', 'sent_at', 'details', 'signature'], rows),
+      // In each row, `details.rate` repeats the id.
+      drawCase(topic, ['id', 'email', 'total', 'due', 'sent_at', 'details', 'signature'], {
+        prefix: rows,
+        otherPlaces: { id: `^${rows}details$` },
+      }),
       { topic, rules: ['settings'], secrets: /\.(email|name)$/ },
       {
         topic,
@@ -253,7 +265,10 @@ it('is read by confluent-kafka', { ...LONG_TEST, ...REQUIRES_PYTHON }, async () 
       ...listTypedCases('typed.avro'),
       { topic: 'cdc.avro', rules: [pick(['mask id', 'hash id'])], secrets: /^(before|after)\.id$/ },
       drawCase('json.stock', ['sku']),
-      drawCase('otel.traces', ['traceId', 'name', 'startTimeUnixNano'], span.slice(1)),
+      drawCase('otel.traces', ['traceId', 'name', 'startTimeUnixNano'], {
+        prefix: span.slice(1),
+        otherPlaces: { name: String.raw`\.scope\.name$` },
+      }),
       {
         topic: 'otel.traces',
         rules: [`${pick(['mask', 'hash'])} attributes.http.response.status_code`],

@@ -18,7 +18,7 @@ import { IS_FULL_RUN } from '#broker/testing/full-run'
 import { skipUnless } from '#broker/testing/requirements'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { scaleTimeout } from '#broker/testing/time-limits'
-import type { CopyRule } from '#contract/copy'
+import type { CopyRule, CopySpecInput } from '#contract/copy'
 import type { ConnectionId } from '#contract/values'
 import { type CopyFixture, openCopyFixture, wholeTopic } from '../../electron/testing/copy-fixture.ts'
 
@@ -122,10 +122,11 @@ it.for(
         target: { type: 'field', path: [name] },
       }),
     )
-    const spec = toSpec(topic, target, rules)
+    // Some columns repeat the id, which the comparison below needs unchanged.
+    const spec: CopySpecInput = { ...toSpec(topic, target, rules), allow: ['readable-copies'] }
     // A narrow integer gets a hash of its own, which the plan must say.
     const expected =
-      /^(No rule masks|These fields show|A hidden value also occurs|The usual hash does not fit the type of \w+ \((int16|decimal)\))/
+      /^(No rule masks|These fields show|The usual hash does not fit the type of \w+ \((int16|decimal)\))/
     expect((await copies.plan(spec)).warnings.filter((text) => !expected.test(text))).toEqual([])
     expect(await copies.run(spec)).toMatchObject({ state: 'done', skipped: [] })
     await postgres.query(`create table ${target} ${definition}`)
