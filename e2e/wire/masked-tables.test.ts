@@ -122,7 +122,7 @@ it.for(
         target: { type: 'field', path: [name] },
       }),
     )
-    // Some columns repeat the id, which the comparison below needs unchanged.
+    // `prefs` repeats the id, which the comparison below needs unchanged.
     const spec: CopySpecInput = { ...toSpec(topic, target, rules), allow: ['readable-copies'] }
     // A narrow integer gets a hash of its own, which the plan must say.
     const expected =

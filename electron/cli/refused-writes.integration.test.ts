@@ -1,9 +1,11 @@
 /** The writes that `e2e/wire/write-guarantees.test.ts` does not generate: odd input, later records, and the choices of a refusal. */
+
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { type KafkaClient, partitionForKey, type RunningCluster } from '#broker'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import { createTestClient, readPartitions } from '../testing/copy-fixture.ts'
 
@@ -144,7 +146,7 @@ it('asks which of several types a text is', async () => {
   }
 })
 
-it('gives a copy coordinators that are not on a dead broker', async () => {
+it('imports although some coordinators are on a dead broker', async () => {
   const configs = {
     'offsets.topic.replication.factor': '1',
     'offsets.topic.num.partitions': '4',
@@ -158,5 +160,9 @@ it('gives a copy coordinators that are not on a dead broker', async () => {
   const importTo = (topic: string) => loupe.run(['import', 'one.txt', topic, '-b', pair.bootstrap, '--yes'])
   expect(await importTo('before')).toMatchObject({ status: 0 })
   await pair.supervisor.act(2, 'stop')
+  const watcher = createTestClient(pair.bootstrap)
+  const countBrokers = async () => (await watcher.metadata({ topics: [], fresh: true })).brokers.length
+  await expect.poll(countBrokers, { timeout: WAIT_TIMEOUT_MS }).toBe(1)
+  await watcher.close()
   for (let count = 0; count < 3; count += 1) expect(await importTo('after')).toMatchObject({ status: 0 })
 })

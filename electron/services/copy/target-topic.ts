@@ -5,6 +5,11 @@ import { type KafkaClient, KafkaError, systemRuntime } from '#broker'
 import { findCoordinator } from '#broker/wire/generated/find-coordinator'
 import { COPY_ID_PREFIX } from '#contract/copy'
 import type { TopicConfigs } from '#contract/write-plan'
+import {
+  addOfflineCoordinators,
+  OFFSETS_TOPIC,
+  TRANSACTIONS_TOPIC,
+} from '../shared/cluster/missing-coordinators.ts'
 import { waitForLeaders } from '../shared/cluster/wait-for-leaders.ts'
 import { readConfigs } from '../shared/payloads/topic-sample.ts'
 import { cannotResume } from './cannot-resume.ts'
@@ -81,8 +86,14 @@ export async function planTransactions(client: KafkaClient, signal: AbortSignal)
     const copyId = randomUUID()
     const obstacle = await findObstacle(client, COPY_ID_PREFIX + copyId, signal)
     if (obstacle !== UNAVAILABLE) return { copyId, obstacle }
-    // A coordinator whose topic is just being created will be there when the copy starts.
-    if (attempt === MAX_TRIED_IDS) return { copyId, obstacle: null }
+    if (attempt < MAX_TRIED_IDS) continue
+    const topics = [OFFSETS_TOPIC, TRANSACTIONS_TOPIC]
+    const metadata = await client.metadata({ topics, fresh: true, signal })
+    const isDown = topics.some(
+      (topic) => addOfflineCoordinators({ failedBrokers: [] }, metadata, topic).failedBrokers.length > 0,
+    )
+    // Otherwise, the coordinators' topic is just being created, and will be there when the copy starts.
+    return { copyId, obstacle: isDown ? 'A broker that transactions need is down' : null }
   }
 }
 
