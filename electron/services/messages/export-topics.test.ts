@@ -9,7 +9,11 @@ import { exportTopics } from './export-topics.ts'
 it('refuses matches that differ only in letter case, and leaves no file', async () => {
   const folder = createTemporaryFolder()
   const records = ['ab12', 'AB12'].map((id, offset) => ({
-    ...{ topic: 'orders', partition: 0, offset, timestampMs: 1, headers: [] },
+    topic: 'orders',
+    partition: 0,
+    offset,
+    timestampMs: 1,
+    headers: [],
     key: { kind: 'null', text: '' },
     value: { kind: 'json', text: JSON.stringify({ id }) },
   }))
