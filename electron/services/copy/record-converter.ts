@@ -101,7 +101,8 @@ export class RecordConverter {
     this.#options = { ...options, target }
     this.fitter = new TopicFitter(writePlan, allow)
     this.#formats = { key: chooseImportFormat(target, 'key'), value: chooseImportFormat(target, 'value') }
-    this.#targetSchemas = registry && new SchemaDecoders(registry, systemRuntime.clock)
+    this.#targetSchemas =
+      registry && SchemaDecoders.open({ schemaRegistry: options.registry }, systemRuntime.clock)
     this.#mapper =
       registry && source && !isSameRegistry
         ? new SchemaMapper({
