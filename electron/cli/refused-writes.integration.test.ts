@@ -78,6 +78,20 @@ it('stops at a late record that is refused, and says how many were written', asy
   expect(await readValues('late')).toHaveLength(6_000)
 })
 
+it.each([
+  ['kcat', { topic: 'a', partition: 0, offset: 0, tstype: 'create', payload: '\0\0\ufffd' }, 'U+FFFD'],
+  ['sql', { _key: '0xff01', amount: 1 }, 'unhex(_key[3:])'],
+])('refuses a file in which %s has replaced binary data with text', async (tool, row, cause) => {
+  await createTopic(tool)
+  save(`${tool}.ndjson`, `${JSON.stringify(row)}\n`)
+  const result = await run(`import ${tool}.ndjson ${tool}`)
+  expect(result).toMatchObject(refusedWith('--allow unreadable'))
+  expect(result.stderr).toContain(cause)
+  expect(await readValues(tool)).toEqual([])
+  expect(await run(`import ${tool}.ndjson ${tool} --allow unreadable`)).toMatchObject({ status: 0 })
+  expect(await readValues(tool)).toHaveLength(1)
+})
+
 it('asks before a restore replaces newer values, but not for history that the source itself replaces', async () => {
   await createTopic('backup')
   await createTopic('prices', { 'cleanup.policy': 'compact' })

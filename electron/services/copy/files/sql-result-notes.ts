@@ -29,5 +29,5 @@ export function describeEmptyRows(rows: readonly FileRow[], columns: ColumnMappi
 
 function listCells(rows: readonly FileRow[], columns: ColumnMapping) {
   if (columns.key !== '_key' && columns.headers !== '_headers') return []
-  return rows.flatMap((row) => ('cells' in row && row.text === null ? row.cells : []))
+  return rows.flatMap((row) => ('cells' in row ? row.cells : []))
 }
