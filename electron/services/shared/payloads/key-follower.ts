@@ -56,9 +56,6 @@ const STORED_FORM = advice(
   'The topic has a key in another form, such as an earlier version of its schema. The record gets the same bytes.',
 )
 const NO_VALUE = advice('The topic has no value for the key, so the tombstone deletes nothing.')
-const SEVERAL_PLACES = advice(
-  'A key can have a value in several partitions or forms, so its tombstone is written to each of them.',
-)
 
 export class KeyFollower {
   readonly fitter: TopicFitter
@@ -167,7 +164,7 @@ export class KeyFollower {
       }
     }
     const [first = { key, partition: record.partition ?? fitter.placer.findHome(key) }, ...others] = places
-    if (others.length > 0) fitter.report(SEVERAL_PLACES)
+    if (others.length > 0) fitter.report(describePlaces(places), 'several places')
     else if (record.partition === null && first.partition !== fitter.placer.findHome(first.key))
       fitter.report(KEPT_KEY)
     if (rest.length > 0) fitter.report(describeRest(rest), 'other place')
@@ -230,11 +227,20 @@ export function withFurtherTombstones<Item extends Pick<PlacedRecord, 'furtherPl
   return { records: groups.flat(), origins: groups.flatMap((group, index) => group.map(() => index)) }
 }
 
-function describeRest(rest: readonly StoredKey[]) {
-  const partitions = [...new Set(rest.map(({ partition }) => partition))].sort((a, b) => a - b)
-  const where = `${partitions.length === 1 ? 'partition' : 'partitions'} ${formatNames(partitions.map(String))}`
+function formatPartitions(places: readonly { readonly partition: number }[]): string {
+  const partitions = [...new Set(places.map(({ partition }) => partition))].sort((a, b) => a - b)
+  return `${partitions.length === 1 ? 'partition' : 'partitions'} ${formatNames(partitions.map(String))}`
+}
+
+function describePlaces(places: readonly Place[]) {
   return advice(
-    `The tombstone has the bytes and the partition that you have chosen. A value of the key with other bytes or in another place stays in ${where}.`,
+    `A key can have a value in several partitions or forms, so it gets ${places.length} tombstones, in ${formatPartitions(places)}.`,
+  )
+}
+
+function describeRest(rest: readonly StoredKey[]) {
+  return advice(
+    `The tombstone has the bytes and the partition that you have chosen. A value of the key with other bytes or in another place stays in ${formatPartitions(rest)}.`,
     'risk',
   )
 }

@@ -1,6 +1,7 @@
 import { Pause, Play, Square } from 'lucide-react'
 import { type ReactNode, useMemo, useState } from 'react'
 import type { Choice } from '#contract/errors'
+import { generateRunKey } from '#contract/logic/producing/run-keys'
 import { formatBytes } from '#contract/logic/text/format-bytes'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
@@ -124,7 +125,11 @@ export function BulkProducePanel(props: ProducePanelProps & { readonly modeSwitc
             sizeBytes={preparedRecord.value.sizeBytes}
             fillsTemplates={draft.fillsTemplates}
             suggest={(line, caret) =>
-              getTemplateSuggestions(line, caret, { seed: draft.many.seed, index: 0, key: 'key-1' })
+              getTemplateSuggestions(line, caret, {
+                seed: draft.many.seed,
+                index: 0,
+                key: firstKeyOf(draft.many),
+              })
             }
             isPreview={isPreview}
             preview={<RecordPreviewPane prepareResult={preparedRecord} />}
@@ -249,16 +254,20 @@ function RunButtons({ control, onStart }: { readonly control: RunControl; readon
   )
 }
 
+function firstKeyOf(settings: BulkSettings): string {
+  return generateRunKey({ ...settings, distribution: 'inTurn' }, { seed: settings.seed, index: 0 }) ?? ''
+}
+
 /** Says what a run will send, before it starts. */
 function describeRun(
   { many, headers }: ProduceDraft,
   { hasPrefix, valueBytes }: { readonly hasPrefix: boolean; readonly valueBytes: number },
 ): string {
-  const { total, ratePerSecond, distribution, count, prefix } = many
+  const { total, ratePerSecond, distribution, count } = many
   const duration = formatDuration(Math.ceil(total / ratePerSecond) * 1_000)
   const size = valueBytes > 0 ? `about ${formatBytes(total * valueBytes)}` : 'without values'
   const keys =
-    distribution === 'none' ? 'No keys' : `${plural(count, 'key')} like ${hasPrefix ? prefix : ''}1`
+    distribution === 'none' ? 'No keys' : `${plural(count, 'key')} like ${hasPrefix ? firstKeyOf(many) : 1}`
   const names = [...headers.map(({ key }) => key), RUN_HEADER].join(', ')
   return `${plural(total, 'record')} in ${duration}, ${size}. ${keys}. Headers: ${names}.`
 }

@@ -236,6 +236,23 @@ describe('the Produce panel', () => {
     await expect.poll(() => sendRequests[0]?.value).toEqual({ type: 'text', text: '{"a": }' })
   })
 
+  it('asks before it sends plain text in place of the JSON of a copied record', async () => {
+    const { screen, sendRequests } = await renderProducePanel('replaced', {
+      recordOverrides: { value: textPayload('{"a":1}') },
+    })
+    const findEditor = () => screen.container.querySelector('.view-lines')?.textContent
+    await expect.poll(findEditor, EDITOR_LOAD_TIMEOUT).toContain('"a"')
+    await userEvent.click(screen.getByRole('textbox', { name: 'Value' }).element(), { force: true })
+    await userEvent.keyboard('{Control>}a{/Control}hello')
+    await screen.getByRole('button', { name: /^Send/ }).click()
+    await expect.element(screen.getByText('The copied value was JSON, but this is not.')).toBeVisible()
+    expect(sendRequests).toEqual([])
+    await screen.getByRole('button', { name: 'Send as text' }).click()
+    await expect
+      .poll(() => sendRequests[0])
+      .toMatchObject({ value: { text: 'hello' }, allow: ['unreadable'] })
+  })
+
   it('underlines invalid JSON, and does not underline plain text', async () => {
     const { screen } = await renderProducePanel('plain', {
       recordOverrides: { value: textPayload('{"a": }') },
