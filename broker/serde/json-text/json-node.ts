@@ -102,11 +102,40 @@ export function parseJsonNode(text: string, { allowsDuplicateKeys = false } = {}
               : { kind: 'null', start, end },
           )
       },
-      onError: (code, start) => fail(SYNTAX_ERRORS[printParseErrorCode(code)] ?? VALUE_EXPECTED, start),
+      onError: (code, start) =>
+        fail(describeHabit(text, start) ?? SYNTAX_ERRORS[printParseErrorCode(code)] ?? VALUE_EXPECTED, start),
     },
     { disallowComments: true },
   )
   return current.items[0] ?? fail(VALUE_EXPECTED, 0)
+}
+
+/** Returns the first syntax error of a text, or null if there is none. The message never quotes the text. */
+export function findJsonError(text: string): { readonly message: string; readonly start: number } | null {
+  try {
+    parseJsonNode(text, { allowsDuplicateKeys: true })
+    return null
+  } catch (error) {
+    if (!(error instanceof PayloadError)) throw error
+    return { message: error.message, start: error.range?.start ?? 0 }
+  }
+}
+
+/** Names what other languages allow, if it causes the error at `start`. */
+function describeHabit(text: string, start: number): string | undefined {
+  const token = text.slice(start, start + 16)
+  if (/^[-+]?(NaN|Infinity)\b/.test(token))
+    return 'JSON does not allow NaN or Infinity. Write null or a string.'
+  if (token.startsWith('```')) return 'JSON does not allow the fence of a Markdown code block.'
+  if (
+    /^([\]}]|,\s*$)/.test(token) &&
+    text
+      .slice(0, start + Number(token[0] === ','))
+      .trimEnd()
+      .endsWith(',')
+  )
+    return 'JSON does not allow a comma after the last value.'
+  return undefined
 }
 
 /** An object or array whose end is still to come. `key` belongs to its next value. */

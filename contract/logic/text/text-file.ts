@@ -1,4 +1,5 @@
 /** Decodes the text files that users bring. Every place that opens such a file uses `decodeTextFile`. */
+import { findJsonError } from '#broker/serde/json-text/json-node'
 import { AppError, listChoices } from '../../errors.ts'
 import { describeNonText, detectEncoding } from './detect-encoding.ts'
 import type { Encoding } from './text-encoding.ts'
@@ -54,13 +55,12 @@ export function parseJsonFile(text: string): unknown {
   if (json.trim() === '') throw new AppError('invalid-input', 'The text is empty.')
   try {
     return JSON.parse(json)
-  } catch (error) {
-    // Words of V8.
-    const position = /at position (\d+)/.exec(String(error))?.[1]
-    const place = position === undefined ? '' : ` in line ${lineNumberAt(json, Number(position))}`
+  } catch {
+    // The message of V8 quotes the text, and often lacks the position.
+    const { message = '', start = 0 } = findJsonError(json) ?? {}
     throw new AppError(
       'invalid-input',
-      `The text is not valid JSON${place}. Check its commas, quotes and brackets, and remove any comments or NaN.`,
+      `The text is not valid JSON in line ${lineNumberAt(json, start)}. ${message}`,
     )
   }
 }

@@ -33,7 +33,7 @@ import {
   toPayloadInput,
 } from '../records/encode-records.ts'
 import { FeedWindow } from '../records/feed-window.ts'
-import { checkFileNames, readFileBatches } from '../records/file-batches.ts'
+import { checkFileNames, describeBrokenJson, readFileBatches } from '../records/file-batches.ts'
 import { listFormatFlags, OWN_FORMAT_FLAGS, readWriteFormats } from '../records/format-flags.ts'
 import { joinIndentedJson } from '../records/join-indented.ts'
 import { readLineBatches } from '../records/line-batches.ts'
@@ -203,6 +203,8 @@ interface Batch {
   readonly sizeBytes: number
   /** Names the line or the file of a record. */
   readonly nameRecord: (index: number) => string
+  /** Returns a likely cause for the refusal of a record, or null. */
+  readonly findCause?: (index: number) => string | null
 }
 
 const LAST_BATCH: Batch = { records: [], recordCount: 0, sizeBytes: 0, nameRecord: () => '' }
@@ -246,7 +248,8 @@ async function feedRecords(call: ProduceCall, feed: Feed) {
       writtenCount > problem.index
         ? ` Later ${files.length > 0 ? 'files' : 'lines'} were written to other partitions.`
         : ''
-    const message = `${batch.nameRecord(problem.index)}: ${asSentence(problem.message)}${laterText}`
+    const cause = problem.choices && batch.findCause?.(problem.index)
+    const message = `${batch.nameRecord(problem.index)}: ${asSentence(problem.message)}${cause ? ` ${cause}` : ''}${laterText}`
     throw problem.choices ? refusal(message, problem.choices) : new AppError('invalid-input', message)
   }
   const batches = files.length > 0 ? readFiles(call, feed, window) : readLines(call, feed, window)
@@ -324,5 +327,6 @@ async function* readFiles(
       recordCount: batch.length,
       sizeBytes: batch.reduce((sum, { bytes }) => sum + bytes.length, 0),
       nameRecord: (index) => batch[index]?.name ?? '',
+      findCause: (index) => describeBrokenJson(batch[index]),
     }
 }

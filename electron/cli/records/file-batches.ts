@@ -1,7 +1,9 @@
 /** Reads the files of `loupe produce`, each as the value of one record. */
 import { isUtf8 } from 'node:buffer'
 import fs from 'node:fs'
+import { findJsonError } from '#broker/serde/json-text/json-node'
 import { AppError } from '#contract/errors'
+import { lineNumberAt } from '#contract/logic/text/text-file'
 import { MAX_BATCH_RECORDS } from '#contract/producing'
 import { UsageError } from '../../flags/options.ts'
 import { readUserBytes } from '../terminal/read-input.ts'
@@ -59,4 +61,13 @@ export async function* readFileBatches(
     sizeBytes = 0
   }
   if (files.length > 0) yield files
+}
+
+/** A `.json` file that is not JSON is taken for plain bytes. Returns why it is not JSON, or null. */
+export function describeBrokenJson(file: ValueFile | undefined): string | null {
+  if (file === undefined || !/\.json$/i.test(file.name)) return null
+  if (!isUtf8(file.bytes)) return 'The file is not UTF-8, so it is not read as JSON.'
+  const text = new TextDecoder().decode(file.bytes)
+  const error = findJsonError(text)
+  return error && `Line ${lineNumberAt(text, error.start)} is not valid JSON. ${error.message}`
 }

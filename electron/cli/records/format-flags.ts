@@ -78,9 +78,7 @@ async function readFormat(call: FormatCall, part: Part): Promise<PayloadFormat |
   if (second !== undefined) throw invalid(`Pass --${first} or --${second}, not both.`)
   if (message !== null && !hasSchema) throw invalid(`--${part}-type needs --${part}-schema.`)
   if (decoder !== undefined) {
-    const source = readFile(decoder, 'decoder', MAX_DECODER_CHARACTERS)
-      .toString()
-      .replace(/^\ufeff/, '')
+    const source = decodeTextFile(decoder, readFile(decoder, 'decoder', MAX_DECODER_CHARACTERS))
     return { decoderVersion: 1, name: path.basename(decoder), source }
   }
   if (!hasSchema) return format

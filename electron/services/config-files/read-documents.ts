@@ -28,9 +28,8 @@ export function readDocuments(file: { readonly name: string; readonly text: stri
       // The message of the parser is not shown, because it can quote a password.
       const advice =
         ADVICE[error.code] ??
-        (text.includes('\u00a0')
-          ? 'The file contains no-break spaces. Replace them with spaces.'
-          : 'Check the indentation and the quotes.')
+        HABITS.find(([pattern]) => pattern.test(text))?.[1] ??
+        'Check the indentation and the quotes.'
       problems.push(
         `${at(error.pos[0] + Number(text[error.pos[0]] === '\n'))}: This is not valid YAML. ${advice}`,
       )
@@ -60,6 +59,11 @@ const ADVICE: Readonly<Record<string, string>> = {
   BAD_ALIAS: 'Put quotes around a value that starts with *.',
   TAG_RESOLVE_FAILED: 'Loupe cannot resolve a tag. Put quotes around a value that starts with !.',
 }
+
+const HABITS = [
+  [/\u00a0/, 'The file contains no-break spaces. Replace them with spaces.'],
+  [/(^|[,{[] )[ \t]{0,80}\/[/*]/m, 'A comment must start with #, not with // or /*.'],
+] as const
 
 function toValue(document: Document): unknown {
   visit(document, {

@@ -7,7 +7,7 @@ import { approximate, withSubject } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import type { Encoding } from '#contract/logic/text/text-encoding'
-import { decodeTextFile } from '#contract/logic/text/text-file'
+import { decodeTextFile, lineNumberAt, parseJsonFile } from '#contract/logic/text/text-file'
 import { isExactDouble } from './csv-column.ts'
 import type { FileSource } from './engine-contract.ts'
 import { loadCsv } from './load-csv.ts'
@@ -89,6 +89,14 @@ async function readContent(file: string, signal: AbortSignal): Promise<Buffer | 
 }
 
 async function loadJson(text: string, copyFile: string, signal: AbortSignal): Promise<LoadedTable> {
+  // DuckDB's message would name neither the cause nor the line. A JSON string cannot contain a line end.
+  const commentStart = text.search(/^[ \t]{0,80}\/[/*]/m)
+  if (commentStart >= 0)
+    throw new AppError(
+      'invalid-input',
+      `Line ${lineNumberAt(text, commentStart)} is a comment, which JSON does not allow.`,
+    )
+  if (/,\s{0,80}\]$/.test(text.trimEnd().slice(-100))) parseJsonFile(text)
   await fs.writeFile(copyFile, text, { signal })
   const date = /[:[,]\s*"(\d\d?-\d\d?-\d\d?(\d\d)?)( [\d:.]+( [AP]M)?)?"/.exec(text)?.[1]
   const dateWord = /[:[,]\s*"(-?infinity|epoch)"(?!\s*:)/i.exec(text)?.[1]

@@ -90,7 +90,10 @@ function readToken(source: string, start: number): Token {
   const symbol = matchAt(SYMBOL, source, start)
   if (symbol !== undefined) return token('symbol', symbol)
   const hint = /[‘’“”]/.test(first) ? ' Use straight quotes.' : ''
-  return token('invalid', first, `The character ${first} is not allowed here.${hint}`)
+  const name = /\p{C}/u.test(first)
+    ? `U+${first.codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0')}`
+    : first
+  return token('invalid', first, `The character ${name} is not allowed here.${hint}`)
 }
 
 function findClosingQuote(text: string, start: number): number {

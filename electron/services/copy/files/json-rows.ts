@@ -6,8 +6,10 @@ import {
   listJsonChildren,
   readJsonScalar,
 } from '#broker/base/paths/json-outline'
+import { findJsonError } from '#broker/serde/json-text/json-node'
 import { JsonSplitter } from '#broker/serde/json-text/json-splitter'
 import { isJson } from '#broker/serde/text-decoder'
+import { lineNumberAt } from '#contract/logic/text/text-file'
 import { type Cell, type FileRow, INVALID_TEXT_PROBLEM, removeJsonLayout } from './file-rows.ts'
 import { checkRowLength, type TextReader } from './text-reader.ts'
 
@@ -87,10 +89,13 @@ function toJsonRow(text: string, line: number, isAtEnd: boolean): FileRow {
     const json = /[\r\n]/.test(text) ? removeJsonLayout(text) : text
     return { line, text: json, cells: json.startsWith('{') ? readJsonCells(json) : NO_CELLS }
   }
+  const { message = '', start = 0 } = findJsonError(text) ?? {}
+  // A truncated record is valid up to its last token.
+  const isWhole = start < text.length && text[start] !== '"' && /[\]},`]$/.test(text)
+  if (isAtEnd && !isWhole) return { line, problem: CUT_OFF }
+  const errorLine = line + lineNumberAt(text, start) - 1
   return {
     line,
-    problem: isAtEnd
-      ? CUT_OFF
-      : 'The line is not valid JSON. Check its commas, quotes and brackets, and remove any comments or NaN.',
+    problem: `${errorLine === line ? 'The line' : `Line ${errorLine}`} is not valid JSON. ${message}`,
   }
 }

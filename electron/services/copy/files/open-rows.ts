@@ -53,7 +53,7 @@ export async function openRows(
     const { openXlsxRows } = await import('./xlsx/xlsx-rows.ts')
     return { format: known, rows: await openXlsxRows(input, { ...source, isStartedEarlier }, signal) }
   }
-  const reader = openReader(input, source, layoutVersion !== undefined)
+  const reader = openReader(input, source, layoutVersion)
   const choices = {
     ...source,
     isStartedEarlier,
@@ -82,11 +82,15 @@ export async function openRows(
 }
 
 /** A stored copy without an encoding continues with the guess of the version that started it. */
-function openReader(input: InputFile, { encoding }: FileSource, isStored: boolean): TextReader {
+function openReader(
+  input: InputFile,
+  { encoding, format }: FileSource,
+  layoutVersion: number | undefined,
+): TextReader {
   try {
-    return new TextReader(input, encoding)
+    return new TextReader(input, encoding, { mayUnwrap: format !== 'lines' && (layoutVersion ?? 5) >= 5 })
   } catch (error) {
-    if (!isStored || listChoices(error).length === 0) throw error
+    if (layoutVersion === undefined || listChoices(error).length === 0) throw error
     const head = input.head.toString()
     return new TextReader(
       input,

@@ -2,6 +2,7 @@
 import { AppError } from '#contract/errors'
 import { detectEncoding } from '#contract/logic/text/detect-encoding'
 import type { Encoding } from '#contract/logic/text/text-encoding'
+import { unwrapText } from '#contract/logic/text/text-file'
 import { decodeWithEscapes } from './escaped-bytes.ts'
 import type { InputFile } from './input-file.ts'
 
@@ -22,19 +23,29 @@ export class TextReader {
   readonly hasRawBytes: boolean
   readonly encoding: Encoding
   readonly #file: InputFile
+  /** True if `head` is the whole file, without the Markdown fence around it. */
+  readonly #isUnwrapped: boolean
 
   /** @throws The errors of `detectEncoding`. */
-  constructor(file: InputFile, chosenEncoding?: Encoding) {
+  constructor(file: InputFile, chosenEncoding?: Encoding, { mayUnwrap = false } = {}) {
     this.hasRawBytes = KCAT_LINE.test(file.head.toString('latin1'))
     const knownEncoding = chosenEncoding ?? (this.hasRawBytes ? 'utf-8' : undefined)
     const { encoding, text } = detectEncoding(file.name, file.head, { isWhole: false, knownEncoding })
     this.encoding = encoding
-    this.head = text ?? new TextDecoder(encoding).decode(file.head, { stream: true })
+    const head = text ?? new TextDecoder(encoding).decode(file.head, { stream: true })
+    this.#isUnwrapped =
+      mayUnwrap && text !== null && file.head.length === file.sizeBytes && /^\s*```/.test(head)
+    this.head = this.#isUnwrapped ? unwrapText(head) : head
     this.#file = file
   }
 
   /** Yields the text without its byte order mark. A piece can end anywhere. */
   async *pieces(): AsyncGenerator<string> {
+    if (this.#isUnwrapped) {
+      this.readBytes = this.#file.sizeBytes
+      yield this.head
+      return
+    }
     const decoder = new TextDecoder(this.encoding)
     let rest: Buffer = Buffer.alloc(0)
     this.readBytes = 0
