@@ -108,6 +108,8 @@ export const FileSource = z.object({
   /** What the row below the first one contains. Units are skipped, and names replace those of the first row. */
   secondRow: z.enum(['data', 'units', 'names']).optional(),
   decimalMark: z.enum(['.', ',']).optional(),
+  /** What is first in a date such as `01/02/2024`, if no other date of its column shows that. */
+  dateOrder: z.enum(['day', 'month']).optional(),
   /** `\t` stands for a tab. */
   separator: z.string().min(1).optional(),
   sheet: z.string().max(255).optional(),

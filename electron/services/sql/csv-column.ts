@@ -94,7 +94,14 @@ export class CsvColumn {
   #readings: readonly Reading[] = Object.values(READINGS)
   /** The first value, or the first one that is not an integer. */
   #example: string | null = null
-  readonly #numbers = { integerDigits: 0, scale: 0, fitsBigint: true, fitsDouble: true, needsDouble: false }
+  readonly #numbers = {
+    integerDigits: 0,
+    scale: 0,
+    fitsBigint: true,
+    fitsDouble: true,
+    needsDouble: false,
+    isWhole: true,
+  }
   #hasLongNumber = false
   /** The last value that has ruled out a reading. */
   #misfit = ''
@@ -103,6 +110,11 @@ export class CsvColumn {
   readonly #seenValues = new Set<string>()
   /** The `strptime` formats of the times that follow dates in a local order. */
   readonly #clockFormats = new Set<string>()
+
+  /** The value that has made the column text, or null if it can have a type. */
+  get textValue(): string | null {
+    return this.#readings.length === 0 ? this.#misfit : null
+  }
 
   add(value: string): void {
     if (this.#valueCount++ < MAX_SEEN_VALUES) this.#hasAmount ||= AMOUNT.test(value)
@@ -189,10 +201,10 @@ export class CsvColumn {
   }
 
   #plainNumberType(): string {
-    const { integerDigits, scale, fitsBigint, fitsDouble, needsDouble } = this.#numbers
+    const { integerDigits, scale, fitsBigint, fitsDouble, needsDouble, isWhole } = this.#numbers
     if (needsDouble)
       return fitsDouble && (integerDigits > 0 || /\d/.test(this.#example ?? '')) ? 'DOUBLE' : 'VARCHAR'
-    if (scale === 0 && fitsBigint) return 'BIGINT'
+    if (isWhole && fitsBigint) return 'BIGINT'
     if (scale > 0 && fitsDouble) return 'DOUBLE'
     return integerDigits + scale <= MAX_DECIMAL_DIGITS
       ? `DECIMAL(${MAX_DECIMAL_DIGITS}, ${scale})`
@@ -206,6 +218,7 @@ export class CsvColumn {
     numbers.needsDouble ||= match === undefined
     numbers.integerDigits = Math.max(numbers.integerDigits, integer.length)
     numbers.scale = Math.max(numbers.scale, fraction.length)
+    numbers.isWhole &&= fraction === '' || fraction === '0' // pandas writes the integers of a column with gaps as 1.0
     numbers.fitsBigint &&=
       integer.length < MAX_BIGINT.length ||
       (integer.length === MAX_BIGINT.length && integer <= MAX_BIGINT) ||

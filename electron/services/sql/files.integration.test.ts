@@ -40,9 +40,14 @@ it.each([
   ['1.250,50|7', 'DOUBLE', '1250.5|7.0', 'decimal comma'],
   ['1,250.50|7', 'DOUBLE', '1250.5|7.0', 'decimal point'],
   ['−5.5|7', 'DOUBLE', '-5.5|7.0', 'decimal point'],
-  ['1.5|(5.50)', 'VARCHAR', null, '“(5.50)” is not a number'],
+  ['1.5|(5.50)|2-', 'DOUBLE', '1.5|-5.5|-2.0', 'is read as numbers'],
+  ['(555)|123', 'VARCHAR', null, null],
+  ['9007199254740993.0|2', 'BIGINT', '9007199254740993|2', null],
+  ['4 Mar 2024|Nov 22, 2024', 'DATE', '2024-03-04|2024-11-22', 'is read as dates'],
   ['n/a|1.5', 'VARCHAR', null, '“n/a” is not a number'],
-  ['$9.50|$10.50', 'VARCHAR', null, '“$9.50” is not a number'],
+  ['$9.50|$10.50', 'DOUBLE', '9.5|10.5', 'without their currency'],
+  ['$9007199254740993.25|$1', 'DECIMAL(38,2)', '9007199254740993.25|1.00', 'without their currency'],
+  ['$9.50|€10.50', 'VARCHAR', null, '“$9.50” is not a number'],
   ['192.168.100.200|10.100.100.100', 'VARCHAR', null, null],
   ['3/4/2024|11/2/2024', 'VARCHAR', null, 'strptime("v", \'%m/%d/%Y\')'],
   ['03/04/24|11/02/24', 'VARCHAR', null, 'order and century are ambiguous'],
@@ -93,7 +98,10 @@ it('names the encoding for a file that it cannot read without one', async () => 
 })
 
 it('names a broken JSON file, not its temporary copy', async () => {
-  await expect(query('// a\n[{"a":1}]', "FROM 'a.json'", 'a.json')).rejects.toThrow('file "a.json"')
+  await expect(query('[{"a" 1}]', "FROM 'a.json'", 'a.json')).rejects.toThrow('file "a.json"')
+  await expect(query('\n// a\n[{"a":1}]', "FROM 'a.json'", 'a.json')).rejects.toThrow(
+    'a.json: Line 2 is a comment',
+  )
 })
 
 it('refuses a total and a row of units, and warns of a header with gaps', async () => {

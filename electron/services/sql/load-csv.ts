@@ -7,6 +7,12 @@ import fs from 'node:fs/promises'
 import { approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
+import {
+  findAmountSpelling,
+  findDateSpelling,
+  mayHaveSpelling,
+  type Spelling,
+} from '#contract/logic/text/column-spelling'
 import { restoreCsvText } from '#contract/logic/text/csv-text'
 import { DATA_CELL, describeLabelRow, judgeFirstRow } from '#contract/logic/text/table-header'
 import {
@@ -43,8 +49,15 @@ export async function loadCsv(
     new AppError('invalid-input', `${problem} Delete the line, or ${readWith(hasHeader)} to read it as data.`)
   const labelProblem = hasHeader ? describeLabelRow(sample.slice(1)) : null
   if (labelProblem !== null) throw refuse(labelProblem)
-  const copy = new TableCopy(firstRow.cells.length)
-  await fs.writeFile(copyFile, copy.formatRows(table.rows(), hasHeader ? firstRow.line : 0), { signal })
+  const headerLine = hasHeader ? firstRow.line : 0
+  const writeCopy = async (spellings: readonly (Spelling | null)[]) => {
+    const written = new TableCopy(spellings)
+    await fs.writeFile(copyFile, written.formatRows(table.rows(), headerLine), { signal })
+    return written
+  }
+  const plainCopy = await writeCopy(firstRow.cells.map(() => null))
+  const spellings = findSpellings(table, plainCopy.columns, headerLine)
+  const copy = spellings.some(Boolean) ? await writeCopy(spellings) : plainCopy
   const { lastRow } = copy
   if (lastRow !== null && filledWidth(lastRow) > 1 && isTotalRow(lastRow))
     throw refuse(`Line ${lastRow.line} looks like a total of the rows above it.`)
@@ -71,6 +84,7 @@ export async function loadCsv(
       ? `The header in line ${firstRow.line} has empty cells. If it continues in the next line, join the two lines.`
       : null,
     ...copy.describeChanges(),
+    ...spellings.map((spelling, index) => spelling && `The column ${names[index]} ${spelling.note}`),
   ]
   return {
     select: `SELECT ${types.map(({ name, expression }) => `${expression} AS ${quoteIdentifier(name)}`).join(', ')} FROM ${source}`,
@@ -88,6 +102,27 @@ export async function loadCsv(
       ),
     ],
   }
+}
+
+/** Returns the spelling of each text column that has a type in its plain form. Most files need no second reading. */
+function findSpellings(
+  table: TextTable,
+  columns: readonly CsvColumn[],
+  headerLine: number,
+): (Spelling | null)[] {
+  const textsByColumn = columns.map(({ textValue }): string[] | null =>
+    textValue !== null && mayHaveSpelling(textValue) ? [] : null,
+  )
+  for (const { line, cells } of textsByColumn.some(Boolean) ? table.rows() : [])
+    for (const [index, cell] of cells.entries())
+      if (cell && line > headerLine) textsByColumn[index]?.push(cell)
+  return textsByColumn.map((texts) => {
+    const spelling = texts && (findAmountSpelling(texts) ?? findDateSpelling(texts))
+    if (!texts || !spelling || spelling.doubt) return null
+    const column = new CsvColumn()
+    for (const text of texts) column.add(spelling.toPlain(text) ?? text)
+    return column.chooseType('c', table.separator).expression === 'c' ? null : spelling
+  })
 }
 
 function describeLayout(
@@ -112,8 +147,12 @@ class TableCopy {
   maxLineBytes = 2_000_000
   readonly #changes = new Map<string, { readonly firstLine: number; count: number }>()
 
-  constructor(columnCount: number) {
-    this.columns = Array.from({ length: columnCount }, () => new CsvColumn())
+  readonly #spellings: readonly (Spelling | null)[]
+
+  /** `spellings` has an item for each column. */
+  constructor(spellings: readonly (Spelling | null)[]) {
+    this.#spellings = spellings
+    this.columns = spellings.map(() => new CsvColumn())
   }
 
   *formatRows(rows: Iterable<TableRow>, headerLine: number): Generator<string> {
@@ -136,8 +175,9 @@ class TableCopy {
     this.lastRow = row
     this.filledWidth = Math.max(this.filledWidth, filledWidth(row))
     const cells = this.columns.map((column, index) => {
-      const cell = row.cells[index] ?? null
-      if (cell === null) return ''
+      const text = row.cells[index] ?? null
+      if (text === null) return ''
+      const cell = this.#spellings[index]?.toPlain(text) ?? text
       if (cell !== '') column.add(cell)
       const value = restoreCsvText(cell)
       if (value !== cell) this.#count('The apostrophe that keeps text from being a formula was removed', row)

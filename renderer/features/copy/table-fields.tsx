@@ -61,7 +61,7 @@ export function TableFields({ file, layout, onChange }: FieldsProps) {
           options={
             layout?.sheetNames?.map((name) => ({ value: name, label: name })) ?? [
               { value: sheet, label: sheet },
-              { value: '', label: 'The first sheet' },
+              { value: '', label: 'The sheet with a table' },
             ]
           }
           onChange={(name) => change({ sheet: name || undefined })}
@@ -114,6 +114,17 @@ export function TableFields({ file, layout, onChange }: FieldsProps) {
             { value: ',', label: 'Comma: 1.250,50' },
           ]}
           onChange={(decimalMark) => onChange({ file: { ...file, decimalMark } })}
+        />
+      )}
+      {file.dateOrder !== undefined && (
+        <SelectField
+          label="Date order"
+          value={file.dateOrder}
+          options={[
+            { value: 'day', label: 'Day first: 31/01/2024' },
+            { value: 'month', label: 'Month first: 01/31/2024' },
+          ]}
+          onChange={(dateOrder) => onChange({ file: { ...file, dateOrder } })}
         />
       )}
     </>

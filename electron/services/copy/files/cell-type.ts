@@ -17,7 +17,7 @@ const MARKS = ['.', ','] as const
 /** Ids of equal length with commas can be a list. */
 const ID_LIST = /^\d{3}(,\d{3})+$/
 
-interface ColumnFacts {
+export interface ColumnFacts {
   readonly name: string
   /** Null for a workbook. */
   readonly separator: string | null

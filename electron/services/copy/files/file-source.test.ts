@@ -50,7 +50,7 @@ describe('a table', () => {
   })
 
   it('says why a column of numbers is text', async () => {
-    expect((await read('prices.csv', 'a,price\nx,1.5\ny,$1250.75\nz,3\n')).notes).toContain(
+    expect((await read('prices.csv', 'a,price\nx,1.5\ny,n/a\nz,3\n')).notes).toContain(
       'price is read as text, because line 3',
     )
   })
@@ -396,14 +396,19 @@ describe('a binary file', () => {
   })
 
   it.each(['openpyxl.xlsx', 'xlsxwriter.xlsx'])('is read as a workbook: %s', async (name) => {
-    expect((await read('input', sample(name))).values).toEqual([
+    expect(
+      (await read('input', sample(name), { sheet: name === 'openpyxl.xlsx' ? 'Sheet' : undefined })).values,
+    ).toEqual([
       '{"code":"12","name":" Zoë <&>\\n","zip":"01067","price":19.99,"paid":true,"day":"2024-02-29","at":"2024-03-04T10:00:01","time":"09:30:00"}',
       '{"code":"13","name":null,"zip":"10115","price":-2,"paid":false,"day":null,"at":null,"time":null}',
     ])
   })
 
   it('names other sheets, and cells without a value', async () => {
-    expect((await read('input', sample('openpyxl.xlsx'))).notes).toContain('has Sheet, Broken')
+    await expect(read('input', sample('openpyxl.xlsx'))).rejects.toMatchObject({
+      choices: [{ option: 'sheet', value: 'Sheet' }, { value: 'Broken' }],
+    })
+    expect((await read('input', sample('openpyxl.xlsx'), { layoutVersion: 4 })).sheet).toBe('Sheet')
     expect((await read('input', sample('openpyxl.xlsx'), { sheet: 'broken' })).values).toEqual([
       expect.stringMatching(/^2: .*formula/),
       expect.stringMatching(/^3: .*#DIV/),

@@ -258,7 +258,9 @@ function readTimestamp(cell: Cell, isMilliseconds: boolean): number | bigint | n
   if (timestampMs >= 0) return timestampMs
   const advice = /E\+\d+$/i.test(text)
     ? 'A spreadsheet has rounded it. Import without the timestamp column.'
-    : 'Write milliseconds since 1970, or a time such as 2024-03-04T10:00:00Z.'
+    : /^\d{5}\.\d+$/.test(text)
+      ? 'It looks like the day count of a spreadsheet. Format the column as a date, and save the file again.'
+      : 'Write milliseconds since 1970, or a time such as 2024-03-04T10:00:00Z.'
   throw new BadRecordError(`${quoteValue(text)} is not a timestamp. ${advice}`)
 }
 

@@ -1,5 +1,6 @@
 /** Writes known values as spreadsheets save them, and checks that an import gives these values or offers the right choice. */
 import fc from 'fast-check'
+import { strToU8, zipSync } from 'fflate'
 import iconv from 'iconv-lite'
 import Papa from 'papaparse'
 import { describe, expect, it } from 'vitest'
@@ -159,3 +160,94 @@ it('continues a copy of layout version 4 with the same rows and types', async ()
     '{"id":"b","n":"2"}',
   ])
 })
+
+describe('a column as a spreadsheet displays it', () => {
+  const table = (values: string) =>
+    `id;n\n${values.replaceAll(/[^|]+\|?/g, (value) => `a;${value.replace('|', '')}\n`)}`
+  const readColumn = async (...args: Parameters<typeof read>) =>
+    (await read(...args)).values.map((value) => value?.slice('{"id":"a","n":'.length, -1)).join('|')
+
+  it.each([
+    ['$9,007,199,254,740,993.10|-$3|($0.50)', '9007199254740993.10|-3|-0.50'],
+    ['1.250,50 €|3,75- €', '1250.50|-3.75'],
+    ['１２.５|(3.75)|2-', '12.5|-3.75|-2'],
+    ['4 Mar 2024|Nov 22, 2024 1:05 PM', '"2024-03-04"|"2024-11-22T13:05"'],
+    ['3/4/2024|22/11/2024', '"2024-04-03"|"2024-11-22"'],
+  ])('reads %s as %s', async (values, json) => {
+    expect(await readColumn('a.csv', table(values))).toBe(json)
+  })
+
+  it.each([
+    '(555) 123',
+    '(555)|123',
+    '12-|13',
+    '(1.2)|(1.3)',
+    '$007',
+    '2024.03.04',
+    '31.02.2024',
+    '13/1/2024|1/13/2024',
+    '4 Mar 2024 10:00 GMT',
+  ])('keeps %s as text', async (values) => {
+    expect(await readColumn('a.csv', table(values))).toBe(`"${values.replaceAll('|', '"|"')}"`)
+  })
+
+  it('asks about several currencies, and about the order of day and month', async () => {
+    await expect(read('a.csv', table('$1|€2'))).rejects.toThrow('“€2” in line 3')
+    expect(await readColumn('a.csv', table('$1|€2'), { types: [{ name: 'n', type: 'number' }] })).toBe('1|2')
+    const dates = table('01/02/2024')
+    expect(await choicesOf('a.csv', dates)).toEqual(['dateOrder day', 'dateOrder month', 'columnType n=text'])
+    expect(await readColumn('a.csv', dates, { dateOrder: 'month' })).toBe('"2024-01-02"')
+    expect(await readColumn('a.csv', dates, { types: [{ name: 'n', type: 'text' }] })).toBe('"01/02/2024"')
+    expect(await readColumn('a.csv', dates, { layoutVersion: 4 })).toBe('"01/02/2024"')
+  })
+
+  it('converts the timestamp of a record, but not its key or value', async () => {
+    const { rows } = await read('a.csv', 'key,value,timestamp\n4.3.2024,$5,4 Mar 2024\n')
+    expect(rows).toMatchObject([{ key: '4.3.2024', value: '$5', timestampMs: Date.UTC(2024, 2, 4) }])
+  })
+
+  it('finds the sheet behind a cover, and numbers in its text cells', async () => {
+    const cover = [['Exported today'], ['Do not edit']]
+    const sheet = (...cells: (string | number)[]) => [['id', 'n'], ...cells.map((cell) => ['a', cell])]
+    expect(await readColumn('a.xlsx', createWorkbook([cover, sheet(1.125, '19,99')]))).toBe('1.125|19.99')
+    expect(await readColumn('a.xlsx', createWorkbook([sheet('12', '13')]))).toBe('"12"|"13"')
+    expect(await choicesOf('a.xlsx', createWorkbook([sheet('1.10', '1.2')]))).toEqual([
+      'columnType n=number',
+      'columnType n=text',
+    ])
+  })
+})
+
+it.each([
+  ['a.csv', '```csv\nid,n\na,1\n```\n', '{"id":"a","n":1}'],
+  ['a.json', '```json\n[{"n":1}]\n```', '{"n":1}'],
+  ['a.json', '[{\n  "n": NaN\n}]', expect.stringMatching(/Line 2 .* NaN or Infinity/)],
+  ['a.ndjson', '{"n":1},', expect.stringContaining('a comma after the last value')],
+  ['a.ndjson', '{"n":"a,', expect.stringContaining('truncated')],
+])('reads %s with %j, or names the cause', async (name, content, value) => {
+  expect((await read(name, content)).values).toEqual([value])
+})
+
+/** Returns a workbook with these sheets of rows. A string is a text cell. */
+function createWorkbook(sheets: readonly (readonly (string | number)[])[][]): Buffer {
+  const forSheets = (write: (index: number) => string) => sheets.map((_, index) => write(index)).join('')
+  const toCell = (cell: string | number) =>
+    `<c t="${typeof cell === 'string' ? 'str' : 'n'}"><v>${cell}</v></c>`
+  const parts = [
+    [
+      'workbook.xml',
+      `<workbook><sheets>${forSheets((id) => `<sheet name="S${id}" r:id="${id}"/>`)}</sheets></workbook>`,
+    ],
+    [
+      '_rels/workbook.xml.rels',
+      `<Relationships>${forSheets((id) => `<Relationship Id="${id}" Type="/worksheet" Target="${id}.xml"/>`)}</Relationships>`,
+    ],
+    ...sheets.map((rows, id) => [
+      `${id}.xml`,
+      `<worksheet>${rows.map((row) => `<row>${row.map(toCell).join('')}</row>`).join('')}</worksheet>`,
+    ]),
+  ]
+  return Buffer.from(
+    zipSync(Object.fromEntries(parts.map(([name, text = '']) => [`xl/${name}`, strToU8(text)]))),
+  )
+}

@@ -10,7 +10,8 @@ import {
   normalizeColumnName,
   type TableRow,
 } from '#contract/logic/text/text-table'
-import { type CellType, chooseCellType, isTypedText } from './cell-type.ts'
+import { isTypedText } from './cell-type.ts'
+import { type ColumnReading, chooseReading } from './column-reading.ts'
 import { ColumnSums } from './column-sums.ts'
 import { type Cell, type FileRow, INVALID_TEXT_PROBLEM } from './file-rows.ts'
 import { detectColumns } from './row-record.ts'
@@ -48,7 +49,7 @@ export class TableColumns {
   readonly notes: string[] = []
   readonly headerLine: number | null
   readonly #firstLine: number
-  readonly #columns: readonly { readonly name: string; readonly type: CellType | undefined }[]
+  readonly #columns: readonly (ColumnReading & { readonly name: string })[]
   /** The columns that need no further note. */
   readonly #settledNames: Set<string>
   /** False if the user has declared the first column as text, in which Total can be a name. */
@@ -101,35 +102,52 @@ export class TableColumns {
       return mark === ',' ? separator !== null : mark === '.' && separator === ';'
     }
     this.#settledNames = new Set(chosenTypes?.map(({ name }) => name))
+    const parts = { ...detectColumns(names), ...options.columns }
     this.#columns = names.map((name, index) => {
       const filledRows = dataRows.filter(({ cells }) => cells[index])
-      if (filledRows.length === 0) return { name, type: undefined }
+      if (filledRows.length === 0) return { name }
       const texts = filledRows.map(({ cells }) => cells[index] ?? '')
       const chosenType = findChosenType(name)
       const isText = (row: SheetRow) => row.textIndexes?.has(index) === true
-      const type =
-        filledRows.some(isText) || (isStartedEarlier && texts.some(isNewNumber))
-          ? undefined
-          : chooseCellType(texts, {
-              name,
-              separator,
-              decimalMark: options.decimalMark,
-              isNumber: chosenType === 'number',
-              mayRefuse:
-                mayRefuse &&
-                (chosenType === 'number' || (chosenType === undefined && !options.columns?.value)),
-            })
+      const mayAsk = chosenType === 'number' || (chosenType === undefined && !options.columns?.value)
+      const isPart = (part: keyof typeof parts) =>
+        normalizeColumnName(parts[part] ?? '\0') === normalizeColumnName(name)
+      const reading: ColumnReading =
+        isStartedEarlier && texts.some(isNewNumber)
+          ? {}
+          : chooseReading(
+              filledRows.map((row) => ({
+                line: row.line,
+                text: row.cells[index] ?? '',
+                isText: isText(row),
+              })),
+              {
+                name,
+                separator,
+                decimalMark: options.decimalMark,
+                dateOrder: options.dateOrder,
+                isNumber: chosenType === 'number',
+                mayRefuse: mayRefuse && mayAsk,
+                // A key keeps its text, because the text decides the partition.
+                mayConvert:
+                  !isStartedEarlier &&
+                  (isPart('timestamp') ? chosenType === undefined : mayRefuse && mayAsk && !isPart('key')),
+              },
+            )
+      const { type, note } = reading
+      if (note !== undefined && chosenType === undefined) this.notes.push(`The column ${name} ${note}`)
       const roundedText = separator === null ? undefined : texts.find((text) => ROUNDED_NUMBER.test(text))
       if (roundedText !== undefined)
         this.notes.push(
           `The column ${name} has ${roundedText}. If it is an id, a spreadsheet has rounded it.`,
         )
-      const textRows = type
-        ? []
-        : filledRows.filter((row) => isText(row) || !isTypedText(row.cells[index] ?? ''))
+      const textRows =
+        type || reading.toDate
+          ? []
+          : filledRows.filter((row) => isText(row) || !isTypedText(row.cells[index] ?? ''))
       if (textRows.length > 0 && 2 * textRows.length <= filledRows.length)
         this.#noteOnce(name, `is read as text, because line ${textRows[0]?.line} has no plain number in it.`)
-      return { name, type }
+      return { name, ...reading }
     })
     this.headerLine = header?.line ?? null
     this.#firstLine = header ? (topRows.at(-1) ?? header).line + 1 : (rows[0]?.line ?? 1)
@@ -144,15 +162,17 @@ export class TableColumns {
   toRow(row: SheetRow, lacksLineEnd = false): FileRow | [] {
     const { line, cells } = row
     if (line < this.#firstLine || (filledWidth(row) === 0 && row.problem === undefined)) return []
-    const values = this.#columns.map(({ type }, index) => (type ? toJson(row, index, type) : ''))
+    const values = this.#columns.map((column, index) => (column.type ? toJson(row, index, column) : ''))
     const problem = row.problem ?? this.#findProblem(row, lacksLineEnd) ?? this.#checkSum(row, values)
     if (problem !== null) return { line, problem }
-    const entries = this.#columns.map(({ name, type }, index): [string, Cell] => {
+    const entries = this.#columns.map(({ name, type, toDate }, index): [string, Cell] => {
       const text = cells[index] ?? null
       if (text === null) return [name, null]
       const json = values[index]
       if (json) return [name, { text, json, isUntyped: true }]
-      if (type && text !== '')
+      const date = toDate?.(text)
+      if (date) return [name, { text: date, isUntyped: true }]
+      if ((type || toDate) && text !== '')
         this.#noteOnce(name, `has text in line ${line}, unlike the first rows. Such cells stay text.`)
       return [
         name,
@@ -202,6 +222,10 @@ function isNewNumber(text: string): boolean {
   return /^−|\d[\s'’]\d|[.,]\d+[.,]/.test(text)
 }
 
-function toJson({ cells, textIndexes }: SheetRow, index: number, type: CellType): string | null {
-  return textIndexes?.has(index) ? null : type(cells[index] ?? '')
+function toJson(
+  { cells, textIndexes }: SheetRow,
+  index: number,
+  { type, textType }: ColumnReading,
+): string | null {
+  return (textIndexes?.has(index) ? textType : type)?.(cells[index] ?? '') ?? null
 }

@@ -1,11 +1,11 @@
 /** Reads one sheet of an .xlsx workbook as a table. */
-import { AppError } from '#contract/errors'
+import { AppError, refusal } from '#contract/errors'
 import type { FileRows } from '../file-rows.ts'
 import { type InputFile, toDamageError } from '../input-file.ts'
 import { type SheetRow, type TableChoices, TableColumns } from '../table-columns.ts'
 import { SheetParser } from './sheet-parser.ts'
-import { readWorkbook } from './workbook.ts'
-import { openWorkbookArchive } from './workbook-archive.ts'
+import { readWorkbook, type Workbook } from './workbook.ts'
+import { openWorkbookArchive, type WorkbookArchive } from './workbook-archive.ts'
 
 /** The header and the types are detected from this many cells. */
 const SAMPLE_CELLS = 100_000
@@ -21,7 +21,7 @@ export async function openXlsxRows(
     signal.throwIfAborted()
     throw toDamageError(input, 'workbook', cause)
   }
-  const { workbook, sheet } = await openSheet(input, source.sheet, signal).catch(fail)
+  const { workbook, sheet } = await openSheet(input, source, signal).catch(fail)
   const notes = new Set<string>()
   let fraction = 0
   async function* readRows(): AsyncGenerator<SheetRow[]> {
@@ -57,13 +57,25 @@ export async function openXlsxRows(
   }
 }
 
-async function openSheet(input: InputFile, wantedName: string | undefined, signal: AbortSignal) {
+async function openSheet(
+  input: InputFile,
+  { sheet: wantedName, isStartedEarlier }: TableChoices,
+  signal: AbortSignal,
+) {
   const archive = await openWorkbookArchive(input)
   try {
     const workbook = await readWorkbook(archive, signal)
-    const sheet = workbook.sheets.find(({ name, isHidden }) =>
+    const sheets = workbook.sheets.filter(({ name, isHidden }) =>
       wantedName === undefined ? !isHidden : name.toLowerCase() === wantedName.toLowerCase(),
     )
+    const tables =
+      sheets.length > 1 && !isStartedEarlier ? await findTables(archive, { ...workbook, sheets }, signal) : []
+    if (tables.length > 1)
+      throw refusal(
+        `${input.name} has a table in ${tables.length} sheets, and an import reads one.`,
+        tables.map(({ name }) => ({ label: `Read the sheet ${name}`, option: 'sheet', value: name })),
+      )
+    const sheet = tables[0] ?? sheets[0]
     if (sheet === undefined)
       throw new AppError(
         'invalid-input',
@@ -76,6 +88,31 @@ async function openSheet(input: InputFile, wantedName: string | undefined, signa
   }
 }
 
+/** Leaves out empty sheets, and a cover with a few lines of text if another sheet has more. */
+async function findTables(archive: WorkbookArchive, workbook: Workbook, signal: AbortSignal) {
+  const tables = []
+  const covers = []
+  for (const sheet of workbook.sheets) {
+    const parser = new SheetParser(workbook)
+    const { rows } = parser
+    for await (const _ of archive.stream(sheet.part, parser)) {
+      signal.throwIfAborted()
+      if (rows.length > MAX_TITLE_ROWS) break
+    }
+    const hasNumbers = rows.some(
+      ({ cells, textIndexes }) => cells.filter(Boolean).length > (textIndexes?.size ?? 0),
+    )
+    if (rows.length > MAX_TITLE_ROWS || rows.filter(isWide).length > 1 || (rows.length > 1 && hasNumbers))
+      tables.push(sheet)
+    else if (rows.length > 0) covers.push(sheet)
+  }
+  return tables.length > 0 ? tables : covers
+}
+
+function isWide({ cells }: SheetRow): boolean {
+  return cells.filter(Boolean).length > 1
+}
+
 /** `margin` is the number of empty columns at the left of the table. */
 async function sampleSheet(chunks: AsyncIterable<SheetRow[]>) {
   const sample: SheetRow[] = []
@@ -85,7 +122,6 @@ async function sampleSheet(chunks: AsyncIterable<SheetRow[]>) {
     width = Math.max(width, ...chunk.map(({ cells }) => cells.length))
     if (sample.length * (width || 1) >= SAMPLE_CELLS) break
   }
-  const isWide = ({ cells }: SheetRow) => cells.filter(Boolean).length > 1
   const firstWide = sample.findIndex(isWide)
   // In a table with one column, a remark beside one row does not turn the rows above it into a title.
   const isTable = firstWide <= MAX_TITLE_ROWS && sample.filter(isWide).length > 1

@@ -1,0 +1,96 @@
+/**
+ * Amounts and dates as spreadsheets display them, for imports and for SQL. One cell cannot tell what it is: `(555)` can be
+ * an area code, and `3/4/2024` has two meanings. So each function judges a whole column.
+ */
+import { parseRecordTime } from '../time/record-time.ts'
+import { findDayOrder, toIsoForm } from '../time/time-forms.ts'
+import { TYPED_NUMBERS } from './typed-number.ts'
+
+/** How the cells of a column are written. */
+export interface Spelling {
+  /** Returns the plain form of a cell, or null if the cell is written in another way. */
+  readonly toPlain: (text: string) => string | null
+  /** Continues a sentence that starts with the name of the column. */
+  readonly note: string
+  /** Set if `toPlain` would guess or lose information. `text` is the cell that shows why. */
+  readonly doubt?: { readonly text: string; readonly reason: string } | undefined
+}
+
+/** Longer cells are text. */
+const MAX_CHARACTERS = 64
+/** The groups are a sign, a currency, a sign, the digits, a sign, a currency and a sign. */
+const AMOUNT = /^([-−(]?)(?:(\p{Sc})\s?)?([-−(]?)(\d(?:[\d.,'’\s]*\d)?)([-)]?)(?:\s?(\p{Sc}))?([-)]?)$/u
+/** ISO 8601 is plain already. `2024.03.04` can be a version, `20240304T1000` a name, and `[2024,3,4]` a list. */
+const KEPT_DATE = /^(\d{4}[-.]\d|\d{8}|\[)/
+
+/** Returns true if a column with this cell can have a spelling. */
+export function mayHaveSpelling(text: string): boolean {
+  return splitAmount(text) !== null || toIsoDate(text, findDayOrder(text) ?? true) !== null
+}
+
+/**
+ * Finds numbers with a currency symbol, with full-width digits, or with a sign as in `(3.75)` and `3.75-`. Their plain form keeps
+ * its digits and marks. Returns null for any other column, including one of plain numbers.
+ */
+export function findAmountSpelling(texts: readonly string[]): Spelling | null {
+  const example = texts.find((text) => !/^[-−]?[\d.,'’\s]+$/.test(text))
+  if (example === undefined || !texts.every(splitAmount)) return null
+  const amounts = texts.flatMap((text) => splitAmount(text) ?? [])
+  const currency = amounts.find((amount) => amount.currency !== '')?.currency ?? ''
+  // `(1)`, `12-` and a column of `(1.2)` can be references or codes.
+  const isCertain =
+    currency !== '' ||
+    (amounts.some(({ plain }) => /[.,]/.test(plain)) && amounts.some(({ plain }) => !plain.startsWith('-')))
+  if (!isCertain) return null
+  const isOther = (amount: { currency: string }) => amount.currency !== '' && amount.currency !== currency
+  const otherText = texts[amounts.findIndex(isOther)]
+  return {
+    toPlain(text) {
+      const amount = splitAmount(text)
+      return amount === null || (otherText === undefined && isOther(amount)) ? null : amount.plain
+    },
+    note: `is read as numbers${currency && ' without their currency'}, such as “${example}”.`,
+    doubt:
+      otherText === undefined
+        ? undefined
+        : { text: otherText, reason: `other amounts in the column are in ${currency}` },
+  }
+}
+
+/**
+ * Finds dates such as `4 Mar 2024` and `22/11/2024 10:00`, whose plain form is ISO 8601. `isDayFirst` applies if no cell reveals
+ * the order. Returns null for any other column.
+ */
+export function findDateSpelling(texts: readonly string[], isDayFirst?: boolean): Spelling | null {
+  const [example] = texts
+  if (example === undefined || !mayHaveSpelling(example)) return null
+  const order = texts.map(findDayOrder).find((found) => found !== undefined) ?? isDayFirst
+  const toPlain = (text: string) => toIsoDate(text, order ?? true)
+  if (!texts.every(toPlain)) return null
+  const text = order === undefined ? texts.find((each) => /^\d\d?\/\d/.test(each)) : undefined
+  return {
+    toPlain,
+    note: `is read as dates: “${example}” is ${toPlain(example)}.`,
+    doubt:
+      text === undefined
+        ? undefined
+        : { text, reason: 'no date in the column shows whether the day or the month is first' },
+  }
+}
+
+function splitAmount(text: string): { readonly plain: string; readonly currency: string } | null {
+  if (text.length > MAX_CHARACTERS) return null
+  const [, first = '', before = '', second = '', digits = '', third = '', after = '', fourth = ''] =
+    AMOUNT.exec(/[０-９]/.test(text) ? text.normalize('NFKC') : text) ?? []
+  const sign = first + second + third + fourth
+  const isNumber = TYPED_NUMBERS['.'].test(digits) || TYPED_NUMBERS[','].test(digits)
+  if (!isNumber || (before && after) || !['', '-', '−', '()'].includes(sign)) return null
+  return { plain: sign === '' ? digits : `-${digits}`, currency: before + after }
+}
+
+/** A time with a zone comes from a program, whose readers expect that form, so it is not converted. */
+function toIsoDate(text: string, isDayFirst: boolean): string | null {
+  if (text.length > MAX_CHARACTERS || KEPT_DATE.test(text) || findDayOrder(text) === !isDayFirst) return null
+  const iso = toIsoForm(text, { isDayFirst })
+  return /^[\d-]{10}(T[\d:.]+)?$/.test(iso) && parseRecordTime(iso) !== null ? iso : null
+}
