@@ -39,6 +39,10 @@ export const ConfigPlan = z.object({
 })
 export type ConfigPlan = z.infer<typeof ConfigPlan>
 
+/** Whether to set a password of a Secret that cannot be compared with the password of the existing user. */
+export const PasswordChoice = z.enum(['set', 'keep'])
+export type PasswordChoice = z.infer<typeof PasswordChoice>
+
 const ConfigFile = z.object({ name: z.string(), text: z.string() })
 const FilePath = z.string().min(1).max(4_096)
 
@@ -84,6 +88,8 @@ export const configFiles = {
       prune: z.array(ObjectScope),
       /** The files and folders from which `files` were read. Pruning checks that nothing in them was skipped. */
       paths: z.array(FilePath).max(MAX_CONFIG_FILES).optional(),
+      /** Without it, the plan is refused if a password cannot be compared. */
+      passwords: PasswordChoice.optional(),
       /** Set for a local cluster that has just started from these files. Topics are fitted to it. */
       localBrokerCount: z.int().min(1).optional(),
     }),

@@ -70,6 +70,15 @@ test('opens a folder, checks and completes a file, and applies its plan', async 
   await expectAccessible(page)
   await applyStaged(page)
   await expect(page.getByText('The cluster matches the files.')).toBeVisible()
+  fs.appendFileSync(
+    path.join(folder, 'users.yaml'),
+    '\n---\n{apiVersion: v1, kind: Secret, metadata: {name: billing}, stringData: {password: rotated}}',
+  )
+  await click(page, 'Plan')
+  await expect(page.getByRole('alert')).toContainText('Loupe cannot compare them')
+  await saveScreenshotVariants(page, 'configuration-password')
+  await click(page, 'Set the passwords of the Secrets')
+  await expect(page.getByRole('group', { name: 'Differences' })).toContainText('Change password')
   await click(page, `Close ${folder}`)
   await click(page, 'Export cluster')
   await click(page, 'Export')

@@ -229,6 +229,39 @@ it('keeps tiered storage for a local cluster, but no config of a vendor', async 
   })
 })
 
+const withSecret = (password: string) =>
+  `${resource('KafkaUser', 'rotor', { authentication: { type: 'scram-sha-512' } })}---\n${JSON.stringify({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'rotor' }, stringData: { password } })}\n`
+
+it('rotates a password that has changed in its Secret', async () => {
+  expect(await apply(withSecret('first'))).toEqual(['Add user rotor'])
+  expect(await apply(withSecret('second'))).toEqual(['Change password rotor'])
+  expect((await plan(withSecret('first'))).steps).toHaveLength(1)
+  await change({ type: 'deleteUser', user: 'rotor' })
+})
+
+it('asks about a password that no login can compare, and refuses a kept password also at a start', async () => {
+  await change({ type: 'setPassword', user: 'rotor', mechanism: 'SCRAM-SHA-512', password: 'first' }, LOCAL)
+  const text = withSecret('second')
+  const planWith = (input: object) =>
+    app.services.configFiles.plan(
+      { connectionId: LOCAL, files: [{ name: 'f', text }], prune: [], ...input },
+      context,
+    )
+  await expect
+    .poll(async () => (await planWith({ passwords: 'set' })).steps)
+    .toMatchObject([{ preview: { action: 'Change password' }, change: { password: 'second' } }])
+  expect((await planWith({ passwords: 'keep' })).steps).toEqual([])
+  await expect(planWith({})).rejects.toMatchObject({
+    code: 'refused',
+    choices: [{ value: 'set' }, { value: 'keep' }],
+  })
+  const files = [{ name: 'f', text: resource('KafkaUser', 'rotor', {}) }]
+  expect((await planWith({ files, localBrokerCount: 1 })).problems).toEqual([
+    expect.stringContaining('could still log in'),
+  ])
+  await change({ type: 'deleteUser', user: 'rotor' }, LOCAL)
+})
+
 it('manages a role with commands, and undoes its deletion', async () => {
   for (const line of [
     'roles set writer --topic write',

@@ -63,6 +63,8 @@ export async function openProject(
           connectionId,
           files,
           prune: [],
+          // The files describe this cluster, and a start has no plan that must stay empty.
+          passwords: 'set',
           localBrokerCount: cluster.brokers.length,
         })
         warn([

@@ -5,7 +5,13 @@ import { countOf } from '#broker/base/count-of'
 import { MAX_ACTIVITY_ENTRIES } from '#contract/activity'
 import { advice } from '#contract/caveat'
 import { getConfirmationText } from '#contract/changes'
-import { type ConfigPlan, ObjectKind, type ObjectScope, parseScope } from '#contract/config-files'
+import {
+  type ConfigPlan,
+  ObjectKind,
+  type ObjectScope,
+  PasswordChoice,
+  parseScope,
+} from '#contract/config-files'
 import { AppError } from '#contract/errors'
 import { summarizeProblems } from '#contract/logic/changes/change-results'
 import { UsageError } from '../../flags/options.ts'
@@ -15,7 +21,7 @@ import { applySteps, type Step } from '../changes/apply-steps.ts'
 import { confirmPlan, listClusterWideNotes, printPlan, toResultCells } from '../changes/confirm-plan.ts'
 import { fillSecrets, savePasswords } from '../changes/fill-secrets.ts'
 import { changeCommand, clusterCommand, readCommand } from '../command.ts'
-import { type Flag, listFlag, switchFlag, textFlag } from '../flags.ts'
+import { choiceFlag, type Flag, listFlag, switchFlag, textFlag } from '../flags.ts'
 import { printRows } from '../terminal/output.ts'
 import { readUserFile } from '../terminal/read-input.ts'
 import { EXIT_CODES } from '../terminal/terminal.ts'
@@ -37,6 +43,11 @@ export const PASSWORD_FLAGS = {
 }
 const PLAN_FLAGS = {
   prune: scopeFlag('delete the objects in this scope that no file defines'),
+  passwords: choiceFlag(
+    'what to do with a password in a Secret that cannot be compared',
+    PasswordChoice.options,
+    undefined,
+  ),
   ...CONNECT_FLAGS,
 }
 
@@ -99,7 +110,7 @@ async function readPlan(call: ClusterCall<typeof PLAN_FLAGS>): Promise<ConfigPla
     files.push({ name: name === '-' ? 'stdin' : name, text: await readUserFile(name, terminal) })
   const paths = call.args.filter((name) => name !== '-').map((name) => path.resolve(name))
   const input = { connectionId, connectUrl: flags['connect-url'], files, paths, prune: flags.prune }
-  const result = await client.configFiles.plan(input, call.options)
+  const result = await client.configFiles.plan({ ...input, passwords: flags.passwords }, call.options)
   terminal.report(result.caveats)
   for (const step of result.manualSteps) terminal.note(step)
   terminal.report(listCaveats(result.steps))

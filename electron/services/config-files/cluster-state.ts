@@ -54,7 +54,7 @@ export interface SchemaStep extends SchemaState {
 
 export interface UserState {
   readonly mechanisms: readonly ScramMechanism[]
-  /** Only files know it. It is used only if the user has no password. */
+  /** Only files know it. A placeholder is used only if the user has no password. */
   readonly password?: string
   readonly acls: readonly Acl[]
   readonly quotas: EntityQuotas['values']

@@ -51,11 +51,14 @@ export function diffStates(
     isPruned,
     connectUrl,
     schemaSteps = [...wanted.schema],
+    rotatedUsers,
   }: {
     readonly isPruned: ObjectFilter
     readonly connectUrl?: string | undefined
     /** In their order. A subject has several if references need earlier versions of it. */
     readonly schemaSteps?: readonly (readonly [string, SchemaStep])[]
+    /** The users whose password is set even if they have one. */
+    readonly rotatedUsers?: ReadonlySet<string>
   },
 ): Difference[] {
   const compare = <State>(
@@ -91,7 +94,11 @@ export function diffStates(
   const differences: Difference[] = [
     ...compare('topic', ({ topic }) => topic, diffTopic),
     ...schemaSteps.flatMap(diffSchemaStep),
-    ...compare('user', ({ user }) => user, diffUser),
+    ...compare(
+      'user',
+      ({ user }) => user,
+      (pair) => diffUser(pair, rotatedUsers?.has(pair.name)),
+    ),
     ...compare('role', ({ role }) => role, diffRole),
     ...compare(
       'connector',
@@ -283,7 +290,7 @@ function diffSchema({ name: subject, wanted, actual }: Pair<SchemaStep>): Findin
   return [...findings, { path: ['schema'], change }, ...lastFindings]
 }
 
-function diffUser({ name: user, wanted, actual = NO_USER }: Pair<UserState>): Finding[] {
+function diffUser({ name: user, wanted, actual = NO_USER }: Pair<UserState>, isRotated = false): Finding[] {
   const { password = toSecretPlaceholder({ owner: user, key: 'password' }) } = wanted
   const listMissingAcls = ({ from, to }: { readonly from: UserState; readonly to: UserState }) => {
     const acls = new Map(from.acls.map((acl) => [aclKey(acl), acl]))
@@ -292,7 +299,7 @@ function diffUser({ name: user, wanted, actual = NO_USER }: Pair<UserState>): Fi
   }
   return [
     ...wanted.mechanisms
-      .filter((mechanism) => !actual.mechanisms.includes(mechanism))
+      .filter((mechanism) => isRotated || !actual.mechanisms.includes(mechanism))
       .map(
         (mechanism): Finding => ({
           path: ['authentication'],

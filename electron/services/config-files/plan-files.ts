@@ -3,18 +3,13 @@
 import { topicConfigs } from '#broker/config/topic-configs'
 import { approximate } from '#contract/caveat'
 import { ClusterChange } from '#contract/changes'
-import { type ConfigPlan, ObjectKind, type ObjectScope } from '#contract/config-files'
+import { type ConfigPlan, ObjectKind, type ObjectScope, type PasswordChoice } from '#contract/config-files'
 import { splitIntoBatches } from '#contract/logic/changes/change-batches'
 import { findNearestName } from '#contract/logic/text/nearest-name'
 import { THROTTLE_CONFIG } from '../shared/cluster/config-entries.ts'
 import { findOwnPrincipal, type OwnPrincipal } from '../shared/rights/own-principal.ts'
-import {
-  type ClusterState,
-  type ObjectFilter,
-  toScopeFilter,
-  toSecretPlaceholder,
-  toVersionName,
-} from './cluster-state.ts'
+import { type ClusterState, type ObjectFilter, toScopeFilter, toVersionName } from './cluster-state.ts'
+import { findRotatedUsers } from './compare-passwords.ts'
 import { type Difference, diffStates } from './diff-states.ts'
 import { findKeptObjects } from './find-kept-objects.ts'
 import { findLockout } from './find-lockout.ts'
@@ -33,10 +28,12 @@ export async function planFiles(
   {
     prune,
     paths = [],
+    passwords,
     localBrokerCount,
   }: {
     readonly prune: readonly ObjectScope[]
     readonly paths?: readonly string[] | undefined
+    readonly passwords?: PasswordChoice | undefined
     readonly localBrokerCount?: number | undefined
   },
 ): Promise<ConfigPlan> {
@@ -85,18 +82,15 @@ export async function planFiles(
     problems,
     warnings: ofSchemas,
   } = await resolveSchemas(cluster, files, actual)
-  const passwords = listKeptPasswords(files, actual)
-  // A cluster that starts with these files can have its passwords from elsewhere, and must still start.
-  const passwordList = localBrokerCount === undefined ? plan.problems : warnings
-  passwordList.push(...passwords.problems)
-  plan.problems.push(...problems)
-  warnings.push(...actual.warnings, ...ofSchemas, ...passwords.warnings)
+  plan.problems.push(...refuseKeptPasswords(files, actual), ...problems)
+  warnings.push(...actual.warnings, ...ofSchemas)
   const wanted = { ...files.state, schema: schemas }
+  const rotatedUsers = await findRotatedUsers(cluster, { wanted, actual }, passwords)
   const own = await readOwnPrincipal(cluster, actual)
   const changes: PlannedChange[] = []
   for (const difference of diffStates(
     { wanted, actual },
-    { isPruned, connectUrl: cluster.connectUrl, schemaSteps },
+    { isPruned, connectUrl: cluster.connectUrl, schemaSteps, rotatedUsers },
   )) {
     const source = locate(files, difference)
     const { kind, name } = difference
@@ -189,20 +183,13 @@ async function previewChanges(
   return { steps, refusals, warnings }
 }
 
-/** Strimzi deletes such a password, and sets one that differs. Loupe does neither, because it cannot be restored. */
-function listKeptPasswords(files: ConfigFiles, actual: ClusterState) {
-  const kept = { problems: new Array<string>(), warnings: new Array<string>() }
-  for (const [name, { mechanisms, password }] of files.state.user) {
-    if (!actual.user.get(name)?.mechanisms.includes('SCRAM-SHA-512')) continue
-    const place = files.locate('user', name)
-    if (mechanisms.length === 0)
-      kept.problems.push(
-        `${place}: ${name} has no authentication, but could still log in with its password. To keep the password, add authentication with the type scram-sha-512. To end it, delete the user first.`,
-      )
-    else if (password !== toSecretPlaceholder({ owner: name, key: 'password' }))
-      kept.warnings.push(`${place}: The password in the Secret is ignored, because ${name} has one.`)
-  }
-  return kept
+/** Strimzi deletes the password of a user without authentication. Loupe does not, because it cannot be restored. */
+function refuseKeptPasswords(files: ConfigFiles, actual: ClusterState): string[] {
+  return [...files.state.user].flatMap(([name, { mechanisms }]) =>
+    mechanisms.length === 0 && actual.user.get(name)?.mechanisms.includes('SCRAM-SHA-512')
+      ? `${files.locate('user', name)}: ${name} has no authentication, but could still log in with its password. To keep the password, add authentication with the type scram-sha-512. To end it, delete the user first.`
+      : [],
+  )
 }
 
 async function readOwnPrincipal(cluster: LiveCluster, { user, role }: ClusterState): Promise<OwnPrincipal> {

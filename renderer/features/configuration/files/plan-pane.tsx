@@ -1,11 +1,13 @@
 import { listMessages } from '#contract/caveat'
 import { MAX_CHANGES } from '#contract/changes'
 import type { ConfigPlan } from '#contract/config-files'
+import { listChoices } from '#contract/errors'
 import { plural } from '#contract/logic/text/format-number'
 import { describeEffect } from '../../../domain/changes/describe-effect.ts'
 import { ValueChanges } from '../../../domain/changes/value-change.tsx'
 import { useConnection } from '../../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
+import { FailureNotice } from '../../../domain/requests/failure-notice.tsx'
 import { Badge, StateDot } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { EmptyState, ErrorState } from '../../../ui/empty-state.tsx'
@@ -51,6 +53,8 @@ export function PlanPane({
       >
         {isFetching ? (
           <EmptyState title="Planning…" />
+        ) : listChoices(error).length > 0 ? (
+          <FailureNotice error={error} onChoose={planning.choose} />
         ) : error !== null ? (
           <ErrorState title="No plan" message={errorMessage(error)} onRetry={start} />
         ) : plan === undefined ? (

@@ -1,6 +1,8 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
+import { PasswordChoice } from '#contract/config-files'
 import { splitConnectUrls } from '#contract/connections'
+import type { Choice } from '#contract/errors'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { connectionKey } from '../../../bridge/contract-requests.ts'
 import { useConnection } from '../../../domain/connection/connection-context.tsx'
@@ -17,13 +19,17 @@ export function usePlan(files: readonly OpenFile[], readFiles: () => Promise<Ope
   const [options, setOptions] = useState<{ readonly prune: string; readonly connectUrl?: string }>({
     prune: '',
   })
-  const [requestId, setRequestId] = useState<string | null>(null)
+  // A choice applies to one plan.
+  const [request, setRequest] = useState<{ readonly id: string; readonly passwords?: PasswordChoice } | null>(
+    null,
+  )
   const { data, error, isFetching } = useQuery({
-    queryKey: [...connectionKey(connectionId), 'configFiles', requestId],
+    queryKey: [...connectionKey(connectionId), 'configFiles', request],
     queryFn: async ({ signal }) => {
       const { path } = draftStore().get()
       const input = {
         ...options,
+        passwords: request?.passwords,
         paths: path === null ? [] : [path],
         connectionId,
         prune: parseScopes(options.prune),
@@ -31,7 +37,7 @@ export function usePlan(files: readonly OpenFile[], readFiles: () => Promise<Ope
       }
       return { options, files: input.files, plan: await client.configFiles.plan(input, { signal }) }
     },
-    enabled: requestId !== null,
+    enabled: request !== null,
     structuralSharing: false,
     refetchOnWindowFocus: false,
     retry: false,
@@ -48,7 +54,9 @@ export function usePlan(files: readonly OpenFile[], readFiles: () => Promise<Ope
     connectUrls,
     options,
     setOptions,
-    start: () => setRequestId(crypto.randomUUID()),
-    cancel: () => setRequestId(null),
+    start: () => setRequest({ id: crypto.randomUUID() }),
+    choose: ({ value }: Choice) =>
+      setRequest({ id: crypto.randomUUID(), passwords: PasswordChoice.parse(value) }),
+    cancel: () => setRequest(null),
   }
 }
