@@ -4,6 +4,7 @@
  * A plan leaves the service, so it contains no key and no value of a record.
  */
 import { z } from 'zod'
+import { ALLOWANCE_LABELS } from '#broker/base/allowances'
 import type { Choice } from './errors.ts'
 import { FormatName } from './payload-formats.ts'
 import { MAX_VALUE_BYTES, PartitionIndex } from './values.ts'
@@ -18,19 +19,6 @@ export type Partitioner = z.infer<typeof Partitioner>
 /** A partitioner, or `auto` for that of the topic's producers. */
 export const PartitionerChoice = z.enum(['auto', ...Partitioner.options])
 export type PartitionerChoice = z.infer<typeof PartitionerChoice>
-
-const ALLOWANCE_LABELS = {
-  unreadable: 'Write it although consumers may not read it',
-  expired: 'Write it although retention deletes it',
-  outdated: 'Replace the newer values',
-  'merged-keys': 'Write it although keys become equal',
-  placeholders: 'Write the masked text as data',
-  'unused-rules': 'Continue although a rule hides nothing',
-  'readable-copies': 'Leave other copies of a hidden value readable',
-  unmasked: 'Copy the records unmasked',
-  'any-case': 'Ignore letter case',
-  unchecked: 'Write it without this check',
-} as const
 
 /** A guarantee that the user gives up for one write. The cast is safe, because the names are the keys of the type. */
 export const Allowance = z.enum(Object.keys(ALLOWANCE_LABELS) as (keyof typeof ALLOWANCE_LABELS)[])

@@ -1,7 +1,9 @@
 /** Runs a MirrorMaker 2 file in this process. */
 import path from 'node:path'
+import type { MirrorAllowance } from '../base/allowances.ts'
 import { parseProperties } from '../base/java-properties.ts'
 import { readMirrorFile } from '../ecosystem/connect/connectors/mirror/mirror-file.ts'
+import { withAllowances } from '../ecosystem/connect/connectors/mirror/mirror-problem.ts'
 import { type FlowHost, runFlows } from '../ecosystem/connect/connectors/mirror/run-flows.ts'
 import { createLauncher } from '../ecosystem/threads/connect-launcher.ts'
 import { openClient } from '../node/open-client.ts'
@@ -13,6 +15,8 @@ interface MirrorOptions extends Pick<FlowHost, 'signal' | 'report' | 'approveWri
   readonly isDryRun: boolean
   /** The aliases of the clusters whose flows run. Empty for all. */
   readonly targets: readonly string[]
+  /** For all flows, in addition to the setting `loupe.allow`. */
+  readonly allow: readonly MirrorAllowance[]
 }
 
 /**
@@ -21,7 +25,7 @@ interface MirrorOptions extends Pick<FlowHost, 'signal' | 'report' | 'approveWri
  */
 export function runMirror(
   text: string,
-  { signal, report, approveWrites, isDryRun, targets }: MirrorOptions,
+  { signal, report, approveWrites, isDryRun, targets, allow }: MirrorOptions,
 ): ReturnType<typeof runFlows> {
   const { flows, warnings } = readMirrorFile(parseProperties(text), targets)
   for (const warning of warnings) report(warning)
@@ -42,5 +46,9 @@ export function runMirror(
     report,
     approveWrites,
   }
-  return runFlows(flows, host, { isDryRun })
+  const allowedFlows = flows.map((flow) => ({
+    ...flow,
+    connectors: flow.connectors.map((config) => withAllowances(config, allow)),
+  }))
+  return runFlows(allowedFlows, host, { isDryRun })
 }

@@ -137,6 +137,38 @@ it('warns if topics selects nothing', async () => {
   expect((await startMirror(file, '--dry-run').whenExited).output).toContain('selects no topic of north')
 })
 
+it('refuses before it writes, and names the choices', async () => {
+  for (const { client } of [north, south]) {
+    await createTopic(client, 'events', { configs: { 'retention.ms': '3600000' } })
+    await client.producer().send({ topic: 'events', key: null, value: Buffer.from([0, 0, 0, 0, 1, 2]) })
+  }
+  await createTopic(hub.client, 'events')
+  await hub.client.producer().sendBatch('events', numberedRecords(0, 1))
+  const file = fileWith(
+    'north->hub.enabled = true',
+    'south->hub.enabled = true',
+    'topics = events',
+    'replication.policy.class = org.apache.kafka.connect.mirror.IdentityReplicationPolicy',
+  )
+  const withGroups = [...file, 'sync.group.offsets.enabled = true']
+  const { code, output } = await startMirror(withGroups, '--yes').whenExited
+  expect(code).toBe(3)
+  for (const name of ['expired', 'unchecked', 'shared-topics']) expect(output).toContain(`--allow ${name}`)
+  expect(await readRecords(hub.client, 'events')).toHaveLength(1)
+  expect((await startMirror(file, '--dry-run', '--allow=expired,unchecked').whenExited).code).toBe(0)
+})
+
+it('continues into a compacted topic that has got newer values since its start', async () => {
+  await createTopic(south.client, 'prices', { configs: { 'cleanup.policy': 'compact' } })
+  await south.client.producer().sendBatch('prices', numberedRecords(0, 1))
+  const file = fileWith('south->hub.enabled = true', 'topics = prices')
+  const mirror = startMirror(file)
+  await expect.poll(() => readRecords(hub.client, 'south.prices'), SOON).toHaveLength(1)
+  await mirror.stop('SIGTERM')
+  await hub.client.producer().sendBatch('south.prices', numberedRecords(5, 1))
+  expect((await startMirror(file, '--dry-run').whenExited).code).toBe(0)
+})
+
 it('exits when its only flow has failed for good', async () => {
   await createTopic(south.client, 'large')
   await south.client.producer().sendBatch('large', [{ key: null, value: Buffer.alloc(2_000) }])

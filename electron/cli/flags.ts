@@ -183,12 +183,16 @@ export const CHANGE_FLAGS = {
 }
 
 /** For the commands that encode records with a schema. */
-export const ALLOW_FLAG: Flag<Allowance[]> = {
-  ...listFlag('NAME', `give up a guarantee that a refusal names: ${Allowance.options.join(', ')}`),
-  choices: Allowance.options,
-  parse: (texts, name) =>
-    texts.flatMap((text) => text.split(',')).map((text) => parseChoice(text, Allowance.options, `--${name}`)),
+export function allowFlag<Name extends string>(choices: readonly Name[]): Flag<Name[]> {
+  return {
+    ...listFlag('NAME', `give up a guarantee that a refusal names: ${choices.join(', ')}`),
+    choices,
+    parse: (texts, name) =>
+      texts.flatMap((text) => text.split(',')).map((text) => parseChoice(text, choices, `--${name}`)),
+  }
 }
+
+export const ALLOW_FLAG = allowFlag(Allowance.options)
 
 export const IGNORE_RULE_FLAG = listFlag(
   'NAME',

@@ -145,7 +145,7 @@ it('refuses a target that would be wrong, and warns about a smaller size limit',
   await expect.poll(() => plan({ topics: 'big' })).toContain('error: big already contains records')
   expect(await plan({ topics: 'big' })).toContain('error: big has 1 partition, but big has 3')
   expect(
-    await plan({ topics: 'big', settings: 'loupe.allow=outdated, moved-keys,unreadable' }),
+    await plan({ topics: 'big', settings: 'loupe.allow=outdated, moved-keys,unreadable,expired' }),
   ).not.toContain('error')
   expect(await plan({})).toBe('')
   await expect(plan({ topics: '(' })).rejects.toMatchObject({ code: 'invalid-input' })
@@ -155,6 +155,21 @@ it('leaves out the topics of services, and warns if the user names one', async (
   const { topics } = await app.services.mirror.plan({ ...worker, spec: { ...spec, topics: '' } }, context)
   expect(topics.map(({ topic }) => topic)).toEqual(['big', 'orders'])
   expect(await plan({ topics: '_schemas' })).toContain('warning: _schemas contains the state of a service')
+})
+
+it('refuses a retention that deletes records, and ids that it cannot compare', async () => {
+  await Promise.all([east.create('brief', 1, { 'retention.ms': '3600000' }), west.create('brief')])
+  expect(await plan({ topics: 'brief' })).toBe('')
+  await west.write('brief', range(0, 1))
+  expect(await plan({ topics: 'brief' })).toContain(
+    'error: brief already contains records, which the retention',
+  )
+  expect(await plan({ topics: 'brief', settings: 'loupe.allow=expired' })).not.toContain('error')
+  const sourceId = await saveRemote('no registry', { bootstrapServers: east.bootstrapServers })
+  expect(await plan({ sourceId, topics: 'big' })).toContain('error: The schema ids in big cannot be compared')
+  await app.services.connections.remove({ connectionId: sourceId }, context)
+  const { configs } = await app.services.mirror.plan({ ...worker, spec }, context)
+  expect(configs[0]).toHaveProperty(['source.cluster.schema.registry.url'])
 })
 
 it('refuses a mirror onto itself, also through a second connection', async () => {
@@ -237,13 +252,14 @@ it('does not call a translation exact if the offset on the target is beyond it',
   await west.commit('billing', 'orders', 50)
 })
 
-it('warns if a mirror from another connection fills the same topic', async () => {
+it('refuses a topic that a mirror from another connection fills', async () => {
   const sourceId = await saveRemote('north', { bootstrapServers: east.bootstrapServers })
   const north = { name: 'north', sourceId, sourceAlias: 'north' }
-  expect(await plan(north)).toContain('warning: The mirror dr can also write to orders, from east.')
+  expect(await plan(north)).toContain('error: orders would get records from east and north.')
+  expect(await plan({ ...north, settings: 'loupe.allow=shared-topics' })).not.toContain('error')
   expect(await plan({ ...north, keepsTopicNames: false })).toBe('')
   for (const changes of [{ ...north, topics: 'big' }, { name: 'twin' }])
-    expect(await plan(changes)).not.toContain('can also write')
+    expect(await plan(changes)).not.toContain('would get records')
 })
 
 it('refuses a loop, and a second copy of a topic', async () => {

@@ -9,21 +9,30 @@
 export { type ConfigRemark, checkConfig, toPortableConfig } from './checks/check-config.ts'
 export { JAVA_DIFFERENCES } from './checks/java-differences.ts'
 export {
-  ALLOW_SETTING,
+  CheckedSide,
   type Checkpoint,
+  checkSharedTopic,
+  compareSchemaIds,
   decodeCheckpoint,
   decodeHeartbeat,
   decodeOffsetSync,
+  describeChoices,
   expectsMirrorRole,
   explainIdleGroupSync,
   findMirrorRole,
+  findTargetProblems,
   HEARTBEATS_TOPIC,
-  type MirrorAllowance,
   MirrorNames,
+  type MirrorProblem,
+  MirrorRefusal,
   OffsetTranslator,
-  offerAllowance,
+  readRegistrySettings,
+  sampleSchemaIds,
   toMirrorConfigs,
+  toRetention,
   toSiblingConfig,
+  withAllowances,
+  withoutAllowed,
 } from './connectors/mirror/index.ts'
 export { readSettingValues, withoutNulls } from './rest/rest-body.ts'
 export { splitList } from './settings.ts'

@@ -1,7 +1,9 @@
 /** Writes a connection as the properties of a Java client, for the config of a connector. */
 import type { ClientAccess } from '#broker'
+import type { HttpEndpoint } from '#broker/http/http-client'
 import type { OauthClientSettings } from '#broker/http/token-source'
 import type { OauthLogin } from '#broker/net/oauth-token'
+import { toConfluentUrl } from '#broker/registry-client/apicurio-url'
 import type { ConnectorConfig } from '#contract/connect'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 
@@ -29,6 +31,26 @@ export function toClientProperties({ bootstrapServers, access }: ClusterAddress)
   if (tls?.pkcs12 !== undefined)
     lacking.push({ setting: 'ssl.keystore.location', what: 'PKCS #12 key store' })
   return { properties, lacking }
+}
+
+/** Returns null if the registry needs more than a user name and a password. */
+export function toRegistryProperties({
+  url,
+  authorization,
+  oauth,
+  tls,
+  proxy,
+  loginHeaders = {},
+}: HttpEndpoint): ConnectorConfig | null {
+  const [, login] = /^Basic (.+)$/.exec(authorization ?? '') ?? []
+  const hasTlsSettings = Object.values(tls ?? {}).some((value) => value !== undefined)
+  const hasOtherLogin =
+    (authorization !== null && login === undefined) || Object.keys(loginHeaders).length > 0
+  if (oauth || proxy || hasTlsSettings || hasOtherLogin) return null
+  return {
+    'schema.registry.url': toConfluentUrl(url),
+    ...(login && { 'basic.auth.user.info': Buffer.from(login, 'base64').toString() }),
+  }
 }
 
 function toLogin(login: NonNullable<ClientAccess['sasl']>): ConnectorConfig {

@@ -304,7 +304,10 @@ async function planMirror(
       `${sides.source.name} is read-only, so it cannot keep the offset syncs.`,
       'Choose “Only read from the source”.',
     )
-  findings.push(...inspection.findings, ...findConflicts(input, inspection, [...own.mirrors, ...others]))
+  findings.push(
+    ...inspection.findings,
+    ...findConflicts({ ...input, config }, inspection, [...own.mirrors, ...others]),
+  )
   return {
     topics: inspection.topics,
     configs,

@@ -3,6 +3,7 @@ import { type ClusterMetadata, type CompactedTopicReader, systemRuntime, type To
 import { partitionKey } from '#broker/base/partition-key'
 import { MINUTE_MS } from '#broker/base/units'
 import {
+  CheckedSide,
   type Checkpoint,
   decodeCheckpoint,
   decodeOffsetSync,
@@ -89,6 +90,11 @@ export class MirrorView {
     const { address }: SideAddress = this.call[side]
     if (typeof address === 'string') throw new AppError('not-connected', address)
     return this.memory.clients.clientFor(address)
+  }
+
+  /** For the checks that the connector also runs. Throws like `client`. */
+  checkedSide(side: SideName): CheckedSide {
+    return new CheckedSide(this.client(side), { clock: systemRuntime.clock, signal: this.signal })
   }
 
   /** Brings `memory.translator` up to date. */

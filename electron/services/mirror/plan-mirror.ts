@@ -2,7 +2,13 @@
 
 import { parseProperties } from '#broker/base/java-properties'
 import { describeError } from '#broker/base/logger'
-import { explainIdleGroupSync, MirrorNames, toMirrorConfigs } from '#broker/ecosystem/connect/index'
+import {
+  checkSharedTopic,
+  explainIdleGroupSync,
+  MirrorNames,
+  toMirrorConfigs,
+  withAllowances,
+} from '#broker/ecosystem/connect/index'
 import type { ConnectorConfig, ServerFinding } from '#contract/connect'
 import { AppError } from '#contract/errors'
 import { maskSecrets } from '#contract/logic/connect/connector-secrets'
@@ -10,8 +16,9 @@ import type { MirrorSpec } from '#contract/mirror'
 import type { ConnectionId } from '#contract/values'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import type { ConnectEndpoint } from '../shared/connect/connect-client.ts'
-import { toClientProperties } from './client-properties.ts'
+import { toClientProperties, toRegistryProperties } from './client-properties.ts'
 import type { FoundMirror } from './find-mirrors.ts'
+import { toRefusals } from './to-refusals.ts'
 import type { Inspection } from './worker-contract.ts'
 
 const LOOPBACK = /(^|\/\/|,)(localhost|127\.0\.0\.1|\[::1\])([:/]|$)/
@@ -93,9 +100,10 @@ export function draftMirror(spec: MirrorSpec, surroundings: Surroundings) {
   const names = readNames({ ...byRole.checkpoint, ...byRole.source })
   for (const text of [...explainIdleGroupSync(byRole.checkpoint), ...names.exclusionWarnings])
     findings.push({ level: 'warning', text })
-  const configs = Object.values(byRole)
-  const masked = maskSecrets(byRole.source)
-  const secrets = Object.keys(masked).filter((name) => masked[name] !== byRole.source[name])
+  const source = withRegistries(byRole.source, surroundings)
+  const configs = Object.values({ ...byRole, source })
+  const masked = maskSecrets(source)
+  const secrets = Object.keys(masked).filter((name) => masked[name] !== source[name])
   if (secrets.length > 0 && worker.isBuiltIn === true)
     findings.push({
       level: 'ok',
@@ -110,6 +118,27 @@ export function draftMirror(spec: MirrorSpec, surroundings: Surroundings) {
   }
 }
 
+/**
+ * The connector compares the ids of later records, for which it needs both registries. If it cannot get them, it must not
+ * refuse the ids that the app has compared, and keeps comparing on the page of the mirror.
+ */
+function withRegistries(config: ConnectorConfig, surroundings: Surroundings): ConnectorConfig {
+  const sides = (['source', 'target'] as const).map((side) => ({
+    side,
+    registry: surroundings[side].address.schemaRegistry,
+  }))
+  const settings = sides.flatMap(({ side, registry }) => {
+    const prefix = `${side}.cluster.`
+    const isKnown = `${prefix}schema.registry.url` in config || !(`${prefix}bootstrap.servers` in config)
+    if (registry === null || isKnown) return []
+    const properties = surroundings.worker.isBuiltIn === true ? toRegistryProperties(registry) : null
+    return [properties && Object.entries(properties).map(([name, value]) => [prefix + name, value])]
+  })
+  if (!settings.includes(null))
+    return { ...config, ...Object.fromEntries(settings.flatMap((each) => each ?? [])) }
+  return sides.every(({ registry }) => registry !== null) ? withAllowances(config, ['unchecked']) : config
+}
+
 /** @throws AppError with code `invalid-input`. */
 export function readNames(config: ConnectorConfig): MirrorNames {
   try {
@@ -121,7 +150,13 @@ export function readNames(config: ConnectorConfig): MirrorNames {
 
 /** Finds topics that would return to where they came from, or that another mirror already writes. */
 export function findConflicts(
-  { sourceId, targetId }: MirrorSpec,
+  {
+    sourceId,
+    targetId,
+    sourceAlias,
+    syncsGroupOffsets,
+    config,
+  }: MirrorSpec & { readonly config: ConnectorConfig },
   { topics, existingCopies }: Inspection,
   others: readonly FoundMirror[],
 ): ServerFinding[] {
@@ -187,21 +222,17 @@ export function findConflicts(
   const otherWriters = activeMirrors.filter(
     ({ source, target }) => source.connectionId !== sourceId && target.connectionId === targetId,
   )
-  return [...conflicts, ...findSharedCopies(existingCopies, otherWriters)]
-}
-
-/** Takes only existing topics, because the pattern of a mirror also matches names that its source lacks. */
-function findSharedCopies(
-  existingCopies: readonly string[],
-  otherWriters: readonly { readonly name: string; readonly names: MirrorNames }[],
-): ServerFinding[] {
-  return existingCopies.flatMap((copy) =>
+  // Only existing topics count, because the pattern of a mirror also matches names that its source lacks.
+  const shared = existingCopies.flatMap((copy) =>
     otherWriters
-      .filter(({ names }) => names.toSourceTopic(copy) !== null)
-      .map(({ name, names }) => ({
-        level: 'warning',
-        text: `The mirror ${name} can also write to ${copy}, from ${names.sourceAlias}. A group that fails over from one source can skip records of the other.`,
-        fix: 'Leave it out, or use prefixes and another alias for each source.',
-      })),
+      .filter(({ names }) => names.toSourceTopic(copy.remoteTopic) !== null)
+      .flatMap((other) =>
+        checkSharedTopic({
+          ...copy,
+          sourceAliases: [other.names.sourceAlias, sourceAlias],
+          syncsGroups: syncsGroupOffsets || other.syncsGroupOffsets,
+        }),
+      ),
   )
+  return [...conflicts, ...toRefusals(config, shared)]
 }

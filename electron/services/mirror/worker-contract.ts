@@ -65,8 +65,8 @@ export interface DrillCall extends MirrorCall {
 const Call = z.custom<MirrorCall>()
 
 export interface Inspection extends Pick<MirrorPlan, 'findings' | 'topics'> {
-  /** The names of the copies that already exist on the target. */
-  readonly existingCopies: readonly string[]
+  /** The copies that already exist on the target. */
+  readonly existingCopies: readonly { readonly remoteTopic: string; readonly isCompacted: boolean }[]
 }
 
 export const workerContract = {

@@ -1,4 +1,5 @@
 /** What the configs of a topic do to a record: whether the broker accepts it, and whether retention keeps it. */
+import { readRetention, toLimit } from '#broker/base/topic-retention'
 import { type Choice, refusal } from '#contract/errors'
 import { formatBytes } from '#contract/logic/text/format-bytes'
 import { formatDuration } from '#contract/logic/text/format-duration'
@@ -45,18 +46,16 @@ export class TopicRules {
 
   constructor(settings: RuleSettings) {
     const { configs } = settings
-    const limitOf = (name: string) =>
-      Number(configs[name]) >= 0 ? Number(configs[name]) : Number.POSITIVE_INFINITY
+    const limitOf = (name: string) => toLimit(configs[name])
     const timeLimitOf = (side: string) =>
       Math.min(limitOf(`message.timestamp.${side}.max.ms`), limitOf('message.timestamp.difference.max.ms'))
-    const policy = configs['cleanup.policy'] ?? 'delete'
-    const deletes = policy.includes('delete')
+    const retention = readRetention(configs)
     this.#settings = settings
-    this.isCompacted = policy.includes('compact')
-    this.usesAppendTime = configs['message.timestamp.type'] === 'LogAppendTime'
+    this.isCompacted = retention.isCompacted
+    this.usesAppendTime = retention.usesAppendTime
     this.maxBytes = limitOf('max.message.bytes')
-    this.retentionMs = deletes ? limitOf('retention.ms') : Number.POSITIVE_INFINITY
-    this.#retainedBytes = deletes ? limitOf('retention.bytes') : Number.POSITIVE_INFINITY
+    this.retentionMs = retention.retentionMs
+    this.#retainedBytes = retention.retainedBytes
     this.#beforeMs = timeLimitOf('before')
     this.#afterMs = timeLimitOf('after')
     this.#startedAtMs = settings.nowMs()

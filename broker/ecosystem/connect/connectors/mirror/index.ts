@@ -1,4 +1,7 @@
-/** What other code needs to create a mirror and to read its state. None of it does I/O. */
+/** What other code needs to create a mirror, to check it, and to read its state. */
+
+export { findTargetProblems, toRetention } from './check-targets.ts'
+export { CheckedSide } from './checked-sides.ts'
 export {
   expectsMirrorRole,
   explainIdleGroupSync,
@@ -9,6 +12,13 @@ export {
 } from './mirror-configs.ts'
 export { HEARTBEATS_TOPIC, MirrorNames } from './mirror-names.ts'
 export {
+  describeChoices,
+  type MirrorProblem,
+  MirrorRefusal,
+  withAllowances,
+  withoutAllowed,
+} from './mirror-problem.ts'
+export {
   type Checkpoint,
   decodeCheckpoint,
   decodeHeartbeat,
@@ -17,5 +27,6 @@ export {
   encodeHeartbeat,
   encodeOffsetSync,
 } from './mirror-records.ts'
-export { ALLOW_SETTING, type MirrorAllowance, offerAllowance } from './mirror-settings.ts'
 export { OffsetTranslator } from './offset-translator.ts'
+export { compareSchemaIds, readRegistrySettings, sampleSchemaIds } from './schema-ids.ts'
+export { checkSharedTopic } from './shared-topics.ts'

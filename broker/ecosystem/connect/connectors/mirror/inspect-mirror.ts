@@ -33,7 +33,7 @@ export async function inspectMirror(mirror: Mirror): Promise<Finding[]> {
     if (remoteCount < count)
       findings.push({
         level: 'warning',
-        text: `${remote.name} has ${remoteCount} of the ${count} partitions of ${topic.name}. The mirror adds the others, so keys that were written there move to other partitions.`,
+        text: `${remote.name} has ${remoteCount} of the ${count} partitions of ${topic.name}. The mirror adds the others, and refuses the topic if it contains other records than copies.`,
       })
     const [limit, remoteLimit] = [
       readSizeLimit(sourceConfigs.get(topic.name)),

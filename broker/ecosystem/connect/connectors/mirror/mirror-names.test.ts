@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
 import { findMirrorRole, MirrorNames } from './index.ts'
-import { explainSharedTopics } from './mirror-names.ts'
 import { IDENTITY_POLICY } from './mirror-settings.ts'
 
 const namesOf = (config: Record<string, string> = {}) =>
@@ -63,20 +62,6 @@ describe('MirrorNames', () => {
     expect(namesOf({ ...config, 'topics.exclude': 'db.*', 'groups.exclude': '' }).exclusionWarnings).toEqual(
       [],
     )
-  })
-
-  it('warns about a topic that two sources fill', () => {
-    const explain = (config = {}) =>
-      explainSharedTopics(
-        ['north', 'south'].map((alias) => ({
-          names: namesOf({ ...config, 'source.cluster.alias': alias }),
-          topics: ['heartbeats', 'orders', alias],
-        })),
-      )
-    expect(explain()).toEqual([])
-    expect(explain({ 'replication.policy.class': IDENTITY_POLICY })).toEqual([
-      expect.stringMatching(/^orders on west gets records from north and south/),
-    ])
   })
 
   it('reads empty lists and former names', () => {

@@ -130,25 +130,6 @@ export class MirrorNames {
   }
 }
 
-/** Takes mirrors that commit group offsets, with the topics of their sources. Warns about each topic that two of them fill. */
-export function explainSharedTopics(
-  mirrors: readonly { readonly names: MirrorNames; readonly topics: readonly string[] }[],
-): string[] {
-  const firstAliases = new Map<string, string>()
-  return mirrors.flatMap(({ names, topics }) =>
-    topics
-      .filter((topic) => names.selectsTopic(topic))
-      .flatMap((topic) => {
-        const copy = `${names.toRemoteTopic(topic)} on ${names.targetAlias}`
-        const firstAlias = firstAliases.get(copy)
-        firstAliases.set(copy, firstAlias ?? names.sourceAlias)
-        return firstAlias === undefined
-          ? []
-          : `${copy} gets records from ${firstAlias} and ${names.sourceAlias}. A group that fails over from one can skip records of the other. Use the policy with prefixes.`
-      }),
-  )
-}
-
 /**
  * Reads the patterns of the setting `include`, and of `EXCLUDE.exclude` or its former name `EXCLUDE.blacklist`.
  * @throws ConfigError.

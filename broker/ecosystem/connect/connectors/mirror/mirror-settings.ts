@@ -1,4 +1,5 @@
 /** The settings of the three connectors of MirrorMaker 2. Loupe looks for changes more often than Java by default. */
+import { MIRROR_ALLOWANCES } from '../../../../base/allowances.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
 
 const PACKAGE = 'org.apache.kafka.connect.mirror'
@@ -20,14 +21,6 @@ export const CLIENT_SETTINGS = /^((source|target)\.cluster|((source|target)\.)?(
 
 /** Lists the guarantees that the user gives up for a mirror. */
 export const ALLOW_SETTING = 'loupe.allow'
-
-/** A value of `ALLOW_SETTING`. */
-export type MirrorAllowance = 'expired' | 'moved-keys' | 'outdated' | 'unreadable'
-
-/** Returns the sentence with which a refusal offers an allowance. */
-export function offerAllowance(allowance: MirrorAllowance): string {
-  return `To mirror it all the same, add ${allowance} to the setting ${ALLOW_SETTING}.`
-}
 
 /** A timer cannot wait much longer. */
 const MAX_INTERVAL_MS = 2 ** 31 - 1
@@ -161,11 +154,16 @@ export const SOURCE_SETTINGS: readonly SettingDefinition[] = [
   {
     name: ALLOW_SETTING,
     type: 'LIST',
-    doc: 'The guarantees to give up, as a refusal names them: expired, moved-keys, outdated, unreadable. Only in Loupe.',
+    doc: `The guarantees to give up, as a refusal names them: ${MIRROR_ALLOWANCES.join(', ')}. Only in Loupe.`,
   },
   ...withoutEffect('offset.lag.max use.incremental.alter.configs add.source.alias.to.metrics'),
   ...refused(`config.property.filter.class=${PACKAGE}.DefaultConfigPropertyFilter`),
 ]
+
+/** What decides the configs of a copy. */
+export const CONFIG_SYNC_SETTINGS = SOURCE_SETTINGS.filter(({ name }) =>
+  /^(sync\.topic\.configs|config\.properties|use\.defaults)\./.test(name),
+)
 
 /** Of MirrorCheckpointConnector. */
 export const CHECKPOINT_SETTINGS: readonly SettingDefinition[] = [

@@ -243,6 +243,63 @@ describe('mirroring', () => {
     expect(await valuesOf('east.stale')).toBe('east.stale')
   })
 
+  it('refuses to shorten the retention of records or to move their keys, and changes nothing', async () => {
+    await createTopic(east.client, 'brief', { configs: { 'retention.ms': '3600000' } })
+    await createTopic(east.client, 'grown', { partitionCount: 2 })
+    for (const topic of ['east.brief', 'east.grown']) {
+      await createTopic(west.client, topic, { configs: { 'retention.ms': '-1' } })
+      await west.client.producer().sendBatch(topic, numberedRecords(0, 1))
+    }
+    await expectRefusal('brief', 'add expired to')
+    expect(await configOf('east.brief', 'retention.ms')).toBe('-1')
+    await expectRefusal('grown', 'add moved-keys to')
+    expect((await west.client.metadata({ fresh: true })).topics.get('east.grown')?.partitions).toHaveLength(1)
+  })
+
+  it('refuses a target that keeps less than the source, if configs are not copied', async () => {
+    await createTopic(east.client, 'lasting')
+    await createTopic(west.client, 'east.lasting', { configs: { 'retention.bytes': '1000000' } })
+    const settings = { 'sync.topic.configs.enabled': 'false' }
+    await expectRefusal('lasting', 'would delete copies', { settings })
+  })
+
+  it('accepts a compacted target with copies or older values, and refuses one with a value in between', async () => {
+    const write = async ({ client }: ConnectFixture, topic: string, times: readonly number[]) => {
+      await createTopic(client, topic, { configs: { 'cleanup.policy': 'compact' } })
+      const toRecord = (timestampMs: number) => ({
+        key: Buffer.from(String(timestampMs % 2)),
+        value: Buffer.from(String(timestampMs)),
+        timestampMs,
+      })
+      await client.producer().sendBatch(topic, times.map(toRecord))
+    }
+    for (const topic of ['fine-copies', 'fine-older', 'between']) await write(east, topic, [10, 21])
+    await write(west, 'east.fine-copies', [10])
+    await write(west, 'east.fine-older', [8])
+    await write(west, 'east.between', [12])
+    const stop = await start(west, configsOf('fine').source)
+    await expect.poll(() => valuesOf('east.fine-copies'), SOON).toBe('10,10,21')
+    await expect.poll(() => valuesOf('east.fine-older'), SOON).toBe('8,10,21')
+    await stop()
+    await expectRefusal('between', 'add outdated to')
+  })
+
+  it('refuses schema ids that it cannot compare, but no Long', async () => {
+    await east.produce('unknown-ids', [{ value: Buffer.from([0, 0, 0, 0, 1, 2, 97]) }])
+    await expectRefusal('unknown-ids', 'Set source.cluster.schema.registry.url')
+    const settings = { 'source.cluster.schema.registry.url': `http://${east.cluster.bootstrap}` }
+    const stopWaiting = await start(west, configsOf('unknown-ids', { settings }).source)
+    await expectLog('Check the address and the login of the registry')
+    await stopWaiting()
+    expect(await valuesOf('east.unknown-ids')).toBe('')
+    await east.produce('longs', [{ value: Buffer.from('0000018f00000001', 'hex') }])
+    const allowed = configsOf('unknown-ids', { settings: { 'loupe.allow': 'unchecked' } })
+    const stop = await start(west, configsOf('longs').source, allowed.source)
+    await expectCopy('longs')
+    await expectCopy('unknown-ids')
+    await stop()
+  })
+
   it('sends a group that is before all offset syncs to the start of the copy', async () => {
     await createTopic(east.client, 'early')
     await send('early', 0, 10)
@@ -412,9 +469,7 @@ describe('mirroring', () => {
       west,
       configsOf('typed', { settings: { ...settings, 'loupe.allow': 'unreadable' }, target }).source,
     )
-    await expectLog(
-      'use the schema id 1, but the registry of the target west has another schema with this id',
-    )
+    await expectLog('has another schema with the id 1, which typed uses')
     await expectCopy('typed')
     await stop()
   })

@@ -18,7 +18,6 @@ import { ConnectError } from '../../../../serde/model/data-error.ts'
 import type { RecordView } from '../../../../wire/record.ts'
 import { RetriableError } from '../../errors.ts'
 import type { OffsetFields, SourceBatch, SourceContext } from '../../plugin.ts'
-import { checkTargets } from './check-targets.ts'
 import type { Mirror } from './mirror-sides.ts'
 import type { OffsetSyncWriter } from './offset-sync-writer.ts'
 import { hasDiverged, toRecordMark } from './record-mark.ts'
@@ -107,13 +106,14 @@ export class PartitionCopier {
       if (next?.topicId !== copy.topicId) this.#remove(copy)
     }
     const added = partitions.filter((partition) => !this.#copies.has(partitionKey(partition)))
-    await checkTargets(
-      this.#mirror,
-      added.filter((partition) => this.#readOffset(partition) === null && !this.#context.isPreview),
-    )
     const starts = await findStarts(this.#mirror, added, (partition) => this.#readOffset(partition))
     for (const [index, partition] of added.entries()) this.#add(partition, starts[index] ?? null)
     this.#changes.notify()
+  }
+
+  /** True if the mirror has copied from this partition, or has begun to. */
+  hasPosition(partition: TopicPartition): boolean {
+    return this.#copies.has(partitionKey(partition)) || this.#readOffset(partition) !== null
   }
 
   /** Makes `read` throw. */
@@ -156,6 +156,7 @@ export class PartitionCopier {
   async #takeBatch(copy: Copy): Promise<SourceBatch> {
     const { topic, partition, remoteTopic, reader, fromOffset } = copy
     const offsets: number[] = []
+    const schemaIds = this.#schemaIds.idsOf(topic)
     let [sizeBytes, largestBytes] = [0, 0]
     let leaderEpoch = -1
     let lastTimestampMs: RecordView['timestampMs'] = -1
@@ -167,7 +168,7 @@ export class PartitionCopier {
         const timestampMs = view.timestampMs < 0 ? Math.floor(this.#context.clock.nowMs()) : view.timestampMs
         this.#packer.add(view, timestampMs)
         offsets.push(view.offset)
-        this.#schemaIds.notice(topic, view)
+        schemaIds.add(view)
         const recordBytes = view.end - (view.keyStart < 0 ? view.keyEnd : view.keyStart)
         sizeBytes += recordBytes
         largestBytes = Math.max(largestBytes, recordBytes)
@@ -209,7 +210,7 @@ export class PartitionCopier {
       this.#changes.notify()
     }
     await this.#makeRoom(topic, largestBytes)
-    await this.#schemaIds.settle()
+    await this.#schemaIds.settle(topic)
     const describeTooLarge = (index: number) =>
       `Offset ${offsets[index]} of ${topic}-${partition} has a value of ${readValue(index)?.length ?? 0} bytes, and is too large for ${remoteTopic} on ${this.#mirror.target.label}. Raise max.message.bytes of that topic, or compress with producer.override.compression.type, and restart the task.`
     return { records: [], encoded: { topic: remoteTopic, records, onWritten, describeTooLarge }, ...position }

@@ -1,5 +1,6 @@
 /** Creates the topics of the target, with the partitions and configs of their sources. */
 import { describeError } from '../../../../base/logger.ts'
+import { toLimit } from '../../../../base/topic-retention.ts'
 import type {
   ClusterMetadata,
   ConfigChange,
@@ -108,7 +109,11 @@ async function createTopic(
  * brokers, and never lowers it, because a record that does not fit stops the mirror. A retention that the source does not set is also
  * only raised, because the target would otherwise delete copies that the source still has.
  */
-export function planConfigChanges({ settings }: Mirror, source: Configs, target: Configs): ConfigChange[] {
+export function planConfigChanges(
+  { settings }: Pick<Mirror, 'settings'>,
+  source: Configs,
+  target: Configs,
+): ConfigChange[] {
   const isCopied = createFilter(settings, { exclude: 'config.properties' })
   const copiesDefaults = settings.text('use.defaults.from') === 'source'
   return source.flatMap(({ name, value, sourceId, isSensitive }): ConfigChange[] => {
@@ -124,8 +129,4 @@ export function planConfigChanges({ settings }: Mirror, source: Configs, target:
     if (copiesDefaults) return current === undefined || current.value === value ? [] : [...set]
     return isSetOnTarget ? [{ name, operation: 'delete', value: null }] : []
   })
-}
-
-function toLimit(value: string | null): number {
-  return Number(value ?? -1) < 0 ? Number.POSITIVE_INFINITY : Number(value)
 }

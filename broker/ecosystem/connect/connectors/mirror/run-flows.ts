@@ -1,7 +1,7 @@
 /** Runs the flows of a MirrorMaker 2 file, each with a worker on its target. */
 
 import { delay } from '../../../../base/clock.ts'
-import type { MappedProperties } from '../../../../client/index.ts'
+import type { KafkaClient, MappedProperties } from '../../../../client/index.ts'
 import { ConnectError } from '../../../../serde/model/data-error.ts'
 import { BUILT_IN_PLUGINS } from '../../catalog.ts'
 import { FixedWorker } from '../../runtime/fixed-worker.ts'
@@ -14,9 +14,10 @@ import type { Config } from '../../settings.ts'
 import { allowPath } from '../../system/allowed-paths.ts'
 import { AppSecrets } from '../../system/app-secrets.ts'
 import type { LaunchJob } from '../../tasks/task-messages.ts'
-import type { ConnectOptions } from '../../worker-options.ts'
+import { type ConnectOptions, readWorkerNames } from '../../worker-options.ts'
+import { checkFlows } from './check-flows.ts'
 import type { MirrorFlow } from './mirror-file.ts'
-import { explainSharedTopics, MirrorNames } from './mirror-names.ts'
+import { MirrorNames } from './mirror-names.ts'
 import { readSideProperties } from './mirror-sides.ts'
 
 const CHECK_INTERVAL_MS = 500
@@ -42,7 +43,7 @@ interface OpenFlow extends MirrorFlow {
 /**
  * Checks all flows before it starts one. Resolves after `host.signal` is aborted, or in a dry run at once, with the
  * topics that were selected at the start.
- * @throws ConnectError if a flow is invalid, or when the copying of all flows has failed for good.
+ * @throws MirrorRefusal; ConnectError if a flow is invalid, or when the copying of all flows has failed for good.
  */
 export async function runFlows(
   flows: readonly MirrorFlow[],
@@ -50,9 +51,17 @@ export async function runFlows(
   { isDryRun }: { readonly isDryRun: boolean },
 ): Promise<{ readonly flow: string; readonly topic: string; readonly remoteTopic: string }[]> {
   const openFlows = flows.map((flow) => ({ ...flow, parts: createParts(flow, host) }))
+  const sourceClients: KafkaClient[] = []
+  const openSource: FlowHost['openClient'] = (properties) => {
+    const client = host.openClient(properties)
+    sourceClients.push(client)
+    return client
+  }
   try {
     await Promise.all(openFlows.map(validateFlow))
-    const copies = await listCopies(openFlows, host, { isDryRun })
+    const copies = await listCopies(openFlows, { ...host, openClient: openSource }, { isDryRun }).finally(
+      () => Promise.all(sourceClients.map((client) => client.close())),
+    )
     if (isDryRun) return copies
     await host.approveWrites(openFlows.flatMap(listWrites))
     const pinnedFlows = await Promise.all(openFlows.map((flow) => pinClusters(flow, host)))
@@ -136,12 +145,13 @@ async function validateFlow({ name, connectors, parts }: OpenFlow): Promise<void
   if (errors.size > 0) throw new ConnectError(`${name}: ${[...errors].join(' ')}`)
 }
 
-/** Running mirrors find a loop only after their routes have spread, so the file's own loops are refused here. */
+/** Running mirrors find a loop only after their routes have spread, so the file's own loops are refused here. The caller closes the clients. */
 async function listCopies(
   flows: readonly OpenFlow[],
-  { openClient, signal, report }: FlowHost,
+  host: FlowHost,
   { isDryRun }: { readonly isDryRun: boolean },
 ) {
+  const { openClient, signal, report } = host
   const mirrors = await Promise.all(
     flows
       .filter(({ isEnabled }) => isEnabled)
@@ -149,7 +159,7 @@ async function listCopies(
         const { options } = parts
         const { config } = resolveConfig(rawConfig, options)
         const client = openClient(readSide('source', rawConfig, options))
-        const { topics } = await client.metadata({ signal }).finally(() => client.close())
+        const { topics } = await client.metadata({ signal })
         const names = new MirrorNames(config)
         // In a real run, the task reports the topics that it skips.
         const skipped = isDryRun
@@ -165,11 +175,17 @@ async function listCopies(
             `The setting topics selects no topic of ${names.sourceAlias} yet. It takes names or regular expressions, separated by commas.`,
           )
         for (const text of warnings) report(`${name}: ${text}`)
-        const syncsGroups = config['sync.group.offsets.enabled']?.toLowerCase() === 'true'
-        return { name, names, syncsGroups, topics: [...topics.keys()].sort() }
+        const { offsetTopic } = readWorkerNames(options)
+        return {
+          name,
+          names,
+          config,
+          offsetTopic,
+          sourceTopics: topics,
+          clients: { source: client, target: parts.client },
+        }
       }),
   )
-  for (const text of explainSharedTopics(mirrors.filter(({ syncsGroups }) => syncsGroups))) report(text)
   const refuseLoop = (topic: string, path: readonly string[]) => {
     for (const { names } of mirrors) {
       if (
@@ -186,14 +202,17 @@ async function listCopies(
       refuseLoop(topic, nextPath)
     }
   }
-  return mirrors.flatMap(({ name, names, topics }) =>
-    topics
+  const copies = mirrors.flatMap(({ name, names, sourceTopics }) =>
+    [...sourceTopics.keys()]
+      .sort()
       .filter((topic) => names.copiesTopic(topic))
       .map((topic) => {
         refuseLoop(topic, [names.sourceAlias])
         return { flow: name, topic, remoteTopic: names.toRemoteTopic(topic) }
       }),
   )
+  await checkFlows(mirrors, host)
+  return copies
 }
 
 async function runWorkers(flows: readonly OpenFlow[], { clock, signal, report }: FlowHost): Promise<void> {

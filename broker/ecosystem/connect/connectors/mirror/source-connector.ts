@@ -5,11 +5,20 @@
 
 import { backoffMs } from '../../../../base/backoff.ts'
 import { delay } from '../../../../base/clock.ts'
-import { type ClusterMetadata, murmur2, type TopicMetadata } from '../../../../client/index.ts'
+import {
+  type ClusterMetadata,
+  murmur2,
+  type TopicMetadata,
+  type TopicPartition,
+} from '../../../../client/index.ts'
 import { ConnectError } from '../../../../serde/model/data-error.ts'
+import { RetriableError } from '../../errors.ts'
 import type { SourceContext, SourcePlugin } from '../../plugin.ts'
+import { findTargetProblems, type TargetCheck } from './check-targets.ts'
+import { CheckedSide } from './checked-sides.ts'
 import { inspectMirror } from './inspect-mirror.ts'
 import { ANNOUNCE_INTERVAL_MS, LoopGuard } from './loop-guard.ts'
+import { MirrorRefusal } from './mirror-problem.ts'
 import {
   CLIENT_SETTINGS,
   createSchedule,
@@ -93,7 +102,7 @@ async function followTopics(
 ): Promise<never> {
   const { settings, source, target } = mirror
   const taskCount = settings.number('task.count') || 1
-  const isOwn = ({ topic, partition }: CopiedPartition) =>
+  const isOwn = ({ topic, partition }: TopicPartition) =>
     ((murmur2(Buffer.from(topic)) >>> 0) + partition) % taskCount === taskId
   const refreshIntervalMs = readIntervalMs(settings, 'refresh.topics')
   const [isRefreshDue, isAnnouncementDue] = [
@@ -127,6 +136,14 @@ async function followTopics(
       if (taskId === 0)
         for (const text of mirror.names.explainSkippedTopics(sourceMetadata.topics, targetMetadata.topics))
           mirror.warn(text)
+      await checkTargets(mirror, {
+        topics: topics.flatMap(({ name, partitions }) =>
+          knownNames.has(name) ? [] : { topic: name, partitionCount: partitions.length },
+        ),
+        targetMetadata,
+        hasPosition: (partition) => copier.hasPosition(partition),
+        isOwn,
+      })
       isIncomplete = await prepareRemoteTopics(mirror, topics, targetMetadata)
       if (isIncomplete) targetMetadata = await target.readMetadata()
       const partitions = listPartitions(mirror, topics, targetMetadata)
@@ -140,6 +157,21 @@ async function followTopics(
     if (isConfigSyncDue(nowMs) && taskId === 0) await topicSync.copyConfigs([...knownNames])
     if (isAclSyncDue(nowMs) && taskId === 0) await topicSync.copyAcls([...knownNames])
   }
+}
+
+/** It precedes each change of the target's partitions and configs. @throws MirrorRefusal, or RetriableError while a leader fails. */
+async function checkTargets(
+  { names, settings, context, ...mirror }: Mirror,
+  check: TargetCheck,
+): Promise<void> {
+  const source = new CheckedSide(mirror.source.client, context)
+  const target = new CheckedSide(mirror.target.client, context)
+  const problems = await findTargetProblems({ names, config: settings.config, source, target }, check)
+  if (problems.length === 0) return
+  const refusal = new MirrorRefusal(problems)
+  throw problems.every(({ allowance }) => allowance === 'unchecked')
+    ? new RetriableError(refusal.message)
+    : refusal
 }
 
 /** Leaves out a topic unless all its partitions exist on the target. Without `targetMetadata`, it leaves out none. */
