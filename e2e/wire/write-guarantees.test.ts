@@ -414,6 +414,7 @@ it('keeps them in a local copy, an exact copy and a mirror of whole topics', OPT
     'clusters = a, b',
     `a.bootstrap.servers = ${cluster.bootstrap}`,
     `b.bootstrap.servers = ${standby.bootstrap}`,
+    ...['a', 'b'].map((alias) => `${alias}.schema.registry.url = ${cluster.schemaRegistry}`),
     'a->b.enabled = true',
     `a->b.topics = ${names.join()}`,
     'replication.factor = 1',
