@@ -75,7 +75,7 @@ test('opens a folder, checks and completes a file, and applies its plan', async 
     '\n---\n{apiVersion: v1, kind: Secret, metadata: {name: billing}, stringData: {password: rotated}}',
   )
   await click(page, 'Plan')
-  await expect(page.getByRole('alert')).toContainText('Loupe cannot compare them')
+  await expect(page.getByText(/Loupe cannot compare them/)).toBeVisible()
   await saveScreenshotVariants(page, 'configuration-password')
   await click(page, 'Set the passwords of the Secrets')
   await expect(page.getByRole('group', { name: 'Differences' })).toContainText('Change password')
