@@ -18,6 +18,8 @@ export interface Spelling {
 
 /** Longer cells are text. */
 const MAX_CHARACTERS = 64
+/** Dates repeat, so a column remembers this many. */
+const MAX_KNOWN_DATES = 10_000
 /** The groups are a sign, a currency, a sign, the digits, a sign, a currency and a sign. */
 const AMOUNT = /^([-−(]?)(?:(\p{Sc})\s?)?([-−(]?)(\d(?:[\d.,'’\s]*\d)?)([-)]?)(?:\s?(\p{Sc}))?([-)]?)$/u
 /** ISO 8601 is plain already. `2024.03.04` can be a version, `20240304T1000` a name, and `[2024,3,4]` a list. */
@@ -34,8 +36,9 @@ export function mayHaveSpelling(text: string): boolean {
  */
 export function findAmountSpelling(texts: readonly string[]): Spelling | null {
   const example = texts.find((text) => !/^[-−]?[\d.,'’\s]+$/.test(text))
-  if (example === undefined || !texts.every(splitAmount)) return null
-  const amounts = texts.flatMap((text) => splitAmount(text) ?? [])
+  if (example === undefined || splitAmount(example) === null) return null
+  const amounts = texts.map(splitAmount).filter((amount) => amount !== null)
+  if (amounts.length < texts.length) return null
   const currency = amounts.find((amount) => amount.currency !== '')?.currency ?? ''
   // `(1)`, `12-` and a column of `(1.2)` can be references or codes.
   const isCertain =
@@ -65,7 +68,12 @@ export function findDateSpelling(texts: readonly string[], isDayFirst?: boolean)
   const [example] = texts
   if (example === undefined || !mayHaveSpelling(example)) return null
   const order = texts.map(findDayOrder).find((found) => found !== undefined) ?? isDayFirst
-  const toPlain = (text: string) => toIsoDate(text, order ?? true)
+  const knownDates = new Map<string, string | null>()
+  const toPlain = (text: string) => {
+    const date = knownDates.get(text) ?? toIsoDate(text, order ?? true)
+    if (knownDates.size < MAX_KNOWN_DATES) knownDates.set(text, date)
+    return date
+  }
   if (!texts.every(toPlain)) return null
   const text = order === undefined ? texts.find((each) => /^\d\d?\/\d/.test(each)) : undefined
   return {

@@ -110,15 +110,16 @@ function findSpellings(
   columns: readonly CsvColumn[],
   headerLine: number,
 ): (Spelling | null)[] {
-  const textsByColumn = columns.map(({ textValue }): string[] | null =>
-    textValue !== null && mayHaveSpelling(textValue) ? [] : null,
+  const textsByColumn = columns.map(({ textValue }) =>
+    textValue !== null && mayHaveSpelling(textValue) ? new Set<string>() : null,
   )
   for (const { line, cells } of textsByColumn.some(Boolean) ? table.rows() : [])
     for (const [index, cell] of cells.entries())
-      if (cell && line > headerLine) textsByColumn[index]?.push(cell)
-  return textsByColumn.map((texts) => {
-    const spelling = texts && (findAmountSpelling(texts) ?? findDateSpelling(texts))
-    if (!texts || !spelling || spelling.doubt) return null
+      if (cell && line > headerLine) textsByColumn[index]?.add(cell)
+  return textsByColumn.map((distinctTexts) => {
+    const texts = [...(distinctTexts ?? [])]
+    const spelling = findAmountSpelling(texts) ?? findDateSpelling(texts)
+    if (!spelling || spelling.doubt) return null
     const column = new CsvColumn()
     for (const text of texts) column.add(spelling.toPlain(text) ?? text)
     return column.chooseType('c', table.separator).expression === 'c' ? null : spelling

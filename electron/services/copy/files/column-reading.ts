@@ -9,7 +9,7 @@ export interface ColumnReading {
   /** For the text cells of a workbook. */
   readonly textType?: CellType | undefined
   /** Only for a column of dates. */
-  readonly toDate?: Spelling['toPlain']
+  readonly toDate?: Spelling['toPlain'] | undefined
   readonly note?: string | undefined
 }
 

@@ -134,7 +134,7 @@ export class TableColumns {
                   (isPart('timestamp') ? chosenType === undefined : mayRefuse && mayAsk && !isPart('key')),
               },
             )
-      const { type, note } = reading
+      const { type, textType, toDate, note } = reading
       if (note !== undefined && chosenType === undefined) this.notes.push(`The column ${name} ${note}`)
       const roundedText = separator === null ? undefined : texts.find((text) => ROUNDED_NUMBER.test(text))
       if (roundedText !== undefined)
@@ -142,12 +142,10 @@ export class TableColumns {
           `The column ${name} has ${roundedText}. If it is an id, a spreadsheet has rounded it.`,
         )
       const textRows =
-        type || reading.toDate
-          ? []
-          : filledRows.filter((row) => isText(row) || !isTypedText(row.cells[index] ?? ''))
+        type || toDate ? [] : filledRows.filter((row) => isText(row) || !isTypedText(row.cells[index] ?? ''))
       if (textRows.length > 0 && 2 * textRows.length <= filledRows.length)
         this.#noteOnce(name, `is read as text, because line ${textRows[0]?.line} has no plain number in it.`)
-      return { name, ...reading }
+      return { name, type, textType, toDate }
     })
     this.headerLine = header?.line ?? null
     this.#firstLine = header ? (topRows.at(-1) ?? header).line + 1 : (rows[0]?.line ?? 1)
