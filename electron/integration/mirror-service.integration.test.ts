@@ -169,7 +169,7 @@ it('refuses a retention that deletes records, and ids that it cannot compare', a
   expect(await plan({ sourceId, topics: 'big' })).toContain('error: The schema ids in big cannot be compared')
   await app.services.connections.remove({ connectionId: sourceId }, context)
   const { configs } = await app.services.mirror.plan({ ...worker, spec }, context)
-  expect(configs[0]).toHaveProperty(['source.cluster.schema.registry.url'])
+  for (const config of configs) expect(config).toHaveProperty(['source.cluster.schema.registry.url'])
 })
 
 it('refuses a mirror onto itself, also through a second connection', async () => {

@@ -101,7 +101,8 @@ export function draftMirror(spec: MirrorSpec, surroundings: Surroundings) {
   for (const text of [...explainIdleGroupSync(byRole.checkpoint), ...names.exclusionWarnings])
     findings.push({ level: 'warning', text })
   const source = withRegistries(byRole.source, surroundings)
-  const configs = Object.values({ ...byRole, source })
+  // A deleted source connector is created again from the settings of the others.
+  const configs = Object.values(byRole).map((config) => withRegistries(config, surroundings))
   const masked = maskSecrets(source)
   const secrets = Object.keys(masked).filter((name) => masked[name] !== source[name])
   if (secrets.length > 0 && worker.isBuiltIn === true)
