@@ -82,6 +82,28 @@ it('asks whether to mask a copy whose preview is masked', async () => {
   }
 })
 
+it('hides the copies of a value that the screen masks in an export', async () => {
+  const key = Buffer.from('tk-81736450')
+  const value = json({
+    password: 'tk-81736450',
+    note: 'set to tk-81736450',
+    mail: 'to ann@example.org',
+    n: 1,
+  })
+  const logins = await fill('logins', [{ key, value, headers: [{ key: 'ref', value: key }] }, { key }])
+  await fixture.services.settings.update({ isMasking: true }, CALL_CONTEXT)
+  try {
+    await fixture.run({ source: logins, target: toFile('logins.ndjson') })
+    const text = fs.readFileSync(path.join(folder, 'logins.ndjson'), 'utf8')
+    const [first, tombstone] = text.split('\n', 2).map((line) => JSON.parse(line))
+    expect(text).not.toContain('81736450')
+    expect(first.value).toEqual({ password: '••••', note: 'set to ••••', mail: 'to ••••', n: 1 })
+    expect([first.key, tombstone.key]).toEqual([expect.stringMatching(/^[\da-f]{32}$/), first.key])
+  } finally {
+    await fixture.services.settings.update({ isMasking: false }, CALL_CONTEXT)
+  }
+})
+
 it('writes the format that the name of the file says', async () => {
   for (const name of ['a.xlsx', 'a.avro', 'a.ndjson.gz'])
     expect((await refusalOf({ source, target: toFile(name) })).choices).toContain('fileFormat csv')

@@ -325,7 +325,7 @@ export class CopyService {
       spec,
       maskingRules,
       screenMasking: isScreenMasked ? maskingRules : undefined,
-      hashSecret: spec.rules.length > 0 ? this.#store.hashSecret() : '',
+      hashSecret: spec.rules.length > 0 || isScreenMasked ? this.#store.hashSecret() : '',
       sourceAddress: addressOf(spec.source),
       targetAddress: addressOf(spec.target),
       isTargetReadOnly:

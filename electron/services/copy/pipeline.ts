@@ -3,8 +3,10 @@
 import { KafkaError } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { TimeLimitError, TimeLimiter } from '#broker/ecosystem/time-limit'
+import { Masker } from '#broker/serde/masker'
 import type { CopySpec } from '#contract/copy'
 import { AppError, listChoices, refusal } from '#contract/errors'
+import type { MaskingRules } from '#contract/settings'
 import { type Allowance, allowChoice } from '#contract/write-plan'
 import { LetterCases } from '../shared/records/letter-cases.ts'
 import { RecordMatcher } from '../shared/records/record-matcher.ts'
@@ -22,6 +24,7 @@ import {
 import { Draft } from './transform/draft.ts'
 import { describeUnknownTypes } from './transform/fit-types.ts'
 import { compileCopyHiding } from './transform/hidden-copies.ts'
+import { watchScreen } from './transform/watch-screen.ts'
 import { watchSuspects } from './transform/watch-suspects.ts'
 import type { PartRule } from './unused-rules.ts'
 
@@ -48,6 +51,8 @@ type PipelineSpec = Pick<CopySpec, 'filters' | 'predicate' | 'rules' | 'allow'> 
 interface PipelineOptions<Output> extends RuleSettings {
   readonly payloads: PayloadReader
   readonly convert: (record: SourceRecord, original: SourceRecord) => Output | null
+  /** It counts only if the target is a file. */
+  readonly screenMasking?: MaskingRules | undefined
   /** True if the target is a compacted topic. */
   readonly isCompacted?: boolean
   /** True if the target had no records before the copy. */
@@ -81,6 +86,7 @@ export class Pipeline<Output> {
   readonly #writtenKeys: Set<string> | null
   readonly #letterCases: LetterCases
   readonly #suspectRules: readonly PartRule[]
+  readonly #screen: Masker | null
   readonly #hideCopies: ((draft: Draft) => void) | null
   /** A field that the schema lacks can contain what a rule hides, so such a rule drops it. */
   readonly #keepsUnknownFields: boolean
@@ -92,18 +98,19 @@ export class Pipeline<Output> {
 
   /** `convert` can throw BadRecordError and LoadNeeded. @throws AppError for an invalid filter or rule. */
   constructor(spec: PipelineSpec, options: PipelineOptions<Output>) {
-    const { rulePlan, hashSecret, isCompacted = false } = options
+    const { rulePlan, hashSecret, screenMasking, isCompacted = false } = options
     const allows = (name: Allowance) => spec.allow?.includes(name) === true
     this.#spec = spec
     this.#options = options
     this.#payloads = options.payloads
     this.#keyMerges = isCompacted && !allows('merged-keys') ? new KeyMerges() : null
     this.#letterCases = new LetterCases(allows('any-case') ? [] : spec.filters)
-    const hidingRules = allows('readable-copies') ? [] : spec.rules.filter(hidesAnyData)
+    this.#screen = screenMasking && spec.target?.type === 'file' ? new Masker(screenMasking) : null
+    const hasHiding = !allows('readable-copies') && (this.#screen !== null || spec.rules.some(hidesAnyData))
     this.#suspectRules = options.findsSuspects && !allows('unchecked') ? spec.rules.filter(hidesData) : []
     // A copy that resumes with the allowance must hash its keys as before.
     this.#hideCopies =
-      rulePlan === undefined || (hidingRules.length === 0 && rulePlan.copies.length === 0)
+      rulePlan === undefined || (!hasHiding && rulePlan.copies.length === 0)
         ? null
         : compileCopyHiding(rulePlan, { hashSecret, checksKeys: !allows('readable-copies') })
     this.#keepsUnknownFields = !spec.rules.some(hidesAnyData)
@@ -162,7 +169,7 @@ export class Pipeline<Output> {
     if (details?.problem !== undefined) return new BadRecordError(details.problem)
     try {
       if (this.#matcher.isFiltering && !this.#selects(record)) return null
-      const isChanged = this.#steps.length > 0 || details?.editedValue !== undefined
+      const isChanged = this.#steps.length > 0 || this.#screen !== null || details?.editedValue !== undefined
       const result = isChanged ? this.#applyRules(record) : record
       const output = result && this.#options.convert(result, record)
       const key = this.#writtenKeys === null || output === null ? null : record.key()
@@ -225,6 +232,7 @@ export class Pipeline<Output> {
       this.hasMaskedRemoval ||= result === 'masked'
       if (result === 'dropped') return null
     }
+    if (this.#screen !== null) watchScreen(draft, this.#screen)
     if (inspect !== undefined) {
       inspect(draft)
       return null
@@ -238,7 +246,9 @@ export class Pipeline<Output> {
       if (this.unknownTypes.size < MAX_UNKNOWN_TYPES) this.unknownTypes.add(name)
     for (const warning of draft.warnings)
       if (this.ruleWarnings.size < MAX_RULE_WARNINGS) this.ruleWarnings.add(warning)
-    const result = draft.toRecord({ keepsUnknownFields: this.#keepsUnknownFields })
+    const result = draft.isUnchanged
+      ? record
+      : draft.toRecord({ keepsUnknownFields: this.#keepsUnknownFields })
     const [sourceKey, key] = this.#keyMerges === null ? [] : [record.key(), result.key()]
     if (sourceKey && key && target?.type === 'topic' && this.#keyMerges?.isMerged(sourceKey, key))
       throw refuseMergedKeys(target.topic)

@@ -2,6 +2,7 @@
 import { ValueView } from '#broker/base/paths/value-view'
 import { LONG_BYTES } from '#broker/base/units'
 import { readText } from '#broker/serde/text-decoder'
+import { maskBeforeScripts } from './mask-before-scripts.ts'
 import type { PayloadReader } from './payload-reader.ts'
 import { Pipeline } from './pipeline.ts'
 import type { RulePlan } from './rule-plan.ts'
@@ -34,13 +35,20 @@ export async function planHiddenCopies(
     call,
     payloads,
   }: {
-    readonly call: Pick<PlanCall, 'spec' | 'hashSecret' | 'maskingRules'>
+    readonly call: Pick<PlanCall, 'spec' | 'hashSecret' | 'maskingRules'> &
+      Partial<Pick<PlanCall, 'screenMasking'>>
     readonly payloads: PayloadReader
   },
 ): Promise<{ readonly rulePlan: RulePlan; readonly places: readonly string[] }> {
-  const { rules, allow } = call.spec
-  const rulePlan: RulePlan = { copies: [], hasIntegerKeys: rules.length > 0 && hasIntegerKeys(sample) }
-  if (!rules.some(hidesAnyData) || allow?.includes('readable-copies')) return { rulePlan, places: [] }
+  const { target, allow } = call.spec
+  const isMaskedExport = call.screenMasking !== undefined && target.type === 'file'
+  const { rules } = isMaskedExport ? maskBeforeScripts(call) : call.spec
+  const rulePlan: RulePlan = {
+    copies: [],
+    hasIntegerKeys: (isMaskedExport || rules.length > 0) && hasIntegerKeys(sample),
+  }
+  if (!(isMaskedExport || rules.some(hidesAnyData)) || allow?.includes('readable-copies'))
+    return { rulePlan, places: [] }
   const names = rules.flatMap((rule) =>
     hidesData(rule) && rule.target.type === 'field' ? (findColumnName(rule.target.path) ?? []) : [],
   )
@@ -58,6 +66,7 @@ export async function planHiddenCopies(
     const otherSpots = isCompared ? [...listSpots(draft, 'value'), ...listHeaderSpots(draft)] : []
     for (const spot of [...keySpots, ...otherSpots]) {
       const { place, part, text } = spot
+      if (!draft.isShown(place, text)) continue
       if (finder.findCertain(spot).length > 0) (part === 'key' ? copies : places).add(place)
       if (!isCompared || (!tallies.has(place) && tallies.size >= MAX_PLACES)) continue
       const tally = tallies.get(place) ?? {
@@ -80,7 +89,7 @@ export async function planHiddenCopies(
     }
   }
   await new Pipeline(
-    { filters: [], predicate: '', rules },
+    { filters: [], predicate: '', rules, ...(isMaskedExport && { target }) },
     { ...call, rulePlan, payloads, inspect, convert: () => null },
   ).process(sample)
   for (const [place, { recordCount, matchCount, texts, hasEqualKey }] of tallies)

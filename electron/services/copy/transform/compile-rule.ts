@@ -24,7 +24,7 @@ import { findField } from './find-field.ts'
 import { findData, findHidden } from './find-hidden.ts'
 import { createHashSubstitutes, fitTypes, MASK_SUBSTITUTES, type Substitutes } from './fit-types.ts'
 import { Hasher } from './hasher.ts'
-import { listSpots, looksPersonal } from './hidden-copies.ts'
+import { listSpots, looksPersonal, rememberMasked } from './hidden-copies.ts'
 import { readIntegerBytes, writeIntegerBytes } from './integer-bytes.ts'
 import {
   createReplacer,
@@ -312,14 +312,10 @@ function compileMasking({ maskingRules, hashSecret }: RuleSettings): RuleStep {
   }
 }
 
-/** Remembers what masking has hidden in the value, because the key or a header can repeat it without its name. */
 function writeMasked(draft: Draft, part: PayloadPart, masked: string): void {
   const before = part === 'value' && masked !== draft.read(part) ? listSpots(draft, part) : []
   draft.write(part, masked)
-  const remainingTexts = new Set(before.length === 0 ? [] : listSpots(draft, part).map(({ text }) => text))
-  for (const { text } of before)
-    if (!remainingTexts.has(text))
-      draft.addHidden(text, { action: 'mask', part, sparesOwnPart: true, isFromSettings: true })
+  if (before.length > 0) rememberMasked(draft, { before, after: listSpots(draft, part) })
 }
 
 /** The masker turns a hidden number, null or object into a string, which a schema refuses. */

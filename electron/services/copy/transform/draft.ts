@@ -30,8 +30,11 @@ export class Draft {
   readonly warnings = new Set<string>()
   /** The strings and numbers that the rules have hidden, by their text. */
   readonly hidden = new Map<string, HiddenValue>()
+  /** In an export: what the screen's masking leaves of the places in the parts that it changes. */
+  readonly screenTexts = new Map<string, string>()
   readonly #payloads: PayloadReader
   readonly #hasIntegerKeys: boolean
+  readonly #originalHeaders: readonly RecordHeader[]
   /** A string is text that is not encoded yet. */
   readonly #changes: Partial<Record<PayloadPart, string | Buffer | null>> = {}
   #validJson: string | null = null
@@ -41,7 +44,8 @@ export class Draft {
     this.#hasIntegerKeys = hasIntegerKeys
     payloads.open(record)
     this.record = record
-    this.headers = record.headers()
+    this.#originalHeaders = record.headers()
+    this.headers = this.#originalHeaders
     this.timestampMs = record.timestampMs
     this.#payloads = payloads
   }
@@ -73,6 +77,21 @@ export class Draft {
   /** Remembers a hidden text. An empty text, a zero and a mask reveal nothing. */
   addHidden(text: string, value: HiddenValue): void {
     if (text !== '' && text !== '0' && text !== MASK && !this.hidden.has(text)) this.hidden.set(text, value)
+  }
+
+  /** False if the screen's masking hides this text at this place anyway. */
+  isShown(place: string, text: string): boolean {
+    return this.screenTexts.get(place)?.includes(text) !== false
+  }
+
+  get isUnchanged(): boolean {
+    const { record, headers, timestampMs } = this
+    return (
+      Object.keys(this.#changes).length === 0 &&
+      timestampMs === record.timestampMs &&
+      headers.length === this.#originalHeaders.length &&
+      headers.every((header, index) => header === this.#originalHeaders[index])
+    )
   }
 
   /** @throws BadRecordError for a binary part, so that a record never passes a rule unmasked. */

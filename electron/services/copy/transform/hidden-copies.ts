@@ -34,7 +34,11 @@ export interface Spot {
 
 export function listSpots(draft: Draft, part: PayloadPart): Spot[] {
   const content = draft.readInteger(part) ?? draft.read(part)
-  if (typeof content !== 'string') return []
+  return typeof content === 'string' ? listTextSpots(draft, part, content) : []
+}
+
+/** Returns the spots that a part would have with this content. */
+export function listTextSpots(draft: Draft, part: PayloadPart, content: string): Spot[] {
   if (!isDocument(draft, part, content)) return [{ part, place: part, text: content, view: null }]
   return findData(ValueView.open(content))
     .listScalars({ entersStrings: true })
@@ -47,6 +51,21 @@ export function listHeaderSpots({ headers }: Pick<Draft, 'headers'>): Spot[] {
     const text = value && readText(value)
     return typeof text === 'string' ? { part: 'header', place: `header ${key}`, text, view: null } : []
   })
+}
+
+/** Remembers what the masking rules of the settings have hidden, because another place can repeat it without its name. */
+export function rememberMasked(
+  draft: Draft,
+  { before, after }: Readonly<Record<'before' | 'after', readonly Spot[]>>,
+): void {
+  // Masking can change the names of fields, so the texts are counted instead of compared by their places.
+  const counts = new Map<string, number>()
+  for (const { text } of after) counts.set(text, (counts.get(text) ?? 0) + 1)
+  for (const { text, part } of before) {
+    const count = counts.get(text) ?? 0
+    if (count > 0) counts.set(text, count - 1)
+    else draft.addHidden(text, { action: 'mask', part, isFromSettings: true })
+  }
 }
 
 /** Finds the hidden values of one record in its spots. */
@@ -108,7 +127,7 @@ export function compileCopyHiding(
     let edited: { readonly source: ValueView; readonly edit: JsonEdit } | undefined
     for (const spot of listSpots(draft, part)) {
       const { view, text } = spot
-      const words = findWords(spot)
+      const words = findWords(spot).filter((word) => draft.isShown(spot.place, word))
       if (words.length === 0) continue
       const isWhole = words[0] === text || view?.type === 'number'
       if (view === null) {
@@ -151,7 +170,8 @@ export function compileCopyHiding(
         hide(draft, { part: 'value', action }, findWords)
       draft.headers = draft.headers.map((header) => {
         const [spot] = listHeaderSpots({ headers: [header] })
-        const words = spot === undefined ? [] : findWords(spot)
+        const words =
+          spot === undefined ? [] : findWords(spot).filter((word) => draft.isShown(spot.place, word))
         if (spot === undefined || words.length === 0) return header
         return { key: header.key, value: Buffer.from(replaceWords(spot.text, words, action)) }
       })
