@@ -11,6 +11,7 @@ export const ALLOWANCE_LABELS = {
   'readable-copies': 'Leave other copies of a hidden value readable',
   unmasked: 'Copy the records unmasked',
   'any-case': 'Ignore letter case',
+  duplicates: 'Continue although records can arrive twice',
   unchecked: 'Write it without this check',
 } as const
 

@@ -100,7 +100,8 @@ describe('files', () => {
     expect(await valuesOf('segment')).toEqual(['{"n":1}', '{"n":3}'])
 
     const target = { ...toLaptop('segment'), usesTransactions: false }
-    expect((await fixture.run({ source, target })).message).toMatch(/1 skipped.*can have arrived twice/)
+    expect((await fixture.run({ source, target })).message).toMatch(/1 skipped\.$/)
+    expect(await valuesOf('segment')).toEqual(['{"n":1}', '{"n":3}', '{"n":1}', '{"n":3}'])
   })
 
   it('moves the keys of an export to their partitions in a wider topic', async () => {

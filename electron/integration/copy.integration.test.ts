@@ -238,12 +238,12 @@ describe('a copy between topics', () => {
     expect((await readPartitions(shop, 'own')).flat()).toHaveLength(100)
   })
 
-  it('says first that it has no transactions, and copies without them', async () => {
+  it('copies without transactions, and needs no warning for that', async () => {
     const spec = {
       source: await fill('direct', numbered(20)),
       target: { ...toLaptop('direct'), usesTransactions: false },
     }
-    expect((await fixture.plan(spec)).warnings.join()).toContain('can arrive twice')
+    expect((await fixture.plan(spec)).warnings).toEqual([])
     await fixture.run(spec)
     expect(await readPartitions(laptop, 'direct')).toEqual(await readPartitions(shop, 'direct'))
   })

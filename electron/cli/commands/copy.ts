@@ -96,7 +96,7 @@ const TARGET_FLAGS = {
   schemas: choiceFlag('map schema ids, keep the bytes, or write JSON', ['map', 'keep', 'json'], 'map'),
   subject: textFlag('NAME', 'the subject of the values in the target (default: TOPIC-value)'),
   'skip-outdated': switchFlag('leave out records whose keys have newer values in a compacted target'),
-  'no-transactions': switchFlag('write without transactions; after a crash, records can arrive twice'),
+  'no-transactions': switchFlag('write without transactions'),
 }
 
 export const copy = changeCommand({

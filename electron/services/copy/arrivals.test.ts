@@ -8,6 +8,8 @@ const toWrite = (...ids: string[]) => ({
   idOf: (index: number) => ids[index] ?? '',
 })
 
+const SENT = Promise.resolve({ topic: 't', partitions: [], offsets: [] })
+
 const failAt = (index: number) =>
   Promise.reject(
     new BatchSendError({ topic: 't', partitions: [], offsets: [] }, new Map([[index, new Error('silent')]])),
@@ -15,12 +17,13 @@ const failAt = (index: number) =>
 
 it('lists no record that has overtaken a failed one, or whose outcome is unknown', async () => {
   const arrivals = new Arrivals(undefined)
-  arrivals.track(toWrite('0a', '1a'), Promise.resolve())
+  arrivals.track(toWrite('0a', '1a'), SENT)
   arrivals.track(toWrite('0b', '1b'), failAt(1))
-  arrivals.track(toWrite('0c', '1c'), Promise.resolve())
+  arrivals.track(toWrite('0c', '1c'), SENT)
   arrivals.track(toWrite('0d'), Promise.reject(new Error('closed')))
   await arrivals.whenTracked
   expect(arrivals.list()).toEqual(['0a', '1a', '0b', '0c'])
+  expect(arrivals.isComplete).toBe(false)
 })
 
 it('omits the records of an earlier run, and remembers each until a commit includes it', async () => {
@@ -28,7 +31,7 @@ it('omits the records of an earlier run, and remembers each until a commit inclu
   const rest = arrivals.omitArrived(toWrite('0a', '1a'))
   expect([rest.records.length, rest.idOf(0)]).toEqual([1, '1a'])
   expect(arrivals.list()).toEqual(['0a', '0b'])
-  arrivals.track(rest, Promise.resolve())
+  arrivals.track(rest, SENT)
   await arrivals.commit()
   expect(arrivals.list()).toEqual(['0b'])
   arrivals.omitArrived(toWrite('0b'))

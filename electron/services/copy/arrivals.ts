@@ -4,7 +4,9 @@
  * Invariant: a record is listed only if all earlier records of its partition have arrived, so a retry keeps their order.
  */
 
-import { type BatchRecord, BatchSendError } from '#broker'
+import { type BatchRecord, BatchSendError, type OffsetRange } from '#broker'
+import type { SentBatch } from '#broker/client/producer/producer-types'
+import { toRanges } from './offset-set.ts'
 
 /** The records of one write. `idOf` names a record by its place in the source, which is the same in each run. */
 export interface NamedRecords {
@@ -13,6 +15,9 @@ export interface NamedRecords {
 }
 
 export class Arrivals {
+  /** False if a tracked record can have arrived, and is not listed. */
+  isComplete = true
+  readonly #onListed: (ranges: readonly OffsetRange[]) => void
   /** The ids that earlier runs have written, and that this run has not reached. */
   readonly #idsAhead: Set<string>
   /** The ids that this run has written or omitted since the last commit. They are computed only after a failure. */
@@ -22,7 +27,12 @@ export class Arrivals {
   #whenTracked: Promise<void> = Promise.resolve()
   #hasUncommittedWrites: boolean
 
-  constructor(savedIds: readonly string[] | undefined) {
+  /** `onListed` receives the offsets of the listed records in the target. */
+  constructor(
+    savedIds: readonly string[] | undefined,
+    onListed: (ranges: readonly OffsetRange[]) => void = () => {},
+  ) {
+    this.#onListed = onListed
     this.#idsAhead = new Set(savedIds)
     this.#hasUncommittedWrites = savedIds !== undefined
   }
@@ -42,27 +52,37 @@ export class Arrivals {
   }
 
   /** Call it in the order of the writes. */
-  track({ records, idOf }: NamedRecords, sent: Promise<unknown>): void {
+  track({ records, idOf }: NamedRecords, sent: Promise<SentBatch>): void {
     this.#hasUncommittedWrites = true
     this.#whenTracked = this.#whenTracked.then(async () => {
-      const hasFailed = await sent.then(
-        () => null,
-        (error: unknown) => (index: number) =>
-          !(error instanceof BatchSendError) || error.errorByIndex.has(index),
+      const { batch, error } = await sent.then(
+        (result) => ({ batch: result, error: null }),
+        (cause: unknown) =>
+          cause instanceof BatchSendError
+            ? { batch: cause.sent, error: cause }
+            : { batch: null, error: null },
       )
-      if (hasFailed === null && this.#failures.size === 0) {
+      if (batch !== null && error === null && this.#failures.size === 0) {
         this.#idLists.push(listLater(records.length, idOf))
+        this.#onListed(toRanges(batch))
         return
       }
+      if (batch === null || error?.mayBeWritten) this.isComplete = false
+      const offsets = records.map(() => -1)
       const ids: string[] = []
       for (const [index, { partition = null, key }] of records.entries()) {
         const id = idOf(index)
         // A record without a key and a partition has no order.
         const lane =
           partition === null ? (key === null ? id : `key ${key.toString('latin1')}`) : `${partition}`
-        if (hasFailed?.(index)) this.#failures.add(lane).add(id)
-        else if (!this.#failures.has(lane) && !this.#failures.has(id)) ids.push(id)
+        if (batch === null || error?.errorByIndex.has(index)) this.#failures.add(lane).add(id)
+        else if (this.#failures.has(lane) || this.#failures.has(id)) this.isComplete = false
+        else {
+          ids.push(id)
+          offsets[index] = batch.offsets[index] ?? -1
+        }
       }
+      this.#onListed(toRanges({ partitions: batch?.partitions ?? [], offsets }))
       this.#idLists.push(() => ids)
     })
   }

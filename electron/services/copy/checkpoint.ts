@@ -33,6 +33,8 @@ const SavedCheckpoints = z.object({
   skipped: z.array(SkippedRecord),
   /** Present if a copy without transactions has sent records after `committed`. Lists those that are known to have arrived. */
   arrivedIds: z.array(z.string()).optional(),
+  /** The offsets of the target at which further records of such a copy can be. See `target-tail.ts`. */
+  unknownOffsets: z.array(z.object({ partition: z.number(), from: z.number(), to: z.number() })).optional(),
 })
 
 export type CheckpointStore = JsonStore<z.infer<typeof SavedCheckpoints> | null>

@@ -21,8 +21,6 @@ const { clock } = systemRuntime
 
 const UNDECODED_NOTE =
   'Some records could not be decoded. The filter saw only their bytes, so matches may be missing.'
-const REPEATED_NOTE =
-  'The broker refused a record, and the copy has no transactions, so records near it can have arrived twice.'
 
 /** A bad record needs a choice, or exceeds the number of records that the copy may skip. */
 export class SkipLimitError extends BadRecordError {}
@@ -83,7 +81,7 @@ export class Ledger<Output> {
       const count = this.#counts.skipped
       const choices = outcome.choices.filter((choice) => choice !== MATCH_CASE)
       if (count >= call.spec.maxSkipped || choices.length > 0) {
-        const message = `Stopped at ${describePlace(skipped)}${count === 0 ? '' : `, after ${count} skipped records`}. ${skipped.reason}`
+        const message = `Stopped at ${describePlace(skipped)}${count === 0 || choices.length > 0 ? '' : `, after ${count} skipped records`}. ${skipped.reason}`
         throw Object.assign(new SkipLimitError(message), { choices })
       }
       this.#counts.skipped = this.#skipped.push(skipped)
@@ -107,11 +105,10 @@ export class Ledger<Output> {
 
   async commit(isComplete: boolean): Promise<RunEvent> {
     await this.write()
-    const { reader, writer, refusals, call } = this.#parts
+    const { reader, writer, call } = this.#parts
     const previous = this.#committed
     const { partitions, rowCount } = reader.position()
     const { undecodedReason, unreadableTime, unknownTypes, ruleWarnings } = this.pipeline
-    const isRepeated = refusals.size > 0 && !call.decisions.hasTransactions
     const schemas = [...writer.mappings(), ...previous.progress.schemas]
     const progress = {
       counts: { ...this.#counts },
@@ -135,7 +132,6 @@ export class Ledger<Output> {
         ...(call.spec.target.type === 'topic' && this.pipeline.hasDroppedTombstones
           ? [approximate('risk', DROPPED_TOMBSTONES_NOTE)]
           : []),
-        ...(isRepeated ? [approximate('risk', REPEATED_NOTE)] : []),
       ]),
     }
     const checkpoint = { ...previous, sequence: previous.sequence + 1, progress, rowCount, isComplete }
@@ -147,13 +143,20 @@ export class Ledger<Output> {
 
   /** Call it when the run has ended, so that the next run does not repeat what arrived after the last commit. */
   saveArrivals(): void {
-    if (this.#parts.writer.listArrivedIds?.() !== undefined) this.#save(null)
+    if (this.#parts.writer.listUnknownOffsets?.() !== undefined) this.#save(null)
   }
 
   #save(pending: Checkpoint | null): void {
     const arrivedIds = this.#parts.writer.listArrivedIds?.()
+    const unknownOffsets = this.#parts.writer.listUnknownOffsets?.()
     try {
-      this.#parts.store.save({ committed: this.#committed, pending, skipped: this.#skipped, arrivedIds })
+      this.#parts.store.save({
+        committed: this.#committed,
+        pending,
+        skipped: this.#skipped,
+        arrivedIds,
+        unknownOffsets,
+      })
     } catch (error) {
       throw toFileError(error, this.#parts.call.checkpointFile, 'written')
     }

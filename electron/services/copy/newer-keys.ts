@@ -2,11 +2,13 @@
 import type { KafkaClient } from '#broker'
 import { countOf } from '#broker/base/count-of'
 import { MIB } from '#broker/base/units'
+import type { RecordView } from '#broker/wire/record'
 import { advice, type Caveat } from '#contract/caveat'
 import { type Choice, refusal } from '#contract/errors'
 import { allowChoice } from '#contract/write-plan'
 import { readNewest } from '../shared/payloads/topic-sample.ts'
 import { LoadNeeded } from './source-record.ts'
+import type { TargetWatch } from './target-watch.ts'
 import type { Decisions } from './worker-contract.ts'
 
 const MAX_KEYS = 5_000_000
@@ -22,6 +24,8 @@ interface NewerKeysOptions {
   readonly keepsTimestamps: boolean
   /** A plan reads only what it can in a few seconds. */
   readonly isDryRun: boolean
+  /** Present in a run. */
+  readonly watch?: TargetWatch | undefined
   readonly signal: AbortSignal
 }
 
@@ -48,6 +52,11 @@ export class NewerKeys {
     // Recent records need only the end of the target. A second read takes the rest, so that there is no third.
     if (timestampMs < this.#readSinceMs)
       throw new LoadNeeded(() => this.#read(Number.isFinite(this.#readSinceMs) ? 0 : timestampMs))
+    return this.hasNewer(key, timestampMs)
+  }
+
+  /** Like `isOutdated`, for a record that has passed it before the last `catchUp`. */
+  hasNewer(key: Buffer, timestampMs: number): boolean {
     if (this.#times.size === 0) return false
     const text = key.toString('latin1')
     const isOutdated = (this.#times.get(text) ?? -1) > timestampMs
@@ -70,30 +79,56 @@ export class NewerKeys {
     )
   }
 
+  /** Learns what producers have written during the run. @throws AppError; KafkaError. */
+  async catchUp(): Promise<void> {
+    await this.#options.watch?.catchUp((record, mayBeOwn) => this.#add(record, { mayBeOwn, sinceMs: 0 }))
+    if (this.#times.size >= MAX_KEYS) throw this.#refuse('keep all its keys in memory')
+  }
+
   async #read(sinceMs: number): Promise<void> {
-    const { client, topic, before, keepsTimestamps, isDryRun, signal } = this.#options
-    const times = this.#times
-    const { hasFailed } = await readNewest(client, topic, {
-      signal,
-      sinceMs,
-      timeoutMs: isDryRun ? PLAN_TIMEOUT_MS : RUN_TIMEOUT_MS,
-      fetchBytes: MIB,
-      skipsAborted: true,
-      limit: (ranges) => ranges,
-      onRecord: (record, partition) => {
-        const timestampMs = Number(record.timestampMs)
-        const isOwn =
-          record.offset >= (before.endOffsets[partition] ?? 0) &&
-          !(keepsTimestamps && timestampMs >= before.atMs)
-        const key = isOwn || times.size >= MAX_KEYS ? undefined : record.key()?.toString('latin1')
-        if (key !== undefined && timestampMs > (times.get(key) ?? sinceMs)) times.set(key, timestampMs)
-      },
-    })
-    if (times.size >= MAX_KEYS || (hasFailed && !isDryRun))
-      throw refusal(
-        `${topic} is compacted, and Loupe could not ${hasFailed ? 'read it' : 'keep all its keys in memory'} to find the keys that have newer values.`,
-        [allowChoice('outdated')],
-      )
+    const { client, topic, before, isDryRun, watch, signal } = this.#options
+    const wasEmpty = Object.keys(before.endOffsets).length === 0
+    const isStillEmpty = wasEmpty && [...(watch?.starts.values() ?? [])].every((offset) => offset === 0)
+    const { hasFailed } = isStillEmpty
+      ? { hasFailed: false }
+      : await readNewest(client, topic, {
+          signal,
+          sinceMs,
+          timeoutMs: isDryRun ? PLAN_TIMEOUT_MS : RUN_TIMEOUT_MS,
+          fetchBytes: MIB,
+          skipsAborted: true,
+          limit: (ranges) =>
+            ranges
+              .map((range) => ({
+                ...range,
+                to: Math.min(range.to, watch?.starts.get(range.partition) ?? range.to),
+              }))
+              .filter(({ from, to }) => from < to),
+          onRecord: (record, partition) =>
+            this.#add(record, { mayBeOwn: record.offset >= (before.endOffsets[partition] ?? 0), sinceMs }),
+        })
+    if (this.#times.size >= MAX_KEYS) throw this.#refuse('keep all its keys in memory')
+    // A login that creates a topic may lack the permission to read it.
+    if (hasFailed && !isDryRun && !wasEmpty) throw this.#refuse('read it')
     this.#readSinceMs = sinceMs
+  }
+
+  #add(
+    record: RecordView,
+    { mayBeOwn, sinceMs }: { readonly mayBeOwn: boolean; readonly sinceMs: number },
+  ): void {
+    const { before, keepsTimestamps } = this.#options
+    const times = this.#times
+    const timestampMs = Number(record.timestampMs)
+    const isOwn = mayBeOwn && !(keepsTimestamps && timestampMs >= before.atMs)
+    const key = isOwn || times.size >= MAX_KEYS ? undefined : record.key()?.toString('latin1')
+    if (key !== undefined && timestampMs > (times.get(key) ?? sinceMs)) times.set(key, timestampMs)
+  }
+
+  #refuse(action: string) {
+    return refusal(
+      `${this.#options.topic} is compacted, and Loupe could not ${action} to find the keys that have newer values.`,
+      [allowChoice('outdated')],
+    )
   }
 }

@@ -4,15 +4,16 @@ import { KafkaError } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { TimeLimitError, TimeLimiter } from '#broker/ecosystem/time-limit'
 import { Masker } from '#broker/serde/masker'
-import type { CopySpec } from '#contract/copy'
+import type { CopyRule, CopySpec } from '#contract/copy'
 import { AppError, listChoices, refusal } from '#contract/errors'
 import type { MaskingRules } from '#contract/settings'
 import { type Allowance, allowChoice } from '#contract/write-plan'
 import { LetterCases } from '../shared/records/letter-cases.ts'
 import { RecordMatcher } from '../shared/records/record-matcher.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
-import { identifyKey, KeyMerges, MAX_REMEMBERED_KEYS, refuseMergedKeys } from './key-merges.ts'
+import { identifyKey, KeyMerges, refuseMergedKeys, refuseUncomparedKeys } from './key-merges.ts'
 import type { PayloadReader } from './payload-reader.ts'
+import { isKeyPlace } from './rule-plan.ts'
 import { BadRecordError, LoadNeeded, PARTS, type SourceRecord } from './source-record.ts'
 import {
   compileRule,
@@ -38,6 +39,8 @@ const MAX_LOADS_PER_RECORD = 20
 /** A warning with so many names needs no further ones. */
 const MAX_UNKNOWN_TYPES = 20
 const MAX_RULE_WARNINGS = 20
+/** Maximum number of written keys whose tombstones pass a filter. */
+const MAX_REMEMBERED_KEYS = 100_000
 
 /** What became of a record: its form in the target, null if a filter dropped it, or the reason to skip it. */
 export type Outcome<Output> = Output | null | BadRecordError
@@ -59,6 +62,8 @@ interface PipelineOptions<Output> extends RuleSettings {
   readonly wasEmpty?: boolean
   /** True if an earlier run has written records, whose keys this pipeline does not know. */
   readonly isResumed?: boolean
+  /** The keys that another pipeline has seen. */
+  readonly keyMerges?: KeyMerges
   /** If true, a field that only a guess would give the name of a hidden one is refused. That reads each record twice. */
   readonly findsSuspects?: boolean
   /** Receives each record after the rules, which is then not converted. */
@@ -78,10 +83,10 @@ export class Pipeline<Output> {
   undecodedReason: string | null = null
   /** What the rules have done to single fields. */
   readonly ruleWarnings = new Set<string>()
+  /** Null if no rule can change a key, or if merged keys do no harm or are allowed. */
+  readonly keyMerges: KeyMerges | null
   readonly #spec: PipelineSpec
   readonly #options: PipelineOptions<Output>
-  /** Null if merged keys do no harm, or are allowed. */
-  readonly #keyMerges: KeyMerges | null
   /** The source keys of the written records, if the filter would leave their tombstones out of a compacted target. */
   readonly #writtenKeys: Set<string> | null
   readonly #letterCases: LetterCases
@@ -103,7 +108,9 @@ export class Pipeline<Output> {
     this.#spec = spec
     this.#options = options
     this.#payloads = options.payloads
-    this.#keyMerges = isCompacted && !allows('merged-keys') ? new KeyMerges() : null
+    const changesKeys = spec.rules.some(mayChangeKey) || rulePlan?.copies.some(isKeyPlace) === true
+    this.keyMerges =
+      isCompacted && changesKeys && !allows('merged-keys') ? (options.keyMerges ?? new KeyMerges()) : null
     this.#letterCases = new LetterCases(allows('any-case') ? [] : spec.filters)
     this.#screen = screenMasking && spec.target?.type === 'file' ? new Masker(screenMasking) : null
     const hasHiding = !allows('readable-copies') && (this.#screen !== null || spec.rules.some(hidesAnyData))
@@ -249,9 +256,11 @@ export class Pipeline<Output> {
     const result = draft.isUnchanged
       ? record
       : draft.toRecord({ keepsUnknownFields: this.#keepsUnknownFields })
-    const [sourceKey, key] = this.#keyMerges === null ? [] : [record.key(), result.key()]
-    if (sourceKey && key && target?.type === 'topic' && this.#keyMerges?.isMerged(sourceKey, key))
-      throw refuseMergedKeys(target.topic)
+    const { keyMerges } = this
+    const [sourceKey, key] = keyMerges === null ? [] : [record.key(), result.key()]
+    if (keyMerges === null || !sourceKey || !key || target?.type !== 'topic') return result
+    if (keyMerges.isMerged(sourceKey, key)) throw refuseMergedKeys(target.topic)
+    if (keyMerges.isIncomplete) throw refuseUncomparedKeys(target.topic)
     return result
   }
 
@@ -267,4 +276,9 @@ export class Pipeline<Output> {
       throw error instanceof AppError ? new BadRecordError(error.message) : error
     }
   }
+}
+
+function mayChangeKey(rule: CopyRule): boolean {
+  if (rule.action === 'script') return /\bkey\b/.test(rule.source)
+  return rule.action === 'maskingRules' || rule.target.type === 'key' || rule.target.type === 'keyField'
 }

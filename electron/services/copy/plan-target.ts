@@ -64,12 +64,12 @@ export async function planTopicTarget(target: TopicTarget, context: TargetContex
   const name = target.topic
   const existing = await describeTopic(client, name, signal)
   const neededCount = countSourcePartitions(context)
-  const findObstacle = async () => {
+  const checkTransactions = async () => {
     if (target.usesTransactions && !context.isTargetReadOnly) return planTransactions(client, signal)
-    return { copyId: undefined, obstacle: target.usesTransactions ? null : 'Transactions are turned off' }
+    return { copyId: undefined, hasTransactions: target.usesTransactions }
   }
-  const [{ obstacle, copyId }, existingPlan, { oldestMs, expiresInSource }] = await Promise.all([
-    findObstacle(),
+  const [{ hasTransactions, copyId }, existingPlan, { oldestMs, expiresInSource }] = await Promise.all([
+    checkTransactions(),
     existing && (context.writePlan ?? planTargetWrite(target, { ...context, facts: existing })),
     measureAge(target, existing, context),
   ])
@@ -111,13 +111,12 @@ export async function planTopicTarget(target: TopicTarget, context: TargetContex
       `${name} uses LogAppendTime, so the broker replaces the timestamps.`,
   ].filter((note) => note !== false)
   const warnings = [
-    obstacle !== null && `${obstacle}. After a crash or an outage, some records can arrive twice.`,
     sourceTopic === null &&
       oldestMs >= 1e9 &&
       oldestMs < 1e10 &&
       'The timestamps look like seconds, but Kafka reads them as milliseconds, in 1970. The JavaScript rule “timestamp *= 1000” converts them.',
   ].filter((warning) => warning !== false)
-  const checksKeys = rules.isCompacted && hasRecords && spec.allow?.includes('outdated') !== true
+  const checksKeys = rules.isCompacted && !writePlan.isBlind && spec.allow?.includes('outdated') !== true
   return {
     copyId,
     caveats: [
@@ -128,9 +127,9 @@ export async function planTopicTarget(target: TopicTarget, context: TargetContex
       partitioning,
       writePlan,
       expiresInSource,
-      hasTransactions: obstacle === null,
+      hasTransactions,
       newTopic: existing === null ? { ...topic, isCountOpen } : null,
-      targetBefore: checksKeys ? await readEnds(name, context) : undefined,
+      targetBefore: checksKeys ? await readEnds(hasRecords ? name : null, context) : undefined,
     },
   }
 }
@@ -225,12 +224,14 @@ function isUnfiltered({ filters, predicate, rules }: ResolvedSpec): boolean {
   return filters.length === 0 && predicate === '' && rules.every(({ action }) => action !== 'script')
 }
 
+/** `topic` is null for a target without records. */
 async function readEnds(
-  topic: string,
+  topic: string | null,
   { client, signal }: TargetContext,
 ): Promise<Decisions['targetBefore']> {
   const atMs = systemRuntime.clock.nowMs()
   const endOffsets: Record<string, number> = {}
+  if (topic === null) return { atMs, endOffsets }
   await readNewest(client, topic, {
     signal,
     timeoutMs: OLDEST_TIMEOUT_MS,

@@ -9,9 +9,14 @@ import { type Clients, describeRegistries, type openSource } from './open-source
 import { planEmptyWrite, planTargetWrite } from './plan-target-write.ts'
 import { RecordConverter, type TargetRecord } from './record-converter.ts'
 import { registerSubjects } from './target-subjects.ts'
+import { TargetTail } from './target-tail.ts'
 import { createTopic, describeTopic, MAX_NEW_PARTITIONS, requireSameTopic } from './target-topic.ts'
+import { TargetWatch } from './target-watch.ts'
 import { openTopicWriter } from './topic-writer.ts'
 import type { RunCall } from './worker-contract.ts'
+
+/** Matches the current time and random numbers, but not `new Date(value.time)`. */
+const UNREPEATABLE_CODE = /\bDate\b(?!\([^)]|\.(?:parse|UTC)\b)|\brandom/
 
 interface TargetOptions {
   readonly clients: Clients
@@ -23,12 +28,12 @@ interface TargetOptions {
 export async function prepareTopicTarget(call: RunCall, options: TargetOptions) {
   const { clients, store, open, signal } = options
   const {
-    spec: { target },
+    spec: { target, rules, allow = [] },
     decisions,
   } = call
   assert(target.type === 'topic', 'the target is a topic')
   assert(store.value !== null, 'the copy has a checkpoint')
-  const { committed, pending, arrivedIds } = store.value
+  const { committed, pending, arrivedIds, unknownOffsets = [] } = store.value
   const client = clients.of(call.targetAddress)
   const name = target.topic
   let facts = await describeTopic(client, name, signal)
@@ -49,7 +54,26 @@ export async function prepareTopicTarget(call: RunCall, options: TargetOptions) 
     if (facts === null) throw new AppError('timeout', `${name} is not ready yet.`, { isRetriable: true })
   }
   const topic = requireSameTopic(facts, { name, topicId: committed.targetTopicId })
+  const place = { client, topic: name, partitionCount: topic.partitionCount, signal }
+  const tail =
+    decisions.hasTransactions || call.isCancelled
+      ? null
+      : await TargetTail.open({
+          ...place,
+          configs: topic.configs,
+          unknownOffsets: allow.includes('duplicates') ? [] : unknownOffsets,
+          isRepeatable: !rules.some(
+            (rule) => rule.action === 'script' && UNREPEATABLE_CODE.test(rule.source),
+          ),
+        })
+  const { targetBefore } = decisions
+  const watch =
+    targetBefore === undefined || allow.includes('outdated') || call.isCancelled
+      ? undefined
+      : await TargetWatch.open({ ...place, mustRead: Object.keys(targetBefore.endOffsets).length > 0 })
   const sink = await openTopicWriter({
+    tail,
+    onSend: watch?.track,
     ...decisions,
     client,
     copyId: call.id,
@@ -84,6 +108,7 @@ export async function prepareTopicTarget(call: RunCall, options: TargetOptions) 
     },
     payloads,
     isDryRun: false,
+    watch,
     client,
     signal,
   })
@@ -106,6 +131,7 @@ export async function prepareTopicTarget(call: RunCall, options: TargetOptions) 
     writer: {
       ...sink,
       convert: converter.convert,
+      newerKeys: converter.newerKeys,
       write: async (records: readonly TargetRecord[], idOf: (index: number) => string) => {
         const { records: all, origins } = withFurtherTombstones(await converter.place(records))
         const idOfPlace = (index: number) => {

@@ -34,7 +34,9 @@ import { NewerKeys } from './newer-keys.ts'
 import type { PayloadReader } from './payload-reader.ts'
 import { SchemaMapper } from './schema-mapper.ts'
 import { BadRecordError, LoadNeeded, PARTS, type SourceRecord } from './source-record.ts'
+import type { TargetWatch } from './target-watch.ts'
 import type { Decisions, ResolvedSpec } from './worker-contract.ts'
+import type { Writer } from './writer.ts'
 
 /** More than the size of a batch header and of a record without its key, value and headers. */
 const BATCH_OVERHEAD_BYTES = 128
@@ -49,6 +51,8 @@ export interface TargetRecord extends BatchRecord, PlacedRecord {
   key: Buffer | null
   value: Buffer | null
   partition: number | null
+  /** The timestamp in the source, if a newer value in the target makes the record outdated. */
+  sourceTimeMs?: number
 }
 
 export interface ConverterOptions
@@ -63,6 +67,7 @@ export interface ConverterOptions
   /** Of the target, for its associations. */
   readonly findClusterId: () => Promise<string | null | undefined>
   readonly isDryRun: boolean
+  readonly watch?: TargetWatch | undefined
 
   /** Of the target, in which a tombstone's key is searched. */
   readonly client: KafkaClient
@@ -127,6 +132,7 @@ export class RecordConverter {
             isDryRun,
             topic: target.topic,
             before: targetBefore,
+            watch: options.watch,
             keepsTimestamps: target.timestamps === 'keep' && !this.fitter.rules.usesAppendTime,
           })
     this.#checkedParts = PARTS.filter(
@@ -232,11 +238,26 @@ export class RecordConverter {
     this.#checkSize(content)
     this.#checkForeignId(record, value)
     if (timestampMs !== null && expiresInSource !== true) fitter.rules.checkAge(timestampMs, TIME_CHOICES)
-    if (key !== null && ownTimeMs !== null && ownTimeMs >= 0 && this.#newerKeys?.isOutdated(key, ownTimeMs))
-      return null
+    const isCompared = this.#newerKeys !== null && key !== null && ownTimeMs !== null && ownTimeMs >= 0
+    if (isCompared && this.#newerKeys?.isOutdated(key, ownTimeMs)) return null
     const keyInput = value === null ? this.#describeKey(record, key) : null
-    if (timestampMs === null) return { key, value, headers: content.headers, partition, ...keyInput }
-    return { key, value, headers: content.headers, partition, timestampMs: record.timestampMs, ...keyInput }
+    const result: TargetRecord =
+      timestampMs === null
+        ? { key, value, headers: content.headers, partition, ...keyInput }
+        : { key, value, headers: content.headers, partition, timestampMs: record.timestampMs, ...keyInput }
+    if (isCompared) result.sourceTimeMs = ownTimeMs
+    return result
+  }
+
+  /** See `Writer`. */
+  get newerKeys(): Writer<TargetRecord>['newerKeys'] {
+    const newerKeys = this.#newerKeys
+    if (newerKeys === null) return undefined
+    return {
+      catchUp: () => newerKeys.catchUp(),
+      isOvertaken: ({ key, sourceTimeMs }) =>
+        key !== null && sourceTimeMs !== undefined && newerKeys.hasNewer(key, sourceTimeMs),
+    }
   }
 
   /** A key that Loupe has encoded can get the bytes of a stored one. Any other keeps its own. */

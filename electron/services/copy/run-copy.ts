@@ -10,7 +10,12 @@ import type { CopySpeed } from '#contract/copy'
 import { AppError, refusal } from '#contract/errors'
 import { partialPath } from '../shared/runtime/partial-path.ts'
 import { cannotResume } from './cannot-resume.ts'
-import { type Checkpoint, type CheckpointStore, openCheckpoints } from './checkpoint.ts'
+import {
+  type Checkpoint,
+  type CheckpointStore,
+  createFirstCheckpoint,
+  openCheckpoints,
+} from './checkpoint.ts'
 import { createLineConverter } from './files/export-line.ts'
 import { openFileWriter } from './files/file-writer.ts'
 import { Ledger, SkipLimitError, toEvent } from './ledger.ts'
@@ -29,6 +34,9 @@ const COMMIT_INTERVAL_MS = 1_000
 /** A copy with a speed limit commits more often, because consumers with `read_committed` see only whole transactions. */
 const PACED_COMMIT_INTERVAL_MS = 250
 const MIN_PACING_WAIT_MS = 5
+
+/** `name` is the extension of the reader's temporary file. */
+type OpenSource = (checkpoint: Checkpoint, name?: string) => ReturnType<typeof openSource>
 
 export class CopyRun {
   readonly #call: RunCall
@@ -76,7 +84,7 @@ export class CopyRun {
     const { partitioning, writePlan } = call.decisions
     const joinsHistories =
       partitioning === 'key' && writePlan?.configs['cleanup.policy']?.includes('compact') === true
-    const open = async ({ progress, rowCount }: Checkpoint) => {
+    const open: OpenSource = async ({ progress, rowCount }, name = 'rows') => {
       const opened = await openSource(call, {
         clients,
         partitions: progress.partitions,
@@ -84,7 +92,7 @@ export class CopyRun {
         topicId: call.decisions.sourceId,
         layoutVersion: call.decisions.layoutVersion,
         isMerged: target.type === 'file' || speed.type !== 'full' || joinsHistories,
-        temporaryPath: `${call.checkpointFile}.rows`,
+        temporaryPath: `${call.checkpointFile}.${name}`,
         signal: this.#stopper.signal,
       })
       if (
@@ -103,17 +111,19 @@ export class CopyRun {
         start: committed,
         convert: createLineConverter(target, { payloads, masker }),
       })
-      yield* this.#pump({ reader, payloads, writer, store })
+      yield* this.#pump({ reader, payloads, writer, store, open })
     } finally {
       await clients.close()
     }
   }
 
   /** A refused record aborts its transaction, so the run starts again at the last commit. */
-  async *#pumpToTopic(options: Parameters<typeof prepareTopicTarget>[1]): AsyncGenerator<RunEvent> {
+  async *#pumpToTopic(
+    options: Parameters<typeof prepareTopicTarget>[1] & { readonly open: OpenSource },
+  ): AsyncGenerator<RunEvent> {
     for (;;) {
       try {
-        return yield* this.#pump({ ...(await prepareTopicTarget(this.#call, options)), store: options.store })
+        return yield* this.#pump({ ...options, ...(await prepareTopicTarget(this.#call, options)) })
       } catch (error) {
         if (!(error instanceof RefusalError)) throw error
         for (const [id, reason] of error.reasonById) this.#refusals.set(id, reason)
@@ -125,6 +135,7 @@ export class CopyRun {
     parts: Awaited<ReturnType<typeof openSource>> & {
       readonly writer: Writer<Output>
       readonly store: CheckpointStore
+      readonly open: OpenSource
     },
   ): AsyncGenerator<RunEvent> {
     const { reader, writer, payloads } = parts
@@ -146,7 +157,8 @@ export class CopyRun {
       let isComplete = writer.start.isComplete
       try {
         if (!isComplete && !stopSignal.aborted) {
-          for await (const records of reader.chunks()) yield* this.#writeChunk(records, ledger)
+          await this.#recallKeys(pipeline, { start: writer.start, open: parts.open })
+          for await (const records of reader.chunks()) yield* this.#writeChunk(records, ledger, writer)
           isComplete = true
         }
       } catch (error) {
@@ -167,20 +179,52 @@ export class CopyRun {
     }
   }
 
+  /** Applies the rules again to the records of earlier runs, so that a later key is compared with their keys too. */
+  async #recallKeys(
+    { keyMerges }: Pick<Pipeline<unknown>, 'keyMerges'>,
+    { start, open }: { readonly start: Checkpoint; readonly open: OpenSource },
+  ): Promise<void> {
+    const { counts, partitions } = start.progress
+    if (keyMerges === null || counts.written === 0) return
+    const { spec, decisions } = this.#call
+    const readRanges = partitions.map((range) => ({ ...range, position: range.from, to: range.position }))
+    const { reader, payloads } = await open(createFirstCheckpoint(readRanges), 'keys')
+    const pipeline = new Pipeline(spec, {
+      ...this.#call,
+      payloads,
+      keyMerges,
+      rulePlan: decisions.rulePlan,
+      isCompacted: true,
+      convert: (record) => record,
+    })
+    let remainingCount = spec.source.type === 'file' ? counts.read : Number.POSITIVE_INFINITY
+    for await (const records of reader.chunks()) {
+      this.#stopper.signal.throwIfAborted()
+      await pipeline.process(records.slice(0, remainingCount))
+      remainingCount -= records.length
+      if (remainingCount <= 0) return
+      await setImmediate() // lets the thread receive a stop
+    }
+  }
+
   async *#writeChunk<Output>(
     records: readonly SourceRecord[],
     ledger: Ledger<Output>,
+    { newerKeys }: Writer<Output>,
   ): AsyncGenerator<RunEvent> {
     const outcomes = await ledger.pipeline.process(records)
     let index = 0
     do {
       this.#stopper.signal.throwIfAborted()
+      if (newerKeys) await newerKeys.catchUp()
       const nowMs = clock.monotonicMs()
       let waitMs = 0
       let needsCommit = false
       for (; index < records.length && !needsCommit; index += 1) {
         const record = records[index] as SourceRecord // the index is in range
-        const outcome = outcomes[index] ?? null
+        let outcome = outcomes[index] ?? null
+        if (outcome !== null && !(outcome instanceof BadRecordError) && newerKeys?.isOvertaken(outcome))
+          outcome = null
         if (this.#pacer.isLimited && outcome !== null && !(outcome instanceof BadRecordError))
           waitMs = this.#pacer.take(Number(record.timestampMs), nowMs)
         if (waitMs > 0) break

@@ -18,7 +18,6 @@ import { cannotResume } from './cannot-resume.ts'
 export const MAX_NEW_PARTITIONS = 1_000
 const MAX_REPLICATION_FACTOR = 3
 const COORDINATOR_NOT_AVAILABLE = 15
-const UNAVAILABLE = false
 const MAX_TRIED_IDS = 24
 const FIRST_VERSION_FOR_SEVERAL_KEYS = 4
 /** The broker config that is the default of each limit of a topic. */
@@ -78,14 +77,14 @@ export async function createTopic(
 }
 
 /**
- * Returns why the cluster cannot run the transactions of a copy, or null if it can. The id of a copy determines its coordinators, so
+ * Returns whether the cluster can run the transactions of a copy. The id of a copy determines its coordinators, so
  * it also returns an id whose coordinators are not on a dead broker. @throws KafkaError.
  */
 export async function planTransactions(client: KafkaClient, signal: AbortSignal) {
   for (let attempt = 1; ; attempt += 1) {
     const copyId = randomUUID()
-    const obstacle = await findObstacle(client, COPY_ID_PREFIX + copyId, signal)
-    if (obstacle !== UNAVAILABLE) return { copyId, obstacle }
+    const state = await checkCoordinators(client, COPY_ID_PREFIX + copyId, signal)
+    if (state !== 'unavailable') return { copyId, hasTransactions: state === 'ready' }
     if (attempt < MAX_TRIED_IDS) continue
     const topics = [OFFSETS_TOPIC, TRANSACTIONS_TOPIC]
     const metadata = await client.metadata({ topics, fresh: true, signal })
@@ -93,26 +92,18 @@ export async function planTransactions(client: KafkaClient, signal: AbortSignal)
       (topic) => addOfflineCoordinators({ failedBrokers: [] }, metadata, topic).failedBrokers.length > 0,
     )
     // Otherwise, the coordinators' topic is just being created, and will be there when the copy starts.
-    return { copyId, obstacle: isDown ? 'A broker that transactions need is down' : null }
+    return { copyId, hasTransactions: !isDown }
   }
 }
 
-async function findObstacle(client: KafkaClient, key: string, signal: AbortSignal) {
+async function checkCoordinators(client: KafkaClient, key: string, signal: AbortSignal) {
   const { brokers } = await client.metadata({ topics: [], signal })
   let isAvailable = true
   const checks = [
-    {
-      keyType: 1,
-      subject: `transactional ids that begin with ${COPY_ID_PREFIX}`,
-      config: 'transaction.state.log.replication.factor',
-    },
-    {
-      keyType: 0,
-      subject: `groups that begin with ${COPY_ID_PREFIX}`,
-      config: 'offsets.topic.replication.factor',
-    },
+    { keyType: 1, config: 'transaction.state.log.replication.factor' },
+    { keyType: 0, config: 'offsets.topic.replication.factor' },
   ]
-  for (const { keyType, subject, config } of checks) {
+  for (const { keyType, config } of checks) {
     const createRequest = (version: number) =>
       version >= FIRST_VERSION_FOR_SEVERAL_KEYS ? { keyType, coordinatorKeys: [key] } : { keyType, key }
     const response = await client
@@ -121,16 +112,16 @@ async function findObstacle(client: KafkaClient, key: string, signal: AbortSigna
         if (error instanceof KafkaError && error.errorName === 'UNSUPPORTED_VERSION') return null
         throw error
       })
-    if (response === null) return 'The cluster has no transactions'
+    if (response === null) return 'refused'
     const { errorCode } = response.coordinators[0] ?? response
     if (errorCode === 0) continue
-    if (errorCode !== COORDINATOR_NOT_AVAILABLE) return `The cluster refuses ${subject}`
+    if (errorCode !== COORDINATOR_NOT_AVAILABLE) return 'refused'
     // The first request creates the coordinator's topic, unless the cluster has too few brokers for it.
     const configs = await readConfigs(client, { type: 'broker', name: String(brokers[0]?.brokerId) }, signal)
-    if (Number(configs[config]) > brokers.length) return `The cluster has fewer brokers than its ${config}`
+    if (Number(configs[config]) > brokers.length) return 'refused'
     isAvailable = false
   }
-  return isAvailable ? null : UNAVAILABLE
+  return isAvailable ? 'ready' : 'unavailable'
 }
 
 /** @throws AppError with code `not-found` if the topic is gone, or is another one with the same name. */

@@ -9,6 +9,7 @@ import {
   type TransactionalProducer,
 } from '#broker'
 import { RefusedRecordError } from '#broker/client/producer/produce-response'
+import type { SentBatch } from '#broker/client/producer/producer-types'
 import type { CompressionName } from '#broker/wire/compression/codec'
 import { COPY_ID_PREFIX } from '#contract/copy'
 import type { TopicConfigs } from '#contract/write-plan'
@@ -16,6 +17,7 @@ import { asSentence } from '../shared/runtime/sentence.ts'
 import { Arrivals } from './arrivals.ts'
 import { cannotResume } from './cannot-resume.ts'
 import type { Checkpoint } from './checkpoint.ts'
+import type { TargetTail } from './target-tail.ts'
 import { RefusalError, type Writer } from './writer.ts'
 
 const BATCH_BYTES = 512 * 1024
@@ -36,6 +38,9 @@ interface TopicWriterOptions {
   readonly committed: Checkpoint
   readonly pending: Checkpoint | null
   readonly arrivedIds: readonly string[] | undefined
+  /** Null with transactions. */
+  readonly tail: TargetTail | null
+  readonly onSend: ((sent: Promise<SentBatch>) => void) | undefined
   readonly signal: AbortSignal
 }
 
@@ -43,7 +48,7 @@ interface TopicWriterOptions {
 export async function openTopicWriter(
   options: TopicWriterOptions,
 ): Promise<Omit<Writer<BatchRecord>, 'convert' | 'mappings'>> {
-  const { client, topic, compression, signal } = options
+  const { client, topic, compression, tail, signal } = options
   const groupId = COPY_ID_PREFIX + options.copyId
   const producerOptions = {
     compression,
@@ -60,7 +65,7 @@ export async function openTopicWriter(
   await transaction?.init(callOptions)
   const openWrites: Promise<unknown>[] = []
   const refusals = new Map<string, string>()
-  const arrivals = transaction === null ? new Arrivals(options.arrivedIds) : null
+  const arrivals = transaction === null ? new Arrivals(options.arrivedIds, tail?.acknowledge) : null
   const awaitWrites = async (count: number) => {
     try {
       await Promise.all(openWrites.slice(0, count))
@@ -72,15 +77,18 @@ export async function openTopicWriter(
     }
   }
   let isInTransaction = false
+  let isClosed = false
   return {
     start: await findLastCommit(options, groupId),
     async write(outputs, idOfOutput) {
       const write = { records: outputs, idOf: idOfOutput }
-      const { records, idOf } = arrivals?.omitArrived(write) ?? write
+      const rest = arrivals?.omitArrived(write) ?? write
+      const { records, idOf } = tail?.omitFound(rest) ?? rest
       if (records.length === 0) return
       if (!isInTransaction) await transaction?.begin(callOptions)
       isInTransaction = true
       const sent = producer.sendBatch(topic, records, { timeoutMs: DELIVERY_TIMEOUT_MS })
+      options.onSend?.(sent)
       arrivals?.track({ records, idOf }, sent)
       // A later call awaits the promise, and reports any other error.
       sent.catch((error: unknown) => {
@@ -102,9 +110,11 @@ export async function openTopicWriter(
       }
       isInTransaction = false
       await arrivals?.commit()
+      tail?.commit()
       return checkpoint
     },
     listArrivedIds: () => arrivals?.list(),
+    listUnknownOffsets: () => tail?.list(isClosed && arrivals?.isComplete === true),
     async finish() {
       if (transaction === null) return
       // Fencing waits until the last transaction has ended. The group expires by itself if it cannot be deleted.
@@ -117,7 +127,10 @@ export async function openTopicWriter(
     // Closing aborts an open transaction, which would wait long for a broker that is down.
     close: () =>
       Promise.race([
-        producer.close().then(() => arrivals?.whenTracked),
+        producer.close().then(async () => {
+          await arrivals?.whenTracked
+          isClosed = true
+        }),
         setTimeout(CLOSE_TIMEOUT_MS, undefined, { ref: false }),
       ]),
   }

@@ -1,3 +1,4 @@
+import type { OffsetRange } from '#broker'
 import { type Caveat } from '#contract/caveat'
 import type { SchemaMapping } from '#contract/copy'
 import type { Checkpoint } from './checkpoint.ts'
@@ -19,6 +20,8 @@ export interface Writer<Output> {
   readonly start: Checkpoint
   /** @throws BadRecordError; LoadNeeded. */
   readonly convert: (record: SourceRecord, original: SourceRecord) => Output | null
+  /** Present for a compacted topic, in which a producer can write a newer value after `convert`. */
+  readonly newerKeys?: { catchUp(): Promise<void>; isOvertaken(output: Output): boolean } | undefined
   /** Resolves when the writer can take more. `idOf` names an output in a RefusalError, which `commit` can throw too. */
   write(outputs: readonly Output[], idOf: (index: number) => string): Promise<void>
   /**
@@ -28,6 +31,8 @@ export interface Writer<Output> {
   commit(checkpoint: Checkpoint, savePending: () => void): Promise<Checkpoint>
   /** The outputs after the last commit that stay in the target. Undefined if none can have arrived. */
   listArrivedIds?(): string[] | undefined
+  /** The offsets at which further outputs can be. Undefined for a file, and with transactions. */
+  listUnknownOffsets?(): OffsetRange[] | undefined
   /** Completes the target after the last commit of a copy that is done or cancelled. It can run twice. */
   finish(): Promise<void>
   close(): Promise<void>
