@@ -243,3 +243,30 @@ test('asks for the encoding, the second row and the decimal mark of a file', asy
   await startCopying(page)
   await expect(section(page, 'Progress')).toContainText('2 read: 2 written')
 })
+
+test('shows the choices of a stopped copy beside its reason', async ({ loupe: { page } }) => {
+  const topic = 'prod.eu-west-1.billing.customer-account-created.v1'
+  await waitForLocalCluster(page)
+  await withKafkaClient(await readBrokerAddress(page), (client) =>
+    createTopic(client, { name: topic, values: [] }),
+  )
+  await goToRoute(page, `#/c/local/topics/${topic}`)
+  await expect(page.getByRole('button', { name: 'Topic actions' })).toBeVisible()
+  await page.evaluate(() => {
+    const dataTransfer = new DataTransfer()
+    // The last line is outside the sample.
+    dataTransfer.items.add(
+      new File(['{"name":"Ann"}\n'.repeat(15_000), '{"name":"••••"}\n'], 'accounts.ndjson'),
+    )
+    document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }))
+  })
+  await startCopying(page)
+  const alert = page.getByRole('alert')
+  await expect(alert).toContainText('Stopped at line 15001')
+  await expect(alert).not.toContainText('written')
+  await expect(page.getByText('filtered out')).toBeHidden()
+  await expect(section(page, 'Progress')).toContainText('99 %')
+  await saveScreenshotVariants(page, 'copy-stopped')
+  await alert.getByRole('button', { name: 'Write the masked text as data' }).click()
+  await expect(section(page, 'Progress')).toContainText(/15.001 written/)
+})

@@ -19,7 +19,9 @@ test('reads the selected topics in one list', async ({ loupe: { page } }) => {
     withKafkaClient(bootstrap, async (client) => {
       const producer = client.producer()
       for (const n of numbers) {
-        const value = Buffer.from(JSON.stringify({ n, status: n % 3 === 0 ? 'paid' : 'open' }))
+        const value = Buffer.from(
+          JSON.stringify({ n, status: n === 9 ? 'PAID' : n % 3 === 0 ? 'paid' : 'open' }),
+        )
         await producer.send({
           topic: TOPICS[n % 2] ?? '',
           key: null,
@@ -70,6 +72,9 @@ test('reads the selected topics in one list', async ({ loupe: { page } }) => {
   const folder = createTemporaryFolder()
   await page.getByLabel('Folder').fill(folder)
   await page.keyboard.press('Enter')
+  await expect(page.getByRole('dialog').getByRole('alert')).toContainText('letter case')
+  await saveScreenshotVariants(page, 'several-export-refused')
+  await page.getByRole('button', { name: 'Ignore letter case' }).click()
   await expect(page.getByRole('dialog')).toContainText('Exported 4 records')
   await saveScreenshotVariants(page, 'several-export')
   const lines = fs

@@ -73,10 +73,7 @@ describe('files', () => {
   it('stops at a broken line, and continues without a duplicate if it may skip', async () => {
     const source = writeFile('broken.ndjson', '{"n":1}\n{"n":\n{"n":3}\n')
     const { id, state, message } = await fixture.run({ source, target: toLaptop('broken'), maxSkipped: 0 })
-    expect([state, message]).toEqual([
-      'failed',
-      expect.stringMatching(/^Stopped at line 2\..*1 read: 1 written/),
-    ])
+    expect([state, message]).toEqual(['failed', expect.stringMatching(/^Stopped at line 2\.(?!.*written)/)])
     await fixture.services.copy.adjust({ id, maxSkipped: 1 }, CALL_CONTEXT)
     await fixture.services.copy.control({ id, action: 'resume' }, CALL_CONTEXT)
     expect((await fixture.waitForEnd(id)).progress.counts).toEqual({
@@ -93,7 +90,7 @@ describe('files', () => {
     await createTopic(laptop, 'segment', { configs })
     const source = writeFile('one-line.json', json([{ n: 1 }, { n: 'x'.repeat(1_100_000) }, { n: 3 }]))
     const { id, message } = await fixture.run({ source, target: toLaptop('segment'), maxSkipped: 0 })
-    expect(message).toMatch(/^Stopped at line 1\. The broker refused.*1 read: 1 written/)
+    expect(message).toMatch(/^Stopped at line 1\. The broker refused/)
     await fixture.services.copy.adjust({ id, maxSkipped: 1 }, CALL_CONTEXT)
     await fixture.services.copy.control({ id, action: 'resume' }, CALL_CONTEXT)
     expect((await fixture.waitForEnd(id)).progress.counts).toMatchObject({ written: 2, skipped: 1 })

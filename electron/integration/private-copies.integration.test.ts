@@ -67,6 +67,15 @@ it('hashes a key that repeats a masked field, also in its tombstone', async () =
   expect(keys).toEqual([expect.stringMatching(/^[\da-f]{32}$/), keys[0]])
 })
 
+it('omits the notes that describe a single key', async () => {
+  await createTopic(laptop, 'stock')
+  await fixture.run({ source, target: toLaptop('stock') })
+  const deletions = writeFile('deletions.ndjson', '{"key":"gone","value":null}\n')
+  const { warnings, rows } = await fixture.plan({ source: deletions, target: toLaptop('stock') })
+  expect(rows).toMatchObject([{ after: { key: 'gone', value: null } }])
+  expect(warnings).toEqual([expect.stringContaining('already has records')])
+})
+
 it('asks whether to mask a copy whose preview is masked', async () => {
   await fixture.services.settings.update({ isMasking: true }, CALL_CONTEXT)
   try {

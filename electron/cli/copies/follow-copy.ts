@@ -35,7 +35,7 @@ export async function followCopy(call: ClusterCall, id: string): Promise<number>
   if (message !== null) terminal.note(message)
   if (state === 'paused' || (state === 'failed' && remedy !== 'new-copy'))
     terminal.note(
-      `To continue where it stopped, repeat the command with --resume ${id}${remedy === 'more-skips' ? ' and a higher --max-skipped' : ''}${choices ? ` and one of these:\n${formatChoices(choices).trimEnd()}` : ''}`,
+      `To continue, repeat the command with --resume ${id}${remedy === 'more-skips' ? ' and a higher --max-skipped' : ''}${choices ? ` and one of these:\n${formatChoices(choices).trimEnd()}` : ''}`,
     )
   return state === 'done' && skipped.length === 0 ? 0 : EXIT_CODES.failed
 }

@@ -172,10 +172,11 @@ export class CopyJob {
           const reason = asSentence(describeError(error))
           this.#remedy = CopyRemedy.safeParse(error instanceof AppError && error.detail['remedy']).data
           this.#choices = listChoices(error)
-          if (!isTemporary(error) || clock.monotonicMs() - outage.sinceMs > MAX_OUTAGE_MS)
-            throw new AppError('broker-error', this.#end('failed', `${reason} ${this.#describeCounts()}`), {
-              cause: error,
-            })
+          if (!isTemporary(error) || clock.monotonicMs() - outage.sinceMs > MAX_OUTAGE_MS) {
+            // The page and the command show the counts beside the message. The job list does not.
+            this.#end('failed', `${reason}${this.#describeArrivals()}`)
+            throw new AppError('broker-error', `${reason} ${this.#describeCounts()}`, { cause: error })
+          }
           this.#setState('waiting', reason)
           this.#report(context)
           if (this.#wish === 'run')
@@ -249,12 +250,15 @@ export class CopyJob {
 
   #describeCounts(): string {
     const { read, written, filtered, skipped } = this.#progress.counts
-    const counts = `${formatCount(read)} read: ${formatCount(written)} written, ${formatCount(filtered)} filtered out, ${formatCount(skipped)} skipped.`
+    return `${formatCount(read)} read: ${formatCount(written)} written, ${formatCount(filtered)} filtered out, ${formatCount(skipped)} skipped.${this.#describeArrivals()}`
+  }
+
+  #describeArrivals(): string {
     const { arrivedIds, committed } = this.#options.store.checkpoints(this.stored.id).value ?? {}
-    if (arrivedIds === undefined || committed?.isComplete) return counts
+    if (arrivedIds === undefined || committed?.isComplete) return ''
     return arrivedIds.length === 0
-      ? `${counts} Further records can have arrived.`
-      : `${counts} At least ${plural(arrivedIds.length, 'further record')} arrived.`
+      ? ' Further records can have arrived.'
+      : ` At least ${plural(arrivedIds.length, 'further record')} arrived.`
   }
 
   #describeResult(): string {

@@ -18,7 +18,7 @@ import { describeFormat } from '#contract/payload-formats'
 import type { WritePlan } from '#contract/write-plan'
 import { checkWriteRules } from '../shared/payloads/check-write-rules.ts'
 import { describeHabit } from '../shared/payloads/describe-plan.ts'
-import { KeyFollower, type PlacedRecord } from '../shared/payloads/key-follower.ts'
+import { KeyFollower, type PlacedRecord, SINGLE_KEY_NOTES } from '../shared/payloads/key-follower.ts'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
 import { decodeAs, isUtf8 } from '../shared/payloads/payload-format.ts'
 import { hasSchemaId } from '../shared/payloads/plan-write.ts'
@@ -156,7 +156,7 @@ export class RecordConverter {
     return [
       ...caveats,
       ...this.#formatCaveats.values(),
-      ...this.fitter.caveats,
+      ...this.fitter.caveats.filter((caveat) => !SINGLE_KEY_NOTES.has(caveat)),
       ...(this.#newerKeys?.caveats ?? []),
     ]
   }

@@ -4,10 +4,12 @@ import { Download } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import { incomplete } from '#contract/caveat'
 import type { Copy, CopyProgress, CopySpec, SkippedRecord } from '#contract/copy'
+import { type Choice, refusal } from '#contract/errors'
 import { formatCsvText } from '#contract/logic/text/csv-text'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { formatInteger } from '#contract/logic/text/format-number'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
+import { FailureNotice } from '../../domain/requests/failure-notice.tsx'
 import { formatDateTime } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import { saveFile } from '../../lib/save-file.ts'
@@ -38,13 +40,15 @@ export function ProgressPane({
   copy,
   spec,
   skipped,
+  onChoose,
 }: {
   readonly copy: Copy
   readonly spec: CopySpec
   readonly skipped: readonly SkippedRecord[]
+  readonly onChoose: (choice: Choice) => void
 }) {
   const { timeZone } = useSettings().settings
-  const { state, message, progress } = copy
+  const { state, message, progress, choices } = copy
   const { read, written, filtered, skipped: skippedCount } = progress.counts
   const samples = useSamples(progress)
   const limit = spec.speed.type === 'rate' ? spec.speed.recordsPerSecond : null
@@ -56,14 +60,14 @@ export function ProgressPane({
     <>
       <div className="copy-summary">
         <Figures>
-          <Figure label="read">{`${Math.floor(100 * progress.fraction)} %`}</Figure>
+          <Figure label="read">{`${Math.min(state === 'done' ? 100 : 99, Math.floor(100 * progress.fraction))} %`}</Figure>
           <Figure label={`${written === 1 ? 'record' : 'records'} written`}>{formatInteger(written)}</Figure>
           {leftMs !== null && (
             <Figure label="left">{formatDuration(Math.ceil(leftMs / 1_000) * 1_000)}</Figure>
           )}
         </Figures>
         <Progress ratio={progress.fraction} label="Read" />
-        <p className="secondary" role="status">
+        <p className="secondary" role="status" hidden={choices !== undefined && read === written}>
           {formatInteger(read)} read: {formatInteger(written)} written, {formatInteger(filtered)} filtered
           out,{' '}
           <span className={skippedCount > 0 ? 'copy-skipped-count' : undefined}>
@@ -73,8 +77,9 @@ export function ProgressPane({
           {spec.target.type === 'file' && ` The file is ${spec.target.path}.`}
           {state === 'cancelled' && ' The written records are kept.'}
         </p>
+        {choices && <FailureNotice error={refusal(message ?? '', choices)} onChoose={onChoose} />}
         <Notices
-          problem={state === 'failed' ? message : null}
+          problem={state === 'failed' && choices === undefined ? message : null}
           caveats={[
             ...(state === 'waiting' ? [incomplete('unreadable', `${message} Loupe keeps trying.`)] : []),
             ...progress.caveats,

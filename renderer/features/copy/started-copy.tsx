@@ -94,20 +94,6 @@ export function StartedCopy({ copy, copies }: { readonly copy: Copy; readonly co
               Open the target
             </Button>
           )}
-          {copy.choices?.map((choice) => (
-            <Button
-              key={choice.label}
-              onClick={() =>
-                request.mutate(() =>
-                  client.copy
-                    .adjust({ id, choice })
-                    .then(() => client.copy.control({ id, action: 'resume' })),
-                )
-              }
-            >
-              {choice.label}
-            </Button>
-          ))}
           {!isFinished(copy) && (
             <Button
               icon={isStopped ? <Play size={13} /> : <Pause size={13} />}
@@ -127,7 +113,16 @@ export function StartedCopy({ copy, copies }: { readonly copy: Copy; readonly co
           <Notices problem={errorMessage(request.error)} caveats={[]} />
         </div>
       )}
-      <ProgressPane copy={copy} spec={spec} skipped={detail.data.skipped} />
+      <ProgressPane
+        copy={copy}
+        spec={spec}
+        skipped={detail.data.skipped}
+        onChoose={(choice) =>
+          request.mutate(() =>
+            client.copy.adjust({ id, choice }).then(() => client.copy.control({ id, action: 'resume' })),
+          )
+        }
+      />
       {isCancelling && (
         <ConfirmDialog
           title="Cancel the copy"

@@ -10,7 +10,7 @@ import { readSchemaFrame } from '#broker/serde/schema-frame'
 import { advice } from '#contract/caveat'
 import { planFormerPartitions, readOldestKeys } from './former-partitions.ts'
 import type { StoredKey } from './key-index.ts'
-import { KEPT_KEY } from './key-placer.ts'
+import { KEPT_KEY, MOVED_KEY } from './key-placer.ts'
 import type { SchemaDecoders } from './schema-decoders.ts'
 import { type KeyHistory, type SearchLimits, StoredKeys } from './stored-keys.ts'
 import type { TopicFitter } from './topic-fitter.ts'
@@ -56,6 +56,9 @@ const STORED_FORM = advice(
   'The topic has a key in another form, such as an earlier version of its schema. The record gets the same bytes.',
 )
 const NO_VALUE = advice('The topic has no value for the key, so the tombstone deletes nothing.')
+
+/** These notes describe one key. A write of many records omits them, because it cannot say which key is meant. */
+export const SINGLE_KEY_NOTES = new Set([KEPT_KEY, MOVED_KEY, STORED_FORM, NO_VALUE])
 
 export class KeyFollower {
   readonly fitter: TopicFitter

@@ -25,7 +25,7 @@ export const KEPT_KEY = advice(
   'A key that the topic already has goes to its partition.',
   'guessed-partitioner',
 )
-const MOVED_KEY = advice(
+export const MOVED_KEY = advice(
   "A key goes where the topic's producers put it now. An earlier record with that key is in another partition.",
 )
 
