@@ -324,6 +324,8 @@ export const TopicsScan = ScanInput.omit({ topic: true, topicId: true }).extend(
   topics: z.array(ScanTopic).min(1).max(MAX_SCAN_TOPICS),
   /** Whether rows, ranges and caveats name their topic. They always do if there are several topics. */
   namesTopics: z.boolean().optional(),
+  /** For complete records. If true, masking also hides the other places that repeat a hidden value. */
+  masksCopies: z.boolean().optional(),
 })
 export type TopicsScan = z.infer<typeof TopicsScan>
 

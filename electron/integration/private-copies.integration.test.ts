@@ -5,6 +5,7 @@ import { afterAll, expect, it } from 'vitest'
 import type { CopyRule, CopySpecInput } from '#contract/copy'
 import { listChoices } from '#contract/errors'
 import { CALL_CONTEXT, readPartitions } from '../testing/copy-fixture.ts'
+import { DEFAULT_SCAN_INPUT } from '../testing/scan-fixture.ts'
 import { createTopic, json, openTwoClusters } from '../testing/two-clusters.ts'
 
 const pair = await openTwoClusters()
@@ -108,6 +109,15 @@ it('hides the copies of a value that the screen masks in an export', async () =>
     expect(text).not.toContain('81736450')
     expect(first.value).toEqual({ password: '••••', note: 'set to ••••', mail: 'to ••••', n: 1 })
     expect([first.key, tombstone.key]).toEqual([expect.stringMatching(/^[\da-f]{32}$/), first.key])
+
+    const scan = { ...DEFAULT_SCAN_INPUT, ...logins, topics: [{ topic: 'logins' }, { topic: 'signups' }] }
+    const { filePath } = await fixture.services.messages.export(
+      { scan, folder, format: 'json', csvForm: 'raw' },
+      CALL_CONTEXT,
+    )
+    expect(JSON.parse(fs.readFileSync(filePath, 'utf8'))).toContainEqual(
+      expect.objectContaining({ key: '••••', headers: first.headers, value: first.value }),
+    )
   } finally {
     await fixture.services.settings.update({ isMasking: false }, CALL_CONTEXT)
   }

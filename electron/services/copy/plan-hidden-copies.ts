@@ -2,6 +2,7 @@
 import { ValueView } from '#broker/base/paths/value-view'
 import { LONG_BYTES } from '#broker/base/units'
 import { readText } from '#broker/serde/text-decoder'
+import { hasWord } from '../shared/records/distinctive-text.ts'
 import { maskBeforeScripts } from './mask-before-scripts.ts'
 import type { PayloadReader } from './payload-reader.ts'
 import { Pipeline } from './pipeline.ts'
@@ -10,7 +11,7 @@ import type { SourceRecord } from './source-record.ts'
 import { hidesAnyData, hidesData } from './transform/compile-rule.ts'
 import type { Draft } from './transform/draft.ts'
 import { findHidden } from './transform/find-hidden.ts'
-import { CopyFinder, hasWord, listHeaderSpots, listSpots, type Spot } from './transform/hidden-copies.ts'
+import { CopyFinder, listHeaderSpots, listSpots, type Spot } from './transform/hidden-copies.ts'
 import type { PlanCall } from './worker-contract.ts'
 
 /** The keys of all records are examined, and the other places of this many. */

@@ -85,6 +85,7 @@ export function createMessagesService(
       const whole = {
         to: withLogEnd(scan.to, true),
         namesTopics: true,
+        masksCopies: target.allow?.includes('readable-copies') !== true,
         likelyFirst: undefined,
         order: 'oldest',
         limit: Number.MAX_SAFE_INTEGER,

@@ -21,8 +21,10 @@ import { RecordMatcher } from '../shared/records/record-matcher.ts'
 import { type ScanPlan, type TopicInput } from '../shared/records/scan-ranges.ts'
 import { compileTimeRange } from '../shared/records/time-range.ts'
 import { DefaultsWatch } from './defaults-watch.ts'
+import { isExportRow } from './export-row.ts'
 import type { SampleTools } from './likely/id-samples.ts'
 import { createMatchLocator, type MatchLocator } from './locate-match.ts'
+import { maskCopies } from './mask-copies.ts'
 import { compileMaskDoubts } from './mask-doubts.ts'
 import { maskRow } from './mask-records.ts'
 import { PageSizer } from './page-sizer.ts'
@@ -370,11 +372,13 @@ export class ScanRun {
 
   /** Adds the topic and the place of the match, masks the row, and flags records of aborted transactions. */
   #completeRow(row: RecordPreview, record: RecordView, isAborted: boolean): RecordPreview {
-    const { topic, namesTopic } = this.#input
+    const { topic, namesTopic, masksCopies } = this.#input
     const namedRow = namesTopic ? { ...row, topic } : row
     const flaggedRow = isAborted ? { ...namedRow, isAborted } : namedRow
     const match = this.#locateMatch?.(row, record)
     const locatedRow = match === undefined ? flaggedRow : { ...flaggedRow, match }
-    return this.#masker === null ? locatedRow : maskRow(locatedRow, this.#masker, record)
+    if (this.#masker === null) return locatedRow
+    const maskedRow = maskRow(locatedRow, this.#masker, record)
+    return masksCopies && isExportRow(row) && isExportRow(maskedRow) ? maskCopies(row, maskedRow) : maskedRow
   }
 }

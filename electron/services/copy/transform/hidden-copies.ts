@@ -8,6 +8,7 @@ import { readText } from '#broker/serde/text-decoder'
 import { refusal } from '#contract/errors'
 import { allowChoice } from '#contract/write-plan'
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
+import { hasWord, isDistinctive, listRemoved } from '../../shared/records/distinctive-text.ts'
 import { isKeyPlace, type RulePlan } from '../rule-plan.ts'
 import type { Draft, HiddenValue } from './draft.ts'
 import { JsonEdit } from './edit-json.ts'
@@ -18,9 +19,6 @@ import { createReplacer, isDocument, parse, replacePart } from './replacer.ts'
 
 /** Only so many hidden values of a record are searched inside longer texts. Equal values have no limit. */
 const MAX_SEARCHED_VALUES = 64
-const MIN_DISTINCTIVE_LENGTH = 6
-const MIN_DISTINCTIVE_DIGITS = 9
-const WORD_CHARACTER = /[\p{L}\p{N}]/u
 
 /** A string or a number in a record. */
 export interface Spot {
@@ -58,14 +56,8 @@ export function rememberMasked(
   draft: Draft,
   { before, after }: Readonly<Record<'before' | 'after', readonly Spot[]>>,
 ): void {
-  // Masking can change the names of fields, so the texts are counted instead of compared by their places.
-  const counts = new Map<string, number>()
-  for (const { text } of after) counts.set(text, (counts.get(text) ?? 0) + 1)
-  for (const { text, part } of before) {
-    const count = counts.get(text) ?? 0
-    if (count > 0) counts.set(text, count - 1)
-    else draft.addHidden(text, { action: 'mask', part, isFromSettings: true })
-  }
+  for (const { text, part } of listRemoved(before, after))
+    draft.addHidden(text, { action: 'mask', part, isFromSettings: true })
 }
 
 /** Finds the hidden values of one record in its spots. */
@@ -179,24 +171,9 @@ export function compileCopyHiding(
   }
 }
 
-/** True if a text contains a word, other than as a part of a longer word or number. */
-export function hasWord(text: string, word: string): boolean {
-  for (let start = text.indexOf(word); start >= 0; start = text.indexOf(word, start + 1))
-    if (!WORD_CHARACTER.test(text.charAt(start - 1) + text.charAt(start + word.length))) return true
-  return false
-}
-
 /** True for what can be an address, a full name, or the number of a phone or a card. */
 export function looksPersonal(text: string): boolean {
   return isDistinctive(text) && (/[@ ]/.test(text) || !/\p{L}/u.test(text))
-}
-
-/** An address, an id or a full name is not equal to another value by chance. A word, an amount or a time can be. */
-function isDistinctive(text: string): boolean {
-  if (text.length < MIN_DISTINCTIVE_LENGTH || /^(?:\d{4}-\d\d-\d\d(?:$|[T ])|1\d{12}$)/.test(text))
-    return false
-  if (/\p{L}/u.test(text)) return /[\d@ ]/.test(text)
-  return text.replace(/\D/g, '').length >= MIN_DISTINCTIVE_DIGITS
 }
 
 function findRoot(value: ValueView): ValueView {

@@ -65,6 +65,7 @@ export interface TopicInput extends ScanInput {
   readonly topicCount?: number
   /** True if rows and ranges name their topic. */
   readonly namesTopic?: boolean
+  readonly masksCopies?: boolean | undefined
   readonly partitionCount?: ScannedLog['partitionCount']
   readonly marks?: ScannedLog['marks']
 }

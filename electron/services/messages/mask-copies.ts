@@ -1,0 +1,59 @@
+/** Masks the other places in which a record repeats a value that masking has hidden. A file of several topics needs that. */
+import { MASK } from '#broker/base/mask'
+import { ValueView } from '#broker/base/paths/value-view'
+import { isJson } from '#broker/serde/text-decoder'
+import type { TextPayload } from '#contract/logic/records/record-text'
+import { hasWord, isDistinctive, listRemoved } from '../shared/records/distinctive-text.ts'
+import type { ExportRow } from './export-row.ts'
+
+/** Only so many hidden values of a record are searched inside longer texts. Equal values have no limit. */
+const MAX_SEARCHED_VALUES = 64
+// Pattern cost: it runs only on valid JSON, in which each string ends, so it takes linear time.
+const JSON_SCALAR = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g
+
+export function maskCopies(row: ExportRow, masked: ExportRow): ExportRow {
+  const listPayloads = ({ key, value, headers }: ExportRow) => [
+    key,
+    value,
+    ...headers.map((each) => each.value),
+  ]
+  const maskedPayloads = listPayloads(masked)
+  const hiddenTexts = new Set(
+    listPayloads(row).flatMap((payload, index) => {
+      const after = maskedPayloads[index] ?? payload
+      return after.text === payload.text
+        ? []
+        : listRemoved(listTexts(payload), listTexts(after)).map(({ text }) => text)
+    }),
+  )
+  if (hiddenTexts.size === 0) return masked
+  const words = [...hiddenTexts].filter(isDistinctive).slice(0, MAX_SEARCHED_VALUES)
+  const maskText = (text: string, isWholePayload: boolean) => {
+    const isWord = isWholePayload && text.length >= 3 && /\p{L}/u.test(text)
+    if (hiddenTexts.has(text) && (isWord || isDistinctive(text))) return MASK
+    return words.reduce(
+      (result, word) => (hasWord(result, word) ? result.replaceAll(word, MASK) : result),
+      text,
+    )
+  }
+  const maskScalar = (source: string) => {
+    const text: string = source.startsWith('"') ? JSON.parse(source) : source
+    const result = maskText(text, false)
+    return result === text ? source : JSON.stringify(result)
+  }
+  const mask = <Payload extends TextPayload>(payload: Payload): Payload => {
+    if (payload.kind === 'text') return { ...payload, text: maskText(payload.text, true) }
+    return payload.kind === 'json' && isJson(payload.text)
+      ? { ...payload, text: payload.text.replace(JSON_SCALAR, maskScalar) }
+      : payload
+  }
+  const headers = masked.headers.map(({ key, value }) => ({ key, value: mask(value) }))
+  return { ...masked, key: mask(masked.key), value: mask(masked.value), headers }
+}
+
+function listTexts({ kind, text }: TextPayload): readonly { readonly text: string }[] {
+  if (kind !== 'json' || !isJson(text)) return [{ text }]
+  return ValueView.open(text)
+    .listScalars({ entersStrings: true })
+    .filter(({ type }) => type === 'string' || type === 'number')
+}
