@@ -32,6 +32,8 @@ export class Draft {
   readonly hidden = new Map<string, HiddenValue>()
   /** In an export: what the screen's masking leaves of the places in the parts that it changes. */
   readonly screenTexts = new Map<string, string>()
+  /** In an export: the value as the screen shows it. */
+  screenValue: string | null = null
   readonly #payloads: PayloadReader
   readonly #hasIntegerKeys: boolean
   readonly #originalHeaders: readonly RecordHeader[]

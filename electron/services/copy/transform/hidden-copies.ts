@@ -158,7 +158,7 @@ export function compileCopyHiding(
           (word) => hidden.get(word)?.action === action,
         )
       const value = draft.read('value')
-      if (typeof value === 'string' && finder.mayBeIn(value))
+      if (typeof value === 'string' && finder.mayBeIn(draft.screenValue ?? value))
         hide(draft, { part: 'value', action }, findWords)
       draft.headers = draft.headers.map((header) => {
         const [spot] = listHeaderSpots({ headers: [header] })

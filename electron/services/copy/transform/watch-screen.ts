@@ -15,6 +15,7 @@ export function watchScreen(draft: Draft, masker: Masker): void {
     const text = draft.read(part)
     if (typeof text !== 'string') continue
     const masked = masker.mask(text, { declaredNames: draft.pathOptionsOf(part) })
+    if (part === 'value') draft.screenValue = masked
     if (masked !== text) remember(listSpots(draft, part), listTextSpots(draft, part, masked))
   }
   for (const header of draft.headers)
