@@ -96,7 +96,8 @@ async function runLine(text: string, shell: UserShell): Promise<void> {
   expect(text, 'add a rule for this program').toMatch(LOCAL_LINE)
   const preparation = findRule(PREPARATIONS, text)?.[1]
   if (preparation !== undefined) await shell.read(shell.localize(preparation))
-  const line = await adapt(shell.localize(text))
+  // The demo has a topic of this name with another schema, which would refuse the records.
+  const line = await adapt(shell.localize(text).replace('copy payments payments ', 'copy payments paid '))
   const [, readyText, command] = findRule(READY_TEXTS, text) ?? []
   if (readyText === undefined) return void (await shell.read(line, findRule(EXIT_CODES, text)?.[1]))
   const { result, waitFor, stop } = shell.start(line)
