@@ -151,10 +151,10 @@ it('refuses a target that would be wrong, and warns about a smaller size limit',
   await expect(plan({ topics: '(' })).rejects.toMatchObject({ code: 'invalid-input' })
 })
 
-it('leaves out the topics of services, and warns if the user names one', async () => {
+it('leaves out the topics of services, and refuses one that the user names', async () => {
   const { topics } = await app.services.mirror.plan({ ...worker, spec: { ...spec, topics: '' } }, context)
   expect(topics.map(({ topic }) => topic)).toEqual(['big', 'orders'])
-  expect(await plan({ topics: '_schemas' })).toContain('warning: _schemas contains the state of a service')
+  expect(await plan({ topics: '_schemas' })).toContain('error: _schemas contains the state of a service')
 })
 
 it('refuses a retention that deletes records, and ids that it cannot compare', async () => {

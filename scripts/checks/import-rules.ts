@@ -86,11 +86,11 @@ export const importRules: readonly ImportRule[] = [
   ),
   forbid(
     'contract-imports-only-zod',
-    'contract/ imports only broker/base/, the model of applications, zod, and libraries that run in a browser too.',
+    'contract/ imports only broker/base/, the model of applications, the exact JSON parser, zod, and libraries that run in a browser too.',
     {
       from: /^contract\//,
       to: /^(broker|electron|renderer|e2e|scripts)\/|^node:|^package:(?!(zod|yaml|shlex|chardet|papaparse|jsonc-parser|fastest-levenshtein)$)/,
-      allowedTargets: /^broker\/(base|applications\/model)\//,
+      allowedTargets: /^broker\/(base\/|applications\/model\/|serde\/json-text\/json-node[.]ts$)/,
       allowedSources: TEST_FILE,
     },
   ),

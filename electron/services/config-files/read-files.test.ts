@@ -21,6 +21,12 @@ it.each([
   [head('KafkaTopik'), 'f:2: Unknown kind KafkaTopik. Did you mean KafkaTopic?'],
   [TOPIC.replace('strimzi', 'strimzy'), 'f:1: KafkaTopic needs the apiVersion'],
   [`${TOPIC}---\n${TOPIC}`, 'f:7: The topic a is already defined at f:1.'],
+  [
+    ['dev', 'prod']
+      .map((name) => TOPIC.replace('name: a', `name: ${name}\n  labels: {strimzi.io/cluster: ${name}}`))
+      .join('---\n'),
+    'their label strimzi.io/cluster is dev or prod',
+  ],
   [TOPIC + TOPIC, 'f:6: This is not valid YAML. A key appears twice.'],
   [
     `${USER}  authorization:\n    acls:\n    - resource: {type: cluster}\n      operations: [Raed]`,

@@ -85,7 +85,7 @@ export class ConfigFiles {
     for (const resource of resources) if (isSecret(resource)) this.#readSecret(resource)
     for (const resource of resources) if (!isSecret(resource)) this.#read(resource)
     this.workers = resources.flatMap(listWorkers)
-    this.warnings.push(...checkClusterLabels(resources))
+    this.problems.push(...checkClusterLabels(resources))
     // A failed template or download leaves an empty file.
     for (const { name, text } of files) if (text.trim() === '') this.skippedInputs.push(`${name} is empty.`)
     for (const kind of ObjectKind.options)

@@ -32,7 +32,7 @@ export function listIgnoredParts({ value }: Resource): string[] {
   return [...annotations, ...visit(spec, ['spec'])]
 }
 
-/** Returns a warning if the resources are meant for several Kafka clusters, and one for several Connect clusters. */
+/** Returns a problem if the resources are meant for several Kafka clusters, and one for several Connect clusters. */
 export function checkClusterLabels(resources: readonly Resource[]): string[] {
   return [['KafkaTopic', 'KafkaUser'], ['KafkaConnector']].flatMap((kinds) => {
     const names = new Set(
@@ -43,7 +43,7 @@ export function checkClusterLabels(resources: readonly Resource[]): string[] {
       ),
     )
     return names.size > 1
-      ? `The label strimzi.io/cluster is ignored: the resources for ${[...names].map(String).join(' and ')} all go to one cluster.`
+      ? `The resources are meant for several clusters: their label strimzi.io/cluster is ${[...names].map(String).join(' or ')}. Use only the files of one cluster.`
       : []
   })
 }

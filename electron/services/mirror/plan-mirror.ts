@@ -203,13 +203,13 @@ export function findConflicts(
         names.toSourceTopic(remoteTopic) === topic,
     )
     if (twin === undefined && remoteTopic === topic && isServiceTopic.test(topic))
-      return [
+      return toRefusals(config, [
         {
-          level: 'warning',
+          allowance: 'shared-topics',
           text: `${topic} contains the state of a service. The same service on the target would take the copies for its own.`,
           fix: 'Leave it out, unless that service is stopped.',
         },
-      ]
+      ])
     return twin === undefined
       ? []
       : [
