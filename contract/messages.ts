@@ -213,7 +213,10 @@ export const ScanEnd = z.discriminatedUnion('type', [
   /** The end offset of each partition at the start of the scan. */
   z.object({ type: z.literal('latest') }),
   z.object({ type: z.literal('offset'), offset: Offset.min(0) }),
-  /** Records of the range can follow later ones. Unless `readsToLogEnd` is set, only a margin is searched for them. */
+  /**
+   * Records of the range can follow later ones, so the rest of the log is searched too, unless the broker sets the timestamps.
+   * `readsToLogEnd` searches it even then, and in the order of the scan.
+   */
   TimePosition.extend({ readsToLogEnd: z.boolean().optional() }),
 ])
 export type ScanEnd = z.infer<typeof ScanEnd>
@@ -224,6 +227,8 @@ export const ScanRange = z.object({
   partition: PartitionIndex,
   from: Offset,
   to: Offset,
+  /** True for offsets after the end of a time range, where only late records can match. */
+  isTail: z.boolean().optional(),
 })
 export type ScanRange = z.infer<typeof ScanRange>
 
@@ -241,6 +246,8 @@ export const ScanInput = z.object({
   partitions: z.array(PartitionIndex).max(10_000),
   /** If set, a search of a large topic reads likely places first. Its rows then come in any order; see `toScanOrder`. */
   likelyFirst: LikelyFirst.optional(),
+  /** If true, the late records of a time range come after its other rows, as they do with a `readLimit`. See `toScanOrder`. */
+  readsTailLast: z.boolean().optional(),
   /**
    * Restricts the scan to these offset ranges. To continue an earlier scan, pass its remaining ranges (`rest` in
    * `ScanEvent`) and leave the other fields unchanged. A partition can have several.
@@ -416,8 +423,6 @@ export const ScanEvent = z.discriminatedUnion('type', [
     skippedOffsets: z.number().int().optional(),
     /** Why the scan is waiting for the registry or for a broker. */
     waitingFor: z.string().optional(),
-    /** Set if this many offsets after the end of a time range are not read. They can hold records of the range. */
-    unreadTailOffsets: z.number().int().optional(),
     /** What the scan has left out so far. The last event has all of them. */
     caveats: Caveats,
     scannedBytes: SizeBytes,

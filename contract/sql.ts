@@ -55,11 +55,7 @@ export const TopicScan = z.object({
   skippedCount: z.number(),
   /** The position in the SQL text of the last condition or `LIMIT` clause that excludes records. */
   textOffset: z.number().nullable(),
-  /**
-   * False if the decision to skip records relies on a sample of their keys or timestamps. In that case, the query might
-   * miss matching records.
-   */
-  isExact: z.boolean(),
+
   sizeBytes: z.number().nullable(),
   /**
    * Estimated time to read the records, from the last query that read many. Null for a remote cluster that was not the
@@ -197,7 +193,10 @@ export const sql = {
       /** The folder whose files the statement can read. Default: `filesFolder` of `catalog`. */
       filesFolder: z.string().max(4_096).optional(),
       limits: z
-        .partialRecord(z.enum(['memoryBytes', 'timeoutMs', 'resultRows']), z.int().positive())
+        .partialRecord(
+          z.enum(['memoryBytes', 'timeoutMs', 'readTimeoutMs', 'resultRows']),
+          z.int().positive(),
+        )
         .optional(),
     }),
     item: z.union([SqlProgress, SqlRun]),

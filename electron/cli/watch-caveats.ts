@@ -60,7 +60,6 @@ function findCaveats(value: unknown): readonly Caveat[] {
 
 /** Returns the sentence of a caveat, with the next step in the command. */
 export function describeCaveat({ code, message }: Caveat): string {
-  if (code === 'late') return `${message} --read-to-end reads them.`
   const offFlag = OFF_FLAGS[code]
   if (offFlag !== undefined) return `${message} ${offFlag} turns this off.`
   return code === 'held-back' ? `${message} "loupe transactions list" shows the open transactions.` : message

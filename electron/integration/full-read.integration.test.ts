@@ -1,6 +1,6 @@
 /**
  * Asks the table's calls, the command, an export, SQL, MCP and the reset the same questions about odd topics. Each
- * answer equals what a stock consumer reads, or says that it may not.
+ * answer equals what a stock consumer reads. Only a figure may be a bound.
  */
 
 import fs from 'node:fs'
@@ -81,7 +81,7 @@ beforeAll(async () => {
 }, scaleTimeout(60_000))
 
 afterAll(async () => {
-  process.stdout.write(`${tally.markedCount} of ${tally.answerCount} answers were marked.\n`)
+  process.stdout.write(`${tally.markedCount} of ${tally.answerCount} figures were bounds.\n`)
   await resources.disposeAsync()
 })
 
@@ -147,10 +147,9 @@ type Question = ReturnType<typeof drawQuestion>
 type Place = Pick<TrueRecord, 'partition' | 'offset'>
 interface Answer {
   readonly records: readonly Place[]
-  readonly isMarked: boolean
 }
 
-function toScan(topic: string, question: Question, readsToLogEnd = false): TopicsScan {
+function toScan(topic: string, question: Question): TopicsScan {
   const { from, to, shown, order, timeZone } = question
   const conditions = shown === undefined ? [] : parseExpression(shown)
   assert(conditions !== null && typeof conditions !== 'string', `${shown} is a condition`)
@@ -164,7 +163,6 @@ function toScan(topic: string, question: Question, readsToLogEnd = false): Topic
       timeZone,
       nowMs: Date.now(),
       formats: AUTOMATIC_FORMATS,
-      readsToLogEnd,
     },
   )
   assert(request.isReady, JSON.stringify(request))
@@ -179,14 +177,13 @@ function toScan(topic: string, question: Question, readsToLogEnd = false): Topic
 /** Reads as the table does, and presses "Read more" until nothing is left. */
 async function askTable(input: TopicsScan) {
   const records: RecordPreview[] = []
-  let isMarked = false
   for (let next: TopicsScan | null = input; next !== null; )
     for await (const event of backend.client.messages.scan(next)) {
       if (event.type === 'records') records.push(...event.records)
-      else if (event.type === 'progress') isMarked ||= event.unreadTailOffsets !== undefined
-      else next = event.rest.length === 0 ? null : { ...input, readLimit: null, ranges: event.rest }
+      else if (event.type === 'done')
+        next = event.rest.length === 0 ? null : { ...input, readLimit: null, ranges: event.rest }
     }
-  return { records, isMarked }
+  return { records }
 }
 
 const parseLines = (text: string): Place[] =>
@@ -195,34 +192,30 @@ const parseLines = (text: string): Place[] =>
     .filter(Boolean)
     .map((line) => JSON.parse(line))
 
-function listReaders(
-  topic: string,
-  question: Question,
-): Record<string, (isFull: boolean) => Promise<Answer>> {
+function listReaders(topic: string, question: Question): Record<string, () => Promise<Answer>> {
   const { from, to, filter, sql } = question
-  const flags = (isFull: boolean) => [
+  const flags = [
     ...(from ? ['--from', from.iso] : []),
     ...(to ? ['--to', to.iso] : []),
     ...(filter ? ['--filter', filter] : []),
-    ...(isFull ? ['--read-to-end'] : []),
   ]
   const run = async (...args: string[]) => {
     const { exitCode, stdout, stderr } = await loupe(...args)
     expect(exitCode, stderr).toBe(0)
-    return { stdout, isMarked: stderr.includes('stopped at the end of the time range') }
+    return { stdout }
   }
   return {
-    table: (isFull) => askTable(toScan(topic, question, isFull)),
-    command: async (isFull) => {
-      const { stdout, isMarked } = await run('consume', topic, '--format', 'json', ...flags(isFull))
-      return { records: parseLines(stdout), isMarked }
+    table: () => askTable(toScan(topic, question)),
+    command: async () => {
+      const { stdout } = await run('consume', topic, '--format', 'json', ...flags)
+      return { records: parseLines(stdout) }
     },
     export: async () => {
       const file = path.join(dataDirectory, `${crypto.randomUUID()}.ndjson`)
-      const { isMarked } = await run('export-records', topic, file, ...flags(false))
-      return { records: parseLines(fs.readFileSync(file, 'utf8')), isMarked }
+      await run('export-records', topic, file, ...flags)
+      return { records: parseLines(fs.readFileSync(file, 'utf8')) }
     },
-    assistant: async (isFull) => {
+    assistant: async () => {
       const tool = RECORD_TOOLS.find(({ name }) => name === 'search_records') as (typeof RECORD_TOOLS)[number]
       const input = {
         connection: connectionId,
@@ -231,7 +224,6 @@ function listReaders(
         to: to?.iso,
         filters: filter ? [filter] : [],
         limit: 200,
-        readToEnd: isFull,
       }
       const records: Place[] = []
       // Large records do not fit on one page.
@@ -243,7 +235,8 @@ function listReaders(
         })) as { records: Place[]; isComplete: boolean; nextCursor?: string }
         records.push(...page.records)
         cursor = page.nextCursor
-        if (!isFull || cursor === undefined) return { records, isMarked: !page.isComplete }
+        expect(page.isComplete).toBe(cursor === undefined)
+        if (cursor === undefined) return { records }
       }
     },
     ...(sql && {
@@ -257,7 +250,6 @@ function listReaders(
         )
         return {
           records: stdout.trim().startsWith('[') ? JSON.parse(stdout) : parseLines(stdout),
-          isMarked: false,
         }
       },
     }),
@@ -266,14 +258,6 @@ function listReaders(
 
 const toIds = (records: readonly Place[]) =>
   records.map(({ partition, offset }) => `${partition}@${offset}`).sort()
-
-function expectAnswer({ records, isMarked }: Answer, truth: readonly TrueRecord[], label: string): void {
-  tally.answerCount += 1
-  tally.markedCount += Number(isMarked)
-  const [ids, trueIds] = [toIds(records), toIds(truth)]
-  // Even a marked answer has no record twice, and none that is not asked for.
-  expect(ids, label).toEqual(isMarked ? trueIds.filter((id) => ids.includes(id)) : trueIds)
-}
 
 function expectFigure(figure: Figure | undefined, truth: number, label: string): void {
   tally.answerCount += 1
@@ -333,7 +317,7 @@ async function checkGroup(
 }
 
 it.each(listSeeds(IS_FULL_RUN ? 6 : 3))(
-  'gives the records of a full read, or marks its answer (seed %i)',
+  'gives the records of a full read (seed %i)',
   { timeout: scaleTimeout(120_000) },
   async (seed) => {
     const random = new SeededRandom(seed)
@@ -348,18 +332,8 @@ it.each(listSeeds(IS_FULL_RUN ? 6 : 3))(
     for (const question of questions) {
       const truth = records.filter((record) => question.isInRange(record) && question.test(record))
       const description = JSON.stringify({ format, ...question })
-      for (const [name, read] of Object.entries(listReaders(topic, question))) {
-        const answer = await read(false)
-        expectAnswer(answer, truth, `${name}: ${description}`)
-        if (!answer.isMarked) continue
-        const hasPages = name === 'assistant' && truth.length >= 200
-        expect(isLarge || hasPages, `${name} marks a small topic: ${description}`).toBe(true)
-        const fullAnswer = await read(true)
-        expect(
-          { ids: toIds(fullAnswer.records), isMarked: fullAnswer.isMarked },
-          `${name}, in full: ${description}`,
-        ).toEqual({ ids: toIds(truth), isMarked: false })
-      }
+      for (const [name, read] of Object.entries(listReaders(topic, question)))
+        expect(toIds((await read()).records), `${name}: ${description}`).toEqual(toIds(truth))
     }
     const { records: rows } = await askTable(
       toScan(topic, { ...drawQuestion(random), from: undefined, to: undefined, shown: undefined }),

@@ -215,6 +215,22 @@ for (const { name, start, options } of SERVERS) {
       return { lines, caveats, fetchedBytes, scannedBytes }
     }
 
+    async function query(topic: string, partition = ''): Promise<[unknown, unknown]> {
+      const { sql } = fixture.services
+      const text = `SELECT n::VARCHAR FROM "${topic}" WHERE ${partition && `_partition = ${partition} AND`} id = '${NEEDLE}' ORDER BY 1`
+      const events = await collect(
+        sql.run({ connectionId, text, scope: 'all', parameters: {} }, CALL_CONTEXT),
+      )
+      const rows = await sql.rows(
+        { runId: events.find((event) => 'id' in event)?.id ?? '', offset: 0 },
+        CALL_CONTEXT,
+      )
+      const lines = (await readFresh(topic)).filter(
+        (line) => line.startsWith(partition) && line.includes(NEEDLE),
+      )
+      return [rows.flat(), lines.map((line) => /"n":(\d+)/.exec(line)?.[1] ?? '').sort()]
+    }
+
     /** Each returns what it has read, and what of a fresh read it should equal. */
     const READERS: Record<string, (topic: string) => Promise<[unknown, unknown]>> = {
       'a search for few': async (topic) => [
@@ -244,21 +260,7 @@ for (const { name, start, options } of SERVERS) {
         ]
       },
       // One partition, because a query of the whole topic would use its snapshot.
-      'a query': async (topic) => {
-        const { sql } = fixture.services
-        const text = `SELECT n::VARCHAR FROM "${topic}" WHERE _partition = 0 AND id = '${NEEDLE}' ORDER BY 1`
-        const events = await collect(
-          sql.run({ connectionId, text, scope: 'all', parameters: {} }, CALL_CONTEXT),
-        )
-        const rows = await sql.rows(
-          { runId: events.find((event) => 'id' in event)?.id ?? '', offset: 0 },
-          CALL_CONTEXT,
-        )
-        const lines = (await readFresh(topic)).filter(
-          (line) => line.startsWith('0@') && line.includes(NEEDLE),
-        )
-        return [rows.flat(), lines.map((line) => /"n":(\d+)/.exec(line)?.[1] ?? '').sort()]
-      },
+      'a query': (topic) => query(topic, '0'),
       'an export': async (topic) => {
         const file = path.join(folder, 'export.jsonl')
         fs.rmSync(file, { force: true })
@@ -290,6 +292,8 @@ for (const { name, start, options } of SERVERS) {
             expect(actual, `${reader} after ${event}`).toEqual(expected)
           }
           expect((await search(topic, 'pad')).lines, `after ${event}`).toEqual(await readFresh(topic))
+          const [actual, expected] = await query(topic)
+          expect(actual, `the snapshot after ${event}`).toEqual(expected)
         }
         const whenStable = () =>
           expect

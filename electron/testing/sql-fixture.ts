@@ -20,6 +20,7 @@ export const CALL_CONTEXT = { signal: new AbortController().signal }
 
 interface RunOptions {
   readonly scope?: SqlScope
+  readonly limits?: { readonly readTimeoutMs: number }
   readonly parameters?: Record<string, string>
   readonly filesFolder?: string
   readonly signal?: AbortSignal
@@ -89,9 +90,9 @@ export async function openSqlFixture(cluster: RunningCluster, sqlOptions: SqlOpt
       await produce(topic, records)
     },
     run: async (text: string, options: RunOptions = {}) => {
-      const { scope = 'all', parameters = {}, filesFolder, signal = CALL_CONTEXT.signal } = options
+      const { scope = 'all', parameters = {}, filesFolder, limits, signal = CALL_CONTEXT.signal } = options
       for await (const event of services.sql.run(
-        { connectionId, text, scope, parameters, filesFolder },
+        { connectionId, text, scope, parameters, filesFolder, limits },
         { signal },
       )) {
         if ('step' in event) options.onProgress?.(event)

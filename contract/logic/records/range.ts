@@ -4,7 +4,7 @@
  */
 
 import { z } from 'zod'
-import type { ScanEnd, SeekPosition } from '../../messages.ts'
+import type { ScanEnd, ScanRange, SeekPosition } from '../../messages.ts'
 import type { Int64 } from '../../values.ts'
 import { plural } from '../text/format-number.ts'
 import { parseEndTime, parsePastTime, type TimeContext } from '../time/parse-time.ts'
@@ -66,9 +66,14 @@ export function rangeLabel({ from, to }: Range): string {
   return from === '' ? `Until ${to}` : `${from} – ${to}`
 }
 
-/** Says what a read of a time range has left out. */
+/** Returns how many of a scan's remaining offsets lie after the end of its time range. */
+export function countTailOffsets(rest: readonly ScanRange[]): number {
+  return rest.reduce((sum, { from, to, isTail }) => sum + (isTail ? to - from : 0), 0)
+}
+
+/** Says what a read of a time range has not searched yet. */
 export function describeUnreadTail(offsetCount: number): string {
-  return `Loupe stopped at the end of the time range. The ${plural(offsetCount, 'newer offset')} can still contain records with an earlier timestamp.`
+  return `Loupe has not yet searched ${plural(offsetCount, 'newer offset')} for records of this time range that arrived late.`
 }
 
 /** Returns the end with the choice to search the whole rest of the log for late records. Only a time has that choice. */

@@ -62,6 +62,7 @@ export function buildScanRequest(view: MessagesView, context: RequestContext): S
       topics: context.topics,
       from,
       to: withLogEnd(to, context.readsToLogEnd),
+      ...(to.type === 'timestamp' && { readsTailLast: true }),
       order: view.order,
       partitions: [...partitions],
       ...(hasConditions && !view.isLive && { likelyFirst: { partitioner: view.keyPartitioner } }),

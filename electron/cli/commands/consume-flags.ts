@@ -18,7 +18,9 @@ export const CONSUME_FLAGS = {
     'earliest (default), latest, an offset, a time, or group:ID for the offsets of a group',
   ),
   to: textFlag('POSITION', 'stop before this offset or time (default: the current end)'),
-  'read-to-end': switchFlag('if --to is a time, search the rest of the topic for late records'),
+  'read-to-end': switchFlag(
+    'search past a time in --to for late records even if the broker sets the timestamps',
+  ),
   partition: { ...listFlag('N', 'read only this partition'), short: 'p' },
   limit: {
     ...integerFlag('stop after this many records', { min: 1, max: Number.MAX_SAFE_INTEGER }),

@@ -29,6 +29,8 @@ const MAX_RECORDS = 200
 /** For each outcome. */
 const MAX_AUDITED_RECORDS = 10
 const MAX_SQL_ROWS = 1_000
+/** Clients of MCP commonly wait a minute for a call. */
+const SQL_READ_TIMEOUT_MS = 40_000
 /** Keeps a search of a large topic from running for minutes. */
 const DEFAULT_READ_LIMIT = 200_000
 /** Leaves room for the caveats that the server adds. */
@@ -59,7 +61,9 @@ export const RECORD_TOOLS: readonly Tool[] = [
       readToEnd: z
         .boolean()
         .default(false)
-        .describe('If "to" is a time, search the rest of the topic for late records'),
+        .describe(
+          'If "to" is a time, search the whole rest of the topic for late records in this call, whatever readLimit is',
+        ),
       partitions: z.array(z.int().min(0)).default([]),
       order: z.enum(['newest', 'oldest']).default('newest'),
       limit: z.int().min(1).max(MAX_RECORDS).default(10),
@@ -104,7 +108,7 @@ export const RECORD_TOOLS: readonly Tool[] = [
         ...(await findUnknownFields()),
         ...(records.length === 0 ? describeTextSearches(filters).map((text) => advice(text)) : []),
         ...(outcome.caveats.some(({ code }) => code === 'late')
-          ? [advice('readToEnd reads late records.')]
+          ? [advice('nextCursor continues with these offsets after the time range.')]
           : []),
       ]
       // The page is cut here and not by `limitResult`, because its cursor must cover the records that do not fit.
@@ -198,14 +202,20 @@ export const RECORD_TOOLS: readonly Tool[] = [
       query: z.string(),
       scope: z
         .enum(['newest', 'all'])
-        .default('newest')
-        .describe('newest reads 10,000 records per topic; all reads whole topics'),
+        .optional()
+        .describe(
+          'By default, the answer covers whole topics, or is refused if reading them would take too long. all reads them however long it takes. newest uses only a sample of the newest 10,000 records per topic',
+        ),
     },
-    run: async ({ query, scope }, target) => {
+    run: async ({ query, scope: chosenScope }, target) => {
+      const scope = chosenScope ?? 'all'
       // An empty folder, so that the query cannot read the user's files, which are not masked.
       const filesFolder = await fs.mkdtemp(path.join(os.tmpdir(), 'loupe-no-files-'))
       try {
-        const limits = { resultRows: MAX_SQL_ROWS }
+        const limits = {
+          resultRows: MAX_SQL_ROWS,
+          ...(chosenScope === undefined && { readTimeoutMs: SQL_READ_TIMEOUT_MS }),
+        }
         const result = await runSql(target, { text: query, parameters: {}, scope, filesFolder, limits })
         const rows = await target.client.sql.rows({ runId: result.runId, offset: 0 }, target.options)
         const cut = incomplete('limited', `The result was cut after ${rows.length} rows.`)

@@ -18,15 +18,15 @@ interface Page {
 export function cutPage(
   rows: readonly WholeRecord[],
   { rest, gapsFromMs }: Pick<Extract<ReadEvent, { type: 'done' }>, 'rest' | 'gapsFromMs'>,
-  { order, limit, likelyFirst }: Pick<ScanInput, 'order' | 'limit' | 'likelyFirst'>,
+  { order, limit }: Pick<ScanInput, 'order' | 'limit'>,
 ): Page {
-  const sorted = likelyFirst ? toScanOrder(rows, order) : rows
+  const sorted = toScanOrder(rows, order)
   const records = sorted.slice(0, limit)
   const sign = order === 'newest' ? 1 : -1
   const isBeyondGap = ({ partition, offset, timestampMs }: WholeRecord) =>
     gapsFromMs === null ||
     (gapsFromMs !== undefined && sign * Number(timestampMs) < sign * gapsFromMs) ||
-    rest.some((range) => range.partition === partition && sign * range.from > sign * offset)
+    rest.some((range) => !range.isTail && range.partition === partition && sign * range.from > sign * offset)
   const index = records.findIndex(isBeyondGap)
   const place =
     index === 0

@@ -12,11 +12,16 @@ const Cursor = z.object({
   v: z.literal(1),
   topic: z.string(),
   id: z.string().nullable(),
-  rest: z.array(z.tuple([PartitionIndex, Offset, Offset])),
+  rest: z.array(z.tuple([PartitionIndex, Offset, Offset], z.literal('tail'))),
 })
 
 export function formatCursor(topic: string, topicId: string | null, ranges: readonly ScanRange[]): string {
-  const rest = ranges.map(({ partition, from, to }) => [partition, from, to])
+  const rest = ranges.map(({ partition, from, to, isTail }) => [
+    partition,
+    from,
+    to,
+    ...(isTail ? ['tail'] : []),
+  ])
   return deflateRawSync(JSON.stringify({ v: 1, topic, id: topicId, rest })).toString('base64url')
 }
 
@@ -36,5 +41,13 @@ export function parseCursor(text: string, topic: string): Pick<ScanInput, 'range
   }
   const cursor = Cursor.safeParse(json).data
   if (cursor?.topic !== topic) throw invalid
-  return { topicId: cursor.id, ranges: cursor.rest.map(([partition, from, to]) => ({ partition, from, to })) }
+  return {
+    topicId: cursor.id,
+    ranges: cursor.rest.map(([partition, from, to, mark]) => ({
+      partition,
+      from,
+      to,
+      ...(mark && { isTail: true }),
+    })),
+  }
 }

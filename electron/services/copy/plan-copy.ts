@@ -9,7 +9,6 @@ import { AppError, refusal } from '#contract/errors'
 import { exactFigure, withDoubt } from '#contract/figure'
 import { describeLayout } from '#contract/logic/copies/file-layout'
 import { readInteger } from '#contract/logic/records/hex-text'
-import { withLogEnd } from '#contract/logic/records/range'
 import type { TextPayload } from '#contract/logic/records/record-text'
 import { PREVIEW_CHARACTERS, WIDE_PREVIEW_CHARACTERS } from '#contract/messages'
 import { formatHex } from '../shared/payloads/payload-format.ts'
@@ -17,7 +16,7 @@ import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
 import { describeHeldRanges, waitForTransactions } from '../shared/records/held-records.ts'
 import { narrowSample } from '../shared/records/narrow-sample.ts'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
-import { addMargin, MARGIN_BYTES } from '../shared/records/time-range.ts'
+import { addMargin } from '../shared/records/time-range.ts'
 import { createLineConverter, toTextRecord } from './files/export-line.ts'
 import { requireDuckDb } from './files/parquet.ts'
 import { maskBeforeScripts } from './mask-before-scripts.ts'
@@ -276,16 +275,8 @@ async function planSampleRanges(
   const client = clients.of(sourceAddress)
   const plan = async () => {
     const corePlan = await planSourceRanges(client, source, { signal })
-    const widen = (to: typeof source.to) =>
-      addMargin(client, corePlan, {
-        input: { ...source, to, order: 'newest' },
-        marginBytes: MARGIN_BYTES.local,
-        runtime: systemRuntime,
-        signal,
-      })
-    // A late record can be anywhere in the rest of the log, unless the first plan finds that the broker sets the timestamps.
-    const marginPlan = await widen(source.to)
-    const widePlan = marginPlan.tails.length === 0 ? marginPlan : await widen(withLogEnd(source.to, true))
+    const input = { ...source, order: 'newest' } as const
+    const widePlan = await addMargin(client, corePlan, { input, runtime: systemRuntime, signal })
     return { ...widePlan, coreRanges: corePlan.ranges }
   }
   const firstPlan = await plan()

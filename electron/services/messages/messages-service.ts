@@ -7,7 +7,6 @@ import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { settleTypedTexts } from '#contract/logic/filter/typed-text'
-import { withLogEnd } from '#contract/logic/records/range'
 import { toTopicsScan } from '#contract/logic/records/scan-topics'
 import type { ScanEvent, ScanInput, ScanTopic, TopicsScan } from '#contract/messages'
 import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
@@ -83,7 +82,7 @@ export function createMessagesService(
       const name = `${scan.topics.length}-topics-${randomUUID().slice(0, 4)}`
       const filePath = buildExportFilePath({ folder, name, format: target.format, nowMs: clock.nowMs() })
       const whole = {
-        to: withLogEnd(scan.to, true),
+        readsTailLast: false,
         namesTopics: true,
         masksCopies: target.allow?.includes('readable-copies') !== true,
         likelyFirst: undefined,

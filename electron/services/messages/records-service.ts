@@ -26,8 +26,9 @@ import type { GetCall, readerContract } from './reader-contract.ts'
 import { createPayloadReader } from './record-payload.ts'
 import { headersSizeBytes } from './record-rows.ts'
 import { rehearseRead } from './rehearse-read.ts'
-import { scan } from './scan.ts'
+import { type ScanOptions, scan } from './scan.ts'
 import { openScanSource } from './scan-source.ts'
+import { scanTailLast } from './tail-last.ts'
 import { createValueRowMaker } from './value-row.ts'
 import { limitWideValues } from './wide-values.ts'
 
@@ -63,11 +64,15 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
     input,
     signal,
   })
+  const scanWith = (
+    address: ClusterAddress,
+    input: ScanInput | TopicsScan,
+    own: Pick<ScanOptions, 'signal' | 'toRow'>,
+  ) => scanTailLast(input, (each) => scan({ ...scanOptionsFor(address, each, own.signal), ...own }))
   const read: RecordsService['read'] = async function* ({ input, ...address }, { signal }) {
     try {
-      const scanOptions = scanOptionsFor(address, input, signal)
-      const toRow = input.includesBytes ? createRowWithBytes(scanOptions.masker !== null) : toExportRow
-      for await (const event of scan({ ...scanOptions, toRow }))
+      const toRow = input.includesBytes ? createRowWithBytes(address.masking !== undefined) : toExportRow
+      for await (const event of scanWith(address, input, { signal, toRow }))
         yield event.type === 'records'
           ? {
               ...event,
@@ -90,7 +95,7 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
     },
     scan: async function* ({ input, ...address }, { signal }) {
       try {
-        const events = scan(scanOptionsFor(address, input, signal))
+        const events = scanWith(address, input, { signal })
         yield* input.readsWideValues ? limitWideValues(events, input) : events
       } catch (error) {
         if (!signal.aborted) throw toAppError(error, describeRead(input))
@@ -105,9 +110,8 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
       }),
     readLines: async function* ({ input, ...address }, { signal }) {
       try {
-        const scanOptions = scanOptionsFor(address, input, signal)
-        const toRow = createValueRowMaker(input, { isMasked: scanOptions.masker !== null })
-        for await (const event of scan({ ...scanOptions, toRow }))
+        const toRow = createValueRowMaker(input, { isMasked: address.masking !== undefined })
+        for await (const event of scanWith(address, input, { signal, toRow }))
           yield event.type === 'records' ? toValueLines(event.records) : event
       } catch (error) {
         if (!signal.aborted) throw toAppError(error, describeRead(input))
@@ -117,7 +121,7 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
       try {
         const cluster = content === 'bytes' ? { ...address, masking: undefined } : address
         const toRow = HEADER_ROW_CREATORS[content]
-        for await (const event of scan({ ...scanOptionsFor(cluster, input, signal), toRow }))
+        for await (const event of scanWith(cluster, input, { signal, toRow }))
           yield event.type === 'records' ? { ...event, records: event.records.filter(isExportRow) } : event
       } catch (error) {
         if (!signal.aborted) throw toAppError(error, describeRead(input))

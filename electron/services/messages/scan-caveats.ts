@@ -5,7 +5,6 @@ import { countOf } from '#broker/base/count-of'
 import { formatNames } from '#broker/base/format-names'
 import { advice, approximate, type Caveat, incomplete } from '#contract/caveat'
 import { describeUnreadableTime } from '#contract/logic/filter/time-value'
-import { describeUnreadTail } from '#contract/logic/records/range'
 import type { ScanEvent, ScanInput } from '#contract/messages'
 import { describeDeleted, describeReplaced, describeUnreadable } from '../shared/records/omissions.ts'
 import type { ScanRun } from './scan-run.ts'
@@ -25,7 +24,6 @@ export function listScanCaveats(
     partitions,
     undecoded,
     unreadableTime,
-    unreadTailOffsets,
     matchedRecords,
     skippedOffsets,
     isBlind,
@@ -74,7 +72,6 @@ export function listScanCaveats(
     )
   if (unreadableTime !== undefined)
     caveats.push(incomplete('unreadable-time', describeUnreadableTime(unreadableTime)))
-  if (unreadTailOffsets !== undefined) caveats.push(incomplete('late', describeUnreadTail(unreadTailOffsets)))
   // This must not depend on the hidden values, or a search could guess them.
   if (run.hasMissedMaskedRecord && matchedRecords === 0) caveats.push(incomplete('masked', MASKED_MESSAGE))
   const canMatchMask = filters

@@ -4,7 +4,6 @@ import { type Caveat, incomplete, mergeCaveats, withSubject } from '#contract/ca
 import { spanAll } from '#contract/logic/records/offset-set'
 import type { ScanRange } from '#contract/messages'
 import { describeAwaited } from '../shared/records/omissions.ts'
-import { countOffsets } from '../shared/records/scan-ranges.ts'
 import { listScanCaveats, type ScanProgress } from './scan-caveats.ts'
 import type { PartitionCursor } from './scan-cursor.ts'
 import type { TopicRun } from './scan-runs.ts'
@@ -80,7 +79,6 @@ export function measureScan(
     },
     waitingFor,
     skippedOffsets: sumOf(({ skippedOffsets }) => skippedOffsets) || undefined,
-    unreadTailOffsets: sumOf(({ unreadTailOffsets }) => unreadTailOffsets) || undefined,
     scannedBytes: sumOf(({ scannedBytes }) => scannedBytes),
     rest: parts.flatMap(({ progress }) => progress.rest),
     caveats: mergeCaveats([
@@ -101,6 +99,15 @@ export function remainingRanges({ input, run, plan }: TopicRun): ScanRange[] {
       openPartitions.get(partition)?.readAhead.listMissing({ partition, ...spanAll(parts) }) ?? parts,
   )
   return input.namesTopic ? rest.map((range) => ({ ...range, topic: input.topic })) : rest
+}
+
+/** Returns the offsets after a time range that the plan has left to `scanTailLast`. */
+export function listTails({ input, plan }: TopicRun): ScanRange[] {
+  return plan.tails.map((range) => ({
+    ...range,
+    isTail: true,
+    ...(input.namesTopic && { topic: input.topic }),
+  }))
 }
 
 /**
@@ -185,8 +192,7 @@ function measureTopic(topicRun: TopicRun, earlyRowCount: number): TopicProgress 
           },
     ...(run.unreadableTime !== null && { unreadableTime: run.unreadableTime }),
     ...(skippedOffsets > 0 && { skippedOffsets }),
-    ...(plan.tails.length > 0 && { unreadTailOffsets: countOffsets(plan.tails) }),
     scannedBytes: run.scannedBytes,
-    rest: remainingRanges(topicRun),
+    rest: [...remainingRanges(topicRun), ...listTails(topicRun)],
   }
 }

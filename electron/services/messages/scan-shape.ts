@@ -30,11 +30,12 @@ export const MAX_BULK_PARTITIONS = 32
 /** An unfiltered read of up to this many rows is a page. */
 const MAX_PAGE_ROWS = 5_000
 
-type Kind = Pick<ScanInput, 'from' | 'filters' | 'predicate' | 'limit'>
+type Kind = Pick<ScanInput, 'from' | 'filters' | 'predicate' | 'limit' | 'ranges'>
 
 /** Returns true for a search, or a read of more than a page. A page rather shows at once which partitions it lacks. */
-export function isLongScan({ from, filters, predicate, limit }: Kind): boolean {
-  return from.type !== 'live' && (filters.length > 0 || predicate !== '' || limit > MAX_PAGE_ROWS)
+export function isLongScan({ from, filters, predicate, limit, ranges }: Kind): boolean {
+  const isSearch = filters.length > 0 || predicate !== '' || ranges?.[0]?.isTail === true
+  return from.type !== 'live' && (isSearch || limit > MAX_PAGE_ROWS)
 }
 
 /** Returns true for a few records without a filter. */
@@ -48,6 +49,17 @@ export function isSample({
   readLimit,
 }: Pick<ScanInput, 'ignoresTransactions' | 'readLimit'>): boolean {
   return ignoresTransactions === true && readLimit !== null
+}
+
+/** Returns true if the scan leaves the search for late records to `scanTailLast`. */
+export function defersTail({
+  to,
+  readsTailLast,
+  readLimit,
+}: Pick<ScanInput, 'to' | 'readsTailLast' | 'readLimit'>): boolean {
+  return (
+    to.type === 'timestamp' && to.readsToLogEnd !== true && (readsTailLast === true || readLimit !== null)
+  )
 }
 
 /** Returns true if the scan reads backward. A live tail always reads forward and ignores `order`. */

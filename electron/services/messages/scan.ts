@@ -16,7 +16,7 @@ import { EarlyRows } from './likely/early-rows.ts'
 import { LIKELY_SIZES, LikelyPlaces, MAX_ID_MATCHES } from './likely/likely-places.ts'
 import { ScanBudget } from './scan-budget.ts'
 import { type MergeOptions, takeMergedRows } from './scan-merge.ts'
-import { findGapsFrom, measureScan, remainingRanges } from './scan-progress.ts'
+import { findGapsFrom, listTails, measureScan, remainingRanges } from './scan-progress.ts'
 import type { ScanRunOptions } from './scan-run-options.ts'
 import { ScanRuns } from './scan-runs.ts'
 import { isNewestFirst } from './scan-shape.ts'
@@ -121,6 +121,7 @@ export async function* scan(given: ScanOptions): AsyncGenerator<ScanEvent> {
     const isSpent = budget?.isSpent || input.likelyFirst?.isBrief
     const gapsFromMs = findGapsFrom(runs.topics, earlyRows.count > 0)
     const reason = isAtEnd ? 'end' : isSpent ? 'budget' : 'limit'
+    rest.push(...runs.topics.flatMap(listTails))
     yield { type: 'done', reason, rest, ...(gapsFromMs !== undefined && { gapsFromMs }) }
   } finally {
     closeController.abort()

@@ -23,7 +23,7 @@ import { addMargin, MARGIN_BYTES } from '../shared/records/time-range.ts'
 import { isRefusal } from '../shared/rights/refusals.ts'
 import { addMaxTimestamps } from './newest-partitions.ts'
 import type { ScanRunOptions } from './scan-run-options.ts'
-import { isLongScan, isNewestFirst, isPage, isSample } from './scan-shape.ts'
+import { defersTail, isLongScan, isNewestFirst, isPage, isSample } from './scan-shape.ts'
 
 type PlanOptions<Input> = Pick<ScanRunOptions, 'client' | 'clock' | 'random' | 'isRemote'> & {
   readonly input: Input
@@ -160,6 +160,6 @@ async function planFrom(source: OffsetSource, options: PlanOptions<TopicInput>):
   }
   const remoteMarginBytes = isLongScan(input) ? MARGIN_BYTES.remote : MARGIN_BYTES.remotePage
   const shareBytes = (isRemote ? remoteMarginBytes : MARGIN_BYTES.local) / (input.topicCount ?? 1)
-  const marginBytes = Math.max(MARGIN_BYTES.remotePage, shareBytes)
+  const marginBytes = defersTail(input) ? Math.max(MARGIN_BYTES.remotePage, shareBytes) : undefined
   return addMargin(client, plan, { input, marginBytes, runtime: options, signal })
 }

@@ -38,6 +38,8 @@ export interface SqlLimits {
   readonly resultRows: number
   /** Time limit for the statement. The timer starts after the topics have been read. */
   readonly timeoutMs: number
+  /** If set, a statement is refused as soon as it is clear that reading a topic would take longer. */
+  readonly readTimeoutMs?: number | undefined
 }
 
 export interface EngineSettings {

@@ -19,6 +19,7 @@ import type { SchemaLoader } from '../shared/payloads/waiting-schemas.ts'
 import { checkHeldRanges } from '../shared/records/held-records.ts'
 import { describeDeleted } from '../shared/records/omissions.ts'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
+import { isSnapshotCurrent } from './check-snapshot.ts'
 import type { DuckDbSession } from './duckdb-session.ts'
 import type { SqlLimits, TopicSource } from './engine-contract.ts'
 import { withItemLists } from './item-lists.ts'
@@ -27,6 +28,7 @@ import { ParquetWriter } from './parquet-writer.ts'
 import type { ScanRequirements } from './parse-statement.ts'
 import { planScan, type ScanPlan, type TopicReadContext } from './plan-scan.ts'
 import { findReadPaths, findSnapshot, forgetSelected, selectFields, toPartialKey } from './read-paths.ts'
+import { ReadProgress } from './read-progress.ts'
 import { chooseSampled, newestOffsetRanges, readRanges } from './read-ranges.ts'
 import { RecordLineWriter } from './record-line-writer.ts'
 import { addSubjectFields } from './schema-fields.ts'
@@ -48,7 +50,6 @@ const SAMPLE_RECORD_COUNT = 200
 const OLDER_SAMPLE_COUNT = 4
 /** A snapshot is rebuilt when it reaches this many files, because queries over many small files are slow. */
 const MAX_SNAPSHOT_FILES = 200
-const PROGRESS_INTERVAL_RECORDS = 1_000
 /** A JSON path into `_key`, or a value that it is compared with, that does not name a part of Connect's envelope. */
 const KEY_WITHOUT_ENVELOPE =
   /\b(?:_key"?(?:::json)?\s*(?:->>?|=|in\s*\()|json_\w+\([\w."]*_key"?\s*,)\s*(?:[\d:]|'(?![^']*(?:payload|schema)))/i
@@ -199,7 +200,10 @@ async function loadPlannedTable(
 ): Promise<TableWithContent> {
   const { source, topic, scope } = options
   const isLimitedToNewest = scope === 'newest' && countOffsets(plan.ranges) > NEWEST_RECORD_COUNT
-  const { reusedSnapshot, recordCount } = chooseReadStrategy(source, plan, snapshot)
+  let strategy = chooseReadStrategy(source, plan, isLimitedToNewest ? null : snapshot)
+  if (strategy.reusedSnapshot && !(await isSnapshotCurrent(options, strategy.reusedSnapshot, plan.logRanges)))
+    strategy = chooseReadStrategy(source, plan, null)
+  const { reusedSnapshot, recordCount } = strategy
   const needsValues = source.requirements.fields?.length !== 0
   const readsWholeTopic = recordCount >= countOffsets(plan.logRanges) && plan.keys === null && needsValues
   const canSaveSnapshot =
@@ -220,11 +224,12 @@ async function loadPlannedTable(
   const sample = needsValues ? await sampleContent(options, plan.logRanges) : emptyContent()
   const content = startContent(source, { shape: sample.shape, readPaths })
   const ranges = isLimitedToNewest ? newestOffsetRanges(plan.ranges, NEWEST_RECORD_COUNT) : plan.ranges
-  const files = await readToFiles(options, {
+  const { files } = await readToFiles(options, {
     ...source.requirements,
     ranges,
     content,
     keys: plan.keys,
+    period: plan.period,
     sample,
   })
   const truncation = isLimitedToNewest
@@ -240,7 +245,7 @@ async function loadPlannedTable(
     files,
     content,
     columnNames: columnsOf(content).map(({ name }) => name),
-    caveats: [...truncation, ...plan.caveats, ...listContentCaveats(topic, content)],
+    caveats: [...truncation, ...listContentCaveats(topic, content)],
   }
 }
 
@@ -259,7 +264,7 @@ export function chooseReadStrategy(
   }
   // Do not reuse a snapshot that may be outdated: compaction may have removed records, or a missing schema may have
   // become available.
-  if (snapshot === null || source.mayBeCompacted) return directScan
+  if (snapshot === null || source.mayBeCompacted || snapshot.mayBeCompacted) return directScan
   if (Object.values(snapshot.content.undecoded).some(({ count }) => count > 0)) return directScan
   const wasLogTruncated = snapshot.log.some(({ partition, to }) => to > (plan.logRanges[partition]?.to ?? -1))
   const recordCount = countOffsets(rangesAfterSnapshot(plan.logRanges, snapshot))
@@ -346,18 +351,29 @@ async function refreshSnapshot(
       : structuredClone(reusedSnapshot.content)
   const ranges = rangesAfterSnapshot(logRanges, reusedSnapshot)
   const isUpToDate = reusedSnapshot !== null && countOffsets(ranges) === 0
-  const files = isUpToDate
-    ? []
-    : await readToFiles(options, { ranges, content, keys: null, fields, paths: readPaths })
+  const { files, marks } = isUpToDate
+    ? { files: [], marks: [] }
+    : await readToFiles(options, { ranges, content, keys: null, period: null, fields, paths: readPaths })
   // All files of a snapshot must have the same columns.
   if (
     reusedSnapshot !== null &&
     JSON.stringify(columnsOf(content)) !== JSON.stringify(columnsOf(reusedSnapshot.content))
   )
     return refreshSnapshot(options, { logRanges, readPaths }, null)
+  const markByPartition = new Map(
+    [...(reusedSnapshot?.marks ?? []), ...marks].map((mark) => [mark.partition, mark]),
+  )
+  const { mayBeCompacted } = options.source
   return options.snapshots.save(
     readPaths ? toPartialKey(options.source) : options.source.key,
-    { takenAtMs, log: logRanges, content, files: reusedSnapshot?.files ?? [] },
+    {
+      takenAtMs,
+      log: logRanges,
+      marks: [...markByPartition.values()],
+      mayBeCompacted,
+      content,
+      files: reusedSnapshot?.files ?? [],
+    },
     files,
   )
 }
@@ -387,21 +403,18 @@ function buildReadParquetSql(files: readonly string[]): string {
 }
 
 interface ReadToFilesOptions
-  extends Pick<ScanPlan, 'ranges' | 'keys'>,
+  extends Pick<ScanPlan, 'ranges' | 'keys' | 'period'>,
     Pick<ScanRequirements, 'fields' | 'paths' | 'limit'> {
   readonly content: TopicContent
   /** If this sample of the topic has the column `_value` or `_bytes`, the table has it too. */
   readonly sample?: TopicContent
 }
 
-async function readToFiles(options: TableRead, readOptions: ReadToFilesOptions): Promise<string[]> {
+async function readToFiles(options: TableRead, readOptions: ReadToFilesOptions) {
   const { topic, totals } = options
-  const { content, fields, paths } = readOptions
+  const { content, fields, paths, period } = readOptions
   const selection = fields === null || paths === undefined ? null : selectFields(paths)
-  const report = createProgressReporter(
-    options,
-    Math.min(countOffsets(readOptions.ranges), readOptions.limit ?? Number.POSITIVE_INFINITY),
-  )
+  const progress = new ReadProgress({ ...options, ...readOptions, timeLimitMs: options.limits.readTimeoutMs })
   const parquetWriter = new ParquetWriter({
     ...options,
     buildSelectSql: (part) =>
@@ -413,17 +426,19 @@ async function readToFiles(options: TableRead, readOptions: ReadToFilesOptions):
     needsValues: fields?.length !== 0,
     write: (bytes, lineCount) => parquetWriter.write(bytes, lineCount),
   })
-  let doneRecords = 0
+  let lineCount = 0
   try {
     options.omissions.deletedCount += await readRanges({
       ...options,
       ranges: readOptions.ranges,
       maxRecords: readOptions.limit,
-      visit: (record, partition) => {
-        const pendingSchemaLoad = lineWriter.add(record, partition)
-        if (pendingSchemaLoad !== null) return pendingSchemaLoad
-        if (doneRecords % PROGRESS_INTERVAL_RECORDS === 0) report(doneRecords)
-        doneRecords += 1
+      visit: (record, partition, batch) => {
+        if (period === null || (record.timestampMs >= period.fromMs && record.timestampMs <= period.toMs)) {
+          const pendingSchemaLoad = lineWriter.add(record, partition)
+          if (pendingSchemaLoad !== null) return pendingSchemaLoad
+          lineCount += 1
+        }
+        progress.count(partition, record.offset, batch)
         if (record.keyStart >= 0) totals.readBytes += record.keyEnd - record.keyStart
         if (record.valueStart >= 0) totals.readBytes += record.valueEnd - record.valueStart
         return null
@@ -431,10 +446,10 @@ async function readToFiles(options: TableRead, readOptions: ReadToFilesOptions):
     })
     lineWriter.completeTypes()
     lineWriter.flush()
-    if (readOptions.keys === null) assert(parquetWriter.lineCount === doneRecords, 'each record is one line')
-    totals.readRecords += doneRecords
+    if (readOptions.keys === null) assert(parquetWriter.lineCount === lineCount, 'each record is one line')
+    totals.readRecords += progress.recordCount
     options.report({ step: `Converting ${topic} to columns`, doneRecords: 0, totalRecords: 0 })
-    return await parquetWriter.finish()
+    return { files: await parquetWriter.finish(), marks: progress.marks }
   } finally {
     await parquetWriter.close()
   }
@@ -444,16 +459,4 @@ function withSampleColumns(content: TopicContent, sample: TopicContent = content
   const { undecoded } = content.undecoded.value.count > 0 ? content : sample
   const integerCounts = { key: 0, value: content.integerCounts.value + sample.integerCounts.value }
   return { ...content, textCount: content.textCount + sample.textCount, integerCounts, undecoded }
-}
-
-function createProgressReporter(
-  { topic, report }: LoadTopicOptions,
-  totalRecords: number,
-): (doneRecords: number) => void {
-  const { clock } = systemRuntime
-  const startMs = clock.monotonicMs()
-  return (doneRecords) => {
-    const recordsPerSec = Math.round((doneRecords * 1_000) / Math.max(1, clock.monotonicMs() - startMs))
-    report({ step: `Reading ${topic}`, doneRecords, totalRecords, recordsPerSec })
-  }
 }

@@ -1,38 +1,24 @@
 /**
  * Decides which offsets of a topic a statement needs. DuckDB applies all conditions again, so a plan may safely include
- * extra records.
+ * extra records. It leaves out only what cannot match: a key can be in any partition, and a late record anywhere after its time.
  */
 
-import { type KafkaClient, type OffsetRange, planRanges, type RangeStart } from '#broker'
-import { MASK } from '#broker/base/mask'
-import { approximate, type Caveat, incomplete } from '#contract/caveat'
+import { type KafkaClient, type OffsetRange, planRanges, type RangeStart, systemRuntime } from '#broker'
 import { AppError } from '#contract/errors'
 import type { PayloadFormats } from '#contract/payload-formats'
-import { type KeySample, locateKey } from '../shared/cluster/key-partition.ts'
 import type { OffsetSource } from '../shared/cluster/outage.ts'
 import type { StoreAddress } from '../shared/fetching/store-channel.ts'
 import { withoutPartitionWait, withPartitionWait } from '../shared/records/await-partitions.ts'
 import type { HeldRange } from '../shared/records/held-records.ts'
 import { describeAwaited } from '../shared/records/omissions.ts'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
+import { inspectTails } from '../shared/records/time-range.ts'
 import type { ScanRequirements } from './parse-statement.ts'
-import { MAX_FAILURE_MS, readRanges } from './read-ranges.ts'
+import { MAX_FAILURE_MS } from './read-ranges.ts'
 import type { Condition } from './syntax-tree.ts'
 
-/** Number of keys to sample at both ends of each partition, to detect the partitioner. */
-const KEY_SAMPLE_COUNT = 20
-/** Minimum number of records in a scan before the plan uses sampled keys or timestamps to skip records. */
-const MIN_RECORDS_FOR_SAMPLES = 10_000
-/**
- * The scan reads this far past an upper bound on `_timestamp`, to include late records. By default, producers retry for
- * 2 minutes.
- */
-const MAX_LATE_MINUTES = 5
-/**
- * Before the plan skips an offset range, it samples this many timestamps at the start, the middle and the end of the
- * range. The range is skipped only if all samples are later than the upper bound on `_timestamp`.
- */
-const TIMESTAMP_SAMPLE_COUNT = 100
+/** Fewer offsets after a time range are read without asking whether they can be skipped. */
+const MIN_SKIPPED_OFFSETS = 10_000
 
 export interface TopicReadContext {
   readonly client: KafkaClient
@@ -53,8 +39,8 @@ export interface ScanPlan {
   /** The wanted offsets behind an open transaction. */
   readonly heldRanges: readonly HeldRange[]
   readonly keys: readonly string[] | null
-  /** Assumptions that the plan makes. If there are none, the plan covers all matching records. */
-  readonly caveats: readonly Caveat[]
+  /** A record outside these timestamps cannot match, so it need not be decoded. Both ends are inclusive. */
+  readonly period: { readonly fromMs: number; readonly toMs: number } | null
 }
 
 /**
@@ -94,82 +80,31 @@ export async function planScan(
     range.from < range.to ? { ...range, topic: context.topic } : [],
   )
   const keys = conditionsForColumn('_key').find(({ operator }) => operator === 'in')?.values ?? null
-  return skipPartitionsWithoutKeys(
-    context,
-    await skipNewerRecords(
-      context,
-      { logRanges, ranges, heldRanges: wantedHeldRanges, keys, caveats: [] },
-      timestampBounds.to,
-    ),
-  )
+  const hasPeriod = conditionsForColumn('_timestamp').length > 0
+  return {
+    logRanges,
+    ranges: await skipNewerRecords(context, ranges, timestampBounds.to),
+    heldRanges: wantedHeldRanges,
+    keys,
+    period: hasPeriod ? { fromMs: timestampMs, toMs: timestampBounds.to } : null,
+  }
 }
 
-/**
- * Ends each range `MAX_LATE_MINUTES` after `untilMs`. Record timestamps can be out of order, and Kafka cannot look up
- * the last record before a time. Therefore, later offsets are skipped only if all their sampled timestamps are after
- * `untilMs`.
- */
+/** Ends each range at its first record after `untilMs`, if the broker sets the timestamps. */
 async function skipNewerRecords(
   context: TopicReadContext,
-  plan: ScanPlan,
+  ranges: readonly OffsetRange[],
   untilMs: number,
-): Promise<ScanPlan> {
-  if (!Number.isSafeInteger(untilMs) || countOffsets(plan.ranges) < MIN_RECORDS_FOR_SAMPLES) return plan
-  const timestampMs = Math.max(0, untilMs) + MAX_LATE_MINUTES * 60_000
+): Promise<readonly OffsetRange[]> {
+  if (!Number.isSafeInteger(untilMs) || countOffsets(ranges) < MIN_SKIPPED_OFFSETS) return ranges
+  const timestampMs = Math.max(0, untilMs) + 1
   const { ranges: newerRanges } = await listOffsetRanges(context, { type: 'timestamp', timestampMs })
-  const cutoffOffsetOf = ({ partition, from, to }: OffsetRange) =>
+  const endOf = ({ partition, from, to }: OffsetRange) =>
     Math.min(to, Math.max(from, newerRanges[partition]?.from ?? to))
-  const skippedRanges = plan.ranges.map((range) => ({ ...range, from: cutoffOffsetOf(range) }))
-  if (countOffsets(skippedRanges) < MIN_RECORDS_FOR_SAMPLES) return plan
-  let isOrdered = true
-  for (const fraction of [0, 0.5, 1]) {
-    await readRanges({
-      ...context,
-      ranges: skippedRanges.map(({ partition, from, to }) => {
-        const start = from + Math.floor(fraction * Math.max(0, to - from - TIMESTAMP_SAMPLE_COUNT))
-        return { partition, from: start, to: Math.min(to, start + TIMESTAMP_SAMPLE_COUNT) }
-      }),
-      visit: (record) => {
-        isOrdered &&= record.timestampMs > untilMs
-        return null
-      },
-    })
-    if (!isOrdered) return plan
-  }
-  return {
-    ...plan,
-    ranges: plan.ranges.map((range) => ({ ...range, to: cutoffOffsetOf(range) })),
-    caveats: [
-      incomplete(
-        'assumed',
-        `The query read ${context.topic} only up to ${MAX_LATE_MINUTES} minutes past the time range, so it can miss records that arrived later. To include those records, use _timestamp::TIMESTAMP in the upper bound.`,
-      ),
-    ],
-  }
-}
-
-async function skipPartitionsWithoutKeys(context: TopicReadContext, plan: ScanPlan): Promise<ScanPlan> {
-  const { logRanges, ranges, keys } = plan
-  if (context.formats.key !== 'auto') return plan // the partitioner hashes the key's bytes, which can differ from its decoded text
-  if (keys === null || ranges.length < 2 || countOffsets(ranges) < MIN_RECORDS_FOR_SAMPLES) return plan
-  if (keys.some((key) => key.includes(MASK))) return plan // different keys can look the same after masking
-  const samples = await sampleKeys(context, logRanges)
-  const keyLocations = keys.map((key) => locateKey({ key, partitioner: null, samples }, logRanges.length))
-  const partitioner = keyLocations[0]?.partitioner ?? null
-  if (partitioner === null) return plan
-  return {
-    ...plan,
-    ranges: ranges.filter(({ partition }) =>
-      keyLocations.some((location) => location.partition === partition),
-    ),
-    caveats: [
-      ...plan.caveats,
-      approximate(
-        'assumed',
-        `Only the partition of each key was read, because the oldest and newest keys of ${context.topic} match the partitioner ${partitioner}. Use _key LIKE to read all partitions.`,
-      ),
-    ],
-  }
+  const tails = ranges.map((range) => ({ ...range, from: endOf(range) }))
+  if (countOffsets(tails) < MIN_SKIPPED_OFFSETS) return ranges
+  const { isOrdered } = await inspectTails(context.client, tails, { ...context, runtime: systemRuntime })
+  return isOrdered ? ranges.map((range) => ({ ...range, to: endOf(range) })) : ranges
 }
 
 function computeBounds(conditions: readonly Condition<string>[]): {
@@ -238,38 +173,4 @@ async function listOffsetRangesFrom(
     `Partition ${failedPartition.partition} of ${topic} cannot be read, so the result would be incomplete. ${failedPartition.reason}`,
     { isRetriable: true },
   )
-}
-
-/**
- * Samples the oldest and newest keys of each partition. Returns no samples if a key is not text or occurs in two
- * partitions, for example after partitions were added.
- */
-async function sampleKeys(
-  context: TopicReadContext,
-  logRanges: readonly OffsetRange[],
-): Promise<KeySample[]> {
-  const partitionByKey = new Map<string, number>()
-  let isUsable = true
-  const oldestRanges = logRanges.map((range) => ({
-    ...range,
-    to: Math.min(range.to, range.from + KEY_SAMPLE_COUNT),
-  }))
-  const newestRanges = logRanges.map((range) => ({
-    ...range,
-    from: Math.max(range.from, range.to - KEY_SAMPLE_COUNT),
-  }))
-  for (const ranges of [oldestRanges, newestRanges]) {
-    await readRanges({
-      ...context,
-      ranges,
-      visit: (record, partition) => {
-        const key = record.key()?.toString()
-        if (key === undefined) return null
-        isUsable &&= !/\p{Cc}/u.test(key) && (partitionByKey.get(key) ?? partition) === partition
-        partitionByKey.set(key, partition)
-        return null
-      },
-    })
-  }
-  return isUsable ? [...partitionByKey].map(([key, partition]) => ({ key, partition })) : []
 }

@@ -5,6 +5,7 @@
 
 import { setImmediate } from 'node:timers/promises'
 import {
+  type BatchHeader,
   type KafkaClient,
   type OffsetRange,
   pollRanges,
@@ -36,12 +37,14 @@ export interface ReadRangesOptions {
   readonly topicId: string | null
   readonly ranges: readonly OffsetRange[]
   readonly maxRecords?: number | undefined
+  /** Returns the size of a fetch, if only a few records are needed. */
+  readonly sizeFetch?: (reader: { readonly partition: number }) => number
   readonly signal: AbortSignal
   /**
    * Called for each record. If it returns a promise, the read waits for the promise and then passes the same record
    * again.
    */
-  readonly visit: (record: RecordView, partition: number) => Promise<unknown> | null
+  readonly visit: (record: RecordView, partition: number, batch: BatchHeader) => Promise<unknown> | null
 }
 
 /**
@@ -56,6 +59,7 @@ export async function readRanges({
   topicId,
   ranges,
   maxRecords = Number.POSITIVE_INFINITY,
+  sizeFetch,
   signal,
   visit,
 }: ReadRangesOptions): Promise<number> {
@@ -72,6 +76,7 @@ export async function readRanges({
       onDeleted: (offsetCount) => (deletedCount += offsetCount),
       maxWaitMs: FETCH_WAIT_MS,
       maxFailureMs: MAX_FAILURE_MS,
+      ...(sizeFetch && { sizeFetch }),
       maxOpenPartitions: MAX_OPEN_PARTITIONS,
       onFailure: ({ partition }, failure) => {
         const { error, isPermanent } = failure
@@ -88,8 +93,8 @@ export async function readRanges({
   let recordCount = 0
   for await (const [reader] of polls) {
     let pendingVisit: Promise<unknown> | null = null
-    reader?.read((record) => {
-      pendingVisit = visit(record, reader.partition)
+    reader?.read((record, batch) => {
+      pendingVisit = visit(record, reader.partition, batch)
       if (pendingVisit !== null) return 'again'
       recordCount += 1
       return recordCount < maxRecords && recordCount % RECORDS_PER_YIELD !== 0

@@ -16,8 +16,11 @@ it('deletes the least recently used snapshot, and ignores a damaged snapshot', (
   const [usedFile = ''] = ['used', 'unused'].map((key, index) => {
     fs.writeFileSync(path.join(folder, key), Buffer.alloc(10_000))
     const file =
-      store.save(key, { takenAtMs: 0, log: [], content: emptyContent(), files: [] }, [path.join(folder, key)])
-        .files[0]?.path ?? ''
+      store.save(
+        key,
+        { takenAtMs: 0, log: [], marks: [], mayBeCompacted: false, content: emptyContent(), files: [] },
+        [path.join(folder, key)],
+      ).files[0]?.path ?? ''
     fs.utimesSync(path.dirname(file), index, index)
     return file
   })

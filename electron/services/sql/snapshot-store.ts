@@ -5,17 +5,28 @@
 import { createHash, randomUUID } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
-import type { OffsetRange } from '#broker'
+import type { BatchHeader, OffsetRange } from '#broker'
 import { renameSync } from '#broker/files/held-files'
 import type { TopicContent } from './topic-content.ts'
 
 /** The number is the format. Raise it if the same records would give other files or content: older snapshots are then read again. */
-const MANIFEST_FILE = 'manifest-4.json'
+const MANIFEST_FILE = 'manifest-5.json'
+
+/** Identifies the newest batch of a partition from which a snapshot has a record, and the offset of such a record. */
+export interface SnapshotMark
+  extends Pick<BatchHeader, 'baseOffset' | 'lastOffset' | 'sizeBytes' | 'crc' | 'partitionLeaderEpoch'> {
+  readonly partition: number
+  readonly offset: number
+  readonly maxTimestampMs: number
+}
 
 export interface Snapshot {
   readonly takenAtMs: number
   /** The offset range of each partition when the snapshot was taken. */
   readonly log: readonly OffsetRange[]
+  readonly marks: readonly SnapshotMark[]
+  /** True if compaction can have removed records since. */
+  readonly mayBeCompacted: boolean
   readonly content: TopicContent
   /** The Parquet files of the snapshot, as absolute paths. The sizes are used to detect incomplete files. */
   readonly files: readonly { readonly path: string; readonly sizeBytes: number }[]

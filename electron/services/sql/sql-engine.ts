@@ -189,7 +189,7 @@ export class SqlEngine {
     const { source, topic } = reader
     const plan = await planScan(reader, source.requirements)
     const snapshot = findSnapshot(openSnapshotStore(folder), source)
-    const { reusedSnapshot, recordCount } = chooseReadStrategy(source, plan, snapshot)
+    const { recordCount } = chooseReadStrategy(source, plan, snapshot)
     const totalCount = countOffsets(plan.logRanges)
     const sizeBytes =
       source.sizeBytes && Math.round((source.sizeBytes * recordCount) / Math.max(1, totalCount))
@@ -199,7 +199,6 @@ export class SqlEngine {
       recordCount,
       skippedCount: Math.max(0, totalCount - chooseReadStrategy(source, plan, null).recordCount),
       textOffset: source.requirements.textOffset ?? null,
-      isExact: reusedSnapshot !== null || plan.caveats.length === 0,
       sizeBytes,
       durationMs: this.#speed.estimateMs(source.address.linkId, { recordCount, sizeBytes }),
       snapshot: snapshot && {

@@ -64,37 +64,59 @@ describe('reading topics', () => {
     expect(await app.run(text)).toMatchObject({ rows: [[count]], readRecords })
   })
 
-  it('reads only one partition if the query filters by key', async () => {
-    const queryResult = await app.run('SELECT count(n) FROM events WHERE _key = :key', {
+  it('finds a key in a partition into which the usual producers do not write it', async () => {
+    const key = Buffer.from('k7')
+    const values = Array.from({ length: EVENT_COUNT }, (_, n) => ({
+      key: Buffer.from(`k${n % 100}`),
+      value: Buffer.from('{"n":1}'),
+    }))
+    await app.fillTopic('stray', values.slice(0, 6_000), 3)
+    const producer = app.client.producer()
+    for (const partition of [0, 1, 2])
+      await producer.send({ topic: 'stray', partition, key, value: Buffer.from('{"n":1}') })
+    await producer.close()
+    await app.produce('stray', values.slice(6_000))
+    const result = await app.run('SELECT count(n) FROM stray WHERE _key = :key', {
       parameters: { key: 'k7' },
     })
-    expect(queryResult).toMatchObject({ rows: [['120']], notes: [expect.stringContaining('murmur2')] })
-    expect(queryResult.readRecords).toBeLessThan(EVENT_COUNT / 2)
+    expect(result).toMatchObject({ rows: [['123']], notes: [] })
   })
 
-  it('stops reading at the end of the time range, unless the timestamps are out of order', async () => {
-    const text = "SELECT count(*) FROM events WHERE _timestamp < '2024-01-01 00:01:00'"
-    expect(await app.run(text)).toMatchObject({
-      rows: [['60']],
-      readRecords: 360,
-      notes: [expect.stringContaining('arrived later')],
-    })
-    expect(
-      await app.services.sql.explain({ connectionId: app.connectionId, text, parameters: {} }, CALL_CONTEXT),
-    ).toMatchObject([
-      { skippedCount: EVENT_COUNT - 360, isExact: false, textOffset: text.indexOf('_timestamp') },
-    ])
-    expect(await app.run(text.replace(' <', '::TIMESTAMP <'))).toMatchObject({
-      readRecords: EVENT_COUNT,
-      notes: [],
-    })
+  it('reads past the end of a time range, unless the broker sets the timestamps', async () => {
+    const timesMs = Array.from({ length: EVENT_COUNT }, (_, n) => START_MS + (n === 3_000 ? 5 : n) * 1_000)
     await app.fillTopic(
       'late',
-      Array.from({ length: EVENT_COUNT }, (_, n) => ({
-        timestampMs: START_MS + ((n + 1) % EVENT_COUNT) * 1_000,
-      })),
+      timesMs.map((timestampMs) => ({ timestampMs })),
     )
-    expect(await app.run(text.replace('events', 'late'))).toMatchObject({ rows: [['60']], notes: [] })
+    const text = "SELECT count(*) FROM late WHERE _timestamp < '2024-01-01 00:01:00'"
+    expect(await app.run(text)).toMatchObject({ rows: [['61']], readRecords: EVENT_COUNT, notes: [] })
+    const configs = new Map([['message.timestamp.type', 'LogAppendTime']])
+    await app.client.admin.createTopics([
+      { name: 'stamped', partitionCount: 1, replicationFactor: 1, configs },
+    ])
+    await app.produce(
+      'stamped',
+      timesMs.map((timestampMs) => ({ timestampMs })),
+    )
+    const statement = {
+      connectionId: app.connectionId,
+      text: text.replace('late', 'stamped'),
+      parameters: {},
+    }
+    expect(await app.run(statement.text)).toMatchObject({ rows: [['0']], readRecords: 0, notes: [] })
+    expect(await app.services.sql.explain(statement, CALL_CONTEXT)).toMatchObject([
+      { skippedCount: EVENT_COUNT, textOffset: statement.text.indexOf('_timestamp') },
+    ])
+  })
+
+  it('refuses a read that would exceed its time limit, and names the choices', async () => {
+    await app.fillTopic('slow', Array<string>(40).fill(`{"text":"${'x'.repeat(500_000)}"}`))
+    await expect(
+      app.run('SELECT count(text) FROM slow', { limits: { readTimeoutMs: 1 } }),
+    ).rejects.toMatchObject({
+      code: 'refused',
+      message: expect.stringContaining('up to 40 records of slow'),
+    })
   })
 
   it('adds a note if a query with the scope `newest` reads only part of the topic', async () => {

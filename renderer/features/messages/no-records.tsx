@@ -94,12 +94,6 @@ export function NoRecords(props: NoRecordsProps) {
   if (model.end !== 'end') {
     return <EmptyState title="Stopped">The selected range was not read completely.</EmptyState>
   }
-  if (model.unreadTailOffsets !== undefined)
-    return (
-      <EmptyState title="No records found">
-        The part of the log that was read contains no records from this time.
-      </EmptyState>
-    )
   if (model.heldBack !== undefined)
     return <EmptyState title="No records found">There are no records before the open transaction.</EmptyState>
   if (isSeveral)

@@ -7,7 +7,7 @@ import { useState } from 'react'
 import { describeUnreadableTime } from '#contract/logic/filter/time-value'
 import { DEAD_LETTER_TOPIC_PATTERN } from '#contract/logic/health/workload-problems'
 import { formatPartitions } from '#contract/logic/records/partition-text'
-import { describeUnreadTail } from '#contract/logic/records/range'
+import { countTailOffsets, describeUnreadTail } from '#contract/logic/records/range'
 import { namesTopics } from '#contract/logic/records/scan-topics'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
@@ -75,11 +75,11 @@ export function ScanNotes({ scan, partitionCount, onRetry }: ScanNotesProps) {
 
 /** Stands above the table if records of the time range can lie in a part of the log that was not read. */
 export function UnreadTailNote({ scan, onReadAll }: { readonly scan: Scan; readonly onReadAll: () => void }) {
-  const { unreadTailOffsets } = scan.model
-  if (unreadTailOffsets === undefined) return null
+  const offsetCount = countTailOffsets(scan.model.rest)
+  if (offsetCount === 0 || scan.state === 'running') return null
   return (
     <Notice tone="neutral" role="status">
-      <span className="fill">{describeUnreadTail(unreadTailOffsets)}</span>
+      <span className="fill">{describeUnreadTail(offsetCount)}</span>
       <Button isSmall onClick={onReadAll}>
         Read to the end
       </Button>

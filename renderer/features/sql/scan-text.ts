@@ -31,8 +31,7 @@ export function describeScans(scans: Scans): { readonly title: string; readonly 
   const skippedCount = sum(scans, (scan) => scan.skippedCount)
   const recordCount = sum(scans, (scan) => scan.recordCount)
   const hasSnapshot = scans.some(({ snapshot }) => snapshot !== null)
-  // A scan that is not exact can leave out records that match.
-  const verb = scans.every(({ isExact }) => isExact) ? 'does not need' : 'does not read'
+
   return {
     title:
       hasSnapshot && recordCount === 0 && skippedCount === 0
@@ -41,7 +40,7 @@ export function describeScans(scans: Scans): { readonly title: string; readonly 
     detail: `${plural(
       sum(scans, (scan) => scan.partitionCount),
       'partition',
-    )} of ${scans.map(({ topic }) => topic).join(', ')}${skippedCount > 0 ? `; the query ${verb} the other ${plural(skippedCount, 'record')}` : ''}`,
+    )} of ${scans.map(({ topic }) => topic).join(', ')}${skippedCount > 0 ? `; the query does not need the other ${plural(skippedCount, 'record')}` : ''}`,
   }
 }
 
@@ -75,7 +74,6 @@ export function scopeChoices(
     timedScans,
     (scan) => (scan.durationMs ?? 0) * Math.min(1, NEWEST_RECORD_COUNT / scan.recordCount),
   )
-  const accuracy = scans.every(({ isExact }) => isExact) ? 'exact' : 'can miss records'
   const newerCount = sum(scans, (scan) => scan.snapshot?.newerCount)
   const freshnessText = newerCount === 0 ? 'up to date' : `missing ${plural(newerCount, 'record')}`
   return [
@@ -93,7 +91,7 @@ export function scopeChoices(
       title: `Newest ${formatInteger(NEWEST_RECORD_COUNT)}`,
       detail: `${durationPrefix(newestScanDurationMs)}of each topic`,
     },
-    { scope: 'all', title: 'Everything', detail: `${durationPrefix(fullScanDurationMs)}${accuracy}` },
+    { scope: 'all', title: 'Everything', detail: `${durationPrefix(fullScanDurationMs)}exact` },
   ]
 }
 

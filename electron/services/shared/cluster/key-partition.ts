@@ -2,7 +2,6 @@
 import { crc32 } from 'node:zlib'
 import { partitionForKey } from '#broker'
 import { detectWindowFormat, windowSizeBytes } from '#broker/serde/formats/windowed-key'
-import { KeyPartitioner } from '#contract/search-plan'
 import { Partitioner } from '#contract/write-plan'
 
 export const PARTITIONERS: Readonly<Record<Partitioner, (key: Buffer, partitionCount: number) => number>> = {
@@ -25,11 +24,6 @@ const MIN_ODDS = 200
 export interface KeySample<Key = string> {
   readonly key: Key
   readonly partition: number
-}
-
-export interface KeyLocation {
-  readonly partition: number | null
-  readonly partitioner: KeyPartitioner | null
 }
 
 export interface Detection {
@@ -62,31 +56,6 @@ export function detectPartitioner(
   const missCount = Math.floor(samples.length * (1 - MIN_FITTING_SHARE) + 1e-9)
   const hasOdds = partitionCount ** (samples.length - missCount) >= MIN_ODDS
   return detection ?? (hasOdds ? find('most', missCount, [partitionCount]) : null)
-}
-
-/**
- * Returns the partition that a search for a key reads first. If no partitioner is given, it is detected, and every sample
- * must fit it.
- */
-export function locateKey(
-  query: {
-    readonly key: string
-    readonly partitioner: KeyPartitioner | null
-    readonly samples: readonly KeySample[]
-  },
-  partitionCount: number,
-): KeyLocation {
-  const places = new Map(query.samples.map(({ key, partition }) => [key, partition]))
-  const samples = [...places].map(([key, partition]) => ({ key: Buffer.from(key), partition }))
-  const detection = samples.length < MIN_KEYS ? null : detectPartitioner(samples, partitionCount)
-  const partitioner =
-    query.partitioner ??
-    KeyPartitioner.options.find((name) => detection?.fit === 'all' && name === detection.partitioner) ??
-    null
-  return {
-    partition: partitioner && PARTITIONERS[partitioner](Buffer.from(query.key), partitionCount),
-    partitioner,
-  }
 }
 
 /** Returns a signed integer of 32 bits. */

@@ -10,7 +10,7 @@
  *
  * The check always sends a Fetch, because that alone proves the right to read.
  */
-import type { BatchHeader, FetchedPartition } from '#broker'
+import type { BatchHeader, FetchedPartition, OffsetResult } from '#broker'
 import { KIB } from '#broker/base/units'
 import { tryReadBatchHeader } from '#broker/wire/record-batch'
 import type { FetchPipeline, PartitionFetch } from './fetch-pipeline.ts'
@@ -24,6 +24,25 @@ interface CheckOptions {
   readonly send: FetchPipeline['fetch']
   /** Names the partition, its leader and the limits. */
   readonly base: Omit<PartitionFetch, 'expectedBytes'>
+}
+
+type BatchPlace = Pick<
+  BatchHeader,
+  'baseOffset' | 'lastOffset' | 'sizeBytes' | 'maxTimestampMs' | 'partitionLeaderEpoch'
+>
+
+export function isLookedUpByTime({ sizeBytes, maxTimestampMs }: BatchPlace): boolean {
+  return sizeBytes > MAX_REFETCHED_BYTES && maxTimestampMs >= 0
+}
+
+/** Returns true if the lookup of a batch's highest timestamp has led to this batch. */
+export function isBatchAt(batch: BatchPlace, found: OffsetResult): boolean {
+  return (
+    found.timestampMs === batch.maxTimestampMs &&
+    found.leaderEpoch === batch.partitionLeaderEpoch &&
+    found.offset >= batch.baseOffset &&
+    found.offset <= batch.lastOffset
+  )
 }
 
 /** Returns the leader's response if the log still has this batch. @throws KafkaError. */
@@ -43,19 +62,14 @@ export async function confirmNewestBatch(
     if (response === null) return 'throttled'
     return response.error === null && response.lastStableOffset > newest.lastOffset ? response : 'outdated'
   }
-  if (newest.sizeBytes > MAX_REFETCHED_BYTES && newest.maxTimestampMs >= 0) {
+  if (isLookedUpByTime(newest)) {
     const { topic, partition } = target
     const [response, [found]] = await Promise.all([
       fetchAt(newest.lastOffset + 1, 1),
       lookups.listOffsets([{ topic, partition, timestampMs: newest.maxTimestampMs }], { signal, timeoutMs }),
     ])
     // Otherwise, an earlier batch may only have a later timestamp.
-    const isFound =
-      found?.timestampMs === newest.maxTimestampMs &&
-      found.leaderEpoch === newest.partitionLeaderEpoch &&
-      found.offset >= newest.baseOffset &&
-      found.offset <= newest.lastOffset
-    if (typeof response === 'string' || isFound) return response
+    if (typeof response === 'string' || (found !== undefined && isBatchAt(newest, found))) return response
   }
   const response = await fetchAt(newest.lastOffset, newest.sizeBytes)
   if (typeof response === 'string') return response

@@ -1,5 +1,5 @@
 /**
- * Makes a time range exact, or measures what it leaves out. Producers set the timestamps, so a log is not sorted by
+ * Makes a time range exact. Producers set the timestamps, so a log is not sorted by
  * them. Kafka finds the first record at or after a time. Thus no record of a range comes before its start offset, but
  * any record after its end offset can still belong to it, and any record in between can lie outside it.
  */
@@ -18,7 +18,7 @@ import { KIB, MIB } from '#broker/base/units'
 import type { RangeInput, ScanInput } from '#contract/messages'
 import { countOffsets, type ScanPlan } from './scan-ranges.ts'
 
-/** How much is read after the end of a time range, in all partitions together. */
+/** How much is read together with a time range if the rest of the log comes later, in all partitions together. */
 export const MARGIN_BYTES = { local: 32 * MIB, remote: 8 * MIB, remotePage: 256 * KIB } as const
 /** Limits the time for records that compress very well. */
 const MAX_MARGIN_OFFSETS = 500_000
@@ -33,10 +33,13 @@ export type MarginSource = Parameters<typeof pollRanges>[0] & {
 
 interface MarginOptions {
   readonly input: Pick<ScanInput, 'topic' | 'to' | 'order'>
-  readonly marginBytes: number
+  /** Default: the whole rest of the log. */
+  readonly marginBytes?: number | undefined
   readonly runtime: Pick<Runtime, 'clock' | 'random'>
   readonly signal: AbortSignal
 }
+
+type TailOptions = Pick<MarginOptions, 'runtime' | 'signal'> & { readonly topic: string }
 
 /** Returns a test for the timestamp of a record, or null if the range has no time. */
 export function compileTimeRange({
@@ -55,17 +58,16 @@ export async function addMargin(
   plan: ScanPlan,
   options: MarginOptions,
 ): Promise<ScanPlan> {
-  const { to, order } = options.input
+  const { topic, to, order } = options.input
   const tailCount = countOffsets(plan.tails)
   if (to.type !== 'timestamp' || tailCount === 0) return plan
   let marginCount = tailCount
   if (to.readsToLogEnd !== true && tailCount > MAX_UNMEASURED_OFFSETS) {
-    const batch = await readFirstBatch(client, plan.tails, options)
-    // The broker has set these timestamps from its clock, in the order of the log.
-    if (batch?.timestampType === 'LogAppendTime' && (await usesAppendTime(client, options)))
-      return { ...plan, tails: [] }
+    const { batch, isOrdered } = await inspectTails(client, plan.tails, { ...options, topic })
+    if (isOrdered) return { ...plan, tails: [] }
     const offsetBytes = batch === null ? KIB : batch.sizeBytes / (batch.lastOffsetDelta + 1)
-    marginCount = Math.min(tailCount, MAX_MARGIN_OFFSETS, Math.ceil(options.marginBytes / offsetBytes))
+    if (options.marginBytes !== undefined)
+      marginCount = Math.min(tailCount, MAX_MARGIN_OFFSETS, Math.ceil(options.marginBytes / offsetBytes))
   }
   const margins = new Map(
     plan.tails.map((tail) => {
@@ -95,34 +97,41 @@ export async function addMargin(
   }
   const countAll = ({ ranges, deferredRanges, tails }: ScanPlan) =>
     countOffsets([...ranges, ...deferredRanges, ...tails])
-  assert(countAll(extended) === countAll(plan), 'each offset is read, deferred or reported')
+  assert(countAll(extended) === countAll(plan), 'each offset is read now or later')
   return extended
 }
 
-/** Returns false if producers set the timestamps by now, or if the setting cannot be read. */
-async function usesAppendTime({ admin }: MarginSource, { input, signal }: MarginOptions): Promise<boolean> {
-  try {
-    const [topic] = await admin.describeConfigs([{ type: 'topic', name: input.topic }], {
-      signal,
-      timeoutMs: MEASURE_TIMEOUT_MS,
-    })
-    return topic?.configs.find(({ name }) => name === 'message.timestamp.type')?.value === 'LogAppendTime'
-  } catch (error) {
-    if (error instanceof KafkaError) return false // the margin is then read, and the rest is reported
-    throw error
-  }
-}
-
-/** Returns the first batch of the longest tail, or null if it cannot be read. */
-function readFirstBatch(
+/**
+ * Returns the first batch of the longest tail, if it can be read. `isOrdered` is true if the broker has set the timestamps from its
+ * clock, in the order of the log, so that no record is late.
+ */
+export async function inspectTails(
   client: MarginSource,
   tails: readonly OffsetRange[],
-  { input: { topic }, runtime, signal }: MarginOptions,
-): Promise<BatchHeader | null> {
+  options: TailOptions,
+) {
   const tail = tails.reduce((longest, other) =>
     other.to - other.from > longest.to - longest.from ? other : longest,
   )
-  return readBatchAt(client, { ...tail, topic }, { runtime, signal })
+  const batch = await readBatchAt(client, { ...tail, topic: options.topic }, options)
+  return {
+    batch,
+    isOrdered: batch?.timestampType === 'LogAppendTime' && (await usesAppendTime(client, options)),
+  }
+}
+
+/** Returns false if producers set the timestamps by now, or if the setting cannot be read. */
+async function usesAppendTime({ admin }: MarginSource, { topic, signal }: TailOptions): Promise<boolean> {
+  try {
+    const [resource] = await admin.describeConfigs([{ type: 'topic', name: topic }], {
+      signal,
+      timeoutMs: MEASURE_TIMEOUT_MS,
+    })
+    return resource?.configs.find(({ name }) => name === 'message.timestamp.type')?.value === 'LogAppendTime'
+  } catch (error) {
+    if (error instanceof KafkaError) return false // the rest of the log is then read
+    throw error
+  }
 }
 
 /** Returns the first batch with records in a range, or null if there is none or it cannot be read. */

@@ -69,8 +69,6 @@ export interface ScanModel {
   readonly unreadableTime?: RecordPlace | undefined
   /** Why the scan is waiting for the registry or for a broker. */
   readonly waitingFor?: string | undefined
-  /** The offsets after a time range that were not searched for late records. */
-  readonly unreadTailOffsets?: number | undefined
   /** Set if an open transaction holds back records of the range. */
   readonly heldBack?: Caveat | undefined
   /** Set if followers have answered for a leader. */
@@ -117,7 +115,7 @@ export const EMPTY_SCAN: ScanModel = {
   previousTotals: ZERO_TOTALS,
 }
 
-type ScanKind = Pick<ScanInput, 'from'> & Partial<Pick<ScanInput, 'order' | 'likelyFirst'>>
+type ScanKind = Pick<ScanInput, 'from'> & Partial<Pick<ScanInput, 'order' | 'likelyFirst' | 'readsTailLast'>>
 
 /** Applies scan events to the model and returns the updated model. */
 export function applyEvents(model: ScanModel, events: readonly ScanEvent[], input: ScanKind): ScanModel {
@@ -176,8 +174,6 @@ function applyBatch(model: ScanModel, events: readonly ScanEvent[], input: ScanK
         rest: event.rest,
         waitingFor: event.waitingFor,
         unreadableTime: nextModel.unreadableTime ?? event.unreadableTime,
-        // Only the first run plans the range.
-        unreadTailOffsets: event.unreadTailOffsets ?? nextModel.unreadTailOffsets,
         // A further run reads older ranges, and does not see the transaction again. A live tail sees it end.
         heldBack:
           event.caveats.find(({ code }) => code === 'held-back') ??
@@ -279,10 +275,7 @@ export function hasOmissions(model: ScanModel): boolean {
     failedPartitions(model).length > 0 ||
     getSkippedPartitions(model).length > 0
   return (
-    hasFailures ||
-    model.unreadTailOffsets !== undefined ||
-    (model.heldBack ?? model.deleted) !== undefined ||
-    model.bypass?.effect === 'incomplete'
+    hasFailures || (model.heldBack ?? model.deleted) !== undefined || model.bypass?.effect === 'incomplete'
   )
 }
 
@@ -321,10 +314,10 @@ function withoutRest(undecoded: UndecodedRecords | null): UndecodedRecords | nul
 function addRows(
   model: ScanModel,
   newRows: readonly RecordPreview[],
-  { from, order = 'newest', likelyFirst }: ScanKind,
+  { from, order = 'newest', likelyFirst, readsTailLast }: ScanKind,
 ): ScanModel {
   // A run that ends at its budget also lists its matches although other partitions have not come as far.
-  if (likelyFirst) return { ...model, rows: toScanOrder([...model.rows, ...newRows], order) }
+  if (likelyFirst || readsTailLast) return { ...model, rows: toScanOrder([...model.rows, ...newRows], order) }
   if (from.type !== 'live') return { ...model, rows: [...model.rows, ...newRows] }
   const rows = [...[...newRows].reverse(), ...model.rows]
   let characterCount = 0

@@ -3,6 +3,7 @@
 import { formatNames } from '#broker/base/format-names'
 import { exactFigure, type Figure, withDoubt } from '#contract/figure'
 import { formatPartitions } from '#contract/logic/records/partition-text'
+import { countTailOffsets } from '#contract/logic/records/range'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { PartitionProgress } from '#contract/messages'
 import { nowMs } from '../../../lib/now.ts'
@@ -62,11 +63,12 @@ export function countRange(
   const timeReason = hasTime
     ? 'These numbers count offsets, and some of their records may be outside the time range.'
     : null
+  const tailCount = countTailOffsets(model.rest)
   const tailReason =
-    model.unreadTailOffsets === undefined
+    tailCount === 0
       ? (model.heldBack?.message ?? null)
       : 'Newer offsets can still contain records of the time range.'
-  const offsets = exactFigure(model.rows.length + countRest(model), nowMs() - model.elapsedMs)
+  const offsets = exactFigure(model.rows.length + countRest(model) - tailCount, nowMs() - model.elapsedMs)
   return withDoubt(withDoubt(offsets, 'atMost', timeReason ?? offsetGapReason), 'atLeast', tailReason)
 }
 
