@@ -15,7 +15,8 @@ export const FilterTarget = z.discriminatedUnion('type', [
   z.object({ type: z.literal('field'), path: FieldPath }),
   /** A field of a JSON key. */
   z.object({ type: z.literal('keyField'), path: FieldPath }),
-  z.object({ type: z.enum(['partition', 'offset', 'time']) }),
+  /** `isExplicit` is true for a name such as `_timestamp`, which cannot mean a field; see `shadowed-names.ts`. */
+  z.object({ type: z.enum(['partition', 'offset', 'time']), isExplicit: z.boolean().optional() }),
 ])
 export type FilterTarget = z.infer<typeof FilterTarget>
 
@@ -34,6 +35,8 @@ export type FilterOperator = z.infer<typeof FilterOperator>
 
 const Nanoseconds = z.string().regex(/^-?\d{1,30}$/)
 
+const FilterTime = z.object({ instantNs: Nanoseconds, wallClockNs: Nanoseconds })
+
 const Comparison = z.object({
   target: FilterTarget,
   operator: FilterOperator,
@@ -48,9 +51,13 @@ const Comparison = z.object({
   isCaseSensitive: z.boolean(),
   /**
    * Set if `value` is a time. A record's time with a zone is compared with `instantNs`, and one without a zone with
-   * `wallClockNs`. Both count nanoseconds since 1970.
+   * `wallClockNs`. Both count nanoseconds since 1970. With `end`, every time before that end is equal to it, as for a whole day.
    */
-  time: z.object({ instantNs: Nanoseconds, wallClockNs: Nanoseconds }).optional(),
+  time: FilterTime.extend({ end: FilterTime.optional() }).optional(),
+  /** For `equals`: the number that `value` stands for if it has separators, as `861,6` has. The text itself matches too. */
+  number: z.string().max(10_000).optional(),
+  /** For `exists`: true if a null counts as missing. */
+  skipsNull: z.boolean().optional(),
   /** True if `value` was in quotation marks. A text of the record is then equal only to the same text. */
   isText: z.boolean().optional(),
   /** The condition as it was typed. A record that lacks the field can match by this text; see `typed-text.ts`. */

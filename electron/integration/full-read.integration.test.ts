@@ -388,6 +388,29 @@ it('finds late records after a topic has stopped using the time of the broker', 
     expect((await read()).stdout).toBe('late\n')
   }))
 
+it('refuses `time` if the records have such a field, and accepts both full names', () =>
+  withKafka(async (admin, producer) => {
+    const topic = 'cloud-events'
+    await admin.createTopics({ topics: [{ topic }] })
+    await producer.send({
+      topic,
+      messages: [1, 5].map((day) => ({ value: `{"time":"2018-02-0${day}T10:00:00Z"}` })),
+    })
+    const file = path.join(dataDirectory, 'cloud-events.ndjson')
+    for (const command of [
+      ['consume', topic],
+      ['export-records', topic, file],
+    ]) {
+      const { stdout, stderr } = await loupe(...command, '--filter', 'time > 2018-02-04')
+      expect([stdout, stderr]).toEqual(['', expect.stringMatching(/value\.time .* _timestamp/)])
+    }
+    const count = async (name: string) =>
+      parseLines(
+        (await loupe('consume', topic, '--format', 'json', '--filter', `${name} > 2018-02-04`)).stdout,
+      ).length
+    expect([await count('value.time'), await count('_timestamp')]).toEqual([1, 2])
+  }))
+
 it('reports a time in an unknown form in the command, an export and a reset', () =>
   withKafka(async (admin, producer) => {
     const topic = 'dated'

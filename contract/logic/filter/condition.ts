@@ -16,10 +16,11 @@ import {
   MAX_FILTER_ALTERNATIVES,
   type RecordFilter,
 } from '../../record-filter.ts'
-import { parseTime, type TimeContext } from '../time/parse-time.ts'
-import { JSON_NUMBER_PATTERN } from './compare-values.ts'
+import { parseTime } from '../time/parse-time.ts'
+import { JSON_NUMBER_PATTERN, listNumbers } from './compare-values.ts'
+import { type ComparedTimeContext, findStartText, isWholeDay, parseComparedTime } from './compared-time.ts'
 import { ORDERING_OPERATORS } from './field-path.ts'
-import { parseTimeValue } from './time-value.ts'
+import { parseDay, parseTimeValue } from './time-value.ts'
 
 /** Maximum number of characters of a value or a search text. */
 export const MAX_VALUE_LENGTH = 10_000
@@ -71,7 +72,21 @@ const COMPARISONS_BY_WORD: Readonly<Record<string, Operation>> = {
  * Names that refer to parts of the record. To refer to a JSON field with such a name, add the prefix `value.`, as in
  * `value.key`.
  */
-const RESERVED_NAMES = new Set(['key', 'value', 'partition', 'offset', 'time', 'header', 'headers'])
+const RESERVED_NAMES = new Set([
+  'key',
+  'value',
+  'partition',
+  'offset',
+  'time',
+  'header',
+  'headers',
+  '_partition',
+  '_offset',
+  '_timestamp',
+])
+
+/** SQL's names for the parts of a record. */
+export const EXPLICIT_NAMES = { partition: '_partition', offset: '_offset', time: '_timestamp' } as const
 
 /** A repetition takes one quoted name or one character, so a target can be split in only one way. */
 const TARGET_PATTERN = String.raw`(?:header\s+)?(?:"(?:[^"\\]|\\.)*"|[^\s"=!<>~\u2260\u2265\u2264:{}])+`
@@ -155,7 +170,8 @@ export function parseValue(text: string): Pick<Comparison, 'value' | 'isText'> {
 
 /** Only a text that looks like another type, or like no value, needs the mark. */
 function toValue(value: string, isText: boolean): Pick<Comparison, 'value' | 'isText'> {
-  return isText && (JSON_NUMBER_PATTERN.test(value) || value === 'null' || value === '')
+  return isText &&
+    (JSON_NUMBER_PATTERN.test(value) || listNumbers(value).length > 1 || value === 'null' || value === '')
     ? { value, isText }
     : { value }
 }
@@ -176,6 +192,10 @@ export function targetText(target: FilterTarget): string {
       return pathText(target.path)
     case 'keyField':
       return `key.${target.path.map(quoteIfNeeded).join('.')}`
+    case 'partition':
+    case 'offset':
+    case 'time':
+      return target.isExplicit ? EXPLICIT_NAMES[target.type] : target.type
     default:
       return target.type
   }
@@ -219,26 +239,35 @@ export function conditionText(condition: Condition): string {
     .join(' or ')
 }
 
-/** `10 000` as Loupe prints it, or with another separator that cannot be a decimal mark. */
-const NUMBER_WITH_SPACES = /^-?[1-9]\d{0,2}(?:[\s_'’]\d{3})+(?:[.]\d+)?$/
-/** `.5`, `5.` and `+5.5`. Not `+5`, which starts a phone number. */
-const NUMBER_WITHOUT_JSON_FORM = /^(?:[+-]?(?:\.\d+|\d+\.)|\+\d+\.\d+)$/
 const NUMBER_WITH_COMMA = /^-?\d[\d.]*,[\d.,]*\d$/
 
 /** What is meant as a time. As a text, it would have an order without any sense. */
 const LIKE_A_TIME =
   /\sago$|^(?:today|yesterday|tomorrow)\b|^\d{4}-\d\d?-\d\d?(?:$|[ TZ]|[+-]\d\d:)|^\d\d?[./]\d\d?[./]\d{4}(?:$|\s)/i
 
-interface FilterContext extends TimeContext {
+interface FilterContext extends ComparedTimeContext {
   readonly isCaseSensitive: boolean
+}
+
+/** Converts conditions that a record must all satisfy. An invalid one gives an error message in its place. */
+export function toRecordFilters(
+  conditions: readonly Condition[],
+  context: FilterContext,
+): (RecordFilter | string)[] {
+  const startText = findStartText(conditions)
+  return conditions.map((condition) => toRecordFilter(condition, { ...context, startText }))
 }
 
 /** Converts a condition to a record filter. Returns an error message if the condition is invalid. */
 export function toRecordFilter(condition: Condition, context: FilterContext): RecordFilter | string {
   const filter = toComparisonFilter(condition, context)
   const { target, typedText = '' } = condition
-  // A line of a log can start with `time=` or `offset=`.
-  if (typeof filter === 'string' && !('path' in target) && /^\w+=\S+\s+\w+=/.test(typedText))
+  // A line of a log can start with `time=` or `offset=`, and an id with `partition:7:`.
+  if (
+    typeof filter === 'string' &&
+    !('path' in target) &&
+    /^(?:\w+=\S+\s+\w+=|(?:partition|offset)[:=]\w+[:/|#-]\S*[a-z:/])/i.test(typedText)
+  )
     return createSearchFilter(typedText, context.isCaseSensitive)
   if (typeof filter === 'string') return filter
   if (condition.or === undefined) return withShownForms(filter, context)
@@ -281,21 +310,28 @@ function toComparisonFilter(
     isCaseSensitive: isKeyEquality || context.isCaseSensitive,
     ...(isText && !isPosition && target.type !== 'time' && { isText }),
     ...(typedText !== undefined && !isNegated && { typedText }),
+    ...(operator === 'exists' && 'path' in target && { skipsNull: true }),
   }
+  const day = isWholeDay(filter) ? parseDay(value, context) : null
   if (target.type === 'time' && operator !== 'exists') {
-    const timestampMs = parseTime(value, context)
-    return timestampMs === null ? describeInvalidTime(value) : { ...filter, value: String(timestampMs) }
+    const timestampMs = parseComparedTime(filter, context)
+    if (timestampMs === null) return describeInvalidTime(value)
+    return { ...filter, value: String(timestampMs), ...(day && { time: day }) }
   }
-  const time = comparesTimes({ target, operator }) && !isText ? parseTimeValue(value, context) : null
+  const time = comparesTimes({ target, operator }) && !isText ? (day ?? parseTimeValue(value, context)) : null
   if (time !== null) return { ...filter, time }
   if (ORDERING_OPERATORS.has(operator) && LIKE_A_TIME.test(value)) return describeInvalidTime(value)
+  const [number, otherNumber] = listNumbers(value)
+  const ambiguity = `“${value}” is an ambiguous number. Omit thousands separators, and use a point for decimals.`
   if (isPosition || ORDERING_OPERATORS.has(operator)) {
-    if (NUMBER_WITH_SPACES.test(value)) return { ...filter, value: value.replaceAll(/[^-.\d]/g, '') }
-    if (NUMBER_WITHOUT_JSON_FORM.test(value))
-      return { ...filter, value: value.replaceAll(/^\+|\.$/g, '').replace(/(?<!\d)\./, '0.') }
-    if (NUMBER_WITH_COMMA.test(value))
-      return `“${value}” is an ambiguous number. Omit thousands separators, and use a point for decimals.`
-  }
+    if (number !== undefined && otherNumber === undefined && !value.includes(','))
+      return { ...filter, value: number }
+    if (NUMBER_WITH_COMMA.test(value)) return ambiguity
+  } else if (operator === 'equals' && target.type !== 'key' && !isText && number !== undefined)
+    return otherNumber === undefined
+      ? { ...filter, number }
+      : `${ambiguity} For this text, use quotation marks.`
+
   if (isPosition && !/^\d{1,19}$/.test(value)) {
     return `“${value}” is not a number. Example: ${target.type} ${comparisonText({ target, operator, isNegated })} 12.`
   }
@@ -339,6 +375,12 @@ function parseTarget(text: string): FilterTarget | null {
     case 'offset':
     case 'time':
       return { type: text }
+    case '_partition':
+      return { type: 'partition', isExplicit: true }
+    case '_offset':
+      return { type: 'offset', isExplicit: true }
+    case '_timestamp':
+      return { type: 'time', isExplicit: true }
     default: {
       if (URL_PATH.test(text)) return null
       const path = parsePath(text)

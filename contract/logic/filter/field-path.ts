@@ -1,7 +1,7 @@
 /** Compares the values at the path of a filter condition. The back end and the UI use the same rules. */
 
 import { MAX_UNNAMED_STEPS, type PathOptions, ValueView } from '#broker/base/paths/value-view'
-import type { FilterOperator } from '../../record-filter.ts'
+import type { FilterOperator, RecordFilter } from '../../record-filter.ts'
 import { isTimeArray } from '../time/time-forms.ts'
 import { JSON_NUMBER_PATTERN } from './compare-values.ts'
 import { compileTextPredicate, type TextComparison } from './text-predicate.ts'
@@ -13,6 +13,11 @@ export const ORDERING_OPERATORS: ReadonlySet<FilterOperator> = new Set([
   'greater',
   'atLeast',
 ])
+
+/** Returns true if a comparison of the whole value also applies to a field named `value`. */
+export function mayMeanValueField({ target, operator }: Pick<RecordFilter, 'target' | 'operator'>): boolean {
+  return target.type === 'value' && (operator === 'equals' || ORDERING_OPERATORS.has(operator))
+}
 
 /** Tests whether any value of a field satisfies a comparison. */
 export interface FieldPredicate {
@@ -35,7 +40,8 @@ export function compileFieldPredicate(
   const fitsNumbers = JSON_NUMBER_PATTERN.test(filter.value) || filter.time !== undefined
   const comparesTime = filter.time !== undefined && !JSON_NUMBER_PATTERN.test(filter.value)
   // A null is no text, so `name contains l` does not find it.
-  const fitsNull = !filter.isText && (filter.operator === 'exists' || /null/i.test(filter.value))
+  const fitsNull =
+    filter.operator === 'exists' ? filter.skipsNull !== true : !filter.isText && /null/i.test(filter.value)
   const isComparable = ({ type }: ValueView) =>
     (!ORDERING_OPERATORS.has(filter.operator) && !(type === 'array' && comparesTime)) ||
     (type === 'number' && fitsNumbers) ||

@@ -2,7 +2,7 @@ import { AppError } from '../../errors.ts'
 import type { RecordFilter } from '../../record-filter.ts'
 import { listByteTexts } from '../records/hex-text.ts'
 import { parseDurationValue, parseRecordDuration, SECONDS_PATTERN } from '../time/parse-duration.ts'
-import { compareValues, JSON_NUMBER_PATTERN } from './compare-values.ts'
+import { compareValues, JSON_NUMBER_PATTERN, LOOSE_NUMBER_PATTERN, toJsonNumber } from './compare-values.ts'
 import { compileSpellingSearch } from './escaped-text.ts'
 import { foldCase, isMixedCaseId } from './letter-case.ts'
 import { compileTimeComparison } from './time-value.ts'
@@ -11,7 +11,10 @@ import { compileTimeComparison } from './time-value.ts'
 export const NUMBER_START = /^([-+.]?\d|NaN$|Infinity$)/
 
 /** The parts of a filter that decide whether a text matches. */
-export type TextComparison = Pick<RecordFilter, 'operator' | 'value' | 'isCaseSensitive' | 'time' | 'isText'>
+export type TextComparison = Pick<
+  RecordFilter,
+  'operator' | 'value' | 'isCaseSensitive' | 'time' | 'isText' | 'number' | 'skipsNull'
+>
 
 /**
  * Compiles the operator and value of a filter into a predicate on text. The services apply the predicate to complete
@@ -20,7 +23,7 @@ export type TextComparison = Pick<RecordFilter, 'operator' | 'value' | 'isCaseSe
  * @throws AppError with code `invalid-input` if the regular expression is invalid.
  */
 export function compileTextPredicate(
-  { operator, value, isCaseSensitive, time, isText = false }: TextComparison,
+  { operator, value, isCaseSensitive, time, number, isText = false }: TextComparison,
   onUnreadableTime?: () => void,
 ): (text: string) => boolean {
   const compareTime = time && compileTimeComparison(time, value)
@@ -43,8 +46,12 @@ export function compileTextPredicate(
     if (isNumber && !isEquality) {
       // JSON has no such number, so a double is shown as this text. `Infinity` and `NaN` follow all numbers, as in SQL.
       if (text === '-Infinity') return -1
+      if (!JSON_NUMBER_PATTERN.test(text) && LOOSE_NUMBER_PATTERN.test(text))
+        return compareValues(toJsonNumber(text), value)
       if (text.endsWith('s') && SECONDS_PATTERN.test(text)) return compareValues(text.slice(0, -1), value)
     }
+    if (number !== undefined && JSON_NUMBER_PATTERN.test(text)) return compareValues(text, number)
+    if (time?.end !== undefined && isNumber) return compareTime?.(text) ?? Number.NaN
     // Two numbers are compared as they are, even if they look like times.
     if (compareTime === undefined || (isNumber && JSON_NUMBER_PATTERN.test(text))) return compareAsIs(text)
     const order = compareTime(text)

@@ -1,4 +1,5 @@
 /** Reads the times in records and in conditions, so that a condition compares instants and not their texts. */
+import { DAY_MS } from '#broker/base/units'
 import { openDisplayZone, toInstantMs } from '#broker/base/zone-offset'
 import type { RecordPlace } from '../../messages.ts'
 import type { RecordFilter } from '../../record-filter.ts'
@@ -39,29 +40,50 @@ export function parseTimeValue(text: string, context: TimeContext): TimeValue | 
   return { instantNs: String(nanos), wallClockNs: String(nanos + BigInt(offsetMs) * NANOS_PER_MS) }
 }
 
+/** Returns the whole day that a date stands for. It has 23 or 25 hours if the clocks change. */
+export function parseDay(text: string, context: TimeContext): TimeValue | null {
+  const start = parseTimeValue(text, context)
+  if (start === null) return null
+  const [, namedZone] = /\[([\w/+-]{1,50})\]$/.exec(text) ?? []
+  const zone = openDisplayZone(namedZone ?? context.timeZone)
+  const wallClockMs = Number(BigInt(start.wallClockNs) / NANOS_PER_MS)
+  const startMs = Number(BigInt(start.instantNs) / NANOS_PER_MS)
+  // A date with another offset belongs to an unknown zone.
+  const isInZone = toInstantMs(wallClockMs, zone) === startMs
+  const lengthMs = isInZone ? toInstantMs(wallClockMs + DAY_MS, zone) - startMs : DAY_MS
+  const add = (nanos: string, ms: number) => String(BigInt(nanos) + BigInt(ms) * NANOS_PER_MS)
+  return {
+    ...start,
+    end: { instantNs: add(start.instantNs, lengthMs), wallClockNs: add(start.wallClockNs, DAY_MS) },
+  }
+}
+
 /**
  * Returns a function that compares a text of a record with the time that was typed as `value`, like `compareValues`. It
  * gives null for a text that is no time.
  */
 export function compileTimeComparison(
-  { instantNs, wallClockNs }: TimeValue,
+  { end, ...start }: TimeValue,
   value: string,
 ): (text: string) => number | null {
-  const [instant, wallClock] = [BigInt(instantNs), BigInt(wallClockNs)]
+  const toSpan = (name: keyof typeof start) =>
+    [BigInt(start[name]), end === undefined ? BigInt(start[name]) : BigInt(end[name]) - 1n] as const
+  const [instants, wallClocks] = [toSpan('instantNs'), toSpan('wallClockNs')]
   const timeOfDay = parseTimeOfDay(value)
   const typedDate = parseRecordTime(value) === null ? null : value.replace(TYPED_ZONE, '')
-  const compare = (left: bigint, right: bigint) => (left < right ? -1 : Number(left > right))
+  const compare = (nanos: bigint, [first, last]: readonly [bigint, bigint]) =>
+    nanos < first ? -1 : Number(nanos > last)
   // `03/15/2026` in the condition tells how to read `03/02/2026` in a record.
   const hints = { isDayFirst: findDayOrder(value) }
   return (text) => {
     const time = parseRecordTime(text, hints)
     // 0 is the same instant in every unit.
     const nanos = time?.nanos ?? (text === '0' ? 0n : parseEpoch(text))
-    if (nanos !== null) return compare(nanos, time?.hasZone === false ? wallClock : instant)
+    if (nanos !== null) return compare(nanos, time?.hasZone === false ? wallClocks : instants)
     if (timeOfDay === null)
       return typedDate !== null && DATED_NAME.test(text) ? compareValues(text, typedDate) : null
     const nanosOfDay = parseTimeOfDay(text)
-    return nanosOfDay === null ? null : compare(nanosOfDay, timeOfDay)
+    return nanosOfDay === null ? null : compare(nanosOfDay, [timeOfDay, timeOfDay])
   }
 }
 

@@ -20,40 +20,48 @@ export function listTypedTextFilters(filter: RecordFilter): RecordFilter[] {
   return [search, { ...search, operator: 'matches', value }]
 }
 
+/** A topic and the filters of a read. */
+export type FilteredTopic = Pick<ScanInput, 'connectionId' | 'topic' | 'formats' | 'filters'>
+
+/** Runs the scan of a sample. */
+export type ProbeScan = (input: ScanInput) => AsyncIterable<ScanEvent>
+
 /** Returns the filters without the typed text of each short comparison whose field the topic has. */
-export function settleTypedTexts(
-  {
-    connectionId,
-    topic,
-    formats,
-    filters,
-  }: Pick<ScanInput, 'connectionId' | 'topic' | 'formats' | 'filters'>,
-  scan: (input: ScanInput) => AsyncIterable<ScanEvent>,
-): Promise<RecordFilter[]> {
+export function settleTypedTexts(topic: FilteredTopic, scan: ProbeScan): Promise<RecordFilter[]> {
   const settle = async (filter: RecordFilter): Promise<RecordFilter> => {
     const { typedText, ...condition } = filter
     const { target, isCaseSensitive } = filter
     if (typedText === undefined || target.type !== 'field' || !isShortComparison(filter)) return filter
-    const events = scan({
-      connectionId,
-      topic,
-      ...(formats && { formats }),
-      from: { type: 'earliest' },
-      to: { type: 'latest' },
-      order: 'newest',
-      partitions: [],
-      limit: 1,
-      readLimit: PROBED_RECORDS,
-      filters: [{ target, operator: 'exists', value: '', isNegated: false, isCaseSensitive }],
-      predicate: '',
-      isolation: 'readUncommitted',
-      ignoresTransactions: true,
-    })
-    for await (const event of events)
-      if (event.type === 'records' && event.records.length > 0) return condition
-    return filter
+    return (await hasField(topic, { path: target.path, isCaseSensitive }, scan)) ? condition : filter
   }
-  return Promise.all(filters.map(settle))
+  return Promise.all(topic.filters.map(settle))
+}
+
+/** Returns true if one of the newest records has the field, even as a null. */
+export async function hasField(
+  { connectionId, topic, formats }: FilteredTopic,
+  { path, isCaseSensitive }: { readonly path: string[]; readonly isCaseSensitive: boolean },
+  scan: ProbeScan,
+): Promise<boolean> {
+  const events = scan({
+    connectionId,
+    topic,
+    ...(formats && { formats }),
+    from: { type: 'earliest' },
+    to: { type: 'latest' },
+    order: 'newest',
+    partitions: [],
+    limit: 1,
+    readLimit: PROBED_RECORDS,
+    filters: [
+      { target: { type: 'field', path }, operator: 'exists', value: '', isNegated: false, isCaseSensitive },
+    ],
+    predicate: '',
+    isolation: 'readUncommitted',
+    ignoresTransactions: true,
+  })
+  for await (const event of events) if (event.type === 'records' && event.records.length > 0) return true
+  return false
 }
 
 /** False if the value runs on like a line of a log or a query string, as in `user=ann took=5ms`. */

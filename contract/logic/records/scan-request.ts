@@ -6,7 +6,7 @@ import type { RecordFilter } from '../../record-filter.ts'
 import { SEARCH_BUDGET } from '../../search-plan.ts'
 import type { ConnectionId } from '../../values.ts'
 import { isFiltered, MAX_CONDITIONS, type MessagesView } from '../../views.ts'
-import { type Condition, toRecordFilter } from '../filter/condition.ts'
+import { type Condition, toRecordFilters } from '../filter/condition.ts'
 import { parsePartitions } from './partition-text.ts'
 import { parseEnd, parseStart, withLogEnd } from './range.ts'
 
@@ -40,9 +40,7 @@ export function buildScanRequest(view: MessagesView, context: RequestContext): S
   const from = view.isLive ? ({ type: 'live' } as const) : parseStart(view.range.from, context)
   const to = view.isLive ? ({ type: 'latest' } as const) : parseEnd(view.range.to, context, view.range.from)
   const partitions = partitionsToRead(view, context)
-  const filters = view.conditions.map((condition) =>
-    toRecordFilter(condition, { ...context, isCaseSensitive: view.isCaseSensitive }),
-  )
+  const filters = toRecordFilters(view.conditions, { ...context, isCaseSensitive: view.isCaseSensitive })
   const problem = [from, to, partitions, ...filters].find((parseResult) => typeof parseResult === 'string')
   if (
     typeof from === 'string' ||

@@ -71,5 +71,5 @@ export async function followRecords(call: ClusterCall<Flags>, tail: Tail, scanne
 function toTimeFilters(from: TopicsScan['from']): TopicsScan['filters'] {
   if (from.type !== 'timestamp') return []
   const comparison = { operator: 'atLeast', isNegated: false, isCaseSensitive: true } as const
-  return [{ ...comparison, target: { type: 'time' }, value: String(from.timestampMs) }]
+  return [{ ...comparison, target: { type: 'time', isExplicit: true }, value: String(from.timestampMs) }]
 }

@@ -3,7 +3,7 @@
 import type { AppClient } from '#contract'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
-import { toRecordFilter } from '#contract/logic/filter/condition'
+import { toRecordFilters } from '#contract/logic/filter/condition'
 import { parseExpression, parseFilterText } from '#contract/logic/filter/parse-expression'
 import { findNearestName } from '#contract/logic/text/nearest-name'
 import { parseEndTime, parsePastTime } from '#contract/logic/time/parse-time'
@@ -72,9 +72,8 @@ export function parseFilters(texts: readonly string[], isCaseSensitive: boolean)
     return result
   }
   const context = { isCaseSensitive, timeZone: 'local', nowMs: Date.now() } as const
-  return texts
-    .flatMap((text) => orThrow(parseFilterText(text)))
-    .map((condition) => orThrow<RecordFilter>(toRecordFilter(condition, context)))
+  const conditions = texts.flatMap((text) => orThrow(parseFilterText(text)))
+  return toRecordFilters(conditions, context).map((filter) => orThrow<RecordFilter>(filter))
 }
 
 interface TopicContext extends CallContext {

@@ -1,4 +1,5 @@
 /** The `copy` service. It keeps the list of copies; a worker thread plans and runs them. */
+
 import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
@@ -10,6 +11,7 @@ import type { ConnectionProfile } from '#contract/connections'
 import type { CopySpec, FileTarget } from '#contract/copy'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
+import { checkShadowedNames } from '#contract/logic/filter/shadowed-names'
 import { settleTypedTexts } from '#contract/logic/filter/typed-text'
 import type { ScanInput } from '#contract/messages'
 import type { MaskingRules } from '#contract/settings'
@@ -176,6 +178,8 @@ export class CopyService {
 
   async #plan({ writePlan, ...input }: CopySpec & Pick<PlanCall, 'writePlan'>, context: CallContext) {
     const scan = (probe: ScanInput) => this.#options.scan(probe, context)
+    if (input.source.type === 'topic')
+      await checkShadowedNames({ ...input.source, filters: input.filters }, scan)
     const filters =
       input.source.type === 'topic'
         ? await settleTypedTexts({ ...input.source, filters: input.filters }, scan)

@@ -1,4 +1,5 @@
 /** The `messages` service. Offset lookups run in this thread; a worker thread (the reader thread) reads the records. */
+
 import { randomUUID } from 'node:crypto'
 import type { Clock } from '#broker/base/clock'
 import { formatNames } from '#broker/base/format-names'
@@ -6,6 +7,7 @@ import type { Random } from '#broker/base/random'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
+import { checkShadowedNames } from '#contract/logic/filter/shadowed-names'
 import { settleTypedTexts } from '#contract/logic/filter/typed-text'
 import { toTopicsScan } from '#contract/logic/records/scan-topics'
 import type { ScanEvent, ScanInput, ScanTopic, TopicsScan } from '#contract/messages'
@@ -51,9 +53,11 @@ export function createMessagesService(
         filters: entry.filters ?? input.filters,
       }
       try {
+        // A scan that continues has been checked.
+        if (input.ranges === undefined) await checkShadowedNames(own, runProbe)
         return { ...entry, filters: await settleTypedTexts(own, runProbe) }
       } catch (error) {
-        if (error instanceof AppError) return entry // the scan names the topic that it cannot read
+        if (error instanceof AppError && error.detail['shadowedName'] === undefined) return entry // the scan names the topic that it cannot read
         throw error
       }
     }

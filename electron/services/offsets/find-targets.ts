@@ -1,4 +1,5 @@
 /** Finds the target offset of each partition for an offset reset strategy. */
+
 import pMap from 'p-map'
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
@@ -6,6 +7,7 @@ import { clampInt64, type Int64, int64FromJson } from '#broker/base/int64'
 import { partitionKey } from '#broker/base/partition-key'
 import type { AppServices } from '#contract'
 import { AppError, refusal } from '#contract/errors'
+import { withExplicitNames } from '#contract/logic/filter/shadowed-names'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import type { RecordPreview, ScanInput } from '#contract/messages'
 import type { ResetStrategy } from '#contract/offsets'
@@ -193,12 +195,15 @@ async function targetsAtFirstMatch(
     if (startOffset !== endOffset) searchQueue.push(position)
     else if (endOffset !== null) targets.set(partitionKey(position), { type: 'offset', offset: endOffset })
   }
+  const checkedTopics = new Set<string>()
   const search = async (positionToSearch: (typeof searchQueue)[number]) => {
+    const isChecked = checkedTopics.has(positionToSearch.topic)
+    checkedTopics.add(positionToSearch.topic)
     const from: ScanInput['from'] =
       fromMs === null ? { type: 'earliest' } : { type: 'timestamp', timestampMs: fromMs }
     const { record, isEachTested } = await findFirstRecord({ ...source, signal }, positionToSearch, {
       from,
-      filters,
+      filters: isChecked ? withExplicitNames(filters) : filters,
       predicate,
     })
     signal.throwIfAborted()

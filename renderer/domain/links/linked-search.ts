@@ -1,4 +1,5 @@
 /** What a link says about the Messages tab. It has no place for JavaScript, a decoder, or a search without a limit. */
+import { findStartText, isWholeDay, parseComparedTime } from '#contract/logic/filter/compared-time'
 import {
   alternativesOf,
   type Comparison,
@@ -6,7 +7,7 @@ import {
   conditionText,
 } from '#contract/logic/filter/condition'
 import { formatPinnedTime } from '#contract/logic/filter/pinned-time'
-import { parseTimeValue } from '#contract/logic/filter/time-value'
+import { parseDay, parseTimeValue } from '#contract/logic/filter/time-value'
 import { readFieldCell } from '#contract/logic/records/cells'
 import { WHOLE_LOG } from '#contract/logic/records/range'
 import { toSavedSearch } from '#contract/logic/records/view-file'
@@ -42,7 +43,8 @@ export function toLinkedSearch(shown: ShownSearch): { parameters: PageSearch; no
   const notes =
     predicate === '' ? [] : ['The link omits the JavaScript condition, so it may show more records.']
   const pin = <Part extends Comparison>(part: Part): Part => {
-    const value = toAbsoluteValue(part, shown)
+    const absolute = toAbsoluteValue(part, shown)
+    const value = absolute === null ? null : withZoneOfDay({ ...part, value: absolute }, shown)
     if (value === null)
       notes.push(
         `If “${conditionText(part)}” is a relative time, it is measured from the moment the link is opened.`,
@@ -94,6 +96,15 @@ function toAbsoluteRange({ from, to }: MessagesView['range'], shown: ShownSearch
   return endMs > MAX_TIME_MS ? range : { ...range, to: formatPinnedTime(endMs, shown.timeZone) }
 }
 
+/** On a day when the clocks change, an offset does not tell where the day ends. */
+function withZoneOfDay(comparison: Comparison, shown: ShownSearch): string {
+  const { value } = comparison
+  const isDate = comparesTimes(comparison) && isWholeDay(comparison) && ABSOLUTE_TIME.test(value)
+  const endIn = (timeZone: string) => parseDay(value, { ...shown, timeZone })?.end?.instantNs
+  if (!isDate || endIn(shown.timeZone) === endIn('UTC')) return value
+  return `${value}[${shown.timeZone === 'local' ? Intl.DateTimeFormat().resolvedOptions().timeZone : shown.timeZone}]`
+}
+
 /** The year 9999. A larger timestamp is in another unit. */
 const MAX_TIME_MS = Date.UTC(9999, 0)
 
@@ -101,17 +112,24 @@ const MAX_TIME_MS = Date.UTC(9999, 0)
 function toAbsoluteValue(comparison: Comparison, shown: ShownSearch): string | null {
   const { target, value, isText, operator } = comparison
   if (!comparesTimes(comparison)) return value
-  if (target.type === 'time') return toAbsoluteTime(value, shown)
+  const toAbsolute = () => {
+    const time = toAbsoluteTime(value, shown, (text) =>
+      parseComparedTime({ ...comparison, value: text }, { ...shown, startText }),
+    )
+    return isWholeDay(comparison) ? time.replace(' 00:00:00.000', '') : time
+  }
+  const startText = findStartText(shown.view.conditions)
+  if (target.type === 'time') return toAbsolute()
   const instantAt = (nowMs: number) => parseTimeValue(value, { ...shown, nowMs })?.instantNs
   if (isText || instantAt(shown.nowMs) === instantAt(0)) return value
   // `5 s` can be a duration, `14:30` a time of day, and `= today` a word. The values of the field decide.
   const isAmbiguous = parseDurationValue(value) !== null || /^[\d:.]+$/.test(value) || operator === 'equals'
-  if (!isAmbiguous || /\sago$/.test(value)) return toAbsoluteTime(value, shown)
+  if (!isAmbiguous || /\sago$/.test(value)) return toAbsolute()
   if (target.type !== 'field') return null
   for (const row of shown.rows) {
     const { type, text } = readFieldCell(row.value, target.path)
     if (type === 'string' || type === 'number')
-      return (parseRecordTime(text) ?? parseEpoch(text)) === null ? value : toAbsoluteTime(value, shown)
+      return (parseRecordTime(text) ?? parseEpoch(text)) === null ? value : toAbsolute()
   }
   return null
 }

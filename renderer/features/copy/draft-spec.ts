@@ -1,7 +1,7 @@
 /** Converts between the form and the definition of a copy. */
 import { type CopyRule, type CopySource, type CopySpec, TopicTarget } from '#contract/copy'
 import { parseRuleTarget } from '#contract/logic/copies/rule-target'
-import { Condition, targetText, toRecordFilter } from '#contract/logic/filter/condition'
+import { Condition, targetText, toRecordFilters } from '#contract/logic/filter/condition'
 import { formatPartitions, parsePartitions } from '#contract/logic/records/partition-text'
 import { parseEnd, parseStart } from '#contract/logic/records/range'
 import type { TimeContext } from '#contract/logic/time/parse-time'
@@ -19,9 +19,7 @@ const MAX_PARTITIONS = 10_000
 export function toSpec(draft: CopyDraft, time: TimeContext): CopySpec | string {
   const source = toSource(draft, time)
   if (typeof source === 'string') return source
-  const filters = draft.conditions.map((condition) =>
-    toRecordFilter(condition, { ...time, isCaseSensitive: draft.isCaseSensitive }),
-  )
+  const filters = toRecordFilters(draft.conditions, { ...time, isCaseSensitive: draft.isCaseSensitive })
   const rules = draft.rules.map(toRule)
   const problem = [...filters, ...rules].find((result) => typeof result === 'string')
   if (problem !== undefined) return problem

@@ -22,11 +22,11 @@ export interface UnknownFieldNotesProps {
 }
 
 export function UnknownFieldNotes({
-  scan: { input, model, state },
+  scan: { input, model, state, error },
   conditions,
   onChange,
 }: UnknownFieldNotesProps) {
-  if (input === null || state === 'failed') return null
+  if (input === null) return null
   const isSettled =
     state !== 'running' || input.from.type === 'live' || model.scannedRecords > SEARCH_READ_LIMIT
   const rename = (oldTarget: FilterTarget, target: FilterTarget) => {
@@ -39,6 +39,26 @@ export function UnknownFieldNotes({
       })),
     })
   }
+  const type = (['time', 'offset', 'partition'] as const).find(
+    (name) => name === error?.detail['shadowedName'],
+  )
+  if (type !== undefined) {
+    const targets: FilterTarget[] = [
+      { type: 'field', path: [type] },
+      { type, isExplicit: true },
+    ]
+    return (
+      <Notice tone="neutral" role="status">
+        <span className="fill">Which {type} do you mean?</span>
+        {targets.map((target) => (
+          <Button key={target.type} isSmall onClick={() => rename({ type }, target)}>
+            Use {targetText(target)}
+          </Button>
+        ))}
+      </Notice>
+    )
+  }
+  if (state === 'failed') return null
   const hasMatch = model.matchedRecords > 0
   return (
     <>

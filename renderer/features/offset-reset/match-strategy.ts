@@ -1,4 +1,4 @@
-import { type Condition, toRecordFilter } from '#contract/logic/filter/condition'
+import { type Condition, toRecordFilters } from '#contract/logic/filter/condition'
 import type { ResetStrategy } from '#contract/offsets'
 import type { RecordFilter } from '#contract/record-filter'
 import type { TimeZone } from '../../lib/format-time.ts'
@@ -25,8 +25,7 @@ export function buildMatchStrategy(match: MatchConditions, context: MatchContext
   const { conditions, isCaseSensitive, predicate } = match
   if (conditions.length === 0 && predicate === '') return null
   const filters: RecordFilter[] = []
-  for (const condition of conditions) {
-    const filter = toRecordFilter(condition, { ...context, isCaseSensitive })
+  for (const filter of toRecordFilters(conditions, { ...context, isCaseSensitive })) {
     if (typeof filter === 'string') return null
     filters.push(filter)
   }
@@ -36,9 +35,7 @@ export function buildMatchStrategy(match: MatchConditions, context: MatchContext
 /** Returns the reason why the conditions are invalid, or null. */
 export function validateMatchConditions(match: MatchConditions, context: MatchContext): string | null {
   const { conditions, isCaseSensitive } = match
-  const filtersOrErrors = conditions.map((condition) =>
-    toRecordFilter(condition, { ...context, isCaseSensitive }),
-  )
+  const filtersOrErrors = toRecordFilters(conditions, { ...context, isCaseSensitive })
   return filtersOrErrors.find((result) => typeof result === 'string') ?? null
 }
 

@@ -66,7 +66,11 @@ export function compileSearchClue(
 export function compileComparisonClue(filter: RecordFilter): ByteClue | null {
   const { operator, value, isCaseSensitive, time, target } = filter
   // Equal numbers, times and durations can be written differently.
-  const hasOneText = time === undefined && !JSON_NUMBER_PATTERN.test(value) && !SECONDS_PATTERN.test(value)
+  const hasOneText =
+    time === undefined &&
+    filter.number === undefined &&
+    !JSON_NUMBER_PATTERN.test(value) &&
+    !SECONDS_PATTERN.test(value)
   if (operator !== 'contains' && !(operator === 'equals' && hasOneText)) return null
   const isHex = parseHexBytes(value) !== null
   if (isHex && !('path' in target)) return null // it can equal a binary payload

@@ -7,7 +7,11 @@ import { findJsonRoot, readJsonScalar } from '#broker/base/paths/json-outline'
 import { openEnvelope } from '#broker/base/paths/wrappers'
 import { readText } from '#broker/serde/text-decoder'
 import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
-import { compileFieldPredicate, type FieldPredicate } from '#contract/logic/filter/field-path'
+import {
+  compileFieldPredicate,
+  type FieldPredicate,
+  mayMeanValueField,
+} from '#contract/logic/filter/field-path'
 import { compileTextPredicate } from '#contract/logic/filter/text-predicate'
 import { listTypedTextFilters } from '#contract/logic/filter/typed-text'
 import { readHeaderNumber } from '#contract/logic/records/header-number'
@@ -55,8 +59,19 @@ function compileComparison(filter: RecordFilter, onUnreadableTime?: () => void):
   const { target, operator, isNegated } = filter
   const test = isTextSearch(target, operator)
     ? compileTextSearch(filter)
-    : compileTargetTest(filter, onUnreadableTime)
+    : withValueField(compileTargetTest(filter, onUnreadableTime), filter, onUnreadableTime)
   return isNegated ? { matches: (record, partition) => !test.matches(record, partition) } : test
+}
+
+/** An object is neither equal to a number nor greater, so `value > 20` means the field of `{"sensor": 7, "value": 21}`. */
+function withValueField(test: RecordTest, filter: RecordFilter, onUnreadableTime?: () => void): RecordTest {
+  if (!mayMeanValueField(filter)) return test
+  const target = { type: 'field', path: ['value'] } satisfies FilterTarget
+  const { typedText: _, ...comparison } = filter
+  const fieldTest = compileFieldTest(target, { ...comparison, target }, onUnreadableTime)
+  return {
+    matches: (record, partition) => test.matches(record, partition) || fieldTest.matches(record, partition),
+  }
 }
 
 function isTextSearch({ type }: FilterTarget, operator: FilterOperator): boolean {

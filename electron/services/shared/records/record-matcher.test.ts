@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { readBatchHeader } from '#broker/wire/record-batch'
 import { BatchRecordReader, encodeBatch } from '#broker/wire/record-batch-records'
+import { toRecordFilters } from '#contract/logic/filter/condition'
+import { parseFilterText } from '#contract/logic/filter/parse-expression'
 import { compileTextPredicate } from '#contract/logic/filter/text-predicate'
 import { readFieldCell } from '#contract/logic/records/cells'
 import type { ScanInput } from '#contract/messages'
@@ -415,4 +417,56 @@ it('tests the fields of a JSON key, and orders a number only against a number', 
     0,
   ])
   expect(find({ target: { type: 'field', path: ['n'] }, operator: 'less', value: 'abc' })).toEqual([])
+})
+
+describe('a typed condition', () => {
+  const context = {
+    timeZone: 'Europe/Berlin',
+    nowMs: Date.parse('2026-10-26T07:00:00Z'),
+    isCaseSensitive: false,
+  }
+  const parse = (text: string) => {
+    const conditions = parseFilterText(text)
+    return typeof conditions === 'string' ? [conditions] : toRecordFilters(conditions, context)
+  }
+  const find = (text: string, values: readonly unknown[]) => {
+    const filters = parse(text).map((each) => (typeof each === 'string' ? expect.fail(each) : each))
+    const records = values.map((value) => ({ key: null, value: JSON.stringify(value), headers: [] }))
+    return matchingOffsets({ filters }, records)
+  }
+  const field = (...values: unknown[]) => values.map((x) => ({ x }))
+  // In Berlin, this day has 25 hours.
+  const aroundDay = [
+    '2026-10-24T21:59:59.999Z',
+    '2026-10-24T22:00:00Z',
+    '2026-10-25T22:59:59.999Z',
+    '2026-10-25T23:00:00Z',
+  ]
+
+  it.each([
+    ['x = 2026-10-25', field(...aroundDay), [1, 2]],
+    ['x != yesterday', field(...aroundDay.map(Date.parse)), [0, 3]],
+    ['x = 2026-10-25', field('2026-10-25', '2026-10-25T23:59:59', '2026-10-26T00:00:00'), [0, 1]],
+    ['x = 2026-10-25 00:00', field(...aroundDay), [1]],
+    ['x exists', field(null, 0, { long: 5 }, undefined, ''), [1, 2, 4]],
+    ['x missing', field(null, 0, undefined), [0, 2]],
+    ['x = 861,6', field(861.6, '861,6', 8616, '861.60'), [0, 1, 3]],
+    ['x != 1.250,5', field(1250.5, 1.25), [1]],
+    ['x = "1,250"', field('1,250', 1250, 1.25), [0]],
+    ['x > 0.2', field('.097', '.241', '+0.3', '00.1', '-.5', '3.'), [1, 2, 5]],
+    ['value > 20', [{ value: 21 }, { value: 19 }, 22, { other: 30 }], [0, 2]],
+    ['value != 21', [{ value: 21 }, { value: 19 }], [1]],
+    ['partition:7:abc', field('partition:7:abc', 'partition:7'), [0]],
+  ])('%s', (text, values, offsets) => expect(find(text, values)).toEqual(offsets))
+
+  it('refuses a number with two meanings', () => {
+    expect(parse('x = 1,250')).toEqual([expect.stringContaining('ambiguous number')])
+  })
+
+  it.each([
+    ['time > 22:30 and time < 23:00', ['2026-10-25T21:30:00Z', '2026-10-25T22:00:00Z']],
+    ['time > 07:00 and time < 10:00', ['2026-10-26T06:00:00Z', '2026-10-26T09:00:00Z']],
+  ])('reads %s in the morning as a period that has begun', (text, times) => {
+    expect(parse(text)).toMatchObject(times.map((time) => ({ value: String(Date.parse(time)) })))
+  })
 })

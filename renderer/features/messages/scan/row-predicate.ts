@@ -4,7 +4,7 @@
  */
 
 import { findEnvelope } from '#broker/base/paths/wrappers'
-import { compileFieldPredicate } from '#contract/logic/filter/field-path'
+import { compileFieldPredicate, mayMeanValueField } from '#contract/logic/filter/field-path'
 import { compileTextPredicate } from '#contract/logic/filter/text-predicate'
 import type { PayloadPreview, RecordPreview } from '#contract/messages'
 import type { FilterTarget, RecordFilter } from '#contract/record-filter'
@@ -44,7 +44,8 @@ function compileComparison(filter: RecordFilter): RowPredicate {
       'path' in target
         ? (filter.typedText !== undefined && !results.includes(false)) ||
           maySchemaDecide(row[target.type === 'field' ? 'value' : 'key'], results)
-        : !isSubstringSearch && texts.some((text) => findEnvelope(text) !== null)
+        : (mayMeanValueField(filter) && row.value.kind === 'json') ||
+          (!isSubstringSearch && texts.some((text) => findEnvelope(text) !== null))
     const isMatch =
       results.includes(true) || (isComplete && !hasUnreadableTime && !hasOtherWay ? false : null)
     return isMatch === null ? null : isMatch !== filter.isNegated

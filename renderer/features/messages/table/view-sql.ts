@@ -2,7 +2,7 @@
 
 import { ANY_CHILD, isIndex } from '#broker/base/paths/value-view'
 import { findEnvelope } from '#broker/base/paths/wrappers'
-import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
+import { JSON_NUMBER_PATTERN, LOOSE_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
 import { targetText } from '#contract/logic/filter/condition'
 import { isMixedCaseId } from '#contract/logic/filter/letter-case'
 import { NUMBER_START } from '#contract/logic/filter/text-predicate'
@@ -246,6 +246,8 @@ function toPositiveCondition(filter: RecordFilter, topic: Topic): string | null 
     case 'offset':
       return symbol && `_${target.type} ${symbol} ${BigInt(value)}`
     case 'time':
+      if (filter.time?.end)
+        return symbol && compareTime('_timestamp', { symbol, time: filter.time }, 'instantNs')
       return symbol && `_timestamp ${symbol} ${formatTimestamp(value)}`
     case 'key':
       return compareText('_key', filter)
@@ -332,8 +334,10 @@ function compareValue(column: string, operand: Operand, filter: RecordFilter): s
   const symbol =
     operator === 'contains' || operator === 'matches' || operator === 'exists' ? null : SYMBOLS[operator]
   switch (findKind(operand)) {
-    case 'number':
-      return symbol !== null && JSON_NUMBER_PATTERN.test(value) ? `${column} ${symbol} ${value}` : null
+    case 'number': {
+      const number = filter.number ?? value
+      return symbol !== null && JSON_NUMBER_PATTERN.test(number) ? `${column} ${symbol} ${number}` : null
+    }
     case 'mixed': {
       // A filter does not order a number against a word, but in this column both are text.
       const isOrdering = symbol !== null && symbol !== '='
@@ -343,7 +347,7 @@ function compareValue(column: string, operand: Operand, filter: RecordFilter): s
       return compareText(`${column}::VARCHAR`, filter)
     case 'time': {
       const time = isCast ? `TRY_CAST(${column} AS TIMESTAMPTZ)` : column
-      return symbol && filter.time ? compareInstant(time, symbol, BigInt(filter.time.instantNs)) : null
+      return symbol && filter.time ? compareTime(time, { symbol, time: filter.time }, 'instantNs') : null
     }
     case 'text': {
       const condition = symbol && compareTimeText(column, { symbol, texts: facts.texts }, filter)
@@ -368,12 +372,21 @@ function compareTimeText(
 ): string | null {
   const areAll = (pattern: RegExp) => !isText && texts.length > 0 && texts.every((text) => pattern.test(text))
   if (time !== undefined && areAll(LOCAL_TIME))
-    return compareInstant(`TRY_CAST(${column} AS TIMESTAMP)`, symbol, BigInt(time.wallClockNs))
+    return compareTime(`TRY_CAST(${column} AS TIMESTAMP)`, { symbol, time }, 'wallClockNs')
   if (time !== undefined && areAll(TIME_OF_DAY) && TIME_OF_DAY.test(value))
     return `TRY_CAST(${column} AS TIME) ${symbol} TRY_CAST('${value}' AS TIME)`
   const nanos = symbol === '=' && !SECONDS_PATTERN.test(value) ? null : parseDurationValue(value)
   if (nanos === null || !areAll(SECONDS_PATTERN)) return null
   return `TRY_CAST(rtrim(${column}, 's') AS DECIMAL(27, 9)) ${symbol} ${nanos} * 0.000000001`
+}
+
+function compareTime(
+  column: string,
+  { symbol, time }: { readonly symbol: string; readonly time: NonNullable<RecordFilter['time']> },
+  clock: 'instantNs' | 'wallClockNs',
+): string | null {
+  const start = compareInstant(column, time.end ? '>=' : symbol, BigInt(time[clock]))
+  return time.end ? `(${start} AND ${compareInstant(column, '<', BigInt(time.end[clock]))})` : start
 }
 
 /** Returns null for a time between two microseconds, which the timestamps of SQL cannot tell apart. */
@@ -385,7 +398,7 @@ function compareInstant(column: string, symbol: string, instantNs: bigint): stri
 
 function compareText(
   text: string,
-  { operator, value, isCaseSensitive, time, isText }: RecordFilter,
+  { operator, value, isCaseSensitive, time, number, isText }: RecordFilter,
 ): string | null {
   // A filter reads such a text as a time in several forms, which one cast does not cover.
   if (time !== undefined && !JSON_NUMBER_PATTERN.test(value)) return null
@@ -395,16 +408,19 @@ function compareText(
   if (operator === 'exists') return `${text} IS NOT NULL`
   if (operator === 'contains') return `contains(${left}, ${right})`
   if (operator === 'matches') return `regexp_matches(${text}, ${literal}${isCaseSensitive ? '' : ", 'i'"})`
-  if (parseDurationValue(value) !== null) return null
+  if (parseDurationValue(value) !== null || number !== undefined) return null
   const symbol = SYMBOLS[operator]
   if ((isText && operator === 'equals') || !JSON_NUMBER_PATTERN.test(value))
     return operator === 'equals' ? `${left} = ${right}` : `${text} ${symbol} ${literal}`
   // A filter compares two numbers as numbers, and anything else as text.
   if (value.length > MAX_DOUBLE_DIGITS) return operator === 'equals' ? `${text} = ${literal}` : null
-  const otherNumbers = operator === 'equals' || isText ? '' : '|-?(0|[1-9]\\d*)(\\.\\d+)?s|-Infinity'
+  const otherNumbers =
+    operator === 'equals' || isText
+      ? ''
+      : '|-?(0|[1-9]\\d*)(\\.\\d+)?s|-Infinity' + `|${LOOSE_NUMBER_PATTERN.source.slice(1, -1)}`
   const isNumber = `regexp_full_match(${text}, '-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+-]?\\d+)?${otherNumbers}')`
-  const number = operator === 'equals' ? text : `rtrim(${text}, 's')`
+  const digits = operator === 'equals' ? text : `rtrim(${text}, 's')`
   const hasOrder =
     operator === 'equals' || isText ? '' : `regexp_matches(${text}, '${NUMBER_START.source}') AND `
-  return `if(${isNumber}, TRY_CAST(${number} AS DOUBLE) ${symbol} ${value}, ${hasOrder}${text} ${symbol} ${literal})`
+  return `if(${isNumber}, TRY_CAST(${digits} AS DOUBLE) ${symbol} ${value}, ${hasOrder}${text} ${symbol} ${literal})`
 }
