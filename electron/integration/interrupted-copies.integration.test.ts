@@ -77,7 +77,7 @@ it('keeps the number of identical rows after a crash without transactions', asyn
 
 it('refuses to resume if it cannot recognize its records, but only after a crash', async () => {
   const source = await fill('random', numbered(500))
-  const rules = [{ action: 'script' as const, source: 'value.n = Math.random()' }]
+  const rules = [{ action: 'script' as const, source: 'value.n = new Date().getTime()' }]
   const pausedId = await startSlowly({ source, rules, target: withoutTransactions('paused') })
   await pause(pausedId)
   await produce('paused', { key: Buffer.from('other'), value: json({}) })
