@@ -21,6 +21,12 @@ const decodeWasmNatively: Plugin = {
   },
 }
 
+/** mysql2 brings 200 kB of Amazon's certificates for a named `ssl` profile. Loupe always passes an object, and the package has a size limit. */
+const omitMysqlProfiles: Plugin = {
+  name: 'omit-mysql-profiles',
+  load: { filter: { id: /mysql2.lib.constants.ssl_profiles[.]js$/ }, handler: () => 'module.exports = {}' },
+}
+
 const DEFERRED_ZOD = path.join(import.meta.dirname, 'electron', 'platform', 'deferred-zod')
 
 /** Building the thousands of schemas that the modules declare would cost each thread time and memory (ADR 34). */
@@ -67,7 +73,7 @@ const input = Object.fromEntries(
 
 /** Builds the back end to `dist/main` as ES modules. Native packages are not bundled. */
 export default defineConfig({
-  plugins: [unshareModules, deferSchemas, decodeWasmNatively],
+  plugins: [unshareModules, deferSchemas, decodeWasmNatively, omitMysqlProfiles],
   resolve: {
     alias: [{ find: /^@platformatic\/wasm-utils$/, replacement: '@platformatic/wasm-utils/bundled' }],
   },
@@ -83,6 +89,8 @@ export default defineConfig({
     rolldownOptions: {
       input,
       external: [...externalPackages],
+      // A comment with the file of each module would add 300 kB.
+      experimental: { attachDebugInfo: 'none' },
       // Imports have no side effects (STYLE.md). Without this, one name from `#broker` would load the modules of all names.
       treeshake: {
         moduleSideEffects: (id) =>
