@@ -81,8 +81,9 @@ it('stops at a late record that is refused, and says how many were written', asy
 it.each([
   ['kcat', { topic: 'a', partition: 0, offset: 0, tstype: 'create', payload: '\0\0\ufffd' }, 'U+FFFD'],
   ['sql', { _key: '0xff01', amount: 1 }, 'unhex(_key[3:])'],
-])('refuses a file in which %s has replaced binary data with text', async (tool, row, cause) => {
-  await createTopic(tool)
+  ['spreadsheet', { key: 'k', value: 'v', timestamp: 45_355 }, 'look like dates'],
+])('refuses a file in which %s has changed the form of the data', async (tool, row, cause) => {
+  await createTopic(tool, { 'retention.ms': '-1' })
   save(`${tool}.ndjson`, `${JSON.stringify(row)}\n`)
   const result = await run(`import ${tool}.ndjson ${tool}`)
   expect(result).toMatchObject(refusedWith('--allow unreadable'))

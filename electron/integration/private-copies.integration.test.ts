@@ -115,6 +115,7 @@ it('hides the copies of a value that the screen masks in an export', async () =>
       { scan, folder, format: 'json', csvForm: 'raw' },
       CALL_CONTEXT,
     )
+    expect(fs.readFileSync(filePath, 'utf8')).not.toContain('81736450')
     expect(JSON.parse(fs.readFileSync(filePath, 'utf8'))).toContainEqual(
       expect.objectContaining({ key: '••••', headers: first.headers, value: first.value }),
     )

@@ -189,7 +189,7 @@ describe('invalid JSON text', () => {
     ['{"f0":1,"f1":[],"f2":"2026-02-30"}', '"2026-02-30"', /a date such as "2026-12-24"/],
     ['{"f0":1,"f1":[],"f2":null,"g":2}', '2', /^The record R has no field g/],
     ['{"f0":1,"f1":[]}', '{"f0":1,"f1":[]}', /R requires the field f2/],
-    ['{"f0":1,}', '}', /key in double quotes/],
+    ['{"f0":1,}', '}', /comma after the last value/],
   ])('%s: the error includes the location', (text, invalidPart, message) => {
     expect(() => codec.encode(text)).toThrow(
       expect.objectContaining({

@@ -11,7 +11,18 @@ const MAX_SEARCHED_VALUES = 64
 // Pattern cost: it runs only on valid JSON, in which each string ends, so it takes linear time.
 const JSON_SCALAR = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g
 
-export function maskCopies(row: ExportRow, masked: ExportRow): ExportRow {
+/** Takes the rows of one topic. A tombstone has no value that shows what its key contains, so its key is treated like the earlier ones. */
+export function createCopyMasker(): (row: ExportRow, masked: ExportRow) => ExportRow {
+  let hasHiddenKeys = false
+  return (row, masked) => {
+    const result = maskCopies(row, masked)
+    hasHiddenKeys ||= result.key.text !== masked.key.text
+    const isKeyUnknown = hasHiddenKeys && row.value.kind === 'null' && row.key.kind !== 'null'
+    return isKeyUnknown ? { ...result, key: { ...result.key, kind: 'text', text: MASK } } : result
+  }
+}
+
+function maskCopies(row: ExportRow, masked: ExportRow): ExportRow {
   const listPayloads = ({ key, value, headers }: ExportRow) => [
     key,
     value,

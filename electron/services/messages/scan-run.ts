@@ -24,7 +24,7 @@ import { DefaultsWatch } from './defaults-watch.ts'
 import { isExportRow } from './export-row.ts'
 import type { SampleTools } from './likely/id-samples.ts'
 import { createMatchLocator, type MatchLocator } from './locate-match.ts'
-import { maskCopies } from './mask-copies.ts'
+import { createCopyMasker } from './mask-copies.ts'
 import { compileMaskDoubts } from './mask-doubts.ts'
 import { maskRow } from './mask-records.ts'
 import { PageSizer } from './page-sizer.ts'
@@ -82,6 +82,7 @@ export class ScanRun {
   readonly #isBackward: boolean
   readonly #clock: Clock
   readonly #matcher: RecordMatcher
+  readonly #maskCopies = createCopyMasker()
   readonly #isInTimeRange: ReturnType<typeof compileTimeRange>
   readonly #schemas: SchemaLoader | null
   readonly #decodedRecord: DecodedRecord
@@ -379,6 +380,8 @@ export class ScanRun {
     const locatedRow = match === undefined ? flaggedRow : { ...flaggedRow, match }
     if (this.#masker === null) return locatedRow
     const maskedRow = maskRow(locatedRow, this.#masker, record)
-    return masksCopies && isExportRow(row) && isExportRow(maskedRow) ? maskCopies(row, maskedRow) : maskedRow
+    return masksCopies && isExportRow(row) && isExportRow(maskedRow)
+      ? this.#maskCopies(row, maskedRow)
+      : maskedRow
   }
 }

@@ -251,7 +251,6 @@ describe('nothing is lost without a note:', () => {
     ['_key,a\nk,1\n', '{"a":1}', /^$/],
     ['id,n\na,1.200\n', '{"id":"a","n":1.200}', /^$/],
     ['id,n\n1.23457E+15,a\n', '{"id":1.23457E+15,"n":"a"}', /has rounded/],
-    ['key,value,timestamp\nk,v,20240304\n', 'v', /times in 1970/],
     ['{"partition":0,"offset":0,"value":"v"}\n', 'v', /^$/],
   ])('the cells of %j', async (content, value, notes) => {
     const result = await read('cells.csv', content)

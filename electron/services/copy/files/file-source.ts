@@ -79,7 +79,17 @@ export async function openFileReader(source: FileSource, options: FileReaderOpti
   const isExport = format === 'console' || columns.partition !== null || columnNames.includes('offset')
   const isMilliseconds =
     isExport || options.scriptUsesTimestamp === true || /ms$/i.test(columns.timestamp ?? '')
-  for (const note of describeEarlyTimes(sample, columns.timestamp, isMilliseconds)) notes.add(note)
+  const times = sample.flatMap(({ cells }) => cells.get(columns.timestamp ?? '')?.text || [])
+  if (
+    options.refusesLosses &&
+    !isMilliseconds &&
+    times.length > 0 &&
+    times.every((text) => DATE_AS_NUMBER.test(text))
+  )
+    throw refusal(
+      `The column ${columns.timestamp} has numbers such as ${times[0]}, which look like dates, but would be times in 1970. Write a date as 2024-03-04.`,
+      [allowChoice('unreadable')],
+    )
   const tracker = new ColumnTracker(columnNames, { columns, choices: source.columns, tool, notes })
   const unusedNames =
     columns.value === null && sample[0]?.text === null ? findUnusedSqlColumns(columnNames, columns) : []
@@ -159,6 +169,9 @@ export async function openFileReader(source: FileSource, options: FileReaderOpti
   }
 }
 
+/** A date as in 20240304, or as a spreadsheet counts the days from 2009 to 2036. */
+const DATE_AS_NUMBER = /^(?:(?:19|20)\d\d(?:0[1-9]|1[0-2])[0-3]\d|4\d{4}(?:[.,]\d+)?)$/
+
 const LIST_NOTE =
   'The file is one list of records, so each item is imported. To import it as one record, take the whole row as the value.'
 
@@ -202,20 +215,6 @@ function describeUnusedChoices(source: FileSource, layout: FileLayout): string[]
       ? `The choice of the ${name} has no effect on the format ${FORMAT_LABELS[layout.format]}.`
       : [],
   )
-}
-
-/** Warns of numbers that are probably seconds, or a date as in 20240304 or in a spreadsheet. */
-function describeEarlyTimes(
-  sample: readonly GoodRow[],
-  name: string | null,
-  isMilliseconds: boolean,
-): string[] {
-  if (name === null) return []
-  const has = (pattern: RegExp) => sample.some(({ cells }) => pattern.test(cells.get(name)?.text ?? ''))
-  const problem = `The column ${name} is read as milliseconds, which gives times in 1970`
-  if (isMilliseconds && has(/^\d{9,10}$/))
-    return [`${problem}. If it has seconds, add the JavaScript rule timestamp *= 1000.`]
-  return has(/^(\d{4,8}|-(?!1$)\d+)$/) ? [`${problem} or earlier. Write a date as 2024-03-04.`] : []
 }
 
 /** A text can contain U+FFFD. Together with control characters, it shows that a program has decoded binary data as text. */

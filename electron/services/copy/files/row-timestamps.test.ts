@@ -39,9 +39,9 @@ it.each([
   ['an export', 'partition,offset,key,value,timestamp\n0,0,k,v,1772440200\n', false],
   ['a column of milliseconds', 'key,value,timestampMs\nk,v,1772440200\n', false],
   ['a script that converts them', 'key,value,timestamp\nk,v,1772440200\n', true],
-])('keeps ten digits as milliseconds for %s, and warns', async (_, text, hasScript) => {
+])('keeps ten digits as milliseconds for %s', async (_, text, hasScript) => {
   expect(await read(text, hasScript)).toEqual({
     times: [1_772_440_200],
-    notes: expect.stringContaining('times in 1970'),
+    notes: '',
   })
 })
