@@ -91,7 +91,7 @@ export const PayloadPreview = z.object({
   /** At most `PREVIEW_CHARACTERS` or `WIDE_PREVIEW_CHARACTERS` characters. Binary payloads are shown as lower-case hex pairs. */
   text: z.string(),
   isTruncated: z.boolean(),
-  /** For the columns of a value: the whole JSON with proto2's declared defaults in the fields that are not set, if it differs. */
+  /** For the columns of a value: the whole JSON with the defaults of proto2 and of the latest schema, if it differs. */
   textWithDefaults: z.string().optional(),
   /** Set only if the payload has a schema. `text` is then the decoded payload as JSON. */
   schemaKey: SchemaKey.optional(),

@@ -15,6 +15,8 @@ export interface SchemaText {
   readonly references: readonly ReferencedSchema[]
   /** The rules of the data contract, as the registry has them. A writer checks them with `findRuleRefusal`. */
   readonly ruleSet?: unknown
+  /** A later version that adds fields. `openCodecOfKey` gives conditions their defaults (`latest-fields.ts`). */
+  readonly latest?: SchemaText & { readonly id: number }
 }
 
 /**
@@ -36,11 +38,13 @@ export interface SchemaCodec {
   decode(bytes: Buffer): string
   /**
    * Like `decode`, but a field that is not set has the default that the schema declares for it, as an application reads it.
-   * Only a Protobuf schema with such defaults has this method. Its text is for reading: encoding it would set the fields.
+   * Only a schema with such defaults, or with `latest`, has this method. Its text is for reading: encoding it would set the fields.
    */
   readonly decodeWithDefaults?: ((bytes: Buffer) => string) | undefined
+  /** Like `decode`, with the fields that `SchemaText.latest` has added, but without proto2's declared defaults. */
+  readonly decodeWithAddedFields?: (bytes: Buffer) => string
   /**
-   * Returns a function like `decode`, or with `hasDefaults` like `decodeWithDefaults`, that is faster because it can leave
+   * Returns a function like `decodeWithAddedFields`, or with `hasDefaults` like `decodeWithDefaults`, that is faster because it can leave
    * out the fields that are not selected. Some formats do not have this method. @throws PayloadError from the function.
    */
   compileSelection?(selection: FieldSelection, hasDefaults: boolean): (bytes: Buffer) => string

@@ -3,6 +3,7 @@ import zlib from 'node:zlib'
 import protobuf from 'protobufjs'
 import { parseAvroSchema, withLength } from './avro/avro-codec.ts'
 import { inflatePayload } from './formats/gzip.ts'
+import { withLatestFields } from './latest-fields.ts'
 import { openSchemaCodec } from './open-schema-codec.ts'
 import { PayloadError } from './payload-error.ts'
 import { allMessages, encodeMessageIndexes, readMessageType } from './protobuf/message-indexes.ts'
@@ -17,7 +18,7 @@ type Translation = Readonly<Record<'read' | 'write', (bytes: Buffer) => Buffer>>
 /** Returns the codec for any kind of schema id. @throws InvalidSchemaError; PayloadError. */
 export function openCodecOfKey(key: SchemaIdOrGuid, schema: SchemaText, message?: string): SchemaCodec {
   const codec = openSchemaCodec(schema, { message })
-  if (!isVendorKey(key)) return codec
+  if (!isVendorKey(key)) return withLatestFields(codec, schema) ?? codec
   const frame = parseVendorKey(key)
   const { read, write } = findTranslation(schema, frame)
   const { decodeWithDefaults } = codec

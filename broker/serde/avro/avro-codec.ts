@@ -26,11 +26,12 @@ export function openAvroCodec(
   isAvroJson = false,
 ): SchemaCodec {
   const type = parseAvroSchema(schema)
-  const readValue = compileReader(
-    type,
-    readerSchema === schema ? type : parseAvroSchema(readerSchema),
-    isAvroJson,
-  )
+  return openTypeCodec(type, readerSchema === schema ? type : parseAvroSchema(readerSchema), isAvroJson)
+}
+
+/** Like `openAvroCodec`, for parsed schemas. */
+export function openTypeCodec(type: AvroType, readerType = type, isAvroJson = false): SchemaCodec {
+  const readValue = compileReader(type, readerType, isAvroJson)
   // Confluent's serializers write the schema "bytes" without the length that Avro puts before the bytes.
   const hasNoLength = type.kind === 'bytes'
   const toCursor = (payload: Buffer) => {
@@ -48,12 +49,10 @@ export function openAvroCodec(
       return hasNoLength ? bytes.subarray(new AvroCursor(bytes, 0, bytes.length).skipLengthPrefixed()) : bytes
     },
     describeText: () => avroTextSchema(type),
-    possibleNames: () => (readerSchema === schema ? avroNames(type) : null), // the defaults of a reader schema can add any text to a decoded value, so the names are then unknown
+    possibleNames: () => (readerType === type ? avroNames(type) : null), // the defaults of a reader schema can add any text to a decoded value, so the names are then unknown
     declaredNames: () => listDeclaredNames(type),
     messageNames: [],
-    ...(readerSchema === schema
-      ? { compileSelection, describeGeneratedText: () => describeAvroText(type) }
-      : {}),
+    ...(readerType === type ? { compileSelection, describeGeneratedText: () => describeAvroText(type) } : {}),
   }
 }
 

@@ -5,6 +5,7 @@
 import type { JsonValue } from '../json-text/exact-json.ts'
 import { type JsonObject } from '../json-text/exact-json.ts'
 import type { DecimalType } from '../values/decimal.ts'
+import type { AvroCursor } from './avro-cursor.ts'
 import type { TimeType } from './logical-time.ts'
 
 /** The names of Avro's primitive types. */
@@ -29,6 +30,8 @@ interface Annotated {
 export interface PrimitiveType extends Annotated {
   readonly kind: Primitive
   readonly logical?: LogicalType
+  /** For a field that only a later version has (`added-fields.ts`). It takes no bytes, like `null`, and has this JSON text. */
+  readonly readAdded?: (cursor: AvroCursor) => string
 }
 
 /** An Avro array. */

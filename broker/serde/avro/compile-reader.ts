@@ -254,7 +254,7 @@ function scalarReader(
 ): AvroReader {
   switch (writerType.kind) {
     case 'null':
-      return () => 'null'
+      return writerType.readAdded ?? (() => 'null')
     case 'boolean':
       return (cursor) => String(cursor.readBoolean())
     case 'int':

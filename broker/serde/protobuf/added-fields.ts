@@ -1,55 +1,145 @@
-/** Compares two versions of a `.proto` file. Protobuf identifies a field by its number, so a new name is no new field. */
+/**
+ * Gives the JSON of an older message the fields that a later version of its `.proto` file has added or renamed. Protobuf identifies
+ * a field by its number, so a new name has the stored value, and only a new number has a default.
+ */
 import protobuf from 'protobufjs'
-import { fieldsOf } from '../../base/objects.ts'
-import type { JsonValue } from '../json-text/exact-json.ts'
-import type { SchemaText } from '../schema-codec.ts'
-import { fillMessageDefaults } from './fill-message-defaults.ts'
+import { fieldsOf, isObject } from '../../base/objects.ts'
+import type { FieldSelection } from '../field-selection.ts'
+import { stringifyExactly } from '../json-text/exact-json.ts'
+import type { SchemaCodec, SchemaText } from '../schema-codec.ts'
+import { fillMessageDefaults, isWellKnown } from './fill-message-defaults.ts'
+import { allMessages } from './message-indexes.ts'
 import { parseProtoFile } from './parse-protobuf.ts'
+import { protobufFieldNames } from './protobuf-names.ts'
 
-/** Limits the walk, because messages can be shared and recursive. */
-const MAX_COMPARED_MESSAGES = 10_000
-const MAX_DEPTH = 12
+type Decode = (bytes: Buffer) => string
 
-interface AddedField {
-  /** The JSON names. It passes lists, and ends at maps. */
-  readonly path: readonly string[]
-  readonly value: JsonValue
+/** What a message lacks, by the names in JSON. */
+interface Additions {
+  /** `isDeclared` marks proto2's `[default = …]`, whose field is not set. */
+  readonly defaults: { readonly name: string; readonly value: unknown; readonly isDeclared: boolean }[]
+  readonly renames: { readonly name: string; readonly storedName: string }[]
+  readonly children: { readonly name: string; readonly isMap: boolean; readonly additions: Additions }[]
 }
 
-/** Returns the fields that only `reader` has, and for which it reads a default in the records of `writer`. */
-export function listAddedFields(writer: SchemaText, reader: SchemaText): AddedField[] {
-  const latestMessages = listMessageTypes(reader)
-  const queue = listRootMessages(writer).flatMap((old) => {
-    const latest = latestMessages.find(({ fullName }) => fullName === old.fullName)
-    return latest === undefined ? [] : { old, latest, path: [] as readonly string[] }
-  })
-  const added: AddedField[] = []
-  for (const { old, latest, path } of queue) {
-    const defaults = fieldsOf(fillMessageDefaults(latest, {}, true))
-    for (const { id, jsonName, map, resolvedType } of latest.fieldsArray) {
-      const oldField = old.fieldsById[id]
-      const oldType = oldField?.resolvedType
-      const canDescend = !map && queue.length < MAX_COMPARED_MESSAGES && path.length < MAX_DEPTH
-      if (oldField === undefined && Object.hasOwn(defaults, jsonName))
-        added.push({ path: [...path, jsonName], value: defaults[jsonName] as JsonValue }) // safe: Protobuf's JSON form
-      else if (canDescend && oldType instanceof protobuf.Type && resolvedType instanceof protobuf.Type)
-        queue.push({ old: oldType, latest: resolvedType, path: [...path, jsonName] })
-    }
-  }
-  return added
-}
-
-function listMessageTypes({ text, references }: SchemaText): protobuf.Type[] {
-  return parseProtoFile(text, references).types.filter((type) => type instanceof protobuf.Type)
-}
-
-/** The id of a schema does not say which message a record has. One that another message contains is taken for a part. */
-function listRootMessages(schema: SchemaText): protobuf.Type[] {
-  const messages = listMessageTypes(schema)
-  const parts = new Set(
-    messages.flatMap((message) =>
-      message.fieldsArray.map(({ resolvedType }) => resolvedType).filter((type) => type !== message),
-    ),
+/** Returns a codec whose texts for conditions have the added fields, or null if `latest` adds nothing. */
+export function addLatestMessageFields(
+  codec: SchemaCodec,
+  { writer, latest }: Readonly<Record<'writer' | 'latest', SchemaText>>,
+): SchemaCodec | null {
+  const latestMessages = listMessages(latest)
+  const compared = new Map<protobuf.Type, Additions>()
+  const byMessage = new Map(
+    listMessages(writer).flatMap((old) => {
+      const version = latestMessages.find(({ fullName }) => fullName === old.fullName)
+      return version === undefined ? [] : [[old.fullName.slice(1), compare(old, version, compared)] as const]
+    }),
   )
-  return messages.filter((message) => !parts.has(message))
+  const defaults = [...compared.values()].flatMap((each) => each.defaults)
+  const renames = [...compared.values()].flatMap((each) => each.renames)
+  if (defaults.length + renames.length === 0) return null
+  const names = new Map(codec.fieldNames?.())
+  const addNames = (name: string, others: readonly string[]) =>
+    names.set(name, [...new Set([...(names.get(name) ?? []), ...others])])
+  for (const [name, others] of protobufFieldNames(latestMessages)) addNames(name, others)
+  // A rule that hides the stored name must also hide the copy.
+  const hiddenNames = new Map(names)
+  for (const { name, storedName } of renames)
+    hiddenNames.set(name, [...(hiddenNames.get(name) ?? []), storedName, ...(names.get(storedName) ?? [])])
+  const complete =
+    (decode: Decode, hasDeclared: boolean): Decode =>
+    (bytes) => {
+      const text = decode(bytes)
+      const additions = byMessage.get(codec.messageNameOf?.(bytes) ?? '')
+      if (additions === undefined) return text
+      const json: unknown = JSON.parse(text) // exact, because ProtoJSON has 64-bit integers as strings
+      fill(json, additions, hasDeclared)
+      return stringifyExactly(json, true)
+    }
+  const decodeStored: Decode = (bytes) => codec.decode(bytes)
+  const decodeWhole = (hasDeclared: boolean) =>
+    complete((hasDeclared && codec.decodeWithDefaults) || decodeStored, hasDeclared)
+  const listUses = (selection: FieldSelection, name: string) =>
+    [name, ...(names.get(name) ?? [])].flatMap((each) => selection.useOf(each) ?? [])
+  return {
+    ...codec,
+    decodeWithDefaults: decodeWhole(true),
+    decodeWithAddedFields: decodeWhole(false),
+    fieldNames: () => names,
+    declaredNames: () => ({ ...codec.declaredNames?.(), otherNames: hiddenNames }),
+    compileSelection: (selection, hasDeclared) => {
+      const isSelected = ({ name }: { readonly name: string }) => listUses(selection, name).length > 0
+      const select = codec.compileSelection?.(selection, hasDeclared)
+      if (select === undefined || renames.some(isSelected)) return decodeWhole(hasDeclared)
+      const hasWholeMessage = [...compared.values()].some(({ children }) =>
+        children.some(({ name }) => listUses(selection, name).some(({ isWhole }) => isWhole)),
+      )
+      return hasWholeMessage || defaults.some(isSelected) ? complete(select, hasDeclared) : select
+    },
+    describeGeneratedText: () => {
+      const generated = codec.describeGeneratedText?.() ?? null
+      const added = [...names.keys(), ...defaults.map(({ value }) => JSON.stringify(value))]
+      return generated && { ...generated, names: [...generated.names, ...added] }
+    },
+  }
+}
+
+/** True if the two files have a message in common. */
+export function hasSameMessage(writer: SchemaText, latest: SchemaText): boolean {
+  const names = listMessages(latest).map(({ fullName }) => fullName)
+  return listMessages(writer).some(({ fullName }) => names.includes(fullName))
+}
+
+function listMessages({ text, references }: SchemaText): readonly protobuf.Type[] {
+  return allMessages(parseProtoFile(text, references).types)
+}
+
+/** `compared` ends the walk through recursive messages. */
+function compare(
+  old: protobuf.Type,
+  latest: protobuf.Type,
+  compared: Map<protobuf.Type, Additions>,
+): Additions {
+  const known = compared.get(old)
+  if (known !== undefined) return known
+  const additions: Additions = { defaults: [], renames: [], children: [] }
+  compared.set(old, additions)
+  const [implicit, all] = [
+    fieldsOf(fillMessageDefaults(latest, {})),
+    fieldsOf(fillMessageDefaults(latest, {}, true)),
+  ]
+  for (const { id, jsonName: name, type, map, repeated, resolvedType } of latest.fieldsArray) {
+    const stored = old.fieldsById[id]
+    const storedType = stored?.resolvedType
+    if (
+      stored &&
+      storedType instanceof protobuf.Type &&
+      resolvedType instanceof protobuf.Type &&
+      !isWellKnown(storedType)
+    )
+      additions.children.push({
+        name: stored.jsonName,
+        isMap: stored.map,
+        additions: compare(storedType, resolvedType, compared),
+      })
+    if (old.fieldsArray.some(({ jsonName }) => jsonName === name)) continue
+    if (stored === undefined && Object.hasOwn(all, name))
+      additions.defaults.push({ name, value: all[name], isDeclared: !Object.hasOwn(implicit, name) })
+    else if (stored?.type === type && stored.map === map && stored.repeated === repeated)
+      additions.renames.push({ name, storedName: stored.jsonName })
+  }
+  return additions
+}
+
+function fill(json: unknown, { defaults, renames, children }: Additions, hasDeclared: boolean): void {
+  if (!isObject(json)) return
+  const message: Record<string, unknown> = json
+  for (const { name, isMap, additions } of children) {
+    const value = message[name]
+    for (const item of isMap ? Object.values(fieldsOf(value)) : [value].flat())
+      fill(item, additions, hasDeclared)
+  }
+  for (const { name, storedName } of renames)
+    if (Object.hasOwn(message, storedName)) message[name] = message[storedName]
+  for (const { name, value, isDeclared } of defaults) if (hasDeclared || !isDeclared) message[name] = value
 }

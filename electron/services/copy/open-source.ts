@@ -4,6 +4,7 @@ import type { KafkaClient } from '#broker'
 import { assert } from '#broker/base/assert'
 import { ThreadClient } from '../shared/cluster/client-cache.ts'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
+import { readsValueFields } from '../shared/payloads/latest-schemas.ts'
 import { type FileReader, openFileReader } from './files/file-source.ts'
 import { chooseImportFormat } from './files/import-format.ts'
 import { PayloadReader } from './payload-reader.ts'
@@ -57,9 +58,10 @@ export interface SourceOptions extends SourcePosition {
 }
 
 export async function openSource(
-  { spec: { source, target, rules, allow = [] }, sourceAddress }: PlanCall,
+  { spec, sourceAddress }: PlanCall,
   options: SourceOptions,
 ): Promise<{ readonly reader: TopicReader | FileReader; readonly payloads: PayloadReader }> {
+  const { source, target, rules, allow = [] } = spec
   const ignoreRules = target.ignoreRules ?? []
   if (source.type === 'file') {
     const scriptUsesTimestamp = rules.some(
@@ -81,7 +83,7 @@ export async function openSource(
       payloads: new PayloadReader(reader.schemas, { topic: reader.schemas.topic }, ignoreRules),
     }
   }
-  const schemas = openRegistrySchemas(sourceAddress, source.topic)
+  const schemas = openRegistrySchemas(sourceAddress, source.topic, { hasDefaults: readsValueFields(spec) })
   // What is written to a cluster is always read from one.
   const store = target.type === 'file' ? sourceAddress?.store : undefined
   const reader = new TopicReader({ ...options, source, store, client: options.clients.of(sourceAddress) })

@@ -11,9 +11,11 @@ import { isVendorKey } from '#broker/serde/vendor-frame'
 import { AppError } from '#contract/errors'
 import { checkWriteRules } from '../shared/payloads/check-write-rules.ts'
 import { tryEncodeText } from '../shared/payloads/encode-text.ts'
+import { LatestSchemas } from '../shared/payloads/latest-schemas.ts'
 import { type Registries, type SchemaDecoder, SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import type { PayloadWithDecoder, Schemas } from '../shared/payloads/schema-matcher.ts'
 import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
+import type { SchemaLoader } from '../shared/payloads/waiting-schemas.ts'
 import type { PortableSchema } from './portable-schema.ts'
 import { BadRecordError, LoadNeeded, PARTS } from './source-record.ts'
 
@@ -34,33 +36,41 @@ export interface SourceSchemas extends Schemas {
   expectsSchema(id: SchemaIdOrGuid, part: PayloadPart): boolean
 }
 
-/** With `skipsDeniedSubjects`, a subject that the login may not read counts as missing. */
+type RegistryOptions = Partial<Readonly<Record<'skipsDeniedSubjects' | 'hasDefaults', boolean>>>
+
+/** With `skipsDeniedSubjects`, a subject that the login may not read counts as missing. With `hasDefaults`, conditions see those of the latest schema. */
 export function openRegistrySchemas(
   registries: Registries | null | undefined,
   topic: string,
-  { skipsDeniedSubjects = false } = {},
+  options: RegistryOptions = {},
 ): RegistrySchemas | null {
   return registries?.schemaRegistry || registries?.glue
-    ? new RegistrySchemas(SchemaDecoders.open(registries, systemRuntime.clock), topic, skipsDeniedSubjects)
+    ? new RegistrySchemas(SchemaDecoders.open(registries, systemRuntime.clock), topic, options)
     : null
 }
 
 class RegistrySchemas implements SourceSchemas {
   readonly topic: string
   readonly #decoders: SchemaDecoders
+  readonly #loader: SchemaLoader
   readonly #portableSchemas = new Map<SchemaIdOrGuid, PortableSchema>()
   readonly #missingSchemas = new Map<SchemaIdOrGuid, SchemaDecoder>()
   readonly #hasSubject = new Map<PayloadPart, boolean>()
   readonly #skippedStatuses: readonly number[]
 
-  constructor(decoders: SchemaDecoders, topic: string, skipsDeniedSubjects: boolean) {
+  constructor(
+    decoders: SchemaDecoders,
+    topic: string,
+    { skipsDeniedSubjects, hasDefaults }: RegistryOptions,
+  ) {
+    this.#loader = hasDefaults ? new LatestSchemas(decoders, topic) : decoders
     this.#skippedStatuses = skipsDeniedSubjects ? [403] : []
     this.#decoders = decoders
     this.topic = topic
   }
 
   find(id: SchemaIdOrGuid): SchemaDecoder | undefined {
-    const decoder = this.#missingSchemas.get(id) ?? this.#decoders.find(id)
+    const decoder = this.#missingSchemas.get(id) ?? this.#loader.find(id)
     if (decoder !== undefined || this.#missingSchemas.size < MAX_MISSING_SCHEMAS) return decoder
     return {
       reason: `Schema ${id} was not requested, because the registry lacks ${MAX_MISSING_SCHEMAS} other ids of this topic.`,
@@ -73,7 +83,7 @@ class RegistrySchemas implements SourceSchemas {
   findSubjects = (id: SchemaIdOrGuid) => this.#decoders.findSubjects(id)
 
   async load(id: SchemaIdOrGuid): Promise<void> {
-    const decoder = await this.#decoders.load(id)
+    const decoder = await this.#loader.load(id)
     if ('reason' in decoder && decoder.cause === 'missing') this.#missingSchemas.set(id, decoder)
   }
 

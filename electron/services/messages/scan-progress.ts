@@ -39,7 +39,7 @@ export function measureScan(
     }
     const caveats = [
       ...listScanCaveats(input, { ...progress, isBlind }, run),
-      ...(run.defaultsWatch?.caveats ?? []),
+      ...(run.latestSchemas?.caveats ?? []),
     ]
     return { topic: input.topic, progress: { ...progress, caveats } }
   })

@@ -14,13 +14,13 @@ import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import type { RecordPreview, ScanRange } from '#contract/messages'
 import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
 import { isDecoder } from '../shared/payloads/decoder-plugin.ts'
+import { LatestSchemas, readsValueFields } from '../shared/payloads/latest-schemas.ts'
 import { type SchemaLoader, waitForSchemas } from '../shared/payloads/waiting-schemas.ts'
 import { DecodedRecord } from '../shared/records/decoded-record.ts'
 import { MaskedView } from '../shared/records/masked-view.ts'
 import { RecordMatcher } from '../shared/records/record-matcher.ts'
 import { type ScanPlan, type TopicInput } from '../shared/records/scan-ranges.ts'
 import { compileTimeRange } from '../shared/records/time-range.ts'
-import { DefaultsWatch } from './defaults-watch.ts'
 import { isExportRow } from './export-row.ts'
 import type { SampleTools } from './likely/id-samples.ts'
 import { createMatchLocator, type MatchLocator } from './locate-match.ts'
@@ -46,6 +46,8 @@ export const DECODE_TIME_SLICE_MS = 16
 /** The decoding loop checks its deadline after this many records or bytes. */
 const CLOCK_CHECK_RECORDS = 64
 const CLOCK_CHECK_BYTES = 256 * 1024
+/** The defaults in the columns can be this old, so that not every page waits for the registry. */
+const COLUMN_SCHEMA_AGE_MS = 30_000
 
 /** What the runs of one scan have in common. The counts are those of all its topics. */
 interface SharedRead {
@@ -71,7 +73,8 @@ export class ScanRun {
   readonly partitions: TopicCursors
   /** Why the scan is waiting for the registry, or null. */
   registryWait: string | null = null
-  readonly defaultsWatch: DefaultsWatch | null
+  /** Null unless a condition reads a field of the values. */
+  readonly latestSchemas: LatestSchemas | null
   /** The records that were read before their turn, and their rows that the scan has not taken yet. */
   readonly aheadCounts = { scanned: 0, matched: 0, undecoded: 0 }
   readonly aheadRows: RecordPreview[] = []
@@ -114,11 +117,16 @@ export class ScanRun {
     this.#matcher = new RecordMatcher(input)
     this.#isInTimeRange = compileTimeRange(input)
     const { schemas = null } = options
-    this.#schemas =
+    const loader =
       schemas !== null && input.waitsForRegistry
         ? waitForSchemas(schemas, { signal, onWait: (reason) => (this.registryWait = reason) })
         : schemas
-    this.defaultsWatch = DefaultsWatch.open(input, schemas)
+    this.latestSchemas = loader && readsValueFields(input) ? new LatestSchemas(loader, input.topic) : null
+    this.#schemas =
+      this.latestSchemas ??
+      (loader && input.readsWideValues
+        ? new LatestSchemas(loader, input.topic, COLUMN_SCHEMA_AGE_MS)
+        : loader)
     const formats = { ...(input.formats ?? AUTOMATIC_FORMATS), topic: input.topic }
     this.#decodedRecord = new DecodedRecord(formats, this.#schemas)
     this.#onChange = options.onChange
@@ -320,9 +328,7 @@ export class ScanRun {
       if (!isInRange) return hasTimeLeft()
       cursor.scannedRecords += 1
       cursor.trackTimestamp(record.timestampMs)
-      this.defaultsWatch?.count(record)
       if (!canMatch) return hasTimeLeft()
-      this.defaultsWatch?.confirm(decoder.schemaOf('value')?.payload.key)
       const decodedRecord = this.#decodedRecord.decodedView(record)
       const isMatch =
         this.#filterMasker === null

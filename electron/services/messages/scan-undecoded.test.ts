@@ -35,7 +35,8 @@ async function runScan(overrides: Partial<ScanInput>) {
   const schemas = {
     find: (id: number) => (id === 1 ? { schema, codec } : UNAVAILABLE),
     findSubjects: () => ({ names: [] }),
-    findLatestId: async () => null,
+    load: async () => ({ schema, codec }),
+    readVersions: async () => ({ latestId: null }),
   } as unknown as NonNullable<ScanOptions['schemas']>
   const input = { ...DEFAULT_SCAN_INPUT, ...overrides }
   const events: ScanEvent[] = []

@@ -204,7 +204,6 @@ async function* readRows(options: ListOptions, state: ScanState): AsyncGenerator
       if (isDone && ((remainingRows > 0 && !state.budget?.isSpent) || isNewestFirst(input)))
         await heldWatch.whenChecked()
       else if (input.from.type === 'live') heldWatch.follow(runs.cursors.map(({ reader }) => reader))
-      if (isDone) await Promise.all(runs.topics.flatMap(({ run }) => run.defaultsWatch?.whenChecked() ?? []))
       yield* sendEarlyRows(state, null) // the event counts their offsets as read
       yield createProgressEvent(state, options, isDone)
     }

@@ -1,12 +1,12 @@
-/** What a schema declares holds in SQL, in a small topic and in a large one, and a default that a record lacks is reported. */
+/** What a schema declares holds in SQL, in a small topic and in a large one, and an older record has the defaults of the latest version. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { RunningCluster } from '#broker'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
-import { type Caveat, listMessages } from '#contract/caveat'
+import { readFieldCell } from '#contract/logic/records/cells'
 import { describeUnknownFields } from '#contract/logic/records/unknown-fields'
-import type { ScanInput, TopicsScan } from '#contract/messages'
+import type { RecordPreview, ScanInput, TopicsScan } from '#contract/messages'
 import { parseFilters } from '../../cli/records/read-records.ts'
 import { DEFAULT_SCAN_INPUT } from '../../testing/scan-fixture.ts'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'
@@ -227,21 +227,28 @@ it('says that no record has a field, also beside a record that cannot be decoded
 })
 
 describe('a default that older records lack', () => {
-  const search = async (filter: string, topic = 'orders') => {
+  const search = async (topic: string, condition: Partial<ScanInput>) => {
     const input = {
       ...DEFAULT_SCAN_INPUT,
       connectionId: small.connectionId,
       topic,
       limit: 1_000,
-      filters: parseFilters([filter], false),
+      ...condition,
     }
-    let caveats: readonly Caveat[] = []
+    const rows: RecordPreview[] = []
     for await (const event of small.services.messages.scan(input, CALL_CONTEXT))
-      if (event.type === 'progress') caveats = event.caveats
-    return listMessages(caveats)
+      if (event.type === 'records') rows.push(...event.records)
+      else if (event.type === 'progress') expect(event.caveats).toEqual([])
+    return rows
   }
-  const note = (count: number, field: string, value: string) =>
-    `Loupe read ${count} records of orders whose older schema lacks the field ${field}. An application with the latest schema reads the default ${value} there, but filters and SQL see no value.`
+  const count = async (filter: string, topic = 'orders') =>
+    (await search(topic, { filters: parseFilters([filter], false) })).length
+  const expectRow = async (text: string, row: readonly unknown[]) => {
+    for (const app of [small, large]) {
+      const { rows, notes } = await app.run(text)
+      expect([rows[0]?.map(String), notes]).toEqual([row.map(String), []])
+    }
+  }
 
   beforeAll(async () => {
     const place = (fields: object, defaults = {}) => record('Place', { city: 'string', ...fields }, defaults)
@@ -261,23 +268,45 @@ describe('a default that older records lack', () => {
     )
   })
 
-  it('is counted by a filter on its field, also in the records that are never decoded', async () => {
-    expect(await search('CHANNEL = shop')).toEqual([note(300, 'channel', '"web"')])
-    expect(await search('id = x or place.floor > 0')).toEqual([note(302, 'place.floor', '0')])
-    expect(await search('memo = null')).toEqual([note(300, 'memo', 'null')])
+  it('is found by a filter and by JavaScript, although the bytes lack it', async () => {
+    expect(await count('CHANNEL = web')).toBe(300)
+    expect(await count('channel != web')).toBe(2)
+    expect(await count('channel missing')).toBe(0)
+    expect(await count('id = x or place.floor = 0')).toBe(302)
+    expect(await count('memo = null')).toBe(302)
+    expect(await search('orders', { predicate: "value.channel === 'web'" })).toHaveLength(300)
   })
 
-  it('is counted by a query on its field, and explains a column that no record has', async () => {
-    expect((await ask("SELECT * FROM orders o WHERE o.channel = 'web'"))?.notes).toEqual([
-      note(300, 'channel', '"web"'),
-    ])
-    expect((await ask('SELECT count(channel) FROM orders'))?.notes).toEqual([note(300, 'channel', '"web"')])
-    await expect(small.run('FROM orders WHERE place.floor = 0')).rejects.toThrow(
-      note(302, 'place.floor', '0'),
-    )
+  it('is in the columns of the table, and not in the stored text', async () => {
+    const [row] = await search('orders', { readsWideValues: true, order: 'oldest' })
+    expect(row?.value.text).toBe('{"id":"o","place":{"city":"Gent"}}')
+    expect(readFieldCell(row?.value ?? { kind: 'null', text: '' }, ['channel']).text).toBe('web')
   })
 
-  it('is counted in Protobuf, unless the field only has a new name or can be absent', async () => {
+  it('is in SQL, where a new version outdates the snapshot', async () => {
+    await expectRow("SELECT count(*), max(place.floor) FROM orders WHERE channel = 'web'", [300, 0])
+    const sale = (fields: object, defaults = {}) => record('Sale', { cents: 'long', ...fields }, defaults)
+    await write('sales', sale({}), [{ cents: 100 }, { cents: 200 }])
+    await write('sales', sale({ quantity: 'int' }, { quantity: 1 }), [{ cents: 10, quantity: 3 }])
+    await expectRow('SELECT sum(cents * quantity) FROM sales', [330])
+    await write('sales', sale({ quantity: 'int', fee: decimal() }, { quantity: 2, fee: '\u0005' }), [])
+    await expectRow('SELECT sum(cents * quantity) FROM sales', [630])
+    await expectRow('SELECT sum(fee), typeof(max(fee)) FROM sales', ['0.15', 'DECIMAL(12,2)'])
+  })
+
+  it('comes from the latest version of the same record type, and an alias gives the stored value', async () => {
+    await write('events', record('Paid', { sum: 'int' }), [{ sum: 5 }])
+    const fields = [
+      { name: 'amount', aliases: ['sum'], type: 'int', default: 0 },
+      { name: 'tip', type: 'int', default: 1 },
+    ]
+    await write('events', { type: 'record', name: 'Paid', fields }, [{ amount: 7, tip: 2 }])
+    await write('events', record('Sent', { tip: 'int' }, { tip: 100 }), [])
+    await expectRow('SELECT sum(amount), sum(tip) FROM events', [12, 3])
+    expect(await count('amount = 5', 'events')).toBe(1)
+  })
+
+  it('is in Protobuf, unless the field only has a new name or can be absent', async () => {
     await small.createTopic('parcels')
     for (const [parcel, place, count] of [
       ['string name = 3;', '', 3],
@@ -289,20 +318,17 @@ describe('a default that older records lack', () => {
         schemaType: 'PROTOBUF',
       })) as { id: number }
       const codec = openSchemaCodec({ type: 'PROTOBUF', text, references: [] })
-      const value = withSchemaFrame(id, codec.encode('{"id":1,"place":{"city":"Gent"}}'))
+      const value = withSchemaFrame(
+        id,
+        codec.encode(`{"id":1,"place":{"city":"Gent"},"${count > 1 ? 'name' : 'title'}":"box"}`),
+      )
       await small.produce('parcels', Array(count).fill({ value }))
     }
-    const noteOf = (field: string, value: string) => [note(3, field, value).replace('orders', 'parcels')]
-    expect(await search('is_express = false', 'parcels')).toEqual(noteOf('isExpress', 'false'))
-    expect(await search('place.id = 0', 'parcels')).toEqual(noteOf('place.id', '0'))
-    expect(await search('id = 1 or title = a or floor = 0', 'parcels')).toEqual([])
-    expect((await ask('SELECT count(*) FROM parcels WHERE NOT is_express'))?.notes).toEqual(
-      noteOf('isExpress', 'false'),
+    for (const filter of ['is_express = false', 'place.id = 0', 'title = box', 'floor missing'])
+      expect(await count(filter, 'parcels'), filter).toBe(4)
+    await expectRow(
+      'SELECT count(title), count(place.id), count(floor) FROM parcels WHERE NOT is_express',
+      [4, 4, 0],
     )
-  })
-
-  it('is not mentioned if it cannot change the result', async () => {
-    for (const filter of ['id = o', 'place.city = Gent', 'memo = a']) expect(await search(filter)).toEqual([])
-    expect((await ask('SELECT id, memo FROM orders'))?.notes).toEqual([])
   })
 })

@@ -14,8 +14,7 @@ import { AppError } from '#contract/errors'
 import { quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import { NEWEST_RECORD_COUNT, type SqlProgress, type SqlScope } from '#contract/sql'
 import { watchBypass } from '../shared/cluster/followers.ts'
-import { AddedDefaults, describeAddedDefaults } from '../shared/payloads/added-defaults.ts'
-import type { SchemaLoader } from '../shared/payloads/waiting-schemas.ts'
+import type { LatestSchemas } from '../shared/payloads/latest-schemas.ts'
 import { checkHeldRanges } from '../shared/records/held-records.ts'
 import { describeDeleted } from '../shared/records/omissions.ts'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
@@ -56,9 +55,9 @@ const KEY_WITHOUT_ENVELOPE =
 
 export interface TopicReader extends TopicReadContext {
   readonly source: TopicSource
-  readonly schemas: SchemaLoader | null
-  /** The same for a note, which is not worth waiting for a registry that is away. */
-  readonly impatientSchemas: SchemaLoader | null
+  readonly schemas: LatestSchemas | null
+  /** For the check of a snapshot, which is not worth waiting for a registry that is away. */
+  readonly impatientSchemas: LatestSchemas | null
   readonly masker: Masker | null
 }
 
@@ -102,28 +101,22 @@ export async function loadTopic(options: LoadTopicOptions): Promise<LoadedTable>
       ...describeMasks(options, table.columnNames, content),
       ...describeIntegerKeys(options, content),
       ...describeKeyEnvelope(options, content),
-      ...(await describeDefaults(options, content)),
+      ...(options.schemas?.caveats ?? []),
+      ...(options.impatientSchemas?.caveats ?? []),
     ],
   }
 }
 
-async function describeDefaults(
-  { topic, impatientSchemas: schemas, source }: LoadTopicOptions,
-  { schemaCounts }: TopicContent,
-): Promise<Caveat[]> {
-  // A path can start with the alias of its table, and with the name of a branch.
-  const paths = (source.requirements.paths ?? []).flatMap((path) => path.map((_, index) => path.slice(index)))
-  if (schemas === null || paths.length === 0) return []
-  const defaults = new AddedDefaults({
-    topic,
-    schemas,
-    fields: paths.map((path) => ({ path, noticesNull: false })),
+/** A new version of a schema can give the records of a snapshot other defaults. */
+async function hasCurrentDefaults(
+  { impatientSchemas }: TopicReader,
+  { content }: Snapshot,
+): Promise<boolean> {
+  const checks = content.usedSchemas.map(async ({ key, latestId }) => {
+    const decoder = await impatientSchemas?.load(key)
+    return decoder === undefined || 'reason' in decoder || (decoder.schema.latest?.id ?? null) === latestId
   })
-  const counted = schemaCounts.map(async ({ key, recordCount }) => ({
-    recordCount,
-    defaults: await defaults.find(key),
-  }))
-  return describeAddedDefaults(topic, await Promise.all(counted))
+  return (await Promise.all(checks)).every(Boolean)
 }
 
 /** `_key` keeps the bytes, so that a result can be produced again. A comparison with a number casts them by itself. */
@@ -201,8 +194,13 @@ async function loadPlannedTable(
   const { source, topic, scope } = options
   const isLimitedToNewest = scope === 'newest' && countOffsets(plan.ranges) > NEWEST_RECORD_COUNT
   let strategy = chooseReadStrategy(source, plan, isLimitedToNewest ? null : snapshot)
-  if (strategy.reusedSnapshot && !(await isSnapshotCurrent(options, strategy.reusedSnapshot, plan.logRanges)))
-    strategy = chooseReadStrategy(source, plan, null)
+  if (strategy.reusedSnapshot !== null) {
+    const checks = [
+      isSnapshotCurrent(options, strategy.reusedSnapshot, plan.logRanges),
+      hasCurrentDefaults(options, strategy.reusedSnapshot),
+    ]
+    if ((await Promise.all(checks)).includes(false)) strategy = chooseReadStrategy(source, plan, null)
+  }
   const { reusedSnapshot, recordCount } = strategy
   const needsValues = source.requirements.fields?.length !== 0
   const readsWholeTopic = recordCount >= countOffsets(plan.logRanges) && plan.keys === null && needsValues

@@ -11,7 +11,6 @@ import { readSchemaFrame } from '#broker/serde/schema-frame'
 import type { AvroSchema } from '#contract/avro-schema'
 import { readInteger } from '#contract/logic/records/hex-text'
 import type { PayloadFormats } from '#contract/payload-formats'
-import { MAX_COUNTED_SCHEMAS } from '../shared/payloads/added-defaults.ts'
 import { RecordDecoder } from '../shared/payloads/record-decoder.ts'
 import type { DecodedPayload, PayloadPart } from '../shared/payloads/schema-payload.ts'
 import type { SchemaLoader } from '../shared/payloads/waiting-schemas.ts'
@@ -248,13 +247,20 @@ export class RecordLineWriter {
     const schema = this.#decoder.schemaOf('value')
     if (key === undefined || schema === null || 'reason' in schema.decoder) return
     if (this.#decoder.mayBeWindowed('value')) return
-    if (schema.decoder.schema.type !== 'JSON') this.#countValue(key)
-    if (schema.decoder.schema.type === 'AVRO')
-      return this.#findAvroTypes(key, schema.decoder.schema).prepare(text)
+    const { type, latest } = schema.decoder.schema
+    const { usedSchemas, shape } = this.#options.content
+    if (type !== 'JSON' && !usedSchemas.some((each) => each.key === key))
+      usedSchemas.push({ key, latestId: latest?.id ?? null })
+    if (type === 'AVRO') {
+      this.#findAvroTypes(key, schema.decoder.schema).prepare(text)
+      if (latest !== undefined) this.#findAvroTypes(latest.id, latest).prepare(text)
+      return
+    }
     const messageName = schema.decoder.codec.messageNameOf?.(schema.payload.bytes) ?? null
     const addedNames = this.#addedMessages.get(key)
     if (addedNames?.has(messageName)) return
-    addSchemaFields(this.#options.content.shape, schema.decoder.schema, messageName)
+    addSchemaFields(shape, schema.decoder.schema, messageName)
+    if (latest !== undefined) addSchemaFields(shape, latest, messageName)
     this.#addedMessages.set(key, new Set(addedNames).add(messageName))
   }
 
@@ -271,13 +277,6 @@ export class RecordLineWriter {
     this.completeTypes()
     this.#avroTypes.clear()
     this.#connectTypes.clear()
-  }
-
-  #countValue(key: number | string): void {
-    const { schemaCounts } = this.#options.content
-    const counted = schemaCounts.find((each) => each.key === key)
-    if (counted !== undefined) counted.recordCount += 1
-    else if (schemaCounts.length < MAX_COUNTED_SCHEMAS) schemaCounts.push({ key, recordCount: 1 })
   }
 
   #append(linePrefix: string, value: Buffer | null): void {

@@ -135,7 +135,8 @@ function addProtobufFields(
 ): void {
   const firstMessage = types.find((type) => type instanceof protobuf.Type)
   if (firstMessage === undefined) return
-  const message = messageName === null ? firstMessage : firstMessage.root.lookupType(messageName)
+  const message = messageName === null ? firstMessage : firstMessage.root.lookup(messageName, [protobuf.Type])
+  if (!(message instanceof protobuf.Type)) return // a later version has removed it
   addMessageFields(shape, message, [])
   const names = new Map(shape.otherNames)
   for (const [name, declared] of protobufFieldNames([message]))

@@ -10,7 +10,7 @@ import { renameSync } from '#broker/files/held-files'
 import type { TopicContent } from './topic-content.ts'
 
 /** The number is the format. Raise it if the same records would give other files or content: older snapshots are then read again. */
-const MANIFEST_FILE = 'manifest-5.json'
+const MANIFEST_FILE = 'manifest-6.json'
 
 /** Identifies the newest batch of a partition from which a snapshot has a record, and the offset of such a record. */
 export interface SnapshotMark

@@ -12,6 +12,7 @@ import type { Implements } from '#contract/define'
 import { AppError } from '#contract/errors'
 import type { SqlProgress, SqlResult, SqlRow, TopicScan } from '#contract/sql'
 import { ClientCache } from '../shared/cluster/client-cache.ts'
+import { LatestSchemas } from '../shared/payloads/latest-schemas.ts'
 import { createSchemaCache } from '../shared/payloads/schema-decoders.ts'
 import { waitForSchemas } from '../shared/payloads/waiting-schemas.ts'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
@@ -240,8 +241,10 @@ export class SqlEngine {
       masker: source.address.masking === undefined ? null : new Masker(source.address.masking),
       client: this.#clients.clientFor(source.address),
       store: source.address.store,
-      schemas: schemas && report ? waitForSchemas(schemas, { signal, onWait }) : schemas,
-      impatientSchemas: schemas,
+      schemas:
+        schemas &&
+        new LatestSchemas(report ? waitForSchemas(schemas, { signal, onWait }) : schemas, source.topic),
+      impatientSchemas: schemas && new LatestSchemas(schemas, source.topic),
       onWait: report && onWait,
     }
   }

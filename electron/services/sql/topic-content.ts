@@ -34,8 +34,8 @@ export interface TopicContent {
   hasSizes?: boolean
   /** Set if only the fields that these paths need were read. */
   readonly readPaths?: ReadPaths | undefined
-  /** The number of values by the id of their Avro or Protobuf schema. */
-  readonly schemaCounts: { readonly key: number | string; recordCount: number }[]
+  /** The Avro and Protobuf schemas of the values, each with the later version whose defaults they have. */
+  readonly usedSchemas: { readonly key: number | string; readonly latestId: number | null }[]
   /** The columns, or the fields in them, in which masking has hidden a value. */
   readonly maskedPaths: (readonly string[])[]
 }
@@ -78,7 +78,7 @@ export function emptyContent(): TopicContent {
     textCount: 0,
     integerCounts: { key: 0, value: 0 },
     maskedPaths: [],
-    schemaCounts: [],
+    usedSchemas: [],
     undecoded: { key: { count: 0, first: null }, value: { count: 0, first: null } },
     wasRegistryFailing: false,
   }

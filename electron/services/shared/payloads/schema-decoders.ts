@@ -23,7 +23,7 @@ import { fetchGlueSchema } from './glue-client.ts'
 import { openRegistry } from './open-registry.ts'
 
 /** A screen waits this long for a schema. The request goes on, so that a slow registry still serves the next load. */
-export const PATIENCE_MS = 3_000
+const PATIENCE_MS = 3_000
 
 /** Maximum number of registries whose schemas are in memory. The oldest is removed first. */
 const MAX_REGISTRIES = 16
@@ -80,6 +80,16 @@ export interface SchemaSubjects {
   readonly isStale: boolean
 }
 
+/** The versions of a subject, from the latest backwards. */
+export interface SchemaVersions {
+  /** Null if the subject does not exist, or if its latest version has never been read. */
+  readonly latestId: number | null
+  /** True if the registry did not tell. `latestId` is then its previous answer. */
+  readonly isUnread: boolean
+  /** Returns the id of a version before the latest one, which 0 is next to, or null. @throws AppError. */
+  readonly findEarlierId: (index: number) => Promise<number | null>
+}
+
 interface Failure {
   readonly reason: string
   readonly cause: FailureCause
@@ -101,6 +111,7 @@ export class SchemaDecoders {
   >(MAX_DECODERS)
   /** The loads in progress. The partitions of a scan need the same schema at the same time. */
   readonly #loads = new Map<SchemaIdOrGuid, Promise<SchemaDecoder>>()
+  readonly #versions = new BoundedCache<string, SchemaVersions & { readAtMs: number }>(MAX_DECODERS)
   readonly #patienceMs: number | null
   #outage: Failure | null = null
 
@@ -173,10 +184,34 @@ export class SchemaDecoders {
   }
 
   /** Returns the id of the latest version of a subject, or null if there is none. @throws AppError. */
-  async findLatestId(subject: string): Promise<number | null> {
+  findLatestId(subject: string): Promise<number | null> {
+    return this.#findId(subject, 'latest')
+  }
+
+  /** Asks for the latest version, unless an answer is younger than `maxAgeMs`. Never rejects, and never waits for long. */
+  async readVersions(subject: string, maxAgeMs: number): Promise<SchemaVersions> {
+    const known = this.#versions.get(subject)
+    if (known !== undefined && this.#clock.monotonicMs() - known.readAtMs < maxAgeMs) return known
+    const signal = this.#patienceMs === null ? undefined : AbortSignal.timeout(this.#patienceMs)
+    // Not every login may read subjects. `isUnread` reports the failure.
+    const id = await this.#findId(subject, 'latest', signal).catch(() => undefined)
+    let numbers: Promise<number[]> | undefined
+    const earlierIds: Promise<number | null>[] = []
+    const findEarlierId = async (index: number) => {
+      numbers ??= this.registry.request(z.array(z.int()), { path: `${subjectPath(subject)}/versions` })
+      const version = (await numbers).toSorted((a, b) => b - a)[index + 1]
+      return version === undefined ? null : (earlierIds[index] ??= this.#findId(subject, version))
+    }
+    const latestId = id === undefined ? (known?.latestId ?? null) : id
+    const versions = { latestId, isUnread: id === undefined, findEarlierId }
+    this.#versions.set(subject, { ...versions, readAtMs: this.#clock.monotonicMs() })
+    return versions
+  }
+
+  async #findId(subject: string, version: number | 'latest', signal?: AbortSignal): Promise<number | null> {
     if (this.#registry === null) return null
-    const path = `${subjectPath(subject)}/versions/latest`
-    return (await nullIfNotFound(this.registry.request(z.object({ id: z.int() }), { path })))?.id ?? null
+    const request = { path: `${subjectPath(subject)}/versions/${version}`, ...(signal && { signal }) }
+    return (await nullIfNotFound(this.#registry.request(z.object({ id: z.int() }), request)))?.id ?? null
   }
 
   /** Loads a schema and its subjects. Never rejects: after a failure, `find` returns the reason. */

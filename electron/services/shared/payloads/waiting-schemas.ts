@@ -5,7 +5,10 @@ import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import type { SchemaDecoder, SchemaDecoders } from './schema-decoders.ts'
 
 /** What a read needs of `SchemaDecoders`. */
-export type SchemaLoader = Pick<SchemaDecoders, 'find' | 'findSubjects' | 'findLatestId' | 'load'> &
+export type SchemaLoader = Pick<
+  SchemaDecoders,
+  'find' | 'findSubjects' | 'findLatestId' | 'readVersions' | 'load'
+> &
   Partial<Pick<SchemaDecoders, 'serves'>>
 
 /** After the longest wait, the read continues and reports the records that it could not decode. */
@@ -26,6 +29,7 @@ export function waitForSchemas(
     serves: (key) => decoders.serves(key),
     findSubjects: (key) => decoders.findSubjects(key),
     findLatestId: (subject) => decoders.findLatestId(subject),
+    readVersions: (subject, maxAgeMs) => decoders.readVersions(subject, maxAgeMs),
     find(key) {
       const decoder = decoders.find(key)
       return findOutage(decoder) === undefined ? decoder : undefined

@@ -94,7 +94,7 @@ export class FieldReader {
     if (reader === undefined) {
       const select = selection === null ? undefined : codec.compileSelection?.(selection, hasDefaults)
       reader = {
-        decode: select ?? (hasDefaults ? codec.decodeWithDefaults : undefined),
+        decode: select ?? (hasDefaults ? codec.decodeWithDefaults : codec.decodeWithAddedFields),
         otherNames: codec.fieldNames?.(),
       }
       this.#codecReaders.set(codec, reader)
