@@ -83,7 +83,7 @@ export const FileLayout = z.object({
   columnNames: z.array(z.string()),
   columns: ColumnMapping,
   /** The columns that become the key or the value. In a `mixed` one, each cell has its own type. */
-  types: z.array(z.object({ name: z.string(), type: z.enum([...ColumnType.options, 'mixed']) })),
+  types: z.array(z.object({ name: z.string(), type: z.enum([...ColumnType.options, 'date', 'mixed']) })),
 })
 export type FileLayout = z.infer<typeof FileLayout>
 

@@ -25,6 +25,24 @@ const AMOUNT = /^([-−(]?)(?:(\p{Sc})\s?)?([-−(]?)(\d(?:[\d.,'’\s]*\d)?)([-
 /** ISO 8601 is plain already. `2024.03.04` can be a version, `20240304T1000` a name, and `[2024,3,4]` a list. */
 const KEPT_DATE = /^(\d{4}[-.]\d|\d{8}|\[)/
 
+const VERSION_NAME = /(?<!con|di|in)version$|(^|[^a-z])(ver|release|revision|firmware)$/i
+const AMOUNT_NAME = /price|amount|cost|total|fee|balance/i
+
+/**
+ * Returns why a column of digits with points contains versions, in which `1.10` is not `1.1`, or null. The sentence continues the name
+ * of the column. A value such as `9.05` or `-1.5` shows that a column with any other name contains numbers.
+ */
+export function describeVersions(name: string, texts: readonly string[]): string | null {
+  const example = texts.find((text) => text.includes('.'))
+  if (example === undefined) return null
+  if (VERSION_NAME.test(name) && texts.every((text) => /^(?!\d\d\.\d\d\.\d{4}$)\d[\d.]*$/.test(text)))
+    return `stays text, because “${example}” is a version.`
+  if (AMOUNT_NAME.test(name) || !texts.every((text) => /^\d+(\.(0|[1-9]\d*))?$/.test(text))) return null
+  const distinctTexts = new Set(texts)
+  const twin = texts.find((text) => text.includes('.') && distinctTexts.has(`${text}0`))
+  return twin === undefined ? null : `stays text, because “${twin}” and “${twin}0” would be the same number.`
+}
+
 /** Returns true if a column with this cell can have a spelling. */
 export function mayHaveSpelling(text: string): boolean {
   return splitAmount(text) !== null || toIsoDate(text, findDayOrder(text) ?? true) !== null

@@ -4,10 +4,12 @@ import type { TableRow } from './text-table.ts'
 /** Numbers, times, booleans, JSON, UUIDs and mail addresses are rarely the names of columns. */
 export const DATA_CELL =
   /^([-+]?\d[\d.,:/ TZe+-]*$|(true|false)$|\{\s*["}]|\[\s*[\d"{\]]|[\da-f]{8}-[\da-f]{4}-|[\w.+-]+@\w)/i
+/** Common names of columns. */
+export const COLUMN_NAME = /^(id|name|key|value|type|email|status|timestamp|\w+_id)$/i
 const PERIOD = /^(19|20)\d\d(-\d\d){0,2}$/
 const NUMBER = /^[-+−]?\d[\d.,'’\s]*$/
 /** Programs and people write these for a missing number. */
-const MISSING_VALUE = /^(n\/?a|nan|null|none|nil|unknown|tbd|-?inf(inity)?|\\N|[-–—?.]+|#.+)$/i
+export const MISSING_VALUE = /^(n\/?a|nan|null|none|nil|unknown|tbd|-?inf(inity)?|\\N|[-–—?.]+|#.+)$/i
 /** A unit or a name has a digit only as a power, as in m2, or in a fraction, as in 1/s. */
 const LABEL = /^[[(]?(1\/)?\D+([23]\D*)?$/
 const MAX_LABEL_CHARACTERS = 64
@@ -17,8 +19,7 @@ export function judgeFirstRow([first, ...rows]: readonly TableRow[]): 'names' | 
   const verdicts = (first?.cells ?? []).map((cell, index) => {
     const below = rows.flatMap(({ cells }) => cells[index] || [])
     if (!cell) return 'unknown'
-    if (/^(id|name|key|value|type|email|status|timestamp|\w+_id)$/i.test(cell) && !below.includes(cell))
-      return 'names'
+    if (COLUMN_NAME.test(cell) && !below.includes(cell)) return 'names'
     if (!below.every((text) => DATA_CELL.test(text))) return 'unknown'
     if (!DATA_CELL.test(cell)) return below.length > 0 ? 'names' : 'unknown'
     // As in `sku,2023,2024`.

@@ -33,7 +33,8 @@ const AMOUNT = /^[$€£]?-?(0|[1-9][\d,]*)\.\d+ ?[$€£%]?$/
 const DOUBLE_ONLY = /^-?(\d(\.\d+)?[eE][+-]?\d{1,3}|inf|Infinity|nan|NaN)$/
 
 const CLOCK = String.raw`(?:[01]?\d|2[0-3]):[0-5]\d(?::[0-5]\d(?:\.\d{1,6})?)?`
-const ISO_DATE = String.raw`(?<year>\d{4})[-/.](?<month>\d\d?)[-/.](?<day>\d\d?)`
+/** Without a time, `2024.1.2` can be a version. */
+const ISO_DATE = String.raw`(?<year>\d{4})(?:[-/]|\.(?=.*:))(?<month>\d\d?)[-/.](?<day>\d\d?)`
 const LOCAL_CLOCK = String.raw`(?: (?:[01]?\d|2[0-3]):[0-5]\d(?::[0-5]\d)?| (?:0?[1-9]|1[0-2]):[0-5]\d(?::[0-5]\d)? [AP]M)`
 const CLOCK_FORMATS = ['', ' %H:%M', ' %H:%M:%S', ' %I:%M %p', ' %I:%M:%S %p']
 const DAY_FIRST = String.raw`(?<day>\d\d?)[-/.](?<month>\d\d?)[-/.](?<year>\d{4})`
@@ -114,6 +115,11 @@ export class CsvColumn {
   /** The value that has made the column text, or null if it can have a type. */
   get textValue(): string | null {
     return this.#readings.length === 0 ? this.#misfit : null
+  }
+
+  /** The first distinct values. */
+  get sample(): string[] {
+    return [...this.#seenValues]
   }
 
   add(value: string): void {

@@ -57,6 +57,11 @@ it.each([
   ['2024-02-29|2023-02-29', 'VARCHAR', null, null],
   ['2024/3/4 9:05|2024-03-04T10:00:00.5', 'TIMESTAMP', '2024-03-04 09:05:00|2024-03-04 10:00:00.5', null],
   ['2024-03-04T10:00:00+02:00', 'TIMESTAMP WITH TIME ZONE', '2024-03-04 08:00:00+00', null],
+  ['2024.1.2|2023.12.4', 'VARCHAR', null, null],
+  ['2024.03.04 10:00', 'TIMESTAMP', '2024-03-04 10:00:00', null],
+  ['1.10|1.1|1.9', 'VARCHAR', null, 'would be the same number'],
+  ['9.50|10|12.5', 'DOUBLE', '9.5|10.0|12.5', null],
+  ['$1,250.50|$1.1|$1.10', 'DOUBLE', '1250.5|1.1|1.1', 'without their currency'],
   ['TRUE|false', 'BOOLEAN', 'true|false', null],
 ])('reads the values %s as %s', async (values, type, convertedValues, note) => {
   const result = await query(
@@ -110,6 +115,10 @@ it('refuses a total and a row of units, and warns of a header with gaps', async 
   expect((await query('Item,,Sale\nid,name,price\n1,a,2')).notes).toEqual([
     expect.stringContaining('empty cells'),
   ])
+})
+
+it('refuses a second table', async () => {
+  await expect(query('item,price\na,1\n\norder,qty\no-1,2')).rejects.toThrow('Line 4 looks like the header')
 })
 
 it('keeps the first row of a file without a header', async () => {

@@ -8,12 +8,14 @@ import { approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import {
+  describeVersions,
   findAmountSpelling,
   findDateSpelling,
   mayHaveSpelling,
   type Spelling,
 } from '#contract/logic/text/column-spelling'
 import { restoreCsvText } from '#contract/logic/text/csv-text'
+import { createSecondTableCheck } from '#contract/logic/text/second-table'
 import { DATA_CELL, describeLabelRow, judgeFirstRow } from '#contract/logic/text/table-header'
 import {
   checkRowWidth,
@@ -52,7 +54,7 @@ export async function loadCsv(
   const headerLine = hasHeader ? firstRow.line : 0
   const writeCopy = async (spellings: readonly (Spelling | null)[]) => {
     const written = new TableCopy(spellings)
-    await fs.writeFile(copyFile, written.formatRows(table.rows(), headerLine), { signal })
+    await fs.writeFile(copyFile, written.formatRows(table.rows(), hasHeader ? firstRow : null), { signal })
     return written
   }
   const plainCopy = await writeCopy(firstRow.cells.map(() => null))
@@ -64,10 +66,13 @@ export async function loadCsv(
   const names = uniqueNames(firstRow.cells.map((cell) => (hasHeader ? cell : null)))
   // A spreadsheet can add empty columns at the right.
   const columnNames = names.slice(0, Math.max(filledWidth(firstRow), copy.filledWidth))
-  const types = columnNames.map((name, index) => ({
-    name,
-    ...copy.columns[index]?.chooseType(quoteIdentifier(name), table.separator),
-  }))
+  const types = columnNames.map((name, index) => {
+    const [column, spelling] = [copy.columns[index], spellings[index]]
+    const type = column?.chooseType(quoteIdentifier(name), table.separator)
+    if (spelling) return { name, ...type, note: spelling.note }
+    const note = column?.textValue === null ? describeVersions(name, column.sample) : null
+    return note ? { name, expression: quoteIdentifier(name), note } : { name, ...type }
+  })
   const source = `read_csv(${quoteStringLiteral(copyFile)}, auto_detect = false, header = false,
     delim = ',', quote = '"', escape = '"', new_line = '\\n', allow_quoted_nulls = false, hive_partitioning = false,
     max_line_size = ${copy.maxLineBytes}, buffer_size = ${copy.maxLineBytes * 4},
@@ -84,7 +89,6 @@ export async function loadCsv(
       ? `The header in line ${firstRow.line} has empty cells. If it continues in the next line, join the two lines.`
       : null,
     ...copy.describeChanges(),
-    ...spellings.map((spelling, index) => spelling && `The column ${names[index]} ${spelling.note}`),
   ]
   return {
     select: `SELECT ${types.map(({ name, expression }) => `${expression} AS ${quoteIdentifier(name)}`).join(', ')} FROM ${source}`,
@@ -156,10 +160,12 @@ class TableCopy {
     this.columns = spellings.map(() => new CsvColumn())
   }
 
-  *formatRows(rows: Iterable<TableRow>, headerLine: number): Generator<string> {
+  *formatRows(rows: Iterable<TableRow>, header: TableRow | null): Generator<string> {
+    const checkSecondTable = header && createSecondTableCheck(header, 'text')
     let piece = ''
     for (const row of rows) {
-      if (row.line <= headerLine) continue
+      if (row.line <= (header?.line ?? 0)) continue
+      if (filledWidth(row) > 0) checkSecondTable?.(row)
       if (row.cells.some((cell) => cell !== null)) piece += this.#formatRow(row)
       else if (row.cells.length === this.columns.length) this.#count('Rows without values were skipped', row)
       if (piece.length < WRITE_CHARACTERS) continue

@@ -17,6 +17,7 @@ const TYPE_LABELS = {
   json: 'JSON',
   base64: 'Bytes as Base64',
   hex: 'Bytes as hex',
+  date: 'Date',
   mixed: 'As in each row',
 }
 

@@ -6,7 +6,10 @@ import { type DecimalMark, readTypedNumber } from '#contract/logic/text/typed-nu
 /** Returns the JSON for a cell, or null if the cell is text. */
 export type CellType = (text: string) => string | null
 
-const toNumber: CellType = (text) => (JSON_NUMBER_PATTERN.test(text) ? text : null)
+const toNumber: CellType = (text) => {
+  if (JSON_NUMBER_PATTERN.test(text)) return text
+  return /^-?\.\d+$/.test(text) ? text.replace('.', '0.') : null
+}
 const toBoolean: CellType = (text) => (/^(true|false)$/i.test(text) ? text.toLowerCase() : null)
 const NUMBER_TYPES: Readonly<Record<DecimalMark, CellType>> = {
   '.': (text) => toNumber(text) ?? readTypedNumber(text, '.'),

@@ -1,6 +1,11 @@
 /** Chooses how the cells of a column are read, from its first rows. */
 import { type Choice, refusal } from '#contract/errors'
-import { findAmountSpelling, findDateSpelling, type Spelling } from '#contract/logic/text/column-spelling'
+import {
+  describeVersions,
+  findAmountSpelling,
+  findDateSpelling,
+  type Spelling,
+} from '#contract/logic/text/column-spelling'
 import { type CellType, type ColumnFacts, chooseCellType } from './cell-type.ts'
 
 /** A column without `type` and `textType` is text. */
@@ -31,6 +36,9 @@ export function chooseReading(cells: readonly SampleCell[], column: Column): Col
   const { name, isNumber, dateOrder } = column
   const texts = cells.map(({ text }) => text)
   const textCells = cells.filter(({ isText }) => isText)
+  const isUntypedText = column.mayConvert && !isNumber && column.separator !== null
+  const versionNote = isUntypedText ? describeVersions(name, texts) : null
+  if (versionNote !== null) return { note: versionNote }
   const type = textCells.length > 0 ? undefined : chooseCellType(texts, column)
   if (!column.mayConvert || (type !== undefined && !isNumber)) return { type }
   const refuse = ({ text, reason }: NonNullable<Spelling['doubt']>, ...choices: Choice[]) =>

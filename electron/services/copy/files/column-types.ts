@@ -10,7 +10,10 @@ type FilledCell = NonNullable<Cell>
 export const CONVERTERS: Readonly<Record<ColumnType, (cell: FilledCell) => Cell | undefined>> = {
   text: ({ text }) => ({ text }),
   number: (cell) => {
-    const json = (cell.json ?? cell.text).trim().replace(/^(?:\+|(-))?0*(?=\d)/, '$1')
+    const json = (cell.json ?? cell.text)
+      .trim()
+      .replace(/(?<=^[+-]?)\./, '0.')
+      .replace(/^(?:\+|(-))?0*(?=\d)/, '$1')
     return JSON_NUMBER_PATTERN.test(json) ? { text: json, json } : undefined
   },
   boolean: ({ text }) => {
@@ -52,7 +55,7 @@ export function listReadings(cell: Cell): string[] {
   return [asText, number, CONVERTERS.boolean(cell)?.json, nested].filter((json) => json !== undefined)
 }
 
-export function detectType(sample: readonly GoodRow[], name: string): ColumnType | 'mixed' {
+export function detectType(sample: readonly GoodRow[], name: string): ColumnType | 'date' | 'mixed' {
   const filledCells = sample.flatMap(({ cells }) => cells.get(name) ?? []).filter(({ text }) => text !== '')
   const [type = 'text', otherType] = new Set(filledCells.map(typeOf))
   return otherType === undefined ? type : 'mixed'
@@ -62,7 +65,8 @@ export function isBase64(text: string): boolean {
   return text.length % 4 === 0 && /^[A-Za-z\d+/]*={0,2}$/.test(text)
 }
 
-function typeOf(cell: FilledCell): ColumnType {
+function typeOf(cell: FilledCell): ColumnType | 'date' {
+  if (cell.isDate) return 'date'
   if (cell.isBase64) return 'base64'
   if (cell.json === undefined) return 'text'
   if (/^[tf]/.test(cell.json)) return 'boolean'

@@ -8,6 +8,8 @@ export type Cell = {
   /** The content as a field of a JSON object, unless it is a string. */
   readonly json?: string
   readonly isBase64?: boolean
+  /** True if `text` is a date that was converted to ISO 8601. */
+  readonly isDate?: boolean
   /** True for a map, or a list of keys and values, whose values are bytes. */
   readonly hasBase64Values?: boolean
   /** Where a nested value has bytes, as Base64. Null is any item. A cell is plain data, because `reverseRows` saves it. */

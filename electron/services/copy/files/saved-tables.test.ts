@@ -100,6 +100,10 @@ describe('a column of digits', () => {
     [',', '1.250|7', 1.25],
     [';', '1,250|0,750', 1.25],
     [';', '−5|7', -5],
+    [',', '.097|-.5|7', 0.097],
+    [',', '1.10|1.1|1.9', '1.10'],
+    [',', '9.50|10|12.5|10.0', 9.5],
+    [',', '9.50|9.5|9.05', 9.5],
     [';', '192.168.100.200', '192.168.100.200'],
     [';', '49 301 234', '49 301 234'],
     [',', '01,250.50', '01,250.50'],
@@ -151,6 +155,45 @@ it.each([
   expect((await read('a.csv', content)).values).toHaveLength(3)
 })
 
+it.each([
+  ['appVersion', '1.10\n1.9', '"1.10"'],
+  ['version', '1.2.2024\n3.1.2100', '"1.2.2024"'],
+  ['version', '1\n2', '1'],
+  ['conversion', '1.10\n1.9', '1.10'],
+  ['price', '1.10\n1.1', '1.10'],
+])('reads the column %s with %j as %s', async (name, values, json) => {
+  expect((await read('a.csv', `${name}\n${values}\n`)).values[0]).toBe(`{"${name}":${json}}`)
+})
+
+describe('empty rows', () => {
+  it.each([
+    ['item,price\na,1\n\n\norder,qty\no-1,2\n', 5],
+    ['item,price\na,1\n,\nOrders,\norder,buyer\no-1,Jo\n', 5],
+    ['item,city\na,Rome\n\norder,qty\no-1,2\no-2,3\n', 4],
+    ['item,city\na,Rome\n\nid,name\no-1,Jo\n', 4],
+    [`item,price\n${`${'a'.repeat(999)},1\n`.repeat(1_100)}\norder,qty\no-1,2\n`, 1_103],
+  ])('before a second table are refused (%#)', async (content, line) => {
+    await expect(read('a.csv', content)).rejects.toThrow(
+      `Line ${line} looks like the header of a second table`,
+    )
+  })
+
+  it('before a second table of a sheet are refused', async () => {
+    const rows = [['item', 'price'], ['a', 1], [], ['order', 'qty'], ['o-1', 2]]
+    await expect(read('a.xlsx', createWorkbook([rows]))).rejects.toThrow('Line 4 looks like the header')
+  })
+
+  it.each([
+    'item,price\na,1\n\nb,2\nc,3\n',
+    'item,price\na,1\n\nb,n/a\nc,3\n',
+    'item,city\na,Rome\n\nb,Oslo\nc,Bern\n',
+    'item,price\n\na,1\n\nb,free\n\nc,3\n',
+    'item,price\n"a\na",1\nb,free\nc,3\n',
+  ])('inside the table %j are skipped', async (content) => {
+    expect((await read('a.csv', content)).values).toHaveLength(3)
+  })
+})
+
 it('continues a copy of layout version 4 with the same rows and types', async () => {
   const content = Buffer.from('name;kg;n\n;kg;1,250.50\n\xe8;1;2\n\xe8;2;3\n', 'latin1')
   expect((await read('a.csv', content, { layoutVersion: 4, rowCount: 2 })).values).toEqual([
@@ -199,6 +242,10 @@ describe('a column as a spreadsheet displays it', () => {
     expect(await readColumn('a.csv', dates, { dateOrder: 'month' })).toBe('"2024-01-02"')
     expect(await readColumn('a.csv', dates, { types: [{ name: 'n', type: 'text' }] })).toBe('"01/02/2024"')
     expect(await readColumn('a.csv', dates, { layoutVersion: 4 })).toBe('"01/02/2024"')
+  })
+
+  it('does not call a converted date text', async () => {
+    expect((await read('a.csv', table('4 Mar 2024'))).types).toContainEqual({ name: 'n', type: 'date' })
   })
 
   it('converts the timestamp of a record, but not its key or value', async () => {

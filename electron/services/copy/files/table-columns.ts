@@ -2,6 +2,7 @@
 import type { FileSource } from '#contract/copy'
 import { AppError, refusal } from '#contract/errors'
 import { restoreCsvText } from '#contract/logic/text/csv-text'
+import { createSecondTableCheck } from '#contract/logic/text/second-table'
 import { DATA_CELL, describeLabelRow, judgeFirstRow } from '#contract/logic/text/table-header'
 import {
   describeTitleRows,
@@ -56,6 +57,9 @@ export class TableColumns {
   readonly #detectsSums: boolean
   readonly #isAmbiguous: (text: string) => boolean
   readonly #sums = new ColumnSums()
+  readonly #checkSecondTable: ((row: TableRow) => void) | undefined
+  /** The file can be read several times, but each row is checked once. */
+  #checkedLine: number
 
   /** `sample` has no empty rows. @throws AppError with code `invalid-input` or `refused`. */
   constructor(sample: readonly SheetRow[], options: TableOptions) {
@@ -81,6 +85,11 @@ export class TableColumns {
     const mayRefuse = !isStartedEarlier && detectColumns(names).value === null
     const labelProblem = mayRefuse && header && secondRow === undefined ? describeLabelRow(rows) : null
     if (labelProblem !== null) throw refusal(labelProblem, SECOND_ROW_CHOICES)
+    if (mayRefuse && header)
+      this.#checkSecondTable = createSecondTableCheck(header, separator === null ? 'workbook' : 'text')
+    // The last row of a sample can be cut off.
+    for (const row of rows.slice(0, -1)) this.#checkSecondTable?.(row)
+    this.#checkedLine = rows.at(-2)?.line ?? 0
     const repeatedName = names.find((name, index) => names.indexOf(name) < index)
     if (repeatedName !== undefined)
       throw new AppError(
@@ -160,6 +169,8 @@ export class TableColumns {
   toRow(row: SheetRow, lacksLineEnd = false): FileRow | [] {
     const { line, cells } = row
     if (line < this.#firstLine || (filledWidth(row) === 0 && row.problem === undefined)) return []
+    if (line > this.#checkedLine) this.#checkSecondTable?.(row)
+    this.#checkedLine = Math.max(this.#checkedLine, line)
     const values = this.#columns.map((column, index) => (column.type ? toJson(row, index, column) : ''))
     const problem = row.problem ?? this.#findProblem(row, lacksLineEnd) ?? this.#checkSum(row, values)
     if (problem !== null) return { line, problem }
@@ -169,7 +180,7 @@ export class TableColumns {
       const json = values[index]
       if (json) return [name, { text, json, isUntyped: true }]
       const date = toDate?.(text)
-      if (date) return [name, { text: date, isUntyped: true }]
+      if (date) return [name, { text: date, isUntyped: true, isDate: true }]
       if ((type || toDate) && text !== '')
         this.#noteOnce(name, `has text in line ${line}, unlike the first rows. Such cells stay text.`)
       return [
@@ -217,7 +228,7 @@ export class TableColumns {
 
 /** True for the numbers that were text before layout version 5. */
 function isNewNumber(text: string): boolean {
-  return /^−|\d[\s'’]\d|[.,]\d+[.,]/.test(text)
+  return /^−|^-?\.\d|\d[\s'’]\d|[.,]\d+[.,]/.test(text)
 }
 
 function toJson(
