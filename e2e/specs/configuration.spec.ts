@@ -69,7 +69,9 @@ test('opens a folder, checks and completes a file, and applies its plan', async 
   await saveScreenshotVariants(page, 'configuration-plan')
   await expectAccessible(page)
   await applyStaged(page)
-  await expect(page.getByText('The cluster matches the files.')).toBeVisible()
+  await expect(page.getByText('The cluster matches the files.')).toBeInViewport({ ratio: 1 })
+  await expect(page.locator('.configuration-plan .empty-state')).toHaveCSS('margin-top', '12px')
+  await saveScreenshot(page, 'configuration-applied')
   fs.appendFileSync(
     path.join(folder, 'users.yaml'),
     '\n---\n{apiVersion: v1, kind: Secret, metadata: {name: billing}, stringData: {password: rotated}}',

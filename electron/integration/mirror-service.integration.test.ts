@@ -157,6 +157,16 @@ it('leaves out the topics of services, and refuses one that the user names', asy
   expect(await plan({ topics: '_schemas' })).toContain('error: _schemas contains the state of a service')
 })
 
+it('names a topic once for all its ids that the target lacks', async () => {
+  await east.create('evolved', 1)
+  for (const type of ['long', 'double']) await east.register(type)
+  await east.write(
+    'evolved',
+    [2, 3].map((id) => Buffer.from([0, 0, 0, 0, id, 0, 0, 0, 0, 0, 0, 0, 0])),
+  )
+  expect(await plan({ topics: 'evolved' })).toMatch(/lacks the schema ids \d, \d of evolved\./)
+})
+
 it('refuses a retention that deletes records, and ids that it cannot compare', async () => {
   await Promise.all([east.create('brief', 1, { 'retention.ms': '3600000' }), west.create('brief')])
   expect(await plan({ topics: 'brief' })).toBe('')

@@ -1,5 +1,6 @@
 /** Finds schema ids that mean something else on the target. A mirror copies them as they are. */
 
+import { groupBy } from '#broker/base/group-by'
 import { describeError } from '#broker/base/logger'
 import { compareSchemaIds, readRegistrySettings, sampleSchemaIds } from '#broker/ecosystem/connect/index'
 import type { MirrorStatus } from '#contract/mirror'
@@ -37,11 +38,9 @@ export async function checkSchemaIds(
     const sample = await sampleSchemaIds(view.checkedSide('source'), topics.partitions)
     const registries = { source: from ? openRegistry(from) : null, target: to ? openRegistry(to) : null }
     const { problems, missingIds } = await compareSchemaIds(registries, sample)
-    const uses = missingIds.slice(0, MAX_NAMED_IDS).map(({ id, topic }) => `${id}, which ${topic} uses`)
-    const hiddenCount = missingIds.length - uses.length
     const missing = {
       level: 'warning',
-      text: `The registry of ${target.name} lacks the schema id ${uses.join('; ')}${hiddenCount > 0 ? `; and ${hiddenCount} more` : ''}.`,
+      text: `The registry of ${target.name} lacks the ${describeIds(missingIds)}.`,
       fix: 'Ids are copied as they are. Readers need a registry with the ids of the source.',
       missingSchemaIds: missingIds.map(({ id }) => id),
     } as const
@@ -54,4 +53,13 @@ export async function checkSchemaIds(
     const text = `The schema ids cannot be compared: ${describeError(error)}`
     return toFindings([{ allowance: 'unchecked', text, fix: 'Try again when the source answers.' }])
   }
+}
+
+/** For example `schema ids 4, 5 of payments and 6 of orders`. */
+function describeIds(uses: readonly { readonly id: number; readonly topic: string }[]): string {
+  const parts = [...groupBy(uses.slice(0, MAX_NAMED_IDS), ({ topic }) => topic)].map(
+    ([topic, topicUses]) => `${topicUses.map(({ id }) => id).join(', ')} of ${topic}`,
+  )
+  if (uses.length > MAX_NAMED_IDS) parts.push(`${uses.length - MAX_NAMED_IDS} more`)
+  return `schema ${uses.length === 1 ? 'id' : 'ids'} ${parts.join(' and ')}`
 }

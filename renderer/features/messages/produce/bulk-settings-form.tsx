@@ -58,7 +58,7 @@ export function BulkSettingsForm({ settings, isRunning, onChange, children }: Bu
           max={MAX_RUN_KEYS}
           {...numberInputProps('count')}
         />
-        <div style={{ width: 70 }}>
+        <div style={{ flex: '1 1 120px', maxWidth: 320 }}>
           <TextField
             label="Prefix"
             isData

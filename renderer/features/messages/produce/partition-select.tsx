@@ -75,6 +75,8 @@ export function usePartitionText(place: KeyPlace): string {
   const keyPartition = usePartitionForKey(place)
   if (partition !== null) return `Goes to partition ${partition}.`
   if (place.keyInput.type === 'null') return 'The record has no key, so it can go to any partition.'
+  // The caveats say where the tombstones go, which can be several partitions.
+  if (place.tombstone?.caveats?.length) return ''
   const reason = partitioner === undefined ? '' : ` (${partitioner})`
   return typeof keyPartition === 'number'
     ? `Goes to partition ${keyPartition}, by its key${reason}.`

@@ -154,7 +154,7 @@ describe('the Produce panel', () => {
     await screen.getByTitle('Format of the value').click()
     await screen.getByRole('radiogroup', { name: 'Value is' }).getByRole('radio', { name: 'Null' }).click()
     await expect.element(screen.getByText('Stored twice.')).toBeVisible()
-    await expect.element(screen.getByText(/^Goes to partition 1, by its key/)).toBeVisible()
+    await expect.element(screen.getByText(/^Goes to/)).not.toBeInTheDocument()
     expect(sendRequests).toEqual([])
     await screen.getByRole('button', { name: /^Send/ }).click()
     await expect.element(screen.getByText('Stored twice.')).not.toBeInTheDocument()
