@@ -10,7 +10,7 @@ import { describeError } from '../base/logger.ts'
 import { HIDDEN_QUOTE, MASK } from '../base/mask.ts'
 import { type Entered, FieldRules, ROOT_PLACE, type RulePlace } from '../base/paths/field-rules.ts'
 import { findJsonRoot } from '../base/paths/json-outline.ts'
-import { type Label, listValuesWithoutKey } from '../base/paths/labels.ts'
+import { findCountWord, isValueName, type Label, listValuesWithoutKey } from '../base/paths/labels.ts'
 import { findLabelledValues, replaceRanges, type TextRange } from '../base/paths/text-labels.ts'
 import { type DeclaredNames, ValueView } from '../base/paths/value-view.ts'
 import { quoteJavaTrace, replaceQuotes } from '../base/quoted-text.ts'
@@ -31,7 +31,10 @@ export interface MaskContext {
 }
 
 /** Return what replaces a part of a text, and the JSON value of a hidden field. */
-type Replacements = Readonly<Record<'text' | 'json', (source: string) => string>>
+interface Replacements extends Readonly<Record<'text' | 'json', (source: string) => string>> {
+  /** True if a hidden list or union stays one, so that a column has the same type in all rows. */
+  readonly keepsShape?: boolean
+}
 
 const FIXED_MASKS: Replacements = { text: () => MASK, json: () => `"${MASK}"` }
 
@@ -60,6 +63,9 @@ const CONNECT_SCHEMA = /\{\s*"type"\s*:\s*"(?:struct|array|map|string|bytes|bool
 const MAX_DEPTH = 100
 /** Each try can read to the end of the text. After so many failures, the rest counts as other text. */
 const MAX_BROKEN_OBJECTS = 16
+
+/** Enough for a list of texts in an attribute of OpenTelemetry. */
+const MAX_KEPT_DEPTH = 4
 
 const MAX_CACHED_NAMES = 10_000
 
@@ -122,7 +128,8 @@ export class Masker {
   enterValue(value: ValueView, { place = ROOT_PLACE, declaredNames }: MaskContext): Entered {
     if (!this.#hasFields) return { isHidden: false, place }
     const ownNames = value.listNames(declaredNames)
-    const { labels } = value
+    const labels =
+      value.type === 'number' ? value.labels.filter((label) => !this.#namesCount(label)) : value.labels
     const names = labels.length === 0 ? ownNames : [...ownNames, ...this.listLabelNames(labels)]
     const canPass = value.parent?.type === 'array' || (place.length > 0 && value.mayBeBranch(declaredNames))
     const entered = names.length === 0 ? { isHidden: false, place } : this.#rules.enter(place, names, canPass)
@@ -140,6 +147,17 @@ export class Masker {
 
   #counts({ name, basis }: Label): boolean {
     return basis !== 'neighbour' || this.#rules.equalsRule(name)
+  }
+
+  /** A number under the label `emails_sent` or `password_resets` is a count, unless a rule names that label or its last word. */
+  #namesCount({ name }: Label): boolean {
+    const lastWord = findCountWord(name)
+    return lastWord !== null && !this.#rules.equalsRule(name) && !this.#rules.mayHide(lastWord)
+  }
+
+  /** Returns what replaces a text that is hidden as a whole. */
+  hideText(text: string): string {
+    return this.#replacements.text(text)
   }
 
   /** Returns true if the whole value of a header with this name is hidden. */
@@ -280,7 +298,10 @@ export class Masker {
     return names.some((name) => this.#rules.endsPath(name))
   }
 
-  #hide({ type, start, end, document, source }: ValueView, edits: Edit[]): boolean {
+  #hide(value: ValueView, edits: Edit[], depth = 0): boolean {
+    const { type, start, end, document, source } = value
+    if (this.#replacements.keepsShape === true && depth < MAX_KEPT_DEPTH && isWrapper(value))
+      return value.children.every((child) => this.#hide(child, edits, depth + 1))
     const colon = /:\s{0,100}$/.exec(document.slice(Math.max(0, start - 101), start))?.[0] ?? ':'
     const from = start - colon.length + 1
     edits.push({ start: from, end, text: this.#replacements.json(document.slice(from, end)) })
@@ -309,6 +330,20 @@ const PLAIN_WORDS = /^(?:(?:[\w .@]|-(?!-)){0,200}|\d[\d:.TZ +-]{0,40})$/
 const BARE_VALUE = /^[\w.+-]+$/
 /** What a cut leaves of a property or an item. */
 const CUT_MEMBER = /^[\s,]*(?:"[^"]*(?:"\s*(?::\s*)?)?|[\w{[-])?$/
+
+/**
+ * True for a complete list or union that shows nothing of its content. A list of numbers or letters can spell a secret, and the names
+ * in any other object can be data.
+ */
+function isWrapper({ type, children, unionValue, document, end }: ValueView): boolean {
+  const [first] = children
+  if (!/^\s*[\]}]$/.test(document.slice(children.at(-1)?.end ?? end - 1, end))) return false
+  if (type === 'array')
+    return children.every((item) => item.type !== 'number' && item.source.length > '"a"'.length)
+  return (
+    type === 'object' && children.length === 1 && (unionValue !== undefined || isValueName(first?.name ?? ''))
+  )
+}
 
 /** Only the `schema` of an envelope, which can be cut before its `payload`. */
 function isConnectSchema({ document, start, parent }: ValueView): boolean {

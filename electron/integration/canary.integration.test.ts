@@ -424,6 +424,13 @@ it('shows no canary to an assistant, and lets no filter find one', async () => {
   expect(await search('id = visible')).toContain('visible')
   for (const filter of ['canary', 'iban ~ ^can', 'header authorization ~ ^can'])
     expect(await search(filter)).toContain('"records":[]')
+  // Where an assistant may write, it could compare the placeholder of a guess.
+  const { assistantAccess } = JSON.parse(await prepare('settings.get'))
+  await prepare('settings.update', { assistantAccess: { ...assistantAccess, local: 'change' } })
+  const queries = ['SELECT iban FROM cards', 'SELECT count(DISTINCT iban) FROM cards']
+  const answers = await Promise.all(queries.map((query) => callTool('run_sql', { query })))
+  await prepare('settings.update', { assistantAccess })
+  expect(answers).toEqual([expect.stringContaining('["••••"]'), expect.stringMatching(/^FAILED.*a guess/)])
   // A record does not tell the types of its plugin.
   expect(
     new Set((await callTool('search_records', { topic: 'connect-configs', limit: 100 })).match(CANARY)),

@@ -209,3 +209,24 @@ it('prints the time of a traced record in a table, and its timestamp in JSON', a
   const table = await runInProcess([...args, '-c', 'Shop', '--data-dir', dataDirectory, '--format', 'table'])
   expect(table.stdout).toContain(new Date(timestampMs).toISOString())
 })
+
+it('lets an assistant follow a placeholder, and calls no search complete that a hidden value could match', async () => {
+  await kafka.admin.createTopics([{ name: 'products', partitionCount: 1, replicationFactor: 1 }])
+  const producer = kafka.producer()
+  for (const value of [
+    { name: 'Teapot' },
+    { name: 'Teapot' },
+    { name: 'Lid', note: 'fits the Teapot' },
+    { name: null },
+  ])
+    await producer.send({ topic: 'products', key: null, value: Buffer.from(JSON.stringify(value)) })
+  await producer.close()
+  const search = (...filters: string[]) =>
+    callTool('search_records', { topic: 'products', filters, order: 'oldest' })
+  const names = (await search()).records.map((record) => JSON.parse(Reflect.get(record, 'value')).name)
+  expect([new Set(names).size, names[1], names[3]]).toEqual([3, names[0], null])
+  expect(await search(`name = ${names[0]}`)).toMatchObject({ records: { length: 2 }, isComplete: true })
+  expect(await search(names[0].slice(4))).toMatchObject({ records: [] })
+  expect(await search('name missing')).toMatchObject({ records: { length: 1 }, isComplete: true })
+  expect(await search('Teapot')).toMatchObject({ records: { length: 1 }, isComplete: false })
+})

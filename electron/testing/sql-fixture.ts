@@ -19,6 +19,7 @@ import { PLAINTEXT_SETTINGS } from './connections-fixture.ts'
 export const CALL_CONTEXT = { signal: new AbortController().signal }
 
 interface RunOptions {
+  readonly connectionId?: ConnectionId
   readonly scope?: SqlScope
   readonly limits?: { readonly readTimeoutMs: number }
   readonly parameters?: Record<string, string>
@@ -92,7 +93,7 @@ export async function openSqlFixture(cluster: RunningCluster, sqlOptions: SqlOpt
     run: async (text: string, options: RunOptions = {}) => {
       const { scope = 'all', parameters = {}, filesFolder, limits, signal = CALL_CONTEXT.signal } = options
       for await (const event of services.sql.run(
-        { connectionId, text, scope, parameters, filesFolder, limits },
+        { connectionId: options.connectionId ?? connectionId, text, scope, parameters, filesFolder, limits },
         { signal },
       )) {
         if ('step' in event) options.onProgress?.(event)

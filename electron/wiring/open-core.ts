@@ -244,6 +244,7 @@ function createConnections(
       const { isMasking, masksForAssistants, maskingRules } = settings.value
       return isMasking || (isAssistant && masksForAssistants) ? maskingRules : undefined
     },
+    assistantsMayChange: (id) => settings.value.assistantAccess[id] === 'change',
     recordActivity: (entry) => activity.record(entry),
     recordAhead: (entries) => activity.recordAhead(entries),
   })

@@ -78,6 +78,19 @@ export function isValueName(name: string): boolean {
   return VALUE_NAME.test(name) || VALUE_WORD.test(name)
 }
 
+/** The last word of a metric's name: a participle, a plural or a total. */
+const COUNT_WORD = /^(?:[a-z]{2,}ed|[a-z]{2,}[^su]s|sent|total|count|sum|rate|ratio|avg|ms)$/
+/** These still name the data itself. */
+const DATA_WORD =
+  /^(?:digits|numbers|codes|details|values|keys|ids|(?:un)?(?:hashed|encrypted|encoded|masked|formatted))$/
+
+/** Returns the last word of a label that says how often something has happened, such as `cards_issued`, or null. */
+export function findCountWord(label: string): string | null {
+  const words = label.split(/[^A-Za-z]+|(?<=[a-z])(?=[A-Z])/)
+  const word = words.at(-1)?.toLowerCase() ?? ''
+  return words.length > 1 && COUNT_WORD.test(word) && !DATA_WORD.test(word) ? word : null
+}
+
 /** Returns the label, and its form with dots: `/user/pin`, `user[pin]` and `user:pin` mean `user.pin`, and `--pin` means `pin`. */
 export function listLabelNames(label: string): string[] {
   if (!/^[$-]|[./:[\]]/.test(label)) return [label]

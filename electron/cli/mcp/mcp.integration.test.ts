@@ -171,9 +171,10 @@ describe('a remote cluster', () => {
       'No record has the field emial. Did you mean email?',
     ])
     const query = (text: string) => call('run_sql', { connection: 'Shop', query: text })
-    expect((await query('SELECT DISTINCT upper(email) FROM people')).rows).toEqual([
-      [expect.not.stringContaining('ANN')],
+    expect((await query('SELECT DISTINCT email FROM people')).rows).toEqual([
+      [expect.stringMatching(/^••••/)],
     ])
+    expect((await query('SELECT upper(email) FROM people')).error).toContain('Masking hides values of email')
     expect((await query('FROM Hidden.people')).error).toContain('does not exist')
     expect((await query('FROM Shop.people')).error).toContain('does not exist')
     expect((await query(`FROM read_text('${loupe.dataDirectory}/secrets.json')`)).error).toBeDefined()

@@ -33,6 +33,7 @@ import { logIn } from '../shared/cluster/log-in.ts'
 import { ConnectAccess } from '../shared/connect/connect-access.ts'
 import type { ConnectEndpoint } from '../shared/connect/connect-client.ts'
 import type { EngineService } from '../shared/engines/engine-client.ts'
+import { derivePlaceholderKey } from '../shared/guards/placeholder-masker.ts'
 import {
   buildClientAccess,
   buildConnectEndpoints,
@@ -346,8 +347,20 @@ export class Connections implements ClusterAccess {
       restoreId: this.#findLocal(withoutVariant(connectionId))?.host.restoreId,
       securityFolder: getClientConfigFolder(profile),
       masking: this.maskingFor(id),
+      placeholderKey: this.#placeholderKeyFor(id),
       isAssistant: connectionId !== id,
     })
+  }
+
+  /** The user can join topics of several clusters. An assistant's placeholders hold for one, so no other can be used for a guess. */
+  #placeholderKeyFor(id: ConnectionId): string | undefined {
+    const plainId = fromAssistantId(id)
+    if (this.maskingFor(id) === undefined) return undefined
+    if (plainId === null) return derivePlaceholderKey('')
+    const storedId = withoutVariant(plainId)
+    return isLocalId(storedId) && this.#options.assistantsMayChange?.(storedId)
+      ? undefined
+      : derivePlaceholderKey(storedId)
   }
 
   connect(id: ConnectionId): ConnectAccess {

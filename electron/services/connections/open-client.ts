@@ -32,6 +32,7 @@ export interface ConnectionsOptions {
   readonly listLocalClusters: () => readonly LocalConnection[]
   /** Returns the masking rules for the user or for an assistant, or undefined while masking is off. */
   readonly masking: (isAssistant: boolean) => MaskingRules | undefined
+  readonly assistantsMayChange?: (id: ConnectionId) => boolean
   readonly recordActivity: RecordActivity
   /** Without it, an entry is written only after its change. */
   readonly recordAhead?: RecordAhead

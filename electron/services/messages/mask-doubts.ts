@@ -36,7 +36,9 @@ function hasMask({ changes }: MaskedView): boolean {
 }
 
 function compileReadsMask(filter: RecordFilter): (record: MaskedView) => boolean {
-  const { target, operator } = filter
+  const { target, operator, value } = filter
+  // Every record with the same value has this placeholder.
+  if (operator === 'equals' && value.startsWith(MASK) && value !== MASK) return () => false
   if ('path' in target) return compileFieldReadsMask(target, filter)
   if (operator === 'exists') return () => false
   if (target.type === 'header')
@@ -66,7 +68,7 @@ function compileFieldReadsMask(
       WRAPPER_NAMES.flatMap((name) => parent.find([name], options)),
     )
     return (
-      [...parents, ...(fields.length === 0 ? wrappers : [])].some(({ text }) => text === MASK) ||
+      [...parents, ...(fields.length === 0 ? wrappers : [])].some(({ text }) => text.startsWith(MASK)) ||
       parents.some(({ children }) => children.some(({ name }) => showsMask(name)))
     )
   }

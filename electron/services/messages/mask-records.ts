@@ -19,7 +19,9 @@ export function maskRow(row: RecordPreview, masker: Masker, record: RecordView):
   if (!isExportRow(row)) return maskedRow
   const headers = row.headers.map(({ key, value }) => ({
     key,
-    value: masker.hidesHeader(key) ? HIDDEN_PAYLOAD : maskPreview(value, masker),
+    value: masker.hidesHeader(key)
+      ? { ...HIDDEN_PAYLOAD, text: masker.hideText(value.text) }
+      : maskPreview(value, masker),
   }))
   return { ...maskedRow, headers }
 }
@@ -54,7 +56,7 @@ function maskPreview<
   Preview extends Pick<PayloadPreview, 'kind' | 'text'> &
     Partial<Pick<PayloadPreview, 'isTruncated' | 'textWithDefaults'>>,
 >(preview: Preview, masker: Masker, decoded: MaskContext | null = null): Preview {
-  if (preview.kind === 'binary') return { ...preview, ...HIDDEN_PAYLOAD }
+  if (preview.kind === 'binary') return { ...preview, ...HIDDEN_PAYLOAD, text: masker.hideText(preview.text) }
   const { text, textWithDefaults, isTruncated } = preview
   return {
     ...preview,

@@ -13,6 +13,7 @@ import { type PayloadFormats } from '#contract/payload-formats'
 import { type ClusterAddress, toAppError, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { watchBypass } from '../shared/cluster/followers.ts'
 import { logIn } from '../shared/cluster/log-in.ts'
+import { createPlaceholderMasker } from '../shared/guards/placeholder-masker.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import { toValueLines } from '../shared/payloads/value-lines.ts'
 import { listFieldsOfMessage } from './declared-fields.ts'
@@ -44,13 +45,22 @@ export interface RecordsServiceOptions {
 
 export type RecordsService = ImplementsArea<typeof readerContract.records>
 
+/** The screen shows one mask for all values, which is easier to read. */
+function createMasker({ masking, isAssistant, placeholderKey }: ClusterAddress): Masker | null {
+  if (masking === undefined) return null
+  return isAssistant ? createPlaceholderMasker(masking, placeholderKey) : new Masker(masking)
+}
+
 export function createRecordsService(options: RecordsServiceOptions): RecordsService {
   const dependenciesFor = (address: ClusterAddress) => ({
     isRemote: address.linkId !== undefined,
     client: options.clientFor(address),
     schemas: options.schemasFor(address),
-    masker: address.masking === undefined ? null : new Masker(address.masking),
+    masker: createMasker(address),
     isAssistant: address.isAssistant === true,
+    untaggedMasker: address.isAssistant
+      ? address.masking && createPlaceholderMasker(address.masking, undefined)
+      : undefined,
   })
   const scanOptionsFor = (address: ClusterAddress, input: ScanInput | TopicsScan, signal: AbortSignal) => ({
     ...options,

@@ -24,7 +24,6 @@ export function listScanCaveats(
     partitions,
     undecoded,
     unreadableTime,
-    matchedRecords,
     skippedOffsets,
     isBlind,
   }: Omit<ScanProgress, 'elapsedMs' | 'logs'> & { readonly isBlind: boolean },
@@ -73,7 +72,7 @@ export function listScanCaveats(
   if (unreadableTime !== undefined)
     caveats.push(incomplete('unreadable-time', describeUnreadableTime(unreadableTime)))
   // This must not depend on the hidden values, or a search could guess them.
-  if (run.hasMissedMaskedRecord && matchedRecords === 0) caveats.push(incomplete('masked', MASKED_MESSAGE))
+  if (run.hasMissedMaskedRecord) caveats.push(incomplete('masked', MASKED_MESSAGE))
   const canMatchMask = filters
     .flatMap((filter) => [filter, ...(filter.or ?? [])])
     .some(

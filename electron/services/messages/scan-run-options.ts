@@ -29,6 +29,8 @@ export interface ScanRunOptions {
   readonly masker?: Masker | null
   /** If true, the filters see masked records too. */
   readonly isAssistant?: boolean
+  /** Like an assistant's `masker`, but with the same mask for all values. */
+  readonly untaggedMasker?: Masker | undefined
   /** If true, a page of records fetches little more than it needs, at the price of more round trips. */
   readonly isRemote?: boolean
   /** If omitted, a search uses only this thread. */

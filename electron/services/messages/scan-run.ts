@@ -7,6 +7,7 @@ import { type BatchHeader, KafkaError, type RecordReader, type RecordView, type 
 import { assert } from '#broker/base/assert'
 import type { Clock } from '#broker/base/clock'
 import type { Int64 } from '#broker/base/int64'
+import { showsMask } from '#broker/base/mask'
 import type { FetchedBatches } from '#broker/client/records/fetched-batches'
 import { PartitionReader } from '#broker/client/records/partition-reader'
 import { type Masker } from '#broker/serde/masker'
@@ -131,7 +132,14 @@ export class ScanRun {
     this.#decodedRecord = new DecodedRecord(formats, this.#schemas)
     this.#onChange = options.onChange
     this.#masker = options.masker ?? null
-    this.#filterMasker = options.isAssistant === true && this.#matcher.isFiltering ? this.#masker : null
+    const isAssistantSearch = options.isAssistant === true && this.#matcher.isFiltering
+    // A short text would also occur in the tags of placeholders by chance.
+    const namesPlaceholder = showsMask(JSON.stringify(input.filters))
+    this.#filterMasker = !isAssistantSearch
+      ? null
+      : namesPlaceholder
+        ? this.#masker
+        : (options.untaggedMasker ?? this.#masker)
     this.#toRow = options.toRow ?? toRecordRow
     this.#locateMatch = input.readsWideValues ? createMatchLocator(input.filters, this.#masker) : null
     const { spareThreads } = options

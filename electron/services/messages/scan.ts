@@ -50,6 +50,7 @@ export interface ScanOptions
     | 'toRow'
     | 'masker'
     | 'isAssistant'
+    | 'untaggedMasker'
     | 'isRemote'
     | 'schemas'
     | 'spareThreads'

@@ -80,6 +80,8 @@ export interface FileSource {
 export interface RunCall extends EngineSettings {
   readonly statement: SqlStatement
   readonly scope: SqlScope
+  /** True if the statement looks for masks itself, as that of an audit does. */
+  readonly handlesMasks: boolean
   readonly resultFile: string
   /** Keyed by view name. */
   readonly sources: Readonly<Record<string, TopicSource | RowSource | FileSource>>

@@ -18,6 +18,7 @@ import type { LatestSchemas } from '../shared/payloads/latest-schemas.ts'
 import { checkHeldRanges } from '../shared/records/held-records.ts'
 import { describeDeleted } from '../shared/records/omissions.ts'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
+import type { MaskedTable } from './check-masks.ts'
 import { isSnapshotCurrent } from './check-snapshot.ts'
 import type { DuckDbSession } from './duckdb-session.ts'
 import type { SqlLimits, TopicSource } from './engine-contract.ts'
@@ -81,6 +82,7 @@ export interface LoadedTable {
   readonly files: readonly string[]
   readonly caveats: readonly Caveat[]
   readonly snapshotAtMs?: number
+  readonly masks?: MaskedTable
 }
 
 /** @throws AppError with code `not-connected` if the statement needs columns and the schema registry is failing. */
@@ -92,13 +94,16 @@ export async function loadTopic(options: LoadTopicOptions): Promise<LoadedTable>
   if (content.wasRegistryFailing && content.shape.fields.length === 0 && needsOtherColumns)
     throw new AppError('not-connected', listMessages(table.caveats).join(' '), { isRetriable: true })
   const shape = withItemLists(content.shape)
+  const maskedPaths = listReadMasks(options, table.columnNames, content)
+  const hasPlaceholders = options.source.address.placeholderKey !== undefined
   return {
     ...table,
     shape,
+    masks: { paths: maskedPaths, hasPlaceholders },
     caveats: [
       ...describeTypeConflicts(options, shape, fields),
       ...table.caveats,
-      ...describeMasks(options, table.columnNames, content),
+      ...describeMasks(options.topic, maskedPaths, hasPlaceholders),
       ...describeIntegerKeys(options, content),
       ...describeKeyEnvelope(options, content),
       ...(options.schemas?.caveats ?? []),
@@ -135,12 +140,12 @@ function describeKeyEnvelope({ topic, statementText }: LoadTopicOptions, content
   return [approximate('assumed', message)]
 }
 
-/** Names the masked fields that the statement reads. A statement that reads none has an exact result. */
-function describeMasks(
-  { masker, topic, source, statementText }: LoadTopicOptions,
+/** Returns the masked fields that the statement names. */
+function listReadMasks(
+  { masker, source, statementText }: LoadTopicOptions,
   columnNames: readonly string[],
   { shape, maskedPaths }: TopicContent,
-): Caveat[] {
+): MaskedTable['paths'] {
   if (masker === null) return []
   const { fields, paths = [] } = source.requirements
   const isRead = (path: readonly string[]) => {
@@ -149,10 +154,15 @@ function describeMasks(
       return fields === null || readsMaskedPath(path, paths, shape)
     return columnNames.includes(column) && (fields === null || statementText.toLowerCase().includes(column))
   }
-  const names = maskedPaths.filter(isRead).map((path) => path.join('.'))
-  if (names.length === 0) return []
-  const message = `Masking hides values in ${formatNames(names)} of ${topic}. The statement has read ${MASK} in their place, so its conditions, joins, groups and counts can be wrong.`
-  return [approximate('masked', message)]
+  return maskedPaths.filter(isRead)
+}
+
+function describeMasks(topic: string, paths: MaskedTable['paths'], hasPlaceholders: boolean): Caveat[] {
+  if (paths.length === 0) return []
+  const start = `Masking hides values in ${formatNames(paths.map((path) => path.join('.')))} of ${topic}.`
+  return hasPlaceholders
+    ? [advice(`${start} Equal values have the same placeholder, but their order means nothing.`, 'masked')]
+    : [approximate('masked', `${start} All of them are ${MASK}, so different rows can look equal.`)]
 }
 
 type TableWithContent = LoadedTable & { readonly content: TopicContent }

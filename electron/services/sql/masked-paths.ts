@@ -28,13 +28,13 @@ export function listMaskedPaths(text: string): (readonly string[])[] {
  * and can leave out wrappers, so only a parent that the table really has tells two fields with one name apart.
  */
 export function readsMaskedPath(maskedPath: readonly string[], paths: ReadPaths, shape: Shape): boolean {
-  const masked = maskedPath.flatMap((name) => [fold(name), ...name.split('.').map(fold)])
-  const maskedName = fold(maskedPath.at(-1)?.split('.').at(-1) ?? '')
+  const masked = maskedPath.flatMap((name) => [foldName(name), ...name.split('.').map(foldName)])
+  const maskedName = foldName(maskedPath.at(-1)?.split('.').at(-1) ?? '')
   return paths.some((path) => {
-    const names = path.map(fold)
+    const names = path.map(foldName)
     return names.some((name, index) => {
       const isEnd =
-        index === names.length - 1 || name === maskedName || name === fold(maskedPath.at(-1) ?? '')
+        index === names.length - 1 || name === maskedName || name === foldName(maskedPath.at(-1) ?? '')
       const parent = names[index - 1]
       const isOtherField = parent !== undefined && !masked.includes(parent) && hasChild(shape, parent, name)
       return masked.includes(name) && isEnd && !isOtherField
@@ -45,12 +45,12 @@ export function readsMaskedPath(maskedPath: readonly string[], paths: ReadPaths,
 function hasChild(shape: Shape, parent: string, name: string): boolean {
   return [...shape.fields, ...(shape.items === null ? [] : [shape.items])].some(
     (field) =>
-      (fold(field.name) === parent && field.fields.some((child) => fold(child.name) === name)) ||
+      (foldName(field.name) === parent && field.fields.some((child) => foldName(child.name) === name)) ||
       hasChild(field, parent, name),
   )
 }
 
 /** A statement can name Protobuf's `routeId` as `route_id`. */
-function fold(name: string): string {
+export function foldName(name: string): string {
   return name.replaceAll('_', '').toLowerCase()
 }

@@ -2,7 +2,7 @@
 
 import { isUtf8 } from 'node:buffer'
 import type { RecordView } from '#broker'
-import { MASK, showsMask } from '#broker/base/mask'
+import { showsMask } from '#broker/base/mask'
 import { findEnvelope } from '#broker/base/paths/wrappers'
 import type { Masker } from '#broker/serde/masker'
 import type { ConnectType } from '#broker/serde/model/connect-envelope'
@@ -98,7 +98,8 @@ export class RecordLineWriter {
     if (masker !== null) this.#noteMasked('_key', key)
     if (content.hasKeyEnvelope !== true && key?.startsWith('{') && findEnvelope(key) !== null)
       content.hasKeyEnvelope = true
-    if (keys !== null && (key === null || !keys.includes(key))) return null
+    if (keys !== null && (key === null || !(keys.includes(key) || (masker !== null && showsMask(key)))))
+      return null
     let linePrefix = `{"p":${partition},"o":${record.offset},"t":${record.timestampMs},"k":${JSON.stringify(key)}`
     if (record.headerCount > 0 && this.#needsHeaders) {
       const headers = headersJson(record, masker)
@@ -304,7 +305,12 @@ function headersJson(record: RecordView, masker: Masker | null): string {
       repeatCounts.set(key, count)
       values.set(`${key}#${count}`, earlierValue)
     }
-    values.set(key, masker?.hidesHeader(key) ? MASK : toTextOrHex(value, masker))
+    values.set(
+      key,
+      masker?.hidesHeader(key)
+        ? value && masker.hideText(toTextOrHex(value, null) ?? '')
+        : toTextOrHex(value, masker),
+    )
   }
   return JSON.stringify(Object.fromEntries(values))
 }
@@ -325,5 +331,6 @@ function toTextOrHex(bytes: Buffer | null, masker: Masker | null): string | null
  */
 function toHex(bytes: Buffer | null, masker: Masker | null): string | null {
   if (bytes === null) return null
-  return masker === null ? `0x${bytes.toString('hex')}` : MASK
+  const hex = `0x${bytes.toString('hex')}`
+  return masker === null ? hex : masker.hideText(hex)
 }

@@ -11,6 +11,7 @@ import { approximate, type Caveat, incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import type { SqlResult, SqlRow } from '#contract/sql'
+import { checkMasks } from './check-masks.ts'
 import { declareShortNames } from './declare-names.ts'
 import { DuckDbSession, restrictFileAccessSql } from './duckdb-session.ts'
 import { editText } from './edited-text.ts'
@@ -213,7 +214,9 @@ async function execute(
         const cut = incomplete('limited', `The result was truncated at the limit of ${rowCount} rows.`)
         const tableCaveats: Caveat[] = []
         for (const table of tables.values()) tableCaveats.push(...(await withShapeCounts(connection, table)))
+        const masks = [...tables.values()].flatMap((table) => (call.handlesMasks ? [] : (table.masks ?? [])))
         const caveats = [
+          ...(await checkMasks(connection, query, masks)),
           ...tableCaveats,
           ...declared.caveats,
           ...(await warnOfIgnoredZones(connection, query)),

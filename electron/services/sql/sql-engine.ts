@@ -3,15 +3,16 @@
  * replace or delete them. It reads these topics without waiting for statements on other topics, because a server can take minutes
  * to answer. DuckDB then runs one statement at a time, so that its memory limit applies to the whole app.
  */
+
 import fs from 'node:fs'
 import path from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { systemRuntime } from '#broker'
-import { Masker } from '#broker/serde/masker'
 import type { Implements } from '#contract/define'
 import { AppError } from '#contract/errors'
 import type { SqlProgress, SqlResult, SqlRow, TopicScan } from '#contract/sql'
 import { ClientCache } from '../shared/cluster/client-cache.ts'
+import { createPlaceholderMasker } from '../shared/guards/placeholder-masker.ts'
 import { LatestSchemas } from '../shared/payloads/latest-schemas.ts'
 import { createSchemaCache } from '../shared/payloads/schema-decoders.ts'
 import { waitForSchemas } from '../shared/payloads/waiting-schemas.ts'
@@ -238,7 +239,10 @@ export class SqlEngine {
       topic: source.topic,
       topicId: source.topicId,
       formats: source.formats,
-      masker: source.address.masking === undefined ? null : new Masker(source.address.masking),
+      masker:
+        source.address.masking === undefined
+          ? null
+          : createPlaceholderMasker(source.address.masking, source.address.placeholderKey),
       client: this.#clients.clientFor(source.address),
       store: source.address.store,
       schemas:

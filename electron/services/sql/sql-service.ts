@@ -87,6 +87,7 @@ interface RunOptions extends Pick<SqlOptions, 'limits'> {
   readonly scope: SqlScope
   readonly filesFolder: string
   readonly formats?: ChosenFormats
+  readonly handlesMasks?: boolean
 }
 
 type ChosenFormats = Parameters<AppServices['sql']['run']>[0]['formats']
@@ -203,6 +204,7 @@ export class SqlService {
       filesFolder: path.join(this.#settings.folder, 'no-files'),
       limits: { timeoutMs: SERVICE_QUERY_TIMEOUT_MS },
       maskingId: this.#currentMaskingId(connectionId),
+      handlesMasks: true,
     } as const
     try {
       for await (const event of this.#execute({ connectionId, text, parameters: {} }, options, context)) {
@@ -284,7 +286,15 @@ export class SqlService {
     const formats = { key: chosen?.key ?? saved.key, value: chosen?.value ?? saved.value }
     const address = this.#dependencies.access.address(connectionId)
     return {
-      key: JSON.stringify([connectionId, topic, topicId, address.masking, formats, address.restoreId]),
+      key: JSON.stringify([
+        connectionId,
+        topic,
+        topicId,
+        address.masking,
+        address.placeholderKey,
+        formats,
+        address.restoreId,
+      ]),
       formats,
       address,
       topic,
@@ -377,6 +387,7 @@ export class SqlService {
       limits,
       id,
       maskingId,
+      handlesMasks = false,
     }: RunOptions & Pick<SqlRun, 'id' | 'maskingId'>,
     context: CallContext,
   ): AsyncGenerator<SqlProgress | SqlResult> {
@@ -422,6 +433,7 @@ export class SqlService {
       limits: { ...this.#settings.limits, ...limits },
       statement,
       scope,
+      handlesMasks,
       sources,
       edits,
       parquetFiles,

@@ -250,13 +250,13 @@ describe('results', () => {
         headers: [{ key: 'token', value: Buffer.from('t') }],
       },
     ])
-    const text = "SELECT id, reverse(phone), _key, _headers['token'] FROM people"
+    const text = "SELECT id, phone AS moved, _key, _headers['token'] FROM people"
     const { runId, rows } = await app.run(text)
-    expect(rows).toEqual([['1', '321', 'a@example.com', 't']])
+    expect(rows).toEqual([['1', '123', 'a@example.com', 't']])
     await settings.update({ isMasking: true }, CALL_CONTEXT)
     const maskedResult = await app.run(text, { scope: 'snapshot' })
     expect(maskedResult).toMatchObject({
-      rows: [['1', '••••', '••••', '••••']],
+      rows: [['1', ...Array(3).fill(expect.stringMatching(/^••••[\w-]{12}$/))]],
       notes: [expect.stringContaining('Masking')],
     })
     await expect(sql.rows({ runId, offset: 0 }, CALL_CONTEXT)).rejects.toThrow('masking')

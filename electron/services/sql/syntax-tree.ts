@@ -26,6 +26,12 @@ export interface SyntaxNode {
   readonly from_table?: SyntaxNode
   readonly where_clause?: SyntaxNode | null
   readonly group_sets?: readonly unknown[]
+  readonly group_expressions?: readonly SyntaxNode[]
+  readonly distinct_on_targets?: readonly SyntaxNode[]
+  readonly orders?: readonly SyntaxNode[]
+  readonly partitions?: readonly SyntaxNode[]
+  readonly distinct?: boolean
+  readonly setop_all?: boolean
   readonly aggregate_handling?: string
   readonly query?: SyntaxNode
   readonly query_node?: SyntaxNode

@@ -45,6 +45,8 @@ export interface ClusterAddress {
    * exported.
    */
   readonly masking?: MaskingRules | undefined
+  /** For `createPlaceholderMasker`. Missing for an assistant that may write to the cluster, because it could write a guess. */
+  readonly placeholderKey?: string | undefined
   /** If true, filters see only masked records, because their matches would reveal a value. */
   readonly isAssistant?: boolean
 }

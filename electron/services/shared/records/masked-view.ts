@@ -1,4 +1,3 @@
-import { MASK } from '#broker/base/mask'
 import { LONG_BYTES } from '#broker/base/units'
 import type { MaskContext, Masker } from '#broker/serde/masker'
 import { RecordView } from '#broker/wire/record'
@@ -47,7 +46,9 @@ export class MaskedView extends RecordView {
     const headers = record.headers()
     this.#headers = headers.map((header) => ({
       key: header.key,
-      value: masker.hidesHeader(header.key) ? Buffer.from(MASK) : mask(header.value),
+      value: masker.hidesHeader(header.key)
+        ? Buffer.from(masker.hideText(String(header.value)))
+        : mask(header.value),
     }))
     this.changes = {
       key: differs(key, record.key()),
