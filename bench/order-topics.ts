@@ -17,12 +17,12 @@ export const TERM = 'refunded'
 
 /**
  * Writes the orders to the file `input`, and to one topic for each of `COMPRESSIONS`, which has that name. The topics
- * `small` and `target` are for single records and for bulk writes.
+ * `small` and `target` are for single records and for bulk writes, and `keyed` starts empty.
  */
 export async function createOrderTopics(folder: string, { bootstrap, openClient }: LoupeProcess) {
   const { admin } = openClient()
   const digests = writeRecords(path.join(folder, 'input'))
-  const names = [...COMPRESSIONS, 'small', 'target']
+  const names = [...COMPRESSIONS, 'small', 'target', 'keyed']
   await admin.createTopics(
     names.map((name) => ({ name, partitionCount: PARTITION_COUNT, replicationFactor: 1 })),
   )

@@ -39,7 +39,8 @@ async function compareCommands(
   cluster: LoupeProcess,
   baseline: string,
 ): Promise<Metric[]> {
-  const { loupe, read, write } = await createOrderTopics(folder, cluster)
+  const { kcat, loupe, read, write } = await createOrderTopics(folder, cluster)
+  await timeCommand(`awk '{ print "k" NR % 1000 "|" $0 }' input | ${kcat("-P -t keyed -K '|'")}`, folder)
   const runOnly = (command: string) => timeCommand(command, folder)
   const readAll = (command: string, round: number) => read(command, { round, expected: 'all' })
   const search = (command: string, round: number) => read(command, { round, expected: 'matches' })
@@ -58,6 +59,10 @@ async function compareCommands(
     ['loupe import', 'import input target --yes', write],
     ['loupe export-records', 'export-records none export.ndjson', exportAll],
     ['loupe sql with GROUP BY', `sql 'SELECT status, count(*) FROM "none" GROUP BY 1'`, runOnly],
+    // The worst cases of reading to the end: no record is in the time range, and a key is in one of four partitions.
+    ['loupe consume up to a time', 'consume keyed --to 2020-01-01 --format raw', runOnly],
+    ['loupe sql up to a time', `sql "SELECT count(*) FROM keyed WHERE _timestamp < '2020-01-01'"`, runOnly],
+    ['loupe sql for a key', `sql "SELECT sum(id) FROM keyed WHERE _key = 'k7'"`, runOnly],
   ] as const) {
     const rounds = await runInTurns([loupe(checkout, args), loupe(baseline, args)], ROUNDS, measure)
     metrics.push(...compareCosts(rounds, name))

@@ -128,7 +128,7 @@ test('exports the partitions of a collapsed topic, and brokers as numbers', asyn
   })
 })
 
-test('says what a time range has not read, and reads it on request', async ({ loupe: { page } }) => {
+test('finds the late records of a time range', async ({ loupe: { page } }) => {
   const startMs = Date.parse('2025-05-05T00:00:00Z')
   await withKafkaClient(bootstrap, async (client) => {
     await createTopic(client, { name: 'trips', configs: new Map([['retention.ms', '-1']]), values: [] })
@@ -157,4 +157,31 @@ test('says what a time range has not read, and reads it on request', async ({ lo
   await expect(page.getByText('not in a form of time that Loupe knows')).toBeVisible()
   await expect(page.getByText('the result is incomplete')).toBeVisible()
   await saveScreenshotVariants(page, 'unreadable-time')
+})
+
+test('a condition on `time` asks which one is meant if the records have such a field', async ({
+  loupe: { page },
+}) => {
+  const topic = 'prod.eu-west-1.billing.customer-account-created.v1'
+  await withKafkaClient(bootstrap, async (client) => {
+    await client.admin.createTopics([{ name: topic, partitionCount: 1, replicationFactor: 1 }])
+    const producer = client.producer()
+    for (const day of [1, 5])
+      await producer.send({
+        topic,
+        key: null,
+        value: Buffer.from(`{"id":${day},"time":"2018-02-0${day}T10:00:00Z"}`),
+      })
+    await producer.close()
+  })
+  await goToRoute(page, `/c/local/topics/${topic}`)
+  const count = page.getByRole('region', { name: 'Progress' }).getByRole('status')
+  await expect(count).toHaveText('2 records')
+  await page.keyboard.press('/')
+  await page.keyboard.type('time > 2018-02-04')
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('button', { name: 'Use _timestamp' })).toBeVisible()
+  await saveScreenshotVariants(page, 'shadowed-name')
+  await page.getByRole('button', { name: 'Use value.time' }).click()
+  await expect(count).toHaveText('1 match')
 })
