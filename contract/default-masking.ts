@@ -38,6 +38,12 @@ function listWords(words: string, toRule: (alternatives: string) => string): str
   )
 }
 
+/** Hashes of passwords, and the numbers that a state gives to a person. Version 0.9.0 lacks these rules. */
+export const ADDED_FIELD_RULES = [
+  '~(pwd|pw|pass|pin)_(hash|hashed|digest|salt)~',
+  '~(national|citizen|tax|taxpayer|passport|social_insurance|national_insurance|driver_license|drivers_license|driving_licence|id_card)_(id|ids|identifier|number|no|nr)(|_value)',
+]
+
 /** The rules of a new installation. */
 export const DEFAULT_MASKING_RULES = {
   fields: [
@@ -71,6 +77,7 @@ export const DEFAULT_MASKING_RULES = {
     ...listWords(PERSONS, (words) => `~(${words})(|s)_(|full_|display_)name`),
     '~(first|last|middle|given|family|sur|fore)_names',
     '~name_(first|last|middle|given|family)',
+    ...ADDED_FIELD_RULES,
     // What only describes a sensitive field, or only sounds like one.
     '!~(password|secret|token|cookie|credential|email|phone|address)~(type|count|verified|enabled|status|at|expires_in|usage|limit|policy)',
     '!~(email|phone|address)_(template|provider|check|source|collection)~',

@@ -15,6 +15,7 @@ import { findLabelledValues, replaceRanges, type TextRange } from '../base/paths
 import { type DeclaredNames, ValueView } from '../base/paths/value-view.ts'
 import { quoteJavaTrace, replaceQuotes } from '../base/quoted-text.ts'
 import { DataError } from './model/data-error.ts'
+import { readText } from './text-decoder.ts'
 import { VALUE_CHECKS, type ValueFinder } from './value-checks.ts'
 
 /** Names or paths of fields (`field-rules.ts`), and RE2 patterns of values or the names of checks (`value-checks.ts`). */
@@ -198,8 +199,8 @@ export class Masker {
 
   /** Binary data is hidden completely, because rules cannot find a field in it. */
   maskBytes(bytes: Buffer, context: MaskContext | null = null): Buffer {
-    const text = bytes.toString()
-    return Buffer.from(/\uFFFD|[^\P{Cc}\t\n\r]/u.test(text) ? MASK : this.mask(text, context))
+    const text = readText(bytes)
+    return Buffer.from(typeof text === 'string' ? this.mask(text, context) : MASK)
   }
 
   #mask(source: string, walk: Walk): string {

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { expect, it } from 'vitest'
 import { silentLogger } from '#broker/base/logger'
 import { createTemporaryFolder } from '#broker/testing/temporary-folder'
-import { DEFAULT_MASKING_RULES, EARLIER_MASKING_RULES } from '#contract/default-masking'
+import { ADDED_FIELD_RULES, DEFAULT_MASKING_RULES, EARLIER_MASKING_RULES } from '#contract/default-masking'
 import type { MaskingRules } from '#contract/settings'
 import { SettingsStore } from './settings-store.ts'
 
@@ -24,4 +24,13 @@ it('upgrades untouched masking rules once', () => {
 it('keeps masking rules that the user has edited', () => {
   const rules = { ...EARLIER_MASKING_RULES, fields: [...EARLIER_MASKING_RULES.fields, 'ssn'] }
   expect(openEarlierFile(rules).store.value.maskingRules).toEqual(rules)
+})
+
+it('adds the later default rules to those of version 0.9.0, and keeps the user’s own', () => {
+  const withOwn = [...DEFAULT_MASKING_RULES.fields, 'salary']
+  const fields = withOwn.filter((rule) => !ADDED_FIELD_RULES.includes(rule))
+  expect(openEarlierFile({ fields, patterns: [] }).store.value.maskingRules).toEqual({
+    fields: withOwn,
+    patterns: [],
+  })
 })

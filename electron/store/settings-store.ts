@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { Listeners } from '#broker/base/listeners'
 import type { Logger } from '#broker/base/logger'
 import { fieldsOf } from '#broker/base/objects'
-import { EARLIER_MASKING_RULES } from '#contract/default-masking'
+import { ADDED_FIELD_RULES, DEFAULT_MASKING_RULES, EARLIER_MASKING_RULES } from '#contract/default-masking'
 import { DEFAULT_SETTINGS, Settings } from '#contract/settings'
 import { JsonStore } from './json-store.ts'
 
@@ -20,7 +20,7 @@ export class SettingsStore {
         (storedSettings) => ({ ...DEFAULT_SETTINGS, ...storedSettings }) as Settings,
       ),
       initialValue: DEFAULT_SETTINGS,
-      migrations: [upgradeMaskingRules],
+      migrations: [upgradeMaskingRules, addFieldRules],
       logger,
     })
   }
@@ -42,6 +42,16 @@ export class SettingsStore {
 function upgradeMaskingRules(data: unknown): unknown {
   const { maskingRules, ...otherSettings } = fieldsOf(data)
   return isDeepStrictEqual(maskingRules, EARLIER_MASKING_RULES) ? otherSettings : data
+}
+
+/** Rules that include all defaults of version 0.9.0 get those that were added since. */
+function addFieldRules(data: unknown): unknown {
+  const rules = Settings.shape.maskingRules.safeParse(fieldsOf(data)['maskingRules']).data
+  const earlierDefaults = DEFAULT_MASKING_RULES.fields.filter((rule) => !ADDED_FIELD_RULES.includes(rule))
+  if (rules === undefined || !earlierDefaults.every((rule) => rules.fields.includes(rule))) return data
+  const index = rules.fields.findIndex((rule) => rule.startsWith('!') && earlierDefaults.includes(rule))
+  const fields = [...new Set(rules.fields.toSpliced(index, 0, ...ADDED_FIELD_RULES))]
+  return { ...fieldsOf(data), maskingRules: { ...rules, fields } }
 }
 
 function withoutUndefined(change: object): object {

@@ -107,3 +107,11 @@ it('refuses a check that does not exist, but not a repetition', async () => {
   for (const pattern of ['{iban}', String.raw`\d{4}\p{Greek}\x{fe}`, String.raw`\{phone}`])
     await save(pattern)
 })
+
+it('hides hashes of passwords and the ids of a state, also in JSON with a replacement character', () => {
+  const hidden = ['pwd_hash', 'nationalId', 'customer_tax_id', 'passportNo']
+  const readable = { taxRate: 'a', tax_id_type: 'b', commitHash: 'c', note: 'Gr\ufffd\ufffde' }
+  const json = JSON.stringify({ ...Object.fromEntries(hidden.map((name) => [name, 'x'])), ...readable })
+  const masked = JSON.parse(String(new Masker(DEFAULT_MASKING_RULES).maskBytes(Buffer.from(json))))
+  expect(masked).toEqual({ ...Object.fromEntries(hidden.map((name) => [name, '••••'])), ...readable })
+})
