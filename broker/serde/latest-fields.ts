@@ -1,5 +1,7 @@
 /** Lets conditions read an older payload as an application with a later version of its schema does. */
+
 import { addLatestFields, hasSameRecord } from './avro/added-fields.ts'
+import { findBytesNotation, lookInsideBytes } from './avro/avro-bytes.ts'
 import { openTypeCodec, parseAvroSchema } from './avro/avro-codec.ts'
 import { addLatestMessageFields, hasSameMessage } from './protobuf/added-fields.ts'
 import type { SchemaCodec, SchemaText } from './schema-codec.ts'
@@ -20,7 +22,8 @@ export function withLatestFields(codec: SchemaCodec, writer: SchemaText): Schema
   const { latest } = writer
   if (latest === undefined) return null
   if (writer.type === 'PROTOBUF') return addLatestMessageFields(codec, { writer, latest })
-  const extended = addLatestFields(parseAvroSchema(writer), parseAvroSchema(latest))
+  const latestType = lookInsideBytes(parseAvroSchema(latest))
+  const extended = addLatestFields(lookInsideBytes(parseAvroSchema(writer)), latestType)
   if (extended === null) return null
   const reader = openTypeCodec(extended.type)
   const decode = (bytes: Buffer) => reader.decode(bytes)
@@ -30,6 +33,7 @@ export function withLatestFields(codec: SchemaCodec, writer: SchemaText): Schema
     encode: (text) => codec.encode(text),
     describeText: () => codec.describeText(),
     possibleNames: () => codec.possibleNames(),
+    bytesNotation: findBytesNotation(latestType) ?? codec.bytesNotation,
     decodeWithDefaults: decode,
     decodeWithAddedFields: decode,
     describeGeneratedText: () => {

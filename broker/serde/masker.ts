@@ -14,6 +14,7 @@ import { findCountWord, isValueName, type Label, listValuesWithoutKey } from '..
 import { findLabelledValues, replaceRanges, type TextRange } from '../base/paths/text-labels.ts'
 import { type DeclaredNames, ValueView } from '../base/paths/value-view.ts'
 import { quoteJavaTrace, replaceQuotes } from '../base/quoted-text.ts'
+import type { InnerParts } from './inner-bytes.ts'
 import { DataError } from './model/data-error.ts'
 import { readText } from './text-decoder.ts'
 import { VALUE_CHECKS, type ValueFinder } from './value-checks.ts'
@@ -27,6 +28,8 @@ export interface MaskerRules {
 /** What is known of a text that is masked. A decoded payload has this form. */
 export interface MaskContext {
   readonly declaredNames?: DeclaredNames | undefined
+  /** Its binary data is hidden, because rules cannot find a field in it. */
+  readonly innerParts?: InnerParts | undefined
   /** For a text inside a record. */
   readonly place?: RulePlace | undefined
 }
@@ -73,6 +76,8 @@ const MAX_CACHED_NAMES = 10_000
 /** Where a walk through JSON is. */
 interface Walk {
   readonly declaredNames: DeclaredNames | undefined
+  /** The strings that stand for binary data. */
+  readonly binaryTexts?: ReadonlySet<string | undefined> | undefined
   readonly place: RulePlace
   readonly depth: number
   /** True in the schema of an envelope. */
@@ -174,6 +179,7 @@ export class Masker {
   mask(source: string, context: MaskContext | null = null): string {
     return this.#mask(source, {
       declaredNames: context?.declaredNames,
+      binaryTexts: context?.innerParts && new Set(context.innerParts.binary.map(({ text }) => text)),
       place: context?.place ?? ROOT_PLACE,
       depth: 0,
     })
@@ -263,6 +269,8 @@ export class Masker {
     if (type !== 'object' && type !== 'array') {
       const { source } = value
       const text = type === 'string' ? decodeJsonString(source) : source
+      if (type === 'string' && isBinaryText(text, end === document.length, walk))
+        return this.#hide(value, edits)
       const content = walk.isConfig ? replaceSecretParts(text, false, () => MASK) : text
       const masked =
         type === 'string' ? this.#mask(content, walk) : this.#apply(text, this.#findMatches(text))
@@ -344,6 +352,14 @@ function isWrapper({ type, children, unionValue, document, end }: ValueView): bo
   return (
     type === 'object' && children.length === 1 && (unionValue !== undefined || isValueName(first?.name ?? ''))
   )
+}
+
+/** A string at the end of a text can be cut, also inside an escape. */
+function isBinaryText(text: string, mayBeCut: boolean, { binaryTexts }: Walk): boolean {
+  if (binaryTexts === undefined) return false
+  if (binaryTexts.has(text)) return true
+  const start = text.replace(/(?:\\|u[\da-f]{0,3})$/, '')
+  return mayBeCut && start !== '' && [...binaryTexts].some((each) => each?.startsWith(start))
 }
 
 /** Only the `schema` of an envelope, which can be cut before its `payload`. */

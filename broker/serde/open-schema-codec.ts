@@ -10,7 +10,9 @@ import type { CodecOptions, SchemaCodec, SchemaText } from './schema-codec.ts'
 export function openSchemaCodec(schema: SchemaText, options: CodecOptions = {}): SchemaCodec {
   switch (schema.type) {
     case 'AVRO':
-      return openAvroCodec(schema, options.reader, options.decodesToAvroJson)
+      return options.looksInside
+        ? openAvroCodec(schema, schema, 'inside')
+        : openAvroCodec(schema, options.reader, options.decodesToAvroJson)
     case 'JSON':
       return openJsonCodec(schema)
     case 'PROTOBUF':

@@ -32,6 +32,17 @@ export interface GeneratedText {
   readonly hasAnyWord: boolean
 }
 
+/** How a format writes binary data in JSON. */
+export type Notation = 'base64' | 'latin1'
+
+/** The schemas of the messages that Protobuf's `Any` can name without importing them. */
+export interface AnySchemas {
+  /** Returns the same object for the same schema, or null if none declares the message. */
+  find(fullName: string): SchemaText | null
+  /** Returns the texts of all schemas. */
+  listTexts(): readonly string[]
+}
+
 /** Decodes and encodes the payloads of one schema. */
 export interface SchemaCodec {
   /** Decodes the bytes after the magic byte and schema id. Numbers are not rounded. @throws PayloadError. */
@@ -82,6 +93,10 @@ export interface SchemaCodec {
    * Only Protobuf has this method. @throws PayloadError.
    */
   readHexBytes?(text: string, decodeOriginal: () => string): string
+  /** Set if the text shows what fields of bytes contain, and the schema has such a field. */
+  readonly bytesNotation?: Notation | undefined
+  /** True after a payload had an `Any` that could not be decoded. Only Protobuf has this method. */
+  hasFailedAny?(): boolean
 }
 
 /** Selects the Protobuf message type, and a reader schema that differs from the writer schema. */
@@ -98,4 +113,8 @@ export interface CodecOptions {
   readonly reader?: SchemaText
   /** If true, Avro reads and writes its standard JSON encoding: unions name their branch, and logical types are not formatted. */
   readonly decodesToAvroJson?: boolean
+  /** If true, the text shows what bytes and `Any` contain, as the app does (`inner-bytes.ts`). It does not apply with `reader`. */
+  readonly looksInside?: boolean
+  /** For `looksInside`. */
+  readonly anySchemas?: AnySchemas | undefined
 }

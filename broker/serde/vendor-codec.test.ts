@@ -26,7 +26,7 @@ it.each([
     value: Buffer.from(value),
   }))
   const key = readHeaderKey(list, 'value', bytes) ?? readVendorKey(bytes) ?? ''
-  const codec = openCodecOfKey(key, { type, text: SCHEMAS[type], references: [] }, 'shop.Order')
+  const codec = openCodecOfKey(key, { type, text: SCHEMAS[type], references: [] }, { message: 'shop.Order' })
   const written = codec.encode(TEXTS[type])
   expect([codec.decode(bytes), codec.decode(written)]).toEqual([TEXTS[type], TEXTS[type]])
   const comparedBytes = key.endsWith('zlib') ? 18 : undefined // compressors differ

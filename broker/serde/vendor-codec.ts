@@ -8,16 +8,20 @@ import { openSchemaCodec } from './open-schema-codec.ts'
 import { PayloadError } from './payload-error.ts'
 import { allMessages, encodeMessageIndexes, readMessageType } from './protobuf/message-indexes.ts'
 import { parseProtoFile } from './protobuf/parse-protobuf.ts'
-import type { SchemaCodec, SchemaText } from './schema-codec.ts'
+import type { CodecOptions, SchemaCodec, SchemaText } from './schema-codec.ts'
 import type { SchemaIdOrGuid } from './schema-frame.ts'
 import { isVendorKey, parseVendorKey, readMessageName, type VendorFrame } from './vendor-frame.ts'
 
 /** Converts the bytes after the frame from and to those of Confluent's serializers. */
 type Translation = Readonly<Record<'read' | 'write', (bytes: Buffer) => Buffer>>
 
-/** Returns the codec for any kind of schema id. @throws InvalidSchemaError; PayloadError. */
-export function openCodecOfKey(key: SchemaIdOrGuid, schema: SchemaText, message?: string): SchemaCodec {
-  const codec = openSchemaCodec(schema, { message })
+/** Returns the app's codec for any kind of schema id. @throws InvalidSchemaError; PayloadError. */
+export function openCodecOfKey(
+  key: SchemaIdOrGuid,
+  schema: SchemaText,
+  options: Pick<CodecOptions, 'message' | 'anySchemas'> = {},
+): SchemaCodec {
+  const codec = openSchemaCodec(schema, { ...options, looksInside: true })
   if (!isVendorKey(key)) return withLatestFields(codec, schema) ?? codec
   const frame = parseVendorKey(key)
   const { read, write } = findTranslation(schema, frame)
@@ -44,6 +48,8 @@ export function openCodecOfKey(key: SchemaIdOrGuid, schema: SchemaText, message?
     fieldNames: () => codec.fieldNames?.() ?? new Map(),
     declaredNames: () => codec.declaredNames?.() ?? {},
     messageNames: codec.messageNames,
+    bytesNotation: codec.bytesNotation,
+    hasFailedAny: () => codec.hasFailedAny?.() === true,
     ...(schema.type === 'PROTOBUF' && {
       messageNameOf: (bytes: Buffer) => codec.messageNameOf?.(unwrap(bytes)) ?? '',
       keepUnknownFields: (edited: Buffer, original: Buffer) =>

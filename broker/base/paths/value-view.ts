@@ -306,7 +306,7 @@ interface Search {
   readonly found: ValueView[]
 }
 
-const WRAPPED_STRING = /^\{\s*"string"/
+const WRAPPED_STRING = /^\{\s*"(?:string|@utf8)"/
 const ANY_CASE: PathOptions = { isCaseSensitive: false }
 const NO_NAMES: readonly string[] = []
 const NO_LABELS: readonly Label[] = []

@@ -2,6 +2,7 @@
  * Recognises what serializers and connectors put around the data that people think of. Paths pass through these wrappers,
  * and the table opens them. The text of a record stays as it is.
  */
+import { BYTE_MARKS } from './byte-marks.ts'
 import { hasEnvelopeNames, isEnvelope } from './is-envelope.ts'
 import { findJsonRoot, type JsonChild, type JsonSpan, listJsonChildren } from './json-outline.ts'
 
@@ -25,8 +26,19 @@ const TELEMETRY_LISTS = [
 export const EVENT_FIELD =
   /^(?:before|after|source|op|ts_[mun]s|transaction|updateDescription|patch|filter)$/i
 
-/** The types of Avro that have no name. */
-const UNNAMED_TYPES = ['boolean', 'int', 'long', 'float', 'double', 'bytes', 'string', 'array', 'map']
+/** The types of Avro that have no name, and the marks of bytes. */
+const UNNAMED_TYPES = [
+  ...BYTE_MARKS,
+  'boolean',
+  'int',
+  'long',
+  'float',
+  'double',
+  'bytes',
+  'string',
+  'array',
+  'map',
+]
 
 /** The name in the wrapper of a union: a type of Avro that has no name, or the full name of a type. */
 export const BRANCH_NAME = new RegExp(String.raw`^(?:${UNNAMED_TYPES.join('|')}|(?:[a-z_]\w*\.)+[A-Z]\w*)$`)

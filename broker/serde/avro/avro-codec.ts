@@ -4,6 +4,7 @@ import { blankComments, parseExactJson } from '../json-text/exact-json.ts'
 import { parseJsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import type { SchemaCodec, SchemaText } from '../schema-codec.ts'
+import { findBytesNotation, lookInsideBytes } from './avro-bytes.ts'
 import { AvroCursor } from './avro-cursor.ts'
 import { avroNames, describeAvroText, listDeclaredNames } from './avro-names.ts'
 import { avroTextSchema } from './avro-text-schema.ts'
@@ -18,15 +19,20 @@ type AvroText = Pick<SchemaText, 'text' | 'references'>
 
 /**
  * Creates a codec for the writer schema `schema`. Payloads are decoded with `readerSchema`, which defaults
- * to the writer schema. `isAvroJson` is `CodecOptions.decodesToAvroJson`. @throws InvalidSchemaError.
+ * to the writer schema. `notation` is `CodecOptions.decodesToAvroJson`, or `inside` for `looksInside`. @throws InvalidSchemaError.
  */
 export function openAvroCodec(
   schema: AvroText,
   readerSchema: AvroText = schema,
-  isAvroJson = false,
+  notation: boolean | 'inside' = false,
 ): SchemaCodec {
   const type = parseAvroSchema(schema)
-  return openTypeCodec(type, readerSchema === schema ? type : parseAvroSchema(readerSchema), isAvroJson)
+  if (notation === 'inside') lookInsideBytes(type)
+  return openTypeCodec(
+    type,
+    readerSchema === schema ? type : parseAvroSchema(readerSchema),
+    notation === true,
+  )
 }
 
 /** Like `openAvroCodec`, for parsed schemas. */
@@ -52,6 +58,7 @@ export function openTypeCodec(type: AvroType, readerType = type, isAvroJson = fa
     possibleNames: () => (readerType === type ? avroNames(type) : null), // the defaults of a reader schema can add any text to a decoded value, so the names are then unknown
     declaredNames: () => listDeclaredNames(type),
     messageNames: [],
+    bytesNotation: findBytesNotation(type),
     ...(readerType === type ? { compileSelection, describeGeneratedText: () => describeAvroText(type) } : {}),
   }
 }

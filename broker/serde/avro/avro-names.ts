@@ -1,3 +1,4 @@
+import { BYTE_MARKS } from '../../base/paths/byte-marks.ts'
 import type { DeclaredNames } from '../../base/paths/value-view.ts'
 import type { GeneratedText } from '../schema-codec.ts'
 import { type AvroType, nameOfType } from './avro-type.ts'
@@ -18,10 +19,15 @@ export function describeAvroText(type: AvroType): GeneratedText {
     ...(each.kind === 'enum' ? each.symbols : []),
     ...(each.kind === 'record' ? each.fields.map(({ name }) => name) : []),
   ])
-  const hasBinaryUuids = types.some(
-    (each) => (each.kind === 'fixed' || each.kind === 'bytes') && each.logical?.name === 'uuid',
+  const logicalNames = types.flatMap((each) =>
+    each.kind === 'fixed' || each.kind === 'bytes' ? [each.logical?.name] : [],
   )
-  return { names: [...new Set(names)], hasBinaryUuids, hasAnyWord: false }
+  const hasPlainBytes = logicalNames.includes(undefined)
+  return {
+    names: [...new Set(names), ...(hasPlainBytes ? BYTE_MARKS : [])],
+    hasBinaryUuids: hasPlainBytes || logicalNames.includes('uuid'),
+    hasAnyWord: false,
+  }
 }
 
 const declaredNamesByType = new WeakMap<AvroType, DeclaredNames>()

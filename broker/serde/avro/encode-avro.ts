@@ -5,10 +5,12 @@
 
 import { type Int64, toInt64 } from '../../base/int64.ts'
 import { quoteValue } from '../../base/quoted-text.ts'
-import { type JsonValue, stringifyExactly } from '../json-text/exact-json.ts'
+import { parseUuid, readBytes, readMarked } from '../inner-bytes.ts'
+import { type JsonValue, stringifyExactly, toJsonValue } from '../json-text/exact-json.ts'
 import { type JsonNode, parseJsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import { Decimal, type DecimalType, MAX_DECIMAL_DIGITS, powerOfTen } from '../values/decimal.ts'
+import { findBytesField } from './avro-bytes.ts'
 import { AvroCursor } from './avro-cursor.ts'
 import {
   type AvroType,
@@ -163,9 +165,16 @@ class Encoder extends AvroWriter {
       const bytes = encodeDecimal(node, logical)
       return sizeBytes === null ? bytes : padDecimal(bytes, sizeBytes, node)
     }
+    const field = this.#notation === 'text' ? findBytesField(type) : undefined
+    if (field !== undefined) {
+      const content = readBytes(toJsonValue(node, Number), field)
+      return content !== null && content.length === (sizeBytes ?? content.length)
+        ? content
+        : throwTypeMismatch(type, node)
+    }
     if (node.kind !== 'string') return throwTypeMismatch(type, node)
     const bytes =
-      (logical?.name === 'uuid' && uuidBytes(node.value)) ||
+      (logical?.name === 'uuid' && parseUuid(node.value)) ||
       (logical?.name === 'duration' && durationBytes(node.value)) ||
       Buffer.from(node.value, 'latin1')
     // oxlint-disable-next-line no-control-regex -- bytes include control characters
@@ -223,12 +232,6 @@ function padDecimal(bytes: Buffer, sizeBytes: number, node: JsonNode): Buffer {
     throw new PayloadError(`The number does not fit into ${sizeBytes} bytes.`, node)
   const signByte = (bytes[0] ?? 0) >= 0x80 ? 0xff : 0
   return Buffer.concat([Buffer.alloc(sizeBytes - bytes.length, signByte), bytes])
-}
-
-function uuidBytes(text: string): Buffer | null {
-  return /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i.test(text)
-    ? Buffer.from(text.replaceAll('-', ''), 'hex')
-    : null
 }
 
 function durationBytes(text: string): Buffer | null {
@@ -299,6 +302,9 @@ function unwrapUnionValue(
  * that the value fits.
  */
 function findBranch(union: UnionType, node: JsonNode): AvroType | undefined {
+  const bytesBranches = readMarked(node) === null ? [] : union.branches.filter(findBytesField)
+  if (bytesBranches.length > 0)
+    return bytesBranches.find((branch) => mayFitType(branch, node)) ?? bytesBranches[0]
   const candidates = union.branches.filter(
     (branch) =>
       (possibleJsonTypes(branch) as string[]).includes(node.kind) ||

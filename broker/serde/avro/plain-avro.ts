@@ -1,9 +1,11 @@
 /** Avro without a schema id, where the user says which schema the payloads have. */
+
 import { parseExactJson } from '../json-text/exact-json.ts'
 import { parseJsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import type { SchemaCodec } from '../schema-codec.ts'
 import { InvalidSchemaError, type ReferencedSchema } from '../schema-source.ts'
+import { findBytesNotation, lookInsideBytes } from './avro-bytes.ts'
 import { readPayload, toAvroJson } from './avro-codec.ts'
 import { isAvroContainer } from './avro-container.ts'
 import { avroNames, listDeclaredNames, listTypes } from './avro-names.ts'
@@ -24,7 +26,7 @@ export interface ChosenAvroType {
 
 /** Returns the codec for Avro's binary encoding of one value, without any frame. */
 export function openPlainAvroCodec({ type, names }: ChosenAvroType): SchemaCodec {
-  const readValue = compileReader(type)
+  const readValue = compileReader(lookInsideBytes(type))
   return {
     decode(bytes) {
       try {
@@ -38,6 +40,7 @@ export function openPlainAvroCodec({ type, names }: ChosenAvroType): SchemaCodec
     possibleNames: () => avroNames(type),
     declaredNames: () => listDeclaredNames(type),
     messageNames: names,
+    bytesNotation: findBytesNotation(type),
   }
 }
 

@@ -1,7 +1,10 @@
 /** Converts scalar Avro values to JSON text without losing precision. */
+
 import type { Int64 } from '../../base/int64.ts'
+import { formatUuid, showBytes } from '../inner-bytes.ts'
 import { shortestFloat } from '../shortest-float.ts'
 import { Decimal } from '../values/decimal.ts'
+import { findBytesField } from './avro-bytes.ts'
 import type { FixedType, PrimitiveType } from './avro-type.ts'
 import { formatTime } from './logical-time.ts'
 
@@ -20,18 +23,21 @@ export function integerJson(value: Int64, { logical }: PrimitiveType): string {
 
 /**
  * Formats bytes according to their logical type. Plain bytes are written as a string with one character per byte, as in
- * Avro's JSON encoding.
+ * Avro's JSON encoding, unless `lookInsideBytes` applies.
  */
-export function bytesJson(bytes: Buffer, { logical }: PrimitiveType | FixedType): string {
+export function bytesJson(bytes: Buffer, type: PrimitiveType | FixedType): string {
+  const { logical } = type
   switch (logical?.name) {
     case 'decimal':
       return Decimal.fromBytes(bytes, logical.scale).toJsonText()
     case 'uuid':
-      return `"${bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')}"`
+      return `"${formatUuid(bytes)}"`
     case 'duration':
       return `"${formatDuration(bytes)}"`
-    default:
-      return JSON.stringify(bytes.toString('latin1'))
+    default: {
+      const field = findBytesField(type)
+      return JSON.stringify(field === undefined ? bytes.toString('latin1') : showBytes(bytes, field))
+    }
   }
 }
 

@@ -22,6 +22,21 @@ interface Additions {
   readonly children: { readonly name: string; readonly isMap: boolean; readonly additions: Additions }[]
 }
 
+/** A copy of `base` that also knows its later entries. A codec learns the names inside an `Any` from the payloads. */
+class AddedNames extends Map<string, readonly string[]> {
+  readonly #base: ReadonlyMap<string, readonly string[]>
+
+  constructor(base: ReadonlyMap<string, readonly string[]>) {
+    super(base)
+    this.#base = base
+  }
+
+  override get(name: string): readonly string[] | undefined {
+    const [own, learned] = [super.get(name), this.#base.get(name)]
+    return own && learned?.some((each) => !own.includes(each)) ? [...own, ...learned] : (own ?? learned)
+  }
+}
+
 /** Returns a codec whose texts for conditions have the added fields, or null if `latest` adds nothing. */
 export function addLatestMessageFields(
   codec: SchemaCodec,
@@ -38,12 +53,12 @@ export function addLatestMessageFields(
   const defaults = [...compared.values()].flatMap((each) => each.defaults)
   const renames = [...compared.values()].flatMap((each) => each.renames)
   if (defaults.length + renames.length === 0) return null
-  const names = new Map(codec.fieldNames?.())
+  const names = new AddedNames(codec.fieldNames?.() ?? new Map())
   const addNames = (name: string, others: readonly string[]) =>
     names.set(name, [...new Set([...(names.get(name) ?? []), ...others])])
   for (const [name, others] of protobufFieldNames(latestMessages)) addNames(name, others)
   // A rule that hides the stored name must also hide the copy.
-  const hiddenNames = new Map(names)
+  const hiddenNames = new AddedNames(names)
   for (const { name, storedName } of renames)
     hiddenNames.set(name, [...(hiddenNames.get(name) ?? []), storedName, ...(names.get(storedName) ?? [])])
   const complete =

@@ -1,13 +1,16 @@
 /** ProtoJSON has bytes as Base64. Hex digits are valid Base64 too, but would give other bytes than their author means. */
+
 import protobuf from 'protobufjs'
 import { quoteValue } from '../../base/quoted-text.ts'
 import type { JsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
+import { ANY_NAME } from './any-types.ts'
 import { isWellKnown } from './fill-message-defaults.ts'
 
 /** Finds a string that may be hex. Most texts have none, and need no parsing. */
 export const MAY_HAVE_HEX = /"(?:0x[\da-f]*|[\da-f]{2}[\da-f ]*)"/i
 
+type FindAnyType = (url: string) => protobuf.Type | undefined
 type StringNode = Extract<JsonNode, { kind: 'string' }>
 
 /**
@@ -20,9 +23,15 @@ export function convertHexBytes(
     text,
     root,
     decodedText,
-  }: { readonly text: string; readonly root: JsonNode; readonly decodedText: string },
+    findAnyType,
+  }: {
+    readonly text: string
+    readonly root: JsonNode
+    readonly decodedText: string
+    readonly findAnyType: FindAnyType
+  },
 ): string {
-  return listBytesNodes(type, root).reduceRight((result, node) => {
+  return listBytesNodes(type, root, findAnyType).reduceRight((result, node) => {
     const { value, start, end } = node
     if (decodedText.includes(`"${value}"`)) return result
     if (/^(?:0x(?:[\da-f]{2})+|[\da-f]{2}(?: [\da-f]{2})+)$/i.test(value)) {
@@ -44,7 +53,14 @@ export function convertHexBytes(
   }, text)
 }
 
-function listBytesNodes(type: protobuf.Type, node: JsonNode): StringNode[] {
+function listBytesNodes(type: protobuf.Type, node: JsonNode, findAnyType: FindAnyType): StringNode[] {
+  if (type.fullName === ANY_NAME && node.kind === 'object') {
+    const url = node.entries.find(({ key }) => key === '@type')?.value
+    const innerType = url?.kind === 'string' ? findAnyType(url.value) : undefined
+    const body =
+      innerType && isWellKnown(innerType) ? node.entries.find(({ key }) => key === 'value')?.value : node
+    return innerType && body ? listBytesNodes(innerType, body, findAnyType) : []
+  }
   if (type.fullName === '.google.protobuf.BytesValue') return node.kind === 'string' ? [node] : []
   if (node.kind !== 'object' || isWellKnown(type)) return []
   return node.entries.flatMap(({ key, value }) => {
@@ -58,7 +74,7 @@ function listBytesNodes(type: protobuf.Type, node: JsonNode): StringNode[] {
           ? value.entries.map((entry) => entry.value)
           : [value]
     if (resolvedType instanceof protobuf.Type)
-      return items.flatMap((item) => listBytesNodes(resolvedType, item))
+      return items.flatMap((item) => listBytesNodes(resolvedType, item, findAnyType))
     return field.type === 'bytes' ? items.filter((item) => item.kind === 'string') : []
   })
 }

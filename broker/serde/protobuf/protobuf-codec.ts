@@ -2,16 +2,19 @@
 
 import protobuf from 'protobufjs'
 import protojson from 'protobufjs/ext/protojson.js'
+import { BYTE_MARKS } from '../../base/paths/byte-marks.ts'
 import { quoteValue } from '../../base/quoted-text.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { stringifyExactly, toJsonValue } from '../json-text/exact-json.ts'
 import { type JsonNode, parseJsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
-import type { CodecOptions, GeneratedText, SchemaCodec, SchemaText } from '../schema-codec.ts'
+import type { AnySchemas, CodecOptions, GeneratedText, SchemaCodec, SchemaText } from '../schema-codec.ts'
 import type { ReferencedSchema } from '../schema-source.ts'
-import { tolerateUnknownAnyTypes } from './any-types.ts'
+import { ANY_NAME, tolerateUnknownAnyTypes } from './any-types.ts'
 import { fillMessageDefaults, isWellKnown, readDeclaredDefault } from './fill-message-defaults.ts'
 import { convertHexBytes, MAY_HAVE_HEX } from './hex-bytes.ts'
+import { InnerValues } from './inner-values.ts'
+import { keepAnyBytes } from './keep-any-bytes.ts'
 import { allMessages, encodeMessageIndexes, readMessageType } from './message-indexes.ts'
 import { keepNegativeZeros } from './negative-zeros.ts'
 import { type ProtoFile, parseProtoFile, parseProtoFiles } from './parse-protobuf.ts'
@@ -31,20 +34,30 @@ export function openProtobufCodec({ text, references }: SchemaText, options: Cod
   keepNegativeZeros(allMessages([...file.types, ...(readerFile?.types ?? [])]))
   tolerateUnknownAnyTypes(file.root)
   if (readerFile !== undefined) tolerateUnknownAnyTypes(readerFile.root)
+  const inner =
+    options.looksInside && readerFile === undefined
+      ? new InnerValues(file.root, allMessages(file.types), options.anySchemas)
+      : null
   return {
     decode: (bytes) =>
       withPayloadErrors(() => {
         const { type, end } = findPayloadType(file, bytes)
         const readerType =
           readerFile === undefined ? type : findMessageType(readerFile, messageFullName(type))
-        return decodeToJsonText(readerType, bytes.subarray(end))
+        return decodeToJsonText(readerType, bytes.subarray(end), { inner })
       }),
     fieldNames: () => protobufFieldNames(allMessages(file.types)),
     ...(readerFile === undefined &&
-      createReaders(allMessages(file.types), (bytes) => findPayloadType(file, bytes))),
+      createReaders(allMessages(file.types), (bytes) => findPayloadType(file, bytes), {
+        inner,
+        anySchemas: options.anySchemas,
+      })),
     encode: (json) => {
       const type = findMessageType(file, options.message)
-      return Buffer.concat([encodeMessageIndexes(file, type), encodeMessage(type, parseJsonNode(json))])
+      return Buffer.concat([
+        encodeMessageIndexes(file, type),
+        encodeMessage(type, parseJsonNode(json), inner),
+      ])
     },
     describeText: () => protobufTextSchema(findMessageType(file, options.message)),
     possibleNames: () => (readerFile === undefined ? protobufNames(allMessages(file.types)) : null),
@@ -59,10 +72,13 @@ export function openProtobufCodec({ text, references }: SchemaText, options: Cod
         const [to, from] = [findPayloadType(file, edited), findPayloadType(file, original)]
         if (to.type !== from.type) return edited
         const messages = { edited: edited.subarray(to.end), original: original.subarray(from.end) }
-        return Buffer.concat([edited.subarray(0, to.end), keepUnknownFields(to.type, messages)])
+        return Buffer.concat([
+          edited.subarray(0, to.end),
+          inner === null ? keepUnknownFields(to.type, messages) : keepAnyBytes(to.type, messages, inner),
+        ])
       }),
     readHexBytes: (text, decodeOriginal) =>
-      readHexBytes(findMessageType(file, options.message), text, decodeOriginal),
+      readHexBytes(findMessageType(file, options.message), text, { decodeOriginal, inner }),
   }
 }
 
@@ -78,18 +94,18 @@ export function openPlainProtobufCodec(
   const types = parseProtoFiles(files)
   const type = findMessageType({ types }, messageName ?? undefined)
   keepNegativeZeros([type])
-  tolerateUnknownAnyTypes(type.root)
+  const inner = new InnerValues(type.root, [type])
   return {
-    decode: (bytes) => withPayloadErrors(() => decodeToJsonText(type, bytes)),
-    ...createReaders([type], () => ({ type, end: 0 })),
-    encode: (json) => Buffer.from(encodeMessage(type, parseJsonNode(json))),
+    decode: (bytes) => withPayloadErrors(() => decodeToJsonText(type, bytes, { inner })),
+    ...createReaders([type], () => ({ type, end: 0 }), { inner }),
+    encode: (json) => Buffer.from(encodeMessage(type, parseJsonNode(json), inner)),
     describeText: () => protobufTextSchema(type),
     possibleNames: () => protobufNames([type]),
     messageNames: allMessages(types).map(messageFullName),
     hasUnknownFields: (bytes) => hasUnknownFields(type, bytes),
     keepUnknownFields: (edited, original) =>
-      withPayloadErrors(() => Buffer.from(keepUnknownFields(type, { edited, original }))),
-    readHexBytes: (text, decodeOriginal) => readHexBytes(type, text, decodeOriginal),
+      withPayloadErrors(() => Buffer.from(keepAnyBytes(type, { edited, original }, inner))),
+    readHexBytes: (text, decodeOriginal) => readHexBytes(type, text, { decodeOriginal, inner }),
   }
 }
 
@@ -113,9 +129,18 @@ function findPayloadType(file: ProtoFile, bytes: Buffer): ReturnType<typeof read
   }
 }
 
-function readHexBytes(type: protobuf.Type, text: string, decodeOriginal: () => string): string {
+function readHexBytes(
+  type: protobuf.Type,
+  text: string,
+  { decodeOriginal, inner }: { readonly decodeOriginal: () => string; readonly inner: InnerValues | null },
+): string {
   if (!MAY_HAVE_HEX.test(text)) return text
-  return convertHexBytes(type, { text, root: parseJsonNode(text), decodedText: decodeOriginal() })
+  return convertHexBytes(type, {
+    text,
+    root: parseJsonNode(text),
+    decodedText: decodeOriginal(),
+    findAnyType: (url) => inner?.findType(url)?.type,
+  })
 }
 
 /** protobufjs joins the name anew for each use, and SQL asks for that of every record. */
@@ -142,30 +167,46 @@ function findMessageType(file: Pick<ProtoFile, 'types'>, name: string | undefine
   )
 }
 
-function decodeToJsonText(type: protobuf.Type, bytes: Uint8Array, hasDeclaredDefaults = false): string {
-  const json = protojson.toJson(type, type.decode(bytes))
-  return stringifyExactly(fillMessageDefaults(type, json, hasDeclaredDefaults), true)
+function decodeToJsonText(
+  type: protobuf.Type,
+  bytes: Uint8Array,
+  {
+    inner,
+    hasDeclaredDefaults = false,
+  }: { readonly inner: InnerValues | null; readonly hasDeclaredDefaults?: boolean },
+): string {
+  const json = fillMessageDefaults(type, protojson.toJson(type, type.decode(bytes)), hasDeclaredDefaults)
+  return stringifyExactly(inner?.hasBytes ? inner.show(type, json, { hasDeclaredDefaults }) : json, true)
 }
 
 /** Returns the methods for conditions and searches. `findType` gives the type of a payload, and where its message starts. */
 function createReaders(
   types: readonly protobuf.Type[],
   findType: (bytes: Buffer) => ReturnType<typeof readMessageType>,
+  { inner, anySchemas }: Pick<CodecOptions, 'anySchemas'> & { readonly inner: InnerValues | null },
 ): Pick<
   SchemaCodec,
-  'fieldNames' | 'declaredNames' | 'decodeWithDefaults' | 'compileSelection' | 'describeGeneratedText'
+  | 'fieldNames'
+  | 'declaredNames'
+  | 'decodeWithDefaults'
+  | 'compileSelection'
+  | 'describeGeneratedText'
+  | 'bytesNotation'
+  | 'hasFailedAny'
 > {
   const decodeWithDefaults = (bytes: Buffer) =>
     withPayloadErrors(() => {
       const { type, end } = findType(bytes)
-      return decodeToJsonText(type, bytes.subarray(end), true)
+      return decodeToJsonText(type, bytes.subarray(end), { inner, hasDeclaredDefaults: true })
     })
   const declaresDefaults = [...messagesUsedBy(types)].some(({ fieldsArray }) =>
     fieldsArray.some(({ options }) => options?.['default'] !== undefined),
   )
-  let cachedNames: ReturnType<typeof protobufFieldNames> | null = null
+  let cachedNames: ReadonlyMap<string, readonly string[]> | undefined = inner?.fieldNames
   const fieldNames = () => (cachedNames ??= protobufFieldNames(types))
   return {
+    bytesNotation: inner?.hasBytes ? 'base64' : undefined,
+    hasFailedAny: () => inner?.hasFailed === true,
     fieldNames,
     declaredNames: () => ({ otherNames: fieldNames() }),
     decodeWithDefaults: declaresDefaults ? decodeWithDefaults : undefined,
@@ -174,7 +215,8 @@ function createReaders(
         selection,
         fieldNames: fieldNames(),
         hasDeclaredDefaults,
-        decodeWhole: (type, bytes) => decodeToJsonText(type, bytes, hasDeclaredDefaults),
+        inner,
+        decodeWhole: (type, bytes) => decodeToJsonText(type, bytes, { inner, hasDeclaredDefaults }),
       })
       return (bytes) =>
         withPayloadErrors(() => {
@@ -182,15 +224,18 @@ function createReaders(
           return selector.select(type, bytes, end)
         })
     },
-    describeGeneratedText: () => describeProtobufText(types),
+    describeGeneratedText: () => describeProtobufText(types, anySchemas),
   }
 }
 
 /** An `Any` can hold each message of the schema's files, and extensions have names of their own. */
-function describeProtobufText(types: readonly protobuf.Type[]): GeneratedText | null {
+function describeProtobufText(
+  types: readonly protobuf.Type[],
+  anySchemas?: AnySchemas,
+): GeneratedText | null {
   const usedTypes = [...messagesUsedBy(types)]
   if (usedTypes.some(({ fullName }) => fullName === '.google.protobuf.FieldMask')) return null // its paths change their case
-  const anyType = usedTypes.find(({ fullName }) => fullName === '.google.protobuf.Any')
+  const anyType = usedTypes.find(({ fullName }) => fullName === ANY_NAME)
   const names: string[] = []
   let hasAnyWord = false
   for (const type of anyType === undefined ? usedTypes : listMessagesIn(anyType.root))
@@ -202,7 +247,15 @@ function describeProtobufText(types: readonly protobuf.Type[]): GeneratedText | 
       if (resolvedType instanceof protobuf.Enum)
         names.push(...Object.keys(resolvedType.values), JSON.stringify(resolvedType.valuesOptions ?? {}))
     }
-  return { names: [...new Set([...names, '@type'])], hasBinaryUuids: false, hasAnyWord }
+  // The names in other schemas are words. Only their options, such as `json_name` and `default`, have other characters.
+  const otherTexts = anyType === undefined ? [] : (anySchemas?.listTexts() ?? [])
+  if (otherTexts.some((text) => /\b(?:default|json\w*|string)\s*=\s*["'][\w.]*[^\w."']/.test(text)))
+    return null
+  return {
+    names: [...new Set([...names, '@type', ...(hasAnyWord ? BYTE_MARKS : [])])],
+    hasBinaryUuids: hasAnyWord,
+    hasAnyWord,
+  }
 }
 
 function listMessagesIn({ nestedArray }: protobuf.Namespace): protobuf.Type[] {
@@ -227,16 +280,18 @@ function withPayloadErrors<Result>(run: () => Result): Result {
   }
 }
 
-function encodeMessage(type: protobuf.Type, node: JsonNode): Uint8Array {
-  const bytesOrReason = tryEncode(type, node)
-  if (typeof bytesOrReason === 'string') throw new PayloadError(bytesOrReason, findInvalidNode(type, node))
+function encodeMessage(type: protobuf.Type, node: JsonNode, inner: InnerValues | null): Uint8Array {
+  const bytesOrReason = tryEncode(type, node, inner)
+  if (typeof bytesOrReason === 'string')
+    throw new PayloadError(bytesOrReason, findInvalidNode(type, node, inner))
   return bytesOrReason
 }
 
 /** Returns the bytes, or the reason why the value does not fit the message type. */
-function tryEncode(type: protobuf.Type, node: JsonNode): Uint8Array | string {
+function tryEncode(type: protobuf.Type, node: JsonNode, inner: InnerValues | null): Uint8Array | string {
   try {
-    return type.encode(protojson.fromJson(type, toJsonValue(node, readNumber))).finish()
+    const json = toJsonValue(node, readNumber)
+    return type.encode(protojson.fromJson(type, inner === null ? json : inner.read(type, json))).finish()
   } catch (error) {
     return `${describeProblem(error)}.`
   }
@@ -256,14 +311,14 @@ function describeProblem(error: unknown): string {
  * Finds the JSON node that caused an encoding error. protobufjs does not report the location of an error, so this
  * function tries to encode the fields one by one.
  */
-function findInvalidNode(type: protobuf.Type, node: JsonNode): JsonNode {
+function findInvalidNode(type: protobuf.Type, node: JsonNode, inner: InnerValues | null): JsonNode {
   if (node.kind !== 'object' || isWellKnown(type)) return node
   const withSingleField = (key: string, value: JsonNode): JsonNode => ({
     ...node,
     entries: [{ key, keyText: JSON.stringify(key), value }],
   })
   const isInvalid = (key: string, value: JsonNode) =>
-    typeof tryEncode(type, withSingleField(key, value)) === 'string'
+    typeof tryEncode(type, withSingleField(key, value), inner) === 'string'
   const invalidEntry = node.entries.find(({ key, value }) => isInvalid(key, value))
   if (invalidEntry === undefined) return node
   const { key, value } = invalidEntry
@@ -272,7 +327,7 @@ function findInvalidNode(type: protobuf.Type, node: JsonNode): JsonNode {
   const item = splitIntoItems(field, value).find(({ singleItemValue }) => isInvalid(key, singleItemValue))
   if (item === undefined) return value
   return field.resolvedType instanceof protobuf.Type
-    ? findInvalidNode(field.resolvedType, item.node)
+    ? findInvalidNode(field.resolvedType, item.node, inner)
     : item.node
 }
 

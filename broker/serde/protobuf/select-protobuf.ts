@@ -6,12 +6,15 @@
  * Of a field that is left out, only the length is checked. Damage inside it goes unnoticed, as it would for a consumer whose
  * schema lacks the field.
  */
+
 import protobuf from 'protobufjs'
 import { fieldsOf } from '../../base/objects.ts'
 import { closeObject, type FieldSelection, type FieldUse } from '../field-selection.ts'
+import { showBytes } from '../inner-bytes.ts'
 import { stringifyExactly } from '../json-text/exact-json.ts'
 import { shortestFloat } from '../shortest-float.ts'
 import { fillMessageDefaults, isWellKnown } from './fill-message-defaults.ts'
+import { describeBytesField, type InnerValues } from './inner-values.ts'
 import { isExtension } from './protobuf-names.ts'
 
 const LENGTH_DELIMITED = 2
@@ -47,6 +50,8 @@ export interface ProtobufSelection {
   /** See `SchemaCodec.fieldNames`. */
   readonly fieldNames: ReadonlyMap<string, readonly string[]>
   readonly hasDeclaredDefaults: boolean
+  /** Null if bytes are shown in Base64. */
+  readonly inner: InnerValues | null
   readonly decodeWhole: (type: protobuf.Type, bytes: Uint8Array) => string
 }
 
@@ -92,6 +97,7 @@ export class ProtobufSelector {
     const { fieldsArray, oneofsArray } = type
     if (isWellKnown(type) || fieldsArray.some(isExtension) || oneofsArray.length > MAX_ONEOFS) return null
     const defaults = fieldsOf(fillMessageDefaults(type, {}, this.#options.hasDeclaredDefaults))
+    const shownDefaults = fieldsOf(this.#options.inner?.show(type, defaults) ?? defaults)
     const selected: SelectedField[] = []
     const fields = new Map<number, { index: number; oneofBit: number }>()
     let alwaysLosesField = false
@@ -111,7 +117,7 @@ export class ProtobufSelector {
         marksWrapper: use.marksWrapper,
         wireType: Reflect.get(protobuf.types.basic, isEnum(field) ? 'int32' : field.type) ?? LENGTH_DELIMITED,
         read: this.#compileValue(field, use),
-        defaultText: hasDefault ? stringifyExactly(defaults[jsonName], true) : undefined,
+        defaultText: hasDefault ? stringifyExactly(shownDefaults[jsonName], true) : undefined,
       })
     }
     return { selected, fields, alwaysLosesField }
@@ -139,6 +145,10 @@ export class ProtobufSelector {
         })
       }
     if (field.repeated) return () => null
+    if (type === 'bytes' && this.#options.inner !== null) {
+      const description = describeBytesField(field)
+      return (reader) => JSON.stringify(showBytes(Buffer.from(reader.bytes()), description))
+    }
     if (!(resolvedType instanceof protobuf.Enum)) return SCALAR_READERS[type] ?? (() => null)
     // An option can change the name in JSON, and Google's `NullValue` is `null`.
     if (resolvedType.valuesOptions !== undefined || resolvedType.name === 'NullValue') return () => null

@@ -24,14 +24,15 @@ export function keepUnknownFields(
   return type.encode(to).finish()
 }
 
-function decodeWhole(type: protobuf.Type, bytes: Uint8Array): object {
+/** Decodes a message with its unknown fields. */
+export function decodeWhole(type: protobuf.Type, bytes: Uint8Array): object {
   const reader = protobuf.Reader.create(bytes)
   reader.discardUnknown = false
   return type.decode(reader)
 }
 
 /** protobufjs keeps the unknown fields of each message in `$unknowns`, and limits the depth of messages. */
-function containsUnknowns(value: unknown): boolean {
+export function containsUnknowns(value: unknown): boolean {
   if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return false
   return Reflect.get(value, '$unknowns') !== undefined || Object.values(value).some(containsUnknowns)
 }

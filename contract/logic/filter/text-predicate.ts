@@ -1,6 +1,6 @@
 import { AppError } from '../../errors.ts'
 import type { RecordFilter } from '../../record-filter.ts'
-import { listByteTexts } from '../records/hex-text.ts'
+import { listByteTexts, listEqualByteTexts } from '../records/hex-text.ts'
 import { parseDurationValue, parseRecordDuration, SECONDS_PATTERN } from '../time/parse-duration.ts'
 import { compareValues, JSON_NUMBER_PATTERN, LOOSE_NUMBER_PATTERN, toJsonNumber } from './compare-values.ts'
 import { compileSpellingSearch } from './escaped-text.ts'
@@ -62,7 +62,7 @@ export function compileTextPredicate(
   const heedsCase = isCaseSensitive || (isEquality && isMixedCaseId(value))
   const normalizeCase = (text: string) => (heedsCase ? text : foldCase(text))
   const searchText = normalizeCase(value)
-  const byteTexts = listByteTexts(value)
+  const byteTexts = operator === 'equals' ? listEqualByteTexts(value) : listByteTexts(value)
   switch (operator) {
     case 'exists':
       return () => true

@@ -2,6 +2,8 @@
 
 /** Fewer hex digits are more likely a number or a word, and their bytes occur by chance. */
 const MIN_ID_BYTES = 8
+const UUID_BYTES = 16
+const UUID = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i
 /** An id of 8, 16, 20 or 32 bytes, as in traces, UUIDs and hashes. */
 const BASE64_ID = /^(?:[A-Za-z\d+/]{11}|[A-Za-z\d+/]{22}=|[A-Za-z\d+/]{27}|[A-Za-z\d+/]{43})=$/
 /** A longer text is not converted for display. */
@@ -19,7 +21,28 @@ export function parseHexBytes(text: string): string | null {
 export function listByteTexts(text: string): readonly string[] {
   const bytes = parseHexBytes(text) ?? ''
   if (bytes.length < MIN_ID_BYTES) return []
-  return /^[ -~]*$/.test(bytes) ? [btoa(bytes)] : [btoa(bytes), bytes]
+  if (/^[ -~]*$/.test(bytes)) return [btoa(bytes)]
+  const uuids =
+    bytes.length === UUID_BYTES ? [toHex(bytes).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')] : []
+  return [btoa(bytes), bytes, ...uuids]
+}
+
+/** Returns the bytes of a UUID or of an id in hex, as one character for each. Returns null for any other text. */
+export function parseIdBytes(text: string): string | null {
+  const bytes = parseHexBytes(UUID.test(text) ? text.replaceAll('-', '') : text)
+  return bytes !== null && bytes.length >= MIN_ID_BYTES ? bytes : null
+}
+
+/** Like `listByteTexts`, for the whole value of a field. The bytes of an id can be a text by chance, and are then shown as one. */
+export function listEqualByteTexts(text: string): readonly string[] {
+  const bytes = parseHexBytes(text) ?? ''
+  if (bytes.length < MIN_ID_BYTES) return []
+  const decoded = new TextDecoder().decode(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)))
+  return [...listByteTexts(text), ...(decoded.includes('\ufffd') ? [] : [decoded])]
+}
+
+function toHex(bytes: string): string {
+  return Array.from(bytes, (byte) => byte.charCodeAt(0).toString(16).padStart(2, '0')).join('')
 }
 
 /**
@@ -33,7 +56,7 @@ export function formatAsHex(text: string, isBytes = false): string | null {
     (isBytes ? /[^ -~]/ : /(?![\t\n\r])\p{Cc}(?!\[)/u).test(text) &&
     !/[\u0100-\uffff]/.test(text)
   const bytes = BASE64_ID.test(text) ? atob(text) : isAvroBytes ? text : null
-  return bytes && Array.from(bytes, (byte) => byte.charCodeAt(0).toString(16).padStart(2, '0')).join('')
+  return bytes && toHex(bytes)
 }
 
 /**

@@ -111,17 +111,15 @@ export class PayloadReader {
         return encodeLike(schema, text, {
           ignoreRules: this.#ignoreRules,
           keepsUnknownFields,
-          isGenerated: !keepsUnknownFields,
         })
       throw new BadRecordError('A rule cannot change a windowed key that has a schema.')
     }
     const format = this.ownFormatOf(part)
     const codec = format === null ? undefined : openOwnCodec(format)
-    const keepsOriginal = keepsUnknownFields || codec?.keepUnknownFields === undefined
     const result = tryEncodeText(text, {
       format: decoded.format,
       schema: codec && { codec, id: null },
-      original: (keepsOriginal && this.#record?.[part]()) || undefined,
+      original: this.#record?.[part]() ?? undefined,
       isGenerated: !keepsUnknownFields,
     })
     if (Buffer.isBuffer(result)) return result

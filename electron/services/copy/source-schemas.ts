@@ -4,7 +4,7 @@ import { describeError } from '#broker/base/logger'
 import { nullIfStatus } from '#broker/http/service-error'
 import { compileConditions } from '#broker/registry-client/cel-conditions'
 import { listConditions } from '#broker/registry-client/write-rules'
-import type { SchemaCodec } from '#broker/serde/schema-codec'
+import type { AnySchemas, SchemaCodec, SchemaText } from '#broker/serde/schema-codec'
 import { readSchemaFrame, type SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { openCodecOfKey } from '#broker/serde/vendor-codec'
 import { isVendorKey } from '#broker/serde/vendor-frame'
@@ -124,6 +124,22 @@ export class FileSchemas implements SourceSchemas {
     { readonly schema: PortableSchema; readonly decoder: SchemaDecoder }
   >()
   readonly #usedIds = { key: new Set<SchemaIdOrGuid>(), value: new Set<SchemaIdOrGuid>() }
+  readonly #anyTypes = new Map<string, SchemaText>()
+  readonly #anySchemas: AnySchemas = {
+    find: (name) => this.#anyTypes.get(name) ?? null,
+    listTexts: () => [...this.#anyTypes.values()].map(({ text }) => text),
+  }
+
+  /** Adds the schema of a message that Protobuf's `Any` names. */
+  addAnyType(name: string, schema: SchemaText): void {
+    checkSchemaCount(this.#anyTypes.size)
+    try {
+      openCodecOfKey(0, schema)
+    } catch (error) {
+      throw new BadRecordError(`The schema of ${name} in the file is not valid: ${describeError(error)}`)
+    }
+    this.#anyTypes.set(name, schema)
+  }
 
   add(id: SchemaIdOrGuid, schema: PortableSchema): void {
     const knownSchema = this.#schemas.get(id)?.schema
@@ -135,7 +151,11 @@ export class FileSchemas implements SourceSchemas {
       )
     checkSchemaCount(this.#schemas.size)
     try {
-      this.#schemas.set(id, { schema, decoder: { schema, codec: openCodecOfKey(id, schema) } })
+      const anySchemas = this.#anySchemas
+      this.#schemas.set(id, {
+        schema,
+        decoder: { schema, codec: openCodecOfKey(id, schema, { anySchemas }), anySchemas },
+      })
     } catch (error) {
       throw new BadRecordError(`Schema ${id} in the file is not valid: ${describeError(error)}`)
     }
@@ -188,7 +208,6 @@ export class FileSchemas implements SourceSchemas {
     return encodeLike({ payload, decoder: this.find(id) }, text, {
       ignoreRules: this.ignoreRules,
       keepsUnknownFields: true,
-      isGenerated: false,
     })
   }
 }
@@ -203,11 +222,9 @@ export function encodeLike(
   {
     ignoreRules = [],
     keepsUnknownFields = false,
-    isGenerated = true,
   }: {
     readonly ignoreRules?: readonly string[]
     readonly keepsUnknownFields?: boolean
-    readonly isGenerated?: boolean
   } = {},
 ): Buffer {
   if ('reason' in decoder) throw new BadRecordError(decoder.reason)
@@ -217,7 +234,9 @@ export function encodeLike(
   if (message !== undefined) {
     const codecs = messageCodecs.get(codec) ?? new Map<string, SchemaCodec>()
     messageCodecs.set(codec, codecs)
-    codec = codecs.get(message) ?? openCodecOfKey(payload.key, decoder.schema, message)
+    codec =
+      codecs.get(message) ??
+      openCodecOfKey(payload.key, decoder.schema, { message, anySchemas: decoder.anySchemas })
     codecs.set(message, codec)
   }
   const rules = listConditions(decoder.schema)
@@ -227,8 +246,8 @@ export function encodeLike(
       codec: check === null ? codec : { ...codec, encode: (json) => check(codec.encode(json), ignoreRules) },
       id: null,
     },
-    original: keepsUnknownFields ? payload.bytes : undefined,
-    isGenerated,
+    original: payload.bytes,
+    isGenerated: !keepsUnknownFields,
   })
   if (!Buffer.isBuffer(bytes))
     throw new BadRecordError(`The changed text does not match schema ${payload.key}. ${bytes.message}`)

@@ -19,7 +19,7 @@ const MAX_PREVIEW_CHARACTERS = 200
 const ID_ENDING = '(?:[iI][dD]|[kK]ey|KEY|[rR]ef|REF|[nN]umber|NUMBER|[_-]no|No|_NO)'
 const ID_NAME = new RegExp(`${ID_ENDING}$`)
 /** Avro's JSON encoding wraps the value of a union in an object with the name of its type. */
-const UNION_START = String.raw`(?:\{\s*"(?:string|int|long)"\s*:\s*)?`
+const UNION_START = String.raw`(?:\{\s*"(?:string|int|long|@utf8)"\s*:\s*)?`
 /** Kafka Streams appends the start of a window to a key, as 8 bytes of milliseconds. */
 const WINDOW_START = String.raw`\x00\x00\x01`
 
@@ -119,7 +119,9 @@ export class TracedValue {
     const bytes = Buffer.from(text, 'base64')
     const hex = bytes.toString('hex')
     const startsWindowedKey = bytes.toString().startsWith(`${this.#value}\0\0\x01`)
-    return startsWindowedKey || this.#forms[0] === hex || this.#value === readInteger(hex)
+    return (
+      startsWindowedKey || this.#forms[0]?.replaceAll('-', '') === hex || this.#value === readInteger(hex)
+    )
   }
 
   /** Returns the fields that equal the value. A direct one is neither an item of an array, nor inside a string. */

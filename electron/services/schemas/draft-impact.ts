@@ -109,7 +109,7 @@ export class ImpactCounter {
       return draft.type === 'JSON'
         ? createJsonComparison(openSchemaCodec(draft), { lostFields: [], addedFields: this.#draftFields })
         : 'The records do not contain a schema id.'
-    const { schema, codec } = decoder
+    const { schema } = decoder
     if (schema.type !== draft.type)
       return `The schema type of the records is ${schema.type}, but the type of the draft is ${draft.type}.`
     const oldFields = listFields(schema, messageName)
@@ -135,8 +135,9 @@ export class ImpactCounter {
       .map(([after, before]) => ({ before, after, isRead: draftNumbers.has(before.wire?.path) }))
     if (draft.type === 'JSON') return createJsonComparison(openSchemaCodec(draft), fields)
     const draftCodec = openSchemaCodec(schema, { reader: draft })
+    const writerCodec = openSchemaCodec(schema)
     return {
-      decode: (bytes) => codec.decode(bytes),
+      decode: (bytes) => writerCodec.decode(bytes),
       readWithDraft: (bytes) => draftCodec.decode(bytes),
       misreadFields,
       changedFields,

@@ -2,6 +2,7 @@
 
 import type { KafkaClient, ProducerRecord } from '#broker'
 import { describeError } from '#broker/base/logger'
+import { refuseUnmarked } from '#broker/serde/inner-bytes'
 import { approximate } from '#contract/caveat'
 import { AppError, listChoices, refusal } from '#contract/errors'
 import type { SqlProducePlan, SqlRow } from '#contract/sql'
@@ -33,7 +34,7 @@ export async function planProduce(
   dependencies: ProduceDependencies,
 ): Promise<SqlProducePlan> {
   const { target, options } = call
-  const { records, place, rules } = await openRowRecords(call, dependencies)
+  const { records, toRecord, place, rules } = await openRowRecords(call, dependencies)
   let example: string | null = null
   let problem: string | null = null
   let checkedCount = 0
@@ -42,7 +43,7 @@ export async function planProduce(
       await place(
         batch.map((row) => {
           example ??= records.valueText(row)?.slice(0, MAX_EXAMPLE_CHARACTERS) ?? null
-          const record = records.toRecord(row)
+          const record = toRecord(row)
           checkTopicRules(record, target.topic, rules)
           checkedCount += 1
           return record
@@ -102,12 +103,12 @@ export async function* produceQueryRows(
   dependencies: ProduceDependencies,
 ): AsyncGenerator<number> {
   const { topic } = call.target
-  const { records, place } = await openRowRecords(call, dependencies)
+  const { toRecord, place } = await openRowRecords(call, dependencies)
   const producer = dependencies.client.producer({ deliveryTimeoutMs: DELIVERY_TIMEOUT_MS })
   let producedCount = 0
   try {
     for await (const batch of readBatches(call, dependencies)) {
-      const batchRecords = await place(batch.map((row) => records.toRecord(row)))
+      const batchRecords = await place(batch.map(toRecord))
       await withAppErrors(`Producing to ${topic} after ${producedCount} records`, () =>
         Promise.all(batchRecords.map((record) => producer.send({ ...record, topic }))),
       )
@@ -131,7 +132,8 @@ async function openRowRecords(
   const records = new RowRecords(result.columns, { key, value, fitter }, options)
   const place = async (rows: ReturnType<RowRecords['toRecord']>[]) =>
     withFurtherTombstones(await follower.place(rows, keyInput)).records
-  return { records, place, rules: fitter.rules }
+  const toRecord = (row: SqlRow) => refuseUnmarked(result.lostMarks ?? [], () => records.toRecord(row))
+  return { records, toRecord, place, rules: fitter.rules }
 }
 
 async function* readBatches(

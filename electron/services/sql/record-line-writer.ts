@@ -2,8 +2,12 @@
 
 import { isUtf8 } from 'node:buffer'
 import type { RecordView } from '#broker'
+import { BoundedCache } from '#broker/base/bounded-cache'
 import { showsMask } from '#broker/base/mask'
+import { removeByteMarks } from '#broker/base/paths/byte-marks'
+import { ValueView } from '#broker/base/paths/value-view'
 import { findEnvelope } from '#broker/base/paths/wrappers'
+import { type InnerParts, observeParts } from '#broker/serde/inner-bytes'
 import type { Masker } from '#broker/serde/masker'
 import type { ConnectType } from '#broker/serde/model/connect-envelope'
 import type { SchemaText } from '#broker/serde/schema-codec'
@@ -19,7 +23,13 @@ import { showsNumberKey } from '../shared/records/masked-view.ts'
 import { JsonScanner } from './json-scanner.ts'
 import { listMaskedPaths } from './masked-paths.ts'
 import { namesColumn, selectFields } from './read-paths.ts'
-import { AvroTypes, addConnectFields, addProtoFileFields, addSchemaFields } from './schema-fields.ts'
+import {
+  AvroTypes,
+  addAnyFields,
+  addConnectFields,
+  addProtoFileFields,
+  addSchemaFields,
+} from './schema-fields.ts'
 import type { TopicContent } from './topic-content.ts'
 
 const BUFFER_BYTES = 1024 * 1024
@@ -59,6 +69,7 @@ export class RecordLineWriter {
   readonly #needsHeaders: boolean
   /** The names of the messages whose types were added, by schema. Only Protobuf has such names. */
   readonly #addedMessages = new Map<number | string, Set<string | null>>()
+  readonly #anyTypeLists = new BoundedCache<string, true>(MAX_OPEN_SCHEMAS)
   readonly #connectTypes = new Set<ConnectType>()
   /** By the id of a schema, or by a schema without an id. */
   readonly #avroTypes = new Map<number | string | AvroSchema, AvroTypes>()
@@ -187,8 +198,8 @@ export class RecordLineWriter {
     const { masker, formats } = this.#options
     const decoded = this.#decoder.decode('key')
     if (decoded !== null && 'text' in decoded) {
-      const isJsonString = decoded.kind === 'json' && decoded.text.startsWith('"')
-      const text = isJsonString ? String(JSON.parse(decoded.text)) : decoded.text
+      const json = this.#openInnerValues(decoded.text, undefined, 'key')
+      const text = decoded.kind === 'json' && json.startsWith('"') ? String(JSON.parse(json)) : json
       return masker?.mask(text, decoded) ?? text
     }
     if (decoded !== null)
@@ -206,19 +217,19 @@ export class RecordLineWriter {
   }
 
   #decodeValue(record: RecordView): Buffer | { readonly reason: string } | null {
-    const text = this.#fieldReader.readEncoded(this.#decoder)
+    const { text, innerParts } = observeParts(this.#readEncoded)
     if (text !== null) {
       // The types of an envelope were added when its schema was new.
       this.#schemaKey = this.#decoder.schemaOf('value')?.payload.key
       this.#addSchemaTypes(this.#schemaKey, text)
-      return Buffer.from(text)
+      return Buffer.from(this.#openInnerValues(text, innerParts, 'value'))
     }
     const decoded = this.#decoder.decode('value')
     this.#schemaKey = decoded?.key
     if (decoded !== null) {
       if ('reason' in decoded) return decoded
       this.#addDeclaredTypes(decoded)
-      return Buffer.from(decoded.text)
+      return Buffer.from(this.#openInnerValues(decoded.text, decoded.innerParts, 'value'))
     }
     const bytes = record.value()
     const { formats, masker, schemas } = this.#options
@@ -231,6 +242,23 @@ export class RecordLineWriter {
       return selectedText === null ? bytes : Buffer.from(selectedText)
     }
     return startsLikeId && schemas === null ? NO_REGISTRY_FAILURE : NO_SCHEMA_ID_FAILURE
+  }
+
+  readonly #readEncoded = () => this.#fieldReader.readEncoded(this.#decoder)
+
+  /** Returns the text with a plain string for each field of bytes, and adds the types inside each `Any`. */
+  #openInnerValues(text: string, parts: InnerParts | undefined, part: PayloadPart): string {
+    const { content } = this.#options
+    if (parts?.problem !== undefined) content.anyProblem ??= parts.problem
+    const typeNames = parts?.anyTypes.map(({ name }) => name).join()
+    if (parts && typeNames && this.#anyTypeLists.get(typeNames) === undefined) {
+      this.#anyTypeLists.set(typeNames, true)
+      addAnyFields(content.shape, ValueView.open(text), parts.anyTypes)
+    }
+    if (!this.#decoder.mayHaveByteMarks(part)) return text
+    return removeByteMarks(text, (mark) => {
+      if (!content.lostMarks?.includes(mark)) content.lostMarks = [...(content.lostMarks ?? []), mark]
+    })
   }
 
   /** Adds the types that the schema of the current value declares, once for each schema. */

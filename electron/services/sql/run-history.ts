@@ -51,7 +51,13 @@ export class RunHistory {
         'not-found',
         'This result is no longer stored. Run the query again. To keep a result, pin it.',
       )
-    return { resultFile: this.resultFilePath(runId), columns: result.columns, rowCount: result.rowCount }
+    const lostMarks = result.caveats.flatMap(({ data }) => data?.lostMarks ?? [])
+    return {
+      resultFile: this.resultFilePath(runId),
+      columns: result.columns,
+      rowCount: result.rowCount,
+      lostMarks,
+    }
   }
 
   add(newRun: SqlRun): void {

@@ -5,6 +5,7 @@
 
 import protobuf from 'protobufjs'
 import { z } from 'zod'
+import type { ValueView } from '#broker/base/paths/value-view'
 import { parseAvroSchema } from '#broker/serde/avro/avro-codec'
 import { type AvroType, nameOfType } from '#broker/serde/avro/avro-type'
 import { chooseAvroType } from '#broker/serde/avro/plain-avro'
@@ -12,6 +13,8 @@ import { hasWrappers } from '#broker/serde/avro/union-text'
 import { parseExactJson } from '#broker/serde/json-text/exact-json'
 import { Kind, type Shape } from '#broker/serde/json-text/shape'
 import type { ConnectType } from '#broker/serde/model/connect-envelope'
+import type { AnyType } from '#broker/serde/protobuf/any-types'
+import { isWellKnown } from '#broker/serde/protobuf/fill-message-defaults'
 import { parseProtoFile, parseProtoFiles } from '#broker/serde/protobuf/parse-protobuf'
 import { protobufFieldNames } from '#broker/serde/protobuf/protobuf-names'
 import type { SchemaText } from '#broker/serde/schema-codec'
@@ -138,6 +141,29 @@ function addProtobufFields(
   const message = messageName === null ? firstMessage : firstMessage.root.lookup(messageName, [protobuf.Type])
   if (!(message instanceof protobuf.Type)) return // a later version has removed it
   addMessageFields(shape, message, [])
+  addOtherNames(shape, message)
+}
+
+/** Adds the fields of the messages that the `Any` fields of one value hold. */
+export function addAnyFields(root: Shape, value: ValueView, types: readonly AnyType[]): void {
+  const visit = (shape: Shape | null, { type, children }: ValueView, depth: number): void => {
+    if (shape === null || depth >= MAX_TYPED_DEPTH) return
+    const url = children[0]?.name === '@type' ? children[0].text : null
+    const message = types.find(({ name }) => name === url?.slice(url.lastIndexOf('/') + 1))?.type
+    if (message !== undefined) {
+      findOrAddField(shape, '@type') // keeps the order of the columns
+      const body = isWellKnown(message) && children[1] ? findOrAddField(shape, 'value') : shape
+      if (body !== null) addMessageFields(body, message, [])
+      addOtherNames(root, message)
+    }
+    const hasItems = type === 'array' || shape.hint === 'map'
+    for (const child of children.filter((each) => each.source.includes('"@type"')))
+      visit(hasItems ? getOrCreateItemShape(shape) : findOrAddField(shape, child.name), child, depth + 1)
+  }
+  visit(root, value, 0)
+}
+
+function addOtherNames(shape: Shape, message: protobuf.Type): void {
   const names = new Map(shape.otherNames)
   for (const [name, declared] of protobufFieldNames([message]))
     names.set(name, [...new Set([...(names.get(name) ?? []), ...declared])])

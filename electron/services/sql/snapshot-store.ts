@@ -46,7 +46,7 @@ export class SnapshotStore {
       const snapshot = JSON.parse(
         fs.readFileSync(path.join(this.#snapshotFolder(key), MANIFEST_FILE), 'utf8'),
       ) as Snapshot
-      if (snapshot.content.wasRegistryFailing) return null
+      if (snapshot.content.wasRegistryFailing || snapshot.content.anyProblem !== undefined) return null
       fs.utimesSync(this.#snapshotFolder(key), new Date(), new Date())
       return snapshot.files.every((file) => fs.statSync(file.path).size === file.sizeBytes) ? snapshot : null
     } catch {

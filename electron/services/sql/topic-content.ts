@@ -4,9 +4,10 @@
  */
 
 import { countOf } from '#broker/base/count-of'
+import type { ByteMark } from '#broker/base/paths/byte-marks'
 import type { FieldSelection } from '#broker/serde/field-selection'
 import { emptyShape, type Shape } from '#broker/serde/json-text/shape'
-import { approximate, type Caveat, incomplete } from '#contract/caveat'
+import { advice, approximate, type Caveat, incomplete } from '#contract/caveat'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import type { SqlColumn } from '#contract/sql'
 import { MAX_DATE_MS } from '#contract/values'
@@ -28,6 +29,10 @@ export interface TopicContent {
   readonly undecoded: Readonly<Record<'key' | 'value', { count: number; first: string | null }>>
   /** True if a payload was not decoded because the schema registry was unavailable. */
   wasRegistryFailing: boolean
+  /** Why the first `Any` of Protobuf that is not decoded has no fields. */
+  anyProblem?: string
+  /** The marks that were removed from the strings of bytes. */
+  lostMarks?: readonly ByteMark[]
   /** True if a key has Connect's `{"schema": …, "payload": …}`. */
   hasKeyEnvelope?: boolean
   /** True if the table has the `SIZE_COLUMNS`. */
@@ -163,6 +168,15 @@ export function listContentCaveats(topic: string, content: TopicContent): Caveat
         `${countOf(undecoded.value.count, 'value')} of ${topic} cannot be decoded. For these records, the _bytes column contains the bytes, and the other value columns are NULL. ${undecoded.value.first}`,
       ),
     )
+  if (content.anyProblem !== undefined)
+    caveats.push(
+      incomplete('undecoded', `A part of some values of ${topic} cannot be decoded. ${content.anyProblem}`),
+    )
+  if (content.lostMarks !== undefined)
+    caveats.push({
+      ...advice(`Some fields of bytes in ${topic} are shown as a text or a UUID.`),
+      data: { lostMarks: content.lostMarks },
+    })
   if (undecoded.key.count > 0)
     caveats.push(
       approximate(

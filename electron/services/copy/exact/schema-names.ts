@@ -1,5 +1,7 @@
 /** The names of fields that a schema defines. They are no data, because the copy contains the schema. */
+
 import { isObject } from '#broker/base/objects'
+import { BYTE_MARKS } from '#broker/base/paths/byte-marks'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { isDecoder } from '../../shared/payloads/decoder-plugin.ts'
 import { openOwnCodec } from '../../shared/payloads/payload-format.ts'
@@ -21,10 +23,12 @@ export function findSchemaNames({ part, payloads }: OpenPart): SchemaNames | nul
   const decoded = payloads.decode(part)
   const decoder = decoded?.key === undefined ? undefined : payloads.schemaOf(part)?.decoder
   // A windowed key has names of its own around those of the schema.
-  if (decoder !== undefined && 'codec' in decoder && decoded?.format === undefined)
-    return readNames(decoder.codec, decoder.schema.type !== 'JSON')
-  const codec = findFileCodec({ part, payloads })
-  return codec && readNames(codec, true)
+  const hasOwnCodec = decoder !== undefined && 'codec' in decoder && decoded?.format === undefined
+  const codec = hasOwnCodec ? decoder.codec : findFileCodec({ part, payloads })
+  const names = codec && readNames(codec, !hasOwnCodec || decoder.schema.type !== 'JSON')
+  if (names === null || decoded?.innerParts === undefined) return names
+  // The codec learns the names inside an `Any` from the records.
+  return { ...names, fieldNames: new Set([...names.fieldNames, ...(codec?.fieldNames?.().keys() ?? [])]) }
 }
 
 /** Returns the codec of an Avro or Protobuf payload without a schema id, or null. */
@@ -37,6 +41,7 @@ function readNames(codec: SchemaCodec, isComplete: boolean): SchemaNames {
   const known = namesByCodec.get(codec)
   if (known !== undefined) return known
   const fieldNames = new Set(codec.fieldNames?.().keys())
+  if (codec.bytesNotation !== undefined) for (const mark of BYTE_MARKS) fieldNames.add(mark)
   const visit = (schema: unknown): void => {
     if (Array.isArray(schema)) return schema.forEach(visit)
     if (!isObject(schema)) return

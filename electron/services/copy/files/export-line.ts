@@ -16,7 +16,7 @@ import {
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
 import { showsNumberKey } from '../../shared/records/masked-view.ts'
 import type { PayloadReader } from '../payload-reader.ts'
-import type { SourceRecord } from '../source-record.ts'
+import { PARTS, type SourceRecord } from '../source-record.ts'
 import { findOriginal, listSchemaIds, type Original } from './original.ts'
 
 const HIDDEN: TextPayload = { kind: 'text', text: MASK }
@@ -27,6 +27,7 @@ export function createLineConverter(
   { payloads, masker }: { readonly payloads: PayloadReader; readonly masker: Masker | null },
 ): (record: SourceRecord) => string {
   const carriedIds = new Set<SchemaIdOrGuid>()
+  const carriedTypes = new Set<string>()
   const describeOriginal = (record: SourceRecord, texts: TextRecord): Original | null => {
     const sourceOf = (part: PayloadPart) => {
       const decoded = payloads.decode(part)
@@ -46,6 +47,16 @@ export function createLineConverter(
     )
     for (const id of newIds) carriedIds.add(id)
     if (schemas.length > 0) original.schemas = schemas
+    for (const { name, schema } of PARTS.flatMap(
+      (part) => payloads.decode(part)?.innerParts?.anyTypes ?? [],
+    )) {
+      if (schema === null || carriedTypes.has(name)) continue
+      carriedTypes.add(name)
+      original.anyTypes = [
+        ...(original.anyTypes ?? []),
+        { name, text: schema.text, references: [...schema.references] },
+      ]
+    }
     return original
   }
   return (record) => {

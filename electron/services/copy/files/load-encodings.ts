@@ -46,7 +46,8 @@ export async function loadEncodings(part: PayloadPart, context: EncodingContext)
     if (id === null || encodings.size === MAX_RECORD_TYPES) continue
     const schema = await schemas.registry.schema(id)
     checkWriteRules(schema, target.ignoreRules)
-    const codec = await withConditions(openSchemaCodec(schema, { message }), schema, target.ignoreRules)
+    const options = { message, looksInside: true, anySchemas: await schemas.loadAnySchemas(schema) }
+    const codec = await withConditions(openSchemaCodec(schema, options), schema, target.ignoreRules)
     const avroType = schema.type === 'AVRO' ? parseAvroSchema(schema) : null
     encodings.set(`${subject} ${message}`, { subject, name: message ?? subject, id, codec, avroType })
   }

@@ -33,6 +33,16 @@ export const Original = z.object({
   by: z.literal('consume').optional(),
   /** The first record with a schema carries it. */
   schemas: z.array(z.object({ id: z.union([z.number(), z.string()]), schema: PortableSchema })).optional(),
+  /** The schemas of the messages in Protobuf's `Any`, by their full names. The first record with a message carries it. */
+  anyTypes: z
+    .array(
+      z.object({
+        name: z.string(),
+        text: z.string(),
+        references: z.array(z.object({ name: z.string(), text: z.string() })),
+      }),
+    )
+    .optional(),
 })
 export type Original = z.infer<typeof Original>
 

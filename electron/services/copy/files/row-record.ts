@@ -194,6 +194,8 @@ function readOriginal(cell: Cell, schemas: FileSchemas): Original | null {
   if (original === undefined)
     throw new BadRecordError('The field “original” is damaged, or a newer version of Loupe wrote it.')
   for (const { id, schema } of original.schemas ?? []) schemas.add(id, schema)
+  for (const { name, ...schema } of original.anyTypes ?? [])
+    schemas.addAnyType(name, { ...schema, type: 'PROTOBUF' })
   for (const part of ['key', 'value'] as const) {
     const id = original[part]?.schemaId
     if (id === undefined) continue

@@ -86,6 +86,7 @@ export function compileRule(rule: CopyRule, settings: RuleSettings): RuleStep {
     const hideHeader = name === undefined ? null : compileHeaderRule(rule, name, replacer)
     return (draft) => {
       const result = hideFields(draft, hiding)
+      refuseUndecodedAny(draft, part)
       return hideHeader?.(draft) === 'applied' ? 'applied' : result
     }
   }
@@ -107,6 +108,7 @@ export function compileRule(rule: CopyRule, settings: RuleSettings): RuleStep {
     const required = fields.filter((field) => settings.keepsRequiredFields && findField(field)?.isRequired)
     for (const field of fields) edit.replace(field, required.includes(field) ? field.source : null)
     draft.write(part, edit.text)
+    refuseUndecodedAny(draft, part)
     if (required.length === 0) return fields.length > 0 ? 'applied' : 'absent'
     const mask = createReplacer({ action: 'mask' }, new Hasher(''))
     hideFields(draft, {
@@ -118,6 +120,15 @@ export function compileRule(rule: CopyRule, settings: RuleSettings): RuleStep {
     })
     return 'masked'
   }
+}
+
+/** A rule cannot find its field, or a copy of its value, in such a part. @throws BadRecordError. */
+function refuseUndecodedAny(draft: Draft, part: PayloadPart): void {
+  const { binary = [], problem } = draft.innerPartsOf(part) ?? {}
+  if (binary.some(({ isAny, text }) => isAny && draft.read(part)?.includes(`"${text}"`)))
+    throw new BadRecordError(
+      `A rule hides a field, but it cannot search a part of the ${part}. ${problem} Register the type, or remove that part with the first rule.`,
+    )
 }
 
 /** Masks or hashes the fields at a path, or with null the whole part. The schema of an envelope stays. */
@@ -270,10 +281,10 @@ function compileMasking({ maskingRules, hashSecret }: RuleSettings): RuleStep {
     const { masker, substitutes } = hiders[part]
     const fit = (after: string) =>
       fitTypes({ source: ValueView.open(text), after }, { draft, part, substitutes })
-    const declaredNames = draft.pathOptionsOf(part)
+    const context = { declaredNames: draft.pathOptionsOf(part), innerParts: draft.innerPartsOf(part) }
     masker.onGuess = (field) => draft.warnings.add(describeGuessedField(field, part))
     if (findEnvelope(text) === null || !isJson(text)) {
-      const masked = masker.mask(text, { declaredNames })
+      const masked = masker.mask(text, context)
       if (masked === text || !isJson(text)) return masked
       if (!draft.isEncodedJson(part)) return exceedsDepth(text) ? masked : fit(masked)
       if (draft.accepts(part, masked)) return fit(masked)
@@ -281,7 +292,7 @@ function compileMasking({ maskingRules, hashSecret }: RuleSettings): RuleStep {
     const root = openJson(text)
     const data = findData(root)
     const masked = masker.mask(data.source, {
-      declaredNames,
+      ...context,
       place: masker.enter(ROOT_PLACE, data.storedPath).place,
     })
     const edit = new JsonEdit(root)

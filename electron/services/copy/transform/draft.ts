@@ -2,6 +2,7 @@
 
 import type { Int64 } from '#broker/base/int64'
 import { MASK } from '#broker/base/mask'
+import type { InnerParts } from '#broker/serde/inner-bytes'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { isJson } from '#broker/serde/text-decoder'
 import type { RecordHeader } from '#broker/wire/record'
@@ -109,6 +110,10 @@ export class Draft {
 
   pathOptionsOf(part: PayloadPart): ReturnType<PayloadReader['pathOptionsOf']> {
     return this.#payloads.pathOptionsOf(part)
+  }
+
+  innerPartsOf(part: PayloadPart): InnerParts | undefined {
+    return this.#payloads.decode(part)?.innerParts
   }
 
   /** True if the text of the part comes from a schema or a format such as MessagePack, and must stay JSON. */

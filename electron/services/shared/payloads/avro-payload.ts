@@ -2,6 +2,7 @@
 
 import { BoundedCache } from '#broker/base/bounded-cache'
 import type { DeclaredNames } from '#broker/base/paths/value-view'
+import { lookInsideBytes } from '#broker/serde/avro/avro-bytes'
 import { parseAvroSchema, toAvroJson } from '#broker/serde/avro/avro-codec'
 import {
   canBeList,
@@ -14,6 +15,7 @@ import { avroTextSchema } from '#broker/serde/avro/avro-text-schema'
 import type { AvroType } from '#broker/serde/avro/avro-type'
 import { type AvroReader, compileReader } from '#broker/serde/avro/compile-reader'
 import { chooseAvroType, openPlainAvroCodec } from '#broker/serde/avro/plain-avro'
+import { type InnerParts, observeParts } from '#broker/serde/inner-bytes'
 import { PayloadError } from '#broker/serde/payload-error'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { InvalidSchemaError } from '#broker/serde/schema-source'
@@ -55,6 +57,7 @@ export function readContainer(bytes: Buffer): {
   readonly text: string
   readonly avroSchema: AvroSchema
   readonly declaredNames: DeclaredNames
+  readonly innerParts: InnerParts | undefined
 } {
   const container = unpackContainer(bytes)
   const { schemaText, codec } = container
@@ -68,13 +71,14 @@ export function readContainer(bytes: Buffer): {
   let known = containerSchemas.get(cacheKey)
   if (known === undefined) {
     const avroFiles = [{ name: 'The schema of the container', text: schemaText }]
-    const type = parseContainerSchema(schemaText)
+    const type = lookInsideBytes(parseContainerSchema(schemaText))
     const schema = { avroVersion: 1, avroFiles, message: null, container: writtenCodec } as const
     known = { schema, type, readValue: compileReader(type) }
     containerSchemas.set(cacheKey, known)
   }
+  const { type, readValue } = known
   return {
-    text: decodeContainer(container, known.type, known.readValue),
+    ...observeParts(() => decodeContainer(container, type, readValue)),
     avroSchema: known.schema,
     declaredNames: listDeclaredNames(known.type),
   }

@@ -4,6 +4,8 @@
  */
 
 import { TimeLimitError, TimeLimiter } from '#broker/ecosystem/time-limit'
+import { isWindowFormat } from '#broker/serde/formats/windowed-key'
+import { keepByteKinds } from '#broker/serde/inner-bytes'
 import { keepLayout } from '#broker/serde/json-text/keep-layout'
 import { type Envelope, rewriteEnvelope, writeEnvelope } from '#broker/serde/model/write-envelope'
 import { PayloadError } from '#broker/serde/payload-error'
@@ -26,7 +28,8 @@ export interface TextEncoding {
   readonly envelope?: Envelope | undefined
   /** The payload from which the text was decoded before its change. What the text does not show stays as it is there. */
   readonly original?: Buffer | undefined
-  /** True if a program has made the bytes in the text, so that hex digits in a bytes field of Protobuf are Base64. */
+  /** True if a program has made the bytes in the text, so that hex digits in a bytes field of Protobuf are Base64.
+   * The fields of `original` that its schema lacks are then dropped, because no rule has seen them. */
   readonly isGenerated?: boolean
 }
 
@@ -52,9 +55,10 @@ export function tryEncodeText(
       schema === undefined
         ? null
         : (json: string) =>
-            schema.codec.keepUnknownFields === undefined
-              ? encodeValueOrText(json, schema)
-              : encodeProtobuf(json, schema, { original, isGenerated })
+            encodeLikeOriginal(json, schema, {
+              original: isWindowFormat(format) ? undefined : original,
+              isGenerated,
+            })
     return encodeAs(text, format, { encodeWithSchema, original })
   } catch (error) {
     if (!(error instanceof InvalidSchemaError || error instanceof PayloadError)) throw error
@@ -64,19 +68,40 @@ export function tryEncodeText(
 }
 
 /** An original with another schema id is of another type, so its fields mean nothing here. */
-function encodeProtobuf(
+function encodeLikeOriginal(
   text: string,
   { codec, id }: NonNullable<TextEncoding['schema']>,
   { original, isGenerated }: Pick<TextEncoding, 'original' | 'isGenerated'>,
 ): Buffer {
   const frame = original && id !== null ? readSchemaFrame(original) : null
   const payload = id === null || frame?.key === id ? original?.subarray(frame?.sizeBytes) : undefined
-  const json = isGenerated
-    ? text
-    : (codec.readHexBytes?.(text, () => (payload ? codec.decode(payload) : '')) ?? text)
-  const edited = encodeValueOrText(json, { codec, id: null })
-  const bytes = (payload && codec.keepUnknownFields?.(edited, payload)) ?? edited
+  const encode = (source: string) => {
+    const json = isGenerated
+      ? source
+      : (codec.readHexBytes?.(source, () => (payload ? codec.decode(payload) : '')) ?? source)
+    return encodeValueOrText(json, { codec, id: null })
+  }
+  const marked = payload === undefined ? text : markLikeOriginal(text, codec, payload)
+  let edited: Buffer
+  try {
+    edited = encode(marked)
+  } catch (error) {
+    if (marked === text || !(error instanceof PayloadError)) throw error
+    encode(text) // fails with the position in the user's text
+    throw new PayloadError(error.message)
+  }
+  const bytes = (payload && !isGenerated && codec.keepUnknownFields?.(edited, payload)) || edited
   return id === null ? bytes : withSchemaFrame(id, bytes)
+}
+
+function markLikeOriginal(text: string, codec: SchemaCodec, original: Buffer): string {
+  if (codec.bytesNotation === undefined) return text
+  try {
+    return keepByteKinds(text, () => codec.decode(original), codec.bytesNotation)
+  } catch (error) {
+    if (error instanceof PayloadError) return text // the encoder reports a text that is not JSON
+    throw error
+  }
 }
 
 /** For a schema such as Avro's "string", the text needs no quotation marks. */

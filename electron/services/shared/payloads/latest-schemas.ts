@@ -62,7 +62,8 @@ export class LatestSchemas implements SchemaLoader {
   async load(key: SchemaIdOrGuid): Promise<SchemaDecoder> {
     const known =
       this.#decoders.has(key) || !this.#schemas.findSubjects(key) ? undefined : this.#schemas.find(key)
-    const writer = known && mayHaveDefaults(key, known) ? known : await this.#schemas.load(key)
+    const isFresh = known && mayHaveDefaults(key, known) && known.anySchemas?.isStale !== true
+    const writer = isFresh ? known : await this.#schemas.load(key)
     if (!mayHaveDefaults(key, writer)) return writer
     const load = this.#loads.get(key) ?? this.#extend(key, writer)
     this.#loads.set(key, load)
@@ -80,7 +81,7 @@ export class LatestSchemas implements SchemaLoader {
     const { withLatestFields } = await import('#broker/serde/latest-fields')
     const schema = { ...writer.schema, latest: { ...found.schema, id: found.id } }
     const codec = withLatestFields(writer.codec, schema)
-    const decoder = codec === null ? writer : { schema, codec }
+    const decoder = codec === null ? writer : { ...writer, schema, codec }
     lastExtensions.set(writer, { latest: found.schema, decoder })
     return decoder
   }

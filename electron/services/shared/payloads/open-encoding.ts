@@ -24,15 +24,22 @@ export async function openEncoding(
     const message = choice.message ?? undefined
     if ('id' in choice) {
       const schema = await schemas.registry.schema(choice.id)
+      const codec = openCodecOfKey(choice.id, schema, {
+        message,
+        anySchemas: await schemas.loadAnySchemas(schema),
+      })
       return {
         id: choice.id,
-        codec: await withConditions(openCodecOfKey(choice.id, schema, message), schema, choice.ignoreRules),
+        codec: await withConditions(codec, schema, choice.ignoreRules),
       }
     }
     const decoder = await schemas.load(choice.vendorKey)
     if ('reason' in decoder)
       throw new AppError(decoder.cause === 'outage' ? 'not-connected' : 'invalid-input', decoder.reason)
-    return { codec: openCodecOfKey(choice.vendorKey, decoder.schema, message), id: null }
+    return {
+      codec: openCodecOfKey(choice.vendorKey, decoder.schema, { message, anySchemas: decoder.anySchemas }),
+      id: null,
+    }
   } catch (error) {
     if (!(error instanceof InvalidSchemaError || error instanceof PayloadError)) throw error
     const name =

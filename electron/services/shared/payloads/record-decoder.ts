@@ -86,6 +86,8 @@ export class RecordDecoder {
   /** True if only records that `mayBeEncoded` accepts need decoding. */
   readonly #isAutomatic: boolean
   readonly #parts: Readonly<Record<PayloadPart, PartState>>
+  /** A read asks at most once for the types that were registered since the last read. */
+  #hasFreshAnySchemas = false
   readonly envelopes = new ConnectEnvelopeCodec()
   /** What a decoder in another thread needs to read the topic as this one does. It only grows, in the order of first use. */
   readonly usedSchemas = new Map<SchemaIdOrGuid, SchemaText>()
@@ -161,6 +163,12 @@ export class RecordDecoder {
       : null
   }
 
+  /** True if the text of the current key or value can have the marks of `byte-marks.ts`. */
+  mayHaveByteMarks(part: PayloadPart): boolean {
+    const codec = this.codecOf(part)?.codec
+    return (codec === undefined ? this.decode(part)?.declaredNames : codec.bytesNotation) !== undefined
+  }
+
   /**
    * Says how a key or value is stored, or returns null if only decoding can tell. It needs no `prepare`, and it allocates next
    * to nothing, because a search asks it for every record.
@@ -221,6 +229,11 @@ export class RecordDecoder {
       bytes.length - (state.window ? windowSizeBytes(state.window) : 0),
     )
     if (schema === undefined) return payload.key
+    const anySchemas = schema !== null && 'codec' in schema.decoder ? schema.decoder.anySchemas : undefined
+    if (anySchemas !== undefined && !this.#hasFreshAnySchemas) {
+      this.#hasFreshAnySchemas = true
+      if (anySchemas.isStale) return payload.key
+    }
     state.schema = schema
     // If the registry is the wrong one, no payload decodes. A search must then say so, and not just find nothing in the bytes.
     if (schema?.payload.key === id && 'codec' in schema.decoder && this.decode(part)?.key === id) {
@@ -228,9 +241,11 @@ export class RecordDecoder {
       if ('text' in (state.decoded ?? {})) state.provenSchemas.set(id, { decoder, isCertain })
     }
     // A schema that can be proven is passed on only after that, or the other thread would take away the records that prove it.
+    // That thread lacks the types of an `Any`.
     const isSettled = payload.key !== id || state.provenSchemas.has(id)
     if (
       isSettled &&
+      anySchemas === undefined &&
       schema !== null &&
       'codec' in schema.decoder &&
       this.usedSchemas.size < MAX_PROVEN_SCHEMAS
@@ -278,7 +293,13 @@ function decodeSchemaPart(
   const key = decodeWithSchema({ ...payload, bytes }, decoder)
   if ('reason' in key) return wholeResult ?? key
   const result = tryDecode(() => decodeWindowedKey(payload.rawBytes, windowFormat, key.text))
-  return { ...result, key: payload.key, format: windowFormat, declaredNames: key.declaredNames }
+  return {
+    ...result,
+    key: payload.key,
+    format: windowFormat,
+    declaredNames: key.declaredNames,
+    innerParts: key.innerParts,
+  }
 }
 
 /** Apicurio can write Avro as JSON, which only the first byte after the id shows. */

@@ -3,6 +3,7 @@
  * first. Failures are cached briefly. As a result, thousands of records with the same unknown schema id cause only one
  * request, and an unreachable registry causes only one timeout.
  */
+
 import { z } from 'zod'
 import { systemRuntime } from '#broker'
 import { BoundedCache } from '#broker/base/bounded-cache'
@@ -13,7 +14,7 @@ import { fetchApicurioSchema } from '#broker/registry-client/apicurio-client'
 import { isApicurioUrl } from '#broker/registry-client/apicurio-url'
 import type { RegistryClient, ResolvedSchema } from '#broker/registry-client/registry-client'
 import { subjectPath } from '#broker/registry-client/registry-client'
-import type { SchemaCodec, SchemaText } from '#broker/serde/schema-codec'
+import type { AnySchemas, SchemaCodec, SchemaText } from '#broker/serde/schema-codec'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { isVendorKey, parseVendorKey } from '#broker/serde/vendor-frame'
 import { AppError } from '#contract/errors'
@@ -21,6 +22,7 @@ import type { ClusterAddress } from '../cluster/cluster-access.ts'
 import { asSentence } from '../runtime/sentence.ts'
 import { fetchGlueSchema } from './glue-client.ts'
 import { openRegistry } from './open-registry.ts'
+import type { RegistryAnySchemas } from './registry-any-schemas.ts'
 
 /** A screen waits this long for a schema. The request goes on, so that a slow registry still serves the next load. */
 const PATIENCE_MS = 3_000
@@ -46,6 +48,8 @@ const MAX_FAILURES = 50
 /** After this time, a schema may have gained a subject. */
 const SUBJECTS_FRESH_MS = 2_000
 
+const ANY_FILE = 'google/protobuf/any.proto'
+
 type MonotonicClock = Pick<Clock, 'monotonicMs'>
 
 /** Where the schemas of a cluster are. */
@@ -65,7 +69,12 @@ export function createSchemaCache(clock: MonotonicClock): SchemaCache {
 }
 
 export type SchemaDecoder =
-  | { readonly schema: SchemaText; readonly codec: SchemaCodec }
+  | {
+      readonly schema: SchemaText
+      readonly codec: SchemaCodec
+      /** Set if the schema has an `Any`. If they are stale, `load` requests them again. */
+      readonly anySchemas?: (AnySchemas & { readonly isStale?: boolean }) | undefined
+    }
   /** Why payloads with this schema cannot be decoded. */
   | { readonly reason: string; readonly cause?: FailureCause; readonly temporaryError?: ServiceError }
 
@@ -114,6 +123,7 @@ export class SchemaDecoders {
   readonly #versions = new BoundedCache<string, SchemaVersions & { readAtMs: number }>(MAX_DECODERS)
   readonly #patienceMs: number | null
   #outage: Failure | null = null
+  #anySchemas: RegistryAnySchemas | null = null
 
   constructor(registry: RegistryClient | null, clock: MonotonicClock, patienceMs: number | null = null) {
     this.#patienceMs = patienceMs
@@ -214,6 +224,17 @@ export class SchemaDecoders {
     return (await nullIfNotFound(this.#registry.request(z.object({ id: z.int() }), request)))?.id ?? null
   }
 
+  /** Returns the schemas that an `Any` in this schema can name, or undefined if it has no `Any`. @throws AppError. */
+  async loadAnySchemas({ type, text, references }: SchemaText): Promise<RegistryAnySchemas | undefined> {
+    const hasAny =
+      type === 'PROTOBUF' && [{ text }, ...references].some((file) => file.text.includes(ANY_FILE))
+    if (!hasAny || this.#registry === null) return undefined
+    const { RegistryAnySchemas } = await import('./registry-any-schemas.ts')
+    this.#anySchemas ??= new RegistryAnySchemas(this.#registry, this.#clock)
+    await this.#anySchemas.refresh()
+    return this.#anySchemas
+  }
+
   /** Loads a schema and its subjects. Never rejects: after a failure, `find` returns the reason. */
   load(key: SchemaIdOrGuid): Promise<SchemaDecoder> {
     const load = this.#loads.get(key) ?? this.#load(key).finally(() => this.#loads.delete(key))
@@ -245,6 +266,7 @@ export class SchemaDecoders {
 
   async #load(key: SchemaIdOrGuid): Promise<SchemaDecoder> {
     const decoder = this.find(key) ?? (await this.#loadDecoder(key))
+    if ('codec' in decoder && decoder.anySchemas?.isStale) await this.#anySchemas?.refresh()
     if ('reason' in decoder || this.findSubjects(key)?.isStale === false) return decoder
     // The subjects are optional: not every registry lists them, and not every user may read them.
     const versions = isVendorKey(key) ? null : await this.registry.listSubjectVersions(key).catch(() => null)
@@ -260,7 +282,8 @@ export class SchemaDecoders {
         this.fetch(key),
         import('#broker/serde/vendor-codec'),
       ])
-      const decoder = { schema, codec: openCodecOfKey(key, schema) }
+      const anySchemas = await this.loadAnySchemas(schema)
+      const decoder = { schema, codec: openCodecOfKey(key, schema, { anySchemas }), anySchemas }
       this.#decoders.set(key, decoder)
       this.#outage = null
       return decoder

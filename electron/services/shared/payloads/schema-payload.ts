@@ -2,6 +2,7 @@
 
 import { describeError } from '#broker/base/logger'
 import type { DeclaredNames } from '#broker/base/paths/value-view'
+import { type InnerParts, observeParts } from '#broker/serde/inner-bytes'
 import { hasTextAt } from '#broker/serde/json-text/json-bytes'
 import type { ConnectType } from '#broker/serde/model/connect-envelope'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
@@ -39,6 +40,8 @@ export type DecodedPayload = {
   readonly decodeWithDefaults?: (() => string) | undefined
   /** For masking, which goes by every name of a field. */
   readonly declaredNames?: DeclaredNames | undefined
+  /** Set if the payload has binary data in a field of bytes, or an `Any`. */
+  readonly innerParts?: InnerParts | undefined
 } & (
   | { readonly kind: 'json' | 'text'; readonly text: string; readonly connectType?: ConnectType }
   | { readonly reason: string }
@@ -123,9 +126,11 @@ export function decodeWithSchema({ key, bytes }: SchemaPayload, decoder: SchemaD
 /** @throws PayloadError. */
 export function decodeWithCodec(bytes: Buffer, codec: SchemaCodec): DecodedPayload {
   const { decodeWithDefaults } = codec
+  const { text, innerParts } = observeParts(() => codec.decode(bytes))
   return {
     kind: 'json',
-    text: codec.decode(bytes),
+    text,
+    innerParts,
     declaredNames: codec.declaredNames?.(),
     ...(decodeWithDefaults && { decodeWithDefaults: () => decodeWithDefaults(bytes) }),
   }

@@ -173,7 +173,10 @@ function openRecord(hex: string, headerText: string, schema: SchemaText) {
   const reader = new BatchRecordReader(batch, readBatchHeader(batch, 0))
   reader.next()
   const record = reader.view
-  const find = (key: string | number) => ({ schema, codec: openCodecOfKey(key, schema, 'shop.Order') })
+  const find = (key: string | number) => ({
+    schema,
+    codec: openCodecOfKey(key, schema, { message: 'shop.Order' }),
+  })
   const payload = new SchemaMatcher({ find, serves: () => true }, 'value', null).findPayload(record, false)
   if (payload === null) throw new TypeError('the record has an id')
   return { payload, find }

@@ -38,7 +38,7 @@ const NAMES = ['a', 'Ada', 'total', 'city', 'log.level', 'level', 'log', 'long',
 
 function createDecoder(type: SchemaText['type'], text: string): Decoder {
   const schema = { type, text, references: [] }
-  return { schema, codec: openSchemaCodec(schema) }
+  return { schema, codec: openSchemaCodec(schema, { looksInside: true }) }
 }
 
 function listFields(view: ValueView, path: string[] = []): { path: string[]; value: string }[] {

@@ -12,7 +12,7 @@
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
 import { findSearchAnchor } from '#contract/logic/filter/escaped-text'
-import { listByteTexts, parseHexBytes } from '#contract/logic/records/hex-text'
+import { listByteTexts, parseHexBytes, parseIdBytes } from '#contract/logic/records/hex-text'
 import { SECONDS_PATTERN } from '#contract/logic/time/parse-duration'
 import type { RecordFilter } from '#contract/record-filter'
 import type { Storage } from '../payloads/record-decoder.ts'
@@ -77,7 +77,12 @@ export function compileComparisonClue(filter: RecordFilter): ByteClue | null {
   const lookalikes = Object.entries(ASCII_LOOKALIKES).filter(
     ([letter]) => !isCaseSensitive && value.toLowerCase().includes(letter),
   )
+  const idBytes = parseIdBytes(value)
   return compileWordClue(value, isCaseSensitive, [
+    // A whole part can be the bytes of a UUID, and a field the text that hex digits spell.
+    ...(idBytes !== null && (isHex || !('path' in target))
+      ? [findBytes(Buffer.from(idBytes, 'latin1'))]
+      : []),
     // Unlike a search, a comparison reads each escape of JSON. The bytes of an id can have any of them.
     listByteTexts(value).length > 1 ? findBytes(Buffer.from('\\')) : findEscapeOf(value),
     ...lookalikes.map(([, letter]) => findBytes(Buffer.from(letter))),
@@ -90,7 +95,7 @@ function compileWordClue(
   others: readonly Finder[],
 ): ByteClue | null {
   // An id in hex also finds its bytes, which a text has in Base64, or as one character for each.
-  const [base64, byteText] = listByteTexts(value)
+  const [base64, byteText, uuid] = listByteTexts(value)
   const words = [value, ...(base64 === undefined ? [] : [base64])].map(findWord)
   const storedWords = words.map((word) => word.replace(PARTIAL_ESCAPE, ''))
   if (storedWords.includes('')) return null
@@ -100,6 +105,7 @@ function compileWordClue(
     ...byteForms.map((encoding) =>
       findBytes(Buffer.from(byteText?.replace(PARTIAL_ESCAPE, '') ?? '', encoding)),
     ),
+    ...(uuid === undefined ? [] : [findBytes(Buffer.from(uuid))]),
     ...others,
   ]
   const isInBytes = compileOccurrence(finders)

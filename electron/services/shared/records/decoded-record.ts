@@ -59,8 +59,10 @@ export class DecodedRecord extends RecordView {
       // Filters rule out most records without decoding them, and decoding them here would undo that gain.
       const isSpared = !(isMatch || decoder.isDecoded(part) || decoder.mayBeWindowed(part))
       const schema = isSpared ? decoder.schemaOf(part) : null
-      const payload = schema === null || 'reason' in schema.decoder ? decoder.decode(part) : null
+      const mayFail = schema === null || 'reason' in schema.decoder || schema.decoder.codec.hasFailedAny?.()
+      const payload = mayFail ? decoder.decode(part) : null
       if (payload !== null && 'reason' in payload) return payload.reason
+      if (payload?.innerParts?.problem !== undefined) return payload.innerParts.problem
     }
     return null
   }

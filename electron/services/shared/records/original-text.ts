@@ -1,10 +1,25 @@
 /** Searches the text that a producer has written, where a format shows it in another form. */
+
 import type { RecordView } from '#broker'
 import { readXmlText, rewriteXml } from '#broker/serde/formats/xml'
 import { PayloadError } from '#broker/serde/payload-error'
+import { readText } from '#broker/serde/text-decoder'
 import type { PayloadPart } from '../payloads/schema-payload.ts'
 import { DecodedRecord } from './decoded-record.ts'
 import { MaskedView } from './masked-view.ts'
+
+/** Returns the parts of a decoded key or value that its text does not show in a readable form. Masking hides them. */
+export function listBinaryParts(view: RecordView, part: PayloadPart): readonly Buffer[] {
+  const parts = view instanceof DecodedRecord ? view.getDecodedPayload(part)?.innerParts : undefined
+  return parts?.binary.map(({ bytes }) => bytes) ?? []
+}
+
+/** True if a key or value that a binary format has decoded contains these bytes. With masking, only its text counts. */
+export function storesBytes(view: RecordView, part: PayloadPart, needle: Buffer): boolean {
+  const bytes =
+    view instanceof DecodedRecord && view.getDecodedPayload(part) !== null ? view.storedBytes(part) : null
+  return bytes !== null && bytes.includes(needle) && typeof readText(bytes) !== 'string'
+}
 
 /**
  * Searches XML as it is written, and Connect's envelope with its stored decimals and times. `search` returns -1 for no match.

@@ -2,13 +2,17 @@
 
 import type { RecordView } from '#broker'
 import { isStackOverflow } from '#broker/base/is-stack-overflow'
+import { removeByteMarks } from '#broker/base/paths/byte-marks'
 import { quoteForeign } from '#broker/base/quoted-text'
 import { FieldSelection } from '#broker/serde/field-selection'
 import { AppError } from '#contract/errors'
 import { readHeaderNumber } from '#contract/logic/records/header-number'
+import type { PayloadPart } from '../payloads/schema-payload.ts'
 import { checkCondition, mayKeepState } from './check-condition.ts'
+import { DecodedRecord } from './decoded-record.ts'
 import { createExactNumbersCode } from './exact-numbers.ts'
 import { FieldReader } from './field-reader.ts'
+import { MaskedView } from './masked-view.ts'
 import type { RecordTest } from './record-filter.ts'
 import { EXACT, makeOptional, rewriteCondition } from './rewrite-condition.ts'
 import { checkRunsAtOnce, compileInSandbox, getErrorMessage, isValidScript, toExpression } from './sandbox.ts'
@@ -157,9 +161,16 @@ function buildConditionArguments(
   partition: number,
   usedParts: UsedParts,
 ): ConditionArguments {
+  const decoded = record instanceof MaskedView ? record.original : record
+  const toPlain = (part: PayloadPart, text: string | null = null) =>
+    text !== null && decoded instanceof DecodedRecord && decoded.decoder.mayHaveByteMarks(part)
+      ? removeByteMarks(text)
+      : text
   return [
-    usedParts.usesKey ? (record.key()?.toString('utf8') ?? null) : null,
-    usedParts.usesValue ? (usedParts.value.read(record)?.replace(/^\ufeff(?=[{[])/, '') ?? null) : null,
+    usedParts.usesKey ? toPlain('key', record.key()?.toString('utf8')) : null,
+    usedParts.usesValue
+      ? toPlain('value', usedParts.value.read(record)?.replace(/^\ufeff(?=[{[])/, ''))
+      : null,
     usedParts.usesHeaders ? headersAsJson(record) : null,
     partition,
     record.offset,

@@ -2,7 +2,9 @@
  * Compiles the filters of a scan. A filter first asks the bytes of a record whether it can match (`byte-clue.ts`), and then
  * decodes only what it needs (`field-reader.ts`).
  */
+
 import type { RecordView } from '#broker'
+import { removeByteMarks } from '#broker/base/paths/byte-marks'
 import { findJsonRoot, readJsonScalar } from '#broker/base/paths/json-outline'
 import { openEnvelope } from '#broker/base/paths/wrappers'
 import { readText } from '#broker/serde/text-decoder'
@@ -15,7 +17,7 @@ import {
 import { compileTextPredicate } from '#contract/logic/filter/text-predicate'
 import { listTypedTextFilters } from '#contract/logic/filter/typed-text'
 import { readHeaderNumber } from '#contract/logic/records/header-number'
-import { listByteTexts, parseHexBytes, readInteger } from '#contract/logic/records/hex-text'
+import { listByteTexts, parseHexBytes, parseIdBytes, readInteger } from '#contract/logic/records/hex-text'
 import { type FilterOperator, type FilterTarget, type RecordFilter } from '#contract/record-filter'
 import { formatHex } from '../payloads/payload-format.ts'
 import type { Storage } from '../payloads/record-decoder.ts'
@@ -24,7 +26,7 @@ import { type ByteClue, compileComparisonClue, compileSearchClue } from './byte-
 import { compileByteSearch } from './byte-search.ts'
 import { DecodedRecord } from './decoded-record.ts'
 import { FieldReader } from './field-reader.ts'
-import { containsInOriginal } from './original-text.ts'
+import { containsInOriginal, listBinaryParts, storesBytes } from './original-text.ts'
 import { selectPaths } from './select-path.ts'
 
 const MAX_REMEMBERED_TEXTS = 10_000
@@ -89,13 +91,19 @@ function compileTextSearch({ target, value, isCaseSensitive }: RecordFilter): Re
     { value, isCaseSensitive },
     byteSearches.map(({ needle }) => needle),
   )
+  const id = parseIdBytes(value)
+  const idBytes = id === null ? null : Buffer.from(id, 'latin1')
+  const isStoredIn = (record: RecordView, part: PayloadPart) =>
+    containsInOriginal(record, part, search) ||
+    listBinaryParts(record, part).some(contains) ||
+    (idBytes !== null && storesBytes(record, part, idBytes))
   const canContain = (record: RecordView, part: PayloadPart) => isWorthDecoding(clue, record, part)
   return {
     canMatch: compileCanMatch(clue, target),
     matches: (record) => {
       const containsTerm = (part: Buffer | null) => part !== null && contains(part)
       const isIn = (part: PayloadPart) =>
-        canContain(record, part) && (containsTerm(record[part]()) || containsInOriginal(record, part, search))
+        canContain(record, part) && (containsTerm(record[part]()) || isStoredIn(record, part))
       if (target.type === 'key') return isIn('key')
       if (isIn('value')) return true
       if (target.type === 'value') return false
@@ -158,7 +166,7 @@ function listByteSearches(
     needle.writeUInt32BE((text.startsWith('-') ? -lowHalf : lowHalf) >>> 0)
     searches.push({ needle, fits: (bytes) => readBinaryInteger(bytes) === text })
   }
-  const hex = /^[\da-f]{1,7}$/i.test(text) ? null : parseHexBytes(text)
+  const hex = /^[\da-f]{1,7}$/i.test(text) ? null : (parseHexBytes(text) ?? parseIdBytes(text))
   const isInPairs = /^(?:\w\w\s){3}/.test(text)
   const needle = Buffer.from(hex ?? '', 'latin1')
   if (hex !== null)
@@ -189,7 +197,7 @@ function compileTargetTest(filter: RecordFilter, onUnreadableTime?: () => void):
   if (target.type === 'header' && filter.operator === 'exists')
     return { matches: (record) => findHeaders(record, target.name, filter).length > 0 }
   const isNumber = JSON_NUMBER_PATTERN.test(filter.value)
-  const hex = parseHexBytes(filter.value)
+  const hex = parseHexBytes(filter.value) ?? parseIdBytes(filter.value)
   const shownHex = hex !== null && filter.operator === 'equals' ? formatHex(Buffer.from(hex, 'latin1')) : null
   const test = (part: Buffer | string | null) => {
     if (part === null || typeof part === 'string') return part !== null && condition(part)
@@ -200,7 +208,7 @@ function compileTargetTest(filter: RecordFilter, onUnreadableTime?: () => void):
       return formatHex(part) === shownHex
     if (target.type !== 'key' && target.type !== 'value') return false
     // Avro's schema "string" and JSON serializers put quotation marks around a text.
-    const payloadText = openEnvelope(text)
+    const payloadText = text.startsWith('{"@') ? removeByteMarks(text) : openEnvelope(text)
     const isWrapped = payloadText !== text || (text.startsWith('"') && text.endsWith('"'))
     return isWrapped && condition(readJsonScalar(payloadText, findJsonRoot(payloadText)))
   }
@@ -285,6 +293,8 @@ function readTarget(
   filter: RecordFilter,
 ): readonly (Buffer | string | null)[] {
   const { target } = filter
+  const readPart = (part: PayloadPart) =>
+    filter.operator === 'matches' ? [record[part](), ...listBinaryParts(record, part)] : [record[part]()]
   switch (target.type) {
     case 'partition':
       return [String(partition)]
@@ -294,12 +304,12 @@ function readTarget(
       return [String(record.timestampMs)]
     case 'key':
     case 'keyField':
-      return [record.key()]
+      return readPart('key')
     case 'value':
     case 'field':
-      return [record.value()]
+      return readPart('value')
     case 'any':
-      return [record.key(), record.value(), ...record.headers().map(({ value }) => value)]
+      return [...readPart('key'), ...readPart('value'), ...record.headers().map(({ value }) => value)]
     case 'header':
       return findHeaders(record, target.name, filter).map(
         ({ key, value }) => readHeaderNumber(key, value) ?? value,

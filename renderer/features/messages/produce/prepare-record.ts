@@ -152,7 +152,8 @@ function preparePayload(
       const bytes = draft.source?.bytes
       const base64 = bytes !== undefined && bytes.encoding === identifyEncoding(draft) ? bytes.base64 : null
       const sourceBase64 = text === draft.source?.text ? base64 : null
-      const hasUnknownFields = draft.source?.loss !== undefined
+      // The original has what the text does not show: unknown fields, and whether a field of bytes held a text.
+      const needsOriginal = draft.source?.loss !== undefined || draft.schema !== null
       return {
         input: {
           type: 'text',
@@ -160,7 +161,7 @@ function preparePayload(
           ...toEncodingInput(draft),
           ...envelope,
           ...(sourceBase64 !== null && { sourceBase64 }),
-          ...(sourceBase64 === null && base64 && hasUnknownFields && { originalBase64: base64 }),
+          ...(sourceBase64 === null && base64 && needsOriginal && { originalBase64: base64 }),
         },
         sizeBytes:
           sourceBase64 === null ? utf8Size(text) + sizeAroundPayload(draft) : atob(sourceBase64).length,

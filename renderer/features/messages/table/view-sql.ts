@@ -7,7 +7,7 @@ import { targetText } from '#contract/logic/filter/condition'
 import { isMixedCaseId } from '#contract/logic/filter/letter-case'
 import { NUMBER_START } from '#contract/logic/filter/text-predicate'
 import { fieldColumnId, pathOfColumn } from '#contract/logic/records/cells'
-import { listByteTexts, parseHexBytes } from '#contract/logic/records/hex-text'
+import { listEqualByteTexts, parseHexBytes } from '#contract/logic/records/hex-text'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import { parseDurationValue, SECONDS_PATTERN } from '#contract/logic/time/parse-duration'
 import type { PayloadPreview, ScanInput } from '#contract/messages'
@@ -327,7 +327,7 @@ function compareValue(column: string, operand: Operand, filter: RecordFilter): s
   const { field, facts, isCast } = operand
   // The table shows ids of bytes in hex, and SQL does not.
   if (/^(?:bytes|fixed)/.test(field?.type ?? '') && parseHexBytes(value) !== null) {
-    const texts = operator === 'equals' ? listByteTexts(value) : []
+    const texts = operator === 'equals' ? listEqualByteTexts(value) : []
     const toLiteral = (text: string) => `(${quoteStringLiteral(JSON.stringify(text))}::JSON ->> '$')`
     return texts.length === 0 ? null : `${column} IN (${texts.map(toLiteral).join(', ')})`
   }

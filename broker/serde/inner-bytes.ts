@@ -1,0 +1,224 @@
+/**
+ * What a field of bytes contains, in Avro and Protobuf: a text, which includes JSON, a UUID, or binary data (ADR 43).
+ *
+ * `readBytes` is the inverse of `showBytes` for all bytes. It also reads the notation of the format, Base64 or one character
+ * for each byte, so a string that could be both gets a mark (`byte-marks.ts`).
+ */
+import { isUtf8 } from 'node:buffer'
+import { isObject } from '../base/objects.ts'
+import { BYTE_MARKS, type ByteMark } from '../base/paths/byte-marks.ts'
+import { type JsonNode, parseJsonNode } from './json-text/json-node.ts'
+import { PayloadError } from './payload-error.ts'
+import type { AnyType } from './protobuf/any-types.ts'
+import type { Notation } from './schema-codec.ts'
+import { isJson, readText } from './text-decoder.ts'
+
+/** What the schema says about a field of bytes. */
+export interface BytesField {
+  readonly notation: Notation
+  /** False if the text of a UUID is also valid in the notation, as in Avro's `bytes`. */
+  readonly takesPlainUuid: boolean
+  /** True for a hash, a trace id or a number. Its bytes are no UUID, and they are text only by chance. */
+  readonly isNumeric: boolean
+}
+
+/** What a decoder has found in the bytes and in the `Any` fields of one payload. */
+export interface InnerParts {
+  /** What the text does not show in a readable form. `text` is the string that stands for the bytes, if there is one. */
+  readonly binary: { readonly bytes: Buffer; readonly text?: string; readonly isAny?: boolean }[]
+  /** The types of the messages in `Any` fields. */
+  readonly anyTypes: AnyType[]
+  /** Why an `Any` is not decoded. */
+  problem?: string
+}
+
+/** The size of a UUID. */
+export const UUID_BYTES = 16
+/** That of SHA-512. */
+const MAX_NUMERIC_BYTES = 64
+/** Fewer random bytes are too often a valid text. */
+const MIN_CERTAIN_TEXT_BYTES = 12
+
+const UUID = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i
+const NUMERIC_NAME = /(?:trace|span)_?id|hash|digest|checksum|md5|sha_?\d|^ip(?:$|_|v\d|addr)|_ip$/i
+/** A person can type these for bytes (`hex-bytes.ts`). */
+const HEX_DIGITS = /^(?:0x[\da-f]*|[\da-f]{2}[\da-f ]*)$/i
+
+/** Decoding is synchronous, so the readers of all formats and depths report to one place. */
+let observer: { parts?: InnerParts; readonly marksAll: boolean } | null = null
+
+/** Runs a decoder, and returns its text with what it has found inside. With `marksAll`, every text in bytes has its mark. */
+export function observeParts<Text>(
+  decode: () => Text,
+  marksAll = false,
+): { readonly text: Text; readonly innerParts: InnerParts | undefined } {
+  const outer = observer
+  const own: NonNullable<typeof observer> = { marksAll }
+  observer = own
+  try {
+    return { text: decode(), innerParts: own.parts }
+  } finally {
+    observer = outer
+  }
+}
+
+let lostMarks: readonly ByteMark[] = []
+
+/** Runs an encoder whose text has lost these marks, as the rows of a query have. `readBytes` then refuses a string that may have had one. */
+export function refuseUnmarked<Result>(marks: readonly ByteMark[], encode: () => Result): Result {
+  lostMarks = marks
+  try {
+    return encode()
+  } finally {
+    lostMarks = []
+  }
+}
+
+/** Returns the list that the caller of `observeParts` receives. */
+export function reportedParts(): InnerParts | null {
+  if (observer === null) return null
+  observer.parts ??= { binary: [], anyTypes: [] }
+  return observer.parts
+}
+
+/** True if the name of a field or type says that its bytes are a hash, a trace id or an address. */
+export function isNumericName(name: string): boolean {
+  return NUMERIC_NAME.test(name)
+}
+
+/** Returns the JSON value that shows the bytes. */
+export function showBytes(bytes: Buffer, field: BytesField): string | Partial<Record<ByteMark, string>> {
+  if (bytes.length === 0) return ''
+  const isNumeric = field.isNumeric && bytes.length <= MAX_NUMERIC_BYTES
+  const text = isNumeric && bytes.length <= UUID_BYTES ? null : findText(bytes)
+  if (text !== null) {
+    const isPlain = readString(text, field) === '@utf8' && observer?.marksAll !== true
+    return isPlain && !(field.notation === 'base64' && HEX_DIGITS.test(text)) ? text : { '@utf8': text }
+  }
+  if (!isNumeric && isUuid(bytes))
+    return field.takesPlainUuid ? formatUuid(bytes) : { '@uuid': formatUuid(bytes) }
+  const raw = bytes.toString(field.notation)
+  if (!isNumeric) reportedParts()?.binary.push({ bytes, text: raw })
+  return field.notation === 'latin1' && readString(raw, field) === '@utf8' ? { '@bytes': raw } : raw
+}
+
+/** Returns the bytes of a string or a marked string, or null for any other value. @throws PayloadError, see `refuseUnmarked`. */
+export function readBytes(value: unknown, field: BytesField): Buffer | null {
+  const lostMark = typeof value === 'string' && lostMarks.find((mark) => mayHaveLost(mark, value, field))
+  if (lostMark)
+    throw new PayloadError(
+      `This string can stand for different bytes. Select it as {'@utf8': …} for a text, {'@uuid': …} for a UUID of 16 bytes, or {'@bytes': …} for binary data.`,
+    )
+  const [entry, other] = isObject(value) ? Object.entries(value) : []
+  const [mark, text] = typeof value === 'string' ? [readString(value, field), value] : (entry ?? [])
+  if (typeof text !== 'string' || other !== undefined || /\p{Cs}/u.test(text)) return null
+  if (mark === '@utf8') return Buffer.from(text)
+  if (mark === '@uuid') return parseUuid(text)
+  return mark === '@bytes' && fitsNotation(text, field.notation) ? Buffer.from(text, field.notation) : null
+}
+
+/** Returns the mark and the string of a node such as `{"@utf8": "PAID"}`, or null. */
+export function readMarked(node: JsonNode): { readonly mark: ByteMark; readonly text: string } | null {
+  const [entry, other] = node.kind === 'object' ? node.entries : []
+  const mark = BYTE_MARKS.find((each) => each === entry?.key)
+  return mark && other === undefined && entry?.value.kind === 'string'
+    ? { mark, text: entry.value.value }
+    : null
+}
+
+/**
+ * Adds marks to an edited text, so that a field keeps its kind: if `ORD-1` is changed to `ORD12345`, it stays a text, although
+ * that is also Base64. `decodeOriginal` returns the text before the edit.
+ */
+export function keepByteKinds(text: string, decodeOriginal: () => string, notation: Notation): string {
+  const original = observeParts(decodeOriginal, true).text
+  if (!original.includes('{"@u')) return text
+  const field = { notation, takesPlainUuid: notation === 'base64', isNumeric: false }
+  let result = ''
+  let position = 0
+  const visit = (node: JsonNode, before: JsonNode | undefined): void => {
+    if (node.kind === 'array' && before?.kind === 'array')
+      for (const [index, item] of node.items.entries())
+        visit(item, before.items[index] ?? before.items.at(-1))
+    if (node.kind === 'object' && before?.kind === 'object') {
+      const values = new Map(before.entries.map(({ key, value }) => [foldName(key), value]))
+      for (const { key, value } of node.entries) visit(value, values.get(foldName(key)))
+    }
+    const marked = before && readMarked(before)
+    if (node.kind !== 'string' || !marked || !keepsKind(node.value, marked, field)) return
+    result += `${text.slice(position, node.start)}{"${marked.mark}":${node.text}}`
+    position = node.end
+  }
+  visit(parseJsonNode(text), parseJsonNode(original, { allowsDuplicateKeys: true }))
+  return result + text.slice(position)
+}
+
+/** Returns the text of a UUID with its dashes. */
+export function formatUuid(bytes: Buffer): string {
+  return bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')
+}
+
+/** Returns the 16 bytes of a UUID, or null for another text. */
+export function parseUuid(text: string): Buffer | null {
+  return UUID.test(text) ? Buffer.from(text.replaceAll('-', ''), 'hex') : null
+}
+
+function mayHaveLost(mark: ByteMark, text: string, field: BytesField): boolean {
+  const [marked, plain] = [readBytes({ [mark]: text }, field), readString(text, field)]
+  const shown = marked === null || plain === mark ? null : showBytes(marked, field)
+  return isObject(shown) && mark in shown
+}
+
+/** A field of Protobuf has two names. */
+function foldName(name: string): string {
+  return name.replaceAll('_', '').toLowerCase()
+}
+
+/** False if the string needs no mark, or if it is plainly in the notation of the format, as in an export of version 0.9.0. */
+function keepsKind(
+  text: string,
+  before: NonNullable<ReturnType<typeof readMarked>>,
+  field: BytesField,
+): boolean {
+  if (before.mark !== '@utf8') return before.mark === '@uuid' && UUID.test(text)
+  const kind = readString(text, field)
+  if (kind !== '@bytes') return kind === '@uuid'
+  const raw = Buffer.from(text, field.notation)
+  if (raw.equals(Buffer.from(before.text)) || findText(Buffer.from(text)) === null) return false
+  if (field.notation === 'latin1') return !isUtf8(raw)
+  if (text.endsWith('=') || text.startsWith('0x')) return false
+  return raw.length < MIN_CERTAIN_TEXT_BYTES || findText(raw) === null
+}
+
+/** Returns what a string without a mark means. */
+function readString(text: string, { notation, takesPlainUuid }: BytesField): ByteMark {
+  if (takesPlainUuid && UUID.test(text)) return '@uuid'
+  if (!fitsNotation(text, notation)) return '@utf8'
+  if (notation === 'base64') return '@bytes'
+  // oxlint-disable-next-line no-control-regex -- ASCII has the same bytes in both readings
+  if (!/[^\t\n\r -\u007f]/.test(text)) return '@utf8'
+  // JSON is UTF-8. Avro's own notation of such JSON has two or more characters for a letter beyond ASCII.
+  return /^\s*[[{]/.test(text) && !isUtf8(Buffer.from(text, 'latin1')) && isJson(text) ? '@utf8' : '@bytes'
+}
+
+/** ProtoJSON also takes Base64 for URLs, and without padding. No encoder sets the spare bits of the last character. */
+function fitsNotation(text: string, notation: Notation): boolean {
+  if (notation === 'latin1') return !/[\u0100-\uffff]/.test(text)
+  if (!/^[\w+/-]*={0,2}$/.test(text)) return false
+  const digits = text.replace(/={1,2}$/, '')
+  if (digits !== text) return digits.length % 4 > 1
+  const lastGroup = digits.slice(digits.length - (digits.length % 4))
+  const encoded = Buffer.from(lastGroup, 'base64').toString('base64url')
+  return encoded === lastGroup.replaceAll('+', '-').replaceAll('/', '_')
+}
+
+function findText(bytes: Buffer): string | null {
+  const text = isUtf8(bytes) ? readText(bytes) : null
+  return typeof text === 'string' ? text : null
+}
+
+/** Any 16 bytes can be one, as in .NET's order. A short message with a string inside is none, unless it has the variant of RFC 9562. */
+function isUuid(bytes: Buffer): boolean {
+  if (bytes.length !== UUID_BYTES) return false
+  return (bytes.readUInt8(8) & 0xc0) === 0x80 || !/[ -~]{10}/.test(bytes.toString('latin1'))
+}
