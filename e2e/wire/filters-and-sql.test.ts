@@ -368,7 +368,7 @@ it('takes a field that is only sometimes a list as one value only after a cast t
   expect((await select('len(tags), CAST(tags AS TEXT)')).rows[0]).toEqual(['1', 'vip'])
 })
 
-it('counts the records that a path leaves out because of their shape', async () => {
+it('follows a path through the lists of some records, and counts those with a plain value', async () => {
   await app.fillTopic('shapes', [
     '{"a":{"b":{"c":1}}}',
     '{"a":{"b":[{"c":2}]}}',
@@ -377,9 +377,8 @@ it('counts the records that a path leaves out because of their shape', async () 
     '{"a":{}}',
     '{}',
   ])
-  const { rows, notes } = await app.run('SELECT sum(a.b.c::INTEGER) FROM shapes')
-  expect(rows).toEqual([['1']])
-  expect(notes.join('\n')).toMatch(
-    /objects of 3 records.*values of 2 records.*\n.*values of 1 record.*\n.*NULL in 2 records/,
-  )
+  await expect(app.run('SELECT sum(a.b.c::INTEGER) FROM shapes')).rejects.toThrow('unnest(a.b.c)')
+  const { rows, notes } = await app.run('SELECT sum(list_sum(a.b.c)) FROM shapes')
+  expect(rows).toEqual([['3']])
+  expect(notes.join('\n')).toMatch(/objects of 3 records.*values of 2 records.*\n.*NULL in 2 records/)
 })

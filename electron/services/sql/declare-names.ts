@@ -5,7 +5,7 @@
  * short name and is valid as it stands, it is written for the stored columns, and keeps that meaning.
  */
 import type { DuckDBConnection } from '@duckdb/node-api'
-import { advice, approximate, type Caveat, mergeCaveats } from '#contract/caveat'
+import { advice, type Caveat, mergeCaveats } from '#contract/caveat'
 import { quoteIdentifier, type SqlSpan } from '#contract/logic/sql/sql-text'
 import { type EditedText, editText } from './edited-text.ts'
 import { hideAddedColumns } from './hide-columns.ts'
@@ -14,10 +14,10 @@ import type { LoadedTable } from './load-topic.ts'
 import { findNames, type NameUse } from './name-scopes.ts'
 import { NodeTokens } from './node-tokens.ts'
 import { hasColumn, type ItemAliases, listUnreachedNames, type Output } from './relations.ts'
-import { countBlockedRows, describeListPaths } from './shape-notes.ts'
+import { describeListPaths, inspectTextPath } from './shape-notes.ts'
+import { errorAt } from './sql-errors.ts'
 import { columnPathOf, type SyntaxNode } from './syntax-tree.ts'
-import { warnOfTextOrder } from './text-order.ts'
-import { findShortSource } from './wrapped-columns.ts'
+import { findListSql, findShortSource } from './wrapped-columns.ts'
 
 interface AddedColumn {
   readonly path: readonly string[]
@@ -32,26 +32,51 @@ interface DeclareOptions {
   readonly tree: SyntaxNode
 }
 
-/** Returns the statement to run. @throws AppError with code `invalid-input`, see `hideAddedColumns`. */
+interface Declared {
+  /** The statement to run. */
+  readonly statement: EditedText
+  readonly caveats: readonly Caveat[]
+  /** The lower-case paths into strings that are lists, because some records have a list there. */
+  readonly textLists: ReadonlySet<string>
+}
+
+/** @throws AppError with code `invalid-input` if a star would keep a field that it names, and see `hideAddedColumns`. */
 export async function declareShortNames(
   statement: EditedText,
   { connection, tables, tree }: DeclareOptions,
-): Promise<{ readonly statement: EditedText; readonly caveats: readonly Caveat[] }> {
+): Promise<Declared> {
   const views = [...tables].map(([view, table]) => ({ view, table, added: new Map<string, AddedColumn>() }))
   const found = findNames(
     tree,
     new Map(views.map(({ view, table, added }) => [view, tableOutput(table, added)])),
   )
   const { uses } = found
-  const starCaveats = found.stars.flatMap(listUnreachedNames).map(describeUnreachedName)
+  for (const star of found.stars) {
+    const [name] = listUnreachedNames(star)
+    if (name !== undefined)
+      throw errorAt(new NodeTokens(statement).originalOffsetOf(star.node), describeUnreachedName(name))
+  }
+  const textLists = new Set<string>()
   if (
     uses.length === 0 ||
     (uses.every(({ rival }) => rival !== null) && (await isValid(connection, statement.text)))
   )
-    return { statement, caveats: mergeCaveats([...starCaveats, ...uses.flatMap(describeRival)]) }
+    return { statement, textLists, caveats: mergeCaveats(uses.flatMap(describeRival)) }
   const aliases: ItemAliases = new Map()
   for (const { meanings } of uses) for (const meaning of meanings) meaning.declare(aliases)
+  const blockedRows: Caveat[] = []
   for (const { view, table, added } of views) {
+    for (const [name, { path }] of added) {
+      const { isList, caveats } = await inspectTextPath(connection, { table, path })
+      blockedRows.push(...caveats)
+      if (!isList || table.shape === undefined) continue
+      textLists.add(name)
+      added.set(name, {
+        path,
+        sql: `${findListSql(table.shape, path)} AS ${quoteIdentifier(path.join('.'))}`,
+        isInList: true,
+      })
+    }
     // In one order and at the end, because UNION and `AS t(a, b)` go by position.
     const columns = [...added].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, { sql }]) => `, ${sql}`)
     if (columns.length > 0)
@@ -63,20 +88,14 @@ export async function declareShortNames(
   const edits = [...uses.flatMap((use) => joinPath(use, tokens, aliases)), ...hideAddedColumns(found, tokens)]
   // The parser copies some expressions, such as the operand of CASE.
   const uniqueEdits = new Map(edits.map((edit) => [`${edit.start} ${edit.text}`, edit]))
-  const columns = views.flatMap(({ table, added }) =>
-    [...added.values()].map((column) => ({ table, ...column })),
-  )
+  const columns = views.flatMap(({ added }) => [...added.values()])
   const listNames = new Set(columns.flatMap(({ path, isInList }) => (isInList ? path.join('.') : [])))
-  const blockedRows: Caveat[] = []
-  for (const column of columns) blockedRows.push(...(await countBlockedRows(connection, column)))
   const caveats = mergeCaveats([
-    ...starCaveats,
     ...blockedRows,
     ...describeListPaths(tree, uses, listNames),
     ...uses.flatMap(describeShadowed),
-    ...(await warnOfTextOrder(connection, { tree, uses, views })),
   ])
-  return { statement: editText(statement, [...uniqueEdits.values()]), caveats }
+  return { statement: editText(statement, [...uniqueEdits.values()]), caveats, textLists }
 }
 
 /** `added` collects the definitions of the declared columns, by their lower-case names. */
@@ -121,9 +140,8 @@ function joinPath(
   return first && last ? [{ start: first.start, end: last.end, text }] : []
 }
 
-function describeUnreachedName(name: string): Caveat {
-  const message = `The value of ${name} stays in the columns of *, because EXCLUDE, REPLACE and RENAME do not reach inside them. Select the fields that you need.`
-  return approximate('ignored', message)
+function describeUnreachedName(name: string): string {
+  return `${name} is inside a stored column, which EXCLUDE, REPLACE and RENAME do not change. Select the fields that you need, or take that column apart, as in after.* EXCLUDE (${name}).`
 }
 
 function describeShadowed({ shadowed, meanings: [meaning] }: NameUse): Caveat[] {

@@ -371,21 +371,19 @@ it.each([
 })
 
 it.each([
-  ['zoned::TIMESTAMP', 'advice'],
-  ['try(zoned::TIMESTAMP)', 'advice'],
-  ['TRY_CAST(to_json(zoned) AS TIMESTAMP_NS)', 'advice'],
-  ["TIMESTAMP '2024-01-01 03:00:00 CET'", 'approximate'],
-  ["max(seen) > '2024-01-01T03:00:00+02:00'", 'approximate'],
-  ["greatest(seen, '2024-01-01T03:00:00+02:00')", 'approximate'],
-  ["max(seen::TIMESTAMP_NS) > '2024-01-01T03:00:00+02:00'", 'approximate'],
-  ["seen::TIMESTAMP, zoned::TIMESTAMPTZ::TIMESTAMP, TIMESTAMP '2024-01-01 03:00:00+00'", null],
-  ["max(zoned) > '2024-01-01T03:00:00+02:00', now() > '2024-01-01T03:00:00+02:00'", null],
-  ["seen > '2024-01-01T03:00:00+02:00'", null],
-])('says whether %s ignores a zone', async (expression, effect) => {
-  const { caveats } = await app.run(
-    `SELECT ${expression} FROM (SELECT '2024-01-01T03:00:00+02:00' AS zoned, now()::TIMESTAMP AS seen)`,
-  )
-  expect(caveats).toMatchObject(effect === null ? [] : [{ code: 'ignored', effect }])
+  'zoned::TIMESTAMP = seen',
+  'try(zoned::TIMESTAMP) = seen',
+  'TRY_CAST(to_json(zoned) AS TIMESTAMP_NS) = seen',
+  "TIMESTAMP '2024-01-01 02:00:00 CET' = seen",
+  "max(seen) = '2024-01-01T03:00:00+02:00'",
+  "greatest(seen, '2024-01-01T03:00:00+02:00') = seen",
+  "max(seen::TIMESTAMP_NS) = '2024-01-01T03:00:00+02:00'",
+  "(CASE WHEN false THEN seen ELSE '2024-01-01T03:00:00+02:00' END) = seen",
+  "seen::TIMESTAMP = zoned::TIMESTAMPTZ::TIMESTAMP AND TIMESTAMP '2024-01-01 01:00:00+00' = seen",
+  "max(zoned) = '2024-01-01T03:00:00+02:00' AND now() > '2024-01-01T03:00:00+02:00'",
+])('applies the zone in %s', async (condition) => {
+  const from = "(SELECT '2024-01-01T03:00:00+02:00' AS zoned, TIMESTAMP '2024-01-01 01:00:00' AS seen)"
+  expect(await app.run(`SELECT ${condition} FROM ${from}`)).toMatchObject({ rows: [['true']], notes: [] })
 })
 
 it.each([

@@ -50,9 +50,6 @@ const SAMPLE_RECORD_COUNT = 200
 const OLDER_SAMPLE_COUNT = 4
 /** A snapshot is rebuilt when it reaches this many files, because queries over many small files are slow. */
 const MAX_SNAPSHOT_FILES = 200
-/** A JSON path into `_key`, or a value that it is compared with, that does not name a part of Connect's envelope. */
-const KEY_WITHOUT_ENVELOPE =
-  /\b(?:_key"?(?:::json)?\s*(?:->>?|=|in\s*\()|json_\w+\([\w."]*_key"?\s*,)\s*(?:[\d:]|'(?![^']*(?:payload|schema)))/i
 
 export interface TopicReader extends TopicReadContext {
   readonly source: TopicSource
@@ -79,6 +76,8 @@ export interface LoadedTable {
   readonly columnNames: readonly string[]
   /** Of the values of a topic. */
   readonly shape?: Shape
+  /** True if a key has Connect's `{"schema": …, "payload": …}`. */
+  readonly hasKeyEnvelope?: boolean
   readonly files: readonly string[]
   readonly caveats: readonly Caveat[]
   readonly snapshotAtMs?: number
@@ -100,12 +99,12 @@ export async function loadTopic(options: LoadTopicOptions): Promise<LoadedTable>
     ...table,
     shape,
     masks: { paths: maskedPaths, hasPlaceholders },
+    hasKeyEnvelope: content.hasKeyEnvelope === true,
     caveats: [
       ...describeTypeConflicts(options, shape, fields),
       ...table.caveats,
       ...describeMasks(options.topic, maskedPaths, hasPlaceholders),
       ...describeIntegerKeys(options, content),
-      ...describeKeyEnvelope(options, content),
       ...(options.schemas?.caveats ?? []),
       ...(options.impatientSchemas?.caveats ?? []),
     ],
@@ -131,13 +130,6 @@ function describeIntegerKeys({ topic, statementText }: LoadTopicOptions, content
   return [
     advice(`The keys of ${topic} are binary numbers. _key has their bytes, and _key::BIGINT the number.`),
   ]
-}
-
-/** The table and filters open the envelope of a key. `_key` keeps it, so that a result can be produced again. */
-function describeKeyEnvelope({ topic, statementText }: LoadTopicOptions, content: TopicContent): Caveat[] {
-  if (content.hasKeyEnvelope !== true || !KEY_WITHOUT_ENVELOPE.test(statementText)) return []
-  const message = `The keys of ${topic} have Connect's envelope, and _key includes it. To read a field of the key, write _key -> 'payload' ->> 'name'.`
-  return [approximate('assumed', message)]
 }
 
 /** Returns the masked fields that the statement names. */

@@ -10,6 +10,7 @@ import {
 } from '#contract/logic/sql/sql-text'
 import { ENCODINGS, type Encoding } from '#contract/logic/text/text-encoding'
 import type { SqlStatement } from '#contract/sql'
+import { isCastWithoutZone } from './apply-zones.ts'
 import type { DuckDbSession } from './duckdb-session.ts'
 import { byteToCharOffset, type EditedText, editText } from './edited-text.ts'
 import { parenthesizeJsonArrows } from './json-arrows.ts'
@@ -30,7 +31,6 @@ import {
   usedValueFields,
 } from './syntax-tree.ts'
 import type { ReadPaths } from './topic-content.ts'
-import { convertZonedTimes } from './zoned-times.ts'
 
 /** A table reference. `start` and `end` are positions in the text that `bindParameters` returns. */
 export interface TableReference {
@@ -210,9 +210,7 @@ export async function parseStatement(statement: EditedText, context: ParseContex
       }
     })
   })
-  const insertions = [addReaderOptions, parenthesizeJsonArrows, convertZonedTimes].flatMap((listEdits) =>
-    listEdits(root, text),
-  )
+  const insertions = [addReaderOptions, parenthesizeJsonArrows].flatMap((listEdits) => listEdits(root, text))
   // The parser copies the calls in the operand of CASE too.
   return { tables, files: [...new Map(files.map((file) => [file.start, file])).values()], insertions }
 }
@@ -309,6 +307,11 @@ async function evaluateOperands(
   context: ParseContext,
 ): Promise<Condition<string>[]> {
   const { session, signal } = context
+  // `applyZones` gives such a cast another value than DuckDB would here.
+  const nodes = allNodes(condition.values)
+  const hasZone = ({ literal }: SyntaxNode) =>
+    /(?:[+-]\d\d:\d\d|:\d\d(?:\.\d+)? ?[-+a-y])/i.test(literal?.text ?? '')
+  if (nodes.some(isCastWithoutZone) && nodes.some(hasZone)) return []
   const template = (await parseToSyntaxTree('SELECT 1', context)).statements?.[0]?.node
   const values: string[] = []
   try {

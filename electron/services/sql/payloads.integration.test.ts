@@ -283,16 +283,18 @@ describe('values that are text where the query expects another type', () => {
       'trail',
       values.map((value) => ({ key: null, value: Buffer.from(value) })),
     )
-    const { caveats } = await app.run("SELECT count(*) FROM trail WHERE p.name LIKE 'ab%'")
-    expect(caveats.map(({ message }) => message)).toEqual([
-      expect.stringMatching(/^trail\.p .* is JSON.*->>/),
-    ])
+    expect(
+      await app.run("SELECT count(*) FROM trail WHERE p.name LIKE 'ab%' AND p.name <> 'x'"),
+    ).toMatchObject({
+      rows: [['2']],
+      notes: [expect.stringMatching(/^trail\.p .* is JSON/)],
+    })
     expect(await queryRows("SELECT count(*) FROM trail WHERE p ->> 'name' LIKE 'ab%'")).toEqual([['2']])
     expect((await app.run('SELECT sum(n) FROM trail')).caveats).toEqual([])
   })
 
   it('suggests a cast for the amount in quotation marks', async () => {
-    await createTopic('shop', ['{"amount":"409.94","n":1,"mixed":1}', '{"mixed":"a"}'])
+    await createTopic('shop', ['{"amount":"409.94","n":1,"mixed":1}', '{"mixed":"a","amount":"n/a"}'])
     for (const query of [
       'sum(amount) FROM shop',
       'mixed, n * amount FROM shop',
@@ -305,7 +307,7 @@ describe('values that are text where the query expects another type', () => {
   })
 })
 
-it('says that _key has the envelope of Connect, if the query leaves it out', async () => {
+it('opens the envelope of Connect in a key, unless the query names it', async () => {
   const schema = {
     type: 'struct',
     fields: [{ type: 'int32', optional: false, field: 'id' }],
@@ -314,10 +316,15 @@ it('says that _key has the envelope of Connect, if the query leaves it out', asy
   const withKey = (key: object) => [{ key: Buffer.from(JSON.stringify(key)), value: Buffer.from('{"n":1}') }]
   await createTopic('wrapped_keys', withKey({ schema, payload: { id: 1 } }))
   await createTopic('plain_keys', withKey({ id: 1 }))
-  for (const condition of ["_key ->> 'id' = '1'", `_key = '{"id":1}'`, "json_extract(t._key, '$.id') = 1"]) {
+  for (const condition of [
+    "_key ->> 'id' = '1'",
+    `_key = '{"id":1}'`,
+    "json_extract(t._key, '$.id') = 1",
+    "(_key::JSON -> 'id')::INT > 0",
+  ]) {
     expect(await app.run(`SELECT n FROM wrapped_keys t WHERE ${condition}`)).toMatchObject({
-      rows: [],
-      notes: [expect.stringContaining("_key -> 'payload' ->> 'name'")],
+      rows: [['1']],
+      notes: [],
     })
     expect(await app.run(`SELECT n FROM plain_keys t WHERE ${condition}`)).toMatchObject({
       rows: [['1']],
@@ -329,37 +336,4 @@ it('says that _key has the envelope of Connect, if the query leaves it out', asy
     'QUALIFY _offset = max(_offset) OVER (PARTITION BY _key, n)',
   ])
     expect(await app.run(`SELECT n FROM wrapped_keys ${clause}`)).toMatchObject({ rows: [['1']], notes: [] })
-})
-
-describe('numbers in the JSON of a string', () => {
-  beforeAll(() =>
-    createTopic(
-      'scores',
-      [9, 10].map((score) =>
-        JSON.stringify({ id: score, d: JSON.stringify({ score, day: `2026-03-${score}` }) }),
-      ),
-    ),
-  )
-
-  it.each([
-    'SELECT max(d.score) FROM scores',
-    'SELECT arg_max(id, s.d.score) FROM scores s',
-    'SELECT id FROM scores ORDER BY d.score',
-    'SELECT id, d.score FROM scores ORDER BY 2',
-    'SELECT d.score FROM scores ORDER BY ALL',
-    "SELECT id FROM scores WHERE d.score > '9'",
-    'SELECT rank() OVER (ORDER BY d.score) FROM scores',
-    'WITH t AS (SELECT d.score AS points FROM scores) SELECT min(points) FROM t',
-  ])('get a note in %s', async (text) => {
-    expect((await app.run(text)).notes).toEqual([expect.stringMatching(/^d\.score .* ordered as text/)])
-  })
-
-  it.each([
-    'SELECT max(d.score::DOUBLE), max(d.day) FROM scores',
-    'SELECT d.score::INT AS score FROM scores ORDER BY score',
-    'SELECT d.score, id FROM scores WHERE d.score = 9 ORDER BY 2 LIMIT 1',
-    'SELECT arg_max(d.score, id) FROM scores',
-  ])('get no note in %s', async (text) => {
-    expect((await app.run(text)).notes).toEqual([])
-  })
 })

@@ -160,7 +160,7 @@ describe('a short name adds no column', () => {
   })
 })
 
-describe('a star says that it keeps the value of a short name', () => {
+describe('a star is refused if it would keep the value of a short name', () => {
   it.each([
     'SELECT * EXCLUDE (_key, country) FROM customers_changes',
     'SELECT * EXCLUDE (c.country) FROM customers_changes c WHERE country IS NOT NULL',
@@ -168,7 +168,7 @@ describe('a star says that it keeps the value of a short name', () => {
     'SELECT * RENAME (country AS land) FROM customers_changes',
     'SELECT after FROM (SELECT * EXCLUDE (country) FROM (FROM customers_changes))',
   ])('in %s', async (text) => {
-    expect((await small.run(text)).notes).toEqual([expect.stringContaining('The value of country stays')])
+    await expect(small.run(text)).rejects.toThrow('after.* EXCLUDE (country)')
   })
 
   it.each([

@@ -6,7 +6,7 @@ import { BoundedCache } from '#broker/base/bounded-cache'
 import { showsMask } from '#broker/base/mask'
 import { removeByteMarks } from '#broker/base/paths/byte-marks'
 import { ValueView } from '#broker/base/paths/value-view'
-import { findEnvelope } from '#broker/base/paths/wrappers'
+import { findEnvelope, openEnvelope } from '#broker/base/paths/wrappers'
 import { type InnerParts, observeParts } from '#broker/serde/inner-bytes'
 import type { Masker } from '#broker/serde/masker'
 import type { ConnectType } from '#broker/serde/model/connect-envelope'
@@ -109,8 +109,7 @@ export class RecordLineWriter {
     if (masker !== null) this.#noteMasked('_key', key)
     if (content.hasKeyEnvelope !== true && key?.startsWith('{') && findEnvelope(key) !== null)
       content.hasKeyEnvelope = true
-    if (keys !== null && (key === null || !(keys.includes(key) || (masker !== null && showsMask(key)))))
-      return null
+    if (keys !== null && (key === null || !this.#mayHaveKey(key, keys))) return null
     let linePrefix = `{"p":${partition},"o":${record.offset},"t":${record.timestampMs},"k":${JSON.stringify(key)}`
     if (record.headerCount > 0 && this.#needsHeaders) {
       const headers = headersJson(record, masker)
@@ -148,6 +147,15 @@ export class RecordLineWriter {
   completeTypes(): void {
     for (const types of this.#avroTypes.values()) types.complete()
     for (const type of this.#connectTypes) addConnectFields(this.#options.content.shape, type)
+  }
+
+  /** A statement also compares the payload of an envelope, which DuckDB writes without spaces and with its own escapes. */
+  #mayHaveKey(key: string, keys: readonly string[]): boolean {
+    if (keys.includes(key) || (this.#options.masker !== null && showsMask(key))) return true
+    if (this.#options.content.hasKeyEnvelope !== true || findEnvelope(key) === null) return false
+    const toLetters = (text: string) => text.replace(/\W/g, '')
+    const payload = openEnvelope(key)
+    return /[\\.]/.test(payload) || keys.some((each) => toLetters(each) === toLetters(payload))
   }
 
   #maskValue(value: Buffer, masker: Masker): Buffer {

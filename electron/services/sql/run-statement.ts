@@ -4,6 +4,7 @@ import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
+import type { DuckDBConnection } from '@duckdb/node-api'
 import { systemRuntime } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { warnOfRoundedColumnsSql } from '#broker/ecosystem/parquet'
@@ -11,12 +12,12 @@ import { approximate, type Caveat, incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import type { SqlResult, SqlRow } from '#contract/sql'
+import { applyZones } from './apply-zones.ts'
 import { checkMasks } from './check-masks.ts'
 import { declareShortNames } from './declare-names.ts'
 import { DuckDbSession, restrictFileAccessSql } from './duckdb-session.ts'
-import { editText } from './edited-text.ts'
+import { type EditedText, editText } from './edited-text.ts'
 import type { RowSource, RunCall, TopicSource } from './engine-contract.ts'
-import { warnOfIgnoredZones } from './ignored-zones.ts'
 import { loadFile } from './load-file.ts'
 import { type LoadedTable, type LoadTopicOptions, loadTopic, type TopicReader } from './load-topic.ts'
 import { NodeTokens } from './node-tokens.ts'
@@ -27,6 +28,7 @@ import { listSometimesLists, resolveListsAsText } from './sometimes-lists.ts'
 import { OVER_LIMIT_MESSAGE, statementError } from './sql-errors.ts'
 import { selectRows } from './stored-result.ts'
 import { concernsStatement } from './topic-content.ts'
+import { typeOperands } from './typed-operands.ts'
 import { listWrappedNames } from './wrapped-columns.ts'
 
 /** More threads could exceed the memory limit, because each DuckDB thread has its own buffers. */
@@ -157,6 +159,23 @@ function loadRows({ columns, rows, caveats }: RowSource, file: string): LoadedTa
   }
 }
 
+/** A text that was printed from a syntax tree has no positions. So if the user's text has the same mistake, that one reports it. */
+async function chooseText(
+  connection: DuckDBConnection,
+  written: EditedText,
+  text: string,
+): Promise<EditedText> {
+  if (text === written.text) return written
+  const findMistake = (query: string) =>
+    connection.run(`DESCRIBE FROM (${query}\n)`).then(
+      () => null,
+      (error: unknown) => describeError(error).replace(/"(?:position|location)":"[^"]*"/g, ''),
+    )
+  const mistake = await findMistake(text)
+  if (mistake !== null && mistake === (await findMistake(written.text))) return written
+  return { text, originalOffset: () => written.originalOffset(0) }
+}
+
 async function execute(
   call: RunCall,
   tables: ReadonlyMap<string, LoadedTable>,
@@ -196,7 +215,14 @@ async function execute(
           `SET errors_as_json = true; ${restrictFileAccessSql([call.filesFolder, ...new Set(folders)])}`,
         )
         const declared = await declareShortNames(written, { connection, tables, tree })
-        const resolved = await resolveListsAsText(declared.statement, { connection, listNames, parse })
+        const { textLists } = declared
+        listNames.push(...[...textLists].map((name) => name.slice(name.lastIndexOf('.') + 1)))
+        const untyped = await resolveListsAsText(declared.statement, { connection, listNames, parse })
+        const typedText = await applyZones(
+          connection,
+          await typeOperands(untyped, { connection, tables, textLists }),
+        )
+        const resolved = await chooseText(connection, untyped, typedText)
         const { text } = resolved
         statement = editText(resolved, [
           { start: 0, end: 0, text: 'CREATE TABLE result AS FROM (' },
@@ -209,17 +235,15 @@ async function execute(
           .map(([name, type]) => ({ name: String(name), type: String(type) }))
         const rowCount = Math.min(storedRowCount, resultRows)
         onFirstRows(await selectRows(connection, { columns, rowCount, offset: 0 }))
-        const query = `FROM (${text}\n) LIMIT ${resultRows}`
         const isTruncated = storedRowCount > resultRows
         const cut = incomplete('limited', `The result was truncated at the limit of ${rowCount} rows.`)
         const tableCaveats: Caveat[] = []
         for (const table of tables.values()) tableCaveats.push(...(await withShapeCounts(connection, table)))
         const masks = [...tables.values()].flatMap((table) => (call.handlesMasks ? [] : (table.masks ?? [])))
         const caveats = [
-          ...(await checkMasks(connection, query, masks)),
+          ...(await checkMasks(connection, `FROM (${text}\n) LIMIT ${resultRows}`, masks)),
           ...tableCaveats,
           ...declared.caveats,
-          ...(await warnOfIgnoredZones(connection, query)),
           ...(await warnOfNullInList(connection, text)),
           ...(isTruncated ? [cut] : []),
         ]

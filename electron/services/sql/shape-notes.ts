@@ -1,8 +1,8 @@
 /** Says where the shape of some records changes what a path gives, and counts these records. */
 import type { DuckDBConnection } from '@duckdb/node-api'
 import { countOf } from '#broker/base/count-of'
-import { advice, approximate, type Caveat } from '#contract/caveat'
-import { readJsonPathSql } from './json-path-sql.ts'
+import { advice, type Caveat } from '#contract/caveat'
+import { readJsonListSql, readJsonPathSql } from './json-path-sql.ts'
 import type { LoadedTable } from './load-topic.ts'
 import type { NameUse } from './name-scopes.ts'
 import { allNodes, argumentsOf, type SyntaxNode } from './syntax-tree.ts'
@@ -16,30 +16,41 @@ export interface TablePath {
   readonly path: readonly string[]
 }
 
-/** Counts the records in which a path into a text is NULL, because it meets a list or a plain value before its end. */
-export async function countBlockedRows(connection: DuckDBConnection, place: TablePath): Promise<Caveat[]> {
-  const [listCount, valueCount] = await countKinds(connection, place, (textSql, path) => {
-    const parents = path.map((_, length) =>
-      length === 0 ? textSql : readJsonPathSql(textSql, path.slice(0, length)),
-    )
-    const last = `ltrim(coalesce(${parents.toReversed().join(', ')}))`
-    return `CASE WHEN ${readJsonPathSql(textSql, path)} IS NULL THEN CASE ${last}[1] WHEN '[' THEN 'a' WHEN '{' THEN NULL ELSE if(${last} IS NULL, NULL, 'b') END END`
-  })
-  const name = place.path.join('.')
-  return [
-    listCount === 0
+/**
+ * Looks at the records of a path into a text. `isList` is true if some have a value behind a list, or if only some have a list at
+ * its end. The caveat counts those in which the path meets a plain value before its end.
+ */
+export async function inspectTextPath(
+  connection: DuckDBConnection,
+  place: TablePath,
+): Promise<{ readonly isList: boolean; readonly caveats: readonly Caveat[] }> {
+  const [blockedCount = 0, plainCount = 0, listCount = 0, singleCount = 0] = await countKinds(
+    connection,
+    place,
+    (textSql, path) => {
+      const parents = path.map((_, length) =>
+        length === 0 ? textSql : readJsonPathSql(textSql, path.slice(0, length)),
+      )
+      const last = `ltrim(coalesce(${parents.toReversed().join(', ')}))`
+      const end = `list_transform([${readJsonPathSql(textSql, path)}], lambda t: CASE WHEN t[1] = '[' AND json_valid(t) THEN 'c' WHEN t IS NOT NULL THEN 'd' END)[1]`
+      return `coalesce(${end}, CASE ${last}[1] WHEN '[' THEN 'a' WHEN '{' THEN NULL ELSE if(${last} IS NULL, NULL, 'b') END)`
+    },
+  )
+  // PHP writes an empty object as `[]`, which hides no value.
+  const [hiddenCount = 0] =
+    blockedCount === 0
       ? []
-      : approximate(
-          'ignored',
-          `${name} leaves out the values of ${countOf(listCount, 'record')}, in which the path meets a list inside a text. json_extract_string(…, '$..${place.path.at(-1)}') lists them.`,
-        ),
-    valueCount === 0
-      ? []
-      : advice(
-          `${name} is NULL in ${countOf(valueCount, 'record')}, in which the path meets a value that is no object.`,
-          'ignored',
-        ),
-  ].flat()
+      : await countKinds(
+          connection,
+          place,
+          (textSql, path) =>
+            `if(${readJsonPathSql(textSql, path)} IS NULL AND list_count(${readJsonListSql(textSql, path)}) > 0, 'a', NULL)`,
+        )
+  const message = `${place.path.join('.')} is NULL in ${countOf(plainCount, 'record')}, in which the path meets a value that is no object.`
+  return {
+    isList: hiddenCount > 0 || (listCount > 0 && singleCount > 0),
+    caveats: plainCount === 0 ? [] : [advice(message, 'ignored')],
+  }
 }
 
 /** Adds the numbers of records to the caveat of a column that is text because it has objects and other values. */
@@ -47,7 +58,7 @@ export async function withShapeCounts(connection: DuckDBConnection, table: Loade
   const caveats: Caveat[] = []
   for (const caveat of table.caveats) {
     const { textColumn = [], hasObjects } = caveat.data ?? {}
-    const [objectCount, otherCount] = hasObjects
+    const [objectCount = 0, otherCount = 0] = hasObjects
       ? await countKinds(
           connection,
           { table, path: [...textColumn, ''] },
@@ -63,12 +74,12 @@ export async function withShapeCounts(connection: DuckDBConnection, table: Loade
   return caveats
 }
 
-/** `classify` returns SQL that gives `a`, `b` or NULL for a text. Returns the numbers of the records with each letter. */
+/** `classify` returns SQL that gives a letter from `a` to `d`, or NULL, for a text. Returns the numbers of the records with each letter. */
 async function countKinds(
   connection: DuckDBConnection,
   { table, path }: TablePath,
   classify: typeof readJsonPathSql,
-): Promise<[number, number]> {
+): Promise<number[]> {
   let isInText = false
   const source =
     table.shape &&
@@ -76,14 +87,13 @@ async function countKinds(
       isInText = true
       return classify(`(${textSql}::VARCHAR)`, rest)
     })
-  if (!source || !isInText) return [0, 0]
+  if (!source || !isInText) return []
   const has = (letter: string) =>
     source.isInList ? `list_contains(kind::VARCHAR[], '${letter}')` : `kind::VARCHAR = '${letter}'`
   const reader = await connection.runAndReadAll(
-    `SELECT count(*) FILTER (${has('a')}), count(*) FILTER (${has('b')}) FROM (SELECT ${source.sql} AS kind ${table.select})`,
+    `SELECT ${['a', 'b', 'c', 'd'].map((letter) => `count(*) FILTER (${has(letter)})`).join(', ')} FROM (SELECT ${source.sql} AS kind ${table.select})`,
   )
-  const [first, second] = reader.getRows()[0] ?? []
-  return [Number(first), Number(second)]
+  return reader.getRows()[0]?.map(Number) ?? []
 }
 
 /** A cast or a count takes a list without an error, so a note names each path through a list that no function takes as one. */

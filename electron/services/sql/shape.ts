@@ -8,10 +8,11 @@ import {
   type Shape,
   widenPrecision,
 } from '#broker/serde/json-text/shape'
-import { advice, approximate, type Caveat } from '#contract/caveat'
+import { advice, type Caveat } from '#contract/caveat'
 import { quoteIdentifier } from '#contract/logic/sql/sql-text'
 
-const TEXT_KINDS = Kind.text | Kind.date | Kind.timestamp | Kind.nanoseconds | Kind.zoned
+export const TIME_KINDS = Kind.date | Kind.timestamp | Kind.nanoseconds | Kind.zoned
+const TEXT_KINDS = Kind.text | TIME_KINDS
 const TYPE_FAMILIES = Object.entries({
   booleans: Kind.boolean,
   numbers: NUMBER_KINDS,
@@ -26,7 +27,7 @@ const MAX_FIELDS = 500
 export const MAX_TYPED_DEPTH = 12
 /** Number of significant digits that DOUBLE always preserves. */
 export const DOUBLE_DIGITS = 15
-const MAX_DECIMAL_DIGITS = 38
+export const MAX_DECIMAL_DIGITS = 38
 
 export function getOrCreateItemShape(shape: Shape): Shape {
   shape.items ??= emptyShape()
@@ -80,6 +81,11 @@ export function sqlTypeOf(shape: Shape, purpose: 'column' | 'reading' = 'column'
   return purpose === 'reading' && /^(DECIMAL|DATE|TIMESTAMP)/.test(type) ? 'VARCHAR' : type
 }
 
+/** True for a field that has values, and the type VARCHAR. */
+export function isTextShape(shape: Shape): boolean {
+  return shape.kinds !== 0 && sqlTypeOf(shape) === 'VARCHAR'
+}
+
 /** Returns the type of one column with the values of all these fields, or null if one has objects or lists. */
 export function commonTypeOf(
   shapes: readonly Shape[],
@@ -103,7 +109,7 @@ export function listTypeConflicts(shape: Shape, path: string, names: readonly st
   const families = typeFamilyNames(shape)
   const asText = (reason: string): Caveat[] => [
     {
-      ...approximate('converted', `${reason}, so its type is text.`),
+      ...advice(`${reason}, so its type is text.`, 'converted'),
       data: { textColumn: names, hasObjects: (shape.kinds & Kind.object) !== 0 },
     },
   ]
@@ -112,9 +118,9 @@ export function listTypeConflicts(shape: Shape, path: string, names: readonly st
     return asText(`The numbers of ${path} need more than ${MAX_DECIMAL_DIGITS} digits`)
   if (shape.hasOtherFields)
     return [
-      approximate(
+      advice(
+        `${path} has too many fields, or names that differ only in case, so its type is JSON.`,
         'converted',
-        `${path} has too many fields, or names that differ only in case, so its type is JSON. Read its fields with ->>: after a dot, a text keeps its quotation marks, and comparisons with it fail.`,
       ),
     ]
   const listNote = `${path} is one value in some records and a list in others, so it is a list in all of them.`

@@ -155,13 +155,6 @@ export function statementError(
     message = `Queries can only read files in ${filesFolder}. Copy the file to this folder.`
   if (parsed.error_subtype === 'COLUMN_NOT_FOUND' && name !== undefined && candidates)
     message = `The column ${name} does not exist.${suggestColumn(name, [...candidates.split(','), ...columnNames]) || ' The columns of a topic are the fields that occur in its records.'}`
-  if (
-    parsed.error_subtype === 'COLUMN_NOT_FOUND' ||
-    table !== undefined ||
-    message.startsWith('Could not find key')
-  )
-    for (const caveat of caveats)
-      if (caveat.code === 'default') message = `${asSentence(message)} ${caveat.message}`
   const offset =
     position === undefined
       ? null
@@ -175,6 +168,7 @@ export function statementError(
     path !== undefined &&
     (textPath === undefined || textPath.at(-1)?.toLowerCase() === path.at(-1)?.toLowerCase())
   const textCaveat =
+    !LIST_AS_VALUE.test(message) &&
     (needsStruct || /VARCHAR|Could not convert string/.test(message)) &&
     caveats.find(({ data }) => (needsStruct ? data?.hasObjects : isAboutOperand(data?.textColumn)))
   // Masking turns a number or a struct into text, which no cast can undo.
@@ -207,7 +201,7 @@ export function statementError(
 /** Names the two ways to use a field that is only sometimes a list. */
 export function describeSometimesList(sql: string): string {
   // `declareShortNames` has put quotes around a path.
-  const column = sql.replace(/^"([\w.]+)"$/, '$1')
+  const column = sql.replace(/^(?:"\w+"\.)?"([\w.]+)"$/, '$1')
   return `${column} is a list, because some records have several values there. Use list_contains, or select unnest(${column}) in a subquery for one row per value. To read it as one text, write ${column}::VARCHAR.`
 }
 

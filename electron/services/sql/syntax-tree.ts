@@ -51,12 +51,15 @@ export interface SyntaxNode {
   readonly exclude_list?: readonly string[]
   readonly qualified_exclude_list?: readonly { readonly table: string; readonly column: string }[]
   readonly replace_list?: readonly { readonly key: string }[]
-  readonly rename_list?: readonly { readonly key: { readonly column: string } }[]
+  readonly rename_list?: readonly { readonly key: { readonly column: string }; readonly value?: string }[]
   /** The number in `#2`. */
   readonly index?: number
   /** The parts of an item of ORDER BY. */
   readonly expression?: SyntaxNode
   readonly null_order?: string
+  /** The parts of CASE. */
+  readonly case_checks?: readonly { readonly then_expr: SyntaxNode }[]
+  readonly else_expr?: SyntaxNode
   readonly having?: unknown
   readonly qualify?: unknown
   readonly sample?: unknown
@@ -129,6 +132,11 @@ export function argumentsOf(call: SyntaxNode | undefined): SyntaxNode[] {
 export function listOperands(node: SyntaxNode): SyntaxNode[] {
   const { left, right, input, lower, upper, children = [] } = node
   return [left, right, input, lower, upper, ...children, ...argumentsOf(node)].flatMap((each) => each ?? [])
+}
+
+/** Returns the values that a CASE can have. */
+export function listResults({ case_checks: checks = [], else_expr: other }: SyntaxNode): SyntaxNode[] {
+  return [...checks.map((check) => check.then_expr), ...(other ? [other] : [])]
 }
 
 /** Returns the names of a column, also of that before a chained call. Any other node has none. */

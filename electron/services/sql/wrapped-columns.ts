@@ -8,10 +8,10 @@ import { type NameOptions, selectNamed } from '#broker/base/paths/select-named'
 import { findPayload, listBranches, listRows, type TypedField } from '#broker/base/paths/wrappers'
 import { emptyShape, Kind, type Shape } from '#broker/serde/json-text/shape'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
-import { readJsonPathSql } from './json-path-sql.ts'
+import { readJsonListSql, readJsonPathSql } from './json-path-sql.ts'
 import { commonTypeOf, sqlTypeOf } from './shape.ts'
 
-const TEXT_SHAPE: Shape = { ...emptyShape(), kinds: Kind.text }
+export const TEXT_SHAPE: Shape = { ...emptyShape(), kinds: Kind.text }
 
 /** A field, and its expression. That of the record is empty. */
 interface Place {
@@ -41,6 +41,16 @@ export function findShortSource(shape: Shape, path: readonly string[]): Source |
 /** Returns the expression of any path, or null for an unknown one. */
 export function findSource(shape: Shape, path: readonly string[], readText = readJsonPathSql): Source | null {
   return follow({ shape, sql: '' }, path, { ...nameOptionsOf(shape), readText })
+}
+
+export function listShapeOf(items: Shape): Shape {
+  return { ...emptyShape(), kinds: Kind.list, items }
+}
+
+/** Returns the expression of a path into a string, as one list with all its values. */
+export function findListSql(shape: Shape, path: readonly string[]): string {
+  const { sql = 'NULL', isInList } = findSource(shape, path, readJsonListSql) ?? {}
+  return isInList ? `flatten(${sql})` : sql
 }
 
 /** Returns the names that the records table shows for the data inside the wrappers. */
@@ -108,7 +118,7 @@ function followItems({ shape, sql }: Place, path: readonly string[], options: Fo
   const list = `list_transform(${sql}, lambda _item: ${item.sql})`
   return item.shape.kinds === Kind.list
     ? { ...item, sql: `flatten(${list})`, isInList: true }
-    : { ...item, shape: { ...emptyShape(), kinds: Kind.list, items: item.shape }, sql: list, isInList: true }
+    : { ...item, shape: listShapeOf(item.shape), sql: list, isInList: true }
 }
 
 /**

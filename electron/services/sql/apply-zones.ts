@@ -1,0 +1,71 @@
+/**
+ * DuckDB ignores the offset or the zone in a text that it converts to a timestamp without a zone. The syntax tree shows
+ * where that can happen, and `DESCRIBE` tells the types there without reading a row. Such a text is converted to UTC first.
+ */
+import type { DuckDBConnection } from '@duckdb/node-api'
+import { describeError } from '#broker/base/logger'
+import { quoteStringLiteral } from '#contract/logic/sql/sql-text'
+import { parseQuery } from './query-tree.ts'
+import { allNodes, listOperands, listResults, type SyntaxNode } from './syntax-tree.ts'
+import { printEdited, type TreeEdit } from './tree-edits.ts'
+
+/** A time that is followed by an offset other than zero, or by the name of a zone other than UTC. */
+const ZONED_TIME = /^\s*\d{4}[-/]\d\d?[-/]\d\d?[T ]+\d\d?:[\d:.]+(\s*[+-][0:]*[1-9]|\s+(?!UTC\s*$)[a-z])/i
+const MARK = 'loupe_type'
+const TYPES_WITHOUT_ZONE = "'TIMESTAMP', 'TIMESTAMP_S', 'TIMESTAMP_MS', 'TIMESTAMP_NS'"
+/** These take each argument as a text. */
+const TEXT_FUNCTION = /^(?:\|\||concat\w*|format|printf|row|struct_pack|json_\w+)$/i
+
+/** Returns the query itself if it needs no change. */
+export async function applyZones(connection: DuckDBConnection, query: string): Promise<string> {
+  if (!/\btimestamp|datetime|\d:\d/i.test(query)) return query
+  const tree = await parseQuery(connection, query)
+  const nodes = allNodes(tree)
+  /** Binds a copy in which each operand is wrapped in an expression that fails for these types. */
+  const hasType = async (operands: readonly SyntaxNode[], types: string) => {
+    if (operands.length === 0) return false
+    const sql = `if(struct_extract({a: true}, if(typeof(x) IN (${types}), '${MARK}', 'a')), x, x)`
+    const text = await printEdited(connection, tree, new Map(operands.map((operand) => [operand, { sql }])))
+    return (await connection.run(`DESCRIBE FROM (${text})`).then(() => '', describeError)).includes(MARK)
+  }
+  const edits = new Map<SyntaxNode, TreeEdit>()
+  const convertLiteral = async (node: SyntaxNode) => {
+    const text = node.literal?.text ?? ''
+    // TIMESTAMPTZ_NS ends with the year 2262.
+    const type = /\.\d{7}/.test(text) ? 'TIMESTAMPTZ_NS' : 'TIMESTAMPTZ'
+    // DuckDB reports an invalid time when the statement runs.
+    const sql = `SELECT TRY_CAST(${quoteStringLiteral(text)} AS ${type})::VARCHAR`
+    const inUtc = (await connection.runAndReadAll(sql)).getRows()[0]?.[0]
+    if (typeof inUtc === 'string') edits.set(node, { sql: quoteStringLiteral(inUtc) })
+  }
+  const isComputed = (node: SyntaxNode) => node.literal === undefined
+  for (const node of nodes) {
+    const { child = {}, type_expr: type } = node
+    if (isCastWithoutZone(node)) {
+      const [cast, zoned] = [
+        node.try_cast ? 'TRY_CAST' : 'CAST',
+        /ns$/i.test(type?.type_name ?? '') ? '_NS' : '',
+      ]
+      if (isZonedTime(child)) await convertLiteral(child)
+      else if (isComputed(child) && (await hasType([child], "'VARCHAR', 'JSON'")))
+        edits.set(child, { sql: `${cast}(trim(x::VARCHAR, '"') AS TIMESTAMPTZ${zoned})` })
+    } else if (!TEXT_FUNCTION.test(node.function_name ?? '')) {
+      const operands = [...listOperands(node), ...listResults(node)]
+      const literals = operands.filter(isZonedTime)
+      const subquery =
+        node.subquery_type === 'ANY' && isZonedTime(child) ? node.subquery?.node.select_list : undefined
+      if (subquery && (await hasType(subquery, TYPES_WITHOUT_ZONE))) await convertLiteral(child)
+      if (literals.length > 0 && (await hasType(operands.filter(isComputed), TYPES_WITHOUT_ZONE)))
+        for (const literal of literals) await convertLiteral(literal)
+    }
+  }
+  return edits.size === 0 ? query : printEdited(connection, tree, edits)
+}
+
+export function isCastWithoutZone({ type_expr: type }: SyntaxNode): boolean {
+  return /^(?:datetime|timestamp(?:_[mnu]?s)?)$/i.test(type?.type_name ?? '')
+}
+
+function isZonedTime({ literal }: SyntaxNode): boolean {
+  return literal?.kind === 'STRING' && ZONED_TIME.test(literal.text ?? '')
+}

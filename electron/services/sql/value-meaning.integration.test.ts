@@ -1,0 +1,124 @@
+/** Numbers, times and durations compare, order and add as what they are, in every encoding. */
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import type { RunningCluster } from '#broker'
+import { startTestCluster } from '#broker/testing/start-test-cluster'
+import { openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'
+
+let cluster: RunningCluster
+let app: SqlFixture
+
+/** The values of each field are in the order of `n`, which is not that of the alphabet. */
+const FIELDS = {
+  n: [1, 2, 3],
+  d: [9, 35.5, 120].map((fee) => JSON.stringify({ fee })),
+  price: ['9.40', '35', '120'],
+  both: [9, '35', 120],
+  took: ['9s', '30.500s', 'PT2M'],
+  at: ['2027-01-04T11:00:00+02:00', 1799056800000, '2027-01-04T11:00Z'],
+  parts: [
+    [2027, 1, 4, 9, 0],
+    [2027, 1, 4, 10, 0, 0, 5],
+    [2027, 1, 5],
+  ],
+  forms: ['2027-01-04T09:00:00Z', [2027, 1, 4, 10, 0], 1799060400],
+  seconds: [1799053200.5, 1799056800, 1799060400.25],
+  amount: [9, 120, 'n/a'],
+  day: ['9/1/2027', '10/1/2027', '11/1/2027'],
+  gross: ['9.50', '999.00', '1,250.00'],
+  name: ['10', 'a', 'b'],
+  lines: ['9', '35', '120'].map((sum) => [{ sum }]),
+  box: [
+    { line: { sum: 1 }, tag: 'a', id: 1 },
+    { line: [{ sum: 10 }, { Sum: 100 }], tag: ['a', 'b'], id: 2 },
+    [],
+  ].map((box) => JSON.stringify(box)),
+}
+
+beforeAll(async () => {
+  cluster = await startTestCluster({ brokers: 1 })
+  app = await openSqlFixture(cluster)
+  const toValue = (index: number) =>
+    JSON.stringify(Object.fromEntries(Object.entries(FIELDS).map(([name, values]) => [name, values[index]])))
+  await app.fillTopic(
+    't',
+    [1, 2, 0].map((index) => ({ value: Buffer.from(toValue(index)), timestampMs: 1799056800000 })),
+  )
+})
+
+afterAll(async () => {
+  await app.close()
+  await cluster.stop()
+})
+
+const inOrder = (keys: readonly string[]) => keys.map((key) => `string_agg(n, '' ORDER BY ${key})`).join(', ')
+const matching = (conditions: readonly string[]) =>
+  conditions.map((condition) => `string_agg(n, '' ORDER BY n) FILTER (${condition})`).join(', ')
+
+it.each([
+  [
+    `SELECT ${inOrder(['d.fee', "d ->> 'fee'", 'price', '"both"', 'took', '"at"', 'parts', 'forms', 'name'])} FROM t`,
+    '123,'.repeat(9).slice(0, -1),
+  ],
+  [
+    'SELECT max(d.fee), sum(d.fee), min(price), sum(price * n), avg("both") > 54, arg_max(n, t.price) FROM t',
+    '120.0,164.5,9.40,439.40,true,3',
+  ],
+  [
+    'SELECT max(took), sum(took), min("at"), max(forms) FROM t',
+    '00:02:00,00:02:39.5,2027-01-04 09:00:00,2027-01-04 11:00:00',
+  ],
+  [
+    `SELECT ${matching(['d.fee > 10', "price > '9.404'", 'price <> 9.4', "took > '10s'", 'took >= INTERVAL 30 SECOND', "took IN ('30.5s', '120s')"])} FROM t`,
+    '23,23,23,23,23,23',
+  ],
+  [
+    `SELECT ${matching(['"at"', 'parts', 'forms', 'seconds'].flatMap((name) => [`${name} > '2027-01-04T11:30:00+02:00'`, `${name} >= _timestamp`]))} FROM t`,
+    '23,23,23,23,23,23,23,23',
+  ],
+  [
+    'SELECT date_trunc(\'hour\', seconds), parts::DATE, hour("at"), _timestamp - seconds FROM t WHERE n = 1',
+    '2027-01-04 09:00:00,2027-01-04,9,00:59:59.5',
+  ],
+  [
+    "SELECT max(seconds) > '2027-01-04T12:30:00+02:00', max(_timestamp) > '2027-01-04T11:00:00+02:00' FROM t",
+    'true,true',
+  ],
+  ["SELECT count(*) FROM t WHERE _timestamp >= TIMESTAMP '2027-01-04 11:00:00+02:00'", '3'],
+  ['SELECT took FROM t ORDER BY took', '9s;30.500s;PT2M'],
+  ['SELECT price AS name FROM t ORDER BY name DESC', '120;35;9.40'],
+  ['SELECT DISTINCT d.fee FROM t ORDER BY 1', '9;35.5;120'],
+  ['SELECT price, count(*) FROM t GROUP BY ALL ORDER BY ALL', '9.40,1;35,1;120,1'],
+  ['FROM (SELECT price FROM t) ORDER BY 1', '9.40;35;120'],
+  ['SELECT price FROM t UNION SELECT d.fee FROM t WHERE n = 1 ORDER BY price', '9;9.40;35;120'],
+  ['WITH a(p) AS (SELECT d.fee FROM t), b AS (FROM a) SELECT max(p) FROM b', '120.0'],
+  ['SELECT n FROM t WHERE took = (SELECT max(took) FROM t)', '3'],
+  ['SELECT n FROM t QUALIFY rank() OVER (ORDER BY price DESC) = 1', '3'],
+  ['SELECT max(l.sum), max(list_max(lines.sum)) FROM t, unnest(lines) u(l)', '120,120'],
+  ['SELECT unnest(lines.sum) AS s FROM t ORDER BY s', '9;35;120'],
+  ['SELECT max(price::VARCHAR), max(TRY_CAST(amount AS DOUBLE)) FROM t', '9.40,120.0'],
+  ['SELECT sum(list_sum(box.line.sum)), sum(box.id) FROM t', '111,3'],
+  ["SELECT count(*) FROM t WHERE list_contains(box.tag, 'a')", '2'],
+])('%s', async (text, expected) => {
+  const { rows, caveats } = await app.run(text)
+  expect(rows.join(';')).toBe(expected)
+  expect(caveats.filter(({ effect }) => effect !== 'advice')).toEqual([])
+})
+
+it.each([
+  ["SELECT max(amount) FROM t WHERE amount <> 'n/a'", 'TRY_CAST(amount AS DOUBLE)'],
+  ['SELECT a FROM (SELECT amount AS a FROM t) ORDER BY 1', 'TRY_CAST(a AS DOUBLE)'],
+  ["FROM t WHERE amount > '50'", 'TRY_CAST(amount AS DOUBLE)'],
+  ['SELECT sum(amount) FROM t', 'TRY_CAST(amount AS'],
+  ['SELECT max(gross) FROM t', 'replace(gross'],
+  ['FROM t ORDER BY day', 'strptime(day'],
+  ['SELECT sum(box.line.sum::INTEGER) FROM t', 'unnest(box.line.sum)'],
+  ["FROM t WHERE box.tag = 'a'", 'unnest(box.tag)'],
+])('refuses %s', async (text, advice) => {
+  await expect(app.run(text)).rejects.toThrow(advice)
+})
+
+it('keeps the names of the columns, and the position of a mistake', async () => {
+  const { columns } = await app.run('SELECT max(price), price FROM t GROUP BY price ORDER BY price')
+  expect(columns.map(({ name }) => name)).toEqual(['max(price)', 'price'])
+  await expect(app.run('SELECT nope FROM t ORDER BY price')).rejects.toMatchObject({ detail: { offset: 7 } })
+})

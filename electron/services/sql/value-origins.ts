@@ -1,0 +1,344 @@
+/**
+ * Finds the field of a topic that an expression passes on, through aliases, subqueries, `unnest` and JSON operators. The statement
+ * has its short names declared, so the rules of scope are those of flat tables.
+ */
+import { emptyShape, Kind, type Shape } from '#broker/serde/json-text/shape'
+import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
+import type { LoadedTable } from './load-topic.ts'
+import { isTextShape } from './shape.ts'
+import { argumentsOf, childrenOf, listResults, type SyntaxNode } from './syntax-tree.ts'
+import { findListSql, findSource, listShapeOf, TEXT_SHAPE } from './wrapped-columns.ts'
+
+/** The values of a field in all loaded records. */
+export interface Origin {
+  /** A query with the one column `x`. */
+  readonly query: string
+  readonly shape: Shape
+  /** True for `_key`, `_value` and `_headers`, which are texts of any content. */
+  readonly isRecordPart?: boolean
+  /** True for a `_key` that has Connect's envelope. */
+  readonly hasEnvelope?: boolean
+  /** True for a path into a column of the type JSON, where DuckDB's dot keeps the quotation marks of a text. */
+  readonly mayBeJson?: boolean
+  /** True after `min` or `max`, which have already given a text its type. */
+  readonly isConverted?: boolean
+}
+
+/** A column of a table or a query. `node` is its item in a SELECT. */
+export interface OutputColumn {
+  readonly name: string
+  readonly node?: SyntaxNode
+  readonly find: (rest: readonly string[]) => Origin[]
+}
+
+interface Output {
+  readonly columns: readonly OutputColumn[]
+  /** True if the position of a column is unknown. */
+  readonly isOpen: boolean
+  /** Returns null if there is no such column, and no origins if it is no field of a topic. */
+  readonly find: (path: readonly string[]) => Origin[] | null
+}
+
+interface Scope {
+  readonly relations: readonly (Output & { readonly alias: string })[]
+  readonly items: readonly SyntaxNode[]
+  /** True in HAVING and ORDER BY, outside of calls. */
+  readonly prefersAlias?: boolean
+  readonly outer: Scope | null
+}
+
+type Tables = ReadonlyMap<string, Output>
+
+const UNKNOWN: Output = { columns: [], isOpen: true, find: () => null }
+const JSON_READER = /^(?:->>|json_extract(?:_string|_path|_path_text)?|json_value)$/i
+const PASSING_FUNCTION =
+  /^(?:any_value|first|last|(?:first|last|nth)_value|lag|lead|nullif|ifnull|mode|arg_?(?:min|max)(?:_null)?|(?:min|max)_by|list_(?:distinct|filter))$/i
+const ITEM_FUNCTION = /^(?:unnest|list_(?:any_value|first|last|extract))$/i
+const EXTREME_FUNCTION = /^(?:min|max|least|greatest)$/i
+const ENVELOPE_PATH = /^(?:\$\.|\/)?"?(?:payload|schema)\b/
+
+export class ValueOrigins {
+  /** The columns of each query. */
+  readonly outputs = new Map<SyntaxNode, Pick<Output, 'columns' | 'isOpen'>>()
+  readonly #scopes = new Map<SyntaxNode, Scope>()
+  readonly #subqueries = new Map<SyntaxNode, Output>()
+
+  /** `textLists` are the lower-case paths into strings that are lists. */
+  constructor(root: SyntaxNode, tables: ReadonlyMap<string, LoadedTable>, textLists: ReadonlySet<string>) {
+    const outputs = [...tables].map(([view, table]) => [view, toOutput(view, table, textLists)] as const)
+    this.#visitQuery(root, new Map(outputs), null)
+  }
+
+  /** `rest` is a path into the value of the node. */
+  find(node: SyntaxNode | undefined, rest: readonly string[] = []): Origin[] {
+    if (node === undefined) return []
+    const { column_names: path, function_name: name = '', children = [] } = node
+    const [first, second] = argumentsOf(node)
+    if (path !== undefined) return this.#findName([...path, ...rest], this.#scopes.get(node) ?? null)
+    if (node.subquery_type === 'SCALAR') return this.#subqueries.get(node)?.columns[0]?.find(rest) ?? []
+    if (node.type === 'STRUCT_EXTRACT')
+      return this.find(children[0], [children[1]?.literal?.text ?? '', ...rest])
+    if (node.type === 'OPERATOR_COALESCE') return children.flatMap((child) => this.find(child, rest))
+    if (node.class === 'CASE') return listResults(node).flatMap((result) => this.find(result, rest))
+    if (node.class === 'CAST')
+      return /^json$/i.test(node.type_expr?.type_name ?? '') ? this.find(node.child) : []
+    if (node.type === 'ARRAY_EXTRACT') {
+      const { kind, text = '' } = children[1]?.literal ?? {}
+      if (kind === 'STRING') return this.find(children[0], [text, ...rest])
+      return this.find(children[0], rest).flatMap(toItems)
+    }
+    if (ITEM_FUNCTION.test(name)) return this.find(first, rest).flatMap(toItems)
+    if (PASSING_FUNCTION.test(name)) return this.find(first, rest)
+    if (name === 'if')
+      return argumentsOf(node).flatMap((each, index) => (index > 0 ? this.find(each, rest) : []))
+    if (EXTREME_FUNCTION.test(name) && (second === undefined || name.length > 3))
+      return this.find(first, rest).map((origin) => ({ ...origin, isConverted: isTextShape(origin.shape) }))
+    const access = findJsonAccess(node)
+    if (access === null || rest.length > 0) return []
+    return this.find(access.document).map(({ query, hasEnvelope }) => ({
+      query: `SELECT try(${hasEnvelope && access.opensEnvelope ? 'loupe_key(x)' : 'x'} ->> ${access.pathSql}) AS x FROM (${query})`,
+      shape: TEXT_SHAPE,
+    }))
+  }
+
+  #findName(path: readonly string[], scope: Scope | null): Origin[] {
+    if (scope === null) return []
+    const [name = '', ...rest] = path
+    const item = scope.items.find(({ alias }) => isSame(alias, name))
+    if (item !== undefined && scope.prefersAlias) return this.find(item, rest)
+    const named = rest.length === 0 ? [] : scope.relations.filter(({ alias }) => isSame(alias, name))
+    const found = findFirst(named, rest) ?? findFirst(scope.relations, path)
+    if (found !== null) return found
+    if (item !== undefined) return this.find(item, rest)
+    return scope.relations.some(({ isOpen }) => isOpen) ? [] : this.#findName(path, scope.outer)
+  }
+
+  #visitQuery(query: SyntaxNode, outerTables: Tables, outer: Scope | null): Output {
+    const tables = new Map(outerTables)
+    for (const { key, value } of query.cte_map?.map ?? [])
+      tables.set(
+        key.toLowerCase(),
+        rename(this.#visitQuery(value.query_node ?? {}, tables, outer), value.aliases),
+      )
+    const output =
+      query.type === 'SELECT_NODE'
+        ? this.#visitSelect(query, tables, outer)
+        : unite(
+            (query.children ?? [query.left ?? [], query.right ?? []].flat()).map((branch) =>
+              this.#visitQuery(branch, tables, outer),
+            ),
+            query.setop_type === 'UNION_BY_NAME',
+          )
+    this.outputs.set(query, output)
+    return output
+  }
+
+  #visitSelect(select: SyntaxNode, tables: Tables, outer: Scope | null): Output {
+    const { from_table: from = {}, select_list: items = [], having, modifiers, ...clauses } = select
+    const relations = this.#visitFrom(from, tables, { relations: [], items: [], outer })
+    for (const [index, item] of items.entries())
+      this.#visit(item, tables, { relations, items: items.slice(0, index), outer })
+    this.#visit({ ...clauses, cte_map: null }, tables, { relations, items, outer })
+    this.#visit([having, modifiers], tables, { relations, items, outer, prefersAlias: true })
+    const parts = items.flatMap((item): Output[] => {
+      if (item.class !== 'STAR') {
+        const name = item.alias || (item.column_names?.at(-1) ?? '')
+        return [fromColumns([{ name, node: item, find: (rest) => this.find(item, rest) }])]
+      }
+      const passed = relations.filter(({ alias }) => !item.relation_name || isSame(alias, item.relation_name))
+      if (passed.length > 0) return passed.map((relation) => throughStar(item, relation))
+      const scope = { relations, items: [], outer } // `after.*`
+      return [
+        { ...UNKNOWN, find: (path) => orNull(this.#findName([item.relation_name ?? '', ...path], scope)) },
+      ]
+    })
+    const mergesColumns = from.using_columns?.length || from.ref_type === 'NATURAL'
+    return {
+      columns: parts.flatMap(({ columns }) => columns),
+      isOpen: parts.some(({ isOpen }) => isOpen) || Boolean(mergesColumns && parts.length > items.length),
+      find: (path) => findFirst(parts, path),
+    }
+  }
+
+  #visitFrom(table: SyntaxNode, tables: Tables, lateral: Scope): Scope['relations'] {
+    if (table.type === 'EMPTY') return []
+    const seeing = (more: Scope['relations']) => ({ ...lateral, relations: [...lateral.relations, ...more] })
+    if (table.type === 'JOIN') {
+      const left = this.#visitFrom(table.left ?? {}, tables, lateral)
+      const both = [...left, ...this.#visitFrom(table.right ?? {}, tables, seeing(left))]
+      this.#visit({ ...table, left: null, right: null }, tables, seeing(both))
+      return both
+    }
+    let output = UNKNOWN
+    if (table.type === 'BASE_TABLE') output = tables.get(table.table_name?.toLowerCase() ?? '') ?? output
+    else if (table.type === 'SUBQUERY') output = this.#visitQuery(table.subquery?.node ?? {}, tables, lateral)
+    else if (table.type === 'SHOW_REF') this.#visitQuery(table.query ?? {}, tables, lateral)
+    else if (table.type === 'PIVOT')
+      this.#visit(
+        { ...table, source: null },
+        tables,
+        seeing(this.#visitFrom(table.source ?? {}, tables, lateral)),
+      )
+    else this.#visit(childrenOf(table), tables, lateral)
+    if (table.function?.function_name === 'unnest')
+      output = fromColumns([{ name: 'unnest', find: (rest) => this.find(table.function, rest) }])
+    return [{ ...rename(output, table.column_name_alias), alias: table.alias || (table.table_name ?? '') }]
+  }
+
+  #visit(part: object, tables: Tables, scope: Scope): void {
+    const node: SyntaxNode = part
+    if (node.column_names !== undefined) this.#scopes.set(node, scope)
+    if (node.class === 'SUBQUERY') {
+      this.#subqueries.set(node, this.#visitQuery(node.subquery?.node ?? {}, tables, scope))
+      this.#visit(node.child ?? {}, tables, scope)
+    } else if (node.syntax_type === 'LAMBDA_KEYWORD') {
+      const parameters = [node.lhs ?? {}, ...argumentsOf(node.lhs)].flatMap((each) => each.column_names ?? [])
+      const own = { ...fromColumns(parameters.map((name) => ({ name, find: () => [] }))), alias: '' }
+      this.#visit(node.expr ?? {}, tables, { relations: [own], items: [], outer: scope })
+    } else {
+      const inner = /^\w/.test(node.function_name ?? '') ? { ...scope, prefersAlias: false } : scope
+      for (const child of childrenOf(node)) this.#visit(child, tables, inner)
+    }
+  }
+}
+
+/** Returns the parts of `j ->> 'a'`, `j -> 'a'` or `json_extract(j, '$.a')`, or null. */
+export function findJsonAccess(node: SyntaxNode) {
+  const [document, path] = JSON_READER.test(node.function_name ?? '')
+    ? argumentsOf(node)
+    : [node.lhs, node.expr]
+  const { kind, text = '' } = path?.literal ?? {}
+  if (
+    document === undefined ||
+    node.syntax_type === 'LAMBDA_KEYWORD' ||
+    !/^(?:STRING|INTEGER)$/.test(kind ?? '')
+  )
+    return null
+  const pathSql = kind === 'STRING' ? quoteStringLiteral(text) : `(${text})`
+  return { document, pathSql, opensEnvelope: !ENVELOPE_PATH.test(text) }
+}
+
+/** Returns the items of a list, or nothing for any other value. */
+export function toItems(origin: Origin): Origin[] {
+  const { query, shape } = origin
+  return shape.kinds === Kind.list && shape.items !== null
+    ? [{ query: `SELECT unnest(x) AS x FROM (${query})`, shape: shape.items }]
+    : []
+}
+
+function toOutput(view: string, table: LoadedTable, textLists: ReadonlySet<string>): Output {
+  const { shape, columnNames, hasKeyEnvelope } = table
+  const select = (sql: string) => `SELECT ${sql} AS x FROM ${view}`
+  const find = (dottedPath: readonly string[]): Origin[] | null => {
+    const [column = '', key] = dottedPath.map((name, index) => (index === 0 ? name.toLowerCase() : name))
+    const isStored = columnNames.some((name) => isSame(name, column))
+    if (shape === undefined) {
+      // The caveats of a CSV file name the columns that could have had another type.
+      const isText = table.caveats.some(({ data }) => isSame(data?.textColumn?.[0], column))
+      return isText ? [{ query: select(quoteIdentifier(column)), shape: TEXT_SHAPE }] : isStored ? [] : null
+    }
+    if (column === '_timestamp')
+      return [{ query: select(column), shape: { ...emptyShape(), kinds: Kind.timestamp } }]
+    const part = { shape: TEXT_SHAPE, isRecordPart: true }
+    if (column === '_headers' && key !== undefined)
+      return [{ ...part, query: select(`_headers[${quoteStringLiteral(key)}]`) }]
+    if (isStored && key === undefined && /^_(?:key|value)$/.test(column))
+      return [
+        {
+          ...part,
+          query: select(quoteIdentifier(column)),
+          hasEnvelope: column === '_key' && hasKeyEnvelope === true,
+        },
+      ]
+    const path = dottedPath.flatMap((name) => name.split('.'))
+    if (textLists.has(path.join('.').toLowerCase()))
+      return [{ query: select(findListSql(shape, path)), shape: listShapeOf(TEXT_SHAPE) }]
+    const source = findSource(shape, path)
+    if (source === null) return isStored ? [] : null
+    return [
+      {
+        query: select(source.sql),
+        shape: source.shape,
+        mayBeJson: source.shape === TEXT_SHAPE && !source.isInText,
+      },
+    ]
+  }
+  const columns = columnNames.map(
+    (name): OutputColumn => ({ name, find: (rest) => find([name, ...rest]) ?? [] }),
+  )
+  return { columns, isOpen: columns.length === 0, find }
+}
+
+function throughStar(star: SyntaxNode, relation: Output): Output {
+  const excluded = [
+    ...(star.exclude_list ?? []),
+    ...(star.qualified_exclude_list ?? []).map(({ column }) => column),
+  ]
+  const has = (names: readonly string[], name: string) => names.some((each) => isSame(each, name))
+  const replaced = (star.replace_list ?? []).map(({ key }) => key)
+  const columns = relation.columns
+    .filter(({ name }) => !has(excluded, name))
+    .map(({ name, find }) => ({
+      name: star.rename_list?.find(({ key }) => isSame(key.column, name))?.value ?? name,
+      find: has(replaced, name) ? () => [] : find,
+    }))
+  return {
+    columns,
+    isOpen: relation.isOpen || Boolean(star.expr),
+    find: (path) =>
+      fromColumns(columns).find(path) ??
+      (has([...excluded, ...replaced], path[0] ?? '') ? null : relation.find(path)),
+  }
+}
+
+function unite(branches: readonly Output[], isByName: boolean): Output {
+  const [first = UNKNOWN] = branches
+  const findByName = (path: readonly string[]) =>
+    orNull(branches.flatMap((branch) => branch.find(path) ?? []))
+  const columns = first.columns.map(
+    ({ name }, index): OutputColumn => ({
+      name,
+      find: (rest) =>
+        isByName
+          ? (findByName([name, ...rest]) ?? [])
+          : branches.flatMap((branch) => (branch.isOpen ? [] : (branch.columns[index]?.find(rest) ?? []))),
+    }),
+  )
+  const isOpen = first.isOpen || isByName
+  return {
+    columns,
+    isOpen,
+    find: (path) => (isOpen ? null : fromColumns(columns).find(path)) ?? findByName(path),
+  }
+}
+
+/** Applies `AS t(a, b)`. */
+function rename(output: Output, names: readonly string[] = []): Output {
+  if (names.length === 0) return output
+  if (output.isOpen) return { ...fromColumns(names.map((name) => ({ name, find: () => [] }))), isOpen: true }
+  return fromColumns(
+    output.columns.map((column, index) => ({ ...column, name: names[index] ?? column.name })),
+  )
+}
+
+function fromColumns(columns: readonly OutputColumn[]): Output {
+  const find: Output['find'] = ([first = '', ...rest]) =>
+    columns.find(({ name }) => isSame(name, first))?.find(rest) ?? null
+  return { columns, isOpen: false, find }
+}
+
+function findFirst(outputs: readonly Output[], path: readonly string[]): Origin[] | null {
+  for (const output of outputs) {
+    const found = output.find(path)
+    if (found !== null) return found
+  }
+  return null
+}
+
+function orNull(origins: Origin[]): Origin[] | null {
+  return origins.length === 0 ? null : origins
+}
+
+function isSame(left: string | undefined, right: string): boolean {
+  return left?.toLowerCase() === right.toLowerCase()
+}
