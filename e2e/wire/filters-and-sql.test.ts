@@ -278,7 +278,7 @@ it.each(CASES)(
         ])
         const sql = translate(found, path, { sort: { columnId: 'record', isDescending: false } })
         const expected = found.rows.map(({ offset }) => offset)
-        if (sql.isComplete)
+        if (sql.refusal === null)
           checks.push({ sql: sql.text, check: (offsets) => expect.soft(offsets, sql.text).toEqual(expected) })
       }
       if (checks.length === 0) omittedPaths.push(pathText)

@@ -16,8 +16,10 @@ import { formatViewFile } from '#contract/logic/records/view-file'
 import type { RecordPreview } from '#contract/messages'
 import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
 import { DEFAULT_RECORD_LAYOUT, DEFAULT_VIEW, SavedView } from '#contract/views'
+import { parseFilters } from '../../electron/cli/records/read-records.ts'
 import { createCommandFixture } from '../../electron/testing/command-fixture.ts'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../electron/testing/sql-fixture.ts'
+import { formatInstant } from '../../renderer/domain/records/table/cell-text.ts'
 import { FieldCatalog } from '../../renderer/domain/records/table/field-catalog.ts'
 import { listTableFields } from '../../renderer/domain/records/table/table-fields.ts'
 import { countTopValues, negate } from '../../renderer/features/messages/table/top-values.ts'
@@ -117,7 +119,7 @@ it.each(SEEDS)('counts, filters and sorts as the search and DuckDB do, with seed
         .toHaveLength(isExcluding ? RECORD_COUNT - valueCount.count : valueCount.count)
       const sql =
         toViewSql(found.input, fields, { sort: { columnId: 'record', isDescending: false } }) ?? expect.fail()
-      if (sql.isComplete && sampled.includes(valueCount))
+      if (sql.refusal === null && sampled.includes(valueCount))
         expect(await queryOffsets(sql.text.replace('SELECT *', 'SELECT _offset')), sql.text).toEqual(
           offsetsOf(found.rows),
         )
@@ -180,6 +182,39 @@ it('orders durations by their length, in the table and in SQL', async () => {
   const field = { path: ['took'], kind: 'text', type: 'duration', isDigits: false, isKnown: true } as const
   const sql = toViewSql(input, new Map([[sort.columnId, field]]), { sort }) ?? expect.fail()
   expect(await queryOffsets(sql.text.replace('SELECT *', 'SELECT _offset'))).toEqual([2, 1, 4, 3])
+})
+
+it("writes the SQL of exists, missing and Jackson's times, and refuses a search for a text", async () => {
+  await app.fillTopic('spring', [
+    '{"at":1799053200.185123000,"day":[2027,1,5],"fee":1,"lines":[{"sku":"a"}]}',
+    '{"at":1799060400.000000000,"day":[2027,1,4,10,0,0,5],"fee":null,"lines":[{"sku":null}]}',
+    '{"at":1799146800.500000000,"day":[2027,1,4,11,0],"lines":[]}',
+  ])
+  const whole = await scan('spring')
+  const seen = new FieldCatalog().observe(whole.rows, { addedFields: [], maxCharacters: 1e9, canWiden: true })
+  const fields = new Map(listTableFields(seen, [], []).map((field) => [field.id, field]))
+  expect(fields.get(fieldColumnId(['at']))?.kind).toBe('time')
+  expect(formatInstant('1799053200.185123000', 'utc')).toBe('2027-01-04 09:00:00.185123')
+  const sort = { columnId: fieldColumnId(['day']), isDescending: false }
+  const translate = (filter: string) => {
+    const filters = parseFilters([filter], false)
+    return toViewSql({ ...whole.input, filters, values: whole.rows.map(({ value }) => value) }, fields, {
+      sort,
+    })
+  }
+  expect(offsetsOf(createRecordSorter(sort)(whole.rows))).toEqual([1, 2, 0])
+  for (const [filter, offsets] of Object.entries({
+    'fee exists': [0],
+    'fee missing': [1, 2],
+    'lines.sku missing': [1, 2],
+    'at > 2027-01-04T12:00:00+02:00': [1, 2],
+    'day = 2027-01-04': [1, 2],
+  }))
+    expect(
+      await queryOffsets(translate(filter)?.text.replace('SELECT *', 'SELECT _offset') ?? ''),
+      filter,
+    ).toEqual(offsets)
+  expect(translate('sku')).toEqual({ text: '', refusal: 'SQL cannot express the condition on "sku".' })
 })
 
 it('loads all fields of a wide value, and marks those of a longer one as unread', async () => {

@@ -5,6 +5,7 @@ import type { RecordSort } from '../../views.ts'
 import { compareValues, JSON_NUMBER_PATTERN } from '../filter/compare-values.ts'
 import { parseRecordDuration } from '../time/parse-duration.ts'
 import { parseRecordTime } from '../time/record-time.ts'
+import { isTimeArray } from '../time/time-forms.ts'
 import { type Cell, type CellRecord, compileCellReader } from './cells.ts'
 
 const ISO_TIME = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.(\d+))?(Z|[+-]\d\d:\d\d)$/
@@ -71,6 +72,7 @@ export function createRecordSorter({ columnId, isDescending }: RecordSort) {
 }
 
 function toSortKey({ type, text }: Cell): SortKey {
+  if (type === 'array' && isTimeArray(text)) return toSortKey({ type: 'string', text })
   if (type === 'array') return { rank: RANKS.array, number: countItems(text), text }
   if (type !== 'number' && type !== 'string') return { rank: RANKS[type], number: 0, text }
   if (JSON_NUMBER_PATTERN.test(text) || /^-?Infinity$/.test(text))

@@ -26,9 +26,17 @@ export function summarizeCell({ type, text }: Cell): string {
   return type === 'array' ? `[${list}]` : `{ ${list} }`
 }
 
-/** Returns an ISO time in the given zone, with all its digits. Returns null for any other text. */
+/** Jackson writes an `Instant` as seconds with nine decimals. These are the years 2001 to 2033. */
+export function parseDecimalSeconds(text: string): ReturnType<typeof parseInstant> {
+  const [, seconds, nanos = ''] = /^(1\d{9})\.(\d{9})$/.exec(text) ?? []
+  return seconds === undefined
+    ? null
+    : { secondMs: Number(seconds) * 1_000, fraction: nanos.replace(/(?:000){1,3}$/, '') }
+}
+
+/** Returns an ISO time or Jackson's seconds in the given zone, with all its digits. Returns null for any other text. */
 export function formatInstant(text: string, zone: TimeZone): string | null {
-  const instant = parseInstant(text)
+  const instant = parseInstant(text) ?? parseDecimalSeconds(text)
   if (instant === null) return null
   return `${formatDateTime(instant.secondMs, zone).slice(0, -'.000'.length)}${instant.fraction && '.'}${instant.fraction}`
 }

@@ -13,7 +13,7 @@ import { readInteger } from '#contract/logic/records/hex-text'
 import { parseInstant } from '#contract/logic/records/sort-records'
 import type { RecordPreview, SchemaKey } from '#contract/messages'
 import { MAX_FIELD_COLUMNS } from '#contract/views'
-import { summarizeCell } from './cell-text.ts'
+import { formatInstant, parseDecimalSeconds, summarizeCell } from './cell-text.ts'
 import { type FoundField, listLeaves } from './list-leaves.ts'
 import { MAX_STATUS_COUNT, rankFields } from './rank-fields.ts'
 
@@ -258,7 +258,10 @@ function addValue(
   const isReadable = cell.type !== 'unread' && !cell.text.includes(MASK)
   const maxLength = findMaxLength(cell)
   const needsLength = row.canWiden && (field?.textLength ?? 0) < maxLength
-  const length = needsLength ? Math.min(maxLength, summarizeCell(cell).length) : 0
+  const shownText = () =>
+    (kind === 'time' && cell.type === 'number' ? formatInstant(cell.text, 'utc') : null) ??
+    summarizeCell(cell)
+  const length = needsLength ? Math.min(maxLength, shownText().length) : 0
   const facts = {
     storedPath: field?.storedPath ?? storedPath,
     textLength: Math.max(length, field?.textLength ?? 0),
@@ -306,6 +309,7 @@ function measureKey({ kind, text }: RecordPreview['key']): number {
 
 function kindOf({ type, text }: Cell): SeenKind | null {
   if (type === 'null' || type === 'missing' || type === 'unread') return null
+  if (type === 'number' && parseDecimalSeconds(text) !== null) return 'time'
   if (type !== 'string') return type
   return JSON_NUMBER_PATTERN.test(text)
     ? 'digits'

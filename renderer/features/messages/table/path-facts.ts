@@ -2,6 +2,8 @@
 import { ANY_CHILD, isIndex, ValueView } from '#broker/base/paths/value-view'
 import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
 import { parseInstant } from '#contract/logic/records/sort-records'
+import { parseEpoch } from '#contract/logic/time/record-time'
+import { isTimeArray } from '#contract/logic/time/time-forms'
 import type { PayloadPreview } from '#contract/messages'
 
 /** Limits the text that one call reads. */
@@ -14,6 +16,11 @@ export interface PathFacts {
   readonly passesList: boolean
   readonly endsInList: boolean
   readonly hasNull: boolean
+  /** Without the nulls. */
+  readonly valueCount: number
+  /** True if all values are times: numbers since 1970, or Jackson's arrays. */
+  readonly areEpochs: boolean
+  readonly areTimeArrays: boolean
   /** True if the path enters JSON in a string. */
   readonly isInText: boolean
   /** Of the values, or of their items. `digits` is a number in a string, and `union` an object such as `{"long": 5}`. */
@@ -44,9 +51,14 @@ export function findPathFacts(
   const hasNoEqual =
     (passesList && names.some(isIndex)) || (names.length < path.length && !(passesList && isSpelled))
   const items = found.flatMap((value) => (value.type === 'array' ? value.children : value))
+  const present = found.filter(({ type }) => type !== 'null')
+  const areAll = (fits: (value: ValueView) => boolean) => present.length > 0 && present.every(fits)
   return {
+    areEpochs: areAll(({ type, text }) => type === 'number' && parseEpoch(text) !== null),
+    areTimeArrays: areAll(({ type, text }) => type === 'array' && isTimeArray(text)),
     names: hasNoEqual ? null : isSpelled ? spelled : names,
     passesList,
+    valueCount: present.length,
     endsInList: found.some(({ type }) => type === 'array'),
     hasNull: found.some(({ type }) => type === 'null'),
     isInText: parents.some(({ type }) => type === 'string'),

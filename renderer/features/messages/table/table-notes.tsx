@@ -32,10 +32,10 @@ export function SortNote({ messages, table }: TableNoteProps) {
       {isComplete
         ? `Sorted by ${columnName(sort.columnId)}. `
         : `The sort by ${columnName(sort.columnId)} covers only ${describeRows(table, isFiltered(messages.view))}. `}
-      {sortInSql === null ? (
+      {sortInSql === null || sortInSql.disabledReason ? (
         <LinkButton onClick={() => messages.setSort(null)}>Remove the sort</LinkButton>
       ) : (
-        <LinkButton onClick={sortInSql}>Sort the whole topic in SQL</LinkButton>
+        <LinkButton onClick={sortInSql.onSelect}>Sort the whole topic in SQL</LinkButton>
       )}
     </span>
   )

@@ -22,7 +22,7 @@ import type { TimeZone } from '../../../lib/format-time.ts'
 import type { MenuEntry } from '../../../ui/menu.tsx'
 import type { MessageBrowserState } from '../use-messages.ts'
 import { countTopValues, negate, type ValueCount } from './top-values.ts'
-import { useOpenSql } from './use-open-sql.ts'
+import { type SqlAction, useOpenSql } from './use-open-sql.ts'
 import type { RecordTable } from './use-record-table.ts'
 
 const MAX_LABEL_CHARACTERS = 52
@@ -68,7 +68,7 @@ export function useHeaderMenu(
               id: 'sql',
               label: 'Sort the whole topic in SQL',
               icon: <Terminal size={14} />,
-              onSelect: sortInSql,
+              ...sortInSql,
             },
           ]
         : []),
@@ -144,7 +144,7 @@ interface ValueEntryOptions {
   readonly messages: MessageBrowserState
   readonly table: RecordTable
   readonly timeZone: TimeZone
-  readonly countInSql: (() => void) | null
+  readonly countInSql: SqlAction | null
 }
 
 function listValueEntries(
@@ -200,7 +200,7 @@ function listValueEntries(
             id: 'count',
             label: 'Count the whole topic in SQL',
             icon: <Terminal size={14} />,
-            onSelect: countInSql,
+            ...countInSql,
           },
         ]
       : []),

@@ -52,9 +52,10 @@ interface Topic {
 type Question = { readonly sort: RecordSort } | { readonly countBy: string }
 
 export interface ViewSql {
+  /** Empty if there is a refusal, because a statement without a part of the filter would give another answer. */
   readonly text: string
-  /** False if a comment names a part of the filter that the statement lacks. */
-  readonly isComplete: boolean
+  /** A sentence that names the part for which SQL has no equal, or null. */
+  readonly refusal: string | null
 }
 
 /** Returns null for a column that SQL does not have. `keys` and `values` are those of some records of the topic. */
@@ -99,22 +100,24 @@ export function toViewSql(
       omissions.push(`the condition on ${targetText(filter.target) || JSON.stringify(filter.value)}`)
     else conditions.push(alternatives.length > 1 ? `(${alternatives.join(' OR ')})` : alternatives.join(''))
   }
+  if (omissions.length > 0)
+    return { text: '', refusal: `SQL cannot express ${omissions.join(', or ').replace(/\s+/g, ' ')}.` }
   const direction = 'sort' in question && question.sort.isDescending ? ' DESC' : ''
   const operand = path === null ? null : toOperand(path, topic, true)
-  const counted = operand?.isList ? `unnest(list_distinct(${operand.sql}))` : column
+  const counted =
+    operand?.isList && !operand.facts.areTimeArrays ? `unnest(list_distinct(${operand.sql}))` : column
   const sortKeys =
     operand === null
       ? [column, ...(columnId === 'record' ? ['_offset'] : [])].map((key) => key + direction)
       : listSortKeys(operand, direction)
   const lines = [
-    ...omissions.map((omission) => `-- Left out, because SQL has no equal: ${omission.replace(/\s+/g, ' ')}`),
     `SELECT ${'sort' in question ? '*' : `${counted} AS value`}`,
     `FROM ${quoteIdentifier(input.topic)}`,
     ...conditions.map((condition, index) => `${index === 0 ? 'WHERE' : '  AND'} ${condition}`),
     ...('sort' in question ? [`ORDER BY ${sortKeys.join(', ')}`] : []),
   ]
-  const statement = 'sort' in question ? lines : countLines(lines, omissions.length)
-  return { text: `${statement.join('\n')}\nLIMIT ${RESULT_ROWS};`, isComplete: omissions.length === 0 }
+  const statement = 'sort' in question ? lines : countLines(lines)
+  return { text: `${statement.join('\n')}\nLIMIT ${RESULT_ROWS};`, refusal: null }
 }
 
 /** A field in SQL. */
@@ -151,6 +154,7 @@ function toOperand(
 
 /** Follows `sort-records.ts`. The cell of a path through a list shows its first value. */
 function listSortKeys({ sql, isList, isCast, field, facts }: Operand, direction: string): string[] {
+  if (facts.areTimeArrays && !facts.passesList) return [sql + direction]
   if (isList && (facts.endsInList || field?.kind === 'array') && !facts.passesList)
     return [`len(${sql})`, sql].map((key) => key + direction)
   const value = !isList ? sql : facts.hasNull ? `${sql}[1]` : `list_any_value(${sql})`
@@ -159,7 +163,7 @@ function listSortKeys({ sql, isList, isCast, field, facts }: Operand, direction:
     field?.type.startsWith('duration') ||
     (texts.length > 0 && texts.every((text) => SECONDS_PATTERN.test(text)))
   )
-    return [`TRY_CAST(rtrim(${value}, 's') AS DOUBLE)`, value].map((key) => key + direction)
+    return [`TRY_CAST(rtrim(${value}, 's') AS DOUBLE)`, `${value}::VARCHAR`].map((key) => key + direction)
   // The table sorts as a dictionary does, and puts `a9` before `a10`.
   const hasNumbers = texts.some((text) => /\d/.test(text) && !/^\d{4}-\d\d-\d\d|^\d\d:\d\d/.test(text))
   const padded = `regexp_replace(regexp_replace(${value}::VARCHAR, '\\d+', repeat('0', 20) || '\\0', 'g'), '\\d*(\\d{20})', '\\1', 'g')`
@@ -181,10 +185,9 @@ function listSortKeys({ sql, isList, isCast, field, facts }: Operand, direction:
 }
 
 /** A list cannot be taken apart and grouped in one SELECT. */
-function countLines(lines: readonly string[], commentCount: number): string[] {
-  const innerLines = lines.slice(commentCount).map((line) => `  ${line}`)
+function countLines(lines: readonly string[]): string[] {
+  const innerLines = lines.map((line) => `  ${line}`)
   return [
-    ...lines.slice(0, commentCount),
     'SELECT value, count(*) AS records',
     'FROM (',
     ...innerLines,
@@ -282,24 +285,48 @@ function compareField(typedPath: readonly string[], topic: Topic, filter: Record
   const { operator, value } = filter
   // `log.level` is also the one name "log.level".
   const path = fields.get(fieldColumnId([typedPath.join('.')]))?.isKnown ? [typedPath.join('.')] : typedPath
-  const textLength = path.findIndex(
-    (_, length) => fields.get(fieldColumnId(path.slice(0, length)))?.kind === 'text',
-  )
+  const isInText = path.some((_, length) => fields.get(fieldColumnId(path.slice(0, length)))?.kind === 'text')
   const operand = toOperand(path, topic, filter.isCaseSensitive)
   // In SQL, a null and a missing field are the same.
   const meansNull = operator === 'equals' ? value.toLowerCase() === 'null' : /null/i.test(value)
-  if (operand === null || operator === 'exists' || meansNull) return null
+  if (operand === null || meansNull) return null
+  if (operator === 'exists') return filter.skipsNull ? testExistence(path, operand, topic) : null
   const { sql, isList, field, facts } = operand
-  // A path into a string finds nothing behind a list in that string.
+  const symbol = operator === 'contains' || operator === 'matches' ? null : SYMBOLS[operator]
+  const time = JSON_NUMBER_PATTERN.test(value) || operand.isCast || facts.passesList ? undefined : filter.time
+  if (symbol && time && (facts.areEpochs || facts.areTimeArrays))
+    return compareTime(sql, { symbol, time }, facts.areEpochs ? 'instantNs' : 'wallClockNs')
+  // A string has a list in SQL only if the records that SQL reads have one, and the type of its items is unknown.
   if (facts.isInText && isList) return null
-  const textColumn = textLength < 0 || isList ? null : toColumn(path.slice(0, textLength), fields)
-  if (textColumn !== null) return compareInJson(textColumn, path.slice(textLength), filter)
+  if (isInText && !isList) return compareText(sql, filter)
   if (field === undefined && facts.kinds.size === 0) return null
   if (!isList) return compareValue(sql, operand, filter)
   // A filter also tests the JSON of the whole list.
   if (facts.endsInList && (operator === 'matches' || /^$|[[\]",\\]/.test(value))) return null
   const condition = compareValue('item', operand, filter)
   return condition && `list_bool_or([${condition} FOR item IN ${sql}])`
+}
+
+/** A null counts as missing, as it does in SQL. */
+function testExistence(
+  path: readonly string[],
+  { sql, isCast, facts }: Operand,
+  { fields, values }: Topic,
+): string | null {
+  // A field of proto2 that is not set is missing, although SQL has its default.
+  const stored = values.map((value) => ({ ...value, textWithDefaults: value.text }))
+  if (findPathFacts(stored, path, false).valueCount !== facts.valueCount) return null
+  const parents = path.slice(1).map((_, index) => path.slice(0, index + 1))
+  const passesList =
+    facts.passesList ||
+    parents.some(
+      (parent) =>
+        fields.get(fieldColumnId(parent))?.kind === 'array' ||
+        findPathFacts(values, parent, false).endsInList,
+    )
+  // The lists in the items become one list, in which an empty one leaves no trace.
+  if (passesList) return facts.endsInList ? null : `list_count(${sql}) > 0`
+  return isCast ? `list_count(${sql}) > 0` : `${sql} IS NOT NULL`
 }
 
 /** Returns the kind that decides how the values of a field, or the items of a list, are compared. */
@@ -346,6 +373,8 @@ function compareValue(column: string, operand: Operand, filter: RecordFilter): s
     case 'digits':
       return compareText(`${column}::VARCHAR`, filter)
     case 'time': {
+      if (facts.areEpochs)
+        return symbol && JSON_NUMBER_PATTERN.test(value) ? `${column} ${symbol} ${value}` : null
       const time = isCast ? `TRY_CAST(${column} AS TIMESTAMPTZ)` : column
       return symbol && filter.time ? compareTime(time, { symbol, time: filter.time }, 'instantNs') : null
     }
@@ -354,7 +383,11 @@ function compareValue(column: string, operand: Operand, filter: RecordFilter): s
       // SQL writes a timestamp in another way than the record does.
       const hasTimestamps =
         facts.texts.length > 0 && facts.texts.every((text) => /^\d{4}-\d\d-\d\d[T ]\d\d:/.test(text))
-      return condition ?? (hasTimestamps ? null : compareText(`${column}::VARCHAR`, filter))
+      // A cast would hide a list in a record that is not loaded. Without one, the statement fails instead.
+      const isWords = field?.type === 'string' && facts.texts.some((text) => /^\D/.test(text))
+      return (
+        condition ?? (hasTimestamps ? null : compareText(isWords ? column : `${column}::VARCHAR`, filter))
+      )
     }
     case 'enum':
     case 'boolean':
@@ -422,5 +455,5 @@ function compareText(
   const digits = operator === 'equals' ? text : `rtrim(${text}, 's')`
   const hasOrder =
     operator === 'equals' || isText ? '' : `regexp_matches(${text}, '${NUMBER_START.source}') AND `
-  return `if(${isNumber}, TRY_CAST(${digits} AS DOUBLE) ${symbol} ${value}, ${hasOrder}${text} ${symbol} ${literal})`
+  return `if(${isNumber}, TRY_CAST(${digits} AS DOUBLE) ${symbol} ${value}, ${hasOrder}${text.replace(/(?:::VARCHAR)?$/, '::VARCHAR')} ${symbol} ${literal})`
 }
