@@ -53,7 +53,10 @@ export function countTopValues(
   const groups = new Map<string, { readonly text: string; readonly isString: boolean; count: number }>()
   const totals = { missing: 0, unread: 0 }
   let hasArrays = false
-  const cells = rows.map(read)
+  // `missing` also finds a null.
+  const cells = rows
+    .map(read)
+    .map((cell): Cell => (cell.type === 'null' ? { type: 'missing', text: '' } : cell))
   const hasOnlyStrings = cells.flatMap(listScalars).every(({ type }) => type !== 'number')
   for (const cell of cells) {
     if (cell.type === 'missing' || cell.type === 'unread') totals[cell.type] += 1
