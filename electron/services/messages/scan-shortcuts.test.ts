@@ -58,6 +58,7 @@ it.each(listSeeds(12))('writes the same line from a value row as from a whole ro
   const masker = {
     mask: (text: string) => text.replaceAll('a', '*'),
     hidesHeader: () => false,
+    hideText: () => '*',
   } as unknown as Masker
   const toValueRow = createValueRowMaker(
     { ...DEFAULT_SCAN_INPUT, predicate: seed % 2 ? 'true' : '' },

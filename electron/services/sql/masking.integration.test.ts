@@ -99,7 +99,7 @@ it.each([
 it('finds the records of a placeholder, which the user’s own masking does not share', async () => {
   const first = 'SELECT email FROM customers WHERE id = 0'
   const count = (rows: readonly (readonly unknown[])[]) =>
-    `SELECT count(*) FROM customers WHERE email = '${rows[0]?.[0]}'`
+    `SELECT count(*) FROM customers WHERE email = '${String(rows[0]?.[0])}'`
   const [plain, masked] = [await app.run(first), await runMasked(first)]
   expect(masked.rows).toEqual([[expect.stringMatching(/^••••[\w-]{12}$/)]])
   expect((await runMasked(count(masked.rows))).rows).toEqual((await app.run(count(plain.rows))).rows)
