@@ -33,7 +33,7 @@ const WELL_KNOWN_TYPE_SCHEMAS: Readonly<Record<string, TextSchema>> = {
   Any: { type: 'object', properties: { '@type': { type: 'string' } }, required: ['@type'] },
   BoolValue: { type: ['boolean', 'null'] },
   StringValue: { type: ['string', 'null'] },
-  BytesValue: { type: ['string', 'null'], description: 'base64' },
+  BytesValue: { type: ['string', 'null'], description: 'text, UUID or base64' },
   Int32Value: { type: ['integer', 'null'] },
   UInt32Value: { type: ['integer', 'null'] },
   Int64Value: INT64_SCHEMA,
@@ -102,7 +102,7 @@ function describeType(
   if (resolvedType instanceof protobuf.Enum) return { enum: Object.keys(resolvedType.values) }
   if (type === 'bool') return { type: 'boolean' }
   if (type === 'string') return { type: 'string' }
-  if (type === 'bytes') return { type: 'string', description: 'base64' }
+  if (type === 'bytes') return { type: 'string', description: 'text, UUID or base64' }
   if (type.endsWith('64')) return { ...INT64_SCHEMA, description: type }
   return { type: type === 'float' || type === 'double' ? 'number' : 'integer', description: type }
 }

@@ -1,5 +1,6 @@
 /** Reads the cells of the records table from a record. The UI and `loupe consume --view` share this. */
 
+import { removeByteMarks } from '#broker/base/paths/byte-marks'
 import type { JsonChild, JsonType } from '#broker/base/paths/json-outline'
 import { ValueView } from '#broker/base/paths/value-view'
 import type { PayloadPreview, RecordPreview } from '../../messages.ts'
@@ -24,6 +25,8 @@ export interface CellRecord extends Pick<RecordPreview, 'topic' | 'partition' | 
 export interface Cell {
   readonly type: JsonType | 'missing' | 'unread'
   readonly text: string
+  /** True for a field of bytes that holds a text, although the string could also stand for binary data. */
+  readonly isMarkedText?: true
 }
 
 const MISSING: Cell = { type: 'missing', text: '' }
@@ -129,8 +132,13 @@ export function readFieldCell(value: CellPayload, path: readonly string[]): Cell
   // A row does not have its schema, so only the usual spelling of a Protobuf field's other name is known.
   const field = find(path) ?? (value.schemaKey === undefined ? undefined : find(path.map(toLowerCamelCase)))
   const isCut = ({ document, end }: ValueView) =>
-    value.isTruncated === true && document === value.text && end >= document.length
-  if (field !== undefined) return isCut(field) ? UNREAD : { type: field.type, text: field.text }
+    value.isTruncated === true && document === view.document && end >= document.length
+  if (field !== undefined) {
+    if (isCut(field)) return UNREAD
+    const hasMarks = view.document.length !== (value.textWithDefaults ?? value.text).length
+    const isMarkedText = hasMarks && value.text.includes(`{"@utf8":${field.source}}`)
+    return { type: field.type, text: field.text, ...(isMarkedText && { isMarkedText }) }
+  }
   const parents = path.map((_, length) => (length === 0 ? view : find(path.slice(0, length))))
   const parent = parents.findLast((each) => each !== undefined) ?? view
   return value.isTruncated === true && (parent === view || isCut(parent)) ? UNREAD : MISSING
@@ -140,7 +148,10 @@ function openView(value: CellPayload): ValueView | null {
   let view = viewsByValue.get(value)
   if (view === undefined) {
     const { kind, isTruncated, textWithDefaults: text = value.text } = value
-    view = kind === 'json' && (isTruncated === true || isValidJson(text)) ? ValueView.open(text) : null
+    view =
+      kind === 'json' && (isTruncated === true || isValidJson(text))
+        ? ValueView.open(removeByteMarks(text))
+        : null
     if (viewsByValue.size >= MAX_CACHED_VALUES) viewsByValue.clear()
     viewsByValue.set(value, view)
   }

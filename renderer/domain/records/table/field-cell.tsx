@@ -37,9 +37,13 @@ export function FieldCell({ cell, kind, isBytes, isOperation, timeZone, highligh
       </span>
     )
   if (type === 'null' || cell.text === '') return <span className="payload-word">{cell.text || 'empty'}</span>
+  const mayBeBinary = isBytes && cell.isMarkedText !== true && !/^(?:\{".*\}|\[["{].*\])$/s.test(cell.text)
   const summary =
-    (kind === 'time' ? formatInstant(cell.text, timeZone) : isBytes ? formatAsHex(cell.text, true) : null) ??
-    summarizeCell(cell)
+    (kind === 'time'
+      ? formatInstant(cell.text, timeZone)
+      : mayBeBinary
+        ? formatAsHex(cell.text, true)
+        : null) ?? summarizeCell(cell)
   // In a column of several types, "5" and 5 must look different.
   const text = kind === 'mixed' && type === 'string' ? `"${summary}"` : summary
   const isWord = kind === 'enum' || type === 'boolean'

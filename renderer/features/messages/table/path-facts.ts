@@ -1,4 +1,5 @@
 /** What the loaded records show about the values at a path, so that its SQL can treat a list as a list. */
+import { removeByteMarks } from '#broker/base/paths/byte-marks'
 import { ANY_CHILD, isIndex, ValueView } from '#broker/base/paths/value-view'
 import { JSON_NUMBER_PATTERN } from '#contract/logic/filter/compare-values'
 import { parseInstant } from '#contract/logic/records/sort-records'
@@ -39,7 +40,8 @@ export function findPathFacts(
   for (const { kind, text, textWithDefaults = text } of values) {
     if (kind !== 'json' || characterCount > MAX_SAMPLE_CHARACTERS) continue
     characterCount += text.length
-    for (const value of ValueView.open(textWithDefaults).find(path, { isCaseSensitive })) found.push(value)
+    for (const value of ValueView.open(removeByteMarks(textWithDefaults)).find(path, { isCaseSensitive }))
+      found.push(value)
   }
   const parents = found.flatMap(listParents)
   const passesList = parents.some(({ type }) => type === 'array')

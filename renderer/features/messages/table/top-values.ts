@@ -1,6 +1,7 @@
 /** Counts the values of a column in the loaded records. Each count comes with the conditions that find those records. */
 
 import { MASK } from '#broker/base/mask'
+import { removeByteMarks } from '#broker/base/paths/byte-marks'
 import { findJsonRoot, listJsonChildren, readJsonScalar } from '#broker/base/paths/json-outline'
 import { ValueView } from '#broker/base/paths/value-view'
 import { openEnvelope } from '#broker/base/paths/wrappers'
@@ -132,7 +133,9 @@ function readField({ value }: RecordPreview, path: readonly string[], isCaseSens
   const cell = readFieldCell(value, path)
   // A cell shows the first value of a path through a list, but a condition tests all of them.
   if (path.length > 1 && cell.type !== 'missing' && cell.type !== 'unread' && value.text.includes('[')) {
-    const found = ValueView.open(value.textWithDefaults ?? value.text).find(path, { isCaseSensitive })
+    const found = ValueView.open(removeByteMarks(value.textWithDefaults ?? value.text)).find(path, {
+      isCaseSensitive,
+    })
     const items = found.flatMap((each) => (each.type === 'array' ? each.children : each))
     if (found.length > 1 && !value.isTruncated)
       return { type: 'array', text: `[${items.map(({ source }) => source).join()}]` }

@@ -1,6 +1,8 @@
 /** Derives the types of form fields from the JSON Schema that `producing.describeSchema` returns. */
+
 import { z } from 'zod'
 import { fieldsOf } from '#broker/base/objects'
+import { BYTE_MARKS } from '#broker/base/paths/byte-marks'
 import { formatJson, type JsonNode } from '../../../../lib/json-lossless.ts'
 
 /**
@@ -65,6 +67,17 @@ export function resolveFieldTypes(schema: unknown, rootSchema: unknown, depth = 
   if (String(type) === 'string,integer' && typeof examples?.[0] === 'string')
     return [{ ...keywords, kind: 'string' }]
   return [type ?? (properties === undefined ? 'any' : 'object')].flat().map((kind) => ({ ...keywords, kind }))
+}
+
+/** Describes a value by its content. The schema of a payload does not describe the fields inside Protobuf's `Any`. */
+export function inferSchema(node: JsonNode): unknown {
+  if (node.kind === 'array') return { type: 'array', items: node.items[0] && inferSchema(node.items[0]) }
+  if (node.kind === 'number') return { type: 'string' } // ProtoJSON takes every number as a string too
+  if (node.kind !== 'object') return { type: node.kind }
+  const [first] = node.entries
+  if (BYTE_MARKS.some((mark) => mark === first?.key)) return { type: 'string' }
+  const properties = Object.fromEntries(node.entries.map(({ key, value }) => [key, inferSchema(value)]))
+  return { type: 'object', properties }
 }
 
 /** Returns the display name of a union branch. */

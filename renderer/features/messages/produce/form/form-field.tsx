@@ -2,14 +2,23 @@
  * The rows of the form that edits a record value. After an edit, a row passes its new value to its parent row as JSON
  * text.
  */
+
 import { Plus, X } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
+import { BYTE_MARKS } from '#broker/base/paths/byte-marks'
 import { formatJson, type JsonNode } from '../../../../lib/json-lossless.ts'
 import { Button, IconButton } from '../../../../ui/button.tsx'
 import type { TextProblem } from '../../../../ui/code-editor/code-editor-props.ts'
 import { SelectField } from '../../../../ui/select-field.tsx'
 import { TextField } from '../../../../ui/text-field.tsx'
-import { branchLabel, type FieldType, hasType, initialValueJson, resolveFieldTypes } from './field-type.ts'
+import {
+  branchLabel,
+  type FieldType,
+  hasType,
+  inferSchema,
+  initialValueJson,
+  resolveFieldTypes,
+} from './field-type.ts'
 import { ScalarInput } from './scalar-input.tsx'
 
 interface ValueProps {
@@ -29,7 +38,17 @@ export interface FormFieldProps extends ValueProps {
   readonly onRemove?: (() => void) | undefined
 }
 
-export function FormField({ label, schema, node, onRemove, ...props }: FormFieldProps) {
+/** A string of bytes is edited inside its mark, as in `{"@utf8": "PAID"}`. */
+export function FormField(props: FormFieldProps) {
+  const { node, onChange } = props
+  const [entry, other] = node?.kind === 'object' ? node.entries : []
+  if (entry?.value.kind !== 'string' || other !== undefined || !BYTE_MARKS.some((mark) => mark === entry.key))
+    return <ValueField {...props} />
+  const keepMark = (text: string) => onChange(text.startsWith('"') ? `{${entry.keyText}:${text}}` : text)
+  return <ValueField {...props} node={entry.value} onChange={keepMark} />
+}
+
+function ValueField({ label, schema, node, onRemove, ...props }: FormFieldProps) {
   const { form, path, onChange } = props
   const types = resolveFieldTypes(schema, form.root)
   // Keep the selected union branch while the user types an incomplete value.
@@ -147,7 +166,7 @@ function ObjectFields({ form, path, type, node: { entries }, onChange }: NestedP
               key={`${index} of ${entries.length}`}
               form={form}
               path={`${path}.${key}`}
-              schema={additionalProperties}
+              schema={Object.hasOwn(properties, '@type') ? inferSchema(value) : additionalProperties}
               node={value}
               label={
                 isMap ? (
