@@ -37,6 +37,7 @@ export interface SyntaxNode {
   readonly query_node?: SyntaxNode
   readonly subquery?: { readonly node: SyntaxNode }
   readonly subquery_type?: string
+  readonly comparison_type?: string
   /** The names of the columns of a CTE. */
   readonly aliases?: readonly string[]
   readonly setop_type?: string

@@ -13,7 +13,14 @@ import { errorAt } from './sql-errors.ts'
 import { allNodes, argumentsOf, listOperands, type SerializedSql, type SyntaxNode } from './syntax-tree.ts'
 import { printEdited, type TreeEdit } from './tree-edits.ts'
 import { findMeaning, fitsMeaning, MEANING_MACROS, type Meaning } from './value-meaning.ts'
-import { findJsonAccess, type Origin, type OutputColumn, toItems, ValueOrigins } from './value-origins.ts'
+import {
+  findJsonAccess,
+  KEY_PAYLOAD_SQL,
+  type Origin,
+  type OutputColumn,
+  toItems,
+  ValueOrigins,
+} from './value-origins.ts'
 
 const ORDERING_COMPARISON = /^COMPARE_(?:LESS|GREATER|(?:NOT_)?BETWEEN)/
 const ORDERING_FUNCTION = /^(?:min|max|median|quantile\w*|approx_quantile)$/i
@@ -84,6 +91,11 @@ class OperandTyper {
     if (access?.opensEnvelope) this.#openKey(access.document)
     else if (typeof type === 'string' && type.startsWith('COMPARE_'))
       await this.#compare(operands, ORDERING_COMPARISON.test(type))
+    else if (node.subquery_type === 'ANY' && node.child && node.subquery?.node.select_list?.length === 1)
+      await this.#compare(
+        [node.child, ...node.subquery.node.select_list],
+        ORDERING_COMPARISON.test(node.comparison_type ?? ''),
+      )
     else if (/^(?:least|greatest)$/i.test(name)) await this.#compare(operands, true)
     else if (PICKING_FUNCTION.test(name) && second) await this.#sortBy(second)
     else if (ORDERING_FUNCTION.test(name) && first) this.#convert(first, await this.#findOrder(first))
@@ -261,7 +273,7 @@ class OperandTyper {
 
   #openKey(node: SyntaxNode): void {
     if (this.#origins.find(node).some(({ hasEnvelope }) => hasEnvelope))
-      this.#edits.set(node, { sql: 'loupe_key(x)' })
+      this.#edits.set(node, { sql: KEY_PAYLOAD_SQL })
   }
 
   #convert(node: SyntaxNode, meaning: Meaning): void {

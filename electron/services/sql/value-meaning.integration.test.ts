@@ -96,6 +96,15 @@ it.each([
   ['SELECT max(l.sum), max(list_max(lines.sum)) FROM t, unnest(lines) u(l)', '120,120'],
   ['SELECT unnest(lines.sum) AS s FROM t ORDER BY s', '9;35;120'],
   ['SELECT max(price::VARCHAR), max(TRY_CAST(amount AS DOUBLE)) FROM t', '9.40,120.0'],
+  [
+    "SELECT max(nullif(amount, 'n/a')), max(trim(price)), max(coalesce(price, '0')) FROM t",
+    '120,120.00,120.00',
+  ],
+  ['SELECT list_sort(list(d.fee))[1] FROM t', '9.0'],
+  ['SELECT n FROM t WHERE price > ALL (SELECT price FROM t WHERE n < 3)', '3'],
+  ['SELECT count(*) FROM t WHERE n IN (SELECT "both" FROM t) OR price IN (SELECT "both" FROM t)', '2'],
+  ["SELECT if(n = 1, 'low', price) AS label FROM t ORDER BY label", '120;35;low'],
+  ["SELECT price FROM t WHERE n = 2 UNION ALL SELECT 'total' ORDER BY 1", '35;total'],
   ['SELECT sum(list_sum(box.line.sum)), sum(box.id) FROM t', '111,3'],
   ["SELECT count(*) FROM t WHERE list_contains(box.tag, 'a')", '2'],
 ])('%s', async (text, expected) => {

@@ -54,8 +54,6 @@ const arrayPart = (index: number) => `coalesce(string_split(trim(t, '[]'), ',')[
 export const MEANING_MACROS = `
   CREATE OR REPLACE TEMP MACRO loupe_text(x) AS ${AS_TEXT};
   CREATE OR REPLACE TEMP MACRO loupe_unquote(x) AS if(typeof(x) = 'JSON', x::VARCHAR ->> '$', x::VARCHAR);
-  CREATE OR REPLACE TEMP MACRO loupe_key(x) AS CASE WHEN json_valid(x) THEN
-    if(json_exists(x, '$.schema') AND json_exists(x, '$.payload'), x ->> 'payload', x::VARCHAR) ELSE x::VARCHAR END;
   CREATE OR REPLACE TEMP MACRO loupe_billionths(t) AS
     split_part(t, '.', 1)::HUGEINT * 1000000000 + rpad(split_part(t, '.', 2), 9, '0')::HUGEINT;
   CREATE OR REPLACE TEMP MACRO loupe_text_nanos(t) AS CASE WHEN t IS NULL THEN NULL

@@ -49,10 +49,15 @@ interface Scope {
 
 type Tables = ReadonlyMap<string, Output>
 
+/** Gives the payload of the key `x` if it has Connect's envelope, and otherwise the key. */
+export const KEY_PAYLOAD_SQL = `(CASE WHEN json_valid(x) THEN
+  if(json_exists(x, '$.schema') AND json_exists(x, '$.payload'), x ->> 'payload', x::VARCHAR) ELSE x::VARCHAR END)`
+
 const UNKNOWN: Output = { columns: [], isOpen: true, find: () => null }
 const JSON_READER = /^(?:->>|json_extract(?:_string|_path|_path_text)?|json_value)$/i
 const PASSING_FUNCTION =
-  /^(?:any_value|first|last|(?:first|last|nth)_value|lag|lead|nullif|ifnull|mode|arg_?(?:min|max)(?:_null)?|(?:min|max)_by|list_(?:distinct|filter))$/i
+  /^(?:any_value|first|last|(?:first|last|nth)_value|lag|lead|mode|arg_?(?:min|max)(?:_null)?|(?:min|max)_by|list_(?:distinct|filter))$/i
+const CLEANING_FUNCTION = /^(?:nullif|[lr]?trim)$/i
 const ITEM_FUNCTION = /^(?:unnest|list_(?:any_value|first|last|extract))$/i
 const EXTREME_FUNCTION = /^(?:min|max|least|greatest)$/i
 const ENVELOPE_PATH = /^(?:\$\.|\/)?"?(?:payload|schema)\b/
@@ -78,8 +83,8 @@ export class ValueOrigins {
     if (node.subquery_type === 'SCALAR') return this.#subqueries.get(node)?.columns[0]?.find(rest) ?? []
     if (node.type === 'STRUCT_EXTRACT')
       return this.find(children[0], [children[1]?.literal?.text ?? '', ...rest])
-    if (node.type === 'OPERATOR_COALESCE') return children.flatMap((child) => this.find(child, rest))
-    if (node.class === 'CASE') return listResults(node).flatMap((result) => this.find(result, rest))
+    if (node.type === 'OPERATOR_COALESCE') return this.#findAny(children, rest)
+    if (node.class === 'CASE') return this.#findAny(listResults(node), rest)
     if (node.class === 'CAST')
       return /^json$/i.test(node.type_expr?.type_name ?? '') ? this.find(node.child) : []
     if (node.type === 'ARRAY_EXTRACT') {
@@ -89,16 +94,29 @@ export class ValueOrigins {
     }
     if (ITEM_FUNCTION.test(name)) return this.find(first, rest).flatMap(toItems)
     if (PASSING_FUNCTION.test(name)) return this.find(first, rest)
-    if (name === 'if')
-      return argumentsOf(node).flatMap((each, index) => (index > 0 ? this.find(each, rest) : []))
+    if (/^if(?:null)?$/i.test(name)) return this.#findAny(argumentsOf(node).slice(-2), rest)
+    if (/^(?:list|array_agg)$/i.test(name))
+      return this.find(first, rest).map(({ query, shape }) => ({
+        query: `SELECT [x] AS x FROM (${query})`,
+        shape: listShapeOf(shape),
+      }))
+    if (CLEANING_FUNCTION.test(name) && (second === undefined || second.literal?.kind === 'STRING')) {
+      const call = `${name}(x${second ? `, ${quoteStringLiteral(second.literal?.text ?? '')}` : ''})`
+      const clean = (origin: Origin) => ({ ...origin, query: `SELECT ${call} AS x FROM (${origin.query})` })
+      return this.find(first, rest).map((origin) => (isTextShape(origin.shape) ? clean(origin) : origin))
+    }
     if (EXTREME_FUNCTION.test(name) && (second === undefined || name.length > 3))
       return this.find(first, rest).map((origin) => ({ ...origin, isConverted: isTextShape(origin.shape) }))
     const access = findJsonAccess(node)
     if (access === null || rest.length > 0) return []
     return this.find(access.document).map(({ query, hasEnvelope }) => ({
-      query: `SELECT try(${hasEnvelope && access.opensEnvelope ? 'loupe_key(x)' : 'x'} ->> ${access.pathSql}) AS x FROM (${query})`,
+      query: `SELECT try(${hasEnvelope && access.opensEnvelope ? KEY_PAYLOAD_SQL : 'x'} ->> ${access.pathSql}) AS x FROM (${query})`,
       shape: TEXT_SHAPE,
     }))
+  }
+
+  #findAny(nodes: readonly SyntaxNode[], rest: readonly string[]): Origin[] {
+    return combine(nodes.map((node) => ({ node, origins: this.find(node, rest) })))
   }
 
   #findName(path: readonly string[], scope: Scope | null): Origin[] {
@@ -301,7 +319,12 @@ function unite(branches: readonly Output[], isByName: boolean): Output {
       find: (rest) =>
         isByName
           ? (findByName([name, ...rest]) ?? [])
-          : branches.flatMap((branch) => (branch.isOpen ? [] : (branch.columns[index]?.find(rest) ?? []))),
+          : combine(
+              branches.map(({ isOpen, columns: own }) => ({
+                node: own[index]?.node,
+                origins: isOpen ? [] : (own[index]?.find(rest) ?? []),
+              })),
+            ),
     }),
   )
   const isOpen = first.isOpen || isByName
@@ -310,6 +333,21 @@ function unite(branches: readonly Output[], isByName: boolean): Output {
     isOpen,
     find: (path) => (isOpen ? null : fromColumns(columns).find(path)) ?? findByName(path),
   }
+}
+
+/** For a value that is one of several. Beside a label such as `'total'`, or any computed text, a field is a text too. */
+function combine(
+  parts: readonly { readonly node?: SyntaxNode | undefined; readonly origins: Origin[] }[],
+): Origin[] {
+  const found = parts.flatMap(({ node: { literal } = {}, origins }): (Origin | null)[] => {
+    if (literal === undefined) return origins.length > 0 ? origins : [null]
+    const { kind, text = '' } = literal
+    if (kind !== 'STRING') return []
+    return [
+      /^-?\d/.test(text) ? { query: `SELECT ${quoteStringLiteral(text)} AS x`, shape: emptyShape() } : null,
+    ]
+  })
+  return found.includes(null) ? [] : found.filter((origin) => origin !== null)
 }
 
 /** Applies `AS t(a, b)`. */
