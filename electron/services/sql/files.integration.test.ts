@@ -191,6 +191,7 @@ it('names the cause when a file or a conversion fails', async () => {
   await expect(query('id;price\n1;1.250', "SELECT sum(price) FROM 'a.csv'")).rejects.toThrow(
     'thousands separator',
   )
+  await expect(query('id;price\n1;1.250', "SELECT max(price) FROM 'a.csv'")).rejects.toThrow('price::DOUBLE')
 })
 
 it.each(CsvForm.options)('exports CSV in the %s form, and reads it back unchanged', async (csvForm) => {

@@ -119,6 +119,8 @@ export async function findMeaning(
   const isVersion =
     scale > 0 && !hasJsonNumbers && origins.every(({ query }) => /version|release/i.test(query))
   if (numbers === all && isVersion) return { kind: 'text' }
+  if (numbers === all && origins.some(({ isDoubtful }) => isDoubtful))
+    return { kind: 'unclear', reason: 'has numbers with more than one reading', cast: 'x::DOUBLE' }
   if (numbers === all) {
     const wasDouble = scale > MAX_MONEY_SCALE && significant <= DOUBLE_DIGITS + 2
     const exactType =

@@ -20,6 +20,8 @@ export interface Origin {
   readonly hasEnvelope?: boolean
   /** True for a path into a column of the type JSON, where DuckDB's dot keeps the quotation marks of a text. */
   readonly mayBeJson?: boolean
+  /** True for a column of a CSV file that stays text because its numbers have two readings, as `1.250` has. */
+  readonly isDoubtful?: boolean
   /** True after `min` or `max`, which have already given a text its type. */
   readonly isConverted?: boolean
 }
@@ -253,7 +255,11 @@ function toOutput(view: string, table: LoadedTable, textLists: ReadonlySet<strin
     if (shape === undefined) {
       // The caveats of a CSV file name the columns that could have had another type.
       const isText = table.caveats.some(({ data }) => isSame(data?.textColumn?.[0], column))
-      return isText ? [{ query: select(quoteIdentifier(column)), shape: TEXT_SHAPE }] : isStored ? [] : null
+      return isText
+        ? [{ query: select(quoteIdentifier(column)), shape: TEXT_SHAPE, isDoubtful: true }]
+        : isStored
+          ? []
+          : null
     }
     if (column === '_timestamp')
       return [{ query: select(column), shape: { ...emptyShape(), kinds: Kind.timestamp } }]
