@@ -346,3 +346,21 @@ test('folds the topic list, and exports all its topics with exact figures', asyn
   await expect(grid).toContainText('shop.wide')
   await saveScreenshot(page, 'topics-folded')
 })
+
+test("shows Jackson's seconds as times, and offers no SQL without a condition", async ({
+  loupe: { page },
+}) => {
+  const values = ['185123000', '000000000'].map((nanos) => `{"state":"paid","createdAt":1799077273.${nanos}}`)
+  await waitForLocalCluster(page)
+  await withKafkaClient(await readBrokerAddress(page), (client) =>
+    createTopic(client, { name: 'spring.orders', values: values.map((value) => Buffer.from(value)) }),
+  )
+  await goToRoute(page, '#/c/local/topics/spring.orders')
+  await expect(cellsOf(page, 'createdAt').last()).toHaveText(/^2027-01-0\d \d\d:\d\d:13\.185123$/)
+  await page.getByRole('combobox', { name: 'Filter records' }).fill('paid')
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('button', { name: /^Remove .*paid/ })).toBeVisible()
+  await openMenu(page, 'state')
+  await expect(page.getByRole('menuitem', { name: /^Count the whole topic in SQL/ })).toBeDisabled()
+  await saveScreenshot(page, 'records-table-without-sql')
+})
