@@ -42,6 +42,7 @@ export interface SyntaxNode {
   readonly aliases?: readonly string[]
   readonly setop_type?: string
   readonly join_type?: string
+  readonly show_type?: string
   /** The parts of PIVOT. */
   readonly source?: SyntaxNode
   readonly groups?: readonly string[]
@@ -49,6 +50,7 @@ export interface SyntaxNode {
   readonly values?: readonly { readonly value?: unknown }[]
   /** The parts of a star. */
   readonly relation_name?: string
+  readonly columns?: boolean
   readonly exclude_list?: readonly string[]
   readonly qualified_exclude_list?: readonly { readonly table: string; readonly column: string }[]
   readonly replace_list?: readonly { readonly key: string }[]

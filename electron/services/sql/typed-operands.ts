@@ -4,7 +4,7 @@
  */
 import type { DuckDBConnection } from '@duckdb/node-api'
 import { Kind, NUMBER_KINDS, type Shape } from '#broker/serde/json-text/shape'
-import { quoteIdentifier } from '#contract/logic/sql/sql-text'
+import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import { byteToCharOffset, type EditedText } from './edited-text.ts'
 import type { LoadedTable } from './load-topic.ts'
 import { parseQuery, printQuery } from './query-tree.ts'
@@ -78,7 +78,10 @@ class OperandTyper {
       else await this.#visit(node)
     }
     for (const query of this.#origins.outputs.keys()) await this.#sortQuery(query)
-    if (this.#edits.size === 0) return this.#statement.text
+    let hasChanged = this.#edits.size > 0
+    for (const node of nodes)
+      if (node.show_type === 'SUMMARY' && (await this.#summarize(node))) hasChanged = true
+    if (!hasChanged) return this.#statement.text
     await this.#connection.run(MEANING_MACROS)
     return printEdited(this.#connection, this.#tree, this.#edits)
   }
@@ -88,6 +91,7 @@ class OperandTyper {
     const operands = listOperands(node)
     const [first, second] = argumentsOf(node)
     const access = findJsonAccess(node)
+    if (first?.columns && ORDERING_FUNCTION.test(name)) await this.#checkColumns(first)
     if (access?.opensEnvelope) this.#openKey(access.document)
     else if (typeof type === 'string' && type.startsWith('COMPARE_'))
       await this.#compare(operands, ORDERING_COMPARISON.test(type))
@@ -271,6 +275,58 @@ class OperandTyper {
     return { sql, operand: isRepeatable ? node : reference }
   }
 
+  /** SUMMARIZE orders every column, so it gets them converted. Returns true if that changes its query. */
+  async #summarize(table: SyntaxNode): Promise<boolean> {
+    const replacements = await this.#listConversions(
+      this.#origins.outputs.get(table.query ?? {})?.columns ?? [],
+    )
+    if (replacements.length === 0) return false
+    const list = replacements.map(({ name, sql }) => `${sql} AS ${name}`).join(', ')
+    const outer = (await parseQuery(this.#connection, `SELECT * REPLACE (${list}) FROM (SELECT 1)`))
+      .statements?.[0]?.node
+    Object.assign(outer?.from_table?.subquery ?? {}, { node: table.query })
+    Object.assign(table, { query: outer })
+    return true
+  }
+
+  /** `max(COLUMNS(…))` is one expression for all its columns, so none of them can be converted. */
+  async #checkColumns(star: SyntaxNode): Promise<void> {
+    const names = allNodes(star.expr ?? {}).flatMap(({ literal }) => literal?.text ?? [])
+    const pattern = star.expr?.literal?.text
+    const columns: OutputColumn[] = []
+    for (const column of this.#origins.listColumns(star)) {
+      const isListed = star.expr?.function_name !== 'list_value' || names.includes(column.name)
+      if (pattern === undefined ? isListed : await this.#matches(column.name, pattern)) columns.push(column)
+    }
+    const [first] = await this.#listConversions(columns)
+    if (first !== undefined)
+      throw this.#errorAt(
+        star,
+        `COLUMNS would order ${first.name} by the alphabet. Exclude that column, and name it separately.`,
+      )
+  }
+
+  async #matches(text: string, pattern: string): Promise<boolean> {
+    const query = `SELECT regexp_matches(${quoteStringLiteral(text)}, ${quoteStringLiteral(pattern)})`
+    return (await this.#connection.runAndReadAll(query)).getRows()[0]?.[0] === true
+  }
+
+  async #listConversions(columns: readonly OutputColumn[]) {
+    const conversions: { readonly name: string; readonly sql: string }[] = []
+    for (const column of columns) {
+      const [name, origins] = [quoteIdentifier(column.name), column.find([])]
+      if (column.name === '' || origins.some(({ isConverted, isRecordPart }) => isConverted || isRecordPart))
+        continue
+      const sql = toValueSql(await this.#findOrder({ ...COLUMN, column_names: [column.name] }, origins), name)
+      if (sql !== null) conversions.push({ name, sql })
+    }
+    return conversions
+  }
+
+  #errorAt({ query_location: location = 0 }: SyntaxNode, message: string) {
+    return errorAt(this.#statement.originalOffset(byteToCharOffset(this.#statement.text, location)), message)
+  }
+
   #openKey(node: SyntaxNode): void {
     if (this.#origins.find(node).some(({ hasEnvelope }) => hasEnvelope))
       this.#edits.set(node, { sql: KEY_PAYLOAD_SQL })
@@ -307,8 +363,8 @@ class OperandTyper {
     if (meaning.kind !== 'unclear') return meaning
     const name = await this.#describe(node)
     const cast = meaning.cast.replace(/\bx\b/, () => name)
-    throw errorAt(
-      this.#statement.originalOffset(byteToCharOffset(this.#statement.text, node.query_location ?? 0)),
+    throw this.#errorAt(
+      node,
       `${name} ${meaning.reason}, so Loupe cannot order it. Cast it, as in ${cast}, or write ${name}::VARCHAR for the order of the alphabet.`,
     )
   }

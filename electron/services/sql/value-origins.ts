@@ -117,6 +117,11 @@ export class ValueOrigins {
     }))
   }
 
+  /** Returns the columns of a star, before any pattern of `COLUMNS`. */
+  listColumns(star: SyntaxNode): OutputColumn[] {
+    return this.#scopes.get(star)?.relations.flatMap((relation) => throughStar(star, relation).columns) ?? []
+  }
+
   #findAny(nodes: readonly SyntaxNode[], rest: readonly string[]): Origin[] {
     return combine(nodes.map((node) => ({ node, origins: this.find(node, rest) })))
   }
@@ -207,7 +212,7 @@ export class ValueOrigins {
 
   #visit(part: object, tables: Tables, scope: Scope): void {
     const node: SyntaxNode = part
-    if (node.column_names !== undefined) this.#scopes.set(node, scope)
+    if (node.column_names !== undefined || node.class === 'STAR') this.#scopes.set(node, scope)
     if (node.class === 'SUBQUERY') {
       this.#subqueries.set(node, this.#visitQuery(node.subquery?.node ?? {}, tables, scope))
       this.#visit(node.child ?? {}, tables, scope)
