@@ -16,7 +16,7 @@ export interface SchemaText {
   /** The rules of the data contract, as the registry has them. A writer checks them with `findRuleRefusal`. */
   readonly ruleSet?: unknown
   /** A later version that adds fields. `openCodecOfKey` gives conditions their defaults (`latest-fields.ts`). */
-  readonly latest?: SchemaText & { readonly id: number }
+  readonly latest?: SchemaText & { readonly id: number | string }
 }
 
 /**

@@ -21,11 +21,12 @@ export function openCodecOfKey(
   schema: SchemaText,
   options: Pick<CodecOptions, 'message' | 'anySchemas'> = {},
 ): SchemaCodec {
-  const codec = openSchemaCodec(schema, { ...options, looksInside: true })
-  if (!isVendorKey(key)) return withLatestFields(codec, schema) ?? codec
+  const writerCodec = openSchemaCodec(schema, { ...options, looksInside: true })
+  const codec = withLatestFields(writerCodec, schema) ?? writerCodec
+  if (!isVendorKey(key)) return codec
   const frame = parseVendorKey(key)
   const { read, write } = findTranslation(schema, frame)
-  const { decodeWithDefaults } = codec
+  const { decodeWithDefaults, decodeWithAddedFields } = codec
   const unwrap = (bytes: Buffer) => {
     const body = bytes.subarray(frame.prefix.length)
     return read(frame.isCompressed ? inflatePayload(body) : body)
@@ -37,6 +38,9 @@ export function openCodecOfKey(
   return {
     decode: (bytes) => codec.decode(unwrap(bytes)),
     decodeWithDefaults: decodeWithDefaults && ((bytes) => decodeWithDefaults(unwrap(bytes))),
+    ...(decodeWithAddedFields && {
+      decodeWithAddedFields: (bytes: Buffer) => decodeWithAddedFields(unwrap(bytes)),
+    }),
     compileSelection: (selection, hasDefaults) => {
       const decode = codec.compileSelection?.(selection, hasDefaults) ?? ((bytes) => codec.decode(bytes))
       return (bytes) => decode(unwrap(bytes))

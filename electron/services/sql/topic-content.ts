@@ -40,7 +40,7 @@ export interface TopicContent {
   /** Set if only the fields that these paths need were read. */
   readonly readPaths?: ReadPaths | undefined
   /** The Avro and Protobuf schemas of the values, each with the later version whose defaults they have. */
-  readonly usedSchemas: { readonly key: number | string; readonly latestId: number | null }[]
+  readonly usedSchemas: { readonly key: number | string; readonly latestId: number | string | null }[]
   /** The columns, or the fields in them, in which masking has hidden a value. */
   readonly maskedPaths: (readonly string[])[]
 }

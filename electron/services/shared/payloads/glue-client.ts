@@ -21,6 +21,8 @@ const BUILT_IN_IMPORTS = {
 const SchemaVersion = z.object({
   SchemaDefinition: z.string(),
   DataFormat: z.enum(['AVRO', 'JSON', 'PROTOBUF']),
+  SchemaArn: z.string().optional(),
+  SchemaVersionId: z.string().optional(),
 })
 const Refusal = z.object({ __type: z.string(), Message: z.string(), message: z.string() }).partial()
 
@@ -42,13 +44,35 @@ export async function fetchGlueSchema(
   endpoint: GlueEndpoint,
   id: string,
 ): Promise<ResolvedSchema> {
+  const { DataFormat: type, SchemaDefinition: text } = await fetchVersion(runtime, endpoint, {
+    SchemaVersionId: id,
+  })
+  const references = Object.entries(BUILT_IN_IMPORTS)
+    .filter(([name]) => type === 'PROTOBUF' && text.includes(name))
+    .map(([name, file]) => ({ type, name, subject: name, text: file, imports: [] }))
+  return { type, text, imports: references.map(({ name }) => name), references }
+}
+
+/** Returns the id of the latest version of the schema that has a version with this id. @throws like `fetchGlueSchema`. */
+export async function findLatestGlueId(
+  runtime: ServiceRuntime,
+  endpoint: GlueEndpoint,
+  id: string,
+): Promise<string> {
+  const { SchemaArn } = await fetchVersion(runtime, endpoint, { SchemaVersionId: id })
+  if (SchemaArn === undefined) return id
+  const query = { SchemaId: { SchemaArn }, SchemaVersionNumber: { LatestVersion: true } }
+  return (await fetchVersion(runtime, endpoint, query)).SchemaVersionId ?? id
+}
+
+async function fetchVersion(runtime: ServiceRuntime, endpoint: GlueEndpoint, query: object) {
   const { credentials, region, url } = endpoint
   const { accessKeyId, secretAccessKey, sessionToken } =
     'identity' in credentials
       ? await resolveAwsCredentials(credentials, { nowMs: runtime.clock.nowMs() })
       : credentials
   const { AwsV4Signer } = await import('aws4fetch')
-  const body = JSON.stringify({ SchemaVersionId: id })
+  const body = JSON.stringify(query)
   const { headers } = await new AwsV4Signer({
     method: 'POST',
     url: url.replace(/(?<!\/)\/*$/, '/'),
@@ -69,14 +93,8 @@ export async function fetchGlueSchema(
     expectedStatuses: [400, 403, 404],
   })
   if (status === 404) throw toProxyOutage(client.label)
-  if (isOk) {
-    const version = client.parse(SchemaVersion, text)
-    const { DataFormat: type, SchemaDefinition: definition } = version
-    const references = Object.entries(BUILT_IN_IMPORTS)
-      .filter(([name]) => type === 'PROTOBUF' && definition.includes(name))
-      .map(([name, file]) => ({ type, name, subject: name, text: file, imports: [] }))
-    return { type, text: definition, imports: references.map(({ name }) => name), references }
-  }
+  if (isOk) return client.parse(SchemaVersion, text)
+
   const refusal = client.parse(Refusal, text)
   const type = refusal['__type']?.split('#').at(-1) ?? ''
   // After a wrong signature, further lines quote the request with its session token.

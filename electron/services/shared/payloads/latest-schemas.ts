@@ -56,15 +56,15 @@ export class LatestSchemas implements SchemaLoader {
     const decoder = this.#decoders.get(key)
     if (decoder !== undefined) return decoder
     const writer = this.#schemas.find(key)
-    return writer !== undefined && mayHaveDefaults(key, writer) ? undefined : writer
+    return writer !== undefined && mayHaveDefaults(writer) ? undefined : writer
   }
 
   async load(key: SchemaIdOrGuid): Promise<SchemaDecoder> {
     const known =
       this.#decoders.has(key) || !this.#schemas.findSubjects(key) ? undefined : this.#schemas.find(key)
-    const isFresh = known && mayHaveDefaults(key, known) && known.anySchemas?.isStale !== true
+    const isFresh = known && mayHaveDefaults(known) && known.anySchemas?.isStale !== true
     const writer = isFresh ? known : await this.#schemas.load(key)
-    if (!mayHaveDefaults(key, writer)) return writer
+    if (!mayHaveDefaults(writer)) return writer
     const load = this.#loads.get(key) ?? this.#extend(key, writer)
     this.#loads.set(key, load)
     const decoder = await load
@@ -80,7 +80,12 @@ export class LatestSchemas implements SchemaLoader {
     if (last?.latest === found.schema) return last.decoder
     const { withLatestFields } = await import('#broker/serde/latest-fields')
     const schema = { ...writer.schema, latest: { ...found.schema, id: found.id } }
-    const codec = withLatestFields(writer.codec, schema)
+    let codec = withLatestFields(writer.codec, schema)
+    // Such a codec also reads the frame.
+    if (codec !== null && isVendorKey(key))
+      codec = (await import('#broker/serde/vendor-codec')).openCodecOfKey(key, schema, {
+        anySchemas: writer.anySchemas,
+      })
     const decoder = codec === null ? writer : { ...writer, schema, codec }
     lastExtensions.set(writer, { latest: found.schema, decoder })
     return decoder
@@ -92,6 +97,7 @@ export class LatestSchemas implements SchemaLoader {
     const subjects = this.#schemas.findSubjects(key)?.names ?? []
     if (schema.type === 'AVRO' && !schema.text.includes('"fields"') && schema.references.length === 0)
       return null
+    if (isVendorKey(key) && key.startsWith('glue:')) return key
     const nameOf = (subject: string) => subject.replace(/^:[^:]*:/, '') // without the context
     const typeSubjects = subjects.filter((subject) => !/-(?:key|value)$/.test(subject))
     return (
@@ -138,6 +144,6 @@ export function readsValueFields({ filters, predicate }: Pick<ScanInput, 'filter
   )
 }
 
-function mayHaveDefaults(key: SchemaIdOrGuid, decoder: SchemaDecoder): decoder is LoadedDecoder {
-  return 'codec' in decoder && decoder.schema.type !== 'JSON' && !isVendorKey(key)
+function mayHaveDefaults(decoder: SchemaDecoder): decoder is LoadedDecoder {
+  return 'codec' in decoder && decoder.schema.type !== 'JSON'
 }

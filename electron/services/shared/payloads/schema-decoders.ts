@@ -20,7 +20,7 @@ import { isVendorKey, parseVendorKey } from '#broker/serde/vendor-frame'
 import { AppError } from '#contract/errors'
 import type { ClusterAddress } from '../cluster/cluster-access.ts'
 import { asSentence } from '../runtime/sentence.ts'
-import { fetchGlueSchema } from './glue-client.ts'
+import { fetchGlueSchema, findLatestGlueId } from './glue-client.ts'
 import { openRegistry } from './open-registry.ts'
 import type { RegistryAnySchemas } from './registry-any-schemas.ts'
 
@@ -92,7 +92,7 @@ export interface SchemaSubjects {
 /** The versions of a subject, from the latest backwards. */
 export interface SchemaVersions {
   /** Null if the subject does not exist, or if its latest version has never been read. */
-  readonly latestId: number | null
+  readonly latestId: SchemaIdOrGuid | null
   /** True if the registry did not tell. `latestId` is then its previous answer. */
   readonly isUnread: boolean
   /** Returns the id of a version before the latest one, which 0 is next to, or null. @throws AppError. */
@@ -198,16 +198,21 @@ export class SchemaDecoders {
     return this.#findId(subject, 'latest')
   }
 
-  /** Asks for the latest version, unless an answer is younger than `maxAgeMs`. Never rejects, and never waits for long. */
+  /** Asks for the latest version, unless an answer is younger than `maxAgeMs`. Never rejects, and never waits for long. The key of a Glue schema stands for its subject. */
   async readVersions(subject: string, maxAgeMs: number): Promise<SchemaVersions> {
     const known = this.#versions.get(subject)
     if (known !== undefined && this.#clock.monotonicMs() - known.readAtMs < maxAgeMs) return known
     const signal = this.#patienceMs === null ? undefined : AbortSignal.timeout(this.#patienceMs)
     // Not every login may read subjects. `isUnread` reports the failure.
-    const id = await this.#findId(subject, 'latest', signal).catch(() => undefined)
+    const glue = subject.startsWith('glue:') ? this.#glue : undefined
+    const whenFound = glue
+      ? findLatestGlueId(systemRuntime, glue, parseVendorKey(subject).id).then((each) => `glue:${each}`)
+      : this.#findId(subject, 'latest', signal)
+    const id = await whenFound.catch(() => undefined)
     let numbers: Promise<number[]> | undefined
     const earlierIds: Promise<number | null>[] = []
     const findEarlierId = async (index: number) => {
+      if (glue) return null
       numbers ??= this.registry.request(z.array(z.int()), { path: `${subjectPath(subject)}/versions` })
       const version = (await numbers).toSorted((a, b) => b - a)[index + 1]
       return version === undefined ? null : (earlierIds[index] ??= this.#findId(subject, version))
