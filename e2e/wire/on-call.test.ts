@@ -206,10 +206,12 @@ describe.each(Object.entries(CLUSTERS))('on %s', (_name, startCluster) => {
   it('gives the same answer in a command without the app', async () => {
     const alone = resources.adopt(createCommandFixture(), (each) => each.remove())
     const { stdout } = await alone.run(['health', '--bootstrap', bootstrap])
-    // The log of commits shows the command for how long `behind` has hung, and a stuck group comes first.
-    expect(stdout.match(/(?<=notice +)(behind|stuck|held|healthy|flink)/g)).toEqual(
-      stdout.includes('behind is stuck') ? ['behind', 'held', 'stuck'] : ['held', 'behind', 'stuck'],
-    )
+    // A stuck group comes first. The command cannot tell the silence of `behind` from an outage.
+    expect(stdout.match(/(?<=notice +)(behind|stuck|held|healthy|flink)/g)).toEqual([
+      'held',
+      'behind',
+      'stuck',
+    ])
   })
 
   it('names a group that stands before old records which have only just arrived', async () => {

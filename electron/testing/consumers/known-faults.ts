@@ -2,7 +2,7 @@
 import type { FAULTS } from './judge.ts'
 
 export const KNOWN_FAULTS: Partial<Record<(typeof FAULTS)[number], readonly number[]>> = {
-  stuck: [30044, 30063, 30138, 30156],
+  stuck: [30063],
   stopped: [30132],
   slow: [30003, 30004, 30104, 30156],
   rate: [30063, 30111, 30126],

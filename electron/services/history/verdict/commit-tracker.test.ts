@@ -22,3 +22,29 @@ it.each([
   const totals = snapshots.map((snapshot, index) => computeSamples(snapshots[index - 1] ?? null, snapshot)[0])
   expect(totals.map((total) => total?.consumedCount)).toEqual([null, ...counts])
 })
+
+it('proves a hang by its own watch, because an outage leaves the same silence in the past', () => {
+  const snapshotAt = (second: number) => ({
+    timeMs: (1_000 + second) * 1_000,
+    endOffsets: new Map([['orders/0', second]]),
+    groups: [
+      {
+        groupId: 'billing',
+        state: 'Stable',
+        members: [{ clientId: 'c', host: 'h' }],
+        memberIds: ['a'],
+        ownerIds: new Map([['orders/0', 'a']]),
+        partitions: [{ topic: 'orders', partition: 0, lagRecords: Math.max(0, second - 40) }],
+      },
+    ],
+  })
+  const tracker = new CommitTracker()
+  const track = (second: number) => tracker.track(snapshotAt(second)).groups[0]
+  const first = track(200)
+  tracker.replay('billing', {
+    replay: Array.from({ length: 20 }, (_, index) => snapshotAt(10 * index)),
+    stepCount: null,
+  })
+  const groups = [first, ...[210, 220, 230, 240, 250, 260, 270].map(track)]
+  expect(groups.findIndex((group) => group?.progress?.evidence.has('orders/0'))).toBe(6)
+})

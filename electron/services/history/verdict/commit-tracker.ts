@@ -116,11 +116,12 @@ export class CommitTracker implements SnapshotMemory {
     let past: GroupProgress | undefined
     if ((replay[0]?.timeMs ?? Infinity) < watchedSinceMs)
       for (const { groups, ...snapshot } of replay)
-        past = groups[0] && trackProgress(past, groups[0], { ...circumstances, ...snapshot })
-    const progress = past === undefined ? group.progress : trackProgress(past, group, circumstances)
+        past = groups[0] && trackProgress(past, groups[0], { ...circumstances, ...snapshot, watchedSinceMs })
+    const progress =
+      past === undefined ? group.progress : trackProgress(past, group, { ...circumstances, watchedSinceMs })
     // What Loupe has proven by watching stays proven, even if the log shows less.
     const evidence = new Map([...progress.evidence, ...group.progress.evidence])
-    group.progress = { ...progress, evidence, watchedSinceMs, stepCount: progress.stepCount ?? stepCount }
+    group.progress = { ...progress, evidence, stepCount: progress.stepCount ?? stepCount }
     this.#progressByGroup.set(groupId, group.progress)
   }
 

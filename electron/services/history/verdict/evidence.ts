@@ -38,6 +38,8 @@ export interface Evidence {
 /** What the rules know of a group. */
 export interface GroupHistory extends Membership, CommitHabit {
   readonly timeMs: number
+  /** The first snapshot after Loupe last was away, or had not looked for long. */
+  readonly watchedSinceMs: number
   /** True if consumers have joined the group at some time. Otherwise they assign partitions themselves. */
   readonly hasHadMembers: boolean
   /** The last snapshot in which members came or went, or partitions moved among them. Consumers commit at such times. */
@@ -154,11 +156,21 @@ function hasAdvanced({ consumers, timeMs }: GroupHistory): boolean {
   return [...consumers.values()].some(({ advancedAtMs }) => advancedAtMs === timeMs)
 }
 
-/** A member that misses its commit, and is still there when its session would have ended, is alive and does not work. */
+/**
+ * A member that misses its commit, and is still there when its session would have ended, is alive and does not work. Only Loupe's own
+ * watch counts, because an outage of the cluster leaves the same silence in `__consumer_offsets`.
+ */
 function isSilent({ group, consumer, watch, ownedSinceMs }: Case): Proof | null {
   const sinceMs = group.timeMs - group.commitPauseMs - MAX_DEAD_MEMBER_MS - watch.blindMs
   return group.members.size > 0 &&
-    sinceMs >= Math.max(ownedSinceMs, consumer.advancedAtMs, consumer.hiddenAtMs, group.resetAtMs)
+    sinceMs >=
+      Math.max(
+        ownedSinceMs,
+        consumer.advancedAtMs,
+        consumer.hiddenAtMs,
+        group.resetAtMs,
+        group.watchedSinceMs,
+      )
     ? sinceMs
     : null
 }

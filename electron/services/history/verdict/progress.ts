@@ -20,8 +20,6 @@ const MAX_WATCH_PAUSE_MS = 10 * MINUTE_MS
 
 export interface GroupProgress extends GroupHistory {
   readonly firstSeenAtMs: number
-  /** The first snapshot after Loupe last was away, or had not looked for long. */
-  readonly watchedSinceMs: number
   /** The partitions that its members have, with the empty ones. */
   readonly assignedCount: number
   /** Like `resetAtMs`, but also for a move that may have been a reset. Older counts say nothing of the consumers. */
@@ -37,6 +35,8 @@ export interface Circumstances {
   readonly stableOffsets?: ReadonlyMap<string, number>
   /** True if Loupe or the cluster has been away since the group's last snapshot. */
   readonly wasAway?: boolean
+  /** Set while snapshots from Kafka's log are replayed: the start of Loupe's own watch. */
+  readonly watchedSinceMs?: number
   /** True if the group is known to have consumers that are no members. */
   readonly commitsWithoutMembers?: boolean
   /** The offsets that Loupe's last reset has set, by `partitionKey`. A move to one of them is no progress. */
@@ -93,7 +93,7 @@ export function trackProgress(
     timeMs,
     hasHadMembers: group.isSimpleGroup !== true,
     firstSeenAtMs,
-    watchedSinceMs: hasPaused ? timeMs : last.watchedSinceMs,
+    watchedSinceMs: circumstances.watchedSinceMs ?? (hasPaused ? timeMs : last.watchedSinceMs),
     assignedCount,
     unsettledAtMs,
     consumers,
