@@ -15,8 +15,8 @@ import { checkRowLength, type TextReader } from './text-reader.ts'
 
 const NO_CELLS = new Map<string, Cell>()
 const CUT_OFF = 'The file ends in the middle of this record, so it is probably truncated.'
-/** Matches the start of `{"Records":[` with one item in each line, and no indentation. */
-const UNINDENTED_LIST = /^\s*\{\s*"\w+"\s*:\s*\[(?:[^\r\n]*\},)?[ \t]*[\r\n]+\{/
+/** Matches an item of a list that starts a line without indentation. It does not start another document. */
+const UNINDENTED_LIST = /(?:\[|\},)[ \t]*(?:\r\n?|\n)\{/
 
 /** With `fields`, a line of tabs is not empty. */
 export async function* readLines(
@@ -44,8 +44,9 @@ export async function* readLines(
 
 /** Reads the items of an array, or documents that follow each other, as `jq` prints them. */
 export async function* readJsonDocuments(reader: TextReader, layoutVersion = 4): AsyncGenerator<FileRow[]> {
-  const splitter = new JsonSplitter(reader.head.trimStart().startsWith('[') ? 'array' : 'documents', {
-    isIndented: layoutVersion < 4 || !UNINDENTED_LIST.test(reader.head),
+  const isArray = reader.head.trimStart().startsWith('[')
+  const splitter = new JsonSplitter(isArray ? 'array' : 'documents', {
+    isIndented: layoutVersion < 4 || isArray || !UNINDENTED_LIST.test(reader.head),
   })
   for await (const piece of reader.pieces()) {
     yield splitter.push(piece).map(({ text, line }) => toJsonRow(text, line, false))

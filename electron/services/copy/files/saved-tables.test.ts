@@ -269,6 +269,8 @@ it.each([
   ['a.csv', '```csv\nid,n\na,1\n```\n', '{"id":"a","n":1}'],
   ['a.json', '```json\n[{"n":1}]\n```', '{"n":1}'],
   ['a.json', '[{\n  "n": NaN\n}]', expect.stringMatching(/Line 2 .* NaN or Infinity/)],
+  ['a.json', '{"n":2,"all":[{"a":1},\n{"a":2}],"b":1}', '{"n":2,"all":[{"a":1},{"a":2}],"b":1}'],
+  ['a.json', '{\n"n": 1,\n"all": [\n{"a":1}\n]\n}', '{"n":1,"all":[{"a":1}]}'],
   ['a.ndjson', '{"n":1},', expect.stringContaining('a comma after the last value')],
   ['a.ndjson', '{"n":"a,', expect.stringContaining('truncated')],
 ])('reads %s with %j, or names the cause', async (name, content, value) => {
