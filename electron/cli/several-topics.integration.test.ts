@@ -121,5 +121,8 @@ it.for(['--from latest', '--group followers --yes'])(
     await expect.poll(() => output.stdout, POLL).toContain('=3')
     await write(`${prefix}.b`, [4])
     await expect.poll(() => output.stdout.replaceAll(`${prefix}.`, ''), POLL).toBe('b=1,b=2,a=3,b=4,')
+    await client.admin.deleteTopics([`${prefix}.b`])
+    await write(`${prefix}.c`, [5])
+    await expect.poll(() => output.stdout, POLL).toContain('=5')
   },
 )

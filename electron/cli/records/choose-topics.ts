@@ -22,6 +22,8 @@ export interface TopicChoice {
   /** Returns the wanted topics that have appeared since the last call. It asks the cluster only if that is due. */
   findNew(): Promise<readonly TopicSummary[]>
   waitForNew(signal: AbortSignal): Promise<readonly TopicSummary[]>
+  /** Returns the topics that still exist. Any other topic is new if it is created again. */
+  dropDeleted(topics: readonly string[]): Promise<string[]>
 }
 
 /** @throws UsageError, or AppError if nothing matches. */
@@ -82,7 +84,15 @@ export async function chooseTopics(call: ClusterCall<typeof CONSUME_FLAGS>): Pro
       dueAtMs = Math.max(dueAtMs, performance.now() + LOOKUP_INTERVAL_MS)
     }
   }
-  return { names, namesTopics, missingNames, findNew, waitForNew }
+  const dropDeleted = async (topics: readonly string[]) => {
+    const existingNames = new Set((await list()).map(({ name }) => name))
+    for (const name of topics.filter((topic) => !existingNames.has(topic))) {
+      knownNames.delete(name)
+      wantedNames.delete(name)
+    }
+    return topics.filter((topic) => existingNames.has(topic))
+  }
+  return { names, namesTopics, missingNames, findNew, waitForNew, dropDeleted }
 }
 
 async function compile(source: string) {

@@ -34,7 +34,7 @@ export async function consumeInGroup(call: ConsumeCall, groupId: string, { choic
     ),
   )
   const findMore = async (signal: AbortSignal) => (await choice.waitForNew(signal)).map(({ name }) => name)
-  const topics = names.filter((name) => !missingNames.includes(name))
+  let topics = names.filter((name) => !missingNames.includes(name))
   if (topics.length === 0 && !flags.follow) return 0
   if (topics.length === 0) topics.push(...(await findMore(terminal.signal)))
   const confirmation = await confirmJoin(call, { groupId, topics, start })
@@ -55,6 +55,8 @@ export async function consumeInGroup(call: ConsumeCall, groupId: string, { choic
     const member = { groupId, start, confirmation, printer, output, limit, growth: growth.signal }
     const exitCode = await readAsMember(call, member).finally(() => search.abort())
     if (!growth.signal.aborted || terminal.signal.aborted || limit.remainingCount === 0) return exitCode
+    topics = await choice.dropDeleted(topics)
+    if (topics.length === 0) topics.push(...(await findMore(terminal.signal)))
   }
 }
 

@@ -153,16 +153,18 @@ export function createGroupMembers(access: ClusterAccess, clock: Clock): Service
   }
 }
 
-/** A topic that the login may not read does not stop the others. @throws KafkaError if no other is left. */
+/** A topic that the login may not read, or that was deleted, does not stop the others. @throws KafkaError if no other is left. */
 async function commitReadableTopics(member: Member, rows: readonly MemberOffset[]): Promise<void> {
   try {
     await member.consumer.commit(rows)
   } catch (error) {
-    if (!(error instanceof KafkaError) || error.errorName !== 'TOPIC_AUTHORIZATION_FAILED') throw error
+    const errorName = error instanceof KafkaError ? error.errorName : null
+    const isDeleted = errorName === 'UNKNOWN_TOPIC_OR_PARTITION' || errorName === 'UNKNOWN_TOPIC_ID'
+    if (!isDeleted && errorName !== 'TOPIC_AUTHORIZATION_FAILED') throw error
     const topics = groupBy(rows, ({ topic }) => topic)
     for (const [topic, topicRows] of topics)
       if (topics.size > 1) await commitReadableTopics(member, topicRows)
-      else member.deniedTopics.add(topic)
+      else if (!isDeleted) member.deniedTopics.add(topic)
     if (member.input.topics.every((topic) => member.deniedTopics.has(topic))) throw error
     return
   }
