@@ -283,6 +283,15 @@ export const RELEASE_SUITES: Readonly<Record<string, ReleaseSuite>> = {
     fullFiles: app('full-read'),
     guards: ['contract/figure.ts', 'renderer/ui/csv-export.ts', ...services('messages', 'shared/records')],
   },
+  answers: {
+    fullFiles: wire('answers'),
+    guards: [
+      'broker/base/paths/',
+      'contract/logic/filter/',
+      'electron/cli/mcp/record-tools.ts',
+      ...services('sql'),
+    ],
+  },
   plans: {
     files: [
       ...app('configuration'),
