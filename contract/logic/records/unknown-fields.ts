@@ -55,7 +55,14 @@ export async function checkField(
   const from = input.from.type === 'live' ? ({ type: 'earliest' } as const) : input.from
   const read = async (overrides: Partial<Pick<ScanInput, 'filters' | 'limit' | 'readLimit'>>) => {
     const rows: RecordPreview[] = []
-    const result = { rows, checkedCount: 0, undecodedCount: 0, isWholeRange: false, hasGaps: false }
+    const result = {
+      rows,
+      checkedCount: 0,
+      undecodedCount: 0,
+      isWholeRange: false,
+      hasGaps: false,
+      hasMasks: false,
+    }
     const scanInput: ScanInput | TopicsScan = {
       ...input,
       from,
@@ -70,6 +77,7 @@ export async function checkField(
       if (event.type === 'records') rows.push(...event.records)
       else if (event.type === 'done') result.isWholeRange = event.reason === 'end'
       else {
+        result.hasMasks = event.caveats.some(({ code }) => code === 'masked')
         result.checkedCount = event.scannedRecords
         result.undecodedCount = event.undecoded?.count ?? 0
         result.hasGaps =
@@ -84,12 +92,13 @@ export async function checkField(
     (filter) => filter.target.type === target.type && filter.isCaseSensitive,
   )
   const exists = { operator: 'exists', value: '', isNegated: false, isCaseSensitive } as const
-  const { rows, checkedCount, undecodedCount, isWholeRange, hasGaps } = await read({
+  const { rows, checkedCount, undecodedCount, isWholeRange, hasGaps, hasMasks } = await read({
     filters: [{ ...exists, target }],
     limit: 1,
     readLimit: SEARCH_READ_LIMIT,
   })
-  if (rows.length > 0 || checkedCount <= undecodedCount) return null
+  // Masking can hide the object that has the field.
+  if (rows.length > 0 || checkedCount <= undecodedCount || hasMasks) return null
   const findExisting = async (candidates: readonly NamedTarget[]) => {
     for (const candidate of candidates) {
       const filters = [{ ...exists, target: candidate }]

@@ -9,7 +9,7 @@ import { MASK, PLACEHOLDER_TAG_LENGTH } from '#broker/base/mask'
 import { approximate, type Caveat } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { quoteStringLiteral } from '#contract/logic/sql/sql-text'
-import { findMaskedUses } from './masked-uses.ts'
+import { findMaskedUses, findPathIntoHidden } from './masked-uses.ts'
 import { parseQuery, printQuery } from './query-tree.ts'
 import { allNodes, type SyntaxNode } from './syntax-tree.ts'
 
@@ -21,6 +21,7 @@ const HIDDEN_VALUE = `^["']?${PLACEHOLDER}["']?$|^\\[(?:.*, )?["']?${PLACEHOLDER
 export interface MaskedTable {
   /** The paths of the masked fields that the statement names. */
   readonly paths: readonly (readonly string[])[]
+  readonly hiddenNames: readonly string[]
   /** False if all hidden values have the same mask. */
   readonly hasPlaceholders: boolean
 }
@@ -35,7 +36,17 @@ export async function checkMasks(
   if (paths.length === 0) return []
   const names = paths.map((path) => path.join('.'))
   const tree = await parseQuery(connection, query)
-  const { read, compared } = findMaskedUses(tree.statements?.[0]?.node ?? {}, paths)
+  const root = tree.statements?.[0]?.node ?? {}
+  const deepPath = findPathIntoHidden(
+    root,
+    tables.flatMap(({ hiddenNames }) => hiddenNames.filter((name) => !name.includes('.'))),
+  )
+  if (deepPath !== undefined)
+    throw new AppError(
+      'invalid-input',
+      `Masking hides the object that contains ${deepPath.join('.')} as a whole.`,
+    )
+  const { read, compared } = findMaskedUses(root, paths)
   if (compared.length > 0 && !tables.every(({ hasPlaceholders }) => hasPlaceholders))
     throw new AppError(
       'invalid-input',
@@ -59,8 +70,23 @@ async function addGuards(
   tree: object,
   nodes: readonly SyntaxNode[],
 ): Promise<object> {
-  const [call] = (await parseQuery(connection, 'SELECT unmasked(x)')).statements?.[0]?.node.select_list ?? []
+  const templates = await parseQuery(connection, 'SELECT unmasked(x), CASE WHEN x THEN x ELSE false END')
+  const [call, choice] = templates.statements?.[0]?.node.select_list ?? []
   const guardedNodes = new Set<unknown>(nodes)
+  const isGuarded = (node: SyntaxNode) => allNodes(node).some((each) => guardedNodes.has(each))
+  // DuckDB evaluates conditions in any order, but a guard must not see the rows that the others exclude.
+  for (const { where_clause: where } of allNodes(tree)) {
+    if (where?.type !== 'CONJUNCTION_AND' || where.children === undefined) continue
+    const conditions = where.children.filter((each) => !isGuarded(each))
+    for (const guarded of where.children.filter(isGuarded)) {
+      const [only, other] = conditions
+      const test = other === undefined ? only : { ...where, children: [...conditions] }
+      const checks = [{ when_expr: test, then_expr: guarded }]
+      conditions.push(test === undefined ? guarded : Object.assign({ ...choice }, { case_checks: checks }))
+    }
+    Object.assign(where, { children: conditions })
+  }
+
   const addGuard = (_key: string, node: SyntaxNode) =>
     guardedNodes.has(node)
       ? {

@@ -98,7 +98,7 @@ export async function loadTopic(options: LoadTopicOptions): Promise<LoadedTable>
   return {
     ...table,
     shape,
-    masks: { paths: maskedPaths, hasPlaceholders },
+    masks: { paths: maskedPaths, hiddenNames: content.hiddenNames, hasPlaceholders },
     hasKeyEnvelope: content.hasKeyEnvelope === true,
     caveats: [
       ...describeTypeConflicts(options, shape, fields),

@@ -1,5 +1,5 @@
 /** Says which masked fields a statement has read, so that only a result that masking can have changed gets a caveat. */
-import { showsMask } from '#broker/base/mask'
+import { MASK, PLACEHOLDER_TAG_LENGTH, showsMask } from '#broker/base/mask'
 import { ValueView } from '#broker/base/paths/value-view'
 import type { Shape } from '#broker/serde/json-text/shape'
 import type { ReadPaths } from './topic-content.ts'
@@ -21,6 +21,16 @@ export function listMaskedPaths(text: string): (readonly string[])[] {
   const root = ValueView.open(text)
   const fields = root.type === 'object' ? root.children : []
   return fields.flatMap((field) => (showsMask(field.name) ? [[field.name]] : visit(field, [field.name], 1)))
+}
+
+const HIDDEN_FIELD = new RegExp(
+  String.raw`"([^"\\]{1,200})\\{0,15}"\s{0,9}:\s{0,9}\\{0,15}"${MASK}[\w-]{0,${PLACEHOLDER_TAG_LENGTH}}\\{0,15}"`,
+  'g',
+)
+
+/** Returns the names of the fields whose whole value is a placeholder. */
+export function listHiddenNames(text: string): string[] {
+  return [...text.matchAll(HIDDEN_FIELD)].map(([, name = '']) => name)
 }
 
 /**
@@ -52,5 +62,5 @@ function hasChild(shape: Shape, parent: string, name: string): boolean {
 
 /** A statement can name Protobuf's `routeId` as `route_id`. */
 export function foldName(name: string): string {
-  return name.replaceAll('_', '').toLowerCase()
+  return name.replaceAll(/(?!^)_/g, '').toLowerCase()
 }

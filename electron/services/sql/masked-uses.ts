@@ -24,14 +24,9 @@ export interface MaskedUses {
 }
 
 export function findMaskedUses(root: SyntaxNode, maskedPaths: readonly (readonly string[])[]): MaskedUses {
-  const split = (path: readonly string[]) => path.flatMap((name) => name.split('.')).map(foldName)
   const fields = new Set(maskedPaths.flatMap((path) => split(path).slice(-1)))
   const parents = new Set(maskedPaths.flatMap((path) => split(path).slice(0, -1)))
   const namesMasked = (path: readonly string[]) => split(path).some((name) => fields.has(name))
-  const listPaths = (node: SyntaxNode): (readonly string[])[] =>
-    isAccess(node)
-      ? [allNodes(node).flatMap((each) => each.column_names ?? each.literal?.text ?? [])]
-      : childrenOf(node).flatMap(listPaths)
   const isMasked = (node: SyntaxNode) =>
     listPaths(node).some((path) => namesMasked(path) || parents.has(split(path).at(-1) ?? ''))
   // A subquery can give a masked field another name. Inner queries come later in the tree.
@@ -57,6 +52,33 @@ export function findMaskedUses(root: SyntaxNode, maskedPaths: readonly (readonly
   }
   visit(root, 'shown')
   return found
+}
+
+/** Returns the first path of a statement that leads into a field which is hidden as a whole. Such a path gives NULL. */
+export function findPathIntoHidden(
+  root: SyntaxNode,
+  hiddenNames: readonly string[],
+): readonly string[] | undefined {
+  const hidden = new Set(split(hiddenNames))
+  const tableNames = new Set(
+    split(allNodes(root).flatMap((node) => (node.class ? [] : [node.alias ?? '', node.table_name ?? '']))),
+  )
+  return listPaths(root).find((path) => {
+    const names = split(path).filter((name) => !/^(?:\$|\d+)$/.test(name))
+    return names.some(
+      (name, index) => hidden.has(name) && index < names.length - 1 && (index > 0 || !tableNames.has(name)),
+    )
+  })
+}
+
+function split(path: readonly string[]): string[] {
+  return path.flatMap((name) => name.split('.')).map(foldName)
+}
+
+function listPaths(node: SyntaxNode): (readonly string[])[] {
+  if (!isAccess(node)) return childrenOf(node).flatMap(listPaths)
+  const parts = node.class === 'LAMBDA' ? [node.lhs ?? {}, node.expr ?? {}] : listOperands(node)
+  return [node.column_names ?? parts.flatMap((part) => part.literal?.text ?? listPaths(part)[0] ?? [])]
 }
 
 /** True for a column, or a path into one. */
@@ -103,6 +125,8 @@ function listUses(node: SyntaxNode, use: Use, isMasked: (node: SyntaxNode) => bo
   const operands = listOperands(node)
   if (EQUALITY.test(String(node.type))) {
     const isPlaceholder = (each: SyntaxNode) => isMasked(each) || showsMask(each.literal?.text ?? '')
+    if (operands.some(({ literal }) => literal?.kind === 'STRING' && !literal.text) && operands.length === 2)
+      return new Map(all(operands, 'shown'))
     return new Map(operands.every(isPlaceholder) ? all(operands, 'compared') : [])
   }
   if (/^OPERATOR_IS_(?:NOT_)?NULL$/.test(String(node.type))) return new Map(all(operands, 'shown'))

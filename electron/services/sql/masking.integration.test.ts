@@ -21,7 +21,15 @@ beforeAll(async () => {
   const customers = Array.from({ length: 40 }, (_, id) => {
     const email = drawEmail()
     const phone = id % 3 === 0 ? null : 4_917_000_000 + random.below(5)
-    return toRecord(email, { id, email, phone, emails: [email, drawEmail()], city: `c${id % 4}` })
+    return toRecord(email, {
+      id,
+      email,
+      phone,
+      emails: [email, drawEmail()],
+      city: `c${id % 4}`,
+      address: { zip: id },
+      mobile: id % 2 ? '' : '1',
+    })
   })
   const orders = Array.from({ length: 60 }, (_, id) =>
     toRecord(`o-${id}`, {
@@ -71,6 +79,9 @@ it.each([
   `SELECT count(DISTINCT a.value.stringValue) ${ATTRIBUTES}`,
   'SELECT count(DISTINCT e) FROM customers, unnest(emails) t(e)',
   'SELECT count(*) FROM customers JOIN (SELECT contact.email FROM orders) USING (email)',
+  `SELECT count(*) ${ATTRIBUTES} WHERE a.value.stringValue LIKE '/r1%' AND a.key = 'http.route'`,
+  "SELECT count(*) FROM customers WHERE mobile IS NULL OR mobile = ''",
+  'SELECT sum(address.id), count(DISTINCT address.address) FROM customers address',
   'SELECT sum(value) FROM metrics',
 ])('gives the same rows for %s', async (text) => {
   const { rows, caveats } = await runMasked(text)
@@ -113,4 +124,8 @@ it('marks a condition on texts of which masking hides a part', async () => {
     rows: [['12']],
     caveats: expect.arrayContaining([expect.objectContaining({ code: 'masked', effect: 'approximate' })]),
   })
+})
+
+it.each(['address.zip = 1', 'c.address.zip IS NULL'])('refuses the path in %s', async (text) => {
+  await expect(runMasked(`SELECT count(*) FROM customers c WHERE ${text}`)).rejects.toThrow('as a whole')
 })

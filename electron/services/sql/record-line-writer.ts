@@ -21,7 +21,7 @@ import type { SchemaLoader } from '../shared/payloads/waiting-schemas.ts'
 import { FieldReader } from '../shared/records/field-reader.ts'
 import { showsNumberKey } from '../shared/records/masked-view.ts'
 import { JsonScanner } from './json-scanner.ts'
-import { listMaskedPaths } from './masked-paths.ts'
+import { listHiddenNames, listMaskedPaths } from './masked-paths.ts'
 import { namesColumn, selectFields } from './read-paths.ts'
 import {
   AvroTypes,
@@ -160,7 +160,11 @@ export class RecordLineWriter {
 
   #maskValue(value: Buffer, masker: Masker): Buffer {
     const text = masker.mask(value.toString(), this.#decoder.decode('value'))
-    if (showsMask(text)) for (const path of [['_value'], ...listMaskedPaths(text)]) this.#notePath(path)
+    if (!showsMask(text)) return Buffer.from(text)
+    for (const path of [['_value'], ...listMaskedPaths(text)]) this.#notePath(path)
+    const { hiddenNames } = this.#options.content
+    for (const name of listHiddenNames(text))
+      if (hiddenNames.length < MAX_MASKED_PATHS && !hiddenNames.includes(name)) hiddenNames.push(name)
     return Buffer.from(text)
   }
 

@@ -43,6 +43,8 @@ export interface TopicContent {
   readonly usedSchemas: { readonly key: number | string; readonly latestId: number | string | null }[]
   /** The columns, or the fields in them, in which masking has hidden a value. */
   readonly maskedPaths: (readonly string[])[]
+  /** The names of the fields that masking has hidden as a whole, also inside strings. */
+  readonly hiddenNames: string[]
 }
 
 /** The lower-case paths in a statement, also those of `_key` and `_headers`. */
@@ -83,6 +85,7 @@ export function emptyContent(): TopicContent {
     textCount: 0,
     integerCounts: { key: 0, value: 0 },
     maskedPaths: [],
+    hiddenNames: [],
     usedSchemas: [],
     undecoded: { key: { count: 0, first: null }, value: { count: 0, first: null } },
     wasRegistryFailing: false,

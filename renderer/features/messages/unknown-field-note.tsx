@@ -49,7 +49,6 @@ export function UnknownFieldNotes({
     ]
     return (
       <Notice tone="neutral" role="status">
-        <span className="fill">Which {type} do you mean?</span>
         {targets.map((target) => (
           <Button key={target.type} isSmall onClick={() => rename({ type }, target)}>
             Use {targetText(target)}

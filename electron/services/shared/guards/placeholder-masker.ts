@@ -1,6 +1,6 @@
 /**
  * Masks records for a query or an assistant, whose counts and joins must stay right. Equal values get equal placeholders, different
- * values get different ones, and a null stays null. A placeholder is a keyed hash, so nobody can compute that of a guess.
+ * values get different ones, and a null or an empty text stays as it is. A placeholder is a keyed hash, so nobody can compute that of a guess.
  */
 import { createHmac, hash, randomBytes } from 'node:crypto'
 import { MASK, PLACEHOLDER_TAG_LENGTH } from '#broker/base/mask'
@@ -24,7 +24,8 @@ export function createPlaceholderMasker(rules: MaskerRules, key: string | undefi
       : MASK + hash('sha256', key + value, 'base64url').slice(0, PLACEHOLDER_TAG_LENGTH)
   return new Masker(rules, {
     text,
-    json: (source) => (source.trim() === 'null' ? source : `"${text(readContent(source.trim()))}"`),
+    json: (source) =>
+      /^(?:null|"")$/.test(source.trim()) ? source : `"${text(readContent(source.trim()))}"`,
     keepsShape: true,
   })
 }
