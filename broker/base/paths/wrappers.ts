@@ -16,7 +16,7 @@ export const OPERATIONS: ReadonlyMap<string, string> = new Map([
 ])
 
 /** The lists that lead to the items of OpenTelemetry's messages. */
-const TELEMETRY_LISTS = [
+export const TELEMETRY_LISTS: readonly (readonly string[])[] = [
   ['resourceSpans', 'scopeSpans', 'spans'],
   ['resourceLogs', 'scopeLogs', 'logRecords'],
   ['resourceMetrics', 'scopeMetrics', 'metrics'],

@@ -17,7 +17,7 @@ export interface SyntaxNode {
   readonly column_names?: readonly string[]
   readonly using_columns?: readonly string[]
   readonly function_name?: string
-  readonly arguments?: readonly { readonly expression: SyntaxNode }[]
+  readonly arguments?: readonly { readonly name?: string; readonly expression: SyntaxNode }[]
   readonly function?: SyntaxNode
   readonly ref_type?: string
   readonly cte_name?: string

@@ -7,6 +7,7 @@ import { Kind, NUMBER_KINDS, type Shape } from '#broker/serde/json-text/shape'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import { byteToCharOffset, type EditedText } from './edited-text.ts'
 import type { LoadedTable } from './load-topic.ts'
+import { ITEM } from './origin-paths.ts'
 import { parseQuery, printQuery } from './query-tree.ts'
 import { isTextShape, TIME_KINDS } from './shape.ts'
 import { errorAt } from './sql-errors.ts'
@@ -18,7 +19,6 @@ import {
   KEY_PAYLOAD_SQL,
   type Origin,
   type OutputColumn,
-  toItems,
   ValueOrigins,
 } from './value-origins.ts'
 
@@ -27,7 +27,9 @@ const ORDERING_FUNCTION = /^(?:min|max|median|quantile\w*|approx_quantile)$/i
 /** These order by their second argument. */
 const PICKING_FUNCTION = /^(?:arg_?(?:min|max)(?:_null)?|(?:min|max)_by)$/i
 const PASSING_AGGREGATE = /^(?:any_value|first|last|mode|arg_?m\w+|(?:min|max)(?:_by)?)$/i
-const LIST_FUNCTION = /^(?:list|array)_(?:min|max|sum|avg|median|sort|reverse_sort)$/i
+const LIST_FUNCTION = /^(?:list|array)_(?:min|max|sum|avg|median|sort|reverse_sort|grade_up)$/i
+/** Its second argument is the name of an aggregate. */
+const LIST_AGGREGATE = /^(?:(?:list|array)_aggr(?:egate)?|aggregate)$/i
 const ADDING_FUNCTION =
   /^(?:[-+*/%]|\/\/|f?sum|f?avg|mean|product|stddev\w*|var_\w+|variance|round|abs|floor|ceil(?:ing)?)$/i
 const TIME_FUNCTION =
@@ -103,11 +105,11 @@ class OperandTyper {
     else if (/^(?:least|greatest)$/i.test(name)) await this.#compare(operands, true)
     else if (PICKING_FUNCTION.test(name) && second) await this.#sortBy(second)
     else if (ORDERING_FUNCTION.test(name) && first) this.#convert(first, await this.#findOrder(first))
-    else if (LIST_FUNCTION.test(name) && first) {
-      const sql = toValueSql(
-        await this.#findOrder(first, this.#origins.find(first).flatMap(toItems)),
-        '_item',
-      )
+    else if (
+      first &&
+      LIST_FUNCTION.test(LIST_AGGREGATE.test(name) ? `list_${second?.literal?.text}` : name)
+    ) {
+      const sql = toValueSql(await this.#findOrder(first, this.#origins.find(first, [ITEM]), '[]'), '_item')
       if (sql !== null) this.#edits.set(first, { sql: `list_transform(x, lambda _item: ${sql})` })
     } else if (TIME_FUNCTION.test(name)) for (const operand of operands) await this.#readAsTime(operand)
     else if (node.child && TIME_TYPE.test(node.type_expr?.type_name ?? ''))
@@ -149,7 +151,9 @@ class OperandTyper {
     for (const operand of computed) {
       const origins = this.#origins.find(operand)
       if (!origins.some(({ shape }) => isTextShape(shape))) continue
-      meanings.set(operand, await (isOrdering ? this.#findOrder(operand) : this.#findMeaning(origins)))
+      const meaning = await (isOrdering ? this.#findOrder(operand) : this.#findMeaning(origins))
+      if (origins.some(({ isGuess }) => isGuess)) this.#convert(operand, meaning)
+      else meanings.set(operand, meaning)
     }
     const [kind] = kinds.filter(
       (each) => meanings.size > 0 && [...meanings.values()].every((meaning) => meaning.kind === each),
@@ -192,6 +196,7 @@ class OperandTyper {
       return this.#convert(node, time)
     const meaning = await (isOrdering ? this.#findOrder(node) : this.#findMeaning(origins))
     if (meaning.kind === 'time') this.#convert(node, time)
+    else if (meaning.kind === 'guess') this.#convert(node, meaning)
     else if (meaning.kind === 'number' && meaning.areEpochs)
       this.#edits.set(node, { sql: toValueSql(time) ?? 'x' })
   }
@@ -222,7 +227,8 @@ class OperandTyper {
       const { literal, column_names: [name, ...rest] = [] } = expression
       const isAll = expression.class === 'STAR' && !expression.expr && !isOpen
       const named = columns.filter(
-        (column) => rest.length === 0 && column.name.toLowerCase() === name?.toLowerCase(),
+        (column) =>
+          rest.length === 0 && !column.isUnnested && column.name.toLowerCase() === name?.toLowerCase(),
       )
       const position = literal?.kind === 'INTEGER' && !isOpen ? Number(literal.text) : 0
       const meant = isAll ? columns : position > 0 ? columns.slice(position - 1, position) : named.slice(0, 1)
@@ -257,7 +263,7 @@ class OperandTyper {
 
   async #findSortEdit(
     key: SyntaxNode,
-    { name, node, find }: OutputColumn,
+    { name, node, find, isUnnested }: OutputColumn,
     query: SyntaxNode,
   ): Promise<TreeEdit | null> {
     const origins = find([])
@@ -265,6 +271,11 @@ class OperandTyper {
     const reference = { ...key, ...COLUMN, column_names: [name] }
     const sql = toSortSql(await this.#findOrder(node ?? reference, origins))
     if (sql === null) return null
+    if (isUnnested)
+      throw this.#errorAt(
+        key,
+        `ORDER BY would order ${name} by the alphabet. Move the SELECT with unnest into a subquery, and order its result.`,
+      )
     // After GROUP BY ALL, a key is an item or an aggregate.
     const isAggregate = (part: SyntaxNode) =>
       part.class === 'WINDOW' || PASSING_AGGREGATE.test(part.function_name ?? '')
@@ -357,9 +368,21 @@ class OperandTyper {
       .some(({ shape }) => shape.kinds !== 0 && (shape.kinds & ~TIME_KINDS) === 0 && !isTextShape(shape))
   }
 
-  /** @throws AppError with code `invalid-input` if the values have no order. */
-  async #findOrder(node: SyntaxNode, origins = this.#origins.find(node)): Promise<Meaning> {
-    const meaning = await this.#findMeaning(origins)
+  /**
+   * `typeSuffix` is `[]` if the origins are the items of the node.
+   * @throws AppError with code `invalid-input` if the values have no order.
+   */
+  async #findOrder(node: SyntaxNode, origins = this.#origins.find(node), typeSuffix = ''): Promise<Meaning> {
+    const meaning = await this.#findMeaning(origins.map((origin) => ({ ...origin, isGuess: false })))
+    if (meaning.kind !== 'text' && origins.some(({ isGuess }) => isGuess)) {
+      const name = await this.#describe(node)
+      const type =
+        meaning.kind === 'time' ? 'TIMESTAMPTZ' : meaning.kind === 'duration' ? 'INTERVAL' : 'DOUBLE'
+      return {
+        kind: 'guess',
+        message: `${name} is text that Loupe cannot trace to its field, so Loupe cannot order it. Cast it, as in ${name}::${type}${typeSuffix}, or write ${name}::VARCHAR${typeSuffix} for the order of the alphabet.`,
+      }
+    }
     if (meaning.kind !== 'unclear') return meaning
     const name = await this.#describe(node)
     const cast = meaning.cast.replace(/\bx\b/, () => name)
@@ -378,6 +401,7 @@ class OperandTyper {
   }
 
   async #findMeaning(origins: readonly Origin[]): Promise<Meaning> {
+    if (origins.some(({ isGuess }) => isGuess)) return TEXT
     // Jackson's arrays beside other times make a field that is sometimes a list.
     const isMixedList = origins.some(
       ({ shape }) => shape.wrapsSingleValues && (shape.items?.kinds ?? 0) & NUMBER_KINDS,
@@ -395,6 +419,9 @@ const COLUMN = { class: 'COLUMN_REF', type: 'COLUMN_REF', alias: '' }
 
 /** Returns null for a meaning that needs no conversion. */
 function toValueSql(meaning: Meaning, x = 'x'): string | null {
+  // Only DuckDB knows the type of the value.
+  if (meaning.kind === 'guess')
+    return `if(typeof(${x}) IN ('VARCHAR', 'JSON'), error(${quoteStringLiteral(meaning.message)}), ${x})`
   if (meaning.kind === 'number') return `CAST(loupe_text(${x}) AS ${meaning.type})`
   if (meaning.kind === 'duration') return `to_microseconds((loupe_duration_nanos(${x}) // 1000)::BIGINT)`
   if (meaning.kind !== 'time') return null

@@ -27,6 +27,8 @@ const FIELDS = {
   gross: ['9.50', '999.00', '1,250.00'],
   name: ['10', 'a', 'b'],
   lines: ['9', '35', '120'].map((sum) => [{ sum }]),
+  order: ['9', '35', '120'].map((cost) => ({ total: { cost }, rows: [[{ cost, wait: `${cost}s` }]] })),
+  cart: [9, 35, 120].map((fee) => JSON.stringify([{ fee }])),
   box: [
     { line: { sum: 1 }, tag: 'a', id: 1 },
     { line: [{ sum: 10 }, { Sum: 100 }], tag: ['a', 'b'], id: 2 },
@@ -42,6 +44,16 @@ beforeAll(async () => {
   await app.fillTopic(
     't',
     [1, 2, 0].map((index) => ({ value: Buffer.from(toValue(index)), timestampMs: 1799056800000 })),
+  )
+  const toSpan = (intValue: string) => ({
+    name: `GET /${intValue}`,
+    attributes: [{ key: 'code', value: { intValue } }],
+  })
+  await app.fillTopic(
+    'otel',
+    [['9', '120'], ['35']].map((codes) => ({
+      value: Buffer.from(JSON.stringify({ resourceSpans: [{ scopeSpans: [{ spans: codes.map(toSpan) }] }] })),
+    })),
   )
 })
 
@@ -109,6 +121,48 @@ it.each([
   ["SELECT price FROM t WHERE n = 2 UNION ALL SELECT 'total' ORDER BY 1", '35;total'],
   ['SELECT sum(list_sum(box.line.sum)), sum(box.id) FROM t', '111,3'],
   ["SELECT count(*) FROM t WHERE list_contains(box.tag, 'a')", '2'],
+  [
+    'SELECT max(a.value.intValue) FROM (SELECT unnest(resourceSpans[1].scopeSpans[1].spans[1].attributes) a FROM otel)',
+    '35',
+  ],
+  [
+    `SELECT max(a.value.intValue), count(*) FILTER (a.value.intValue >= 35) FROM (SELECT unnest(s.attributes) a FROM
+      (SELECT unnest(c.spans) s FROM (SELECT unnest(r.scopeSpans) c FROM (SELECT unnest(resourceSpans) r FROM otel))))`,
+    '120,2',
+  ],
+  ['SELECT max(intValue) FROM (SELECT unnest(attributes, recursive := true) FROM otel)', '120'],
+  [
+    'SELECT max(a.value.intValue), max(list_max(attributes.value.intValue)) FROM otel, unnest(attributes) u(a)',
+    '120,120',
+  ],
+  ['SELECT unnest(name) AS n FROM otel ORDER BY n', 'GET /120;GET /35;GET /9'],
+  ['SELECT max(sum) FROM (SELECT unnest(lines, recursive := true) FROM t)', '120'],
+  [
+    'SELECT max(cost), max(wait) FROM (SELECT unnest("order".rows, recursive := true) FROM t)',
+    '120,00:02:00',
+  ],
+  ['SELECT max(total.cost), max(rows[1][1].cost) FROM (SELECT unnest("order") FROM t)', '120,120'],
+  [
+    'SELECT unnest("order".rows, recursive := true), price FROM t ORDER BY price',
+    '9,9s,9.40;35,35s,35;120,120s,120',
+  ],
+  ['SELECT max(l.sum) FROM t, unnest(lines) l', '120'],
+  [
+    `SELECT list_max([l.sum FOR l IN a]), list_max([l.sum FOR l IN a IF l.sum < 100]), list_max(list_transform(a, lambda x: x.sum)),
+      len(list_filter(a, lambda x, i: x.sum > '10' AND i > 0)), list_aggregate([t.sum FOR t IN a[1:3]], 'max')
+      FROM (SELECT flatten(list(lines)) AS a FROM t)`,
+    '120,35,120,2,120',
+  ],
+  [`SELECT sum(len([t FOR t IN flatten("order".rows) IF t.wait > '10s'])) FROM t`, '2'],
+  ['SELECT max(s.p), max(list_max([price, d.fee])) FROM (SELECT {p: price} AS s, * FROM t)', '120.00,120.00'],
+  ['SELECT max(price) FROM (SELECT price::VARCHAR AS price FROM t)', '9.40'],
+  ['SELECT max(s.price) FROM (SELECT struct_insert({n: n}, price := n) AS s FROM t)', '3'],
+  ["SELECT max(f) FROM (SELECT unnest(cart ->> '$[*].fee') AS f FROM t)", '120'],
+  [
+    'SELECT count(*) FROM t, (SELECT 10 AS price, 1 AS k) PIVOT (count(*) FOR k IN (1) GROUP BY price) p WHERE t.price > p.price',
+    '2',
+  ],
+  ['SELECT unnest("order".rows, recursive := true), price FROM t ORDER BY 3 DESC LIMIT 1', '120,120s,120'],
 ])('%s', async (text, expected) => {
   const { rows, caveats } = await app.run(text)
   expect(rows.join(';')).toBe(expected)
@@ -123,6 +177,11 @@ it.each([
   ['SELECT max(gross) FROM t', 'replace(gross'],
   ['SUMMARIZE t', 'TRY_CAST(amount AS DOUBLE)'],
   ["SELECT max(COLUMNS('pri')) FROM t", '"price" by the alphabet'],
+  ['SELECT max(s.cost) FROM (SELECT struct_insert("order".total, n := n) AS s FROM t)', 's.cost::DOUBLE'],
+  ['SELECT list_max(list_resize(lines.sum, 2)) FROM t', '::DOUBLE[]'],
+  ['FROM t PIVOT (count(*) FOR n IN (1, 2) GROUP BY took) ORDER BY took', 'took::INTERVAL'],
+  ["FROM t PIVOT (count(*) FOR n IN (1, 2) GROUP BY price) WHERE price > '10'", 'price::DOUBLE'],
+  ['SELECT unnest(lines, recursive := true) FROM t ORDER BY 1', 'into a subquery'],
   ['FROM t ORDER BY day', 'strptime(day'],
   ['SELECT sum(box.line.sum::INTEGER) FROM t', 'unnest(box.line.sum)'],
   ["FROM t WHERE box.tag = 'a'", 'unnest(box.tag)'],

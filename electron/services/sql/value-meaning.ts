@@ -18,6 +18,8 @@ export type Meaning =
     }
   | { readonly kind: 'duration' }
   | { readonly kind: 'text' }
+  /** The value is possibly a field with a meaning. The statement fails with `message` if the value is a text. */
+  | { readonly kind: 'guess'; readonly message: string }
   /** `cast` has `x` for the column. */
   | { readonly kind: 'unclear'; readonly reason: string; readonly cast: string }
 

@@ -1,10 +1,11 @@
 /**
- * Finds the field of a topic that an expression passes on, through aliases, subqueries, `unnest` and JSON operators. The statement
- * has its short names declared, so the rules of scope are those of flat tables.
+ * Finds the field of a topic that an expression passes on, through aliases, subqueries, `unnest`, lambdas and JSON operators. The
+ * statement has its short names declared, so the rules of scope are those of flat tables.
  */
 import { emptyShape, Kind, type Shape } from '#broker/serde/json-text/shape'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import type { LoadedTable } from './load-topic.ts'
+import { followPath, ITEM, listTextPaths, listUnnestedColumns, splitAtItem, toList } from './origin-paths.ts'
 import { isTextShape } from './shape.ts'
 import { argumentsOf, childrenOf, listResults, type SyntaxNode } from './syntax-tree.ts'
 import { findListSql, findSource, listShapeOf, TEXT_SHAPE } from './wrapped-columns.ts'
@@ -24,12 +25,16 @@ export interface Origin {
   readonly isDoubtful?: boolean
   /** True after `min` or `max`, which have already given a text its type. */
   readonly isConverted?: boolean
+  /** True if the way of the value is unknown, so that it can also be another value, of any type. */
+  readonly isGuess?: boolean
 }
 
 /** A column of a table or a query. `node` is its item in a SELECT. */
 export interface OutputColumn {
   readonly name: string
   readonly node?: SyntaxNode
+  /** True for a field that `unnest` takes from a struct. Its own SELECT knows it only by its position. */
+  readonly isUnnested?: boolean
   readonly find: (rest: readonly string[]) => Origin[]
 }
 
@@ -58,9 +63,13 @@ export const KEY_PAYLOAD_SQL = `(CASE WHEN json_valid(x) THEN
 const UNKNOWN: Output = { columns: [], isOpen: true, find: () => null }
 const JSON_READER = /^(?:->>|json_extract(?:_string|_path|_path_text)?|json_value)$/i
 const PASSING_FUNCTION =
-  /^(?:any_value|first|last|(?:first|last|nth)_value|lag|lead|mode|arg_?(?:min|max)(?:_null)?|(?:min|max)_by|list_(?:distinct|filter))$/i
+  /^(?:any_value|first|last|(?:first|last|nth)_value|lag|lead|mode|arg_?(?:min|max)(?:_null)?|(?:min|max)_by)$/i
 const CLEANING_FUNCTION = /^(?:nullif|[lr]?trim)$/i
-const ITEM_FUNCTION = /^(?:unnest|list_(?:any_value|first|last|extract))$/i
+const ITEM_FUNCTION = /^(?:(?:list|array)_(?:any_value|first|last|extract|element|mode)|map_extract_value)$/i
+/** These return a list with items of their first argument. */
+const SELECTING_FUNCTION =
+  /^(?:(?:list|array)_(?:distinct|filter|slice|reverse|select|where|intersect|pop_back|pop_front)|filter|map_(?:values|extract)|element_at)$/i
+const TRANSFORMING_FUNCTION = /^(?:(?:list|array)_(?:transform|apply)|apply)$/i
 const EXTREME_FUNCTION = /^(?:min|max|least|greatest)$/i
 const ENVELOPE_PATH = /^(?:\$\.|\/)?"?(?:payload|schema)\b/
 
@@ -69,14 +78,18 @@ export class ValueOrigins {
   readonly outputs = new Map<SyntaxNode, Pick<Output, 'columns' | 'isOpen'>>()
   readonly #scopes = new Map<SyntaxNode, Scope>()
   readonly #subqueries = new Map<SyntaxNode, Output>()
+  readonly #records: readonly { readonly shape: Shape; readonly output: Output }[]
 
   /** `textLists` are the lower-case paths into strings that are lists. */
   constructor(root: SyntaxNode, tables: ReadonlyMap<string, LoadedTable>, textLists: ReadonlySet<string>) {
-    const outputs = [...tables].map(([view, table]) => [view, toOutput(view, table, textLists)] as const)
-    this.#visitQuery(root, new Map(outputs), null)
+    const outputs = new Map([...tables].map(([view, table]) => [view, toOutput(view, table, textLists)]))
+    this.#records = [...tables].flatMap(([view, { shape }]) =>
+      shape ? { shape, output: outputs.get(view) ?? UNKNOWN } : [],
+    )
+    this.#visitQuery(root, outputs, null)
   }
 
-  /** `rest` is a path into the value of the node. */
+  /** `rest` is a path into the value of the node, with the step `ITEM` for each list. */
   find(node: SyntaxNode | undefined, rest: readonly string[] = []): Origin[] {
     if (node === undefined) return []
     const { column_names: path, function_name: name = '', children = [] } = node
@@ -88,31 +101,47 @@ export class ValueOrigins {
     if (node.type === 'OPERATOR_COALESCE') return this.#findAny(children, rest)
     if (node.class === 'CASE') return this.#findAny(listResults(node), rest)
     if (node.class === 'CAST')
-      return /^json$/i.test(node.type_expr?.type_name ?? '') ? this.find(node.child) : []
+      return /^json$/i.test(node.type_expr?.type_name ?? '') ? this.find(node.child, rest) : this.#guess(rest)
     if (node.type === 'ARRAY_EXTRACT') {
       const { kind, text = '' } = children[1]?.literal ?? {}
       if (kind === 'STRING') return this.find(children[0], [text, ...rest])
-      return this.find(children[0], rest).flatMap(toItems)
+      return this.find(children[0], [ITEM, ...rest])
     }
-    if (ITEM_FUNCTION.test(name)) return this.find(first, rest).flatMap(toItems)
+    if (/^unnest$/i.test(name)) {
+      const [column] = argumentsOf(node).length > 1 ? this.#listUnnested(node) : []
+      return this.find(first, [...(column?.name === null ? column.path : [ITEM]), ...rest])
+    }
+    if (/^(?:struct|list|array)_extract$/i.test(name) && second?.literal?.kind === 'STRING')
+      return this.find(first, [second.literal.text ?? '', ...rest])
+    if (/^struct_pack$/i.test(name)) {
+      const [fieldName = '', ...inner] = rest
+      const field = node.arguments?.find((each) =>
+        isSame(each.name ?? each.expression.column_names?.at(-1), fieldName),
+      )
+      return this.find(field?.expression, inner)
+    }
+    if (ITEM_FUNCTION.test(name)) return this.find(first, [ITEM, ...rest])
+    if (/^(?:list|array)_(?:min|max)$/i.test(name)) return this.#findOrdered(first, [ITEM], rest)
+    const items = rest.length === 0 || rest[0] === ITEM ? this.#findItems(node, rest.slice(1)) : null
+    if (items !== null) return rest.length > 0 ? items : items.filter(({ isGuess }) => !isGuess).map(toList)
     if (PASSING_FUNCTION.test(name)) return this.find(first, rest)
     if (/^if(?:null)?$/i.test(name)) return this.#findAny(argumentsOf(node).slice(-2), rest)
-    if (/^(?:list|array_agg)$/i.test(name))
-      return this.find(first, rest).map(({ query, shape }) => ({
-        query: `SELECT [x] AS x FROM (${query})`,
-        shape: listShapeOf(shape),
-      }))
     if (CLEANING_FUNCTION.test(name) && (second === undefined || second.literal?.kind === 'STRING')) {
       const call = `${name}(x${second ? `, ${quoteStringLiteral(second.literal?.text ?? '')}` : ''})`
       const clean = (origin: Origin) => ({ ...origin, query: `SELECT ${call} AS x FROM (${origin.query})` })
       return this.find(first, rest).map((origin) => (isTextShape(origin.shape) ? clean(origin) : origin))
     }
     if (EXTREME_FUNCTION.test(name) && (second === undefined || name.length > 3))
-      return this.find(first, rest).map((origin) => ({ ...origin, isConverted: isTextShape(origin.shape) }))
+      return this.#findOrdered(first, [], rest)
     const access = findJsonAccess(node)
-    if (access === null || rest.length > 0) return []
-    return this.find(access.document).map(({ query, hasEnvelope }) => ({
-      query: `SELECT try(${hasEnvelope && access.opensEnvelope ? KEY_PAYLOAD_SQL : 'x'} ->> ${access.pathSql}) AS x FROM (${query})`,
+    if (access === null && /^(?:list|array)_/i.test(name) && rest.at(-1) === ITEM)
+      return argumentsOf(node).flatMap((each) => toGuesses(this.find(each, rest)))
+    // A path with a wildcard gives a list.
+    const isItem = rest.length === 1 && rest[0] === ITEM && access?.pathSql.includes('*')
+    if (access === null || (rest.length > 0 && !isItem)) return this.#guess(rest)
+    return this.find(access.document).map(({ query, hasEnvelope, isGuess = false }) => ({
+      isGuess,
+      query: `SELECT ${isItem ? 'unnest' : ''}(try(${hasEnvelope && access.opensEnvelope ? KEY_PAYLOAD_SQL : 'x'} ->> ${access.pathSql})) AS x FROM (${query})`,
       shape: TEXT_SHAPE,
     }))
   }
@@ -122,12 +151,55 @@ export class ValueOrigins {
     return this.#scopes.get(star)?.relations.flatMap((relation) => throughStar(star, relation).columns) ?? []
   }
 
+  /** Follows a path into the items of the list that an expression builds. Returns null for any other expression. */
+  #findItems(node: SyntaxNode, rest: readonly string[]): Origin[] | null {
+    const name = node.function_name ?? ''
+    const operands = argumentsOf(node)
+    const [first, second] = operands
+    if (node.type === 'ARRAY_SLICE') return this.find(node.children?.[0], [ITEM, ...rest])
+    if (node.type === 'ARRAY_CONSTRUCTOR') return this.#findAny(node.children ?? [], rest)
+    if (SELECTING_FUNCTION.test(name)) return this.find(first, [ITEM, ...rest])
+    if (TRANSFORMING_FUNCTION.test(name)) return this.find(second?.expr, rest)
+    if (/^(?:list|array_agg)$/i.test(name)) return this.find(first, rest)
+    if (/^list_(?:value|pack)$/i.test(name)) return this.#findAny(operands, rest)
+    if (/^(?:\|\||(?:list|array)_(?:con)?cat)$/i.test(name)) return this.#findAny(operands, [ITEM, ...rest])
+    if (/^(?:list|array)_(?:reverse_)?sort$/i.test(name)) return this.#findOrdered(first, [ITEM], rest)
+    if (/^flatten$/i.test(name)) return this.find(first, [ITEM, ITEM, ...rest])
+    if (/^map_entries$/i.test(name))
+      return isSame(rest[0], 'value') ? this.find(first, [ITEM, ...rest.slice(1)]) : []
+    return null
+  }
+
+  /** The function that orders the values at `path` converts a text, but no text inside a struct or a list. */
+  #findOrdered(node: SyntaxNode | undefined, path: readonly string[], rest: readonly string[]): Origin[] {
+    const origins = this.find(node, [...path, ...rest])
+    return rest.length > 0
+      ? origins
+      : origins.map((origin) => ({ ...origin, isConverted: isTextShape(origin.shape) }))
+  }
+
+  #listUnnested(call: SyntaxNode) {
+    const [origin] = this.find(argumentsOf(call)[0])
+    return origin === undefined ? [] : listUnnestedColumns(call, origin.shape)
+  }
+
+  /** Returns the text fields with the last name of a path that cannot be followed. */
+  #guess(path: readonly string[]): Origin[] {
+    const name = path.findLast((step) => step !== ITEM)
+    if (name === undefined) return []
+    return toGuesses(
+      this.#records.flatMap(({ shape, output }) =>
+        listTextPaths(shape, name).flatMap((each) => output.find(each) ?? []),
+      ),
+    )
+  }
+
   #findAny(nodes: readonly SyntaxNode[], rest: readonly string[]): Origin[] {
     return combine(nodes.map((node) => ({ node, origins: this.find(node, rest) })))
   }
 
   #findName(path: readonly string[], scope: Scope | null): Origin[] {
-    if (scope === null) return []
+    if (scope === null) return this.#guess(path)
     const [name = '', ...rest] = path
     const item = scope.items.find(({ alias }) => isSame(alias, name))
     if (item !== undefined && scope.prefersAlias) return this.find(item, rest)
@@ -135,7 +207,9 @@ export class ValueOrigins {
     const found = findFirst(named, rest) ?? findFirst(scope.relations, path)
     if (found !== null) return found
     if (item !== undefined) return this.find(item, rest)
-    return scope.relations.some(({ isOpen }) => isOpen) ? [] : this.#findName(path, scope.outer)
+    return scope.relations.some(({ isOpen }) => isOpen)
+      ? this.#guess(path)
+      : this.#findName(path, scope.outer)
   }
 
   #visitQuery(query: SyntaxNode, outerTables: Tables, outer: Scope | null): Output {
@@ -166,6 +240,8 @@ export class ValueOrigins {
     this.#visit({ ...clauses, cte_map: null }, tables, { relations, items, outer })
     this.#visit([having, modifiers], tables, { relations, items, outer, prefersAlias: true })
     const parts = items.flatMap((item): Output[] => {
+      const fields = this.#expandStruct(item)
+      if (fields !== null) return [fields]
       if (item.class !== 'STAR') {
         const name = item.alias || (item.column_names?.at(-1) ?? '')
         return [fromColumns([{ name, node: item, find: (rest) => this.find(item, rest) }])]
@@ -183,6 +259,20 @@ export class ValueOrigins {
       isOpen: parts.some(({ isOpen }) => isOpen) || Boolean(mergesColumns && parts.length > items.length),
       find: (path) => findFirst(parts, path),
     }
+  }
+
+  /** Returns the columns of an item that is `unnest` of a struct, and otherwise null. */
+  #expandStruct(item: SyntaxNode): Output | null {
+    const fields = isSame(item.function_name, 'unnest') ? this.#listUnnested(item) : []
+    if (!fields[0]?.name) return null
+    const [struct] = argumentsOf(item)
+    return fromColumns(
+      fields.map(({ name, path }) => ({
+        name: name ?? '',
+        isUnnested: true,
+        find: (rest) => this.find(struct, [...path, ...rest]),
+      })),
+    )
   }
 
   #visitFrom(table: SyntaxNode, tables: Tables, lateral: Scope): Scope['relations'] {
@@ -205,8 +295,12 @@ export class ValueOrigins {
         seeing(this.#visitFrom(table.source ?? {}, tables, lateral)),
       )
     else this.#visit(childrenOf(table), tables, lateral)
-    if (table.function?.function_name === 'unnest')
-      output = fromColumns([{ name: 'unnest', find: (rest) => this.find(table.function, rest) }])
+    if (table.function?.function_name === 'unnest') {
+      const find: OutputColumn['find'] = (rest) => this.find(table.function, rest)
+      // The alias of the table also names its only column.
+      const names = fromColumns(['unnest', table.alias ?? ''].map((name) => ({ name, find })))
+      output = { ...names, columns: names.columns.slice(0, 1) }
+    }
     return [{ ...rename(output, table.column_name_alias), alias: table.alias || (table.table_name ?? '') }]
   }
 
@@ -216,13 +310,31 @@ export class ValueOrigins {
     if (node.class === 'SUBQUERY') {
       this.#subqueries.set(node, this.#visitQuery(node.subquery?.node ?? {}, tables, scope))
       this.#visit(node.child ?? {}, tables, scope)
-    } else if (node.syntax_type === 'LAMBDA_KEYWORD') {
-      const parameters = [node.lhs ?? {}, ...argumentsOf(node.lhs)].flatMap((each) => each.column_names ?? [])
-      const own = { ...fromColumns(parameters.map((name) => ({ name, find: () => [] }))), alias: '' }
-      this.#visit(node.expr ?? {}, tables, { relations: [own], items: [], outer: scope })
     } else {
       const inner = /^\w/.test(node.function_name ?? '') ? { ...scope, prefersAlias: false } : scope
-      for (const child of childrenOf(node)) this.#visit(child, tables, inner)
+      const lambda = argumentsOf(node).find((each) => each.syntax_type === 'LAMBDA_KEYWORD')
+      const others = lambda ? argumentsOf(node).filter((each) => each !== lambda) : childrenOf(node)
+      for (const child of others) this.#visit(child, tables, inner)
+      if (lambda === undefined) return
+      const parameters = [lambda.lhs ?? {}, ...argumentsOf(lambda.lhs)].flatMap(
+        (each) => each.column_names ?? [],
+      )
+      // The other parameters are the index of the item, and the result so far.
+      const itemIndex = /reduce$/i.test(node.function_name ?? '') ? 1 : 0
+      const columns = parameters.map(
+        (name, index): OutputColumn => ({
+          name,
+          find: (rest) => {
+            if (index !== itemIndex) return []
+            return others.length > 0 ? this.find(others[0], [ITEM, ...rest]) : this.#guess(rest)
+          },
+        }),
+      )
+      this.#visit(lambda.expr ?? {}, tables, {
+        relations: [{ ...fromColumns(columns), alias: '' }],
+        items: [],
+        outer: inner,
+      })
     }
   }
 }
@@ -243,18 +355,14 @@ export function findJsonAccess(node: SyntaxNode) {
   return { document, pathSql, opensEnvelope: !ENVELOPE_PATH.test(text) }
 }
 
-/** Returns the items of a list, or nothing for any other value. */
-export function toItems(origin: Origin): Origin[] {
-  const { query, shape } = origin
-  return shape.kinds === Kind.list && shape.items !== null
-    ? [{ query: `SELECT unnest(x) AS x FROM (${query})`, shape: shape.items }]
-    : []
+function toGuesses(origins: readonly Origin[]): Origin[] {
+  return origins.filter(({ shape }) => isTextShape(shape)).map((origin) => ({ ...origin, isGuess: true }))
 }
 
 function toOutput(view: string, table: LoadedTable, textLists: ReadonlySet<string>): Output {
   const { shape, columnNames, hasKeyEnvelope } = table
   const select = (sql: string) => `SELECT ${sql} AS x FROM ${view}`
-  const find = (dottedPath: readonly string[]): Origin[] | null => {
+  const findField = (dottedPath: readonly string[]): Origin[] | null => {
     const [column = '', key] = dottedPath.map((name, index) => (index === 0 ? name.toLowerCase() : name))
     const isStored = columnNames.some((name) => isSame(name, column))
     if (shape === undefined) {
@@ -291,6 +399,10 @@ function toOutput(view: string, table: LoadedTable, textLists: ReadonlySet<strin
         mayBeJson: source.shape === TEXT_SHAPE && !source.isInText,
       },
     ]
+  }
+  const find: Output['find'] = (path) => {
+    const [names, rest] = splitAtItem(path)
+    return findField(names)?.flatMap((origin) => followPath(origin, rest)) ?? null
   }
   const columns = columnNames.map(
     (name): OutputColumn => ({ name, find: (rest) => find([name, ...rest]) ?? [] }),

@@ -1,11 +1,17 @@
 /**
- * Writes the expression for a path that passes Connect's envelope, the row of a change event, a union or JSON in a string, or that
- * has names with dots or Protobuf's declared names. Such a path is a short name. `broker/base/paths/` says what its names mean, as for
+ * Writes the expression for a path that passes Connect's envelope, the row of a change event, OpenTelemetry's lists, a union or JSON
+ * in a string, or that has names with dots or Protobuf's declared names. Such a path is a short name. `broker/base/paths/` says what its names mean, as for
  * a filter. A path through a list gives a list. `declare-names.ts` decides where a statement means a short name.
  */
 
 import { type NameOptions, selectNamed } from '#broker/base/paths/select-named'
-import { findPayload, listBranches, listRows, type TypedField } from '#broker/base/paths/wrappers'
+import {
+  findPayload,
+  listBranches,
+  listRows,
+  TELEMETRY_LISTS,
+  type TypedField,
+} from '#broker/base/paths/wrappers'
 import { emptyShape, Kind, type Shape } from '#broker/serde/json-text/shape'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import { readJsonListSql, readJsonPathSql } from './json-path-sql.ts'
@@ -43,6 +49,11 @@ export function findSource(shape: Shape, path: readonly string[], readText = rea
   return follow({ shape, sql: '' }, path, { ...nameOptionsOf(shape), readText })
 }
 
+/** Returns the expression of a path that starts at a field. */
+export function findSourceIn(place: Place, path: readonly string[]): Source | null {
+  return follow(place, path, { isCaseSensitive: false, readText: readJsonPathSql })
+}
+
 export function listShapeOf(items: Shape): Shape {
   return { ...emptyShape(), kinds: Kind.list, items }
 }
@@ -58,7 +69,9 @@ export function listWrappedNames(shape: Shape): string[] {
   const payload = findPayload(listFields({ shape, sql: '' }))
   const data = payload ?? { shape, sql: '' }
   const layers = [...(payload ? [payload] : []), ...listRows(listFields(data)), ...listUnion(data)]
-  return [...new Set(layers.flatMap((layer) => layer.shape.fields.map(({ name }) => name)))]
+  const items = TELEMETRY_LISTS.flatMap((lists) => findSource(shape, lists)?.shape.items ?? [])
+  const shapes = [...layers.map((layer) => layer.shape), ...items]
+  return [...new Set(shapes.flatMap(({ fields }) => fields.map(({ name }) => name)))]
 }
 
 /** Returns the stored columns that a statement with these lower-case names can use. Notes about other columns do not concern it. */
@@ -71,7 +84,14 @@ export function addWrapperNames(shape: Shape, names: readonly string[]): readonl
   const columns = shape.fields.flatMap(({ name }) => (isNamed(name) ? name.toLowerCase() : []))
   const branches = listUnion({ shape, sql: '' }).map((branch) => branch.shape.name.toLowerCase())
   const wrappers = listWrappedNames(shape).some(isNamed)
-    ? ['payload', 'op', 'before', 'after', ...branches]
+    ? [
+        'payload',
+        'op',
+        'before',
+        'after',
+        ...branches,
+        ...TELEMETRY_LISTS.flat().map((name) => name.toLowerCase()),
+      ]
     : []
   return [...names, ...columns, ...wrappers]
 }
@@ -100,6 +120,12 @@ function follow(place: Place, path: readonly string[], options: FollowOptions): 
   }
   const payload = findPayload(fields)
   if (payload !== undefined) return follow(payload, path, options)
+  const inTelemetry = TELEMETRY_LISTS.flatMap(([first, ...lists]) =>
+    fields.flatMap((field) =>
+      field.name === first ? (follow(field, [...lists, ...path], options) ?? []) : [],
+    ),
+  )
+  if (inTelemetry.length > 0) return choose(inTelemetry, (values) => `coalesce(${values.join(', ')})`)
   const inBranches = listUnion(place).map((branch) => follow(branch, path, options))
   if (inBranches.some(Boolean)) return choose(inBranches, (values) => `coalesce(${values.join(', ')})`)
   // The row of a change event is the new one, or the old one for a deletion.
