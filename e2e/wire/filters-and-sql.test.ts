@@ -78,6 +78,11 @@ interface Source {
 
 const SOURCES: Readonly<Record<string, Source>> = {
   json: { paths: JSON_PATHS, create: (values) => JSON.stringify(toJson(values)) },
+  embedded: {
+    paths: 'details.fee details.count',
+    create: ({ price, number }) =>
+      JSON.stringify({ details: JSON.stringify({ fee: price(), count: String(number()) }) }),
+  },
   messagepack: {
     paths: 'tags lines.parts.count',
     create: (values) => Buffer.from(encodeMessagePack(toJson(values))),
@@ -277,6 +282,7 @@ it.each(CASES)(
           { target: { type: 'field', path }, operator, value, isNegated: random.below(4) === 0 },
         ])
         const sql = translate(found, path, { sort: { columnId: 'record', isDescending: false } })
+        if (name === 'embedded' && operator === 'atLeast') expect(sql.text).not.toContain('regexp')
         const expected = found.rows.map(({ offset }) => offset)
         if (sql.refusal === null)
           checks.push({ sql: sql.text, check: (offsets) => expect.soft(offsets, sql.text).toEqual(expected) })

@@ -298,13 +298,27 @@ function compareField(typedPath: readonly string[], topic: Topic, filter: Record
     return compareTime(sql, { symbol, time }, facts.areEpochs ? 'instantNs' : 'wallClockNs')
   // A string has a list in SQL only if the records that SQL reads have one, and the type of its items is unknown.
   if (facts.isInText && isList) return null
-  if (isInText && !isList) return compareText(sql, filter)
+  if (isInText && !isList)
+    return ordersNumbers(operand, filter) ? `${sql} ${symbol} ${value}` : compareText(sql, filter)
   if (field === undefined && facts.kinds.size === 0) return null
   if (!isList) return compareValue(sql, operand, filter)
   // A filter also tests the JSON of the whole list.
   if (facts.endsInList && (operator === 'matches' || /^$|[[\]",\\]/.test(value))) return null
   const condition = compareValue('item', operand, filter)
   return condition && `list_bool_or([${condition} FOR item IN ${sql}])`
+}
+
+/**
+ * True if SQL orders the text as the filter does, because all loaded values are numbers. If another record has a word there, the
+ * statement fails and names the cast. SQL reads a version such as `1.10` as text.
+ */
+function ordersNumbers({ sql, facts: { kinds } }: Operand, filter: RecordFilter): boolean {
+  const { operator, value, number, isText } = filter
+  const isOrdering = !['equals', 'contains', 'matches', 'exists'].includes(operator)
+  const isNumber =
+    !isText && number === undefined && value.length <= MAX_DOUBLE_DIGITS && JSON_NUMBER_PATTERN.test(value)
+  const hasOnlyNumbers = kinds.size > 0 && [...kinds].every((kind) => kind === 'number' || kind === 'digits')
+  return isOrdering && isNumber && hasOnlyNumbers && !/version|release/i.test(sql)
 }
 
 /** A null counts as missing, as it does in SQL. */
