@@ -1,7 +1,7 @@
 /**
  * Writes the expression for a path that passes Connect's envelope, the row of a change event, OpenTelemetry's lists, a union or JSON
- * in a string, or that has names with dots or Protobuf's declared names. Such a path is a short name. `broker/base/paths/` says what its names mean, as for
- * a filter. A path through a list gives a list. `declare-names.ts` decides where a statement means a short name.
+ * in a string, or that has names with dots or Protobuf's declared names. Such a path is a short name. `broker/base/paths/` says what
+ * its names mean, as for a filter. A path through a list gives a list. `declare-names.ts` decides where a statement means a short name.
  */
 
 import { type NameOptions, selectNamed } from '#broker/base/paths/select-named'
