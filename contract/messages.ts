@@ -395,7 +395,7 @@ export type PartitionProgress = z.infer<typeof PartitionProgress>
 export const ScanEvent = z.discriminatedUnion('type', [
   /**
    * Up to 1,000 rows, in display order. Records of different partitions are sorted by timestamp in the `order` of the
-   * scan. Records of one partition are sorted by offset, in the same direction.
+   * scan. Records of one partition are sorted by offset, in the same direction, so a late record stands where it has arrived.
    */
   z.object({ type: z.literal('records'), records: z.array(RecordPreview) }),
   z.object({

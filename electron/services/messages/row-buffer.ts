@@ -1,8 +1,12 @@
+import { MIN_LATE_MS } from '#contract/logic/records/scan-order'
 import type { RecordPreview } from '#contract/messages'
 
 /** Memory estimates: the fixed overhead of a row, and the size of one character. */
 const ROW_OVERHEAD_BYTES = 256
 const CHARACTER_BYTES = 2
+
+/** Fewer rows do not show which leaps are usual. */
+const MIN_LATER_ROWS = 8
 
 /** A row, and the counts of its partition up to and including its record. Offsets have gaps, so they cannot give these. */
 export interface CountedRow {
@@ -10,6 +14,8 @@ export interface CountedRow {
   readonly scanned: number
   readonly undecoded: number
   readonly isUndecoded: boolean
+  /** In a newest-first scan: the time by which a late record is merged. */
+  readonly arrivalMs: number | null
 }
 
 /** A double-ended queue of record rows in offset order that tracks their estimated memory use. */
@@ -57,6 +63,18 @@ export class RowBuffer {
     const row = this.#rows.pop()
     if (row !== undefined) this.#subtractSize(row)
     return row
+  }
+
+  /** Returns how many of the first rows are followed by a leap in time that is longer than the time of all later rows. */
+  countBeforeLeap(maxCount: number): number {
+    const timeAt = (index: number) => {
+      const { arrivalMs, row } = this.#rows[this.#startIndex + index] ?? {}
+      return arrivalMs ?? Number(row?.timestampMs)
+    }
+    const lastMs = timeAt(this.length - 1)
+    for (let count = Math.min(maxCount, this.length - MIN_LATER_ROWS); count > 0; count -= 1)
+      if (timeAt(count) - timeAt(count - 1) > Math.max(MIN_LATE_MS, lastMs - timeAt(count))) return count
+    return 0
   }
 
   /** Drops rows from the front until the buffer fits the limits. Keeps at least one row. */

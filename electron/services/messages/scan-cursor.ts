@@ -9,6 +9,7 @@ import type { PartitionReader, UnreadableBatch } from '#broker'
 import { assert } from '#broker/base/assert'
 import { type Int64, int64FromJson } from '#broker/base/int64'
 import { OffsetSet } from '#contract/logic/records/offset-set'
+import { ArrivalTimes } from '#contract/logic/records/scan-order'
 import type { PartitionProgress, RecordPreview, ScanRange, SkippedBatches } from '#contract/messages'
 import type { PlannedRange } from '../shared/records/scan-ranges.ts'
 import { type CountedRow, RowBuffer } from './row-buffer.ts'
@@ -42,6 +43,8 @@ export interface CursorOptions {
 
 /** If a window has too few matches, the next window is larger by this factor, up to `MAX_WINDOW_SIZE` offsets. */
 const WINDOW_GROWTH_FACTOR = 4
+/** Limits how many rows at the start of a window are read twice to learn whether they are late. */
+const MAX_DOUBTFUL_ROWS = 100
 const MAX_WINDOW_SIZE = 1_048_576
 
 /** Reading resumes when the buffer falls below this fraction of its limit. */
@@ -119,6 +122,9 @@ export class PartitionCursor {
   /** First offset of the window that is being read; null between windows. */
   #windowStartOffset: number | null = null
   #windowFirstTimestampMs: Int64 | null = null
+  #arrivals = new ArrivalTimes(0)
+  /** Of the record that was tracked last. */
+  #arrivalMs: number | null = null
   #hasDroppedRows = false
   #takesWholeBatches: boolean
   readonly #skippedBatches = new SkippedBatchList()
@@ -242,6 +248,7 @@ export class PartitionCursor {
     this.#windowStartOffset = Math.max(minOffset, this.#unreadEndOffset - this.#windowSize)
     this.#windowStartCounts = this.#counts
     this.#windowFirstTimestampMs = null
+    this.#arrivals = new ArrivalTimes(Date.now())
     this.#hasDroppedRows = false
     this.reader.seek({
       offset: this.#windowStartOffset,
@@ -253,13 +260,22 @@ export class PartitionCursor {
   /** Tracks the timestamp of every scanned record, whether or not it matches. */
   trackTimestamp(timestampMs: Int64): void {
     if (this.#direction === 'forward') this.lastReadTimestampMs = timestampMs
-    else this.#windowFirstTimestampMs ??= timestampMs
+    else {
+      this.#windowFirstTimestampMs ??= timestampMs
+      this.#arrivalMs = this.#arrivals.add(Number(timestampMs))
+    }
   }
 
   /** Adds the row of the record that was counted last. Returns false if the buffer of an oldest-first scan is now full. */
   addRow(row: RecordPreview, { isUndecoded = false } = {}): boolean {
     this.matchedRecords += 1
-    const countedRow = { row, scanned: this.scannedRecords, undecoded: this.undecodedRecords, isUndecoded }
+    const countedRow = {
+      row,
+      scanned: this.scannedRecords,
+      undecoded: this.undecodedRecords,
+      isUndecoded,
+      arrivalMs: this.#arrivalMs,
+    }
     if (this.#direction === 'forward') {
       this.rows.push(countedRow)
       return this.rows.length < this.#bufferLimit.rows && this.rows.sizeBytes < this.#bufferLimit.bytes
@@ -373,7 +389,18 @@ export class PartitionCursor {
     return { scanned: this.scannedRecords, undecoded: this.undecodedRecords }
   }
 
+  /** Rows that are far older than the others can be late. Only the next window can tell, so it reads them again. */
+  #dropDoubtfulRows(): void {
+    const count = this.#windowRows.countBeforeLeap(MAX_DOUBTFUL_ROWS)
+    for (let index = 0; index < count; index += 1) this.#windowRows.takeFirst()
+    this.matchedRecords -= count
+    this.#hasDroppedRows ||= count > 0
+  }
+
   #closeWindow(windowStart: number): void {
+    const wasTooLarge = this.#hasDroppedRows
+    const isEachRecordARow = this.#windowRows.length === this.scannedRecords - this.#windowStartCounts.scanned
+    if (windowStart > this.#fromOffset && isEachRecordARow) this.#dropDoubtfulRows()
     const first = this.#windowRows.first
     assert(
       this.rows.length === 0,
@@ -395,8 +422,7 @@ export class PartitionCursor {
         ? int64FromJson(first.row.timestampMs)
         : this.#windowFirstTimestampMs
     this.lastReadTimestampMs = firstTimestampMs ?? this.lastReadTimestampMs
-    if (this.#hasDroppedRows)
-      this.#windowSize = Math.max(1, Math.floor(this.#windowSize / WINDOW_GROWTH_FACTOR))
+    if (wasTooLarge) this.#windowSize = Math.max(1, Math.floor(this.#windowSize / WINDOW_GROWTH_FACTOR))
     else if (this.#windowRows.length < this.#bufferLimit.rows / WINDOW_GROWTH_FACTOR / 2) {
       this.#windowSize = Math.min(MAX_WINDOW_SIZE, this.#windowSize * WINDOW_GROWTH_FACTOR)
     }

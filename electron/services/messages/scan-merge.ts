@@ -34,7 +34,8 @@ export function takeMergedRows(cursors: readonly PartitionCursor[], options: Mer
         (left.timestampMs === right.timestampMs && left.index > right.index)
   const toTurn = (cursor: PartitionCursor, index: number): Turn | null => {
     const head = isForward ? cursor.rows.first : cursor.rows.last
-    if (head !== undefined) return { cursor, index, timestampMs: int64FromJson(head.row.timestampMs) }
+    if (head !== undefined)
+      return { cursor, index, timestampMs: head.arrivalMs ?? int64FromJson(head.row.timestampMs) }
     if (!shouldWaitFor(cursor)) return null
     // A row with the same timestamp does not wait for a match that may never come.
     if (isFiltered && cursor.lastReadTimestampMs !== null)

@@ -1,11 +1,13 @@
 /**
  * Tests scans with simulated partitions and real batches. The tests advance a manual clock between event loop turns.
  */
+
 import { setImmediate as nextEventLoopTurn } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
 import { KafkaError } from '#broker'
 import { ManualClock } from '#broker/base/clock'
 import { SeededRandom } from '#broker/base/random'
+import { listSeeds } from '#broker/testing/case-counts'
 import { writeCrc } from '#broker/wire/record-batch'
 import { encodeBatch } from '#broker/wire/record-batch-records'
 import type { ScanEvent, ScanInput, ScanRange } from '#contract/messages'
@@ -539,3 +541,21 @@ describe('a batch that cannot be decoded', () => {
     expect(reason).toBe('end')
   })
 })
+
+it.each(listSeeds(20))(
+  'does not let late records hold back the newest ones of their partition (seed %i)',
+  async (seed) => {
+    const draw = new SeededRandom(seed)
+    const partitions = [1, 1, 2, 3, 5, 1].map((rate) => ({
+      timestamps: Array.from(
+        { length: 400 * rate },
+        (_, n) => 1e9 + Math.floor((n * 1_000) / rate) - (draw.below(30) === 0 ? 1e8 : 0),
+      ),
+    }))
+    const { timestampsMs } = await runScan(createFakeClient(partitions), { order: 'newest', limit: 300 })
+    const punctualMs = timestampsMs.map(Number).filter((timeMs) => timeMs >= 1e9)
+    const newestMs = partitions.flatMap(({ timestamps }) => timestamps).sort((a, b) => b - a)
+    // A late record stands a little behind its place, and so do the records before it.
+    expect(Math.min(...punctualMs)).toBeGreaterThanOrEqual((newestMs[punctualMs.length] ?? 0) - 3_000)
+  },
+)

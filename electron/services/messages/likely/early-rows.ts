@@ -36,7 +36,9 @@ export class EarlyRows {
       )
         continue
       const head = this.#isForward ? cursor.rows.first : cursor.rows.last
-      const timestampMs = head ? int64FromJson(head.row.timestampMs) : cursor.lastReadTimestampMs
+      const timestampMs = head
+        ? (head.arrivalMs ?? int64FromJson(head.row.timestampMs))
+        : cursor.lastReadTimestampMs
       if (timestampMs === null) return 0
       if (frontMs === null || precedes(timestampMs, frontMs)) frontMs = timestampMs
     }
