@@ -41,6 +41,7 @@ const UNNAMED_TYPES = [
 ]
 
 /** The name in the wrapper of a union: a type of Avro that has no name, or the full name of a type. */
+// Pattern cost: the types are constants, and a dot ends each repeated part.
 export const BRANCH_NAME = new RegExp(String.raw`^(?:${UNNAMED_TYPES.join('|')}|(?:[a-z_]\w*\.)+[A-Z]\w*)$`)
 
 /** All names by which this file recognises a wrapper, except the full names of types. */

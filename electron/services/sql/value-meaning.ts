@@ -72,7 +72,7 @@ export const MEANING_MACROS = `
     ELSE error('The value ' || left(t, 60) || ' is used as a duration, but it is none.') END;
   CREATE OR REPLACE TEMP MACRO loupe_duration_nanos(x) AS loupe_text_duration(loupe_text(x))`
 
-const toWhole = (pattern: string) => new RegExp(`^(?:${pattern})$`) // Pattern cost: `fitsMeaning` limits the length.
+const toWhole = (pattern: string) => new RegExp(`^(?:${pattern})$`)
 const FORMS = { number: toWhole(NUMBER), time: toWhole(`${ISO_TIME}|${EPOCH}`), duration: toWhole(DURATION) }
 const MAX_LITERAL_LENGTH = 64
 
