@@ -198,7 +198,7 @@ test('resets each partition to the first record that matches the filter', async 
   await filter.press('Enter')
   await expect(effectRegion(page)).toContainText('from the first record with index ≥ 7')
   await expect(newOffsetField(page, 0)).toHaveValue('7')
-  await filter.fill('partition = 1')
+  await filter.fill('_partition = 1')
   await filter.press('Enter')
   await expect(effectRegion(page)).toContainText(`${TOPIC}-0 and ${TOPIC}-2: no record matches`)
   await expect(effectRegion(page)).toContainText('3 records will be read again')
