@@ -31,7 +31,7 @@ const JOBS = [
   },
   {
     name: 'a SQL count',
-    args: ['sql', `select count(*), sum(total) from "${TOPIC}"`, '--format', 'csv'],
+    args: ['sql', `select count(*), sum(total) from "${TOPIC}"`, '--format', 'csv', '--no-header'],
     lineCount: 1,
   },
   {

@@ -15,7 +15,8 @@ export interface Answer {
 }
 
 export async function askCommand(question: Question, dataDirectory: string): Promise<Answer> {
-  const args = 'sql' in question ? ['sql', question.sql, '--format', 'csv'] : toConsumeArguments(question)
+  const args =
+    'sql' in question ? ['sql', question.sql, '--format', 'csv', '--no-header'] : toConsumeArguments(question)
   const { exitCode, stdout, stderr } = await runInProcess([
     ...args,
     '-c',

@@ -16,7 +16,8 @@ import { readUserFile } from '../terminal/read-input.ts'
 const MAX_ROWS = 100_000_000
 
 const FLAGS = {
-  header: switchFlag('add a header row to csv output'),
+  header: switchFlag('print the header row of csv output for a single column too'),
+  'no-header': switchFlag('print csv output without its header row'),
   param: pairsFlag('the value of :NAME'),
   newest: switchFlag('use only the newest 10,000 records of each topic'),
   memory: integerFlag('memory for DuckDB (default: 1024)', { min: 128, max: 1_048_576, placeholder: 'MIB' }),
@@ -84,13 +85,20 @@ interface Formatter {
 
 /** In a table, `firstRows` determine the column widths. */
 function createFormatter(
-  { format, header, spreadsheet }: Call<typeof FLAGS & typeof FORMAT_FLAGS>['flags'],
+  {
+    format,
+    header,
+    'no-header': omitsHeader,
+    spreadsheet,
+  }: Call<typeof FLAGS & typeof FORMAT_FLAGS>['flags'],
   columns: readonly SqlColumn[],
   firstRows: readonly SqlRow[],
 ): Formatter {
   if (format === 'csv') {
     const csv = createCsvFormatter(columns, spreadsheet ? 'spreadsheet' : 'raw')
-    return { start: header ? csv.header : '', formatRow: csv.formatRow, end: '' }
+    // A single column is a list of values, which scripts read with `$(…)` or `xargs`.
+    const hasHeader = !omitsHeader && (header || columns.length > 1)
+    return { start: hasHeader ? csv.header : '', formatRow: csv.formatRow, end: '' }
   }
   if (format === 'json')
     return {

@@ -307,17 +307,19 @@ describe('results', () => {
       '--data-dir',
       app.dataDirectory,
     ]
-    expect((await promisify(execFile)(process.execPath, args)).stdout).toBe('1,Gent\n2,"Wien, ""AT"""\n')
+    expect((await promisify(execFile)(process.execPath, args)).stdout).toBe(
+      'id,city\n1,Gent\n2,"Wien, ""AT"""\n',
+    )
   })
 
   it('runs a command-line query in the running app', async () => {
     await app.openCommandEndpoint()
-    const text = "SELECT city, repeat('é', 100000) FROM orders JOIN 'ids.csv' USING (id)"
+    const text = "SELECT city, repeat('é', 100000) AS long FROM orders JOIN 'ids.csv' USING (id)"
     fs.writeFileSync(path.join(app.dataDirectory, 'ids.csv'), 'id\n1\n')
     const env = { ...process.env, LOUPE_HOME: app.dataDirectory }
     const args = [commandScript('loupe'), 'sql', text, '--format=csv', '--connection=Shop']
     expect((await promisify(execFile)(process.execPath, args, { env, cwd: app.dataDirectory })).stdout).toBe(
-      `Gent,${'é'.repeat(100_000)}\n`,
+      `city,long\nGent,${'é'.repeat(100_000)}\n`,
     )
     expect((await app.services.sql.history({}, CALL_CONTEXT))[0]?.text).toBe(text)
   })
