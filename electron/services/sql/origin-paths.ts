@@ -13,6 +13,13 @@ export function followPath(origin: Origin, path: readonly string[]): Origin[] {
   if (path.length === 0) return [origin]
   const { query, shape } = origin
   if (path[0] === ITEM) {
+    if (origin.mayBeJson || sqlTypeOf(shape) === 'JSON') {
+      const items = `SELECT unnest(try(x ->> '$[*]')) AS x FROM (${query})`
+      return followPath({ query: items, shape: TEXT_SHAPE, mayBeJson: true }, path.slice(1)).map((item) => ({
+        ...item,
+        mayBeJson: true,
+      }))
+    }
     if (shape.items === null || !(shape.kinds === Kind.list || sqlTypeOf(shape).startsWith('MAP'))) return []
     const list = shape.kinds === Kind.list ? 'x' : 'map_values(x)'
     return followPath(
@@ -40,13 +47,17 @@ export function toList({ query, shape }: Origin): Origin {
   return { query: `SELECT [x] AS x FROM (${query})`, shape: listShapeOf(shape) }
 }
 
-/** Returns the paths to all texts in a field with this name, at any depth. */
-export function listTextPaths(shape: Shape, name: string, path: readonly string[] = []): string[][] {
-  if (isTextShape(shape))
-    return path.findLast((step) => step !== ITEM)?.toLowerCase() === name.toLowerCase() ? [[...path]] : []
+/** Returns the name of the innermost field of a path. */
+export function lastNameOf(path: readonly string[]): string | undefined {
+  return path.findLast((step) => step !== ITEM)
+}
+
+/** Returns the paths to all texts, at any depth. */
+export function listTextPaths(shape: Shape, path: readonly string[] = []): string[][] {
+  if (isTextShape(shape)) return [[...path]]
   return [
-    ...shape.fields.flatMap((field) => listTextPaths(field, name, [...path, field.name])),
-    ...(shape.items === null ? [] : listTextPaths(shape.items, name, [...path, ITEM])),
+    ...shape.fields.flatMap((field) => listTextPaths(field, [...path, field.name])),
+    ...(shape.items === null ? [] : listTextPaths(shape.items, [...path, ITEM])),
   ]
 }
 

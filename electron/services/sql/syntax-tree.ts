@@ -46,6 +46,10 @@ export interface SyntaxNode {
   /** The parts of PIVOT. */
   readonly source?: SyntaxNode
   readonly groups?: readonly string[]
+  readonly aggregates?: readonly SyntaxNode[]
+  readonly pivots?: readonly (SyntaxNode & {
+    readonly entries?: readonly { readonly star_expr?: SyntaxNode }[]
+  })[]
   readonly unpivot_names?: readonly string[]
   readonly values?: readonly { readonly value?: unknown }[]
   /** The parts of a star. */

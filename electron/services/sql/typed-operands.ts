@@ -7,7 +7,7 @@ import { Kind, NUMBER_KINDS, type Shape } from '#broker/serde/json-text/shape'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import { byteToCharOffset, type EditedText } from './edited-text.ts'
 import type { LoadedTable } from './load-topic.ts'
-import { ITEM } from './origin-paths.ts'
+import { followPath, ITEM, lastNameOf, listTextPaths } from './origin-paths.ts'
 import { parseQuery, printQuery } from './query-tree.ts'
 import { isTextShape, TIME_KINDS } from './shape.ts'
 import { errorAt } from './sql-errors.ts'
@@ -36,6 +36,7 @@ const TIME_FUNCTION =
   /^(?:date_?(?:trunc|part|diff|sub)|time_bucket|strftime|age|timezone|(?:iso)?year|quarter|month(?:name)?|week(?:day)?|day(?:name|of\w+)?|isodow|hour|minute|second|last_day)$/i
 const TIME_RESULT =
   /^(?:now|today|get_current_timestamp|current_(?:date|timestamp|localtimestamp)|date_?trunc|time_bucket|to_timestamp|make_(?:date|timestamp\w*)|(?:try_)?strptime|last_day)$/i
+const CONSTRUCTOR = /^(?:row|struct_pack|list_value)$/i
 const TIME_TYPE = /^(?:date$|datetime|timestamp)/i
 const INTERVAL_RESULT = /^to_(?:year|month|week|day|hour|minute|(?:milli|micro)?second)s$/i
 /** The seconds since 1973. */
@@ -150,7 +151,10 @@ class OperandTyper {
     const meanings = new Map<SyntaxNode, Meaning>()
     for (const operand of computed) {
       const origins = this.#origins.find(operand)
-      if (!origins.some(({ shape }) => isTextShape(shape))) continue
+      if (!origins.some(({ shape }) => isTextShape(shape))) {
+        if (isOrdering) await this.#orderParts(operand, origins)
+        continue
+      }
       const meaning = await (isOrdering ? this.#findOrder(operand) : this.#findMeaning(origins))
       if (origins.some(({ isGuess }) => isGuess)) this.#convert(operand, meaning)
       else meanings.set(operand, meaning)
@@ -328,6 +332,7 @@ class OperandTyper {
       const [name, origins] = [quoteIdentifier(column.name), column.find([])]
       if (column.name === '' || origins.some(({ isConverted, isRecordPart }) => isConverted || isRecordPart))
         continue
+      if (!origins.some(({ shape }) => isTextShape(shape) || shape.wrapsSingleValues)) continue
       const sql = toValueSql(await this.#findOrder({ ...COLUMN, column_names: [column.name] }, origins), name)
       if (sql !== null) conversions.push({ name, sql })
     }
@@ -374,6 +379,7 @@ class OperandTyper {
    */
   async #findOrder(node: SyntaxNode, origins = this.#origins.find(node), typeSuffix = ''): Promise<Meaning> {
     const meaning = await this.#findMeaning(origins.map((origin) => ({ ...origin, isGuess: false })))
+    if (meaning.kind === 'text') await this.#orderParts(node, origins)
     if (meaning.kind !== 'text' && origins.some(({ isGuess }) => isGuess)) {
       const name = await this.#describe(node)
       const type =
@@ -390,6 +396,28 @@ class OperandTyper {
       node,
       `${name} ${meaning.reason}, so Loupe cannot order it. Cast it, as in ${cast}, or write ${name}::VARCHAR for the order of the alphabet.`,
     )
+  }
+
+  /**
+   * DuckDB orders a struct or a list by its parts. Those that the statement itself puts together are converted.
+   * @throws AppError with code `invalid-input` if a stored part would be ordered by the alphabet instead of its meaning.
+   */
+  async #orderParts(node: SyntaxNode, origins: readonly Origin[]): Promise<void> {
+    if (CONSTRUCTOR.test(node.function_name ?? '') && !(origins[0] && isTextShape(origins[0].shape))) {
+      for (const part of argumentsOf(node)) this.#convert(part, await this.#findOrder(part))
+      return
+    }
+    for (const origin of origins.filter(({ shape, isConverted }) => !isTextShape(shape) && !isConverted))
+      for (const path of listTextPaths(origin.shape)) {
+        if ((await this.#findMeaning(followPath(origin, path))).kind === 'text') continue
+        const [name, field] = [await this.#describe(node), lastNameOf(path)]
+        throw this.#errorAt(
+          node,
+          field === undefined
+            ? `${name} is a list whose items would be ordered by the alphabet. Order by one item, as in ${name}[1] or list_max(${name}).`
+            : `${name} contains the field ${field}, which would be ordered by the alphabet. Order by the fields themselves.`,
+        )
+      }
   }
 
   async #describe(node: SyntaxNode): Promise<string> {

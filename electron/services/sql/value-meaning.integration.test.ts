@@ -29,6 +29,7 @@ const FIELDS = {
   lines: ['9', '35', '120'].map((sum) => [{ sum }]),
   order: ['9', '35', '120'].map((cost) => ({ total: { cost }, rows: [[{ cost, wait: `${cost}s` }]] })),
   cart: [9, 35, 120].map((fee) => JSON.stringify([{ fee }])),
+  any: [9, 35, 120].map((price, index) => ({ '': index, items: [{ price: String(price) }] })),
   box: [
     { line: { sum: 1 }, tag: 'a', id: 1 },
     { line: [{ sum: 10 }, { Sum: 100 }], tag: ['a', 'b'], id: 2 },
@@ -163,6 +164,12 @@ it.each([
     '2',
   ],
   ['SELECT unnest("order".rows, recursive := true), price FROM t ORDER BY 3 DESC LIMIT 1', '120,120s,120'],
+  [`SELECT max((t.any -> 'items')[0].price), max((t.any -> 'items')[0] ->> 'price') FROM t`, '120,120'],
+  ['SELECT greatest(price, d.fee), price * price * price + n FROM t WHERE n = 1', '9.40,831.584000'],
+  ['SELECT n FROM t ORDER BY (price, n)', '1;2;3'],
+  ['SELECT max({p: price, n: n}).n, max([price, d.fee])[1] FROM t', '3,120.00'],
+  ['SELECT n FROM t WHERE (price, n) > (10, 0) ORDER BY n', '2;3'],
+  ['SELECT max(k), max(v::DOUBLE) FROM t UNPIVOT (v FOR k IN (price, "both"))', 'price,120.0'],
 ])('%s', async (text, expected) => {
   const { rows, caveats } = await app.run(text)
   expect(rows.join(';')).toBe(expected)
@@ -182,6 +189,11 @@ it.each([
   ['FROM t PIVOT (count(*) FOR n IN (1, 2) GROUP BY took) ORDER BY took', 'took::INTERVAL'],
   ["FROM t PIVOT (count(*) FOR n IN (1, 2) GROUP BY price) WHERE price > '10'", 'price::DOUBLE'],
   ['SELECT unnest(lines, recursive := true) FROM t ORDER BY 1', 'into a subquery'],
+  ['SELECT max(lines.sum) FROM t', 'list_max('],
+  ['SELECT n FROM t ORDER BY "order"', 'contains the field cost'],
+  ['SELECT max(v) FROM t UNPIVOT (v FOR k IN (price, "both"))', 'v::DOUBLE'],
+  ["SELECT max(a) FROM (SELECT name, price FROM t) PIVOT (first(price) FOR name IN ('a'))", 'a::DOUBLE'],
+  ["SELECT max(p) FROM (SELECT COLUMNS('price') FROM t) u(p)", 'p::DOUBLE'],
   ['FROM t ORDER BY day', 'strptime(day'],
   ['SELECT sum(box.line.sum::INTEGER) FROM t', 'unnest(box.line.sum)'],
   ["FROM t WHERE box.tag = 'a'", 'unnest(box.tag)'],

@@ -125,8 +125,9 @@ export async function findMeaning(
     return { kind: 'unclear', reason: 'has numbers with more than one reading', cast: 'x::DOUBLE' }
   if (numbers === all) {
     const wasDouble = scale > MAX_MONEY_SCALE && significant <= DOUBLE_DIGITS + 2
-    const exactType =
-      scale === 0 && digits <= MAX_INT64_DIGITS ? 'BIGINT' : `DECIMAL(${MAX_DECIMAL_DIGITS}, ${scale})`
+    // The common type of two decimals of the greatest width has the smaller scale, so `greatest` would round.
+    const width = Math.min(MAX_DECIMAL_DIGITS, Math.max(digits, MAX_INT64_DIGITS + 1) + scale)
+    const exactType = scale === 0 && digits <= MAX_INT64_DIGITS ? 'BIGINT' : `DECIMAL(${width}, ${scale})`
     if (exponents > 0 || wasDouble || digits + scale <= MAX_DECIMAL_DIGITS)
       return {
         kind: 'number',

@@ -5,7 +5,15 @@
 import { emptyShape, Kind, type Shape } from '#broker/serde/json-text/shape'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import type { LoadedTable } from './load-topic.ts'
-import { followPath, ITEM, listTextPaths, listUnnestedColumns, splitAtItem, toList } from './origin-paths.ts'
+import {
+  followPath,
+  ITEM,
+  lastNameOf,
+  listTextPaths,
+  listUnnestedColumns,
+  splitAtItem,
+  toList,
+} from './origin-paths.ts'
 import { isTextShape } from './shape.ts'
 import { argumentsOf, childrenOf, listResults, type SyntaxNode } from './syntax-tree.ts'
 import { findListSql, findSource, listShapeOf, TEXT_SHAPE } from './wrapped-columns.ts'
@@ -136,14 +144,18 @@ export class ValueOrigins {
     const access = findJsonAccess(node)
     if (access === null && /^(?:list|array)_/i.test(name) && rest.at(-1) === ITEM)
       return argumentsOf(node).flatMap((each) => toGuesses(this.find(each, rest)))
+    if (access === null) return this.#guess(rest)
     // A path with a wildcard gives a list.
-    const isItem = rest.length === 1 && rest[0] === ITEM && access?.pathSql.includes('*')
-    if (access === null || (rest.length > 0 && !isItem)) return this.#guess(rest)
-    return this.find(access.document).map(({ query, hasEnvelope, isGuess = false }) => ({
-      isGuess,
-      query: `SELECT ${isItem ? 'unnest' : ''}(try(${hasEnvelope && access.opensEnvelope ? KEY_PAYLOAD_SQL : 'x'} ->> ${access.pathSql})) AS x FROM (${query})`,
-      shape: TEXT_SHAPE,
-    }))
+    const isItem = rest[0] === ITEM && access.pathSql.includes('*')
+    const inner = rest.slice(isItem ? 1 : 0)
+    return this.find(access.document).flatMap(({ query, hasEnvelope, isGuess = false }) => {
+      const read = `${isItem ? 'unnest' : ''}(try(${hasEnvelope && access.opensEnvelope ? KEY_PAYLOAD_SQL : 'x'} ->> ${access.pathSql}))`
+      const value = { query: `SELECT ${read} AS x FROM (${query})`, shape: TEXT_SHAPE }
+      return followPath({ ...value, mayBeJson: inner.length > 0 }, inner).map((each) => ({
+        ...each,
+        isGuess,
+      }))
+    })
   }
 
   /** Returns the columns of a star, before any pattern of `COLUMNS`. */
@@ -185,11 +197,11 @@ export class ValueOrigins {
 
   /** Returns the text fields with the last name of a path that cannot be followed. */
   #guess(path: readonly string[]): Origin[] {
-    const name = path.findLast((step) => step !== ITEM)
+    const name = lastNameOf(path)
     if (name === undefined) return []
     return toGuesses(
       this.#records.flatMap(({ shape, output }) =>
-        listTextPaths(shape, name).flatMap((each) => output.find(each) ?? []),
+        listTextPaths(shape).flatMap((each) => (isSame(lastNameOf(each), name) && output.find(each)) || []),
       ),
     )
   }
@@ -288,13 +300,11 @@ export class ValueOrigins {
     if (table.type === 'BASE_TABLE') output = tables.get(table.table_name?.toLowerCase() ?? '') ?? output
     else if (table.type === 'SUBQUERY') output = this.#visitQuery(table.subquery?.node ?? {}, tables, lateral)
     else if (table.type === 'SHOW_REF') this.#visitQuery(table.query ?? {}, tables, lateral)
-    else if (table.type === 'PIVOT')
-      this.#visit(
-        { ...table, source: null },
-        tables,
-        seeing(this.#visitFrom(table.source ?? {}, tables, lateral)),
-      )
-    else this.#visit(childrenOf(table), tables, lateral)
+    else if (table.type === 'PIVOT') {
+      const sources = this.#visitFrom(table.source ?? {}, tables, lateral)
+      this.#visit({ ...table, source: null }, tables, seeing(sources))
+      output = this.#toPivotOutput(table, sources)
+    } else this.#visit(childrenOf(table), tables, lateral)
     if (table.function?.function_name === 'unnest') {
       const find: OutputColumn['find'] = (rest) => this.find(table.function, rest)
       // The alias of the table also names its only column.
@@ -302,6 +312,28 @@ export class ValueOrigins {
       output = { ...names, columns: names.columns.slice(0, 1) }
     }
     return [{ ...rename(output, table.column_name_alias), alias: table.alias || (table.table_name ?? '') }]
+  }
+
+  /** The columns of PIVOT and UNPIVOT have no known position. Each new one can have the values of any of their operands. */
+  #toPivotOutput(table: SyntaxNode, sources: Scope['relations']): Output {
+    const { aggregates = [], pivots = [], unpivot_names: valueNames = [] } = table
+    const operands = [
+      ...aggregates,
+      ...pivots.flatMap(({ entries = [] }) => entries.flatMap(({ star_expr }) => star_expr ?? [])),
+    ].flatMap((node) => (isSame(node.function_name, 'row') ? argumentsOf(node) : node))
+    const findValues = (rest: readonly string[]) =>
+      operands.flatMap((node) =>
+        node.class === 'STAR'
+          ? this.listColumns(node).flatMap(({ find }) => find(rest))
+          : this.find(node, rest),
+      )
+    const find: Output['find'] = (path) => {
+      const [name = '', ...rest] = path
+      if (valueNames.some((each) => isSame(each, name))) return toGuesses(findValues(rest))
+      const origins = findFirst(sources, path) ?? (aggregates.length > 0 ? findValues(rest) : [])
+      return orNull(toGuesses(origins))
+    }
+    return { ...UNKNOWN, find }
   }
 
   #visit(part: object, tables: Tables, scope: Scope): void {
@@ -476,7 +508,10 @@ function combine(
 /** Applies `AS t(a, b)`. */
 function rename(output: Output, names: readonly string[] = []): Output {
   if (names.length === 0) return output
-  if (output.isOpen) return { ...fromColumns(names.map((name) => ({ name, find: () => [] }))), isOpen: true }
+  if (output.isOpen) {
+    const find: OutputColumn['find'] = (rest) => toGuesses(output.columns.flatMap((each) => each.find(rest)))
+    return { ...fromColumns(names.map((name) => ({ name, find }))), isOpen: true }
+  }
   return fromColumns(
     output.columns.map((column, index) => ({ ...column, name: names[index] ?? column.name })),
   )
