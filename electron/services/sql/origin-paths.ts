@@ -2,8 +2,26 @@
 import { Kind, type Shape } from '#broker/serde/json-text/shape'
 import { isTextShape, sqlTypeOf } from './shape.ts'
 import { argumentsOf, optionNameOf, type SyntaxNode } from './syntax-tree.ts'
-import type { Origin } from './value-origins.ts'
 import { findSourceIn, listShapeOf, TEXT_SHAPE } from './wrapped-columns.ts'
+
+/** The values of a field in all loaded records. */
+export interface Origin {
+  /** A query with the one column `x`. */
+  readonly query: string
+  readonly shape: Shape
+  /** True for `_key`, `_value` and `_headers`, which are texts of any content. */
+  readonly isRecordPart?: boolean
+  /** True for a `_key` that has Connect's envelope. */
+  readonly hasEnvelope?: boolean
+  /** True for a path into a column of the type JSON, where DuckDB's dot keeps the quotation marks of a text. */
+  readonly mayBeJson?: boolean
+  /** True for a column of a CSV file that stays text because its numbers have two readings, as `1.250` has. */
+  readonly isDoubtful?: boolean
+  /** True after `min` or `max`, which have already given a text its type. */
+  readonly isConverted?: boolean
+  /** True if the way of the value is unknown, so that it can also be another value, of any type. */
+  readonly isGuess?: boolean
+}
 
 /** The step of a path to the items of a list, or to the values of a map. No field has this name. */
 export const ITEM = '\0'

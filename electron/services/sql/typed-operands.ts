@@ -7,20 +7,14 @@ import { Kind, NUMBER_KINDS, type Shape } from '#broker/serde/json-text/shape'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import { byteToCharOffset, type EditedText } from './edited-text.ts'
 import type { LoadedTable } from './load-topic.ts'
-import { followPath, ITEM, lastNameOf, listTextPaths } from './origin-paths.ts'
+import { followPath, ITEM, lastNameOf, listTextPaths, type Origin } from './origin-paths.ts'
 import { parseQuery, printQuery } from './query-tree.ts'
 import { isTextShape, TIME_KINDS } from './shape.ts'
 import { errorAt } from './sql-errors.ts'
 import { allNodes, argumentsOf, listOperands, type SerializedSql, type SyntaxNode } from './syntax-tree.ts'
 import { printEdited, type TreeEdit } from './tree-edits.ts'
 import { findMeaning, fitsMeaning, MEANING_MACROS, type Meaning } from './value-meaning.ts'
-import {
-  findJsonAccess,
-  KEY_PAYLOAD_SQL,
-  type Origin,
-  type OutputColumn,
-  ValueOrigins,
-} from './value-origins.ts'
+import { findJsonAccess, KEY_PAYLOAD_SQL, type OutputColumn, ValueOrigins } from './value-origins.ts'
 
 const ORDERING_COMPARISON = /^COMPARE_(?:LESS|GREATER|(?:NOT_)?BETWEEN)/
 const ORDERING_FUNCTION = /^(?:min|max|median|quantile\w*|approx_quantile)$/i

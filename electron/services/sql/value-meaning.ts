@@ -4,8 +4,8 @@
  */
 import type { DuckDBConnection } from '@duckdb/node-api'
 import { NUMBER_KINDS } from '#broker/serde/json-text/shape'
+import type { Origin } from './origin-paths.ts'
 import { DOUBLE_DIGITS, MAX_DECIMAL_DIGITS } from './shape.ts'
-import type { Origin } from './value-origins.ts'
 
 export type Meaning =
   /** `areEpochs` is true if the numbers can also be times. */
