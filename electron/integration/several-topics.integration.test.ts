@@ -215,7 +215,7 @@ it.for(listSeeds(16))('equals plain reads, page by page (seed %i)', async (seed)
     page = continueScan(input, { ranges: done.rest, logs: progress.logs })
   }
   // A search does not wait for a partition that has passed the time of a match, so the window sorts its rows.
-  expect((isFiltered ? toScanOrder(records, order) : records).map(toRow)).toEqual(expected)
+  expect((isFiltered ? toScanOrder(records, order, Date.now()) : records).map(toRow)).toEqual(expected)
   const named = UNREADABLE.filter((topic) => [...notes].some((note) => note.includes(topic)))
   const mayLackRange = (topic: string) => topic !== 'seen'
   expect(named.filter(mayLackRange)).toEqual(unreadable.filter(mayLackRange))
@@ -240,7 +240,7 @@ it('needs about the requests of one topic for the newest records of 200', async 
     proxy.take()
     const records = listRecords(await scan(toInput(names, { order: 'newest', limit: 1_000, filters })))
     expect(proxy.take().length).toBeLessThan(40)
-    expect(toScanOrder(records, 'newest').map(toRow)).toEqual(merge(logs, 'newest'))
+    expect(toScanOrder(records, 'newest', Date.now()).map(toRow)).toEqual(merge(logs, 'newest'))
   }
 })
 
@@ -302,6 +302,6 @@ it.for(listSeeds(2))(
     }
     const logs = (await readPlainly(TOPICS)).map((log) => log.filter(isNew))
     const newRecords = records.filter((record) => isNew(toRow(record)))
-    expect(toScanOrder(newRecords, 'oldest').map(toRow)).toEqual(merge(logs, 'oldest'))
+    expect(toScanOrder(newRecords, 'oldest', Date.now()).map(toRow)).toEqual(merge(logs, 'oldest'))
   },
 )

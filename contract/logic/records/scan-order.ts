@@ -32,9 +32,12 @@ export class ArrivalTimes {
  * Returns the rows of a scan with `likelyFirst` in the order in which any other scan sends them: those of one partition by offset,
  * and the partitions merged by timestamp. Only the place of a late record can differ, because a scan also sees the records between its rows.
  */
-export function toScanOrder<Each extends Row>(rows: readonly Each[], order: ScanInput['order']): Each[] {
+export function toScanOrder<Each extends Row>(
+  rows: readonly Each[],
+  order: ScanInput['order'],
+  nowMs: number,
+): Each[] {
   const sign = order === 'oldest' ? 1 : -1
-  const nowMs = Date.now()
   const startsPartition = (row: Row, previous: Row | undefined) =>
     comparePartitions(row, previous ?? row) !== 0
   let arrivals = new ArrivalTimes(nowMs)

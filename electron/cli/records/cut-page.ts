@@ -20,7 +20,7 @@ export function cutPage(
   { rest, gapsFromMs }: Pick<Extract<ReadEvent, { type: 'done' }>, 'rest' | 'gapsFromMs'>,
   { order, limit }: Pick<ScanInput, 'order' | 'limit'>,
 ): Page {
-  const sorted = toScanOrder(rows, order)
+  const sorted = toScanOrder(rows, order, Date.now())
   const records = sorted.slice(0, limit)
   const sign = order === 'newest' ? 1 : -1
   const isBeyondGap = ({ partition, offset, timestampMs }: WholeRecord) =>

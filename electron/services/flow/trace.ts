@@ -373,7 +373,7 @@ class TraceRun {
 
   async #endTopic(search: TopicSearch): Promise<void> {
     const { topic, caveats, wasSearched } = search
-    const records = toScanOrder(search.records, 'newest').slice(0, TRACE_LIMITS.matchesPerTopic)
+    const records = toScanOrder(search.records, 'newest', Date.now()).slice(0, TRACE_LIMITS.matchesPerTopic)
     if (search.hasMore || records.length < search.records.length)
       caveats.unshift(incomplete('limited', `Only the newest ${records.length} matches are shown.`))
     const readers = await this.#readReaders(search, records, caveats)

@@ -201,7 +201,7 @@ describe.each(listSeeds(4))('a generated topic, seed %i', (seed) => {
       const limit = 1 + random.below(8)
       const { rows } = await readAll(topic, { filters: [createSearchFilter(text)], limit, likelyFirst: {} })
       const matches = findMatches(topic, text)
-      expect(toPlaces(toScanOrder(rows, 'newest').slice(0, limit))).toEqual(
+      expect(toPlaces(toScanOrder(rows, 'newest', Date.now()).slice(0, limit))).toEqual(
         toPlaces(matches.reverse().slice(0, limit)),
       )
     }
@@ -210,7 +210,7 @@ describe.each(listSeeds(4))('a generated topic, seed %i', (seed) => {
   it('gives the same pages of the newest records with and without the highest timestamps', async () => {
     const topic = createTopic({ ...shape, partitionCount: 30, earlierCount: 30 }, seed)
     const expected = mergeNewest(topic.logs)
-    expect(toPlaces(toScanOrder(topic.records, 'newest'))).toEqual(toPlaces(expected))
+    expect(toPlaces(toScanOrder(topic.records, 'newest', Date.now()))).toEqual(toPlaces(expected))
     for (const lacksMaxTimestamp of [false, true]) {
       topic.link.lacksMaxTimestamp = lacksMaxTimestamp
       const limit = 1 + random.below(60)

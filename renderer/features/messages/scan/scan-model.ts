@@ -317,7 +317,8 @@ function addRows(
   { from, order = 'newest', likelyFirst, readsTailLast }: ScanKind,
 ): ScanModel {
   // A run that ends at its budget also lists its matches although other partitions have not come as far.
-  if (likelyFirst || readsTailLast) return { ...model, rows: toScanOrder([...model.rows, ...newRows], order) }
+  if (likelyFirst || readsTailLast)
+    return { ...model, rows: toScanOrder([...model.rows, ...newRows], order, Date.now()) }
   if (from.type !== 'live') return { ...model, rows: [...model.rows, ...newRows] }
   const rows = [...[...newRows].reverse(), ...model.rows]
   let characterCount = 0
