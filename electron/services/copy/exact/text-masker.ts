@@ -6,6 +6,7 @@
 import { assert } from '#broker/base/assert'
 import { BoundedCache } from '#broker/base/bounded-cache'
 import { MASK } from '#broker/base/mask'
+import { BYTE_MARKS } from '#broker/base/paths/byte-marks'
 import { ROOT_PLACE, type RulePlace } from '#broker/base/paths/field-rules'
 import { isEnvelope } from '#broker/base/paths/is-envelope'
 import { ValueView } from '#broker/base/paths/value-view'
@@ -185,7 +186,11 @@ export class TextMasker {
       const isSecret = !CONNECT_SCHEMA_KEYS.has(key) && this.#masker.hidesField(key)
       return { name: key, scope: isSecret ? { ...parent, access: 'hidden' } : parent }
     }
-    const sourcePath = joinPath(parent.sourcePath, key)
+    const isDeclared = parent.names?.fieldNames.has(key) === true
+    // The mark of a field of bytes is no part of its path.
+    const extend = (path: string) =>
+      isDeclared && BYTE_MARKS.some((mark) => mark === key) ? path : joinPath(path, key)
+    const sourcePath = extend(parent.sourcePath)
     const declaredNames = parent.names?.codec?.declaredNames?.()
     const entered = this.#masker.enterValue(field, { place: parent.place, declaredNames })
     const isHidden = parent.access === 'hidden' || entered.isHidden
@@ -197,8 +202,8 @@ export class TextMasker {
       path: joinPath(parent.path, '*'),
       access: isNamed ? 'open' : parent.access,
     }
-    const path = joinPath(parent.path, key)
-    const name = parent.names?.fieldNames.has(key) ? key : this.#maskName(key, scope, path)
+    const path = extend(parent.path)
+    const name = isDeclared ? key : this.#maskName(key, scope, path)
     return {
       name,
       scope: { ...scope, path: name === key ? path : scope.path, access: isHidden ? 'hidden' : scope.access },
