@@ -374,7 +374,11 @@ it('runs a KafkaMirrorMaker2 with a password, which neither an export nor a comp
         source: { alias: 'shop', bootstrapServers: cluster.bootstrap, authentication },
         topicsPattern: 'customers',
         sourceConnector: {
-          config: { 'replication.factor': -1, 'offset-syncs.topic.replication.factor': -1 },
+          config: {
+            'replication.factor': -1,
+            'offset-syncs.topic.replication.factor': -1,
+            'loupe.allow': 'unchecked',
+          },
         },
       },
     ],

@@ -281,7 +281,10 @@ it('keeps the rules, tags and settings that a file does not mention', async () =
 it('a local copy names a deleted version that becomes the latest, an open transaction and expired records', async () => {
   await register(sourceUrl, 'aged-value')
   await loupe.run('topics create aged -c source -y'.split(' '))
-  await loupe.run('produce aged --partition 0 -c source -y'.split(' '), '"old"\n')
+  await loupe.run(
+    'produce aged --partition 0 --timestamp 2020-01-01 --allow expired -c source -y'.split(' '),
+    '"old"\n',
+  )
   await register(sourceUrl, 'aged-value', { schema: '"bytes"' })
   await callRegistry(`${sourceUrl}/subjects/aged-value/versions/1`, 'DELETE')
   const kafka = new Kafka({ brokers: cluster.bootstrap.split(','), logLevel: logLevel.NOTHING })
@@ -295,6 +298,6 @@ it('a local copy names a deleted version that becomes the latest, an open transa
   await producer.disconnect()
   const line = 'local-copy source --records 100 --only topic:aged --only schema:aged-value -y'
   expect((await loupe.run(line.split(' '))).stderr).toMatch(
-    /open transaction in aged-0.*older than the retention.*latest version of aged-value differs/s,
+    /older than its retention.*open transaction in aged-0.*latest version of aged-value differs/s,
   )
 })
