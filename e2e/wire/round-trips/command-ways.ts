@@ -38,12 +38,15 @@ export const COMMAND_WAYS: readonly Way[] = [
     covers: ['command produce'],
     sameness: 'bytes',
     takes: ({ kind }) => kind !== 'keys' && kind !== 'number',
-    refuses: Object.fromEntries(
-      ['odd JSON', 'text', 'binary', 'JSON null', 'empty objects'].map((name) => [
-        name,
-        /cannot preserve null, empty or multi-line values/,
-      ]),
-    ),
+    refuses: {
+      ...Object.fromEntries(
+        ['odd JSON', 'text', 'binary', 'JSON null', 'empty objects'].map((name) => [
+          name,
+          /cannot preserve null, empty or multi-line values/,
+        ]),
+      ),
+      'Protobuf recursion': /An Any of the type “Unknown” has no schema/,
+    },
     move: consumeAndProduce,
   },
   {
