@@ -138,6 +138,12 @@ describe('@platformatic/kafka', () => {
         new Set(secondMemberRecords.filter(({ value }) => Number(value) >= 80).map(({ value }) => value))
           .size === 40,
     )
+    // If a commit is in flight, this client's `close` waits for it, but drops the offsets that were queued after it began.
+    await waitUntil(
+      'the second member has committed all records',
+      () =>
+        [...secondConsumer.stream.offsetsCommitted.values()].filter((offset) => offset === 30n).length === 4,
+    )
     await secondConsumer.close()
     await sendRecords(120, 8)
     const thirdMemberRecords: { partition: number; value: string }[] = []
