@@ -3,7 +3,6 @@
 import { z } from 'zod'
 import { CAVEAT_CODES, CAVEAT_EFFECTS } from '#broker/base/caveat'
 import { fieldsOf } from '#broker/base/objects'
-import { BYTE_MARKS } from '#broker/base/paths/byte-marks'
 
 /** The reason for a caveat. */
 export const CaveatCode = z.enum(CAVEAT_CODES)
@@ -43,8 +42,7 @@ export const Caveat = z.object({
       listColumn: z.array(z.string()).readonly(),
       /** The values of `textColumn` include JSON objects. */
       hasObjects: z.boolean(),
-      /** The strings of bytes in an SQL result have lost these marks, so not all of them can be written back. */
-      lostMarks: z.array(z.enum(BYTE_MARKS)).readonly(),
+
       /** A snapshot of this table delivers what a connector has left out. */
       snapshotTable: z.string(),
     })

@@ -3,6 +3,7 @@
  */
 
 import { z } from 'zod'
+import { BYTE_MARKS } from '#broker/base/paths/byte-marks'
 import { Caveats } from './caveat.ts'
 import { mutation, query, stream } from './define.ts'
 import { CsvForm } from './logic/text/csv-text.ts'
@@ -10,6 +11,17 @@ import { PayloadFormats } from './payload-formats.ts'
 import { PlannedTopic } from './producing.ts'
 import { Confirmation, ConnectionId, IgnoredRules, TimestampMs, TopicName, TypeName } from './values.ts'
 import { Allowances, Partitioner } from './write-plan.ts'
+
+const ByteForm = z.object({
+  field: z.object({
+    name: z.string(),
+    notation: z.enum(['base64', 'latin1']),
+    takesPlainUuid: z.boolean(),
+    isNumeric: z.boolean(),
+  }),
+  kind: z.enum(BYTE_MARKS),
+  reading: z.enum(BYTE_MARKS),
+})
 
 /** The size of the chunks in which `addFile` receives a file. */
 export const FILE_CHUNK_BYTES = 1_048_576
@@ -76,6 +88,8 @@ export const SqlResult = z.object({
   readBytes: z.number(),
   /** Creation time of the oldest topic snapshot that the query used without refreshing it. */
   snapshotAtMs: TimestampMs.nullable(),
+  /** How the topics' fields of bytes were shown, so that their strings can be written to a topic as the same bytes (ADR 43). */
+  byteForms: z.array(ByteForm).readonly().optional(),
   caveats: Caveats,
 })
 export type SqlResult = z.infer<typeof SqlResult>

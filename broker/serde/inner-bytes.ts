@@ -15,6 +15,7 @@ import { isJson, readText } from './text-decoder.ts'
 
 /** What the schema says about a field of bytes. */
 export interface BytesField {
+  readonly name: string
   readonly notation: Notation
   /** False if the text of a UUID is also valid in the notation, as in Avro's `bytes`. */
   readonly takesPlainUuid: boolean
@@ -22,10 +23,18 @@ export interface BytesField {
   readonly isNumeric: boolean
 }
 
+/** One way in which a field has been shown. `kind` is what the bytes were, and `reading` is what their string means without a mark. */
+export interface ByteForm {
+  readonly field: BytesField
+  readonly kind: ByteMark
+  readonly reading: ByteMark
+}
+
 /** What a decoder has found in the bytes and in the `Any` fields of one payload. */
 export interface InnerParts {
   /** What the text does not show in a readable form. `text` is the string that stands for the bytes, if there is one. */
   readonly binary: { readonly bytes: Buffer; readonly text?: string; readonly isAny?: boolean }[]
+  readonly forms: ByteForm[]
   /** The types of the messages in `Any` fields. */
   readonly anyTypes: AnyType[]
   /** Why an `Any` is not decoded. */
@@ -62,22 +71,42 @@ export function observeParts<Text>(
   }
 }
 
-let lostMarks: readonly ByteMark[] = []
+let sourceForms: readonly ByteForm[] = []
 
-/** Runs an encoder whose text has lost these marks, as the rows of a query have. `readBytes` then refuses a string that may have had one. */
-export function refuseUnmarked<Result>(marks: readonly ByteMark[], encode: () => Result): Result {
-  lostMarks = marks
+/** Runs an encoder whose text has lost its marks, as the rows of a query have. `readBytes` then reads a string as its source showed it. */
+export function withSourceForms<Result>(forms: readonly ByteForm[], encode: () => Result): Result {
+  sourceForms = forms
   try {
     return encode()
   } finally {
-    lostMarks = []
+    sourceForms = []
   }
+}
+
+/**
+ * Returns the bytes that the source field with this name shows as `text`, or null if it has no such form. See `withSourceForms`.
+ * @throws PayloadError if the field has several such forms, or if the string can be from a field with another name, where it meant other bytes.
+ */
+export function restoreBytes(text: string, target: BytesField): Buffer | null {
+  if (sourceForms.length === 0) return null
+  const ownForms = sourceForms.filter(({ field }) => foldName(field.name) === foldName(target.name))
+  const candidates = (ownForms.length > 0 ? ownForms : sourceForms).flatMap(({ field, kind, reading }) => {
+    const bytes = readString(text, field) === reading ? readKind(kind, text, field) : null
+    const shown = bytes && describeBytes(bytes, field)
+    return bytes && shown?.kind === kind && shown.text === text ? [bytes] : []
+  })
+  const restored = ownForms.length > 0 ? candidates[0] : readKind(readString(text, target), text, target)
+  if (candidates.some((bytes) => !restored?.equals(bytes)))
+    throw new PayloadError(
+      `This string can stand for different bytes. Select it as {'@utf8': …} for a text, {'@uuid': …} for a UUID of 16 bytes, or {'@bytes': …} for binary data`,
+    )
+  return candidates[0] ?? null
 }
 
 /** Returns the list that the caller of `observeParts` receives. */
 export function reportedParts(): InnerParts | null {
   if (observer === null) return null
-  observer.parts ??= { binary: [], anyTypes: [] }
+  observer.parts ??= { binary: [], forms: [], anyTypes: [] }
   return observer.parts
 }
 
@@ -89,32 +118,22 @@ export function isNumericName(name: string): boolean {
 /** Returns the JSON value that shows the bytes. */
 export function showBytes(bytes: Buffer, field: BytesField): string | Partial<Record<ByteMark, string>> {
   if (bytes.length === 0) return ''
-  const isNumeric = field.isNumeric && bytes.length <= MAX_NUMERIC_BYTES
-  const text = isNumeric && bytes.length <= UUID_BYTES ? null : findText(bytes)
-  if (text !== null) {
-    const isPlain = readString(text, field) === '@utf8' && observer?.marksAll !== true
-    return isPlain && !(field.notation === 'base64' && HEX_DIGITS.test(text)) ? text : { '@utf8': text }
-  }
-  if (!isNumeric && isUuid(bytes))
-    return field.takesPlainUuid ? formatUuid(bytes) : { '@uuid': formatUuid(bytes) }
-  const raw = bytes.toString(field.notation)
-  if (!isNumeric) reportedParts()?.binary.push({ bytes, text: raw })
-  return field.notation === 'latin1' && readString(raw, field) === '@utf8' ? { '@bytes': raw } : raw
+  const { kind, text, isNumeric } = describeBytes(bytes, field)
+  const reading = kind === '@bytes' && field.notation === 'base64' ? kind : readString(text, field)
+  const parts = reportedParts()
+  parts?.forms.push({ field, kind, reading })
+  if (kind === '@bytes' && !isNumeric) parts?.binary.push({ bytes, text })
+  const isDoubtfulText =
+    kind === '@utf8' && (observer?.marksAll || (field.notation === 'base64' && HEX_DIGITS.test(text)))
+  return kind === reading && !isDoubtfulText ? text : { [kind]: text }
 }
 
-/** Returns the bytes of a string or a marked string, or null for any other value. @throws PayloadError, see `refuseUnmarked`. */
+/** Returns the bytes of a string or a marked string, or null for any other value. @throws PayloadError, see `restoreBytes`. */
 export function readBytes(value: unknown, field: BytesField): Buffer | null {
-  const lostMark = typeof value === 'string' && lostMarks.find((mark) => mayHaveLost(mark, value, field))
-  if (lostMark)
-    throw new PayloadError(
-      `This string can stand for different bytes. Select it as {'@utf8': …} for a text, {'@uuid': …} for a UUID of 16 bytes, or {'@bytes': …} for binary data.`,
-    )
-  const [entry, other] = isObject(value) ? Object.entries(value) : []
-  const [mark, text] = typeof value === 'string' ? [readString(value, field), value] : (entry ?? [])
-  if (typeof text !== 'string' || other !== undefined || /\p{Cs}/u.test(text)) return null
-  if (mark === '@utf8') return Buffer.from(text)
-  if (mark === '@uuid') return parseUuid(text)
-  return mark === '@bytes' && fitsNotation(text, field.notation) ? Buffer.from(text, field.notation) : null
+  if (typeof value === 'string')
+    return restoreBytes(value, field) ?? readKind(readString(value, field), value, field)
+  const [[mark, text] = [], other] = isObject(value) ? Object.entries(value) : []
+  return typeof text === 'string' && other === undefined ? readKind(mark, text, field) : null
 }
 
 /** Returns the mark and the string of a node such as `{"@utf8": "PAID"}`, or null. */
@@ -133,7 +152,7 @@ export function readMarked(node: JsonNode): { readonly mark: ByteMark; readonly 
 export function keepByteKinds(text: string, decodeOriginal: () => string, notation: Notation): string {
   const original = observeParts(decodeOriginal, true).text
   if (!original.includes('{"@u')) return text
-  const field = { notation, takesPlainUuid: notation === 'base64', isNumeric: false }
+  const field = { name: '', notation, takesPlainUuid: notation === 'base64', isNumeric: false }
   let result = ''
   let position = 0
   const visit = (node: JsonNode, before: JsonNode | undefined): void => {
@@ -163,10 +182,19 @@ export function parseUuid(text: string): Buffer | null {
   return UUID.test(text) ? Buffer.from(text.replaceAll('-', ''), 'hex') : null
 }
 
-function mayHaveLost(mark: ByteMark, text: string, field: BytesField): boolean {
-  const [marked, plain] = [readBytes({ [mark]: text }, field), readString(text, field)]
-  const shown = marked === null || plain === mark ? null : showBytes(marked, field)
-  return isObject(shown) && mark in shown
+function describeBytes(bytes: Buffer, field: BytesField) {
+  const isNumeric = field.isNumeric && bytes.length <= MAX_NUMERIC_BYTES
+  const text = isNumeric && bytes.length <= UUID_BYTES ? null : findText(bytes)
+  if (text !== null) return { kind: '@utf8', text, isNumeric } as const
+  if (!isNumeric && isUuid(bytes)) return { kind: '@uuid', text: formatUuid(bytes), isNumeric } as const
+  return { kind: '@bytes', text: bytes.toString(field.notation), isNumeric } as const
+}
+
+function readKind(mark: string | undefined, text: string, { notation }: BytesField): Buffer | null {
+  if (/\p{Cs}/u.test(text)) return null
+  if (mark === '@utf8') return Buffer.from(text)
+  if (mark === '@uuid') return parseUuid(text)
+  return mark === '@bytes' && fitsNotation(text, notation) ? Buffer.from(text, notation) : null
 }
 
 /** A field of Protobuf has two names. */

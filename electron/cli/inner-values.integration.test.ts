@@ -128,18 +128,19 @@ it('gives SQL the strings of bytes, and the types inside an Any', async () => {
   ])
 })
 
-it('refuses to write a string of a query that can be a text or Base64', async () => {
-  const plan = async (data: string) => {
-    const { runId } = await app.run(`SELECT id, ${data} AS data FROM events WHERE id = 'e2'`)
-    return (
-      await app.services.sql.planProduce(
-        { runId, connectionId: app.connectionId, topic: 'events' },
-        CALL_CONTEXT,
-      )
-    ).problem
+it('writes the strings of a query as the bytes that they came from, and refuses one with two meanings', async () => {
+  const plan = async (source: string, data: string) => {
+    const { runId } = await app.run(`SELECT id, ${data} AS data FROM ${source} ORDER BY _offset`)
+    const input = { runId, connectionId: app.connectionId, topic: 'events' }
+    return (await app.services.sql.planProduce(input, CALL_CONTEXT)).problem
   }
-  expect(await plan('data')).toContain("{'@utf8': …}")
-  expect(await plan("{'@utf8': data}")).toBeNull()
+  await fill('mixed', [
+    protoEvent('m1', protoField(2, 'PAID')),
+    protoEvent('m2', protoField(2, Buffer.of(0xff, 0))),
+  ])
+  expect(await plan('events', 'data')).toBeNull()
+  expect(await plan('mixed', 'data')).toContain("{'@utf8': …}")
+  expect(await plan('mixed', "{'@utf8': data}")).toBeNull()
 })
 
 it('imports an export to the same bytes, and encodes its edits', async () => {

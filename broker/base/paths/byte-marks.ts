@@ -8,13 +8,9 @@ export const BYTE_MARKS = ['@utf8', '@uuid', '@bytes'] as const
 /** The only name in the object around a marked string. */
 export type ByteMark = (typeof BYTE_MARKS)[number]
 
-const MARKED_STRING = /\{"(@(?:utf8|uuid|bytes))":("[^"\\]*(?:\\.[^"\\]*)*")\}/g
+const MARKED_STRING = /\{"@(?:utf8|uuid|bytes)":("[^"\\]*(?:\\.[^"\\]*)*")\}/g
 
-/** Returns a decoder's text with plain strings, for a reader that follows no paths. The result cannot be encoded again. */
-export function removeByteMarks(text: string, onMark?: (mark: ByteMark) => void): string {
-  if (!text.includes('@')) return text
-  return text.replace(MARKED_STRING, (_, mark: ByteMark, string: string) => {
-    onMark?.(mark)
-    return string
-  })
+/** Returns a decoder's text with plain strings, for a reader that follows no paths. Encode the result only inside `withSourceForms`. */
+export function removeByteMarks(text: string): string {
+  return text.includes('@') ? text.replace(MARKED_STRING, '$1') : text
 }

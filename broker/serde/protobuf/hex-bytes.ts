@@ -2,10 +2,12 @@
 
 import protobuf from 'protobufjs'
 import { quoteValue } from '../../base/quoted-text.ts'
+import { restoreBytes } from '../inner-bytes.ts'
 import type { JsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import { ANY_NAME } from './any-types.ts'
 import { isWellKnown } from './fill-message-defaults.ts'
+import { describeBytesField } from './inner-values.ts'
 
 /** Finds a string that may be hex. Most texts have none, and need no parsing. */
 export const MAY_HAVE_HEX = /"(?:0x[\da-f]*|[\da-f]{2}[\da-f ]*)"/i
@@ -61,7 +63,8 @@ function listBytesNodes(type: protobuf.Type, node: JsonNode, findAnyType: FindAn
       innerType && isWellKnown(innerType) ? node.entries.find(({ key }) => key === 'value')?.value : node
     return innerType && body ? listBytesNodes(innerType, body, findAnyType) : []
   }
-  if (type.fullName === '.google.protobuf.BytesValue') return node.kind === 'string' ? [node] : []
+  if (type.fullName === '.google.protobuf.BytesValue')
+    return type.fieldsArray.flatMap((field) => listTypedString(node, field))
   if (node.kind !== 'object' || isWellKnown(type)) return []
   return node.entries.flatMap(({ key, value }) => {
     const field = type.fieldsArray.find(({ name, jsonName }) => name === key || jsonName === key)
@@ -75,6 +78,11 @@ function listBytesNodes(type: protobuf.Type, node: JsonNode, findAnyType: FindAn
           : [value]
     if (resolvedType instanceof protobuf.Type)
       return items.flatMap((item) => listBytesNodes(resolvedType, item, findAnyType))
-    return field.type === 'bytes' ? items.filter((item) => item.kind === 'string') : []
+    return field.type === 'bytes' ? items.flatMap((item) => listTypedString(item, field)) : []
   })
+}
+
+/** A string that a query has read from a field of bytes is no hex that a person has typed. */
+function listTypedString(node: JsonNode, field: protobuf.Field): StringNode[] {
+  return node.kind === 'string' && restoreBytes(node.value, describeBytesField(field)) === null ? [node] : []
 }

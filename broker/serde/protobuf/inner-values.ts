@@ -146,6 +146,7 @@ export function describeBytesField(field: protobuf.Field): BytesField {
       /Decimal/.test(field.parent?.name ?? '') ||
       /Decimal/.test(readFieldParameters(field)['connect.name'] ?? '')
     description = {
+      name: field.name,
       notation: 'base64',
       takesPlainUuid: true,
       isNumeric: isDecimal || isNumericName(field.name),

@@ -13,19 +13,11 @@ export const APP_WAYS: readonly Way[] = [
     covers: ['command sql', 'tool run_sql'],
     sameness: 'columns',
     move: produceResult,
-    refuses: {
-      ...Object.fromEntries(
-        [
-          'Avro distant times',
-          'Avro unions of JSON types',
-          'JSON Schema mixed types',
-          'JSON mixed types',
-        ].map((name) => [name, /so its type is text/]),
+    refuses: Object.fromEntries(
+      ['Avro distant times', 'Avro unions of JSON types', 'JSON Schema mixed types', 'JSON mixed types'].map(
+        (name) => [name, /so its type is text/],
       ),
-      // SQL drops the marks of fields of bytes (docs/reference/payloads.md).
-      'Avro scalars': /can stand for different bytes/,
-      'Protobuf scalars': /can stand for different bytes/,
-    },
+    ),
     changes: { 'Protobuf recursion': /free\.fields\.\w( = object|\.nullvalue)/, 'empty objects': /^#[12] / },
   },
   {

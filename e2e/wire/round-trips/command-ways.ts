@@ -38,15 +38,12 @@ export const COMMAND_WAYS: readonly Way[] = [
     covers: ['command produce'],
     sameness: 'bytes',
     takes: ({ kind }) => kind !== 'keys' && kind !== 'number',
-    refuses: {
-      ...Object.fromEntries(
-        ['odd JSON', 'text', 'binary', 'JSON null', 'empty objects'].map((name) => [
-          name,
-          /cannot preserve null, empty or multi-line values/,
-        ]),
-      ),
-      'Protobuf recursion': /An Any of the type “Unknown” has no schema/,
-    },
+    refuses: Object.fromEntries(
+      ['odd JSON', 'text', 'binary', 'JSON null', 'empty objects'].map((name) => [
+        name,
+        /cannot preserve null, empty or multi-line values/,
+      ]),
+    ),
     move: consumeAndProduce,
   },
   {
@@ -98,7 +95,8 @@ async function consumeAndProduce(trip: Trip) {
     '--from',
     skipsFirst ? '1' : '0',
   ])
-  if (stderr !== '') refuse(stderr)
+  // Such an `Any` is reported, and printed in a form that keeps its bytes.
+  if (stderr !== '' && !/An Any of the type “Unknown” has no schema/.test(stderr)) refuse(stderr)
   await runLoupe(trip, ['produce', trip.target, '--yes'], stdout)
 }
 

@@ -116,6 +116,7 @@ function generateValues(random: SeededRandom) {
       Buffer.from([0, 0x7f, 0, 0, 1, 2]),
       ...some(() => bytes(1 + random.below(20))),
     ],
+    textBytes: ['PAID', 'Zürich', '0xab', 'cafe12', '{"a":1}'].map((text) => Buffer.from(text)),
     fixed: (size: number) => [Buffer.alloc(size), Buffer.alloc(size, 0xff), ...some(() => bytes(size))],
     maps: <Value>(value: Value) =>
       [[], [''], ['map'], ['__proto__', 'constructor', 'toString'], ['a', 'A', '1', 'é"']].map((keys) =>
@@ -145,6 +146,7 @@ function avroSamples({
   floats,
   strings,
   binaries,
+  textBytes,
   fixed,
   maps,
   rows,
@@ -178,6 +180,7 @@ function avroSamples({
       ratio: ['double', [...doubles, ...NOT_FINITE]],
       note: ['string', strings],
       blob: ['bytes', binaries],
+      label: ['bytes', textBytes],
       day: ['string', ['2024-03-04 10:00:00', '2024-03-04T10:00:00.500+02:00']],
       digest: [{ type: 'fixed', name: 'Digest', size: 3 }, fixed(3)],
       state: [{ type: 'enum', name: 'State', symbols: ['null', 'NaN'] }, ['null', 'NaN']],
@@ -278,6 +281,7 @@ function protobufSamples({
   floats,
   strings,
   binaries,
+  textBytes,
   maps,
   rows,
 }: Values): Sample[] {
@@ -312,6 +316,7 @@ function protobufSamples({
         ratio: ['double', [...doubles, ...NOT_FINITE]],
         long_note: ['string', strings],
         blob: ['bytes', binaries],
+        label: ['bytes', textBytes],
         state: ['State', [0, 1, -1]],
       },
       { nested: 'enum State { NEW = 0; PAID = 1; LOST = -1; }' },

@@ -4,7 +4,7 @@
  */
 
 import { z } from 'zod'
-import type { ByteMark } from '#broker/base/paths/byte-marks'
+import type { ByteForm } from '#broker/serde/inner-bytes'
 import { type Caveat } from '#contract/caveat'
 import { query, stream } from '#contract/define'
 import type { SqlSpan } from '#contract/logic/sql/sql-text'
@@ -97,8 +97,7 @@ export interface StoredResult {
   readonly columns: readonly SqlColumn[]
   /** The number of result rows. If the result is truncated, the result file contains one additional row. */
   readonly rowCount: number
-  /** See `refuseUnmarked`. */
-  readonly lostMarks?: readonly ByteMark[]
+  readonly byteForms?: readonly ByteForm[] | undefined
 }
 
 export interface ExportCall extends StoredResult {

@@ -7,6 +7,7 @@ import { type OffsetRange, systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
 import { formatNames } from '#broker/base/format-names'
 import { MASK } from '#broker/base/mask'
+import type { ByteForm } from '#broker/serde/inner-bytes'
 import type { Shape } from '#broker/serde/json-text/shape'
 import type { Masker } from '#broker/serde/masker'
 import { advice, approximate, type Caveat, incomplete, listMessages } from '#contract/caveat'
@@ -78,6 +79,7 @@ export interface LoadedTable {
   readonly shape?: Shape
   /** True if a key has Connect's `{"schema": …, "payload": …}`. */
   readonly hasKeyEnvelope?: boolean
+  readonly byteForms?: readonly ByteForm[] | undefined
   readonly files: readonly string[]
   readonly caveats: readonly Caveat[]
   readonly snapshotAtMs?: number
@@ -100,6 +102,7 @@ export async function loadTopic(options: LoadTopicOptions): Promise<LoadedTable>
     shape,
     masks: { paths: maskedPaths, hiddenNames: content.hiddenNames, hasPlaceholders },
     hasKeyEnvelope: content.hasKeyEnvelope === true,
+    byteForms: content.byteForms,
     caveats: [
       ...describeTypeConflicts(options, shape, fields),
       ...table.caveats,

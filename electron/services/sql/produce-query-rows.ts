@@ -2,7 +2,7 @@
 
 import type { KafkaClient, ProducerRecord } from '#broker'
 import { describeError } from '#broker/base/logger'
-import { refuseUnmarked } from '#broker/serde/inner-bytes'
+import { withSourceForms } from '#broker/serde/inner-bytes'
 import { approximate } from '#contract/caveat'
 import { AppError, listChoices, refusal } from '#contract/errors'
 import type { SqlProducePlan, SqlRow } from '#contract/sql'
@@ -132,7 +132,7 @@ async function openRowRecords(
   const records = new RowRecords(result.columns, { key, value, fitter }, options)
   const place = async (rows: ReturnType<RowRecords['toRecord']>[]) =>
     withFurtherTombstones(await follower.place(rows, keyInput)).records
-  const toRecord = (row: SqlRow) => refuseUnmarked(result.lostMarks ?? [], () => records.toRecord(row))
+  const toRecord = (row: SqlRow) => withSourceForms(result.byteForms ?? [], () => records.toRecord(row))
   return { records, toRecord, place, rules: fitter.rules }
 }
 

@@ -1,12 +1,14 @@
 /** Decodes records and converts them to lines of JSON for DuckDB. */
 
 import { isUtf8 } from 'node:buffer'
+import { isDeepStrictEqual } from 'node:util'
 import type { RecordView } from '#broker'
 import { BoundedCache } from '#broker/base/bounded-cache'
 import { showsMask } from '#broker/base/mask'
 import { removeByteMarks } from '#broker/base/paths/byte-marks'
 import { ValueView } from '#broker/base/paths/value-view'
 import { findEnvelope, openEnvelope } from '#broker/base/paths/wrappers'
+import type { ByteForm } from '#broker/serde/inner-bytes'
 import { type InnerParts, observeParts } from '#broker/serde/inner-bytes'
 import type { Masker } from '#broker/serde/masker'
 import type { ConnectType } from '#broker/serde/model/connect-envelope'
@@ -267,10 +269,10 @@ export class RecordLineWriter {
       this.#anyTypeLists.set(typeNames, true)
       addAnyFields(content.shape, ValueView.open(text), parts.anyTypes)
     }
-    if (!this.#decoder.mayHaveByteMarks(part)) return text
-    return removeByteMarks(text, (mark) => {
-      if (!content.lostMarks?.includes(mark)) content.lostMarks = [...(content.lostMarks ?? []), mark]
-    })
+    for (const form of parts?.forms ?? [])
+      if (!content.byteForms?.some((known) => isSameForm(known, form)))
+        content.byteForms = [...(content.byteForms ?? []), form]
+    return this.#decoder.mayHaveByteMarks(part) ? removeByteMarks(text) : text
   }
 
   /** Adds the types that the schema of the current value declares, once for each schema. */
@@ -373,4 +375,13 @@ function toHex(bytes: Buffer | null, masker: Masker | null): string | null {
   if (bytes === null) return null
   const hex = `0x${bytes.toString('hex')}`
   return masker === null ? hex : masker.hideText(hex)
+}
+
+function isSameForm(left: ByteForm, right: ByteForm): boolean {
+  return (
+    left.kind === right.kind &&
+    left.reading === right.reading &&
+    (left.field === right.field ||
+      (left.field.name === right.field.name && isDeepStrictEqual(left.field, right.field)))
+  )
 }

@@ -51,12 +51,12 @@ export class RunHistory {
         'not-found',
         'This result is no longer stored. Run the query again. To keep a result, pin it.',
       )
-    const lostMarks = result.caveats.flatMap(({ data }) => data?.lostMarks ?? [])
+
     return {
       resultFile: this.resultFilePath(runId),
       columns: result.columns,
       rowCount: result.rowCount,
-      lostMarks,
+      byteForms: result.byteForms,
     }
   }
 

@@ -87,6 +87,7 @@ export async function runStatement(call: RunCall, dependencies: RunDependencies)
     }
     dependencies.onLoaded(totals.readRecords, clock.monotonicMs() - startMs)
     const snapshotTimesMs = [...tables.values()].flatMap(({ snapshotAtMs }) => snapshotAtMs ?? [])
+    const byteForms = [...tables.values()].flatMap((table) => table.byteForms ?? [])
     const execution = await dependencies.inTurn(() => {
       dependencies.report({ step: 'Running the query', doneRecords: 0, totalRecords: 0 })
       return execute(call, tables, sharedOptions)
@@ -94,6 +95,7 @@ export async function runStatement(call: RunCall, dependencies: RunDependencies)
     result = {
       ...execution,
       ...totals,
+      ...(byteForms.length > 0 ? { byteForms } : {}),
       snapshotAtMs: snapshotTimesMs.length === 0 ? null : Math.min(...snapshotTimesMs),
       caveats: [...execution.caveats, ...(await warnOfRoundedColumns(call.parquetFiles, sharedOptions))],
     }

@@ -4,10 +4,10 @@
  */
 
 import { countOf } from '#broker/base/count-of'
-import type { ByteMark } from '#broker/base/paths/byte-marks'
 import type { FieldSelection } from '#broker/serde/field-selection'
+import type { ByteForm } from '#broker/serde/inner-bytes'
 import { emptyShape, type Shape } from '#broker/serde/json-text/shape'
-import { advice, approximate, type Caveat, incomplete } from '#contract/caveat'
+import { approximate, type Caveat, incomplete } from '#contract/caveat'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import type { SqlColumn } from '#contract/sql'
 import { MAX_DATE_MS } from '#contract/values'
@@ -31,8 +31,8 @@ export interface TopicContent {
   wasRegistryFailing: boolean
   /** Why the first `Any` of Protobuf that is not decoded has no fields. */
   anyProblem?: string
-  /** The marks that were removed from the strings of bytes. */
-  lostMarks?: readonly ByteMark[]
+  /** The distinct ways in which the fields of bytes were shown. */
+  byteForms?: readonly ByteForm[]
   /** True if a key has Connect's `{"schema": …, "payload": …}`. */
   hasKeyEnvelope?: boolean
   /** True if the table has the `SIZE_COLUMNS`. */
@@ -175,11 +175,7 @@ export function listContentCaveats(topic: string, content: TopicContent): Caveat
     caveats.push(
       incomplete('undecoded', `A part of some values of ${topic} cannot be decoded. ${content.anyProblem}`),
     )
-  if (content.lostMarks !== undefined)
-    caveats.push({
-      ...advice(`Some fields of bytes in ${topic} are shown as a text or a UUID.`),
-      data: { lostMarks: content.lostMarks },
-    })
+
   if (undecoded.key.count > 0)
     caveats.push(
       approximate(

@@ -26,7 +26,7 @@ export function findSchemaNames({ part, payloads }: OpenPart): SchemaNames | nul
   const hasOwnCodec = decoder !== undefined && 'codec' in decoder && decoded?.format === undefined
   const codec = hasOwnCodec ? decoder.codec : findFileCodec({ part, payloads })
   const names = codec && readNames(codec, !hasOwnCodec || decoder.schema.type !== 'JSON')
-  if (names === null || decoded?.innerParts === undefined) return names
+  if (names === null || !decoded?.innerParts?.anyTypes.length) return names
   // The codec learns the names inside an `Any` from the records.
   return { ...names, fieldNames: new Set([...names.fieldNames, ...(codec?.fieldNames?.().keys() ?? [])]) }
 }

@@ -266,7 +266,7 @@ it('leaves a trace id in Base64, and visible', () => {
   expect(decodeWithCodec(Buffer.concat([Buffer.of(0), protoField(1, uuidBytes(UUID))]), codec)).toMatchObject(
     {
       text: `{"traceId":"${uuidBytes(UUID).toString('base64')}"}`,
-      innerParts: undefined,
+      innerParts: { binary: [] },
     },
   )
 })
