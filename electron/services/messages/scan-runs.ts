@@ -8,7 +8,7 @@ import { releaseNewest } from './newest-partitions.ts'
 import type { PartitionCursor } from './scan-cursor.ts'
 import { DECODE_TIME_SLICE_MS, ScanRun } from './scan-run.ts'
 import { type ScanRunOptions } from './scan-run-options.ts'
-import { isPage } from './scan-shape.ts'
+import { dropsRecords, isPage } from './scan-shape.ts'
 import { SkipAhead } from './skip-ahead.ts'
 
 /** The `maxWaitMs` of a fetch. Only a live tail needs a long poll, because other scans read existing records. */
@@ -40,7 +40,7 @@ export class ScanRuns {
   readonly topics: readonly TopicRun[]
   readonly #options: ScanRunsOptions
   readonly #reader: RecordReader
-  readonly #isFiltering: boolean
+  readonly #dropsRecords: boolean
   readonly #closeController = new AbortController()
   /** Null unless the scan is a live tail. */
   readonly #endOffsetPoller: EndOffsetPoller | null
@@ -57,7 +57,7 @@ export class ScanRuns {
     const liveWaitMs = Math.max(SCAN_FETCH_MAX_WAIT_MS, Math.floor(LIVE_FETCH_MAX_WAIT_MS / pollCount))
     this.#options = options
     this.#skipAhead = isLive && input.skipsAhead && options.isRemote ? new SkipAhead() : null
-    this.#isFiltering = input.filters.length > 0 || input.predicate.trim() !== ''
+    this.#dropsRecords = dropsRecords(input)
     this.#reader = new RecordReader(client, {
       runtime: { clock, random },
       isolation,
@@ -75,7 +75,7 @@ export class ScanRuns {
       },
       onDiverged: (partition, divergence) =>
         runs.get(partition.topic)?.partitions.handleDivergence(partition, divergence),
-      decompressesAhead: this.#isFiltering && !isLive,
+      decompressesAhead: this.#dropsRecords && !isLive,
       sizeFetch:
         options.isRemote === true && isPage(input)
           ? (partition, offset) => runs.get(partition.topic)?.sizer?.sizeFetch(partition, offset) ?? 1
@@ -141,12 +141,12 @@ export class ScanRuns {
   }
 
   /**
-   * Sends the next fetches of a filtered scan early, so that fetching overlaps with filtering. Returns true if the scan
-   * is filtered. An unfiltered scan does not prefetch, because it usually needs only one fetch.
+   * Sends the next fetches of a scan that drops records early, so that fetching overlaps with filtering. Returns true for
+   * such a scan. Any other scan does not prefetch, because it usually needs only one fetch.
    */
   prefetch(): boolean {
-    if (this.#isFiltering) this.#reader.sendFetches()
-    return this.#isFiltering
+    if (this.#dropsRecords) this.#reader.sendFetches()
+    return this.#dropsRecords
   }
 
   /**

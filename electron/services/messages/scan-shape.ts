@@ -43,6 +43,12 @@ export function isPage(input: Kind): boolean {
   return input.from.type !== 'live' && !isLongScan(input)
 }
 
+/** Returns true if the scan can read many records without a row: a search, or a long read that looks for late records. */
+export function dropsRecords(input: Kind & Pick<ScanInput, 'to'>): boolean {
+  const { filters, predicate, to } = input
+  return filters.length > 0 || predicate.trim() !== '' || (to.type === 'timestamp' && isLongScan(input))
+}
+
 /** Returns true for a look at some records, such as that for a hint, which any partitions can serve. */
 export function isSample({
   ignoresTransactions,
