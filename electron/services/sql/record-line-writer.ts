@@ -22,6 +22,7 @@ import type { DecodedPayload, PayloadPart } from '../shared/payloads/schema-payl
 import type { SchemaLoader } from '../shared/payloads/waiting-schemas.ts'
 import { FieldReader } from '../shared/records/field-reader.ts'
 import { showsNumberKey } from '../shared/records/masked-view.ts'
+import { hasOtherAsciiKey } from './has-other-ascii-key.ts'
 import { JsonScanner } from './json-scanner.ts'
 import { listHiddenNames, listMaskedPaths } from './masked-paths.ts'
 import { namesColumn, selectFields } from './read-paths.ts'
@@ -107,6 +108,7 @@ export class RecordLineWriter {
     const { keys, needsValues, masker, schemas, content } = this.#options
     const missingId = this.#decoder.prepare(record, needsValues)
     if (missingId !== null) return schemas?.load(missingId) ?? null
+    if (keys !== null && this.#hasOtherPlainKey(record, keys)) return null
     const key = this.#needsKeys ? this.#decodeKey(record, partition) : null
     if (masker !== null) this.#noteMasked('_key', key)
     if (content.hasKeyEnvelope !== true && key?.startsWith('{') && findEnvelope(key) !== null)
@@ -149,6 +151,13 @@ export class RecordLineWriter {
   completeTypes(): void {
     for (const types of this.#avroTypes.values()) types.complete()
     for (const type of this.#connectTypes) addConnectFields(this.#options.content.shape, type)
+  }
+
+  /** Masking and decoding can turn any bytes into a wanted key. */
+  #hasOtherPlainKey(record: RecordView, keys: readonly string[]): boolean {
+    const { masker, formats } = this.#options
+    const isPlain = masker === null && formats.key !== 'hex' && this.#decoder.decode('key') === null
+    return isPlain && hasOtherAsciiKey(record, keys)
   }
 
   /** A statement also compares the payload of an envelope, which DuckDB writes without spaces and with its own escapes. */
