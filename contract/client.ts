@@ -2,7 +2,7 @@
  * The RPC client for the back end. It works over any transport and supports typed calls, streams with flow control, and
  * cancellation.
  */
-import type { Client, Contract, MethodDefinition } from './define.ts'
+import type { CallOptions, Client, Contract, MethodDefinition } from './define.ts'
 import { HostMessage, STREAM_CREDIT, type Transport } from './envelope.ts'
 import { AppError, type WireError } from './errors.ts'
 
@@ -84,15 +84,14 @@ interface MethodDescriptor {
 
 function createMethod(clientState: ClientState, descriptor: MethodDescriptor): unknown {
   return descriptor.definition.kind === 'stream'
-    ? (input: unknown, options: { signal?: AbortSignal } = {}) =>
+    ? (input: unknown, options: CallOptions = {}) =>
         openStream(clientState, descriptor, { input, ...options })
-    : (input: unknown, options: { signal?: AbortSignal } = {}) =>
+    : (input: unknown, options: CallOptions = {}) =>
         callMethod(clientState, descriptor, { input, ...options })
 }
 
-interface CallArguments {
+interface CallArguments extends CallOptions {
   readonly input: unknown
-  readonly signal?: AbortSignal
 }
 
 function callMethod(
@@ -103,15 +102,15 @@ function callMethod(
   const { transport, calls } = clientState
   return new Promise((resolve, reject) => {
     if (clientState.isClosed()) return reject(disconnectedError())
-    if (args.signal?.aborted) return reject(cancelledError())
+    const { input, requestId, signal } = args
+    if (signal?.aborted && requestId === undefined) return reject(cancelledError())
     const onAbort = () => {
-      calls.delete(id)
       transport.send({ type: 'cancel', id })
-      reject(cancelledError())
+      if (requestId === undefined) settle(() => reject(cancelledError()))
     }
     const settle = (action: () => void) => {
       calls.delete(id)
-      args.signal?.removeEventListener('abort', onAbort)
+      signal?.removeEventListener('abort', onAbort)
       action()
     }
     const id = clientState.registerCall({
@@ -120,8 +119,9 @@ function callMethod(
       onEnd: () => settle(() => resolve(undefined)),
       onError: (error) => settle(() => reject(error)),
     })
-    args.signal?.addEventListener('abort', onAbort, { once: true })
-    transport.send({ type: 'call', id, area: descriptor.area, method: descriptor.method, input: args.input })
+    signal?.addEventListener('abort', onAbort, { once: true })
+    const request = requestId === undefined ? {} : { requestId, isCancelled: signal?.aborted === true }
+    transport.send({ type: 'call', id, area: descriptor.area, method: descriptor.method, input, ...request })
   })
 }
 

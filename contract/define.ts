@@ -37,7 +37,7 @@ export interface ChangeLabel {
   readonly objectName: string
 }
 
-/** A method that changes data. The transport never retries it. */
+/** A method that changes data. It is repeated only with a `requestId`. */
 export interface Mutation<I extends Schema = Schema, O extends Schema = Schema> {
   readonly kind: 'mutation'
   readonly doc: string
@@ -112,6 +112,11 @@ export type Implements<C extends Contract> = { readonly [Name in keyof C]: Imple
 /** Options of every call on the client side. */
 export interface CallOptions {
   readonly signal?: AbortSignal
+  /**
+   * A UUID. The back end runs a call with this id only once, even on another connection. If `signal` aborts such a call, it
+   * still waits for the service, and so tells whether the change was made.
+   */
+  readonly requestId?: string
 }
 
 type ClientMethod<E> =
@@ -126,4 +131,13 @@ type ClientMethod<E> =
 /** The client of a contract, with one function for each method. */
 export type Client<C extends Contract> = {
   readonly [Name in keyof C]: { readonly [Method in keyof C[Name]]: ClientMethod<C[Name][Method]> }
+}
+
+/** A client without the mutations. */
+export type Reader<C extends Contract> = {
+  readonly [Name in keyof C]: {
+    readonly [Method in keyof C[Name] as C[Name][Method]['kind'] extends 'mutation'
+      ? never
+      : Method]: ClientMethod<C[Name][Method]>
+  }
 }

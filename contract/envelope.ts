@@ -10,7 +10,17 @@ const CallId = z.number().int().min(0)
 /** A message from the UI to the back end. */
 export const ClientMessage = z.discriminatedUnion('type', [
   /** Start a query or mutation. */
-  z.object({ type: z.literal('call'), id: CallId, area: z.string(), method: z.string(), input: z.unknown() }),
+  z.object({
+    type: z.literal('call'),
+    id: CallId,
+    area: z.string(),
+    method: z.string(),
+    input: z.unknown(),
+    /** See `CallOptions`. */
+    requestId: z.uuid().optional(),
+    /** Asks only for the outcome of the request. It is cancelled if it still runs, and not started if it is new. */
+    isCancelled: z.boolean().optional(),
+  }),
   /** Start a stream. `credit` is the number of items that the service can send before it must wait. */
   z.object({
     type: z.literal('open'),
@@ -50,3 +60,6 @@ export const STREAM_CREDIT = 64
 
 /** Maximum number of open calls and streams per transport. Further calls are rejected. */
 export const MAX_CALLS_IN_FLIGHT = 256
+
+/** The back end remembers the outcome of a call with a `requestId` for this time. */
+export const REQUEST_MEMORY_MS = 240_000

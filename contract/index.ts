@@ -12,7 +12,7 @@ import { configFiles } from './config-files.ts'
 import { connect } from './connect.ts'
 import { connections } from './connections.ts'
 import { copy } from './copy.ts'
-import type { Client, Implements } from './define.ts'
+import type { Client, Implements, Reader } from './define.ts'
 import { exactCopy } from './exact-copy.ts'
 import { experiments } from './experiments.ts'
 import { flow } from './flow.ts'
@@ -90,5 +90,7 @@ export const contract = {
 export type AppContract = typeof contract
 /** The implementations of all services. */
 export type AppServices = Implements<AppContract>
-/** The client that the UI uses. */
+/** What the UI can call outside an action. */
+export type AppReader = Reader<AppContract>
+/** The client with all methods. */
 export type AppClient = Client<AppContract>

@@ -3,6 +3,7 @@
  * `Origin` and must include the token that is generated at startup. The static files need no token, because they
  * contain no user data.
  */
+
 import { randomBytes } from 'node:crypto'
 import fs from 'node:fs'
 import type http from 'node:http'
@@ -14,6 +15,7 @@ import { isSameSecret, openHttpServer, parsePathAndQuery } from '#broker/http/ht
 import type { Contract } from '#contract/define'
 import { CONTENT_SECURITY_POLICY } from './content-security-policy.ts'
 import { contentTypeOf } from './content-types.ts'
+import { RequestLog } from './request-log.ts'
 import { type ServeOptions, serveTransport } from './rpc-server.ts'
 import {
   createWebSocketTransport,
@@ -24,6 +26,8 @@ import {
 
 /** Maximum number of connected browser tabs or commands. */
 const MAX_TABS = 32
+/** A change continues for this time after its window has lost the connection. */
+const RECONNECT_MS = 15_000
 
 /** Maximum number of connections. Each tab can open six connections for static files, and one for the WebSocket. */
 const MAX_CONNECTIONS = MAX_TABS * 7
@@ -62,6 +66,7 @@ export async function openHttpHost<C extends Contract>(options: HttpHostOptions<
     maxPayload: MAX_MESSAGE_BYTES,
     handleProtocols: (protocols) => [...protocols][0] ?? false,
   })
+  const requests = new RequestLog(RECONNECT_MS)
   const server = await openHttpServer({
     port: options.port,
     routes: [
@@ -83,7 +88,7 @@ export async function openHttpHost<C extends Contract>(options: HttpHostOptions<
     upgrade: (message, socket, head) => {
       checkUpgradeRequest(message, { token, openTabCount: webSocketServer.clients.size })
       webSocketServer.handleUpgrade(message, socket, head, (webSocket) =>
-        serveTransport(createWebSocketTransport(webSocket), options),
+        serveTransport(createWebSocketTransport(webSocket), { ...options, requests }),
       )
     },
   })
@@ -92,6 +97,7 @@ export async function openHttpHost<C extends Contract>(options: HttpHostOptions<
     token,
     url: `http://127.0.0.1:${server.port}/#token=${token}`,
     close: async () => {
+      requests.close()
       webSocketServer.close()
       await server.close()
     },

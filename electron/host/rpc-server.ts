@@ -2,16 +2,20 @@
  * The RPC server, which works over any transport. It validates the input of a call, calls the service and sends the
  * result. A stream sends an item only if the client has granted credit for it. Every error becomes an `AppError`.
  */
+
 import { randomUUID } from 'node:crypto'
 import { describeError, type Logger } from '#broker/base/logger'
 import type { Contract, Implements, MethodDefinition } from '#contract/define'
 import { ClientMessage, type HostMessage, MAX_CALLS_IN_FLIGHT, type Transport } from '#contract/envelope'
 import { AppError, type WireError } from '#contract/errors'
+import { type CallOutcome, type JoinedRequest, RequestLog } from './request-log.ts'
 
 type AnyMethod = (input: unknown, context: { readonly signal: AbortSignal }) => unknown
 
 /** An open call or stream. */
 class Call {
+  /** Set for a call with a request id, which can outlive its connection. */
+  request: JoinedRequest | null = null
   readonly abortController = new AbortController()
   #credit = 0
   #wake: () => void = () => {}
@@ -39,7 +43,13 @@ class Call {
 
   cancel(): void {
     this.abortController.abort(new AppError('cancelled', 'The call was cancelled.'))
+    this.request?.cancel()
     this.#wake()
+  }
+
+  disconnect(): void {
+    if (this.request === null) this.cancel()
+    else this.request.leave()
   }
 }
 
@@ -47,14 +57,17 @@ export interface ServeOptions<C extends Contract> {
   readonly contract: C
   readonly services: Implements<C>
   readonly logger: Logger
+  /** A host whose clients reconnect passes the same log for all its transports. */
+  readonly requests?: RequestLog
 }
 
 /** Serves `transport` until it closes, and then cancels open calls and streams. */
 export function serveTransport<C extends Contract>(transport: Transport, options: ServeOptions<C>): void {
   const calls = new Map<number, Call>()
+  const { requests = new RequestLog(0) } = options
   const send = (message: HostMessage) => transport.send(message)
   transport.onClose(() => {
-    for (const call of calls.values()) call.cancel()
+    for (const call of calls.values()) call.disconnect()
     calls.clear()
   })
   transport.onMessage((value) => {
@@ -81,7 +94,7 @@ export function serveTransport<C extends Contract>(transport: Transport, options
     calls.set(message.id, call)
     const handleMessage = message.type === 'call' ? handleCall : handleStream
     if (message.type === 'open') call.grantCredit(message.credit)
-    void handleMessage(message, { ...options, call, send }).finally(() => calls.delete(message.id))
+    void handleMessage(message, { ...options, requests, call, send }).finally(() => calls.delete(message.id))
   })
 }
 
@@ -89,6 +102,7 @@ interface ServerCallContext {
   readonly contract: Contract
   readonly services: unknown
   readonly logger: Logger
+  readonly requests: RequestLog
   readonly call: Call
   readonly send: (message: HostMessage) => void
 }
@@ -98,25 +112,40 @@ interface CallMessage {
   readonly area: string
   readonly method: string
   readonly input: unknown
+  readonly requestId?: string | undefined
+  readonly isCancelled?: boolean | undefined
 }
 
 async function handleCall(message: CallMessage, callContext: ServerCallContext): Promise<void> {
+  const { call, requests, send } = callContext
+  const run = (signal: AbortSignal) => runCall(message, callContext, signal)
+  if (message.requestId !== undefined) call.request = requests.join(message.requestId, run)
+  if (message.isCancelled === true) call.cancel()
+  const outcome = await (call.request?.outcome ?? run(call.abortController.signal))
   try {
-    const { definition, method } = findMethod(message, callContext, ['query', 'mutation'])
-    const input = parseInput(definition, message.input)
-    const output = await method(input, { signal: callContext.call.abortController.signal })
-    if (definition.kind === 'stream') return
-    callContext.send({
-      type: 'result',
-      id: message.id,
-      output: parseOutput(definition.output, output, message),
-    })
+    send({ ...outcome, id: message.id })
   } catch (error) {
-    callContext.send({
-      type: 'error',
-      id: message.id,
-      error: toWireError(error, message, callContext.logger),
-    })
+    send({ type: 'error', id: message.id, error: toWireError(error, message, callContext.logger) })
+  }
+}
+
+async function runCall(
+  message: CallMessage,
+  callContext: ServerCallContext,
+  signal: AbortSignal,
+): Promise<CallOutcome> {
+  try {
+    if (message.isCancelled === true) throw new AppError('cancelled', 'The call was cancelled.')
+    const { definition, method } = findMethod(message, callContext, ['query', 'mutation'])
+    const output = await method(parseInput(definition, message.input), { signal })
+    return {
+      type: 'result',
+      output: 'output' in definition ? parseOutput(definition.output, output, message) : null,
+    }
+  } catch (error) {
+    // Node's own functions wrap the reason of a signal.
+    const isAbort = signal.aborted && error instanceof Error && error.name === 'AbortError'
+    return { type: 'error', error: toWireError(isAbort ? signal.reason : error, message, callContext.logger) }
   }
 }
 

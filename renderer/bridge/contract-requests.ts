@@ -1,7 +1,7 @@
 /** Derives React Query options and streams from the contract. A method is named like `topics.list`. */
 import { hashKey, queryOptions } from '@tanstack/react-query'
 import { useCallback } from 'react'
-import type { AppClient, AppContract } from '#contract'
+import type { AppClient, AppContract, AppReader } from '#contract'
 import type { CallOptions } from '#contract/define'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from './client-context.tsx'
@@ -14,6 +14,8 @@ type NameOf<Kind> = {
       : never
   }[keyof AppContract[Area] & string]
 }[keyof AppContract]
+
+export type MutationName = NameOf<'mutation'>
 
 type MethodOf<Name> = Name extends `${infer Area extends keyof AppClient}.${infer Method}`
   ? AppClient[Area][Method & keyof AppClient[Area]]
@@ -29,10 +31,15 @@ type Methods<Result> = Record<string, Record<string, (input: unknown, options: C
 /** The start of the key of every query about a connection, so that they can be invalidated at once. */
 export const connectionKey = (id: ConnectionId) => ['connection', id] as const
 
-function call<Result>(client: AppClient, name: string, input: unknown, signal: AbortSignal): Result {
+export function callByName<Result>(
+  client: AppReader,
+  name: string,
+  input: unknown,
+  options: CallOptions,
+): Result {
   const [area = '', method = ''] = name.split('.')
   // The casts are safe, because the callers' types tie the name to its input and its result.
-  return (client as unknown as Methods<Result>)[area]?.[method]?.(input, { signal }) as Result
+  return (client as unknown as Methods<Result>)[area]?.[method]?.(input, options) as Result
 }
 
 /**
@@ -40,14 +47,14 @@ function call<Result>(client: AppClient, name: string, input: unknown, signal: A
  * connection. Spread the result to add options, such as `refetchInterval`.
  */
 export function contractQuery<Name extends NameOf<'query'>>(
-  client: AppClient,
+  client: AppReader,
   name: Name,
   input: InputOf<Name>,
 ) {
   const { connectionId } = input as { readonly connectionId?: ConnectionId }
   return queryOptions({
     queryKey: [...(connectionId === undefined ? [] : connectionKey(connectionId)), ...name.split('.'), input],
-    queryFn: ({ signal }) => call<Promise<OutputOf<Name>>>(client, name, input, signal),
+    queryFn: ({ signal }) => callByName<Promise<OutputOf<Name>>>(client, name, input, { signal }),
   })
 }
 
@@ -59,5 +66,5 @@ export function useContractStream<Name extends NameOf<'stream'>>(
   const client = useClient()
   const inputHash = hashKey([input])
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- The hash stands for the input.
-  return useCallback((signal) => call(client, name, input, signal), [client, name, inputHash])
+  return useCallback((signal) => callByName(client, name, input, { signal }), [client, name, inputHash])
 }

@@ -1,6 +1,8 @@
 import { Plus } from 'lucide-react'
-import type { ComponentPropsWithRef, ReactNode } from 'react'
+import { type ComponentPropsWithRef, type ReactNode, useState } from 'react'
 import { cx } from '../lib/cx.ts'
+import { findStartedAction, waitForAction } from './actions/running-actions.ts'
+import { useDelayedFlag } from './skeleton.tsx'
 import { Tooltip } from './tooltip.tsx'
 import './button.css'
 
@@ -15,8 +17,11 @@ export interface ButtonProps extends Omit<ComponentPropsWithRef<'button'>, 'disa
   readonly disabledReason?: string | null | undefined
 }
 
+/** Shows a spinner while the action that its click has started is running. */
 export function Button(props: ButtonProps) {
   const { variant = 'default', isSmall, icon, isBusy, disabledReason, children, className, ...rest } = props
+  const [isRunning, setIsRunning] = useState(false)
+  const showsSpinner = useDelayedFlag(isRunning) || isBusy === true
   const isDisabled = isBusy === true || (disabledReason !== null && disabledReason !== undefined)
   const button = (
     <button
@@ -27,11 +32,14 @@ export function Button(props: ButtonProps) {
       aria-description={disabledReason ?? undefined}
       aria-busy={isBusy}
       onClick={(event) => {
-        if (isDisabled) event.preventDefault()
-        else rest.onClick?.(event)
+        if (isDisabled) return event.preventDefault()
+        const actionId = findStartedAction(() => rest.onClick?.(event))
+        if (actionId === null) return
+        setIsRunning(true)
+        void waitForAction(actionId, ({ notice }) => notice !== null).then(() => setIsRunning(false))
       }}
     >
-      {isBusy === true ? <span className="button-spinner" aria-hidden="true" /> : icon}
+      {showsSpinner ? <span className="button-spinner" aria-hidden="true" /> : icon}
       {children}
     </button>
   )

@@ -8,6 +8,7 @@ async function renderDialog(props: Partial<ConfirmDialogProps> = {}) {
   const onCancel = vi.fn()
   const screen = await renderWidget(
     <ConfirmDialog
+      name="topics/delete-topics"
       title="Delete topic"
       confirmLabel="Delete"
       onConfirm={onConfirm}

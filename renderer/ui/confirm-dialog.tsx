@@ -1,9 +1,11 @@
 import { type ReactNode, useState } from 'react'
+import type { FormName } from './actions/form-names.ts'
 import { Dialog, DialogFooter, DialogProblem } from './dialog.tsx'
 import { WholeText } from './name/whole-text.tsx'
 import { TextField } from './text-field.tsx'
 
 export interface ConfirmDialogProps {
+  readonly name: FormName
   readonly title: string
   /** The body of the dialog, which describes the consequences of the action. */
   readonly children: ReactNode
@@ -39,6 +41,7 @@ export function ConfirmDialog(props: ConfirmDialogProps) {
   }
   return (
     <Dialog
+      name={props.name}
       isOpen
       title={title}
       {...(props.width === undefined ? {} : { width: props.width })}

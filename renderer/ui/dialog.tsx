@@ -1,9 +1,15 @@
 import { Modal } from '@mantine/core'
-import { type ReactNode, useId } from 'react'
+import { createContext, type ReactNode, useContext, useId } from 'react'
+import type { FormName } from './actions/form-names.ts'
+import { type DialogActions, useDialogActions } from './actions/use-dialog-actions.ts'
 import { Button, DisabledReason } from './button.tsx'
+import { Notice } from './notice.tsx'
 import './dialog.css'
 
+const ActionsContext = createContext<DialogActions | null>(null)
+
 export interface DialogProps {
+  readonly name: FormName
   readonly isOpen: boolean
   readonly title: string
   readonly onClose: () => void
@@ -22,7 +28,9 @@ export interface DialogProps {
   readonly onSubmit?: () => void
 }
 
+/** Closing the dialog cancels the actions that were started in it. */
 export function Dialog({
+  name,
   isOpen,
   title,
   onClose,
@@ -33,25 +41,38 @@ export function Dialog({
   isTextOnly,
   onSubmit,
 }: DialogProps) {
+  const actions = useDialogActions(isOpen)
+  const { notice, dismissNotice } = actions
   const content = (
-    <>
+    <ActionsContext value={actions}>
       <div
         className="dialog-body"
+        data-form={name}
+        inert={notice !== null}
         {...(isTextOnly === true ? { tabIndex: 0, role: 'group', 'aria-label': title } : {})}
       >
         {children}
       </div>
       {/* This element is always rendered, because screen readers announce changes only in elements that already exist. */}
       <div className="dialog-result" aria-live="polite">
-        {result}
+        {notice === null ? result : <Notice role="alert">{notice}</Notice>}
       </div>
-      {footer !== undefined && <div className="dialog-footer">{footer}</div>}
-    </>
+      {notice === null ? (
+        footer !== undefined && <div className="dialog-footer">{footer}</div>
+      ) : (
+        <div key="notice" className="dialog-footer">
+          <div className="fill" />
+          <Button variant="primary" autoFocus onClick={dismissNotice}>
+            OK
+          </Button>
+        </div>
+      )}
+    </ActionsContext>
   )
   return (
     <Modal
       opened={isOpen}
-      onClose={onClose}
+      onClose={() => actions.cancel(onClose)}
       title={title}
       size={width}
       closeButtonProps={{ 'aria-label': 'Close' }}
@@ -94,11 +115,14 @@ export interface DialogFooterProps {
 export function DialogFooter(props: DialogFooterProps) {
   const { confirmLabel, isDanger, isBusy, disabledReason, cancelLabel = 'Cancel', onCancel } = props
   const { onConfirm, aside } = props
+  const actions = useContext(ActionsContext)
   return (
     <>
       <div className="fill">{aside}</div>
       <DisabledReason reason={disabledReason} />
-      <Button onClick={onCancel}>{cancelLabel}</Button>
+      <Button onClick={() => (actions ? actions.cancel(onCancel) : onCancel())}>
+        {actions?.isCancelling ? 'Cancelling…' : cancelLabel}
+      </Button>
       <Button
         variant={isDanger === true ? 'danger' : 'primary'}
         isBusy={isBusy === true}

@@ -5,16 +5,16 @@ import './skeleton.css'
 const SKELETON_DELAY_MS = 150
 
 /** Returns true after `isOn` has been true for 150 ms. */
-export function useDelayedFlag(isOn: boolean): boolean {
+export function useDelayedFlag(isOn: boolean, delayMs = SKELETON_DELAY_MS): boolean {
   const [hasDelayElapsed, setHasDelayElapsed] = useState(false)
   useEffect(() => {
     if (!isOn) return
-    const timer = setTimeout(() => setHasDelayElapsed(true), SKELETON_DELAY_MS)
+    const timer = setTimeout(() => setHasDelayElapsed(true), delayMs)
     return () => {
       clearTimeout(timer)
       setHasDelayElapsed(false)
     }
-  }, [isOn])
+  }, [isOn, delayMs])
   return isOn && hasDelayElapsed
 }
 

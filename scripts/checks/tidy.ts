@@ -84,6 +84,18 @@ const FORBIDDEN_USES: readonly ForbiddenUse[] = [
     suggestion: 'use HttpClient, which knows tunnels, proxies and trust stores',
   },
   {
+    pattern: /\buseMutation\b|\buseBackendStore\b/,
+    allowedPaths: /^renderer\/bridge\/(actions\/use-action|client-context)[.]tsx?$|^scripts\/checks\/tidy/,
+    suggestion: 'use useAction(), which runs once and can be cancelled (ADR 44)',
+  },
+  {
+    // The type of `useClient()` has no mutations, so these are the only ways around `useAction`.
+    pattern: /\buse(BackgroundClient|BackendConnection)\b|\bcallByName\b|\bas AppClient\b/,
+    allowedPaths:
+      /^(?!renderer\/)|^renderer\/(bridge|testing)\/|^renderer\/app\/(backend-gate|shell\/(demo-signals|disconnected-banner|shell))[.]tsx?$|[.]test[.]tsx?$/,
+    suggestion: 'read with useClient(), and change something with useAction() (ADR 44)',
+  },
+  {
     pattern: /\bipcMain\b|\bipcRenderer\b/,
     allowedPaths: /^electron\/(host\/ipc-host|preload)[.]ts$|^scripts\//,
     suggestion: 'use the MessagePort of ipc-host',

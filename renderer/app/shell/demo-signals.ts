@@ -1,7 +1,7 @@
 import { useDocumentVisibility } from '@mantine/hooks'
 import { useEffect } from 'react'
 import type { DemoService } from '#contract/local-cluster'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useBackgroundClient } from '../../bridge/client-context.tsx'
 import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useLatest } from '../../bridge/use-stream.ts'
 import { useLocalClusters } from '../../domain/local-cluster/local-cluster-context.tsx'
@@ -16,7 +16,7 @@ const SERVICES_BY_PAGE: Readonly<Record<string, DemoService[]>> = {
 
 /** Tells the demo whether the window is visible, and which of its services the page shows. Renders nothing. */
 export function DemoSignals() {
-  const client = useClient()
+  const client = useBackgroundClient()
   const { pathPattern, params, href } = useCurrentPage()
   // At the launch, the local clusters wait for this, so it follows the first page.
   const isShown = useDocumentVisibility() === 'visible' && href !== '/'

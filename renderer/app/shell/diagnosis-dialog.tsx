@@ -23,6 +23,7 @@ export function DiagnosisDialog({ onClose }: { readonly onClose: () => void }) {
   const { latest = [], error, state, restart } = useStream(openStream, { capacity: 1 })
   return (
     <Dialog
+      name="shell/diagnosis"
       isOpen
       title={`Brokers of ${name}`}
       width={680}

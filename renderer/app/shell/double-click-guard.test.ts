@@ -5,6 +5,7 @@ const mousePress = (clickCount: number, path: string, isOnLinkOrRow = true): Mou
   clickCount,
   path,
   isOnLinkOrRow,
+  effectCount: 0,
 })
 
 describe('createDoubleClickGuard', () => {
@@ -25,6 +26,12 @@ describe('createDoubleClickGuard', () => {
     const guard = createDoubleClickGuard()
     guard.isForPreviousPage(mousePress(1, '/topics', false))
     expect(guard.isForPreviousPage(mousePress(2, '/topics/orders', false))).toBe(false)
+  })
+
+  it('ignores the second click if the first click started an action', () => {
+    const guard = createDoubleClickGuard()
+    guard.isForPreviousPage(mousePress(1, '/topics', false))
+    expect(guard.isForPreviousPage({ ...mousePress(2, '/topics', false), effectCount: 1 })).toBe(true)
   })
 
   it('accepts a single click on the new page', () => {

@@ -6,24 +6,26 @@ export interface MousePress {
   readonly isOnLinkOrRow: boolean
   /** Path of the current page. */
   readonly path: string
+  /** See `countEffects`. */
+  readonly effectCount: number
 }
 
 interface DoubleClickGuard {
-  /** Returns true for the second click of a double click whose first click opened another page. */
+  /** Returns true for the second click of a double click whose first click opened another page, started an action, or opened or closed a dialog. */
   isForPreviousPage(press: MousePress): boolean
 }
 
 /**
- * Detects double clicks on links and table rows. The first click opens a page; without this guard, the second click
- * would select text or press a button on the new page.
+ * Detects double clicks whose first click has changed the screen. Without this guard, the second click would repeat an action,
+ * or press whatever is under the pointer by then.
  */
 export function createDoubleClickGuard(): DoubleClickGuard {
-  let firstClickPath: string | null = null
+  let first: MousePress | null = null
   return {
-    isForPreviousPage: ({ clickCount, isOnLinkOrRow, path }) => {
-      if (clickCount > 1) return firstClickPath !== null && firstClickPath !== path
-      firstClickPath = isOnLinkOrRow ? path : null
-      return false
+    isForPreviousPage: (press) => {
+      if (press.clickCount <= 1) first = press
+      if (first === null) return false
+      return first.effectCount !== press.effectCount || (first.isOnLinkOrRow && first.path !== press.path)
     },
   }
 }

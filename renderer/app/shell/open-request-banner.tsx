@@ -1,9 +1,11 @@
 /** Opens links, files and clicked notifications. The banner appears only while a request cannot simply be opened. */
+
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useEffectEvent, useState } from 'react'
 import { type ConnectionProfile, splitConnectUrls } from '#contract/connections'
 import type { OpenRequest } from '#contract/system'
 import type { ConnectionId } from '#contract/values'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useClusterIds } from '../../domain/connection/cluster-ids.ts'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
@@ -141,10 +143,12 @@ function ClusterLink({
 }
 
 function Connecting({ profile: { id, name } }: { readonly profile: ConnectionProfile }) {
-  const client = useClient()
   const state = useConnections().states.get(id)
-  // A failure shows in the state of the connection.
-  const connect = () => void client.connections.retry({ connectionId: id }).catch(() => {})
+  const { mutate } = useAction({
+    run: ({ client }) => client.connections.retry({ connectionId: id }),
+    onError: () => {}, // a failure shows in the state of the connection
+  })
+  const connect = () => mutate()
   const connectUnlessRefused = useEffectEvent(() => state?.state === 'disconnected' || connect())
   useEffect(() => void connectUnlessRefused(), [])
   const isStuck = state?.state === 'disconnected' || state?.state === 'failed'

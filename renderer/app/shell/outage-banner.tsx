@@ -1,8 +1,7 @@
-import { useMutation } from '@tanstack/react-query'
 import { Unplug } from 'lucide-react'
 import { formatAgo } from '#contract/logic/text/format-duration'
 import { isLocalId } from '#contract/values'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { openConnectionDialog } from '../../domain/connection/connection-dialog-store.ts'
 import { useConnect } from '../../domain/connection/use-connection-actions.ts'
@@ -94,8 +93,7 @@ function RetryButton({ label }: { readonly label: string }) {
 
 function StartButton() {
   const connectionId = useLocalClusterId()
-  const client = useClient()
-  const start = useMutation({ mutationFn: () => client.localCluster.start({ connectionId }) })
+  const start = useAction({ run: ({ client }) => client.localCluster.start({ connectionId }) })
   return (
     <>
       {start.isError && <span>{errorMessage(start.error)}</span>}

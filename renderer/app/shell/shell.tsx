@@ -52,6 +52,7 @@ import { SideNav } from './side-nav.tsx'
 import { StatusBar } from './status-bar.tsx'
 import { StorageBanner } from './storage-banner.tsx'
 import { TitleBar } from './title-bar.tsx'
+import { ActionNotices } from './unattended-actions.tsx'
 import { UncaughtErrorBanner } from './uncaught-error-banner.tsx'
 import { useDoubleClickGuard } from './use-double-click-guard.ts'
 import { useShellKeys } from './use-shell-keys.ts'
@@ -157,6 +158,7 @@ function ShellLayout() {
         <StorageBanner />
         <LoginPromptBanner />
         <UncaughtErrorBanner />
+        <ActionNotices />
         <OpenRequestBanner />
         <CopiedLinkBanner />
         <DemoVisitorBanner />

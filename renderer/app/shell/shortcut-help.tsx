@@ -10,7 +10,14 @@ export function ShortcutHelp({
   readonly onClose: () => void
 }) {
   return (
-    <Dialog isOpen={isOpen} title="Keyboard shortcuts" onClose={onClose} width={760} isTextOnly>
+    <Dialog
+      name="shell/keyboard-shortcuts"
+      isOpen={isOpen}
+      title="Keyboard shortcuts"
+      onClose={onClose}
+      width={760}
+      isTextOnly
+    >
       <div className="shortcut-columns">
         {SHORTCUTS.map((group) => (
           <section key={group.title}>

@@ -16,6 +16,7 @@ import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { TrafficButton } from './traffic-button.tsx'
+import { SlowActions } from './unattended-actions.tsx'
 
 /** Shows the current page's summary on the left, and the connection and its write protection mode on the right. */
 export function StatusBar({ summaryRef }: { readonly summaryRef: (element: HTMLElement | null) => void }) {
@@ -26,6 +27,7 @@ export function StatusBar({ summaryRef }: { readonly summaryRef: (element: HTMLE
   return (
     <footer className="status-bar">
       <div className="status-scope" ref={summaryRef} />
+      <SlowActions />
       {timeZone !== 'local' && (
         <PageLink to={routes.settings({ setting: 'timeZone' })}>
           Times in {timeZone === 'utc' ? 'UTC' : `${zoneCity(timeZone)} (${zoneLabel(timeZone, nowMs())})`}

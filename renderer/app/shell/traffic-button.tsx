@@ -1,5 +1,4 @@
 import { useDocumentVisibility } from '@mantine/hooks'
-import { useMutation } from '@tanstack/react-query'
 import { ArrowDownUp, Plug, Unplug } from 'lucide-react'
 import { MINUTE_MS } from '#broker/base/units'
 import type { ConnectionProfile } from '#contract/connections'
@@ -7,7 +6,7 @@ import { formatBytes } from '#contract/logic/text/format-bytes'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { ConnectionTraffic, TrafficCount, TrafficPurpose } from '#contract/traffic'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useLatest } from '../../bridge/use-stream.ts'
 import { useConnection, useRoundMs } from '../../domain/connection/connection-context.tsx'
@@ -60,12 +59,11 @@ function TrafficPanel({
   readonly profile: ConnectionProfile
   readonly traffic: ConnectionTraffic
 }) {
-  const client = useClient()
   const roundMs = useRoundMs()
   const isDisconnected = useConnection().state?.state === 'disconnected'
   const connect = useConnect()
-  const disconnect = useMutation({
-    mutationFn: () => client.connections.disconnect({ connectionId: profile.id }),
+  const disconnect = useAction({
+    run: ({ client }) => client.connections.disconnect({ connectionId: profile.id }),
   })
   const keepHistory = useKeepHistory()
   const error = disconnect.error ?? connect.error ?? keepHistory.error

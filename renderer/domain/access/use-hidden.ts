@@ -1,12 +1,13 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
-import type { AppClient } from '#contract'
+import { useQuery, useQueryClient } from '@tanstack/react-query'
+import type { AppReader } from '#contract'
 import { type Caveat, explainCaveats } from '#contract/caveat'
 import { isLocalId } from '#contract/values'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey, contractQuery } from '../../bridge/contract-requests.ts'
 import { useConnectionId } from '../connection/connection-context.tsx'
 
-export type HiddenSubject = Parameters<AppClient['access']['hidden']>[0]['subjects'][number]
+export type HiddenSubject = Parameters<AppReader['access']['hidden']>[0]['subjects'][number]
 
 /** The back end answers from memory, unless a list has lost an entry or its check is old. */
 const REFRESH_MS = 5_000
@@ -30,11 +31,10 @@ export function useHiddenReason(subject: HiddenSubject): string | null {
 
 /** Asks the cluster again for its rights, and for all that it has refused. */
 export function useCheckAgain() {
-  const client = useClient()
   const connectionId = useConnectionId()
   const queryClient = useQueryClient()
-  return useMutation({
-    mutationFn: () => client.access.refresh({ connectionId }),
+  return useAction({
+    run: ({ client }) => client.access.refresh({ connectionId }),
     onSuccess: () => queryClient.invalidateQueries({ queryKey: connectionKey(connectionId) }),
   })
 }

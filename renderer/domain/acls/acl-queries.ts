@@ -1,5 +1,5 @@
 import { queryOptions, skipToken } from '@tanstack/react-query'
-import type { AppClient } from '#contract'
+import type { AppReader } from '#contract'
 import type { AccessCheckRequest, MatrixRequest } from '#contract/acls'
 import type { ConnectionId } from '#contract/values'
 import { connectionKey, contractQuery } from '../../bridge/contract-requests.ts'
@@ -8,20 +8,20 @@ const REFETCH_INTERVAL_MS = 10_000
 
 export const aclQueries = {
   all: (id: ConnectionId) => [...connectionKey(id), 'acls'] as const,
-  list: (client: AppClient, id: ConnectionId) => ({
+  list: (client: AppReader, id: ConnectionId) => ({
     ...contractQuery(client, 'acls.list', { connectionId: id }),
     refetchInterval: REFETCH_INTERVAL_MS,
   }),
-  roles: (client: AppClient, id: ConnectionId) => contractQuery(client, 'roles.list', { connectionId: id }),
-  users: (client: AppClient, id: ConnectionId) => ({
+  roles: (client: AppReader, id: ConnectionId) => contractQuery(client, 'roles.list', { connectionId: id }),
+  users: (client: AppReader, id: ConnectionId) => ({
     ...contractQuery(client, 'users.list', { connectionId: id }),
     refetchInterval: REFETCH_INTERVAL_MS,
   }),
-  quotas: (client: AppClient, id: ConnectionId) => ({
+  quotas: (client: AppReader, id: ConnectionId) => ({
     ...contractQuery(client, 'quotas.list', { connectionId: id }),
     refetchInterval: REFETCH_INTERVAL_MS,
   }),
-  matrix: (client: AppClient, id: ConnectionId, question: MatrixRequest) =>
+  matrix: (client: AppReader, id: ConnectionId, question: MatrixRequest) =>
     queryOptions({
       queryKey: [...aclQueries.all(id), 'matrix', question],
       queryFn: async ({ signal }) => ({
@@ -31,7 +31,7 @@ export const aclQueries = {
       refetchInterval: REFETCH_INTERVAL_MS,
     }),
   /** Checks one permission. The query is disabled while `question` is null. */
-  checkAccess: (client: AppClient, id: ConnectionId, question: AccessCheckRequest | null) =>
+  checkAccess: (client: AppReader, id: ConnectionId, question: AccessCheckRequest | null) =>
     queryOptions({
       queryKey: [...aclQueries.all(id), 'checkAccess', question],
       queryFn:

@@ -1,6 +1,6 @@
 import { createContext, type ReactNode, useCallback, useContext, useEffect, useMemo, useState } from 'react'
 import { DEFAULT_SETTINGS, type Settings } from '#contract/settings'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useLatest } from '../../bridge/use-stream.ts'
 import { densityStore } from '../../ui/density.ts'
@@ -20,7 +20,6 @@ const SettingsContext = createContext<SettingsControl>({
 })
 
 export function SettingsProvider({ children }: { readonly children: ReactNode }) {
-  const client = useClient()
   const openStream = useContractStream('settings.watch', {})
   const { latest } = useLatest(openStream)
   const [unsavedChanges, setUnsavedChanges] = useState<Partial<Settings>>({})
@@ -28,16 +27,19 @@ export function SettingsProvider({ children }: { readonly children: ReactNode })
     () => ({ ...DEFAULT_SETTINGS, ...latest, ...unsavedChanges }),
     [latest, unsavedChanges],
   )
+  const { mutateAsync: save } = useAction({
+    run: ({ client }, change: Partial<Settings>) => client.settings.update(change),
+  })
   const update = useCallback(
     async (change: Partial<Settings>) => {
       setUnsavedChanges((current) => ({ ...current, ...change }))
       try {
-        await client.settings.update(change)
+        await save(change)
       } finally {
         setUnsavedChanges((current) => omitSavedChanges(current, change))
       }
     },
-    [client],
+    [save],
   )
   useEffect(() => {
     densityStore.set(settings.density)

@@ -1,6 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { type ClusterChange, getConfirmationText, isPermanentDeletion } from '#contract/changes'
 import { toStagedChange } from '#contract/logic/changes/change-batches'
+import type { FormName } from '../../ui/actions/form-names.ts'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { useConnection } from '../connection/connection-context.tsx'
 import { errorMessage } from '../requests/describe-error.tsx'
@@ -11,6 +12,7 @@ import { useApplyChanges } from './use-apply-changes.ts'
 import { useSeenIdentity } from './use-seen-identity.ts'
 
 export interface ChangeDialogProps {
+  readonly name: FormName
   readonly title: string
   readonly confirmLabel: string
   /** The changes to apply. Empty while the user has not changed anything. */
@@ -55,6 +57,7 @@ export function ChangeDialog(props: ChangeDialogProps) {
   }
   return (
     <ConfirmDialog
+      name={props.name}
       title={title}
       width={props.width}
       confirmLabel={confirmLabel}

@@ -65,6 +65,7 @@ export function GuardProvider({ children }: { readonly children: ReactNode }) {
       {children}
       {pendingConfirmation !== null && (
         <ConfirmDialog
+          name="changes/confirmation"
           title={pendingConfirmation.request.title}
           confirmLabel={pendingConfirmation.request.confirmLabel}
           isDanger={pendingConfirmation.request.isDestructive === true}

@@ -1,5 +1,5 @@
-import { useMutation } from '@tanstack/react-query'
 import type { ClusterChange } from '#contract/changes'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { Button } from '../../ui/button.tsx'
 import { errorMessage } from '../requests/describe-error.tsx'
 import { useStagedChanges } from './staged-changes-context.tsx'
@@ -13,7 +13,7 @@ export interface StageButtonProps {
 /** Adds the changes of a dialog to the staged changes. The cluster does not change yet. */
 export function StageButton({ changes, disabledReason, onStaged }: StageButtonProps) {
   const { stage } = useStagedChanges()
-  const stageMutation = useMutation({ mutationFn: () => stage(changes), onSuccess: onStaged })
+  const stageMutation = useAction({ run: ({ client }) => stage(client, changes), onSuccess: onStaged })
   return (
     <span className="row">
       <Button

@@ -1,5 +1,7 @@
 /** Provides the staged changes of the current connection. All components share one subscription to the back end. */
+
 import { createContext, type ReactNode, useCallback, useContext } from 'react'
+import type { AppClient } from '#contract'
 import type { ClusterChange } from '#contract/changes'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useLatest } from '../../bridge/use-stream.ts'
@@ -35,18 +37,17 @@ export interface StagedChangesState {
   readonly isOpen: boolean
   readonly setOpen: (isOpen: boolean) => void
   /** Stages the changes and opens the panel of staged changes. */
-  readonly stage: (changes: readonly ClusterChange[]) => Promise<void>
+  readonly stage: (client: AppClient, changes: readonly ClusterChange[]) => Promise<void>
 }
 
 export function useStagedChanges(): StagedChangesState {
-  const client = useClient()
   const connectionId = useConnectionId()
   const stage = useCallback(
-    async (changes: readonly ClusterChange[]) => {
+    async (client: AppClient, changes: readonly ClusterChange[]) => {
       await client.changes.stage({ connectionId, changes: [...changes] })
       isPanelOpenStore.set(true)
     },
-    [client, connectionId],
+    [connectionId],
   )
   return {
     changes: useContext(StagedChangesContext),

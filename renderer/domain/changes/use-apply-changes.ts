@@ -1,8 +1,8 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useQueryClient } from '@tanstack/react-query'
 import type { ClusterChange } from '#contract/changes'
 import { requireAllDone } from '#contract/logic/changes/change-results'
 import type { Identity } from '#contract/values'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useConnectionId } from '../connection/connection-context.tsx'
 
@@ -11,16 +11,18 @@ import { useConnectionId } from '../connection/connection-context.tsx'
  * with the first error.
  */
 export function useApplyChanges() {
-  const client = useClient()
   const connectionId = useConnectionId()
   const queryClient = useQueryClient()
-  return useMutation({
-    mutationFn: async (input: {
-      readonly changes: readonly ClusterChange[]
-      /** The objects that the user has seen. */
-      readonly identity?: Identity | undefined
-      readonly confirmation?: string
-    }) => {
+  return useAction({
+    run: async (
+      { client },
+      input: {
+        readonly changes: readonly ClusterChange[]
+        /** The objects that the user has seen. */
+        readonly identity?: Identity | undefined
+        readonly confirmation?: string
+      },
+    ) => {
       const { changes, identity, ...rest } = input
       const results = await client.changes.apply({
         connectionId,

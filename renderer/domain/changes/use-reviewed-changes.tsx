@@ -1,10 +1,10 @@
 import { useQueryClient } from '@tanstack/react-query'
+import type { AppClient } from '#contract'
 import { type ChangePreview, type ClusterChange, getConfirmationText } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { toReviewedChange } from '#contract/logic/changes/change-batches'
 import { requireAllDone } from '#contract/logic/changes/change-results'
 import type { ConnectionId } from '#contract/values'
-import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
 import { Notice } from '../../ui/notice.tsx'
 import { CaveatNotes } from '../caveats/caveat-notes.tsx'
@@ -19,11 +19,11 @@ import './change-preview.css'
  * resolves to false if the user cancels. Applies to the current connection by default.
  */
 export function useReviewedChanges(id?: ConnectionId) {
-  const client = useClient()
   const queryClient = useQueryClient()
   const { id: connectionId, name } = useConnection(id)
   const { confirm } = useGuardedAction(id)
   return async (
+    client: AppClient,
     changes: readonly ClusterChange[],
     {
       isUndo,

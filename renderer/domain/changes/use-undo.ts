@@ -1,6 +1,6 @@
-import { useMutation } from '@tanstack/react-query'
 import type { ClusterChange } from '#contract/changes'
 import type { ConnectionId } from '#contract/values'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useConnection, useConnectionId } from '../connection/connection-context.tsx'
 import { useReviewedChanges } from './use-reviewed-changes.tsx'
 
@@ -9,9 +9,9 @@ export function useUndo(connectionId?: ConnectionId) {
   const { id, name } = useConnection(connectionId)
   const isElsewhere = useConnectionId() !== id
   const apply = useReviewedChanges(id)
-  return useMutation({
-    mutationFn: (changes: readonly ClusterChange[]) =>
-      apply(changes, {
+  return useAction({
+    run: ({ client }, changes: readonly ClusterChange[]) =>
+      apply(client, changes, {
         title: `Undo ${changes.length === 1 ? 'change' : `${changes.length} changes`}${isElsewhere ? ` on ${name}` : ''}`,
         confirmLabel: 'Undo',
         alwaysNeedsConfirmation: isElsewhere,

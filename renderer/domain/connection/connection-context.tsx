@@ -1,6 +1,6 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { createContext, type ReactNode, useContext, useEffect, useMemo } from 'react'
-import type { AppClient } from '#contract'
+import type { AppReader } from '#contract'
 import { type ConnectionProfile, type ConnectionState, type GuardMode } from '#contract/connections'
 import { ConnectionId, isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -10,7 +10,7 @@ import { useStream } from '../../bridge/use-stream.ts'
 
 export const connectionQueries = {
   all: ['connections'] as const,
-  list: (client: AppClient) => ({
+  list: (client: AppReader) => ({
     ...contractQuery(client, 'connections.list', {}),
     staleTime: 30_000,
   }),

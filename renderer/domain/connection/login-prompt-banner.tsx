@@ -1,5 +1,4 @@
-import { useMutation } from '@tanstack/react-query'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useLatest } from '../../bridge/use-stream.ts'
 import { Button } from '../../ui/button.tsx'
@@ -9,9 +8,8 @@ import './login-prompt-banner.css'
 
 /** Shows what a login program prints while it waits for the user, such as a device code. */
 export function LoginPromptBanner() {
-  const client = useClient()
   const { latest: prompts = [] } = useLatest(useContractStream('system.watchLoginPrompts', {}))
-  const cancel = useMutation({ mutationFn: (id: string) => client.system.cancelLogin({ id }) })
+  const cancel = useAction({ run: ({ client }, id: string) => client.system.cancelLogin({ id }) })
   return prompts.map(({ id, program, text }) => (
     <Notice key={id} role="alert">
       <span className="fill login-prompt">

@@ -1,15 +1,14 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useQueryClient } from '@tanstack/react-query'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { connectionKey } from '../../bridge/contract-requests.ts'
 import { connectionQueries, useConnectionId } from './connection-context.tsx'
 
 /** Connects to the current cluster, or checks it again, and then reloads its data. */
 export function useConnect() {
-  const client = useClient()
   const queryClient = useQueryClient()
   const connectionId = useConnectionId()
-  return useMutation({
-    mutationFn: () => client.connections.retry({ connectionId }),
+  return useAction({
+    run: ({ client }) => client.connections.retry({ connectionId }),
     onSuccess: ({ state }) => {
       if (state === 'connected') void queryClient.invalidateQueries({ queryKey: connectionKey(connectionId) })
     },
@@ -17,11 +16,10 @@ export function useConnect() {
 }
 
 export function useKeepHistory() {
-  const client = useClient()
   const queryClient = useQueryClient()
   const connectionId = useConnectionId()
-  return useMutation({
-    mutationFn: (isOn: boolean) => client.connections.keepHistory({ connectionId, isOn }),
+  return useAction({
+    run: ({ client }, isOn: boolean) => client.connections.keepHistory({ connectionId, isOn }),
     onSuccess: () => queryClient.invalidateQueries({ queryKey: connectionQueries.all }),
   })
 }

@@ -1,7 +1,9 @@
 /** The controls that the export dialog and the Copy records page share. */
-import { useMutation, useQuery } from '@tanstack/react-query'
+
+import { useQuery } from '@tanstack/react-query'
 import { FolderOpen } from 'lucide-react'
 import type { FileTarget } from '#contract/copy'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { copyText } from '../../lib/clipboard.ts'
@@ -9,6 +11,7 @@ import { asText, readStored, writeStored } from '../../lib/local-store.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { Checkbox, TextField } from '../../ui/text-field.tsx'
+import { useFolderChoice } from '../files/use-folder-choice.ts'
 import { errorMessage } from '../requests/describe-error.tsx'
 
 const FOLDER_KEY = 'export.folder'
@@ -48,11 +51,7 @@ export function ExportFields({
   readonly target: FileTarget
   readonly onChange: (target: FileTarget) => void
 }) {
-  const client = useClient()
-  const chooseFolder = async () => {
-    const { path } = await client.system.chooseFolder({ current: target.path })
-    if (path !== null) onChange({ ...target, path })
-  }
+  const chooseFolder = useFolderChoice((path) => onChange({ ...target, path }))
   return (
     <>
       <Segmented
@@ -81,7 +80,7 @@ export function ExportFields({
               isSmall
               label="Browse…"
               icon={<FolderOpen size={14} />}
-              onClick={() => void chooseFolder()}
+              onClick={() => chooseFolder(target.path)}
             />
           )
         }
@@ -93,8 +92,7 @@ export function ExportFields({
 
 /** A browser cannot open the file manager, so it offers the path instead. */
 export function ShowFileButton({ path }: { readonly path: string }) {
-  const client = useClient()
-  const show = useMutation({ mutationFn: () => client.system.showFile({ path }) })
+  const show = useAction({ run: ({ client }) => client.system.showFile({ path }) })
   if (!useIsDesktop()) return <Button onClick={() => void copyText(path)}>Copy the path</Button>
   return (
     <Button disabledReason={show.isError ? errorMessage(show.error) : null} onClick={() => show.mutate()}>

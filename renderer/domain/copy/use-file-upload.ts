@@ -1,8 +1,8 @@
-import { useEffect, useRef, useState } from 'react'
+import { useState } from 'react'
 import { fieldsOf } from '#broker/base/objects'
 import { UPLOAD_CHUNK_BYTES } from '#contract/copy'
 import { formatPercent } from '#contract/logic/text/format-number'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { readBase64 } from '../../lib/read-base64.ts'
 import { errorMessage } from '../requests/describe-error.tsx'
 
@@ -14,34 +14,30 @@ export interface FileUpload {
 
 /** Finds the path of a chosen file. The desktop app knows it; a browser must send the content to the back end. */
 export function useFileUpload(onReady: (path: string) => void): FileUpload {
-  const client = useClient()
-  const [status, setStatus] = useState<string | null>(null)
-  const latest = useRef({ onReady, uploadId: '' })
-  useEffect(() => {
-    latest.current.onReady = onReady
+  const [progress, setProgress] = useState('')
+  const upload = useAction({
+    run: async ({ client }, file: File) => {
+      const uploadId = crypto.randomUUID()
+      let path = findLocalPath(file)
+      for (let start = 0; start === 0 ? path === '' : start < file.size; start += UPLOAD_CHUNK_BYTES) {
+        setProgress(`Reading ${file.name}: ${formatPercent(start / (file.size || 1))}`)
+        const base64 = await readBase64(file.slice(start, start + UPLOAD_CHUNK_BYTES))
+        path = (await client.copy.upload({ uploadId, name: file.name, base64 })).path
+      }
+      return path
+    },
+    onSuccess: (path) => onReady(path),
   })
-  const upload = async (file: File, uploadId: string) => {
-    let path = findLocalPath(file)
-    for (let start = 0; start === 0 ? path === '' : start < file.size; start += UPLOAD_CHUNK_BYTES) {
-      setStatus(`Reading ${file.name}: ${formatPercent(start / (file.size || 1))}`)
-      const base64 = await readBase64(file.slice(start, start + UPLOAD_CHUNK_BYTES))
-      path = (await client.copy.upload({ uploadId, name: file.name, base64 })).path
-      if (latest.current.uploadId !== uploadId) return // the user has chosen another file
-    }
-    setStatus(null)
-    latest.current.onReady(path)
-  }
+  const problem =
+    upload.error instanceof DOMException
+      ? `${upload.variables?.name} cannot be read. Choose a file, not a folder.`
+      : upload.error && errorMessage(upload.error)
   return {
-    status,
+    status: upload.isPending ? progress || null : problem,
     open: (file) => {
-      latest.current.uploadId = crypto.randomUUID()
-      upload(file, latest.current.uploadId).catch((error: unknown) =>
-        setStatus(
-          error instanceof DOMException
-            ? `${file.name} cannot be read. Choose a file, not a folder.`
-            : errorMessage(error),
-        ),
-      )
+      upload.cancel()
+      setProgress('')
+      upload.mutate(file)
     },
   }
 }

@@ -1,4 +1,4 @@
-import type { AppClient } from '#contract'
+import type { AppReader } from '#contract'
 import { AppError } from '#contract/errors'
 import type { RecordPreview } from '#contract/messages'
 import type { PayloadFormats } from '#contract/payload-formats'
@@ -10,7 +10,7 @@ import type { LinkedRecord } from './app-link.ts'
  * @throws AppError with the reason why the page cannot show it.
  */
 export async function readLinkedRecord(
-  client: AppClient,
+  client: AppReader,
   {
     hasUncommitted,
     formats,

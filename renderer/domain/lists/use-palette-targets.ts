@@ -1,6 +1,6 @@
 import { type UseQueryResult, useQueries } from '@tanstack/react-query'
 import { useCallback } from 'react'
-import type { AppClient } from '#contract'
+import type { AppReader } from '#contract'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import type { PaletteTarget } from '../../navigation/feature.ts'
@@ -8,7 +8,7 @@ import { useConnections } from '../connection/connection-context.tsx'
 
 export interface PaletteTargetSource<T> {
   readonly queryOptionsFor: (
-    client: AppClient,
+    client: AppReader,
     connectionId: ConnectionId,
   ) => { readonly queryKey: readonly unknown[]; readonly queryFn?: unknown }
   readonly toTargets: (list: T, connectionId: ConnectionId) => readonly PaletteTarget[]

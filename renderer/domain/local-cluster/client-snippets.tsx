@@ -60,7 +60,13 @@ export function ClientSnippets({
   }
   const text = createText()
   return (
-    <Dialog isOpen title="Connect a client" width={640} onClose={onClose}>
+    <Dialog
+      name="local-cluster/connect-a-client"
+      isOpen
+      title="Connect a client"
+      width={640}
+      onClose={onClose}
+    >
       <p className="row">
         <span className="muted">Bootstrap servers</span>
         <span className="mono truncate bootstrap">{bootstrapServers}</span>

@@ -2,11 +2,11 @@
  * Banners for operations in progress on the local cluster: a rolling restart, a broker removal, or a simulated network
  * partition. Also the notice that the machine is busy.
  */
-import { useMutation } from '@tanstack/react-query'
+
 import type { BrokerRemoval, LocalClusterStatus } from '#contract/local-cluster'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { plural } from '#contract/logic/text/format-number'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { createStore, useStore } from '../../lib/create-store.ts'
 import { nowMs } from '../../lib/now.ts'
 import { StateDot } from '../../ui/badge.tsx'
@@ -48,8 +48,7 @@ export function ClusterBanners({ status }: { readonly status: LocalClusterStatus
  */
 function BrokerRemovalBanner({ removal }: { readonly removal: BrokerRemoval | null }) {
   const connectionId = useLocalClusterId()
-  const client = useClient()
-  const cancel = useMutation({ mutationFn: () => client.localCluster.cancelBrokerRemoval({ connectionId }) })
+  const cancel = useAction({ run: ({ client }) => client.localCluster.cancelBrokerRemoval({ connectionId }) })
   if (removal === null) return null
   const { state, nodeId, movedCount, replicaCount, startedAtMs, endedAtMs } = removal
   const progressText = `${movedCount} of ${plural(replicaCount, 'replica')}`
@@ -97,9 +96,8 @@ function ShortageBanner({ atMs }: { readonly atMs: number | null }) {
 /** Shows the simulated network partition, and a button that ends it. */
 function NetworkPartitionBanner({ nodeGroups }: { readonly nodeGroups: readonly (readonly number[])[] }) {
   const connectionId = useLocalClusterId()
-  const client = useClient()
-  const reconnect = useMutation({
-    mutationFn: () => client.localCluster.cutOff({ connectionId, groups: [] }),
+  const reconnect = useAction({
+    run: ({ client }) => client.localCluster.cutOff({ connectionId, groups: [] }),
   })
   if (nodeGroups.length === 0) return null
   return (

@@ -1,10 +1,10 @@
 /** Actions for a node of the local cluster. A dialog explains the consequences of each action. */
-import { useMutation } from '@tanstack/react-query'
+
 import { type ReactNode, useState } from 'react'
 import { formatNames } from '#broker/base/format-names'
 import { type LocalNode, MAX_FREEZE_SECONDS } from '#contract/local-cluster'
 import { plural } from '#contract/logic/text/format-number'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { createStore, useStore } from '../../lib/create-store.ts'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import type { MenuEntry } from '../../ui/menu.tsx'
@@ -83,13 +83,13 @@ export function useNodeActions(): {
   readonly dialog: ReactNode
 } {
   const connectionId = useLocalClusterId()
-  const client = useClient()
   const faults = useNodeFaults(useLocalCluster())
-  const unfreeze = useMutation({
-    mutationFn: (nodeId: number) => client.localCluster.node({ connectionId, nodeId, action: 'unfreeze' }),
+  const unfreeze = useAction({
+    run: ({ client }, nodeId: number) =>
+      client.localCluster.node({ connectionId, nodeId, action: 'unfreeze' }),
   })
-  const start = useMutation({
-    mutationFn: (nodeId: number) => client.localCluster.node({ connectionId, nodeId, action: 'start' }),
+  const start = useAction({
+    run: ({ client }, nodeId: number) => client.localCluster.node({ connectionId, nodeId, action: 'start' }),
   })
   const menuEntriesOf = (node: LocalNode): readonly MenuEntry[] => {
     const notRunningReason =
@@ -127,10 +127,9 @@ function NodeActionDialog({
 }) {
   const connectionId = useLocalClusterId()
   const { action, node } = dialogState
-  const client = useClient()
   const [seconds, setSeconds] = useState<number | null>(DEFAULT_FREEZE_SECONDS)
-  const mutation = useMutation({
-    mutationFn: async () => {
+  const mutation = useAction({
+    run: async ({ client }) => {
       if (action === 'freeze')
         await client.localCluster.freeze({ connectionId, nodeId: node.id, seconds: seconds ?? 1 })
       else await client.localCluster.node({ connectionId, nodeId: node.id, action })
@@ -139,6 +138,7 @@ function NodeActionDialog({
   })
   return (
     <ConfirmDialog
+      name="local-cluster/node-action"
       title={`${ACTION_LABELS[action]} ${nodeName(node).toLowerCase()}`}
       confirmLabel={ACTION_LABELS[action]}
       isDanger={action === 'kill'}

@@ -1,11 +1,11 @@
 /**
  * Menu entries and dialogs that simulate network and disk faults on a node of the local cluster, or remove a broker.
  */
-import { useMutation } from '@tanstack/react-query'
+
 import { type ReactNode, useState } from 'react'
 import { type LocalClusterStatus, type LocalNode, MAX_DISK_LATENCY_MS } from '#contract/local-cluster'
 import { votersOf } from '#contract/logic/health/down-nodes'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import type { MenuEntry } from '../../ui/menu.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
@@ -31,13 +31,12 @@ export function useNodeFaults(status: LocalClusterStatus | undefined): {
   readonly dialog: ReactNode
 } {
   const connectionId = useLocalClusterId()
-  const client = useClient()
   const [dialogState, setDialogState] = useState<FaultDialogState | null>(null)
-  const reconnect = useMutation({
-    mutationFn: () => client.localCluster.cutOff({ connectionId, groups: [] }),
+  const reconnect = useAction({
+    run: ({ client }) => client.localCluster.cutOff({ connectionId, groups: [] }),
   })
-  const restoreDiskSpeed = useMutation({
-    mutationFn: (nodeId: number) => client.localCluster.slowDisk({ connectionId, nodeId, latencyMs: 0 }),
+  const restoreDiskSpeed = useAction({
+    run: ({ client }, nodeId: number) => client.localCluster.slowDisk({ connectionId, nodeId, latencyMs: 0 }),
   })
   const menuEntriesOf = (node: LocalNode): readonly MenuEntry[] => [
     node.cutFrom.length > 0
@@ -103,13 +102,13 @@ interface NodeDialogProps extends Omit<FaultDialogProps, 'dialogState'> {
 
 function RemoveBrokerDialog({ node, onClose }: NodeDialogProps) {
   const connectionId = useLocalClusterId()
-  const client = useClient()
-  const mutation = useMutation({
-    mutationFn: () => client.localCluster.removeBroker({ connectionId, nodeId: node.id }),
+  const mutation = useAction({
+    run: ({ client }) => client.localCluster.removeBroker({ connectionId, nodeId: node.id }),
     onSuccess: onClose,
   })
   return (
     <ConfirmDialog
+      name="local-cluster/remove-broker"
       title={`Remove ${nodeName(node).toLowerCase()}`}
       confirmLabel="Move and remove"
       isDanger
@@ -131,7 +130,6 @@ type CutOffScope = 'all' | 'brokers' | 'controller'
 
 function CutOffDialog({ node, status, onClose }: NodeDialogProps) {
   const connectionId = useLocalClusterId()
-  const client = useClient()
   const [cutOffScope, setCutOffScope] = useState<CutOffScope>('all')
   const nodesByScope: Readonly<Record<CutOffScope, readonly LocalNode[]>> = {
     all: status.nodes,
@@ -139,12 +137,13 @@ function CutOffDialog({ node, status, onClose }: NodeDialogProps) {
     controller: votersOf(status.nodes),
   }
   const otherNodeIds = nodesByScope[cutOffScope].map(({ id }) => id).filter((id) => id !== node.id)
-  const mutation = useMutation({
-    mutationFn: () => client.localCluster.cutOff({ connectionId, groups: [[node.id], otherNodeIds] }),
+  const mutation = useAction({
+    run: ({ client }) => client.localCluster.cutOff({ connectionId, groups: [[node.id], otherNodeIds] }),
     onSuccess: onClose,
   })
   return (
     <ConfirmDialog
+      name="local-cluster/cut-off"
       title={`Cut off ${nodeName(node).toLowerCase()}`}
       confirmLabel="Cut off"
       {...mutationProps(mutation)}
@@ -187,10 +186,9 @@ function cutOffConsequence({ role }: LocalNode, cutOffScope: CutOffScope): strin
 
 function SlowDiskDialog({ node, onClose }: NodeDialogProps) {
   const connectionId = useLocalClusterId()
-  const client = useClient()
   const [latencyMs, setLatencyMs] = useState<number | null>(node.diskLatencyMs || DEFAULT_LATENCY_MS)
-  const mutation = useMutation({
-    mutationFn: () =>
+  const mutation = useAction({
+    run: ({ client }) =>
       client.localCluster.slowDisk({
         connectionId,
         nodeId: node.id,
@@ -200,6 +198,7 @@ function SlowDiskDialog({ node, onClose }: NodeDialogProps) {
   })
   return (
     <ConfirmDialog
+      name="local-cluster/slow-disk"
       title={`Slow disk for ${nodeName(node).toLowerCase()}`}
       confirmLabel="Slow down disk"
       {...mutationProps(mutation)}

@@ -1,6 +1,5 @@
-import { useMutation } from '@tanstack/react-query'
 import type { LocalClusterStatus, PortChoice } from '#contract/local-cluster'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { Button } from '../../ui/button.tsx'
 import { Notice } from '../../ui/notice.tsx'
 
@@ -14,10 +13,9 @@ export function PortNotice({
   readonly isNamed?: boolean
 }) {
   const { connectionId, portClash, portNotice } = status
-  const client = useClient()
   // The page shows an error from the status.
-  const start = useMutation({
-    mutationFn: (onPortClash: PortChoice) => client.localCluster.start({ connectionId, onPortClash }),
+  const start = useAction({
+    run: ({ client }, onPortClash: PortChoice) => client.localCluster.start({ connectionId, onPortClash }),
   })
   if (portClash === undefined)
     return portNotice === undefined ? null : <Notice role="status">{portNotice}</Notice>

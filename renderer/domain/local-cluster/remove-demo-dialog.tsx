@@ -1,6 +1,6 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useQueryClient } from '@tanstack/react-query'
 import type { LocalClusterStatus } from '#contract/local-cluster'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { connectionKey } from '../../bridge/contract-requests.ts'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
@@ -13,10 +13,9 @@ export function RemoveDemoDialog({
   readonly status: LocalClusterStatus
   readonly onClose: () => void
 }) {
-  const client = useClient()
   const queryClient = useQueryClient()
-  const removal = useMutation({
-    mutationFn: () => client.localCluster.removeDemo({ connectionId }),
+  const removal = useAction({
+    run: ({ client }) => client.localCluster.removeDemo({ connectionId }),
     onSuccess: ({ kept }) => {
       void queryClient.invalidateQueries({ queryKey: connectionKey(connectionId) })
       if (kept.length === 0) onClose()
@@ -24,7 +23,13 @@ export function RemoveDemoDialog({
   })
   if (removal.isSuccess)
     return (
-      <Dialog isOpen isTextOnly title="The demo shop is removed" onClose={onClose}>
+      <Dialog
+        name="local-cluster/the-demo-shop-is-removed"
+        isOpen
+        isTextOnly
+        title="The demo shop is removed"
+        onClose={onClose}
+      >
         <p>Loupe kept the objects that your work depends on: {removal.data.kept.join(', ')}.</p>
         <p>
           A topic that is kept still contains the shop’s records. To remove them, delete the topic or its
@@ -34,6 +39,7 @@ export function RemoveDemoDialog({
     )
   return (
     <ConfirmDialog
+      name="local-cluster/remove-the-demo-shop"
       isDanger
       title="Remove the demo shop?"
       confirmLabel="Remove"

@@ -1,10 +1,10 @@
 /** The confirmation dialog and the progress banner for a rolling restart of the local cluster. */
-import { useMutation } from '@tanstack/react-query'
+
 import { type ReactNode, useState } from 'react'
 import type { LocalClusterStatus, RollingRestart } from '#contract/local-cluster'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { plural } from '#contract/logic/text/format-number'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { nowMs } from '../../lib/now.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
@@ -25,10 +25,9 @@ export function useRollingRestart(status: LocalClusterStatus | undefined): {
   readonly dialog: ReactNode
 } {
   const connectionId = useLocalClusterId()
-  const client = useClient()
   const [isDialogOpen, setDialogOpen] = useState(false)
-  const mutation = useMutation({
-    mutationFn: () => client.localCluster.rollingRestart({ connectionId }),
+  const mutation = useAction({
+    run: ({ client }) => client.localCluster.rollingRestart({ connectionId }),
     onSuccess: () => setDialogOpen(false),
   })
   const isClusterRunning = status?.state === 'running'
@@ -46,6 +45,7 @@ export function useRollingRestart(status: LocalClusterStatus | undefined): {
     },
     dialog: isDialogOpen && (
       <ConfirmDialog
+        name="local-cluster/restart-the-brokers-one-by-one"
         title="Restart the brokers one by one"
         confirmLabel="Restart"
         {...mutationProps(mutation)}
@@ -72,8 +72,9 @@ export function useRollingRestart(status: LocalClusterStatus | undefined): {
  */
 export function RollingRestartBanner({ rollingRestart }: { readonly rollingRestart: RollingRestart | null }) {
   const connectionId = useLocalClusterId()
-  const client = useClient()
-  const cancel = useMutation({ mutationFn: () => client.localCluster.cancelRollingRestart({ connectionId }) })
+  const cancel = useAction({
+    run: ({ client }) => client.localCluster.cancelRollingRestart({ connectionId }),
+  })
   if (rollingRestart === null) return null
   const { state, nodeId, doneCount, brokerCount, endedAtMs, startedAtMs } = rollingRestart
   if (endedAtMs !== null && nowMs() - endedAtMs > RESULT_VISIBLE_MS) return null

@@ -20,7 +20,14 @@ export function CompareDialog({ before, after, onClose }: CompareDialogProps) {
   const [beforeQuery, afterQuery] = [useRecord(before), useRecord(after)]
   const error = beforeQuery.error ?? afterQuery.error
   return (
-    <Dialog isOpen isTextOnly title="Compare records" width={920} onClose={onClose}>
+    <Dialog
+      name="records/compare-records"
+      isOpen
+      isTextOnly
+      title="Compare records"
+      width={920}
+      onClose={onClose}
+    >
       {error !== null ? (
         <DialogProblem>{errorMessage(error)}</DialogProblem>
       ) : beforeQuery.data === undefined || afterQuery.data === undefined ? (

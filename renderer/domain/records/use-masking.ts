@@ -1,5 +1,4 @@
-import { useMutation } from '@tanstack/react-query'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useSettings } from '../app-state/settings-context.tsx'
 
 export const MASKING_SHORTCUT = 'mod+shift+h'
@@ -21,8 +20,7 @@ export function useMaskingKey(): string {
  * setting, so records that are reloaded afterwards already use the new setting.
  */
 export function useMasking(): { readonly isMasking: boolean; readonly toggle: () => void } {
-  const client = useClient()
   const { isMasking } = useSettings().settings
-  const { mutate } = useMutation({ mutationFn: () => client.settings.update({ isMasking: !isMasking }) })
+  const { mutate } = useAction({ run: ({ client }) => client.settings.update({ isMasking: !isMasking }) })
   return { isMasking, toggle: () => mutate() }
 }

@@ -1,9 +1,8 @@
-import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { type MaskingPreview, NO_FIELD_LABELS } from '#contract/exact-copy'
 import { arrangeFields, splitField } from '#contract/logic/copies/describe-copy'
 import { plural } from '#contract/logic/text/format-number'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button, LinkButton } from '../../ui/button.tsx'
 import { DialogProblem } from '../../ui/dialog.tsx'
@@ -25,12 +24,11 @@ export function ReadableFields({
   onChange,
   preview,
 }: DraftProps & { readonly preview: MaskingPreview }) {
-  const client = useClient()
   const { maskingRules } = useSettings().settings
   const [isExpanded, setIsExpanded] = useState(false)
   const [name, setName] = useState('')
-  const addRule = useMutation({
-    mutationFn: (fields: readonly string[]) =>
+  const addRule = useAction({
+    run: ({ client }, fields: readonly string[]) =>
       client.settings.update({
         maskingRules: { ...maskingRules, fields: [...new Set([...maskingRules.fields, ...fields])] },
       }),

@@ -1,5 +1,5 @@
 import { useDebouncedValue } from '@mantine/hooks'
-import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query'
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { Lock } from 'lucide-react'
 import { useState } from 'react'
 import { AppError } from '#contract/errors'
@@ -7,6 +7,7 @@ import { ExactCopySpec } from '#contract/exact-copy'
 import { formatPlace } from '#contract/logic/copies/describe-copy'
 import { formatBytes } from '#contract/logic/text/format-bytes'
 import { plural } from '#contract/logic/text/format-number'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { nowMs } from '../../lib/now.ts'
@@ -47,12 +48,11 @@ export function ReproduceDialog({
   readonly request: ReproduceRequest
   readonly onClose: () => void
 }) {
-  const client = useClient()
   const { id: sourceId, name: sourceName } = useConnection()
   const [draft, setDraft] = useState(() => createDraft(request))
   const { spec, plan, preview, isSettled } = usePlan(draft)
-  const start = useMutation({
-    mutationFn: (overwrites: boolean) =>
+  const start = useAction({
+    run: ({ client }, overwrites: boolean) =>
       client.exactCopy.start({
         sourceId,
         planId: plan.data?.id ?? '',
@@ -84,6 +84,7 @@ export function ReproduceDialog({
   }
   return (
     <Dialog
+      name="reproduce/start"
       isOpen
       title={title}
       width={1_064}

@@ -9,6 +9,7 @@ import { Button } from '../../ui/button.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { Dialog, DialogProblem } from '../../ui/dialog.tsx'
 import { Progress } from '../../ui/progress.tsx'
+import { StopJobButton } from '../app-state/stop-job-button.tsx'
 import { connectionQueries } from '../connection/connection-context.tsx'
 import { ShowFileButton } from '../copy/export-fields.tsx'
 import { errorMessage } from '../requests/describe-error.tsx'
@@ -43,6 +44,7 @@ export function ReproduceResult({ title, jobId, job, onClose }: ReproduceResultP
   }
   return (
     <Dialog
+      name="reproduce/reproduce-result"
       isOpen
       title={title}
       width={820}
@@ -50,11 +52,7 @@ export function ReproduceResult({ title, jobId, job, onClose }: ReproduceResultP
       result={error && <DialogProblem>{errorMessage(error)}</DialogProblem>}
       footer={
         <>
-          <div className="fill">
-            {job?.state === 'running' && (
-              <Button onClick={() => void client.jobs.cancel({ id: jobId })}>Stop</Button>
-            )}
-          </div>
+          <div className="fill">{job?.state === 'running' && <StopJobButton id={jobId} />}</div>
           {summary && cluster === null && <ShowFileButton path={summary.path} />}
           <Button onClick={onClose}>Close</Button>
           {cluster !== null && (

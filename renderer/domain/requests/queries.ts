@@ -3,7 +3,7 @@
  */
 
 import { queryOptions } from '@tanstack/react-query'
-import type { AppClient } from '#contract'
+import type { AppReader } from '#contract'
 import { AppError } from '#contract/errors'
 import { computeDetailMs } from '#contract/logic/connections/refresh-pace'
 import type { TopicDetail } from '#contract/topics'
@@ -27,15 +27,15 @@ const SAMPLE_INTERVAL_MS = 10_000
 
 export const brokerQueries = {
   all: (id: ConnectionId) => [...connectionKey(id), 'brokers'] as const,
-  summary: (client: AppClient, id: ConnectionId) => ({
+  summary: (client: AppReader, id: ConnectionId) => ({
     ...contractQuery(client, 'brokers.summary', { connectionId: id }),
     refetchInterval: DETAIL_REFRESH_INTERVAL_MS,
   }),
-  quorum: (client: AppClient, id: ConnectionId) => ({
+  quorum: (client: AppReader, id: ConnectionId) => ({
     ...contractQuery(client, 'brokers.quorum', { connectionId: id }),
     refetchInterval: DETAIL_REFRESH_INTERVAL_MS,
   }),
-  configs: (client: AppClient, id: ConnectionId, brokerId: number) =>
+  configs: (client: AppReader, id: ConnectionId, brokerId: number) =>
     contractQuery(client, 'brokers.configs', { connectionId: id, brokerId }),
 }
 
@@ -48,16 +48,16 @@ export function topicRefreshMs(id: ConnectionId, topic: TopicDetail | undefined)
 
 export const topicQueries = {
   all: (id: ConnectionId) => [...connectionKey(id), 'topics'] as const,
-  list: (client: AppClient, id: ConnectionId) => ({
+  list: (client: AppReader, id: ConnectionId) => ({
     ...contractQuery(client, 'topics.list', { connectionId: id }),
     refetchInterval: LIST_REFRESH_INTERVAL_MS,
   }),
   /** Gets ready for a click on a topic of `list`. For a remote cluster, the title bar does that. */
-  prepareReader: (client: AppClient, id: ConnectionId, list: { readonly isSuccess: boolean }) => ({
+  prepareReader: (client: AppReader, id: ConnectionId, list: { readonly isSuccess: boolean }) => ({
     ...contractQuery(client, 'messages.prepare', { connectionId: id }),
     enabled: list.isSuccess && isLocalId(id),
   }),
-  lags: (client: AppClient, id: ConnectionId) =>
+  lags: (client: AppReader, id: ConnectionId) =>
     queryOptions({
       ...contractQuery(client, 'topics.lags', { connectionId: id }),
       refetchInterval: ({ state }) =>
@@ -65,20 +65,20 @@ export const topicQueries = {
           ? LIST_REFRESH_INTERVAL_MS
           : SLOW_REFRESH_INTERVAL_MS,
     }),
-  get: (client: AppClient, id: ConnectionId, name: string) =>
+  get: (client: AppReader, id: ConnectionId, name: string) =>
     queryOptions({
       ...contractQuery(client, 'topics.get', { connectionId: id, name }),
       refetchInterval: ({ state }) => topicRefreshMs(id, state.data),
     }),
   /** The statistics of one topic. They need six Kafka requests, so use this query only for values that rarely change. */
-  summaryStats: (client: AppClient, id: ConnectionId, name: string) =>
+  summaryStats: (client: AppReader, id: ConnectionId, name: string) =>
     queryOptions({
       ...contractQuery(client, 'topics.stats', { connectionId: id, names: [name] }),
       refetchInterval: isLocalId(id) && SLOW_REFRESH_INTERVAL_MS,
     }),
-  configs: (client: AppClient, id: ConnectionId, name: string) =>
+  configs: (client: AppReader, id: ConnectionId, name: string) =>
     contractQuery(client, 'topics.configs', { connectionId: id, name }),
-  consumers: (client: AppClient, id: ConnectionId, name: string) => ({
+  consumers: (client: AppReader, id: ConnectionId, name: string) => ({
     ...contractQuery(client, 'topics.consumers', { connectionId: id, name }),
     refetchInterval: DETAIL_REFRESH_INTERVAL_MS,
   }),
@@ -86,11 +86,11 @@ export const topicQueries = {
 
 export const groupQueries = {
   all: (id: ConnectionId) => [...connectionKey(id), 'groups'] as const,
-  list: (client: AppClient, id: ConnectionId) => ({
+  list: (client: AppReader, id: ConnectionId) => ({
     ...contractQuery(client, 'groups.list', { connectionId: id }),
     refetchInterval: LIST_REFRESH_INTERVAL_MS,
   }),
-  summaries: (client: AppClient, id: ConnectionId, groupIds: readonly string[]) => ({
+  summaries: (client: AppReader, id: ConnectionId, groupIds: readonly string[]) => ({
     ...contractQuery(client, 'groups.summaries', { connectionId: id, groupIds: [...groupIds] }),
     refetchInterval: DETAIL_REFRESH_INTERVAL_MS,
     enabled: groupIds.length > 0,
@@ -100,7 +100,7 @@ export const groupQueries = {
 export const schemaQueries = {
   all: (id: ConnectionId) => [...connectionKey(id), 'schemas'] as const,
   /** The names of all subjects. Fails with the error code `unsupported` if the connection has no schema registry. */
-  list: (client: AppClient, id: ConnectionId, withDeleted = false) =>
+  list: (client: AppReader, id: ConnectionId, withDeleted = false) =>
     queryOptions({
       ...contractQuery(client, 'schemas.list', { connectionId: id, withDeleted }),
       refetchInterval: ({ state }) =>
@@ -109,7 +109,7 @@ export const schemaQueries = {
           : LIST_REFRESH_INTERVAL_MS,
     }),
   /** All versions of a subject, newest first. */
-  versions: (client: AppClient, id: ConnectionId, subject: string) => ({
+  versions: (client: AppReader, id: ConnectionId, subject: string) => ({
     ...contractQuery(client, 'schemas.versions', { connectionId: id, subject }),
     refetchInterval: LIST_REFRESH_INTERVAL_MS,
   }),
@@ -117,17 +117,17 @@ export const schemaQueries = {
 
 export const historyQueries = {
   all: (id: ConnectionId) => [...connectionKey(id), 'history'] as const,
-  storageProblem: (client: AppClient) => ({
+  storageProblem: (client: AppReader) => ({
     ...contractQuery(client, 'history.storageProblem', {}),
     refetchInterval: SAMPLE_INTERVAL_MS,
   }),
-  groups: (client: AppClient, id: ConnectionId) => ({
+  groups: (client: AppReader, id: ConnectionId) => ({
     ...contractQuery(client, 'history.groups', { connectionId: id }),
     refetchInterval: SAMPLE_INTERVAL_MS,
   }),
   /** The lag and throughput of a group over the last `spanMs` milliseconds. */
   group: (
-    client: AppClient,
+    client: AppReader,
     id: ConnectionId,
     request: Pick<HistoryInput, 'groupId' | 'partition' | 'pointCount'> & { readonly spanMs: number },
   ) =>
@@ -145,7 +145,7 @@ export const historyQueries = {
       refetchInterval: SAMPLE_INTERVAL_MS,
     }),
   /** The members of a group over the last `spanMs` milliseconds. */
-  members: (client: AppClient, id: ConnectionId, groupId: string, spanMs: number) =>
+  members: (client: AppReader, id: ConnectionId, groupId: string, spanMs: number) =>
     queryOptions({
       queryKey: [...historyQueries.all(id), 'members', groupId, spanMs],
       queryFn: ({ signal }) => {
@@ -156,4 +156,4 @@ export const historyQueries = {
     }),
 }
 
-type HistoryInput = Parameters<AppClient['history']['group']>[0]
+type HistoryInput = Parameters<AppReader['history']['group']>[0]

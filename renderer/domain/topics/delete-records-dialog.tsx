@@ -37,6 +37,7 @@ export function DeleteRecordsDialog({ deletions, onClose }: DeleteRecordsDialogP
   const title = beforeOffset === null ? 'Delete all records' : 'Delete records'
   return (
     <ChangeDialog
+      name="topics/delete-records"
       title={title}
       confirmLabel={title}
       changes={readyChanges}

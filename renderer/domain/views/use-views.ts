@@ -1,8 +1,10 @@
 /** The saved views and the stars of the current connection. */
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+
+import { useQuery, useQueryClient } from '@tanstack/react-query'
 import type { AppClient } from '#contract'
 import type { ConnectionId } from '#contract/values'
 import { isSameStar, type Star, type ViewsAndStars } from '#contract/views'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { asText } from '../../lib/local-store.ts'
 import { usePageState } from '../../navigation/page-state.ts'
@@ -27,11 +29,10 @@ type ViewsChange = (views: AppClient['views'], connectionId: ConnectionId) => Pr
 
 /** Returns a mutation that succeeds when `useViews` shows its result. */
 export function useChangeViews() {
-  const client = useClient()
   const connectionId = useConnectionId()
   const queryClient = useQueryClient()
-  return useMutation({
-    mutationFn: (change: ViewsChange) => change(client.views, connectionId),
+  return useAction({
+    run: ({ client }, change: ViewsChange) => change(client.views, connectionId),
     onSuccess: () => queryClient.invalidateQueries({ queryKey: keyOf(connectionId) }),
   })
 }

@@ -58,6 +58,7 @@ export function AddDialog({ listing, principals, onClose }: AddDialogProps) {
   const problem = validateForm({ principal, missingField: missingField?.label, acls, newAcls })
   return (
     <ChangeDialog
+      name="acls/new-acls"
       title="New ACLs"
       confirmLabel={newAcls.length === 0 ? 'Add' : `Add ${plural(newAcls.length, 'ACL')}`}
       changes={problem !== null ? [] : newAcls.map((acl) => ({ type: 'createAcl', acl }))}

@@ -14,6 +14,7 @@ export function DeleteDialog({ acls, onClose, onDeleted }: DeleteDialogProps) {
   const hasAllowAcl = acls.some(({ permission }) => permission === 'ALLOW')
   return (
     <ChangeDialog
+      name="acls/delete-acls"
       title={`Delete ${aclCountText}`}
       confirmLabel={`Delete ${aclCountText}`}
       changes={acls.map((acl) => ({ type: 'deleteAcl', acl }))}

@@ -31,6 +31,7 @@ export function PasswordDialog({ user, users, onClose }: PasswordDialogProps) {
     : missingInputMessage
   return (
     <ChangeDialog
+      name="acls/password"
       title={title}
       confirmLabel={title}
       changes={

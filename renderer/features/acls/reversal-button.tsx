@@ -26,7 +26,13 @@ export function ReversalButton({ reversal }: { readonly reversal: Reversal | nul
         <DeleteDialog acls={[dialogChange.acl]} onClose={close} onDeleted={close} />
       )}
       {dialogChange?.type === 'createAcl' && (
-        <ChangeDialog title="Add ACL" confirmLabel="Add ACL" changes={[dialogChange]} onClose={close}>
+        <ChangeDialog
+          name="acls/add-acl"
+          title="Add ACL"
+          confirmLabel="Add ACL"
+          changes={[dialogChange]}
+          onClose={close}
+        >
           <AclPreview label="ACL to create" acls={[dialogChange.acl]} />
         </ChangeDialog>
       )}

@@ -1,8 +1,7 @@
-import { useMutation } from '@tanstack/react-query'
 import type { Acl } from '#contract/acls'
 import { MAX_CHANGES } from '#contract/changes'
 import { plural } from '#contract/logic/text/format-number'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
@@ -50,10 +49,9 @@ export function SelectionActions({ acls, onDelete, onClear }: SelectionActionsPr
  * Copies `kafka-acls.sh` commands to the clipboard. The user can run them to create the same ACLs in another cluster.
  */
 function useCopyCommands() {
-  const client = useClient()
   const connectionId = useConnectionId()
-  return useMutation({
-    mutationFn: async (acls: readonly Acl[]) => {
+  return useAction({
+    run: async ({ client }, acls: readonly Acl[]) => {
       const commands: string[] = []
       for (let start = 0; start < acls.length; start += MAX_CHANGES) {
         const changes = acls

@@ -123,6 +123,7 @@ export function UserList({ acls, isAdding, onAddDialogClose }: UserListProps) {
       )}
       {userToDelete !== null && (
         <ChangeDialog
+          name="acls/delete-user"
           title="Delete user"
           confirmLabel="Delete user"
           changes={[{ type: 'deleteUser', user: userToDelete }]}

@@ -1,9 +1,8 @@
-import { useMutation } from '@tanstack/react-query'
 import type { Job } from '#contract/jobs'
 import { formatBytes } from '#contract/logic/text/format-bytes'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { formatInteger, formatPercent } from '#contract/logic/text/format-number'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useJobs } from '../../domain/app-state/jobs-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { copyRoute } from '../../domain/copy/copy-draft.ts'
@@ -29,12 +28,11 @@ export function JobRows() {
 }
 
 function JobRow({ job }: { readonly job: Job }) {
-  const client = useClient()
-  const stop = useMutation({ mutationFn: () => client.jobs.cancel({ id: job.id }) })
-  const pause = useMutation({
-    mutationFn: () => client.jobs.pause({ id: job.id, isPaused: !job.isPaused }),
+  const stop = useAction({ run: ({ client }) => client.jobs.cancel({ id: job.id }) })
+  const pause = useAction({
+    run: ({ client }) => client.jobs.pause({ id: job.id, isPaused: !job.isPaused }),
   })
-  const dismiss = useMutation({ mutationFn: () => client.jobs.dismiss({ id: job.id }) })
+  const dismiss = useAction({ run: ({ client }) => client.jobs.dismiss({ id: job.id }) })
   const connectionId = useConnectionId()
   const ratio = progressRatioOf(job)
   const isRunning = job.state === 'running'

@@ -1,11 +1,12 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
-import type { AppClient } from '#contract'
+import type { AppReader } from '#contract'
 import { selectCaveats } from '#contract/caveat'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { matchesFilter } from '#contract/logic/text/list-filter'
 import type { Producer, Transaction, TransactionOverview } from '#contract/transactions'
 import type { ConnectionId } from '#contract/values'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey, contractQuery } from '../../bridge/contract-requests.ts'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
@@ -25,7 +26,7 @@ import { producerColumns, transactionColumns } from './transaction-columns.tsx'
 
 const REFETCH_INTERVAL_MS = 2_000
 
-const overviewQuery = (client: AppClient, id: ConnectionId) => ({
+const overviewQuery = (client: AppReader, id: ConnectionId) => ({
   ...contractQuery(client, 'transactions.overview', { connectionId: id }),
   refetchInterval: REFETCH_INTERVAL_MS,
 })
@@ -156,13 +157,14 @@ function HangingTransactionsBanner({
 }
 
 function useAbortTransaction() {
-  const client = useClient()
   const queryClient = useQueryClient()
   const connectionId = useConnectionId()
   const { readOnlyReason, confirm } = useGuardedAction()
-  const abort = useMutation({
-    mutationFn: (input: Pick<Producer, 'topic' | 'partition' | 'producerId'> & { confirmation?: string }) =>
-      client.transactions.abort({ connectionId, ...input }),
+  const abort = useAction({
+    run: (
+      { client },
+      input: Pick<Producer, 'topic' | 'partition' | 'producerId'> & { confirmation?: string },
+    ) => client.transactions.abort({ connectionId, ...input }),
     onSettled: () => queryClient.invalidateQueries({ queryKey: connectionKey(connectionId) }),
   })
   const confirmAndAbort = async ({ topic, partition, producerId, isHanging }: Producer) => {

@@ -1,9 +1,9 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useQueryClient } from '@tanstack/react-query'
 import { Ellipsis } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import type { ElectionResult } from '#contract/cluster-map'
 import { plural } from '#contract/logic/text/format-number'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { PREFERRED_ELECTION_CONFIRMATION } from '../../domain/cluster/elect-preferred.tsx'
@@ -25,7 +25,6 @@ export function useBrokerActions(): {
   /** Content that the caller must render: banners with the result of the last action, and the dialog that is open. */
   readonly bannersAndDialogs: ReactNode
 } {
-  const client = useClient()
   const queryClient = useQueryClient()
   const connectionId = useConnectionId()
   const localCluster = useLocalCluster()
@@ -34,8 +33,8 @@ export function useBrokerActions(): {
   const nodeActions = useNodeActions()
   const rollingRestart = useRollingRestart(localCluster)
   const [checkedId, setCheckedId] = useState<number | null>(null)
-  const elect = useMutation({
-    mutationFn: (answer: { readonly confirmation?: string }) =>
+  const elect = useAction({
+    run: ({ client }, answer: { readonly confirmation?: string }) =>
       client.brokers.electPreferred({ connectionId, ...answer }),
     onSettled: () => queryClient.invalidateQueries({ queryKey: connectionKey(connectionId) }),
   })
@@ -68,7 +67,7 @@ export function useBrokerActions(): {
         {(elect.isSuccess || elect.isError) && (
           <Notice tone={elect.isError ? 'bad' : 'neutral'} role="status" onDismiss={elect.reset}>
             <span className="fill">
-              {elect.isError ? errorMessage(elect.error) : electionResultText(elect.data)}
+              {elect.isSuccess ? electionResultText(elect.data) : errorMessage(elect.error)}
             </span>
           </Notice>
         )}

@@ -1,7 +1,8 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useQuery, useQueryClient } from '@tanstack/react-query'
 import type { ChangePreview, ChangeResult, ClusterChange } from '#contract/changes'
 import { toReviewedChange } from '#contract/logic/changes/change-batches'
 import type { ConnectionId } from '#contract/values'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
@@ -54,15 +55,17 @@ export const editedTargetStore = createStore<string | null>(null)
 export const applyResultsStore = createStore<ApplyResults | null>(null)
 
 export function useApplyStagedChanges() {
-  const client = useClient()
   const connectionId = useConnectionId()
   const queryClient = useQueryClient()
-  return useMutation({
+  return useAction({
     mutationKey: APPLY_MUTATION_KEY,
-    mutationFn: async (input: {
-      readonly lines: readonly StagedLine[]
-      readonly confirmation?: string
-    }): Promise<readonly AppliedLine[]> => {
+    run: async (
+      { client },
+      input: {
+        readonly lines: readonly StagedLine[]
+        readonly confirmation?: string
+      },
+    ): Promise<readonly AppliedLine[]> => {
       const results = await client.changes.apply({
         connectionId,
         changes: input.lines.map(({ change, preview }) => toReviewedChange(change, preview)),
@@ -79,10 +82,9 @@ export function useApplyStagedChanges() {
 }
 
 export function useUnstage() {
-  const client = useClient()
   const connectionId = useConnectionId()
-  return useMutation({
-    mutationFn: (targets: readonly string[]) =>
+  return useAction({
+    run: ({ client }, targets: readonly string[]) =>
       client.changes.unstage({ connectionId, targets: [...targets] }),
   })
 }

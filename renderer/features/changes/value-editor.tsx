@@ -1,7 +1,7 @@
-import { useMutation } from '@tanstack/react-query'
 import { type KeyboardEvent, useState } from 'react'
 import type { ClusterChange } from '#contract/changes'
 import { conversionHint } from '#contract/logic/changes/config-units'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useStagedChanges } from '../../domain/changes/staged-changes-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { TextField } from '../../ui/text-field.tsx'
@@ -19,9 +19,9 @@ export function ValueEditor({ change, label, onClose }: ValueEditorProps) {
   const { stage } = useStagedChanges()
   const [text, setText] = useState(editableValue(change) ?? '')
   const editedChange = withValue(change, text)
-  const save = useMutation({
-    mutationFn: async () => {
-      if (editedChange !== null) await stage([editedChange])
+  const save = useAction({
+    run: async ({ client }) => {
+      if (editedChange !== null) await stage(client, [editedChange])
     },
     onSuccess: onClose,
   })

@@ -42,6 +42,7 @@ export function AcceptFindingsDialog({
   }
   return (
     <Dialog
+      name="clients/accept-the-muted-findings"
       isOpen
       title="Accept the muted findings"
       width={600}

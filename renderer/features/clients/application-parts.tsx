@@ -1,7 +1,7 @@
-import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { ApplicationDetail, Assignment } from '#broker/applications/model/application'
 import { type Observed } from '#contract/clients'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { toVisibleText, useObservedClients } from '../../domain/clients/client-links.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { useOpenPage } from '../../navigation/navigation.tsx'
@@ -11,17 +11,17 @@ import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
 import { Section } from '../../ui/section.tsx'
 import { TextField } from '../../ui/text-field.tsx'
-import { useClientChange } from './use-client-change.tsx'
+import { type ClientsService, useClientChange } from './use-client-change.tsx'
 
 const MAX_SUGGESTIONS = 8
 
 /** Shows why the clients are one application, and lets the user correct that. */
 export function ApplicationParts({ application }: { readonly application: Observed<ApplicationDetail> }) {
   const { name, parts, isOwn } = application
-  const { service, connectionId, run, notice } = useClientChange()
+  const { connectionId, run, notice } = useClientChange()
   const openPage = useOpenPage()
   const [movedParts, setMovedParts] = useState<readonly string[] | null>(null)
-  const assign = async (assignment: Assignment) => {
+  const assign = async (service: ClientsService, assignment: Assignment) => {
     await service.assign({ connectionId, assignment })
     const { clients } = await service.list({ connectionId })
     if (clients.some((each) => each.name === name)) return
@@ -39,7 +39,9 @@ export function ApplicationParts({ application }: { readonly application: Observ
         !isOwn && (
           <>
             {parts.some(({ isAssigned }) => isAssigned) && (
-              <LinkButton onClick={() => run(() => assign({ application: null, clients: [name] }))}>
+              <LinkButton
+                onClick={() => run((service) => assign(service, { application: null, clients: [name] }))}
+              >
                 Let Loupe decide again
               </LinkButton>
             )}
@@ -64,7 +66,7 @@ export function ApplicationParts({ application }: { readonly application: Observ
         <AssignDialog
           subject={movedParts.length === 1 ? (movedParts[0] ?? '') : name}
           current={name}
-          onAssign={(target) => assign({ application: target, parts: movedParts })}
+          onAssign={(service, target) => assign(service, { application: target, parts: movedParts })}
           onClose={() => setMovedParts(null)}
         />
       )}
@@ -80,14 +82,18 @@ function AssignDialog({
 }: {
   readonly subject: string
   readonly current: string
-  readonly onAssign: (application: string) => Promise<void>
+  readonly onAssign: (service: ClientsService, application: string) => Promise<void>
   readonly onClose: () => void
 }) {
   const [target, setTarget] = useState('')
   const others = useObservedClients().filter(({ name }) => name !== current && name.includes(target))
-  const { mutate, error } = useMutation({ mutationFn: () => onAssign(target), onSuccess: onClose })
+  const { mutate, error } = useAction({
+    run: ({ client }) => onAssign(client.clients, target),
+    onSuccess: onClose,
+  })
   return (
     <Dialog
+      name="clients/assign-to-an-application"
       isOpen
       title="Assign to an application"
       onClose={onClose}

@@ -1,11 +1,10 @@
-import { useMutation } from '@tanstack/react-query'
 import { Play } from 'lucide-react'
-import { useEffect, useRef, useState } from 'react'
+import { useState } from 'react'
 import type { AuditOptions, AuditReport } from '#broker/applications/model/audit'
 import { describeAuditRule, describeOffsets } from '#broker/applications/model/describe-audit'
 import { parsePastTime } from '#contract/logic/time/parse-time'
 import type { SqlProgress } from '#contract/sql'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'
@@ -41,24 +40,19 @@ interface Result {
 
 /** Audits two topics of any cluster. Leaving the page stops the audit. */
 export function AuditView() {
-  const client = useClient()
   const connectionId = useConnectionId()
   const { timeZone, isMasking } = useSettings().settings
   const [draft] = useAuditDraft()
   const [since, setSince] = usePageState('auditSince', '', asText)
   const [result, setResult] = usePageState<Result | null>('auditResult', null)
   const [progress, setProgress] = useState<SqlProgress | null>(null)
-  const stop = useRef(new AbortController())
-  useEffect(() => () => stop.current.abort(), [])
-  const { mutate, isPending, error } = useMutation({
-    mutationFn: async (options: AuditOptions) => {
-      stop.current = new AbortController()
+
+  const { mutate, cancel, isPending, error } = useAction({
+    endsWithComponent: true,
+    run: async ({ client }, options: AuditOptions) => {
       setResult(null)
       setProgress(null)
-      for await (const event of client.audit.run(
-        { connectionId, ...options },
-        { signal: stop.current.signal },
-      ))
+      for await (const event of client.audit.run({ connectionId, ...options }))
         if ('step' in event) setProgress(event)
         else setResult({ options, report: event, wasMasking: isMasking })
     },
@@ -96,7 +90,7 @@ export function AuditView() {
             >
               Audit
             </Button>
-            {isPending && <Button onClick={() => stop.current.abort()}>Stop</Button>}
+            {isPending && <Button onClick={cancel}>Stop</Button>}
           </div>
         </form>
       </Section>
@@ -109,7 +103,7 @@ export function AuditView() {
           />
         </div>
       )}
-      {error && !stop.current.signal.aborted && (
+      {error && (
         <Notice tone="bad" role="alert">
           {errorMessage(error)}
         </Notice>

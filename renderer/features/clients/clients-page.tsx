@@ -31,7 +31,7 @@ const MAX_SHOWN_FINDINGS = 5
 const SearchParams = z.object({ view: z.enum(['applications', 'audit', 'faults']).catch('applications') })
 
 export function ClientsPage() {
-  const { connectionId, service, run, notice } = useClientChange()
+  const { connectionId, run, notice } = useClientChange()
   const [search, setSearch] = useSearchState(SearchParams)
   const [periodMs, setPeriodMs] = usePageState('period', HOUR_MS)
   const isLocal = isLocalId(connectionId)
@@ -98,7 +98,7 @@ export function ClientsPage() {
                 {
                   id: 'forget',
                   label: 'Forget what was observed',
-                  onSelect: () => run(() => service.forget({ connectionId })),
+                  onSelect: () => run((service) => service.forget({ connectionId })),
                 },
               ]}
             >

@@ -24,6 +24,7 @@ export function DeriveAclsDialog({
   )
   return (
     <Dialog
+      name="clients/derive-acls"
       isOpen
       title="Derive ACLs"
       width={600}

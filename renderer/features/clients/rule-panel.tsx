@@ -39,7 +39,7 @@ interface RulePanelProps {
 }
 
 export function RulePanel({ match, application, cause, audit, onEdit }: RulePanelProps) {
-  const { connectionId, service, run, runGuarded, readOnlyReason, notice } = useClientChange()
+  const { connectionId, run, runGuarded, readOnlyReason, notice } = useClientChange()
   const rules = useFaultRules()
   const [draft, setDraft] = useState<RuleDraft>({
     match,
@@ -53,15 +53,15 @@ export function RulePanel({ match, application, cause, audit, onEdit }: RulePane
   )
   const inWords = (rule: NewFaultRule) => Object.values(describeRule(rule)).join('; ')
   const add = (rule: NewFaultRule) =>
-    runGuarded('Add rule', inWords(rule), (target) =>
+    runGuarded('Add rule', inWords(rule), (service, target) =>
       service
         .addRule({ ...target, rule: { match: rule.match, trigger: rule.trigger, effect: rule.effect } })
         .then(() => setResult(null)),
     )
   const turnOff = (targets: readonly FaultRule[]) =>
-    run(() => Promise.all(targets.map(({ id }) => service.turnRuleOff({ connectionId, id }))))
+    run((service) => Promise.all(targets.map(({ id }) => service.turnRuleOff({ connectionId, id }))))
   const remove = (rule: FaultRule) =>
-    run(() =>
+    run((service) =>
       service
         .removeRule({ connectionId, id: rule.id })
         .then(() => setResult({ text: `Removed rule ${rule.id}.`, removedRule: rule })),
@@ -71,7 +71,7 @@ export function RulePanel({ match, application, cause, audit, onEdit }: RulePane
     label: toVisibleText(label),
     disabledReason: readOnlyReason,
     onSelect: () =>
-      runGuarded('Cause fault', label, async (target) =>
+      runGuarded('Cause fault', label, async (service, target) =>
         setResult({ text: await service.cause({ ...target, fault }) }),
       ),
   }))
@@ -127,7 +127,7 @@ export function RulePanel({ match, application, cause, audit, onEdit }: RulePane
                         isChecked={rule.state === 'on'}
                         onChange={(isOn) =>
                           isOn
-                            ? runGuarded('Turn on', inWords(rule), (target) =>
+                            ? runGuarded('Turn on', inWords(rule), (service, target) =>
                                 service.turnRuleOn({ ...target, id: rule.id }),
                               )
                             : turnOff([rule])

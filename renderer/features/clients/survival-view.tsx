@@ -43,7 +43,7 @@ interface SurvivalViewProps {
 
 export function SurvivalView({ application, match, onOpen }: SurvivalViewProps) {
   const { name: client } = application
-  const { connectionId, service, run, runGuarded, readOnlyReason, notice } = useClientChange()
+  const { connectionId, run, runGuarded, readOnlyReason, notice } = useClientChange()
   const { data: runs = [] } = useQuery({
     ...contractQuery(useClient(), 'clients.runs', { connectionId, client }),
     refetchInterval: SECOND_MS,
@@ -57,7 +57,7 @@ export function SurvivalView({ application, match, onOpen }: SurvivalViewProps) 
   const rule = toAuditRule(draft)
   const report = isChoosing ? undefined : runs[runIndex]
   const start = () =>
-    runGuarded('Start the run', describeSurvivalEffects(faults), (target) => {
+    runGuarded('Start the run', describeSurvivalEffects(faults), (service, target) => {
       setIsChoosing(false)
       setRunIndex(0)
       return service.survive({ ...target, client, faults, rule, allow: allowsTwice ? ['twice'] : [] })
@@ -131,7 +131,7 @@ export function SurvivalView({ application, match, onOpen }: SurvivalViewProps) 
                 Export
               </Button>
               {runs[0]?.verdict === 'running' ? (
-                <Button onClick={() => run(() => service.stopRun({ connectionId }))}>Stop</Button>
+                <Button onClick={() => run((service) => service.stopRun({ connectionId }))}>Stop</Button>
               ) : (
                 <Button variant="primary" onClick={() => setIsChoosing(true)}>
                   Run again…

@@ -1,10 +1,10 @@
-import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { ClusterChange } from '#contract/changes'
 import { fillPlaceholders } from '#contract/config-files'
 import { AppError } from '#contract/errors'
 import { splitIntoBatches } from '#contract/logic/changes/change-batches'
 import { plural } from '#contract/logic/text/format-number'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useStagedChanges } from '../../domain/changes/staged-changes-context.tsx'
 import { mutationProps } from '../../domain/requests/describe-error.tsx'
@@ -31,11 +31,11 @@ export function StageChangesButton(props: {
     if (secrets?.[variable]) return secrets[variable]
     throw new AppError('invalid-input', `Enter ${variable}.`)
   }
-  const staging = useMutation({
-    mutationFn: async () => {
+  const staging = useAction({
+    run: async ({ client }) => {
       const filledChanges = changes.map((change) => fillPlaceholders(change, readSecret))
       await props.check?.()
-      await stage(filledChanges)
+      await stage(client, filledChanges)
     },
     onSuccess: () => setSecrets(null),
   })
@@ -62,6 +62,7 @@ export function StageChangesButton(props: {
       </Button>
       {(secrets !== null || staging.isError) && (
         <ConfirmDialog
+          name="configuration/stage-changes"
           title="Stage changes"
           confirmLabel="Stage"
           {...mutationProps(staging)}

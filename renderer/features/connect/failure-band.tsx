@@ -152,6 +152,7 @@ export function TraceButton({ failure: { trace } }: { readonly failure: Connecto
         Stack trace
       </LinkButton>
       <Dialog
+        name="connect/stack-trace"
         isOpen={isOpen}
         isTextOnly
         title="Stack trace"

@@ -87,6 +87,7 @@ export function OffsetsTab({
       </PageScroll>
       {dialog !== null && (
         <ChangeDialog
+          name="connect/change-offsets"
           title={dialog === 'reset' ? 'Reset all offsets' : 'Change offsets'}
           confirmLabel={dialog === 'reset' ? 'Reset' : 'Change'}
           changes={[

@@ -1,6 +1,6 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { mutationProps } from '../../domain/requests/describe-error.tsx'
@@ -10,13 +10,12 @@ import { useConnectCluster } from './connect-cluster.ts'
 
 /** Turns the worker on or off that this machine runs for a connection. */
 export function OwnWorkerButton({ isOn }: { readonly isOn: boolean }) {
-  const client = useClient()
   const queries = useQueryClient()
   const { connectionId } = useConnectCluster()
   const { readOnlyReason } = useGuardedAction()
   const [isAsking, setIsAsking] = useState(false)
-  const change = useMutation({
-    mutationFn: () => client.javaPlugins.setOwnWorker({ connectionId, isOn: !isOn }),
+  const change = useAction({
+    run: ({ client }) => client.javaPlugins.setOwnWorker({ connectionId, isOn: !isOn }),
     onSuccess: () => queries.resetQueries({ queryKey: [...connectionKey(connectionId), 'connect'] }),
   })
   const label = isOn ? 'Turn the worker off' : 'Run connectors on this machine'
@@ -27,6 +26,7 @@ export function OwnWorkerButton({ isOn }: { readonly isOn: boolean }) {
       </Button>
       {isAsking && (
         <ConfirmDialog
+          name="connect/own-worker"
           title={label}
           confirmLabel={isOn ? 'Turn off' : 'Turn on'}
           {...mutationProps(change)}

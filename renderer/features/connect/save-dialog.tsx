@@ -21,6 +21,7 @@ export function SaveDialog({ config, current, ...handlers }: SaveDialogProps) {
   const creation = current === null ? ({ createAs: 'RUNNING' } as const) : {}
   return (
     <ChangeDialog
+      name="connect/save"
       {...handlers}
       title={`${current === null ? 'Create' : 'Change'} ${connector}`}
       confirmLabel={current === null ? 'Create' : 'Save and restart'}

@@ -43,6 +43,7 @@ export function SelectedConnectors({ rows }: { readonly rows: readonly Connector
         ))}
       {pending && changes && (
         <ChangeDialog
+          name="connect/selected-connectors"
           title={`${LABELS[pending.action]} ${plural(changes.length, 'connector')}`}
           confirmLabel={LABELS[pending.action]}
           changes={changes}

@@ -21,6 +21,7 @@ export function SnapshotDialog({
       : text.split(',').flatMap((name) => name.trim() || [])
   return (
     <ChangeDialog
+      name="connect/snapshot-tables"
       title="Snapshot tables"
       confirmLabel="Take snapshot"
       changes={tables.length === 0 ? [] : [{ type: 'connectorSnapshot', connector, connectUrl, tables }]}

@@ -111,6 +111,7 @@ export function useConnectorActions(worker: ConnectWorker | undefined, onDeleted
   const slot = config['slot.name'] ?? 'debezium'
   const dialog = (
     <ChangeDialog
+      name="connect/connector-actions"
       title={label.includes(' ') ? label : `${label} connector`}
       confirmLabel={pending.name === 'cancelSnapshots' ? label : (label.split(' ')[0] ?? label)}
       changes={[change]}

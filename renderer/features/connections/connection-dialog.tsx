@@ -117,6 +117,7 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
   const fieldProps = { draft, problems, savedSecrets: profile?.savedSecrets ?? [], onChange: updateDraft }
   return (
     <Dialog
+      name="connections/connection"
       isOpen
       title={profile === null ? 'Add connection' : 'Edit connection'}
       width={1_008}

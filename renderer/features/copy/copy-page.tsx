@@ -1,11 +1,12 @@
 import { useDebouncedValue } from '@mantine/hooks'
-import { keepPreviousData, skipToken, useMutation, useQuery } from '@tanstack/react-query'
+import { keepPreviousData, skipToken, useQuery } from '@tanstack/react-query'
 import { Play } from 'lucide-react'
 import { useEffect, useMemo } from 'react'
 import type { Copy, CopyPlan, CopySpec } from '#contract/copy'
 import { listChoices } from '#contract/errors'
 import { formatFigure } from '#contract/figure'
 import { plural } from '#contract/logic/text/format-number'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
@@ -165,10 +166,12 @@ function usePlan(draft: CopyDraft) {
 }
 
 function useStart(draft: CopyDraft, onStarted: (copyId: string) => void) {
-  const client = useClient()
   const { confirm, readOnlyReason } = useGuardedAction(draft.topicTarget.connectionId)
-  const start = useMutation({
-    mutationFn: async ({ spec, plan }: { readonly spec: CopySpec; readonly plan: CopyPlan | undefined }) => {
+  const start = useAction({
+    run: async (
+      { client },
+      { spec, plan }: { readonly spec: CopySpec; readonly plan: CopyPlan | undefined },
+    ) => {
       const recordCount = plan?.recordCount
       const { target } = spec
       if (target.type === 'file') {

@@ -1,8 +1,10 @@
 /** A copy that was started. Its form shows the definition, and only the speed can change. */
-import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query'
+
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { Ellipsis, Pause, Play } from 'lucide-react'
 import { useState } from 'react'
 import type { Copy, CopySpec } from '#contract/copy'
+import { useTask } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
@@ -38,9 +40,9 @@ export function StartedCopy({ copy, copies }: { readonly copy: Copy; readonly co
   })
   const [adjustments, setAdjustments] = useState<Partial<Pick<CopySpec, 'speed' | 'maxSkipped'>>>({})
   const [isCancelling, setIsCancelling] = useState(false)
-  const request = useMutation({ mutationFn: (send: () => Promise<unknown>) => send() })
+  const request = useTask()
   const control = (action: 'pause' | 'resume' | 'cancel') =>
-    request.mutate(() => client.copy.control({ id, action }))
+    request.mutate((client) => client.copy.control({ id, action }))
   if (detail.isError)
     return <LoadFailure what="The copy" error={detail.error} onRetry={() => void detail.refetch()} />
   if (detail.data === undefined) return null
@@ -49,7 +51,7 @@ export function StartedCopy({ copy, copies }: { readonly copy: Copy; readonly co
   const draft = toDraft(spec, { connectionId, timeZone })
   const adjust = ({ speed = spec.speed, maxSkipped = spec.maxSkipped }: Partial<CopyDraft>) => {
     setAdjustments({ speed, maxSkipped })
-    request.mutate(() => client.copy.adjust({ id, speed, maxSkipped }))
+    request.mutate((client) => client.copy.adjust({ id, speed, maxSkipped }))
   }
   const skippedRecords = detail.data.skipped.flatMap(({ partition, offset }) =>
     partition === null
@@ -118,13 +120,14 @@ export function StartedCopy({ copy, copies }: { readonly copy: Copy; readonly co
         spec={spec}
         skipped={detail.data.skipped}
         onChoose={(choice) =>
-          request.mutate(() =>
+          request.mutate((client) =>
             client.copy.adjust({ id, choice }).then(() => client.copy.control({ id, action: 'resume' })),
           )
         }
       />
       {isCancelling && (
         <ConfirmDialog
+          name="copy/cancel-the-copy"
           title="Cancel the copy"
           confirmLabel="Stop for good"
           isDanger

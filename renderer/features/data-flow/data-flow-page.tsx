@@ -1,8 +1,7 @@
-import { useMutation } from '@tanstack/react-query'
 import { useMemo, useRef, useState } from 'react'
 import { plural } from '#contract/logic/text/format-number'
 import { isLocalId } from '#contract/values'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
@@ -218,10 +217,9 @@ function Notices({ view: { query, params, drawn } }: { readonly view: FlowView }
 function NoNodes({ view, hasNodes }: { readonly view: FlowView; readonly hasNodes: boolean }) {
   const connectionId = useLocalClusterId()
   const { query } = view
-  const client = useClient()
   const isLocal = isLocalId(useConnectionId())
-  const demo = useMutation({
-    mutationFn: () => client.localCluster.demo({ connectionId, isEnabled: true }),
+  const demo = useAction({
+    run: ({ client }) => client.localCluster.demo({ connectionId, isEnabled: true }),
     onSuccess: () => query.refetch(),
   })
   if (query.isPending)

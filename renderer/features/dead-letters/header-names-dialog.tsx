@@ -28,6 +28,7 @@ export function HeaderNamesDialog({ names, onSave, onClose }: HeaderNamesDialogP
   }
   return (
     <Dialog
+      name="dead-letters/dead-letter-headers"
       isOpen
       title="Dead letter headers"
       onClose={onClose}

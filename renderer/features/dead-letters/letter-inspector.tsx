@@ -1,10 +1,9 @@
-import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { openEnvelope } from '#broker/base/paths/wrappers'
 import { chooseXmlFormat } from '#contract/logic/records/xml-text'
 import type { Payload } from '#contract/messages'
 import type { DeadLetter } from '#contract/recovery'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useMasking } from '../../domain/records/use-masking.ts'
 import { formatLocation, type RecordLocation, useRecord } from '../../domain/records/use-record.ts'
@@ -36,9 +35,8 @@ export function LetterInspector({ location, newer, onSend }: LetterInspectorProp
   const [query, onQuery] = useState('')
   const { readOnlyReason } = useGuardedAction()
   const { isMasking } = useMasking()
-  const client = useClient()
-  const reproduce = useMutation({
-    mutationFn: () => {
+  const reproduce = useAction({
+    run: ({ client }) => {
       const { connectionId, topic, partition, offset } = location
       return client.recovery.findOrigin({ connectionId, topic, partition, offset })
     },

@@ -2,6 +2,7 @@ import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
 import { groupBy } from '#broker/base/group-by'
+import type { AppClient } from '#contract'
 import { type Caveat, mergeCaveats } from '#contract/caveat'
 import { type Choice, listChoices } from '#contract/errors'
 import { describeSearch } from '#contract/logic/records/describe-search'
@@ -15,6 +16,7 @@ import {
 } from '#contract/recovery'
 import { TopicName } from '#contract/values'
 import { PartitionerChoice, withAllowance } from '#contract/write-plan'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
@@ -109,6 +111,7 @@ export function SendBackDialog(props: SendBackDialogProps) {
   const againCount = letters.filter(({ sent }) => sent !== null).length
   return (
     <ConfirmDialog
+      name="dead-letters/send-back"
       title={letters.length === 0 ? 'Nothing to send back' : `Send back ${plural(letters.length, 'record')}`}
       confirmLabel="Send back"
       {...(guard === 'typed' ? { nameToType: topic } : {})}
@@ -243,6 +246,7 @@ function useTextProblem(edit: EditedValue | undefined, typedText: string): strin
 function RunDialog({ run, onClose }: { readonly run: Run; readonly onClose: () => void }) {
   return (
     <Dialog
+      name="dead-letters/send-back-progress"
       isOpen
       title={run.isRunning ? 'Sending back' : 'Sent back'}
       onClose={onClose}
@@ -291,14 +295,16 @@ interface Choices {
 
 /** Sends the records oldest first, in calls of limited size. Stopping takes effect between two calls. */
 function useSendBack({ topic, headerNames, onSent, onClose }: SendBackDialogProps) {
-  const client = useClient()
   const connectionId = useConnectionId()
   const [run, setRun] = useState<Run | null>(null)
   /** How often a newer record has made the plan invalid. */
   const [changeCount, setChangeCount] = useState(0)
   const isStopped = useRef(false)
   useEffect(() => () => void (isStopped.current = true), [])
-  const start = async ({ letters, targetOf, editedValue, keepsTimestamps, plan, write }: Choices) => {
+  const send = async (
+    client: AppClient,
+    { letters, targetOf, editedValue, keepsTimestamps, plan, write }: Choices,
+  ) => {
     isStopped.current = false
     const records = letters.toReversed().map((letter) => ({
       partition: letter.partition,
@@ -352,5 +358,6 @@ function useSendBack({ topic, headerNames, onSent, onClose }: SendBackDialogProp
     if (sentCount > 0) onSent(sentCount)
     if (sentCount === letters.length && problems.length + caveats.length === 0) onClose()
   }
+  const { mutate: start } = useAction({ run: ({ client }, choices: Choices) => send(client, choices) })
   return { run, changeCount, start, reset: () => setRun(null), stop: () => void (isStopped.current = true) }
 }

@@ -1,6 +1,6 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useQueryClient } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { assertAllChanged } from '../../domain/groups/offsets-result.ts'
 import { mutationProps } from '../../domain/requests/describe-error.tsx'
@@ -27,11 +27,10 @@ export interface GroupChangeDialogProps {
 
 /** Asks for confirmation, then applies a change to the group. Shows the error if the cluster rejects the change. */
 export function GroupChangeDialog({ groupId, change, onChanged, onClose }: GroupChangeDialogProps) {
-  const client = useClient()
   const queryClient = useQueryClient()
   const { id: connectionId, guard } = useConnection()
-  const mutation = useMutation({
-    mutationFn: async () => {
+  const mutation = useAction({
+    run: async ({ client }) => {
       const baseRequest = { connectionId, groupId, confirmation: groupId }
       if (change.kind === 'delete-offsets')
         assertAllChanged(await client.offsets.deleteTopicOffsets({ ...baseRequest, topic: change.topic }))
@@ -51,6 +50,7 @@ export function GroupChangeDialog({ groupId, change, onChanged, onClose }: Group
   const { title, label, text } = describeChange(change)
   return (
     <ConfirmDialog
+      name="groups/group-change"
       title={title}
       confirmLabel={label}
       isDanger

@@ -1,5 +1,5 @@
 import { Users } from 'lucide-react'
-import type { AppClient } from '#contract'
+import type { AppReader } from '#contract'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import {
   type PaletteTargetSource,
@@ -75,7 +75,7 @@ function useCommands({ connectionId, openPage }: CommandContext): readonly Comma
   ]
 }
 
-const GROUP_TARGETS: PaletteTargetSource<Awaited<ReturnType<AppClient['groups']['list']>>> = {
+const GROUP_TARGETS: PaletteTargetSource<Awaited<ReturnType<AppReader['groups']['list']>>> = {
   queryOptionsFor: groupQueries.list,
   toTargets: ({ groups }, connectionId) =>
     groups.map(({ groupId }) => ({

@@ -32,6 +32,7 @@ export function NewGroupDialog({ source, onClose }: NewGroupDialogProps) {
   }
   return (
     <Dialog
+      name="groups/new-group"
       isOpen
       title={source === null ? 'Create consumer group' : `Clone ${source.groupId}`}
       onClose={onClose}

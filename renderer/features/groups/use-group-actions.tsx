@@ -1,7 +1,8 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { Copy, CopyPlus, FolderOpen, History, Laptop, Trash2 } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import type { GroupListing } from '#contract/groups'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useMissingPermissions } from '../../domain/access/use-missing-permissions.ts'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
@@ -138,8 +139,8 @@ function DeleteGroupDialog({ groupId, kind, onClose, onDeleted }: DeleteGroupDia
     gcTime: 0,
   })
   const refusal = useMissingPermissions([{ operation: 'Delete', group: groupId }])
-  const deleteMutation = useMutation({
-    mutationFn: () =>
+  const deleteMutation = useAction({
+    run: ({ client }) =>
       client.groups.delete({
         connectionId,
         groupId,
@@ -155,6 +156,7 @@ function DeleteGroupDialog({ groupId, kind, onClose, onDeleted }: DeleteGroupDia
   })
   return (
     <ConfirmDialog
+      name="groups/delete-group"
       title={kind === 'share' ? 'Delete share group' : 'Delete consumer group'}
       confirmLabel="Delete group"
       isDanger

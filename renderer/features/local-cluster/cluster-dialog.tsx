@@ -1,4 +1,3 @@
-import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import {
   KafkaVersion,
@@ -7,7 +6,7 @@ import {
   MAX_LOCAL_NAME_CHARACTERS,
   NewLocalCluster,
 } from '#contract/local-cluster'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
@@ -40,7 +39,6 @@ export function ClusterDialog({
   readonly status: LocalClusterStatus | null
   readonly onClose: () => void
 }) {
-  const client = useClient()
   const { select } = useConnections()
   const [draft, setDraft] = useState<Draft>(
     status === null ? NEW_CLUSTER : { ...status.settings, port: status.settings.port || null },
@@ -50,8 +48,8 @@ export function ClusterDialog({
     setDraft({ ...draft, ...fields })
     setInvalidFields(invalidFields.filter((field) => !Object.keys(fields).some((key) => key === field)))
   }
-  const save = useMutation({
-    mutationFn: async ({ isSecured, port, ...settings }: NewLocalCluster) => {
+  const save = useAction({
+    run: async ({ client }, { isSecured, port, ...settings }: NewLocalCluster) => {
       if (status !== null) {
         await client.localCluster.configure({
           connectionId: status.connectionId,
@@ -79,6 +77,7 @@ export function ClusterDialog({
     status === null ? VERSIONS : VERSIONS.slice(0, VERSIONS.indexOf(status.settings.kafkaVersion) + 1)
   return (
     <ConfirmDialog
+      name="local-cluster/cluster"
       title={status === null ? 'New local cluster' : `Settings of ${status.settings.name}`}
       confirmLabel={status === null ? 'Create and start' : 'Save'}
       {...mutationProps(save)}

@@ -1,9 +1,8 @@
-import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { NEWEST_RELEASE } from '#broker/base/kafka-releases'
 import { MAX_LOCAL_NAME_CHARACTERS } from '#contract/local-cluster'
 import { unwrapText } from '#contract/logic/text/text-file'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
@@ -14,7 +13,6 @@ const PLACEHOLDERS = { brokerCount: 1, kafkaVersion: NEWEST_RELEASE, isSecured: 
 
 /** Creates and starts the cluster of a Compose file. */
 export function ComposeDialog({ onClose }: { readonly onClose: () => void }) {
-  const client = useClient()
   const { select } = useConnections()
   const [path, setPath] = useState('')
   const [name, setName] = useState('')
@@ -23,8 +21,8 @@ export function ComposeDialog({ onClose }: { readonly onClose: () => void }) {
   const composeFile = unwrapText(path).replace(/^"(.*)"$/, '$1')
   const folderName = composeFile.split(/[/\\]/).findLast((part) => !/^$|\.ya?ml$/i.test(part)) ?? 'Compose'
   const defaultName = folderName.slice(0, MAX_LOCAL_NAME_CHARACTERS)
-  const create = useMutation({
-    mutationFn: async () => {
+  const create = useAction({
+    run: async ({ client }) => {
       const { connectionId } = await client.localCluster.create({
         ...PLACEHOLDERS,
         name: name.trim() || defaultName,
@@ -41,6 +39,7 @@ export function ComposeDialog({ onClose }: { readonly onClose: () => void }) {
   }
   return (
     <ConfirmDialog
+      name="local-cluster/new-local-cluster-from-a-compose-file"
       title="New local cluster from a Compose file"
       confirmLabel="Create and start"
       width={560}

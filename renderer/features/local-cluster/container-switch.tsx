@@ -52,6 +52,7 @@ function ContainerDialog({
   }
   return (
     <ConfirmDialog
+      name="local-cluster/container"
       title={wantsAccess ? 'Let containers connect' : 'Close the listener for containers'}
       confirmLabel="Restart cluster"
       {...mutationProps(allowContainers)}

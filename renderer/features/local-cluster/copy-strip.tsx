@@ -1,7 +1,8 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { LocalClusterStatus } from '#contract/local-cluster'
 import { plural } from '#contract/logic/text/format-number'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey, contractQuery } from '../../bridge/contract-requests.ts'
 import { CopyAsTest, CopyFacts } from '../../domain/reproduce/copy-facts.tsx'
@@ -19,8 +20,8 @@ export function CopyStrip({ status: { connectionId, settings } }: { readonly sta
   const { data: summary } = useQuery(contractQuery(client, 'exactCopy.origin', { connectionId }))
   const [dialog, setDialog] = useState<'test' | 'again' | null>(null)
   const close = () => setDialog(null)
-  const startAgain = useMutation({
-    mutationFn: () => client.exactCopy.startAgain({ connectionId, confirmation: settings.name }),
+  const startAgain = useAction({
+    run: ({ client }) => client.exactCopy.startAgain({ connectionId, confirmation: settings.name }),
     onSuccess: close,
     onSettled: () => void queryClient.invalidateQueries({ queryKey: connectionKey(connectionId) }),
   })
@@ -39,13 +40,14 @@ export function CopyStrip({ status: { connectionId, settings } }: { readonly sta
         Start again…
       </Button>
       {dialog === 'test' && (
-        <Dialog isOpen title={settings.name} width={720} onClose={close}>
+        <Dialog name="local-cluster/copy-details" isOpen title={settings.name} width={720} onClose={close}>
           <CopyFacts summary={summary} />
           <CopyAsTest summary={summary} startsOpen />
         </Dialog>
       )}
       {dialog === 'again' && (
         <ConfirmDialog
+          name="local-cluster/start-copy-again"
           title={`Start ${settings.name} again`}
           confirmLabel="Start again"
           {...mutationProps(startAgain)}

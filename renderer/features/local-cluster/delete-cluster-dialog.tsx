@@ -1,6 +1,5 @@
-import { useMutation } from '@tanstack/react-query'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { ConnectionUses } from '../../domain/connection/connection-uses.tsx'
 import { mutationProps } from '../../domain/requests/describe-error.tsx'
@@ -8,14 +7,14 @@ import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import type { ClusterDialogProps } from './cluster-dialog-props.ts'
 
 export function DeleteClusterDialog({ status: { connectionId, settings }, onClose }: ClusterDialogProps) {
-  const client = useClient()
   const { select } = useConnections()
-  const remove = useMutation({
-    mutationFn: (confirmation: string) => client.localCluster.remove({ connectionId, confirmation }),
+  const remove = useAction({
+    run: ({ client }, confirmation: string) => client.localCluster.remove({ connectionId, confirmation }),
     onSuccess: () => select(LOCAL_CONNECTION_ID),
   })
   return (
     <ConfirmDialog
+      name="local-cluster/delete-cluster"
       title={`Delete ${settings.name}`}
       confirmLabel="Delete cluster"
       isDanger

@@ -54,7 +54,7 @@ function useCommands({ openPage }: CommandContext): readonly Command[] {
       id: 'cluster.start',
       title: `Start ${name}`,
       disabledReason: status !== undefined && canBeStarted(status) ? null : 'The cluster is already running.',
-      run: () => start.mutate(),
+      run: () => start.mutate(undefined),
     },
     {
       id: 'cluster.stop',

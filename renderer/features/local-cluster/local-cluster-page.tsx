@@ -376,6 +376,7 @@ function AddBrokerDialog({ onClose }: { readonly onClose: () => void }) {
   const { add } = useClusterActions()
   return (
     <ConfirmDialog
+      name="local-cluster/add-a-broker"
       title="Add a broker"
       confirmLabel="Add broker"
       {...mutationProps(add)}
@@ -394,6 +395,7 @@ function ElectLeadersDialog({ onClose }: { readonly onClose: () => void }) {
   const { elect } = useClusterActions()
   return (
     <ConfirmDialog
+      name="local-cluster/elect-leaders"
       title={PREFERRED_ELECTION_CONFIRMATION.title}
       confirmLabel={PREFERRED_ELECTION_CONFIRMATION.confirmLabel}
       {...mutationProps(elect)}
@@ -409,6 +411,7 @@ function ResetDialog({ status, onClose }: ClusterDialogProps) {
   const { reset } = useClusterActions()
   return (
     <ConfirmDialog
+      name="local-cluster/reset"
       title={`Delete all data of ${status.settings.name}`}
       confirmLabel="Delete all data"
       isDanger

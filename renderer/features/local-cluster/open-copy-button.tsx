@@ -1,9 +1,10 @@
 import { FileButton } from '@mantine/core'
 import { useDebouncedValue } from '@mantine/hooks'
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { FolderOpen } from 'lucide-react'
 import { useState } from 'react'
 import { z } from 'zod'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { connectionQueries, useConnections } from '../../domain/connection/connection-context.tsx'
@@ -69,8 +70,8 @@ function OpenCopyDialog({
     retry: false,
     gcTime: 0,
   })
-  const open = useMutation({
-    mutationFn: () => client.exactCopy.open({ path }),
+  const open = useAction({
+    run: ({ client }) => client.exactCopy.open({ path }),
     onSuccess: async ({ connectionId }) => {
       await queryClient.invalidateQueries({ queryKey: connectionQueries.all })
       onClose()
@@ -80,6 +81,7 @@ function OpenCopyDialog({
   const error = file.error ?? open.error
   return (
     <Dialog
+      name="local-cluster/open-a-loupe-file"
       isOpen
       title="Open a .loupe file"
       width={600}

@@ -1,6 +1,5 @@
-import { useMutation } from '@tanstack/react-query'
 import type { NodeAction } from '#contract/local-cluster'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
 
 /**
@@ -9,35 +8,34 @@ import { useLocalClusterId } from '../../domain/local-cluster/local-cluster-cont
  */
 export function useClusterActions() {
   const connectionId = useLocalClusterId()
-  const client = useClient()
   return {
-    start: useMutation({
-      mutationFn: (brokerCount?: number) => client.localCluster.start({ connectionId, brokerCount }),
+    start: useAction({
+      run: ({ client }, brokerCount?: number) => client.localCluster.start({ connectionId, brokerCount }),
     }),
-    stop: useMutation({ mutationFn: () => client.localCluster.stop({ connectionId }) }),
-    node: useMutation({
-      mutationFn: (input: { readonly nodeId: number; readonly action: NodeAction }) =>
+    stop: useAction({ run: ({ client }) => client.localCluster.stop({ connectionId }) }),
+    node: useAction({
+      run: ({ client }, input: { readonly nodeId: number; readonly action: NodeAction }) =>
         client.localCluster.node({ connectionId, ...input }),
     }),
-    setBrokerCount: useMutation({
-      mutationFn: (brokerCount: number) => client.localCluster.configure({ connectionId, brokerCount }),
+    setBrokerCount: useAction({
+      run: ({ client }, brokerCount: number) => client.localCluster.configure({ connectionId, brokerCount }),
     }),
-    add: useMutation({ mutationFn: () => client.localCluster.addBroker({ connectionId }) }),
-    elect: useMutation({
-      mutationFn: () => client.brokers.electPreferred({ connectionId }),
+    add: useAction({ run: ({ client }) => client.localCluster.addBroker({ connectionId }) }),
+    elect: useAction({
+      run: ({ client }) => client.brokers.electPreferred({ connectionId }),
     }),
-    reset: useMutation({
-      mutationFn: (confirmation: string) => client.localCluster.reset({ connectionId, confirmation }),
+    reset: useAction({
+      run: ({ client }, confirmation: string) => client.localCluster.reset({ connectionId, confirmation }),
     }),
-    secure: useMutation({
-      mutationFn: (isSecured: boolean) => client.localCluster.secure({ connectionId, isSecured }),
+    secure: useAction({
+      run: ({ client }, isSecured: boolean) => client.localCluster.secure({ connectionId, isSecured }),
     }),
-    allowContainers: useMutation({
-      mutationFn: (bindHost: string | null) =>
+    allowContainers: useAction({
+      run: ({ client }, bindHost: string | null) =>
         client.localCluster.allowContainers({ connectionId, bindHost }),
     }),
-    demo: useMutation({
-      mutationFn: (isEnabled: boolean) => client.localCluster.demo({ connectionId, isEnabled }),
+    demo: useAction({
+      run: ({ client }, isEnabled: boolean) => client.localCluster.demo({ connectionId, isEnabled }),
     }),
   }
 }

@@ -1,8 +1,7 @@
-import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { LocalClusterStatus } from '#contract/local-cluster'
 import { formatBytes } from '#contract/logic/text/format-bytes'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
@@ -31,10 +30,9 @@ export function RackStrip({
 }
 
 function Rack({ rack, status }: { readonly rack: string; readonly status: LocalClusterStatus }) {
-  const client = useClient()
   const [isConfirming, setIsConfirming] = useState(false)
-  const change = useMutation({
-    mutationFn: (action: 'lose' | 'restore') =>
+  const change = useAction({
+    run: ({ client }, action: 'lose' | 'restore') =>
       client.localCluster.rack({ connectionId: status.connectionId, rack, action }),
     onSettled: () => setIsConfirming(false),
   })
@@ -59,6 +57,7 @@ function Rack({ rack, status }: { readonly rack: string; readonly status: LocalC
       </Button>
       {isConfirming && (
         <ConfirmDialog
+          name="local-cluster/lose-rack"
           title={`Lose rack ${rack}`}
           confirmLabel="Lose this rack"
           isDanger

@@ -1,7 +1,6 @@
-import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { MAX_RACK_DELAY_MS, Racks } from '#contract/local-cluster'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { NumberField, TextField } from '../../ui/text-field.tsx'
@@ -10,7 +9,6 @@ import type { ClusterDialogProps } from './cluster-dialog-props.ts'
 /** Assigns racks to the brokers, and sets the delay between the racks. */
 export function RacksDialog({ status, onClose }: ClusterDialogProps) {
   const { connectionId, settings } = status
-  const client = useClient()
   const [text, setText] = useState(settings.racks.join(', '))
   const [typedDelayMs, setTypedDelayMs] = useState<number | null>(status.rackDelayMs)
   const racks = text.split(/[\s,]+/).filter((rack) => rack !== '')
@@ -18,8 +16,8 @@ export function RacksDialog({ status, onClose }: ClusterDialogProps) {
   const needsRestart = racks.join() !== settings.racks.join() || status.state === 'stopped'
   const racksProblem = Racks.safeParse(racks).error?.issues[0]?.message ?? null
   const delayProblem = findDelayProblem(delayMs, new Set(racks.slice(0, status.brokerCount)).size)
-  const apply = useMutation({
-    mutationFn: async () => {
+  const apply = useAction({
+    run: async ({ client }) => {
       if (needsRestart) await client.localCluster.setRacks({ connectionId, racks })
       await client.localCluster.delayRacks({ connectionId, delayMs })
     },
@@ -27,6 +25,7 @@ export function RacksDialog({ status, onClose }: ClusterDialogProps) {
   })
   return (
     <ConfirmDialog
+      name="local-cluster/racks-and-delay"
       title="Racks and delay"
       confirmLabel={needsRestart ? 'Restart cluster' : 'Apply'}
       {...mutationProps(apply)}

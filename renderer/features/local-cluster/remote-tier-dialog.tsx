@@ -1,7 +1,6 @@
-import { useMutation } from '@tanstack/react-query'
-import { useEffect, useRef, useState } from 'react'
+import { useState } from 'react'
 import { describePlace, haveSameLogin, RemoteTier } from '#contract/remote-tier'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { Button } from '../../ui/button.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
@@ -22,20 +21,16 @@ export function RemoteTierDialog({ status, onClose }: ClusterDialogProps) {
     connectionId,
     settings: { remoteTier: savedTier },
   } = status
-  const client = useClient()
   const { draft, isEdited, update, discard } = useRemoteTierDraft(status)
   const [secret, setSecret] = useState('')
   const [copiesObjects, setCopiesObjects] = useState(true)
   const [showsProblems, setShowsProblems] = useState(false)
   const parsed = RemoteTier.safeParse(draft)
-  // The check of a store can take long, and must not restart the cluster after the user has cancelled.
-  const request = useRef<AbortController>(null)
-  useEffect(() => () => request.current?.abort(), [])
-  const save = useMutation({
-    mutationFn: (tier: RemoteTier) => {
-      request.current = new AbortController()
+
+  const save = useAction({
+    run: ({ client }, tier: RemoteTier) => {
       const input = { connectionId, tier, secretAccessKey: secret, copiesObjects }
-      return client.localCluster.setRemoteTier(input, { signal: request.current.signal })
+      return client.localCluster.setRemoteTier(input)
     },
     onSuccess: onClose,
   })
@@ -47,10 +42,11 @@ export function RemoteTierDialog({ status, onClose }: ClusterDialogProps) {
   })
   return (
     <ConfirmDialog
+      name="local-cluster/tiered-storage"
       title="Tiered storage"
       confirmLabel={status.state === 'stopped' ? 'Save' : 'Save and restart'}
       isBusy={save.isPending}
-      problem={save.isError && save.variables.type === draft.type ? errorMessage(save.error) : null}
+      problem={save.isError && save.variables?.type === draft.type ? errorMessage(save.error) : null}
       aside={
         isEdited && (
           <Button

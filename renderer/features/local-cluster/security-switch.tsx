@@ -23,6 +23,7 @@ export function SecuritySwitch({ onSecured }: { readonly onSecured: () => void }
       <Switch label="Secure this cluster" isChecked={isSecured} onChange={setWantsSecurity} />
       {wantsSecurity !== null && (
         <ConfirmDialog
+          name="local-cluster/security-switch"
           title={wantsSecurity ? 'Secure this cluster' : 'Turn off security'}
           confirmLabel="Restart cluster"
           {...mutationProps(secure)}

@@ -1,24 +1,23 @@
-import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { type ClusterSnapshot, MAX_LOCAL_NAME_CHARACTERS } from '#contract/local-cluster'
 import { plural } from '#contract/logic/text/format-number'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import type { ClusterDialogProps } from './cluster-dialog-props.ts'
 
 export function SaveSnapshotDialog({ status, onClose }: ClusterDialogProps) {
-  const client = useClient()
   const [name, setName] = useState('')
   const [isSubmitted, setIsSubmitted] = useState(false)
   const isEmpty = name.trim() === ''
-  const save = useMutation({
-    mutationFn: () => client.localCluster.saveSnapshot({ connectionId: status.connectionId, name }),
+  const save = useAction({
+    run: ({ client }) => client.localCluster.saveSnapshot({ connectionId: status.connectionId, name }),
     onSuccess: onClose,
   })
   return (
     <ConfirmDialog
+      name="local-cluster/save-snapshot"
       title={`Save a snapshot of ${status.settings.name}`}
       confirmLabel="Save snapshot"
       {...mutationProps(save)}
@@ -43,14 +42,14 @@ export function RestoreSnapshotDialog({
   snapshot,
   onClose,
 }: ClusterDialogProps & { readonly snapshot: ClusterSnapshot }) {
-  const client = useClient()
-  const restore = useMutation({
-    mutationFn: () =>
+  const restore = useAction({
+    run: ({ client }) =>
       client.localCluster.restoreSnapshot({ connectionId: status.connectionId, snapshotId: snapshot.id }),
     onSuccess: onClose,
   })
   return (
     <ConfirmDialog
+      name="local-cluster/restore-snapshot"
       title={`Restore ${snapshot.name}`}
       confirmLabel="Restore snapshot"
       isDanger
@@ -73,14 +72,14 @@ export function DeleteSnapshotDialog({
   snapshot,
   onClose,
 }: ClusterDialogProps & { readonly snapshot: ClusterSnapshot }) {
-  const client = useClient()
-  const remove = useMutation({
-    mutationFn: () =>
+  const remove = useAction({
+    run: ({ client }) =>
       client.localCluster.removeSnapshot({ connectionId: status.connectionId, snapshotId: snapshot.id }),
     onSuccess: onClose,
   })
   return (
     <ConfirmDialog
+      name="local-cluster/delete-snapshot"
       title={`Delete ${snapshot.name}`}
       confirmLabel="Delete snapshot"
       isDanger

@@ -1,8 +1,8 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useQueryClient } from '@tanstack/react-query'
 import { useEffect } from 'react'
 import type { Job } from '#contract/jobs'
 import type { LocalClusterStatus } from '#contract/local-cluster'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useJobs } from '../../domain/app-state/jobs-context.tsx'
 import { Button } from '../../ui/button.tsx'
@@ -16,12 +16,11 @@ export function useSnapshotJob(status: LocalClusterStatus): Job | undefined {
 
 /** Shows the progress and the result of that job. */
 export function SnapshotJobStrip({ status }: { readonly status: LocalClusterStatus }) {
-  const client = useClient()
   const queryClient = useQueryClient()
   const job = useSnapshotJob(status)
   const isRunning = job?.state === 'running'
-  const end = useMutation({
-    mutationFn: (id: string) => (isRunning ? client.jobs.cancel({ id }) : client.jobs.dismiss({ id })),
+  const end = useAction({
+    run: ({ client }, id: string) => (isRunning ? client.jobs.cancel({ id }) : client.jobs.dismiss({ id })),
   })
   const endedAtMs = job?.endedAtMs ?? null
   useEffect(() => {

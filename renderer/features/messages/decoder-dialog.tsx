@@ -56,6 +56,7 @@ export function DecoderDialog({ topic, part, format, onChange, onClose }: Decode
   }
   return (
     <Dialog
+      name="messages/decoder"
       isOpen
       width={760}
       title={`Decode ${part}s with JavaScript`}

@@ -1,4 +1,4 @@
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { type Copy, CopySpec, type CopySpecInput, MAX_SKIPPED_RECORDS } from '#contract/copy'
 import type { Choice } from '#contract/errors'
@@ -6,6 +6,7 @@ import { withMatchingCase } from '#contract/logic/filter/letter-case'
 import { formatInteger } from '#contract/logic/text/format-number'
 import type { ScanInput } from '#contract/messages'
 import { type Allowance, withAllowance } from '#contract/write-plan'
+import { useAction, useTask } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import {
@@ -35,7 +36,6 @@ export interface ExportDialogProps {
  * the dialog or the page.
  */
 export function ExportDialog({ scan, isFiltered, onClose }: ExportDialogProps) {
-  const client = useClient()
   const [target, setTarget] = useState(createFileTarget)
   const [choices, setChoices] = useState<readonly Choice[]>([])
   const matchesCase = choices.some(({ option }) => option === 'caseSensitive')
@@ -52,8 +52,8 @@ export function ExportDialog({ scan, isFiltered, onClose }: ExportDialogProps) {
     predicate: scan.predicate,
     maxSkipped: MAX_SKIPPED_RECORDS,
   } satisfies Omit<CopySpecInput, 'target'>
-  const startExport = useMutation({
-    mutationFn: () => client.copy.export({ ...selection, target: asFolderTarget(target) }),
+  const startExport = useAction({
+    run: ({ client }) => client.copy.export({ ...selection, target: asFolderTarget(target) }),
     onSuccess: () => rememberFolder(target),
   })
   const started = startExport.data
@@ -61,6 +61,7 @@ export function ExportDialog({ scan, isFiltered, onClose }: ExportDialogProps) {
   const rangeText = `all records ${isLive ? 'that the topic has now' : 'in the selected range'}`
   return (
     <Dialog
+      name="messages/export"
       isOpen
       title={`Export ${scan.topic}`}
       onClose={onClose}
@@ -127,9 +128,13 @@ function ReadableFields({ selection }: { readonly selection: Omit<CopySpecInput,
 
 /** Shows the progress of the export, or its result after it has finished. */
 function ExportStatus({ copy }: { readonly copy: Copy }) {
-  const client = useClient()
+  const { mutate } = useTask()
   const { id, state, message, progress, choices = [] } = copy
-  const resume = () => client.copy.control({ id, action: 'resume' })
+  const control = (action: 'resume' | 'cancel', choice?: (typeof choices)[number]) =>
+    mutate(async (client) => {
+      if (choice !== undefined) await client.copy.adjust({ id, choice })
+      await client.copy.control({ id, action })
+    })
   if (isFinished(copy)) return <p>{message}</p>
   return (
     <>
@@ -140,20 +145,16 @@ function ExportStatus({ copy }: { readonly copy: Copy }) {
         </div>
         <span className="secondary nowrap">{formatInteger(progress.counts.written)} written</span>
         {choices.map((choice) => (
-          <Button
-            key={choice.label}
-            isSmall
-            onClick={() => void client.copy.adjust({ id, choice }).then(resume)}
-          >
+          <Button key={choice.label} isSmall onClick={() => control('resume', choice)}>
             {choice.label}
           </Button>
         ))}
         {(state === 'failed' || state === 'paused') && choices.length === 0 && (
-          <Button isSmall onClick={() => void resume()}>
+          <Button isSmall onClick={() => control('resume')}>
             Resume
           </Button>
         )}
-        <Button isSmall onClick={() => void client.copy.control({ id, action: 'cancel' })}>
+        <Button isSmall onClick={() => control('cancel')}>
           Stop
         </Button>
       </div>

@@ -1,11 +1,10 @@
-import { useMutation } from '@tanstack/react-query'
-import { useEffect, useRef, useState } from 'react'
+import { useState } from 'react'
 import type { Choice } from '#contract/errors'
 import { withMatchingCase } from '#contract/logic/filter/letter-case'
 import { plural } from '#contract/logic/text/format-number'
 import type { TopicsScan } from '#contract/messages'
 import { withAllowance } from '#contract/write-plan'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import {
   createFileTarget,
@@ -25,33 +24,28 @@ export function ExportTopicsDialog({
   isFiltered,
   onClose,
 }: Omit<ExportDialogProps, 'scan'> & { readonly scan: TopicsScan }) {
-  const client = useClient()
   const [target, setTarget] = useState(createFileTarget)
-  const controller = useRef<AbortController | null>(null)
-  useEffect(() => () => controller.current?.abort(), [])
+
   const isLive = scan.from.type === 'live'
   const isMasking = useMaskingKey() !== ''
-  const { data, error, isPending, mutate } = useMutation({
-    mutationFn: (choice: Choice | null) => {
+  const { data, error, isPending, mutate } = useAction({
+    run: ({ client }, choice: Choice | null) => {
       const { path: folder, format, csvForm } = target
       const from = isLive ? ({ type: 'earliest' } as const) : scan.from
       const filters = choice?.option === 'caseSensitive' ? scan.filters.map(withMatchingCase) : scan.filters
-      controller.current = new AbortController()
-      return client.messages.export(
-        {
-          scan: { ...scan, from, filters },
-          allow: choice === null ? [] : withAllowance([], choice),
-          folder,
-          csvForm,
-          format: format === 'parquet' ? 'ndjson' : format, // the dialog does not offer it
-        },
-        { signal: controller.current.signal },
-      )
+      return client.messages.export({
+        scan: { ...scan, from, filters },
+        allow: choice === null ? [] : withAllowance([], choice),
+        folder,
+        csvForm,
+        format: format === 'parquet' ? 'ndjson' : format, // the dialog does not offer it
+      })
     },
     onSuccess: () => rememberFolder(target),
   })
   return (
     <Dialog
+      name="messages/export-topics"
       isOpen
       title={`Export ${scan.topics.length} topics`}
       onClose={onClose}

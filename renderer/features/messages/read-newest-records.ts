@@ -1,9 +1,9 @@
-import type { AppClient } from '#contract'
+import type { AppReader } from '#contract'
 import type { RecordPreview, ScanInput } from '#contract/messages'
 
 /** Returns the newest committed records of a topic. */
 export async function readNewestRecords(
-  client: AppClient,
+  client: AppReader,
   selection: Pick<ScanInput, 'connectionId' | 'topic' | 'limit' | 'formats'>,
   signal: AbortSignal,
 ): Promise<RecordPreview[]> {

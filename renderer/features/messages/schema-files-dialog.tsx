@@ -1,13 +1,13 @@
-import { useMutation } from '@tanstack/react-query'
 import { Upload, X } from 'lucide-react'
 import { useRef, useState } from 'react'
-import type { AppClient } from '#contract'
+import type { AppReader } from '#contract'
 import type { AvroSchema } from '#contract/avro-schema'
 import { AppError } from '#contract/errors'
 import { checkSchemaFiles } from '#contract/logic/records/schema-files'
 import { formatBytes } from '#contract/logic/text/format-bytes'
 import type { PayloadFormat } from '#contract/payload-formats'
 import { MAX_DESCRIPTOR_SET_BYTES, type ProtoSchema, type SchemaFiles } from '#contract/proto-schema'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { readTextFile } from '../../domain/files/read-text-file.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
@@ -65,8 +65,8 @@ export function SchemaFilesDialog({ kind, part, format, onChange, onClose }: Sch
   const { data, error } = useSchemaDescription(files.length === 0 ? null : toSchema(null))
   const types = data?.messages ?? []
   const type = types.find((each) => each === selectedType) ?? types[0] ?? null
-  const loading = useMutation({
-    mutationFn: async (load: () => Promise<SchemaFiles>) => checkSchemaFiles(await load()),
+  const loading = useAction({
+    run: async (_, load: () => Promise<SchemaFiles>) => checkSchemaFiles(await load()),
     onSuccess: (loadedFiles) => setFiles(loadedFiles),
   })
   const problem = loading.error ?? error
@@ -76,6 +76,7 @@ export function SchemaFilesDialog({ kind, part, format, onChange, onClose }: Sch
   }
   return (
     <Dialog
+      name="messages/schema-files"
       isOpen
       title={`Decode ${part}s as ${name}`}
       onClose={onClose}
@@ -168,7 +169,7 @@ function toLabel({ name, text }: SchemaFiles[number]): string {
 }
 
 /** @throws AppError with code `invalid-input`. */
-async function readSchemaFile(file: File, kind: SchemaKind, client: AppClient): Promise<SchemaFiles> {
+async function readSchemaFile(file: File, kind: SchemaKind, client: AppReader): Promise<SchemaFiles> {
   const { name } = file
   if (kind === 'avro' || /\.proto$/i.test(name)) return [{ name, text: await readTextFile(file) }]
   if (file.size > MAX_DESCRIPTOR_SET_BYTES)

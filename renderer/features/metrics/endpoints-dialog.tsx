@@ -11,7 +11,7 @@ import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import { nodeLabel } from './chart-context.ts'
-import { useAction, useSeriesNames } from './queries.ts'
+import { useMetricsAction, useSeriesNames } from './queries.ts'
 
 const EXAMPLE_URLS = {
   prometheus: 'http://broker-1:9404/metrics',
@@ -35,7 +35,7 @@ export function EndpointsDialog({
   const [url, setUrl] = useState('')
   const [login, setLogin] = useState({ user: '', password: '' })
   const [isSubmitted, setIsSubmitted] = useState(false)
-  const action = useAction(() => {
+  const action = useMetricsAction(() => {
     setEnteredNode(null)
     setUrl('')
     setIsSubmitted(false)
@@ -52,6 +52,7 @@ export function EndpointsDialog({
   }
   return (
     <Dialog
+      name="metrics/metrics-endpoints"
       isOpen
       title="Metrics endpoints"
       width={600}

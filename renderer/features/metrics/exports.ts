@@ -1,5 +1,5 @@
 /** Exports charts as CSV and as Grafana dashboards. */
-import type { AppClient } from '#contract'
+import type { AppReader } from '#contract'
 import { type CsvForm, formatCsvText } from '#contract/logic/text/csv-text'
 import type { MetricUnit } from '#contract/metric-catalog'
 import type { TimeSeries } from '../../ui/charts/time-series.ts'
@@ -31,7 +31,7 @@ export function chartToCsv({ timesMs, series }: TimeSeries, unit: MetricUnit, fo
  * Returns a Grafana dashboard with one row for each of Loupe's dashboards. A chart is omitted if any of its queries has
  * no PromQL equivalent, or if only the built-in brokers have its metric and `isLocal` is false.
  */
-export async function createGrafanaDashboard(client: AppClient, isLocal: boolean): Promise<string> {
+export async function createGrafanaDashboard(client: AppReader, isLocal: boolean): Promise<string> {
   const panels: object[] = []
   const datasource = { type: 'prometheus', uid: '$datasource' }
   let y = 0

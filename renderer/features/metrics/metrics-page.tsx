@@ -20,7 +20,7 @@ import { HealthSummary } from './health-summary.tsx'
 import { LoadingLines } from './loading-lines.tsx'
 import { MBeansView } from './mbeans-view.tsx'
 import { PageActions } from './page-actions.tsx'
-import { useAction, useMetricsQuery, useMetricsStatus } from './queries.ts'
+import { useMetricsAction, useMetricsQuery, useMetricsStatus } from './queries.ts'
 import { RuleDialog } from './rule-dialog.tsx'
 import { useTimeRange } from './use-time-range.ts'
 import '../../ui/charts/charts.css'
@@ -52,7 +52,7 @@ export function MetricsPage() {
   )
   const [editedRule, setEditedRule] = useState<Partial<AlertRule> | null>(null)
   const [isEditingEndpoints, setIsEditingEndpoints] = useState(false)
-  const action = useAction()
+  const action = useMetricsAction()
   const chartContext: ChartContext = {
     ...time,
     timeZone,

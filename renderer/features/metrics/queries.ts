@@ -1,15 +1,16 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
-import type { AppClient } from '#contract'
+import { useQuery, useQueryClient } from '@tanstack/react-query'
+import type { AppClient, AppReader } from '#contract'
 import { METRICS_INTERVAL_MS } from '#contract/metrics'
 import type { ConnectionId } from '#contract/values'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 
 /** How often the metrics status is polled to detect new samples. Charts reload only after a new sample. */
 const STATUS_POLL_INTERVAL_MS = 2_000
 
-interface CallContext {
-  readonly client: AppClient
+interface CallContext<Client = AppReader> {
+  readonly client: Client
   readonly connectionId: ConnectionId
 }
 
@@ -53,13 +54,12 @@ export function useSeriesNames(metric: string, by: 'node' | 'item'): readonly st
 }
 
 /** Returns a mutation that runs a user action, and then reloads the status and the alerts. */
-export function useAction(onSuccess?: () => void) {
-  const client = useClient()
+export function useMetricsAction(onSuccess?: () => void) {
   const connectionId = useConnectionId()
   const queryClient = useQueryClient()
-  return useMutation({
-    mutationFn: (action: (call: CallContext) => Promise<unknown>) => action({ client, connectionId }),
-    gcTime: 0, // do not cache the action, because it can contain a password
+  return useAction({
+    run: ({ client }, action: (call: CallContext<AppClient>) => Promise<unknown>) =>
+      action({ client, connectionId }),
     onSuccess: async () => {
       for (const name of ['status', 'alerts'])
         await queryClient.invalidateQueries({ queryKey: ['metrics', name] })
@@ -68,4 +68,4 @@ export function useAction(onSuccess?: () => void) {
   })
 }
 
-export type RunAction = ReturnType<typeof useAction>['mutate']
+export type RunAction = ReturnType<typeof useMetricsAction>['mutate']

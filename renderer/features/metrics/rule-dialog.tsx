@@ -10,7 +10,7 @@ import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import { getItemTypeLabel } from './dashboards.ts'
-import { useAction, useMetricsQuery } from './queries.ts'
+import { useMetricsAction, useMetricsQuery } from './queries.ts'
 
 const DURATIONS_MS = [0, 20_000, 60_000, 300_000, 900_000, 3_600_000]
 const NEW_RULE = {
@@ -39,7 +39,7 @@ export function RuleDialog({
   }))
   const [thresholdText, setThresholdText] = useState(String(initial.threshold ?? ''))
   const [isSubmitted, setIsSubmitted] = useState(false)
-  const saveMutation = useAction(onClose)
+  const saveMutation = useMetricsAction(onClose)
   const updateRule = (fields: Partial<AlertRule>) => setRule({ ...rule, ...fields })
   const definition = resolveMetricDefinition(rule.metric) ?? METRICS.group_lag
   const itemLabel = /^group_(delay|stuck)$/.test(rule.metric) ? 'Group' : getItemTypeLabel(definition)
@@ -69,6 +69,7 @@ export function RuleDialog({
   }))
   return (
     <Dialog
+      name="metrics/rule"
       isOpen
       title={initial.id === undefined ? 'New alert rule' : 'Edit alert rule'}
       width={500}

@@ -8,7 +8,7 @@ import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { Checkbox, TextField } from '../../ui/text-field.tsx'
-import { useAction } from './queries.ts'
+import { useMetricsAction } from './queries.ts'
 
 const KIND_OPTIONS = WebhookKind.options.map((value) => ({ value, label: WEBHOOK_LABELS[value] }))
 
@@ -26,7 +26,7 @@ export function WebhookDialog({
   const [postsUnreachable, setPostsUnreachable] = useState(saved?.postsUnreachable ?? false)
   const isLocal = isLocalId(useConnectionId())
   const [problem, setProblem] = useState<string>()
-  const action = useAction(onClose)
+  const action = useMetricsAction(onClose)
   const address = text.trim()
   const keepsAddress = saved !== null && address === ''
   const kind = chosenKind ?? (keepsAddress ? saved.kind : findWebhookKind(address))
@@ -41,6 +41,7 @@ export function WebhookDialog({
   }
   return (
     <Dialog
+      name="metrics/webhook"
       isOpen
       title="Webhook"
       width={500}

@@ -1,11 +1,10 @@
-import { useMutation } from '@tanstack/react-query'
 import { TriangleAlert, Users } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { Caveat } from '#contract/caveat'
 import { isDemoClient } from '#contract/logic/demo-shop'
 import { plural } from '#contract/logic/text/format-number'
 import { isLocalId } from '#contract/values'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
@@ -107,9 +106,8 @@ export function LiveBanner({ members, reset, hasMoved, isNewGroup, caveats }: Li
 /** The demo's consumers never leave by themselves. */
 function DemoBanner() {
   const connectionId = useLocalClusterId()
-  const client = useClient()
-  const turnOff = useMutation({
-    mutationFn: () => client.localCluster.demo({ connectionId, isEnabled: false }),
+  const turnOff = useAction({
+    run: ({ client }) => client.localCluster.demo({ connectionId, isEnabled: false }),
   })
   return (
     <Banner

@@ -1,9 +1,9 @@
 /** Converts between offsets and timestamps in a partition, and builds the SVG path of its record rate. */
-import type { AppClient } from '#contract'
+import type { AppReader } from '#contract'
 import type { TimeAxis, TimeWindow } from './time-axis.ts'
 import { timeToPx } from './time-axis.ts'
 
-type TimelinesResponse = Awaited<ReturnType<AppClient['offsets']['timelines']>>
+type TimelinesResponse = Awaited<ReturnType<AppReader['offsets']['timelines']>>
 
 /** The timeline of one partition: its offsets at evenly spaced times. */
 export interface PartitionTimeline extends TimeWindow {

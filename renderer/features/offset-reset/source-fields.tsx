@@ -1,9 +1,11 @@
 /** Input fields for the offset reset strategies that copy offsets from another group, a snapshot or a file. */
-import { useMutation, useQuery } from '@tanstack/react-query'
+
+import { useQuery } from '@tanstack/react-query'
 import { FolderOpen, Save } from 'lucide-react'
 import { useRef, useState } from 'react'
 import { parseOffsetsFile } from '#contract/logic/changes/offsets-file'
 import { plural } from '#contract/logic/text/format-number'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
@@ -50,8 +52,8 @@ export function SnapshotField({ groupId, draft, onChange }: SourceFieldProps) {
     queryKey: [...groupQueries.all(connectionId), 'snapshots', groupId],
     queryFn: ({ signal }) => client.offsets.snapshots({ connectionId, groupId }, { signal }),
   })
-  const saveSnapshotMutation = useMutation({
-    mutationFn: () => client.offsets.saveSnapshot({ connectionId, groupId, reason: 'Saved by hand' }),
+  const saveSnapshotMutation = useAction({
+    run: ({ client }) => client.offsets.saveSnapshot({ connectionId, groupId, reason: 'Saved by hand' }),
     onSuccess: () => refetch(),
   })
   const options = (data?.snapshots ?? []).map(({ id, savedAtMs, reason, partitionCount }) => ({

@@ -1,6 +1,6 @@
 import { keepPreviousData, queryOptions, useQuery } from '@tanstack/react-query'
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react'
-import type { AppClient } from '#contract'
+import type { AppReader } from '#contract'
 import type { ResetStrategy } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -11,8 +11,8 @@ import { nowMs } from '../../lib/now.ts'
 import { type ResetDraft, toResetStrategy } from './draft.ts'
 import type { MatchContext } from './match-strategy.ts'
 
-export type PlanInput = Parameters<AppClient['offsets']['plan']>[0] & { readonly connectionId: ConnectionId }
-export type ResetPlan = Awaited<ReturnType<AppClient['offsets']['plan']>>
+export type PlanInput = Parameters<AppReader['offsets']['plan']>[0] & { readonly connectionId: ConnectionId }
+export type ResetPlan = Awaited<ReturnType<AppReader['offsets']['plan']>>
 
 /**
  * Minimum time between requests for the reset plan, for example while the user drags a marker. A new request cancels
@@ -89,7 +89,7 @@ export function useResetPlan(
   }
 }
 
-export function planQuery(client: AppClient, input: PlanInput) {
+export function planQuery(client: AppReader, input: PlanInput) {
   return queryOptions({
     queryKey: [...groupQueries.all(input.connectionId), 'reset-plan', input],
     queryFn: ({ signal }) => client.offsets.plan(input, { signal }),

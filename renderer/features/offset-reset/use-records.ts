@@ -2,7 +2,7 @@
 
 import { keepPreviousData, type QueryClient, useQuery } from '@tanstack/react-query'
 import type { PartitionId } from '#broker/base/partition-key'
-import type { AppClient } from '#contract'
+import type { AppReader } from '#contract'
 import type { RecordPreview, ScanInput } from '#contract/messages'
 import { MAX_FIRST_RECORDS } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
@@ -123,7 +123,7 @@ async function readRecords(
     position,
     signal,
   }: {
-    readonly client: AppClient
+    readonly client: AppReader
     readonly connectionId: ConnectionId
     readonly position: Position
     readonly signal: AbortSignal

@@ -1,6 +1,6 @@
 /** The actions of the reset page: apply, apply when the group is empty, stop waiting, undo. */
 
-import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useQueryClient } from '@tanstack/react-query'
 import { useEffect } from 'react'
 import { z } from 'zod'
 import { formatNames } from '#broker/base/format-names'
@@ -9,6 +9,7 @@ import { type Figure, formatFigure, isZero } from '#contract/figure'
 import { requireResetResult, toResetInput } from '#contract/logic/changes/single-change'
 import { plural } from '#contract/logic/text/format-number'
 import { OffsetsResult, PlannedOffset } from '#contract/offsets'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useLatest } from '../../bridge/use-stream.ts'
@@ -111,8 +112,8 @@ export function useReset(input: ResetInput): Reset {
       ? null
       : { input: query.input, plan, changes, answer: confirmationResult }
   }
-  const applyMutation = useMutation({
-    mutationFn: async () => {
+  const applyMutation = useAction({
+    run: async ({ client }) => {
       const confirmedPlan = await confirmPlan('now')
       if (confirmedPlan === null) return
       const offsets = confirmedPlan.changes
@@ -132,8 +133,8 @@ export function useReset(input: ResetInput): Reset {
     },
     onError: () => void refresh(), // the group can have changed since the plan
   })
-  const scheduleMutation = useMutation({
-    mutationFn: async () => {
+  const scheduleMutation = useAction({
+    run: async ({ client }) => {
       const confirmedPlan = await confirmPlan('when-empty')
       if (confirmedPlan === null) return
       await client.offsets.applyWhenEmpty({
@@ -145,8 +146,8 @@ export function useReset(input: ResetInput): Reset {
       scheduledReset.expectResult()
     },
   })
-  const undoMutation = useMutation({
-    mutationFn: async ({ snapshotId, partitions }: OffsetsResult) => {
+  const undoMutation = useAction({
+    run: async ({ client }, { snapshotId, partitions }: OffsetsResult) => {
       const confirmationResult = await confirm({
         title: 'Undo reset',
         description: `Restores the offsets and metadata of ${groupId} on ${name} from before the reset.`,
@@ -246,10 +247,10 @@ function useScheduledReset(
   groupId: string,
   onApplied: (result: OffsetsResult) => boolean,
 ): ScheduledResetStatus {
-  const client = useClient()
   const { id: connectionId } = useConnection()
   const openStream = useContractStream('offsets.waiting', { connectionId, groupId })
   const { latest } = useLatest(openStream)
+  const stop = useAction({ run: ({ client }) => client.offsets.stopWaiting({ connectionId, groupId }) })
   const [pendingReset, setPendingReset] = usePageState<z.infer<typeof ScheduledReset> | null>(
     'reset.waiting',
     null,
@@ -267,7 +268,7 @@ function useScheduledReset(
     expectResult: () => setPendingReset({ previousSnapshotId: latest?.result?.snapshotId ?? null }),
     stop: () => {
       setPendingReset(null)
-      void client.offsets.stopWaiting({ connectionId, groupId })
+      stop.mutate()
     },
   }
 }

@@ -3,7 +3,7 @@
 import { queryOptions, useQueries, useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import { HOUR_MS } from '#broker/base/units'
-import type { AppClient } from '#contract'
+import type { AppReader } from '#contract'
 import { type GroupStats, MAX_HISTORY_TOPICS } from '#contract/history'
 import type { LagHistory } from '#contract/logic/health/attention'
 import { createRowRule } from '#contract/logic/health/group-rows'
@@ -16,7 +16,7 @@ import { nowMs } from '../../lib/now.ts'
 import type { TimeRange } from '../../ui/charts/time-series.ts'
 import { fitRange } from './fit-range.ts'
 
-export type ClusterPoint = Awaited<ReturnType<AppClient['history']['cluster']>>[number]
+export type ClusterPoint = Awaited<ReturnType<AppReader['history']['cluster']>>[number]
 
 const SAMPLE_INTERVAL_MS = 10_000
 /** The refresh interval until the first rates exist. */
@@ -97,7 +97,7 @@ export function useLagHistories(groups: readonly GroupStats[]): ReadonlyMap<stri
   })
 }
 
-function lagHistoryQuery(client: AppClient, connectionId: ConnectionId, groupId: string) {
+function lagHistoryQuery(client: AppReader, connectionId: ConnectionId, groupId: string) {
   return queryOptions({
     queryKey: [...historyKey(connectionId), 'story', groupId],
     queryFn: async ({ signal }) => {

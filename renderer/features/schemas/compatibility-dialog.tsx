@@ -24,6 +24,7 @@ export function CompatibilityDialog({ subjects, level, isInherited, onClose }: C
     selectedLevel === currentLevel || selectedLevel === null ? [] : (subjects ?? [null])
   return (
     <ChangeDialog
+      name="schemas/compatibility"
       title={subjects === null ? 'Default compatibility of the registry' : 'Change compatibility'}
       confirmLabel="Change"
       changes={subjectsToChange.map((subject) => ({

@@ -40,6 +40,7 @@ export function DeleteDialog({ subjects, version, onClose, onDeleted }: DeleteDi
         : `${names.length} subjects`
   return (
     <ChangeDialog
+      name="schemas/delete"
       title={isPermanent ? `Delete ${targetLabel} permanently` : `Delete ${targetLabel}`}
       confirmLabel={isPermanent ? 'Delete permanently' : 'Delete'}
       changes={names.map((subject) => ({

@@ -1,5 +1,5 @@
 import { Braces } from 'lucide-react'
-import type { AppClient } from '#contract'
+import type { AppReader } from '#contract'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import {
   type PaletteTargetSource,
@@ -48,7 +48,7 @@ function useCommands({ connectionId, openPage }: CommandContext): readonly Comma
   ]
 }
 
-const SUBJECT_TARGETS: PaletteTargetSource<Awaited<ReturnType<AppClient['schemas']['list']>>> = {
+const SUBJECT_TARGETS: PaletteTargetSource<Awaited<ReturnType<AppReader['schemas']['list']>>> = {
   queryOptionsFor: schemaQueries.list,
   toTargets: ({ subjects }, connectionId) =>
     subjects.map((subject) => ({

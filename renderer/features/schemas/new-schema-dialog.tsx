@@ -1,7 +1,8 @@
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { SchemaType } from '#contract/schemas'
 import { isPlumbing } from '#contract/topics'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
@@ -37,8 +38,8 @@ export function NewSchemaDialog({ subjects, onClose }: NewSchemaDialogProps) {
   const [isReplaceConfirmed, setIsReplaceConfirmed] = useState(false)
   const subject = (enteredSubject ?? (topic === NO_TOPIC ? '' : `${topic}-value`)).trim()
   const openSubject = () => openPage(routes.schema(connectionId, subject, { tab: 'evolve' }))
-  const createDraftMutation = useMutation({
-    mutationFn: async () => {
+  const createDraftMutation = useAction({
+    run: async ({ client }) => {
       const draft =
         topic === NO_TOPIC
           ? createExampleSchema(type, subject)
@@ -63,6 +64,7 @@ export function NewSchemaDialog({ subjects, onClose }: NewSchemaDialogProps) {
   }
   return (
     <Dialog
+      name="schemas/new-schema"
       isOpen
       title="New schema"
       width={460}

@@ -1,5 +1,5 @@
 import { queryOptions, skipToken } from '@tanstack/react-query'
-import type { AppClient } from '#contract'
+import type { AppReader } from '#contract'
 import type { DraftCheck, SchemaText } from '#contract/schemas'
 import type { ConnectionId } from '#contract/values'
 import { contractQuery } from '../../bridge/contract-requests.ts'
@@ -14,7 +14,7 @@ const DETAILS_REFRESH_INTERVAL_MS = 10_000
 /** Cache compatibility check results only briefly: schema texts are large, and each edit makes the result obsolete. */
 const CHECK_CACHE_TTL_MS = 10_000
 
-export type SubjectUsage = Awaited<ReturnType<AppClient['schemas']['usage']>>
+export type SubjectUsage = Awaited<ReturnType<AppReader['schemas']['usage']>>
 
 /** An edited schema, and the result of its compatibility check. */
 export interface CheckedDraft {
@@ -23,11 +23,11 @@ export interface CheckedDraft {
 }
 
 export const subjectQueries = {
-  search: (client: AppClient, id: ConnectionId, text: string) => ({
+  search: (client: AppReader, id: ConnectionId, text: string) => ({
     ...contractQuery(client, 'schemas.search', { connectionId: id, text }),
     enabled: text !== '',
   }),
-  details: (client: AppClient, id: ConnectionId, subject: string) =>
+  details: (client: AppReader, id: ConnectionId, subject: string) =>
     queryOptions({
       queryKey: [...schemaQueries.all(id), 'details', subject],
       queryFn: async ({ signal }) => {
@@ -41,14 +41,14 @@ export const subjectQueries = {
    * The fields of version `to` and the changes since version `from`. Use it through `useComparisonOptions`.
    */
   compare: (
-    client: AppClient,
+    client: AppReader,
     id: ConnectionId,
     input: { subject: string; from: number | null; to: number },
   ) => ({
     ...contractQuery(client, 'schemas.compare', { connectionId: id, ...input }),
     staleTime: Number.POSITIVE_INFINITY,
   }),
-  usage: (client: AppClient, id: ConnectionId, subject: string) => ({
+  usage: (client: AppReader, id: ConnectionId, subject: string) => ({
     ...contractQuery(client, 'schemas.usage', { connectionId: id, subject }),
     staleTime: USAGE_REFRESH_INTERVAL_MS,
     refetchInterval: USAGE_REFRESH_INTERVAL_MS,
@@ -58,7 +58,7 @@ export const subjectQueries = {
    * check runs again after either has changed.
    */
   check: (
-    client: AppClient,
+    client: AppReader,
     id: ConnectionId,
     {
       subject,

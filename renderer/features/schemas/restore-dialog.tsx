@@ -26,6 +26,7 @@ export function RestoreDialog({ subject, version, onClose }: RestoreDialogProps)
     .slice(-MAX_RESTORED_VERSIONS)
   return (
     <ChangeDialog
+      name="schemas/restore"
       title={version === null ? 'Restore subject' : `Restore version ${version}`}
       confirmLabel="Restore"
       changes={

@@ -1,4 +1,5 @@
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
@@ -55,9 +56,8 @@ export function AssistantAccessList() {
 }
 
 function InstallCommandButton() {
-  const client = useClient()
-  const { mutate, isPending, data, error } = useMutation({
-    mutationFn: () => client.system.installCommand({}),
+  const { mutate, isPending, data, error } = useAction({
+    run: ({ client }) => client.system.installCommand({}),
   })
   return (
     <div className="row">

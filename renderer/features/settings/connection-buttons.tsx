@@ -1,8 +1,8 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { ConnectionProfile } from '#contract/connections'
 import { plural } from '#contract/logic/text/format-number'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { connectionQueries, useConnections } from '../../domain/connection/connection-context.tsx'
 import { openConnectionDialog } from '../../domain/connection/connection-dialog-store.ts'
 import { OpenFileButton } from '../../domain/files/open-file-button.tsx'
@@ -15,10 +15,9 @@ import { TextField } from '../../ui/text-field.tsx'
 
 /** A button that duplicates a connection, including its passwords, and opens the copy for editing. */
 export function DuplicateButton({ profile }: { readonly profile: ConnectionProfile }) {
-  const client = useClient()
   const queryClient = useQueryClient()
-  const duplicateMutation = useMutation({
-    mutationFn: () => client.connections.duplicate({ connectionId: profile.id }),
+  const duplicateMutation = useAction({
+    run: ({ client }) => client.connections.duplicate({ connectionId: profile.id }),
     onSuccess: async (copy) => {
       await queryClient.invalidateQueries({ queryKey: connectionQueries.all })
       openConnectionDialog(copy)
@@ -59,16 +58,20 @@ export function ImportExportButtons() {
 }
 
 function ExportDialog({ onClose }: { readonly onClose: () => void }) {
-  const client = useClient()
   const [folder, setFolder] = useState('')
   const [passphrase, setPassphrase] = useState('')
-  const exportMutation = useMutation({
-    mutationFn: () => client.connections.export({ folder, passphrase }),
-    gcTime: 0,
+  const exportMutation = useAction({
+    run: ({ client }) => client.connections.export({ folder, passphrase }),
   })
   if (exportMutation.isSuccess)
     return (
-      <Dialog isOpen title="Connections exported" width={640} onClose={onClose}>
+      <Dialog
+        name="settings/connections-exported"
+        isOpen
+        title="Connections exported"
+        width={640}
+        onClose={onClose}
+      >
         <TextField
           label="File"
           isData
@@ -81,6 +84,7 @@ function ExportDialog({ onClose }: { readonly onClose: () => void }) {
     )
   return (
     <ConfirmDialog
+      name="settings/export-connections"
       title="Export connections"
       confirmLabel={passphrase === '' ? 'Export without passwords' : 'Export with passwords'}
       {...mutationProps(exportMutation)}
@@ -103,18 +107,16 @@ function ExportDialog({ onClose }: { readonly onClose: () => void }) {
 const OUTCOME_LABELS = { added: 'New', renamed: 'New, renamed', skipped: 'Saved already' } as const
 
 function ImportDialog({ onClose }: { readonly onClose: () => void }) {
-  const client = useClient()
   const queryClient = useQueryClient()
   const [text, setText] = useState('')
   const [passphrase, setPassphrase] = useState('')
-  const importMutation = useMutation({
-    mutationFn: (input: { readonly text: string; readonly isPreview: boolean }) =>
+  const importMutation = useAction({
+    run: ({ client }, input: { readonly text: string; readonly isPreview: boolean }) =>
       client.connections.import({ ...input, passphrase }),
     onSuccess: (_, { isPreview }) => {
       if (!isPreview) onClose()
     },
     onSettled: () => queryClient.invalidateQueries({ queryKey: connectionQueries.all }),
-    gcTime: 0,
   })
   const previewFile = (content: string) => {
     setText(content)
@@ -123,6 +125,7 @@ function ImportDialog({ onClose }: { readonly onClose: () => void }) {
   const newConnections = importMutation.data?.filter(({ outcome }) => outcome !== 'skipped')
   return (
     <ConfirmDialog
+      name="settings/import-connections"
       title="Import connections"
       confirmLabel={
         newConnections === undefined ? 'Continue' : `Add ${plural(newConnections.length, 'connection')}`

@@ -1,8 +1,7 @@
-import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { addDefaultRules, DEFAULT_MASKING_RULES } from '#contract/default-masking'
 import type { MaskingRules } from '#contract/settings'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useMasking } from '../../domain/records/use-masking.ts'
 import { mutationProps } from '../../domain/requests/describe-error.tsx'
@@ -25,7 +24,6 @@ export function MaskingControls() {
 }
 
 function RulesDialog({ onClose }: { readonly onClose: () => void }) {
-  const client = useClient()
   const { maskingRules } = useSettings().settings
   const [fields, setFields] = useState(maskingRules.fields.join('\n'))
   const [patterns, setPatterns] = useState(maskingRules.patterns.join('\n'))
@@ -37,12 +35,13 @@ function RulesDialog({ onClose }: { readonly onClose: () => void }) {
     setFields(next.fields.join('\n'))
     setPatterns(next.patterns.join('\n'))
   }
-  const saveMutation = useMutation({
-    mutationFn: () => client.settings.update({ maskingRules: rules }),
+  const saveMutation = useAction({
+    run: ({ client }) => client.settings.update({ maskingRules: rules }),
     onSuccess: onClose,
   })
   return (
     <ConfirmDialog
+      name="settings/masking-rules"
       title="Masking rules"
       confirmLabel="Save"
       width={720}

@@ -90,6 +90,7 @@ export function HistoryDialog({ onClose }: { readonly onClose: () => void }) {
   }
   return (
     <Dialog
+      name="sql/history"
       isOpen
       title="History"
       width={1_080}

@@ -68,13 +68,14 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
   const isConfirmed = guard !== 'typed' || typedName === topic
   const disabledReason = planReason ?? (isConfirmed ? null : `Type ${topic} to continue.`)
   const recordCountText = plural(rowCount, 'record')
-  const { mutate, reset, isPending, error } = useSqlMutation(async () => {
+  const { mutate, reset, isPending, error } = useSqlMutation(async ({ client }) => {
     await client.sql.produce({ ...input, planned: plan?.planned, confirmation: topic })
     onDone(`Started a job that produces ${recordCountText} to ${topic}. The Activity page shows its result.`)
   })
   const problem = planProblem ?? (error && errorMessage(error))
   return (
     <Dialog
+      name="sql/produce"
       isOpen
       title={`Produce ${recordCountText}`}
       onClose={onClose}

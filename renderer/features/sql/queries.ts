@@ -1,5 +1,5 @@
 import { queryOptions } from '@tanstack/react-query'
-import type { AppClient } from '#contract'
+import type { AppReader } from '#contract'
 import type { SqlStatement } from '#contract/sql'
 import type { ConnectionId } from '#contract/values'
 import { contractQuery } from '../../bridge/contract-requests.ts'
@@ -17,28 +17,28 @@ const EXPLAIN_REFETCH_INTERVAL_MS = 30_000
 export const sqlQueries = {
   /** The prefix of the React Query keys to invalidate after the user runs, exports or saves a SQL query. */
   mutableDataKey: ['sql', 'changing'] as const,
-  catalog: (client: AppClient) =>
+  catalog: (client: AppReader) =>
     queryOptions({ queryKey: ['sql', 'changing', 'catalog'], queryFn: () => client.sql.catalog({}) }),
-  saved: (client: AppClient) =>
+  saved: (client: AppReader) =>
     queryOptions({ queryKey: ['sql', 'changing', 'saved'], queryFn: () => client.sql.saved({}) }),
-  history: (client: AppClient) =>
+  history: (client: AppReader) =>
     queryOptions({
       queryKey: ['sql', 'changing', 'history'],
       meta: HAS_RECORDS_META,
       queryFn: () => client.sql.history({}),
     }),
-  explain: (client: AppClient, statement: SqlStatement) =>
+  explain: (client: AppReader, statement: SqlStatement) =>
     queryOptions({
       queryKey: ['sql', 'changing', 'explain', statement],
       queryFn: ({ signal }) => client.sql.explain(statement, { signal }),
       retry: false,
       refetchInterval: EXPLAIN_REFETCH_INTERVAL_MS,
     }),
-  functions: (client: AppClient) => ({
+  functions: (client: AppReader) => ({
     ...contractQuery(client, 'sql.functions', {}),
     staleTime: 'static' as const,
   }),
-  columns: (client: AppClient, connectionId: ConnectionId, topic: string) =>
+  columns: (client: AppReader, connectionId: ConnectionId, topic: string) =>
     queryOptions({
       queryKey: ['sql', 'columns', connectionId, topic],
       queryFn: ({ signal }) => client.sql.columns({ connectionId, topic }, { signal }),

@@ -2,6 +2,7 @@ import { useHotkeys } from '@mantine/hooks'
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { Ellipsis, History, Play, Save } from 'lucide-react'
 import { useState } from 'react'
+import type { AppClient } from '#contract'
 import { SavedQueryName } from '#contract/sql'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
@@ -45,13 +46,15 @@ export function QueryActions({
   const savedQueries = useQuery(sqlQueries.saved(client)).data ?? []
   const [dialog, setDialog] = useState<'history' | 'save' | 'delete' | 'snapshots' | null>(null)
   const [name, setName] = useState(savedName ?? '')
-  const mutation = useSqlMutation((task: () => Promise<unknown>) => task().then(() => setDialog(null)))
+  const mutation = useSqlMutation(({ client }, task: (client: AppClient) => Promise<unknown>) =>
+    task(client).then(() => setDialog(null)),
+  )
   const problem = mutation.error && errorMessage(mutation.error)
   const closeDialog = () => {
     setDialog(null)
     mutation.reset()
   }
-  const saveAs = async (queryName: string) => {
+  const saveAs = async (client: AppClient, queryName: string) => {
     await client.sql.save({ name: queryName, text })
     await queryClient.refetchQueries(sqlQueries.saved(client))
     const state = readQueryState(path)
@@ -66,8 +69,8 @@ export function QueryActions({
   const save = () =>
     savedName === undefined
       ? setDialog('save')
-      : mutation.mutate(() => saveAs(savedName), { onError: () => setDialog('save') })
-  const deleteSavedQuery = () => {
+      : mutation.mutate((client) => saveAs(client, savedName), { onError: () => setDialog('save') })
+  const deleteSavedQuery = (client: AppClient) => {
     changeQueryState(path, { draft: text })
     return client.sql.save({ name: savedName ?? '', text: null })
   }
@@ -135,10 +138,11 @@ export function QueryActions({
       {dialog === 'history' && <HistoryDialog onClose={closeDialog} />}
       {dialog === 'save' && (
         <Dialog
+          name="sql/save-query"
           isOpen
           title="Save query"
           onClose={closeDialog}
-          onSubmit={() => mutation.mutate(() => saveAs(newName))}
+          onSubmit={() => mutation.mutate((client) => saveAs(client, newName))}
           result={problem && <DialogProblem>{problem}</DialogProblem>}
           footer={
             <DialogFooter
@@ -163,6 +167,7 @@ export function QueryActions({
       )}
       {dialog === 'delete' && (
         <ConfirmDialog
+          name="sql/delete-the-saved-query"
           {...confirmDialogProps}
           title="Delete the saved query"
           onConfirm={() => mutation.mutate(deleteSavedQuery)}
@@ -172,9 +177,10 @@ export function QueryActions({
       )}
       {dialog === 'snapshots' && (
         <ConfirmDialog
+          name="sql/delete-all-snapshots"
           {...confirmDialogProps}
           title="Delete all snapshots"
-          onConfirm={() => mutation.mutate(() => client.sql.deleteSnapshots({}))}
+          onConfirm={() => mutation.mutate((client) => client.sql.deleteSnapshots({}))}
         >
           Loupe deletes the topic snapshots that are stored on this machine. The next query reads the topics
           from Kafka again.

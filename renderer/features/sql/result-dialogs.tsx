@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { useEffect, useRef, useState } from 'react'
+import { useState } from 'react'
 import { plural } from '#contract/logic/text/format-number'
 import type { SqlExportFormat } from '#contract/sql'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -29,18 +29,18 @@ export function ExportDialog({
   const folder = useQuery(sqlQueries.catalog(client)).data?.filesFolder
   const [file, setFile] = useState(`result.${format}`)
   const [isRaw, setIsRaw] = useState(false)
-  const exportController = useRef<AbortController>(null)
-  useEffect(() => () => exportController.current?.abort(), [])
-  const { mutate, isPending, error } = useSqlMutation(async () => {
-    exportController.current = new AbortController()
-    const { filePath } = await client.sql.export(
-      { runId, format, file: file.trim(), csvForm: isRaw ? 'raw' : 'spreadsheet' },
-      exportController.current,
-    )
+  const { mutate, isPending, error } = useSqlMutation(async ({ client }) => {
+    const { filePath } = await client.sql.export({
+      runId,
+      format,
+      file: file.trim(),
+      csvForm: isRaw ? 'raw' : 'spreadsheet',
+    })
     onDone(`${plural(rowCount, 'row')} written to ${filePath}`)
   })
   return (
     <Dialog
+      name="sql/export"
       isOpen
       title={`Export ${plural(rowCount, 'row')} as ${FORMAT_NAMES[format]}`}
       onClose={onClose}

@@ -108,6 +108,7 @@ export function ResultGrid({
       />
       {openRowIndex !== null && (
         <Dialog
+          name="sql/row"
           isOpen
           isTextOnly
           width={640}

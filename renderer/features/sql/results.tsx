@@ -86,7 +86,9 @@ function Result({
   const view = rowCount === 0 && selectedView !== 'JSON' ? 'Grid' : selectedView
   const [dialog, setDialog] = useState<SqlExportFormat | 'produce' | null>(null)
   const [message, setMessage] = useState('')
-  const pinMutation = useSqlMutation(() => client.sql.pin({ runId: run.id, isPinned: !run.isPinned }))
+  const pinMutation = useSqlMutation(({ client }) =>
+    client.sql.pin({ runId: run.id, isPinned: !run.isPinned }),
+  )
   const rowsQuery = useInfiniteQuery({
     queryKey: ['sql', 'rows', run.id, useMaskingKey()],
     queryFn: ({ pageParam, signal }) => client.sql.rows({ runId: run.id, offset: pageParam }, { signal }),

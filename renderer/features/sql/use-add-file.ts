@@ -1,6 +1,5 @@
-import { useRef, useState } from 'react'
+import { useState } from 'react'
 import { FILE_CHUNK_BYTES } from '#contract/sql'
-import { useClient } from '../../bridge/client-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { bytesToBase64 } from '../../lib/bytes.ts'
 import { useSqlMutation } from './use-sql-mutation.ts'
@@ -11,12 +10,9 @@ export function useAddFile(): {
   readonly problem: string | null
   readonly run: () => void
 } {
-  const client = useClient()
   const [percent, setPercent] = useState(0)
-  const isCancelled = useRef(false)
-  const { mutate, isPending, error } = useSqlMutation(async (file: File) => {
-    isCancelled.current = false
-    for (let offset = 0, isLast = false; !isLast && !isCancelled.current; offset += FILE_CHUNK_BYTES) {
+  const { mutate, cancel, isPending, error } = useSqlMutation(async ({ client }, file: File) => {
+    for (let offset = 0, isLast = false; !isLast; offset += FILE_CHUNK_BYTES) {
       setPercent(Math.floor((100 * offset) / Math.max(1, file.size)))
       isLast = offset + FILE_CHUNK_BYTES >= file.size
       const bytes = new Uint8Array(await file.slice(offset, offset + FILE_CHUNK_BYTES).arrayBuffer())
@@ -24,8 +20,7 @@ export function useAddFile(): {
     }
   })
   const run = () => {
-    isCancelled.current = true
-    if (isPending) return
+    if (isPending) return cancel()
     const input = Object.assign(document.createElement('input'), { type: 'file' })
     input.addEventListener('change', () => input.files?.[0] && mutate(input.files[0]))
     input.click()

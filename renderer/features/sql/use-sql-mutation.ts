@@ -1,11 +1,13 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useQueryClient } from '@tanstack/react-query'
+import type { ActionOptions } from '../../bridge/actions/use-action.ts'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { sqlQueries } from './queries.ts'
 
 /** Runs a mutation, then reloads the history, the files and the saved queries. */
-export function useSqlMutation<Result, Input = void>(mutationFn: (input: Input) => Promise<Result>) {
+export function useSqlMutation<Result, Input = void>(run: ActionOptions<Result, Input>['run']) {
   const queryClient = useQueryClient()
-  return useMutation({
-    mutationFn,
+  return useAction({
+    run,
     onSuccess: () => void queryClient.invalidateQueries({ queryKey: sqlQueries.mutableDataKey }),
   })
 }

@@ -14,6 +14,7 @@ export function AddPartitionsDialog({ name, partitionCount, onClose }: AddPartit
   const isValid = newPartitionCount !== null && newPartitionCount > partitionCount
   return (
     <ChangeDialog
+      name="topics/add-partitions"
       title="Add partitions"
       confirmLabel="Add partitions"
       changes={isValid ? [{ type: 'addPartitions', topic: name, partitionCount: newPartitionCount }] : []}

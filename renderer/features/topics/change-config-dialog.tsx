@@ -1,8 +1,9 @@
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { MAX_CHANGES } from '#contract/changes'
 import { conversionHint } from '#contract/logic/changes/config-units'
 import { plural } from '#contract/logic/text/format-number'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useStagedChanges } from '../../domain/changes/staged-changes-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
@@ -32,9 +33,10 @@ export function ChangeConfigDialog({ topics, onClose }: ChangeConfigDialogProps)
   const [value, setValue] = useState('')
   const [problem, setProblem] = useState<string | null>(null)
   const { stage } = useStagedChanges()
-  const stageMutation = useMutation({
-    mutationFn: () =>
+  const stageMutation = useAction({
+    run: ({ client }) =>
       stage(
+        client,
         topics.map((topic) => ({
           type: 'topicConfig',
           topic,
@@ -52,6 +54,7 @@ export function ChangeConfigDialog({ topics, onClose }: ChangeConfigDialogProps)
   const options = configsQuery.data?.map(({ name }) => ({ value: name, label: name }))
   return (
     <Dialog
+      name="topics/change-config"
       isOpen
       title={`Change configuration of ${plural(topics.length, 'topic')}`}
       onClose={onClose}

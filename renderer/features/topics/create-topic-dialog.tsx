@@ -23,6 +23,7 @@ export function CreateTopicDialog({ template, onClose }: CreateTopicDialogProps)
   const { readOnlyReason } = useGuardedAction()
   return (
     <Dialog
+      name="topics/create-topic"
       isOpen
       title={template === undefined ? 'Create topic' : `Create a topic similar to ${template.name}`}
       width={540}

@@ -34,6 +34,7 @@ export function DeleteTopicsDialog({ names, onClose, onDeleted }: DeleteTopicsDi
   if (isDone && notDeletedCount > 0) {
     return (
       <Dialog
+        name="topics/delete-topics-result"
         isOpen
         title={
           unknownCount > 0
@@ -57,6 +58,7 @@ export function DeleteTopicsDialog({ names, onClose, onDeleted }: DeleteTopicsDi
   }
   return (
     <ConfirmDialog
+      name="topics/delete-topics"
       title={names.length === 1 ? 'Delete topic' : `Delete ${plural(names.length, 'topic')}`}
       confirmLabel={names.length === 1 ? 'Delete topic' : `Delete ${plural(names.length, 'topic')}`}
       isDanger

@@ -1,9 +1,10 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useQuery, useQueryClient } from '@tanstack/react-query'
 import type { ChangePreview, ChangeResult, ClusterChange } from '#contract/changes'
 import { MAX_CHANGES } from '#contract/changes'
 import { toReviewedChange } from '#contract/logic/changes/change-batches'
 import { requireDone } from '#contract/logic/changes/single-change'
 import { MAX_STATS_TOPICS } from '#contract/topics'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { brokerQueries, topicQueries } from '../../domain/requests/queries.ts'
@@ -23,11 +24,10 @@ function useInvalidateQueries(): () => Promise<unknown> {
 
 /** The user has just typed the name of the topic, which is the confirmation. */
 export function useCreateTopic() {
-  const client = useClient()
   const connectionId = useConnectionId()
   const invalidateQueries = useInvalidateQueries()
-  return useMutation({
-    mutationFn: (change: Extract<ClusterChange, { type: 'createTopic' }>) =>
+  return useAction({
+    run: ({ client }, change: Extract<ClusterChange, { type: 'createTopic' }>) =>
       client.changes
         .apply({ connectionId, changes: [{ change }], confirmation: change.topic })
         .then(requireDone),
@@ -77,15 +77,17 @@ export function useTopicUses(names: readonly string[]) {
 
 /** Returns a mutation that deletes topics in batches. It reports the outcomes of each batch to `onBatch`. */
 export function useDeleteTopics() {
-  const client = useClient()
   const connectionId = useConnectionId()
   const invalidateQueries = useInvalidateQueries()
-  return useMutation({
-    mutationFn: async (input: {
-      readonly names: readonly string[]
-      readonly previews: ReadonlyMap<string, ChangePreview> | undefined
-      readonly onBatch: (outcomes: readonly DeleteOutcome[]) => void
-    }) => {
+  return useAction({
+    run: async (
+      { client },
+      input: {
+        readonly names: readonly string[]
+        readonly previews: ReadonlyMap<string, ChangePreview> | undefined
+        readonly onBatch: (outcomes: readonly DeleteOutcome[]) => void
+      },
+    ) => {
       const outcomes: DeleteOutcome[] = []
       for (let batchStart = 0; batchStart < input.names.length; batchStart += MAX_STATS_TOPICS) {
         const names = input.names.slice(batchStart, batchStart + MAX_STATS_TOPICS)

@@ -47,7 +47,7 @@ export function useCreateTopicForm(template: TopicTemplate | undefined) {
   const topics = useQuery(topicQueries.list(client, connection.id)).data
   const existingNames = useMemo(() => (topics ?? []).map(({ name }) => name), [topics])
   // Skip the duplicate check once creation has started, because the topic list may already contain the new topic.
-  const shouldCheckDuplicates = createMutation.isIdle || createMutation.isError
+  const shouldCheckDuplicates = !createMutation.isPending && !createMutation.isSuccess
   const name = useMemo(
     () => checkTopicName(draft.name, shouldCheckDuplicates ? existingNames : NO_NAMES),
     [draft.name, existingNames, shouldCheckDuplicates],

@@ -1,11 +1,10 @@
 import { useHotkeys } from '@mantine/hooks'
-import { useMutation } from '@tanstack/react-query'
 import { ArrowRight } from 'lucide-react'
 import { type MouseEvent, useEffect, useState } from 'react'
 import type { LocalClusterStatus } from '#contract/local-cluster'
 import { DEMO_GROUPS, DEMO_RETENTION_MINUTES } from '#contract/logic/demo-shop'
 import { formatRate } from '#contract/logic/text/format-bytes'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { RemoveDemoDialog } from '../../domain/local-cluster/remove-demo-dialog.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { PageLink, useOpenPage } from '../../navigation/navigation.tsx'
@@ -15,14 +14,13 @@ import { TOUR_CARDS } from './tour-cards.ts'
 
 /** The cards of the demo shop. A card starts a stopped shop, and opens its page once records flow. */
 export function DemoTour({ status }: { readonly status: LocalClusterStatus }) {
-  const client = useClient()
   const openPage = useOpenPage()
   const { demo, state, connectionId } = status
   const [awaitedTarget, setAwaitedTarget] = useState<Target | null>(null)
   const [isRemoving, setRemoving] = useState(false)
   const isLive = demo.recordsPerSec > 0
-  const toggle = useMutation({
-    mutationFn: async (isEnabled: boolean) => {
+  const toggle = useAction({
+    run: async ({ client }, isEnabled: boolean) => {
       if (!isEnabled) setAwaitedTarget(null)
       await client.localCluster.demo({ isEnabled })
       await client.settings.update({ demoData: isEnabled })

@@ -1,9 +1,8 @@
-import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { LocalClusterStatus } from '#contract/local-cluster'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { plural } from '#contract/logic/text/format-number'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { ClientSnippets } from '../../domain/local-cluster/client-snippets.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { PageLink, useOpenPage } from '../../navigation/navigation.tsx'
@@ -24,10 +23,9 @@ const HEADINGS = {
 
 /** The address of the local cluster, or the progress of its start. */
 export function StartCard({ status }: { readonly status: LocalClusterStatus }) {
-  const client = useClient()
   const openPage = useOpenPage()
   const [isCodeOpen, setCodeOpen] = useState(false)
-  const start = useMutation({ mutationFn: () => client.localCluster.start({}) })
+  const start = useAction({ run: ({ client }) => client.localCluster.start({}) })
   const { state, nodes, readyMs, bootstrapServers, connectionId } = status
   const isUp = state === 'running' || state === 'degraded'
   const problem = start.isError ? errorMessage(start.error) : status.error

@@ -34,6 +34,7 @@ export function TimeSeriesTable({
   )
   return (
     <Dialog
+      name="charts/time-series-table"
       isOpen
       title={`${label} as a table`}
       width={Math.min(900, 280 + 130 * (columns.length - 1))}

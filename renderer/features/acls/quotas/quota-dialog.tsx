@@ -60,6 +60,7 @@ export function QuotaDialog({ quotas, editedEntity, onClose }: QuotaDialogProps)
       : `${QUOTA_TEXTS[invalidField.quota].label}: enter a number above 0.`
   return (
     <ChangeDialog
+      name="acls/quota"
       title={editedEntity === null ? 'New quota' : 'Edit quota'}
       confirmLabel="Save quota"
       problem={problem}

@@ -92,6 +92,7 @@ export function QuotaList({
       {isAdding && <QuotaDialog quotas={quotas} editedEntity={null} onClose={onAddDialogClose} />}
       {quotasToRemove !== null && (
         <ChangeDialog
+          name="acls/remove-quotas"
           title="Remove quotas"
           confirmLabel="Remove quotas"
           changes={QuotaName.options

@@ -51,6 +51,7 @@ export function RoleDialog({ role, cluster, principals, onClose }: RoleDialogPro
     : (ClusterChange.safeParse(change).error?.issues[0]?.message ?? findRoleProblem(definition))
   return (
     <ChangeDialog
+      name="acls/role"
       title={role === null ? 'New role' : `Edit role ${name}`}
       confirmLabel="Save role"
       width={780}

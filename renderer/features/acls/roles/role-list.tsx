@@ -93,6 +93,7 @@ export function RoleList({ query, acls, principals, isAdding, onAddDialogClose }
       )}
       {nameToDelete !== null && (
         <ChangeDialog
+          name="acls/delete-role"
           title={`Delete role ${nameToDelete}`}
           confirmLabel="Delete role"
           changes={[{ type: 'role', role: nameToDelete, definition: null }]}

@@ -67,6 +67,7 @@ function ImportDialog({
   const aclsToAdd = problem === null ? missingAcls.slice(0, MAX_CHANGES) : []
   return (
     <ChangeDialog
+      name="acls/import-acls"
       title="Import ACLs"
       confirmLabel={aclsToAdd.length === 0 ? 'Add' : `Add ${plural(aclsToAdd.length, 'ACL')}`}
       changes={aclsToAdd.map((acl) => ({ type: 'createAcl', acl }))}

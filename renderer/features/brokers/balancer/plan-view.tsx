@@ -191,6 +191,7 @@ function Summary(
       )}
       {isReviewing && (
         <ChangeDialog
+          name="brokers/reassign"
           title={`Reassign ${plural(moves.length, 'partition')}`}
           confirmLabel="Start"
           changes={[toReassignChange(request, moves, pace)]}

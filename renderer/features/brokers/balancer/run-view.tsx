@@ -1,11 +1,10 @@
-import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { AppClient } from '#contract'
 import { type BalanceRun, FORCE_CANCEL_EFFECT } from '#contract/balancer'
 import { formatBytes } from '#contract/logic/text/format-bytes'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
-import { useClient } from '../../../bridge/client-context.tsx'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnection } from '../../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
@@ -58,7 +57,6 @@ const COLUMNS: readonly Column<BalanceRun['wave'][number]>[] = [
 
 /** The progress of a run, or its result. */
 export function RunView({ run, onChanged }: { readonly run: BalanceRun; readonly onChanged: () => unknown }) {
-  const client = useClient()
   const { id: connectionId, name: objectName } = useConnection()
   const { confirm, readOnlyReason } = useGuardedAction()
   const [pace, setPace] = useState(run.pace)
@@ -66,8 +64,8 @@ export function RunView({ run, onChanged }: { readonly run: BalanceRun; readonly
     action === 'cancel' && run.stopsFor !== null
       ? (['Force cancel', FORCE_CANCEL_EFFECT] as const)
       : ACTIONS[action]
-  const control = useMutation({
-    mutationFn: async (action: Action) => {
+  const control = useAction({
+    run: async ({ client }, action: Action) => {
       const [title, description] = describe(action)
       const consent = await confirm({
         title,

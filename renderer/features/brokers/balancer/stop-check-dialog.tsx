@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import type { AppClient } from '#contract'
+import type { AppReader } from '#contract'
 import { plural } from '#contract/logic/text/format-number'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
@@ -14,7 +14,7 @@ import './balancer.css'
 
 const POLL_INTERVAL_MS = 5_000
 
-const COLUMNS: readonly Column<Awaited<ReturnType<AppClient['balancer']['checkStop']>>[number]>[] = [
+const COLUMNS: readonly Column<Awaited<ReturnType<AppReader['balancer']['checkStop']>>[number]>[] = [
   ...PARTITION_COLUMNS,
   {
     id: 'in-sync',
@@ -47,7 +47,13 @@ export function StopCheckDialog({
   })
   const offlineCount = data?.filter(({ isOffline }) => isOffline).length ?? 0
   return (
-    <Dialog isOpen title={`Is it safe to stop broker ${brokerId}?`} width={680} onClose={onClose}>
+    <Dialog
+      name="brokers/stop-check"
+      isOpen
+      title={`Is it safe to stop broker ${brokerId}?`}
+      width={680}
+      onClose={onClose}
+    >
       {error ? (
         <DialogProblem>{errorMessage(error)}</DialogProblem>
       ) : (

@@ -1,19 +1,20 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { MAX_LOCAL_COPY_RECORDS } from '#contract/config-files'
 import { AppError } from '#contract/errors'
 import { KafkaVersion, MAX_LOCAL_NAME_CHARACTERS } from '#contract/local-cluster'
 import { describeMaskingRules } from '#contract/logic/copies/describe-masking-rules'
 import { type ConnectionId, isLocalId } from '#contract/values'
-import { useClient } from '../../../bridge/client-context.tsx'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useJobs } from '../../../domain/app-state/jobs-context.tsx'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
+import { StopJobButton } from '../../../domain/app-state/stop-job-button.tsx'
 import { connectionQueries, useConnections } from '../../../domain/connection/connection-context.tsx'
 import { openReproduce } from '../../../domain/reproduce/reproduce-host.tsx'
 import { mutationProps } from '../../../domain/requests/describe-error.tsx'
 import { useOpenPage } from '../../../navigation/navigation.tsx'
 import { routes } from '../../../navigation/routes.ts'
-import { Button, LinkButton } from '../../../ui/button.tsx'
+import { LinkButton } from '../../../ui/button.tsx'
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
 import { Dialog, DialogFooter } from '../../../ui/dialog.tsx'
 import { Progress } from '../../../ui/progress.tsx'
@@ -25,7 +26,6 @@ const TITLE = 'Make a local copy'
 const NEW_CLUSTER = 'new'
 
 export function LocalCopyDialog({ onClose }: { readonly onClose: () => void }) {
-  const client = useClient()
   const queryClient = useQueryClient()
   const openPage = useOpenPage()
   const { profiles, currentId } = useConnections()
@@ -43,8 +43,8 @@ export function LocalCopyDialog({ onClose }: { readonly onClose: () => void }) {
   const name =
     target?.name ??
     `Copy of ${profiles.find(({ id }) => id === sourceId)?.name}`.slice(0, MAX_LOCAL_NAME_CHARACTERS)
-  const start = useMutation({
-    mutationFn: async () => {
+  const start = useAction({
+    run: async ({ client }) => {
       const scopes = parseScopes(scopeText)
       if (hasRecords && !recordCount) throw new AppError('invalid-input', 'Enter the number of records.')
       await client.brokers.summary({ connectionId: sourceId }) // a source that is down must leave no cluster behind
@@ -70,6 +70,7 @@ export function LocalCopyDialog({ onClose }: { readonly onClose: () => void }) {
     list.map((profile) => ({ value: profile.id, label: profile.name }))
   return (
     <ConfirmDialog
+      name="configuration/local-copy"
       title={TITLE}
       confirmLabel="Make copy"
       {...mutationProps(start)}
@@ -136,7 +137,6 @@ function CopyProgress({
   readonly connectionId: ConnectionId
   readonly onClose: () => void
 }) {
-  const client = useClient()
   const openPage = useOpenPage()
   const { progress, result = null } = useJobs().find(({ id }) => id === jobId) ?? {}
   const openCopy = () => {
@@ -145,6 +145,7 @@ function CopyProgress({
   }
   return (
     <Dialog
+      name="configuration/copy-progress"
       isOpen
       title={TITLE}
       onClose={onClose}
@@ -154,9 +155,7 @@ function CopyProgress({
           confirmLabel="Open the copy"
           cancelLabel="Close"
           onCancel={onClose}
-          aside={
-            result === null && <Button onClick={() => void client.jobs.cancel({ id: jobId })}>Stop</Button>
-          }
+          aside={result === null && <StopJobButton id={jobId} />}
         />
       }
     >

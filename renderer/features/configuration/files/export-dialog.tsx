@@ -1,8 +1,7 @@
-import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { listMessages } from '#contract/caveat'
 import { AppError } from '#contract/errors'
-import { useClient } from '../../../bridge/client-context.tsx'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useConnection } from '../../../domain/connection/connection-context.tsx'
 import { mutationProps } from '../../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
@@ -12,16 +11,11 @@ import { addFiles } from './files-draft.ts'
 
 /** Opens the configuration of the cluster as a new file. What it leaves out stands in comments at the top. */
 export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
-  const client = useClient()
   const { id: connectionId, name } = useConnection()
   const [scopes, setScopes] = useState('')
-  const [cancellation] = useState(() => new AbortController())
-  const exporting = useMutation({
-    mutationFn: async () => {
-      const { text, caveats } = await client.configFiles.export(
-        { connectionId, scopes: parseScopes(scopes) },
-        { signal: cancellation.signal },
-      )
+  const exporting = useAction({
+    run: async ({ client }) => {
+      const { text, caveats } = await client.configFiles.export({ connectionId, scopes: parseScopes(scopes) })
       const warnings = listMessages(caveats)
       if (text === '') throw new AppError('not-found', ['There is nothing to export.', ...warnings].join(' '))
       const comments = warnings.map((warning) => `# ${warning.replaceAll(/[\s\u0085]/g, ' ')}\n`)
@@ -34,16 +28,14 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
     },
     onSuccess: onClose,
   })
-  const cancel = () => {
-    cancellation.abort()
-    onClose()
-  }
+
   return (
     <ConfirmDialog
+      name="configuration/export"
       title={`Export ${name}`}
       confirmLabel="Export"
       {...mutationProps(exporting)}
-      onCancel={cancel}
+      onCancel={onClose}
       onConfirm={() => exporting.mutate()}
     >
       <TextField

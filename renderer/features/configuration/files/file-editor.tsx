@@ -1,8 +1,9 @@
 import { useDebouncedValue } from '@mantine/hooks'
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { listMessages } from '#contract/caveat'
 import type { ConfigPlan } from '#contract/config-files'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
@@ -58,8 +59,8 @@ export function FileEditor({ file, savedText, plan, jump, onReload, onPlan }: Fi
   useEffect(() => {
     if (jump?.id === file.id) editor.current?.goTo(jump.offset)
   }, [jump, file.id])
-  const save = useMutation({
-    mutationFn: async (saved: OpenFile) => {
+  const save = useAction({
+    run: async ({ client }, saved: OpenFile) => {
       if (saved.hash === null || savedText === undefined) return saveFile(saved.name, saved.text)
       await client.configFiles.save({ path: saved.id, hash: saved.hash, text: saved.text })
       const hash = (await onReload()).find(({ path }) => path === saved.id)?.hash ?? null
@@ -120,6 +121,7 @@ export function FileEditor({ file, savedText, plan, jump, onReload, onPlan }: Fi
       />
       {isDiscarding && (
         <ConfirmDialog
+          name="configuration/discard-draft"
           title={`Discard the draft of ${file.name}`}
           confirmLabel="Discard"
           isDanger

@@ -1,11 +1,12 @@
 import { FileButton } from '@mantine/core'
-import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useQueryClient } from '@tanstack/react-query'
 import { FolderOpen } from 'lucide-react'
 import { useState } from 'react'
-import { useClient } from '../../../bridge/client-context.tsx'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useIsDesktop } from '../../../domain/copy/export-fields.tsx'
 import { readTextFile } from '../../../domain/files/read-text-file.ts'
+import { useFolderChoice } from '../../../domain/files/use-folder-choice.ts'
 import { mutationProps } from '../../../domain/requests/describe-error.tsx'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
@@ -14,11 +15,10 @@ import { addFiles, draftStore, updateDraft } from './files-draft.ts'
 
 /** A browser does not reveal the path of a picked file, so such a file is a copy. */
 export function OpenDialog({ onClose }: { readonly onClose: () => void }) {
-  const client = useClient()
   const queryClient = useQueryClient()
   const [path, setPath] = useState(draftStore().get().path ?? '')
-  const open = useMutation({
-    mutationFn: async (picked: readonly File[] | null) => {
+  const open = useAction({
+    run: async ({ client }, picked: readonly File[] | null) => {
       if (picked !== null) {
         const files = picked.map(async (file) => ({ name: file.name, text: await readTextFile(file) }))
         return addFiles(await Promise.all(files))
@@ -32,9 +32,10 @@ export function OpenDialog({ onClose }: { readonly onClose: () => void }) {
     },
     onSuccess: onClose,
   })
-  const browse = async () => setPath((await client.system.chooseFolder({ current: path })).path ?? path)
+  const browse = useFolderChoice(setPath)
   return (
     <ConfirmDialog
+      name="configuration/open-file-or-folder"
       title="Open file or folder"
       confirmLabel="Open"
       {...mutationProps(open)}
@@ -64,7 +65,7 @@ export function OpenDialog({ onClose }: { readonly onClose: () => void }) {
               isSmall
               label="Browse…"
               icon={<FolderOpen size={14} />}
-              onClick={() => void browse()}
+              onClick={() => browse(path)}
             />
           )
         }

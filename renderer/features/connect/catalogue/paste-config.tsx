@@ -1,7 +1,6 @@
-import { useMutation } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 import { type ConnectorConfig } from '#contract/connect'
-import { useClient } from '../../../bridge/client-context.tsx'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { Section } from '../../../ui/section.tsx'
@@ -10,11 +9,10 @@ import { useConnectCluster } from '../connect-cluster.ts'
 
 /** Also takes a config that is pasted anywhere else on the page. */
 export function PasteConfig({ onRead }: { readonly onRead: (config: ConnectorConfig) => void }) {
-  const client = useClient()
   const { connectionId } = useConnectCluster()
   const [text, setText] = useState('')
-  const read = useMutation({
-    mutationFn: async () =>
+  const read = useAction({
+    run: async ({ client }) =>
       client.connect.storeSecrets({ connectionId, config: await client.connect.readConfig({ text }) }),
     onSuccess: (config) => onRead(config),
   })

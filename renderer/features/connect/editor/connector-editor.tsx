@@ -1,8 +1,7 @@
-import { useMutation } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
 import { type Connector } from '#contract/connect'
 import { plural } from '#contract/logic/text/format-number'
-import { useClient } from '../../../bridge/client-context.tsx'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
@@ -52,7 +51,6 @@ function withToolbar(actions: ReactNode, body: ReactNode): ReactNode {
 
 /** The form, the JSON text and the preview of one config. */
 export function ConnectorEditor({ draft, current, frame = withToolbar }: EditorProps) {
-  const client = useClient()
   const cluster = useConnectCluster()
   const openPage = useOpenPage()
   const { readOnlyReason } = useGuardedAction()
@@ -67,8 +65,8 @@ export function ConnectorEditor({ draft, current, frame = withToolbar }: EditorP
   const warningCount = settings.filter((setting) => listWarnings(setting).length > 0).length
   const name = current?.name ?? config['name']?.trim() ?? ''
   const renaming = !isNew && (config['name'] ?? name) !== name ? 'A connector cannot be renamed.' : null
-  const exporting = useMutation({
-    mutationFn: async (input: { config: Draft['config']; format: (typeof EXPORTS)[number][0] }) => {
+  const exporting = useAction({
+    run: async ({ client }, input: { config: Draft['config']; format: (typeof EXPORTS)[number][0] }) => {
       const result = await client.connect.export({ ...cluster, config: input.config })
       saveFile(`${name || 'connector'}.${input.format}`, formatExport(result.config, input.format))
       return result.caveats

@@ -69,7 +69,7 @@ export function DraftNotices({
           }
         />
       )}
-      <Dialog isOpen={isAdding} title="Choose the plugin" onClose={close}>
+      <Dialog name="connect/choose-the-plugin" isOpen={isAdding} title="Choose the plugin" onClose={close}>
         <AddPlugin suggestion={suggestPlugin(draft.config['connector.class'] ?? '')} onAdded={close} />
       </Dialog>
     </>

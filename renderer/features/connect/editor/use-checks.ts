@@ -1,9 +1,11 @@
 /** Stores typed passwords, and asks the worker about a draft. */
-import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query'
+
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { type RefObject, useEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { type ConfigFix, type ConnectorConfig, type ConnectorSetting } from '#contract/connect'
 import { listChangedSettings, listSecrets } from '#contract/logic/connect/connector-secrets'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { untilWorkerExists, useConnectCluster } from '../connect-cluster.ts'
@@ -33,8 +35,8 @@ export function useChecks(draft: Draft, isNew: boolean) {
     const timer = hasTypedSecret ? undefined : setTimeout(() => setCheckedConfig(config), CHECK_DELAY_MS)
     return () => clearTimeout(timer)
   }, [config, hasTypedSecret])
-  const secrets = useMutation({
-    mutationFn: async () => {
+  const secrets = useAction({
+    run: async ({ client }) => {
       const stored = await client.connect.storeSecrets({ connectionId: cluster.connectionId, config })
       const { config: latest, isEdited, problem, setSettings } = latestDraft.current
       const names = listChangedSettings(config, stored).filter((name) => latest[name] === config[name])

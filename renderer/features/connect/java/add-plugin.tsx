@@ -1,7 +1,8 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useRef, useState } from 'react'
 import { formatBytes } from '#contract/logic/text/format-bytes'
 import { FILE_CHUNK_BYTES } from '#contract/sql'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { connectionKey, contractQuery } from '../../../bridge/contract-requests.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
@@ -93,25 +94,20 @@ export function AddDialog({
   const cluster = useConnectCluster()
   const queries = useQueryClient()
   const setup = useQuery({ ...contractQuery(client, 'javaPlugins.setup', {}), staleTime: 0 }).data
-  const [cancel] = useState(() => new AbortController())
   const [repository, setRepository] = useState('')
   const [step, setStep] = useState('')
-  const add = useMutation({
-    mutationFn: async () => {
-      const options = { signal: cancel.signal }
+  const add = useAction({
+    run: async ({ client }) => {
       let path = typeof source === 'string' ? source : ''
       for (let offset = 0; typeof source !== 'string' && offset <= source.size; offset += FILE_CHUNK_BYTES) {
         setStep(`Copied ${formatBytes(offset)} of ${formatBytes(source.size)}`)
         const base64 = bytesToBase64(
           new Uint8Array(await source.slice(offset, offset + FILE_CHUNK_BYTES).arrayBuffer()),
         )
-        path = await client.javaPlugins.upload({ name: source.name, offset, base64 }, options)
+        path = await client.javaPlugins.upload({ name: source.name, offset, base64 })
       }
       setStep('Getting and checking the jars')
-      await client.javaPlugins.add(
-        { source: path, extending, repository: repository.trim() || undefined },
-        options,
-      )
+      await client.javaPlugins.add({ source: path, extending, repository: repository.trim() || undefined })
       await client.javaPlugins.control({ ...cluster, action: 'start' })
     },
     onSuccess: () => {
@@ -121,13 +117,13 @@ export function AddDialog({
   })
   return (
     <ConfirmDialog
+      name="connect/add-a-java-plugin"
       title="Add a Java plugin"
       confirmLabel="Add plugin"
       isBusy={add.isPending || setup === undefined}
       problem={add.isError ? errorMessage(add.error) : (setup?.problem ?? null)}
       onConfirm={() => add.isPending || add.mutate()}
       onCancel={() => {
-        cancel.abort()
         onClose(false)
       }}
     >

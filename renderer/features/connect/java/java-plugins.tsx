@@ -1,11 +1,10 @@
-import { useMutation } from '@tanstack/react-query'
 import { Ellipsis } from 'lucide-react'
 import { useState } from 'react'
 import { TRACE_PHRASES } from '#broker/base/fixed-phrases'
 import { type JavaPlugin, type JavaStatus } from '#contract/java-plugins'
 import { TESTED_PLUGINS } from '#contract/logic/connect/tested-plugins'
 import { plural } from '#contract/logic/text/format-number'
-import { useClient } from '../../../bridge/client-context.tsx'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { mutationProps } from '../../../domain/requests/describe-error.tsx'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Button, IconButton } from '../../../ui/button.tsx'
@@ -90,10 +89,9 @@ export function JavaPlugins({
 
 function PluginRow({ plugin, onChoose }: { readonly plugin: JavaPlugin; readonly onChoose: Choose }) {
   const { id, source, problem, isChecked, connectors } = plugin
-  const client = useClient()
   const [dialog, setDialog] = useState<'extend' | 'remove' | null>(null)
   const close = () => setDialog(null)
-  const remove = useMutation({ mutationFn: () => client.javaPlugins.remove({ id }), onSuccess: close })
+  const remove = useAction({ run: ({ client }) => client.javaPlugins.remove({ id }), onSuccess: close })
   const classes = plugin.classes.filter(({ type }) => type === 'source' || type === 'sink')
   const hasOnePerType = new Set(classes.map(({ type }) => type)).size === classes.length
   const entries = [
@@ -135,11 +133,17 @@ function PluginRow({ plugin, onChoose }: { readonly plugin: JavaPlugin; readonly
             <IconButton isSmall label={`Menu of ${source}`} icon={<Ellipsis size={14} />} />
           </MenuButton>
         </div>
-        <Dialog isOpen={dialog === 'extend'} title={`Add a jar to ${source}`} onClose={close}>
+        <Dialog
+          name="connect/add-jar"
+          isOpen={dialog === 'extend'}
+          title={`Add a jar to ${source}`}
+          onClose={close}
+        >
           <AddPlugin extending={id} onAdded={close} />
         </Dialog>
         {dialog === 'remove' && (
           <ConfirmDialog
+            name="connect/remove-plugin"
             title="Remove plugin"
             confirmLabel="Remove"
             isDanger

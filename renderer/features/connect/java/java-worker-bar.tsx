@@ -1,6 +1,7 @@
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { type JavaSettings, type JavaStatus } from '#contract/java-plugins'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { errorMessage, mutationProps } from '../../../domain/requests/describe-error.tsx'
@@ -27,8 +28,8 @@ export function JavaWorkerBar({ status }: { readonly status: JavaStatus }) {
     enabled: dialog === 'log',
     refetchInterval: POLL_INTERVAL_MS,
   })
-  const control = useMutation({
-    mutationFn: (action: 'stop' | 'restart') => client.javaPlugins.control({ ...cluster, action }),
+  const control = useAction({
+    run: ({ client }, action: 'stop' | 'restart') => client.javaPlugins.control({ ...cluster, action }),
   })
   const problem = control.isError ? errorMessage(control.error) : (setup.data?.problem ?? status.problem)
   const isUsed = plugins.some(({ connectors }) => connectors.length > 0)
@@ -68,6 +69,7 @@ export function JavaWorkerBar({ status }: { readonly status: JavaStatus }) {
         Java settings
       </Button>
       <Dialog
+        name="connect/log-of-the-java-worker"
         isOpen={dialog === 'log'}
         isTextOnly
         title="Log of the Java worker"
@@ -102,11 +104,11 @@ function SettingsDialog({
   readonly current: JavaSettings
   readonly onClose: () => void
 }) {
-  const client = useClient()
   const [settings, setSettings] = useState<JavaSettings>({ heapMb: 1_024, ...current })
-  const save = useMutation({ mutationFn: () => client.javaPlugins.configure(settings), onSuccess: onClose })
+  const save = useAction({ run: ({ client }) => client.javaPlugins.configure(settings), onSuccess: onClose })
   return (
     <ConfirmDialog
+      name="connect/java-settings"
       title="Java settings"
       confirmLabel="Save"
       {...mutationProps(save)}

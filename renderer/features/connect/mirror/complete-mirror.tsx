@@ -1,7 +1,6 @@
-import { useMutation } from '@tanstack/react-query'
 import { describeMissingRoles } from '#contract/logic/health/mirror-problems'
 import type { Mirror, MirrorAddress } from '#contract/mirror'
-import { useClient } from '../../../bridge/client-context.tsx'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { Notice } from '../../../ui/notice.tsx'
@@ -15,10 +14,9 @@ export function CompleteMirror({
   readonly mirror: Mirror
   readonly address: MirrorAddress
 }) {
-  const client = useClient()
   const guard = useWritingGuard(mirror)
-  const complete = useMutation({
-    mutationFn: async () => {
+  const complete = useAction({
+    run: async ({ client }) => {
       // These settings were only in the config that is gone.
       const effects = {
         source: `The connector copies the topics ${mirror.topics}, without exactly-once delivery.`,

@@ -1,11 +1,10 @@
-import { useMutation } from '@tanstack/react-query'
 import { Ellipsis, Pause, Play } from 'lucide-react'
 import { useState } from 'react'
 import type { ClusterChange } from '#contract/changes'
 import { plural } from '#contract/logic/text/format-number'
 import { MAX_STOP_SECONDS, type Mirror, type MirrorAddress } from '#contract/mirror'
 import { isLocalId } from '#contract/values'
-import { useClient } from '../../../bridge/client-context.tsx'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { ChangeDialog } from '../../../domain/changes/change-dialog.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
@@ -33,15 +32,14 @@ interface MirrorActionsProps {
 }
 
 export function MirrorActions({ mirror, address, drills }: MirrorActionsProps) {
-  const client = useClient()
   const cluster = useConnectCluster()
   const openPage = useOpenPage()
   const { source, target, connectors } = mirror
   const [dialog, setDialog] = useState<keyof typeof CHANGES | 'drill' | null>(null)
   const { readOnlyReason } = useGuardedAction()
   const guard = useWritingGuard(mirror)
-  const resume = useMutation({
-    mutationFn: async () => {
+  const resume = useAction({
+    run: async ({ client }) => {
       const description = `${mirror.name} continues at its offsets.`
       const answer = await guard.confirm({
         title: 'Resume mirror',
@@ -103,6 +101,7 @@ export function MirrorActions({ mirror, address, drills }: MirrorActionsProps) {
       </MenuButton>
       {resume.isError && (
         <ConfirmDialog
+          name="connect/resume-mirror"
           title="Resume mirror"
           confirmLabel="Try again"
           problem={errorMessage(resume.error)}
@@ -115,6 +114,7 @@ export function MirrorActions({ mirror, address, drills }: MirrorActionsProps) {
       {dialog === 'drill' && <StopDialog mirror={mirror} onClose={close} onStart={drills.start} />}
       {(dialog === 'Pause' || dialog === 'Delete') && (
         <ChangeDialog
+          name="connect/change-mirror"
           title={`${dialog} mirror`}
           confirmLabel={dialog}
           changes={connectors.map(
@@ -155,6 +155,7 @@ function StopDialog(props: {
   }
   return (
     <ConfirmDialog
+      name="connect/stop-the-source-in-a-drill"
       title="Stop the source in a drill"
       confirmLabel="Stop and run"
       onCancel={onClose}

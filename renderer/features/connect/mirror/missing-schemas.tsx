@@ -1,7 +1,6 @@
-import { useMutation } from '@tanstack/react-query'
 import { plural } from '#contract/logic/text/format-number'
 import type { Mirror } from '#contract/mirror'
-import { useClient } from '../../../bridge/client-context.tsx'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
@@ -19,11 +18,10 @@ export function MissingSchemas({
   readonly ids: number[]
   readonly text: string
 }) {
-  const client = useClient()
   const objectName = useSideName(target)
   const { confirm, readOnlyReason } = useGuardedAction(target.connectionId ?? undefined)
-  const copy = useMutation({
-    mutationFn: async () => {
+  const copy = useAction({
+    run: async ({ client }) => {
       const consent = await confirm({
         title: 'Copy the schemas',
         description: `Loupe adds ${plural(ids.length, 'schema')} to the registry of ${objectName}, with the same ids and subjects as on the source. Referenced schemas are included. Nothing is overwritten.`,

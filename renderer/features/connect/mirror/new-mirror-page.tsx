@@ -1,7 +1,8 @@
-import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query'
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 import { plural } from '#contract/logic/text/format-number'
 import { type MirrorPlan, MirrorSpec } from '#contract/mirror'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useConnections } from '../../../domain/connection/connection-context.tsx'
@@ -78,8 +79,8 @@ function NewMirror() {
   const [givenConsent, setGivenConsent] = useState('')
   const acceptsPlainSecrets = plainSecrets !== '' && givenConsent === consent
   const guard = useMirrorGuard(spec.readsSourceOnly ? [spec.targetId] : [spec.targetId, spec.sourceId])
-  const create = useMutation({
-    mutationFn: async () => {
+  const create = useAction({
+    run: async ({ client }) => {
       const answer = await guard.confirm({
         title: 'Create mirror',
         description: `${spec.name} starts copying ${plural(plan.data?.topics.length ?? 0, 'topic')} immediately.`,

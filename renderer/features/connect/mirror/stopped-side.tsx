@@ -1,14 +1,12 @@
-import { useMutation } from '@tanstack/react-query'
 import type { LocalClusterStatus } from '#contract/local-cluster'
-import { useClient } from '../../../bridge/client-context.tsx'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { Notice } from '../../../ui/notice.tsx'
 
 /** The one cause behind all failures of a mirror whose local source or target is stopped. */
 export function StoppedSide({ connectionId, settings: { name } }: LocalClusterStatus) {
-  const client = useClient()
-  const start = useMutation({ mutationFn: () => client.localCluster.start({ connectionId }) })
+  const start = useAction({ run: ({ client }) => client.localCluster.start({ connectionId }) })
   return (
     <Notice tone="bad" role="alert">
       <span className="fill">

@@ -1,9 +1,10 @@
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { GroupDetail } from '#contract/groups'
 import { plural } from '#contract/logic/text/format-number'
 import type { OffsetsResult } from '#contract/offsets'
 import type { WaitingRecord } from '#contract/recovery'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useConnection } from '../../../domain/connection/connection-context.tsx'
@@ -49,8 +50,8 @@ export function SkipDialog({ target, group, onSkipped, onClose }: SkipDialogProp
   )
   const copyTopic = typedTopic ?? proposal?.name ?? ''
   const lacksTopic = keepsCopy && copyTopic.trim() === ''
-  const skip = useMutation({
-    mutationFn: async () => {
+  const skip = useAction({
+    run: async ({ client }) => {
       const { connectionId, topic, topicId, partition, offset, expectedOffset } = target
       const deadLetterTopic = keepsCopy ? copyTopic.trim() : null
       const input = {
@@ -79,6 +80,7 @@ export function SkipDialog({ target, group, onSkipped, onClose }: SkipDialogProp
       : `The group has ${plural(members.length, 'member')}. Stop its consumers first: Kafka allows offset changes only when the group is empty.`
   return (
     <ConfirmDialog
+      name="groups/skip"
       title={isSingle ? 'Skip this record' : `Skip ${plural(recordCount, 'record')}`}
       confirmLabel="Skip"
       width={760}

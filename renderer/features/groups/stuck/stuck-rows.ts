@@ -1,6 +1,6 @@
 /** Chooses and orders the partitions whose records the tab shows. */
 import { partitionKey } from '#broker/base/partition-key'
-import type { AppClient } from '#contract'
+import type { AppReader } from '#contract'
 import type { GroupDetail, GroupPartition } from '#contract/groups'
 import type { ConnectionId } from '#contract/values'
 import type { PartitionVerdict, VerdictCause } from '#contract/verdict'
@@ -48,7 +48,7 @@ export function findCommit({ position }: StuckRow): number {
 }
 
 export function waitingQuery(
-  client: AppClient,
+  client: AppReader,
   connectionId: ConnectionId,
   row: StuckRow,
   options: { readonly limit?: number; readonly isBrief?: boolean },

@@ -1,12 +1,13 @@
 /** Answers "Why is this group stuck?" with what is known of it, and the records of each partition that does not advance. */
 
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 import { DAY_MS } from '#broker/base/units'
 import { explainCaveats } from '#contract/caveat'
 import type { GroupDetail } from '#contract/groups'
 import { describeLagParts } from '#contract/logic/health/lag'
 import { plural } from '#contract/logic/text/format-number'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
@@ -179,11 +180,10 @@ function SkippedNotice({
   const { target, deadLetterTopic, result } = skipped
   const isSingle = target.records.length === 1
   const first = formatLocation({ ...target, offset: target.records[0]?.offset ?? target.offset })
-  const client = useClient()
   const connectionId = useConnectionId()
   const { confirm } = useGuardedAction()
-  const undo = useMutation({
-    mutationFn: async () => {
+  const undo = useAction({
+    run: async ({ client }) => {
       const description = `The group reads from ${first} again.`
       const answer = await confirm({
         title: 'Undo the skip',

@@ -1,8 +1,7 @@
-import { useMutation } from '@tanstack/react-query'
 import { Play } from 'lucide-react'
 import { useState } from 'react'
 import { Experiment, type ExperimentReport } from '#contract/experiments'
-import { useClient } from '../../../bridge/client-context.tsx'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useContractStream } from '../../../bridge/contract-requests.ts'
 import { useLatest } from '../../../bridge/use-stream.ts'
 import { useJobs } from '../../../domain/app-state/jobs-context.tsx'
@@ -25,12 +24,11 @@ import { Notice } from '../../../ui/notice.tsx'
 const parseDraft = (stored: unknown) => Draft.safeParse(stored).data ?? null
 
 export function ExperimentsPage() {
-  const client = useClient()
   const [draft, setDraft] = usePageState<Draft>('experiment', DEFAULT_EXPERIMENT, parseDraft)
   const { latest } = useLatest(useContractStream('experiments.watch', {}))
   const job = useJobs().find(({ id }) => id === latest?.jobId)
-  const run = useMutation({ mutationFn: () => client.experiments.run(Experiment.parse(draft)) })
-  const stop = useMutation({ mutationFn: (id: string) => client.jobs.cancel({ id }) })
+  const run = useAction({ run: ({ client }) => client.experiments.run(Experiment.parse(draft)) })
+  const stop = useAction({ run: ({ client }, id: string) => client.jobs.cancel({ id }) })
   return (
     <Page
       title="Experiments"
@@ -84,10 +82,9 @@ function Reports({
   readonly reports: readonly ExperimentReport[]
   readonly onReuse: (experiment: Experiment) => void
 }) {
-  const client = useClient()
   const { timeZone } = useSettings().settings
   const [selectedId, setSelectedId] = useState<string | null>(null)
-  const remove = useMutation({ mutationFn: (id: string) => client.experiments.remove({ id }) })
+  const remove = useAction({ run: ({ client }, id: string) => client.experiments.remove({ id }) })
   const report = reports.find(({ id }) => id === selectedId) ?? reports[0]
   if (report === undefined)
     return (

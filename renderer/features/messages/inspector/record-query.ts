@@ -1,5 +1,5 @@
 import { queryOptions } from '@tanstack/react-query'
-import type { AppClient } from '#contract'
+import type { AppReader } from '#contract'
 import type { Payload, RecordDetail, ValueChunk } from '#contract/messages'
 import type { ConnectionId } from '#contract/values'
 import { connectionKey } from '../../../bridge/contract-requests.ts'
@@ -21,7 +21,7 @@ const RECORD_QUERY_OPTIONS = {
 } as const
 
 /** Query for one record. If the value is large, the result contains only its beginning. */
-export function partialRecordQuery(client: AppClient, connectionId: ConnectionId, address: RecordAddress) {
+export function partialRecordQuery(client: AppReader, connectionId: ConnectionId, address: RecordAddress) {
   return queryOptions({
     ...RECORD_QUERY_OPTIONS,
     queryKey: [...connectionKey(connectionId), 'record-start', address],
@@ -30,7 +30,7 @@ export function partialRecordQuery(client: AppClient, connectionId: ConnectionId
 }
 
 /** Query for one record, including its complete value. */
-export function recordQuery(client: AppClient, connectionId: ConnectionId, address: RecordAddress) {
+export function recordQuery(client: AppReader, connectionId: ConnectionId, address: RecordAddress) {
   return queryOptions({
     ...RECORD_QUERY_OPTIONS,
     queryKey: [...connectionKey(connectionId), 'record', address],

@@ -49,6 +49,7 @@ export function NamedList({ named: { records, remove }, disabledReason, onSend }
       </ul>
       {nameToRemove !== null && (
         <ConfirmDialog
+          name="messages/remove-the-named-record"
           title="Remove the named record?"
           confirmLabel="Remove"
           onCancel={() => setNameToRemove(null)}

@@ -4,7 +4,7 @@
  */
 import { useDebouncedValue } from '@mantine/hooks'
 import { queryOptions, useQuery } from '@tanstack/react-query'
-import type { AppClient } from '#contract'
+import type { AppReader } from '#contract'
 import { parseTemplate } from '#contract/logic/producing/template'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../../bridge/client-context.tsx'
@@ -28,7 +28,7 @@ export function useSchemaDescription(schema: DraftSchema | null) {
 }
 
 export function schemaDescriptionQuery(
-  client: AppClient,
+  client: AppReader,
   connectionId: ConnectionId,
   schema: DraftSchema | null,
 ) {

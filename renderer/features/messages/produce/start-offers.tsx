@@ -1,7 +1,7 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useQueryClient } from '@tanstack/react-query'
 import { useEffect, useRef } from 'react'
 import { AppError } from '#contract/errors'
-import { useClient } from '../../../bridge/client-context.tsx'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { Button } from '../../../ui/button.tsx'
@@ -22,18 +22,16 @@ export interface StartOffersProps {
 
 /** Offers a start for an empty editor. */
 export function StartOffers({ topic, onSample }: StartOffersProps) {
-  const client = useClient()
   const queryClient = useQueryClient()
   const connectionId = useConnectionId()
   const { formats } = useFilterActions()
   const { draft, setDraft } = useDraft(connectionId, topic)
-  const reading = useRef<AbortController | null>(null)
-  useEffect(() => () => reading.current?.abort(), [])
-  const newest = useMutation({
-    mutationFn: async () => {
-      reading.current = new AbortController()
+
+  const newest = useAction({
+    endsWithComponent: true,
+    run: async ({ client, signal }) => {
       const selection = { connectionId, topic, formats, limit: MAX_READ_RECORDS }
-      const rows = await readNewestRecords(client, selection, reading.current.signal)
+      const rows = await readNewestRecords(client, selection, signal)
       const [row] = rows
         .filter(({ value }) => value.sizeBytes > 0)
         .sort((a, b) => Number(b.timestampMs) - Number(a.timestampMs) || b.offset - a.offset)

@@ -1,10 +1,10 @@
-import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { AppError } from '#contract/errors'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { formatInteger } from '#contract/logic/text/format-number'
 import { MAX_UNCONFIRMED_RECORDS, type PayloadInput, type RunStatus } from '#contract/producing'
 import type { Allowance, WritePlan } from '#contract/write-plan'
+import { useAction, useTask } from '../../../bridge/actions/use-action.ts'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useContractStream } from '../../../bridge/contract-requests.ts'
 import { useLatest } from '../../../bridge/use-stream.ts'
@@ -45,9 +45,11 @@ export function useBulkRun(topic: string): RunControl {
   const [problem, setProblem] = useState<unknown>(null)
   const openStream = useContractStream('producing.watchRun', { connectionId, topic })
   const run = useLatest(openStream).latest ?? null
-  const startMutation = useMutation({
-    mutationFn: (input: Parameters<typeof client.producing.startRun>[0]) => client.producing.startRun(input),
+  const startMutation = useAction({
+    run: ({ client }, input: Parameters<typeof client.producing.startRun>[0]) =>
+      client.producing.startRun(input),
   })
+  const control = useTask()
   const callAndShowError = async <T>(task: () => Promise<T>): Promise<T | null> => {
     setProblem(null)
     try {
@@ -114,10 +116,14 @@ export function useBulkRun(topic: string): RunControl {
     problem,
     start,
     change: (change) => {
-      if (run !== null) void callAndShowError(() => client.producing.changeRun({ id: run.id, ...change }))
+      if (run !== null)
+        void callAndShowError(() =>
+          control.mutateAsync((client) => client.producing.changeRun({ id: run.id, ...change })),
+        )
     },
     stop: () => {
-      if (run !== null) void callAndShowError(() => client.jobs.cancel({ id: run.jobId }))
+      if (run !== null)
+        void callAndShowError(() => control.mutateAsync((client) => client.jobs.cancel({ id: run.jobId })))
     },
   }
 }

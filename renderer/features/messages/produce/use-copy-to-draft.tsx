@@ -27,6 +27,7 @@ export function useCopyToDraft(topic: string, openProducePanel: () => void): Cop
   )
   const dialog = pendingDraft !== null && (
     <ConfirmDialog
+      name="messages/replace-your-draft"
       title="Replace your draft?"
       confirmLabel="Replace"
       onCancel={() => setPendingDraft(null)}

@@ -1,9 +1,9 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useQueryClient } from '@tanstack/react-query'
 import { useRef, useState } from 'react'
 import { AppError, listChoices } from '#contract/errors'
 import type { ProducedRecord, ProduceInput } from '#contract/producing'
 import type { ConnectionId } from '#contract/values'
-import { useClient } from '../../../bridge/client-context.tsx'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { connectionKey } from '../../../bridge/contract-requests.ts'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
@@ -69,7 +69,8 @@ export function useSend(topic: string, sentList: SentList): Sender {
       setOutcome({ producedRecord, problem: null })
       return producedRecord
     } catch (error) {
-      const problem = abortController.signal.aborted ? CANCELLED_MESSAGE : errorMessage(error)
+      const problem =
+        error instanceof AppError && error.code === 'cancelled' ? CANCELLED_MESSAGE : errorMessage(error)
       if (error instanceof AppError && error.code === 'confirmation-required') confirmations.clear()
       const isRefused = listChoices(error).length > 0
       if (!isRefused) sentList.add(createSentEntry(prepared, { atMs: nowMs(), stored: null, problem, draft }))
@@ -121,10 +122,9 @@ interface ProduceCall {
 }
 
 function useProduce() {
-  const client = useClient()
   const queryClient = useQueryClient()
-  return useMutation({
-    mutationFn: ({ input, signal }: ProduceCall) => client.producing.send(input, { signal }),
+  return useAction({
+    run: ({ client }, { input, signal }: ProduceCall) => client.producing.send(input, { signal }),
     onSuccess: (_result, { input: { connectionId, topic } }) => {
       void queryClient.invalidateQueries({ queryKey: topicQueryKey(connectionId, topic) })
       return queryClient.invalidateQueries({ queryKey: [...connectionKey(connectionId), 'topics'] })

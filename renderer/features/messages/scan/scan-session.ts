@@ -4,7 +4,7 @@
  * and no record is lost.
  */
 
-import type { AppClient } from '#contract'
+import type { AppReader } from '#contract'
 import type { ConnectionState } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { continueScan } from '#contract/logic/records/scan-topics'
@@ -77,7 +77,7 @@ export class ScanSession {
    * Starts a scan, unless the current scan has the same key. If only the filter has changed, the loaded rows that match
    * the new filter are shown immediately.
    */
-  ensureStarted(client: AppClient, { key, rangeKey, input }: ScanRequest): void {
+  ensureStarted(client: AppReader, { key, rangeKey, input }: ScanRequest): void {
     if (key === this.#key) return
     const isSameRange = rangeKey === this.#rangeKey
     this.#key = key
@@ -122,7 +122,7 @@ export class ScanSession {
    * Call it with each state of the connection. A live tail has the credentials of its start, so after a refused login it
    * starts again when the connection works, and reads what it has missed.
    */
-  noteConnection(client: AppClient, connection: ConnectionState | undefined): void {
+  noteConnection(client: AppReader, connection: ConnectionState | undefined): void {
     if (connection?.state === 'failed' && connection.nextCheckMs === null) this.#wasLoginRefused = true
     if (connection?.state !== 'connected' || !this.#wasLoginRefused) return
     this.#wasLoginRefused = false
@@ -137,7 +137,7 @@ export class ScanSession {
   }
 
   /** Continues a scan that has reached its limit or was stopped. */
-  readMore(client: AppClient): void {
+  readMore(client: AppReader): void {
     const { input, model } = this.store.get()
     if (input === null || model.rest.length === 0) return
     const initialSnapshot = { ...IDLE_SNAPSHOT, input, model: modelForResuming(model) }
@@ -175,14 +175,14 @@ export class ScanSession {
   }
 
   /** Changes the filter of a live tail, so that its rows are those that it would have with this filter from its start. */
-  #refilterLiveTail(client: AppClient, previousInput: TopicsScan, input: TopicsScan): void {
+  #refilterLiveTail(client: AppReader, previousInput: TopicsScan, input: TopicsScan): void {
     const { model, state } = this.store.get()
     const continuation = state === 'failed' ? null : continueLiveTail(model, previousInput, input)
     if (continuation === null) this.#rereadLiveTail(client, previousInput, input)
     else this.#continueWithNewFilters(client, input, continuation)
   }
 
-  #rereadLiveTail(client: AppClient, previousInput: TopicsScan, input: TopicsScan): void {
+  #rereadLiveTail(client: AppReader, previousInput: TopicsScan, input: TopicsScan): void {
     const { model } = this.store.get()
     const { ranges, omittedCount } = planReread(this.#liveExtent, input.partitions)
     const { logs } = model
@@ -201,7 +201,7 @@ export class ScanSession {
   }
 
   /** Resumes a scan with new filters. If no offset ranges are left to read, the filtered rows are the result. */
-  #continueWithNewFilters(client: AppClient, input: TopicsScan, { model, ranges }: Continuation): void {
+  #continueWithNewFilters(client: AppReader, input: TopicsScan, { model, ranges }: Continuation): void {
     if (ranges.length === 0) {
       this.stop()
       this.store.set({
@@ -219,7 +219,7 @@ export class ScanSession {
   }
 
   #startRun(
-    client: AppClient,
+    client: AppReader,
     initialSnapshot: ScanSnapshot,
     input: TopicsScan | null = initialSnapshot.input,
   ): void {

@@ -50,6 +50,7 @@ export function NameViewDialog({ purpose, view, topic, onSaved, onClose }: NameV
   ]
   return (
     <Dialog
+      name="messages/name-view"
       isOpen
       title={`${VERBS[purpose]} a view of ${topic}`}
       onClose={onClose}

@@ -147,6 +147,7 @@ export function ViewsButton({ topic, messages, table }: ViewsButtonProps) {
       )}
       {isDeleting && savedView !== null && (
         <ConfirmDialog
+          name="messages/delete-view"
           title={`Delete the view ${savedView.name}?`}
           confirmLabel="Delete view"
           isDanger
@@ -163,7 +164,13 @@ export function ViewsButton({ topic, messages, table }: ViewsButtonProps) {
         </ConfirmDialog>
       )}
       {problem !== null && (
-        <Dialog isOpen isTextOnly title="The views are unchanged" onClose={() => setProblem(null)}>
+        <Dialog
+          name="messages/the-views-are-unchanged"
+          isOpen
+          isTextOnly
+          title="The views are unchanged"
+          onClose={() => setProblem(null)}
+        >
           <DialogProblem>{problem}</DialogProblem>
         </Dialog>
       )}

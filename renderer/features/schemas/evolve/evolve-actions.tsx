@@ -47,6 +47,7 @@ export function EvolveActions(props: { readonly subject: string; readonly draftS
       </Button>
       {dialog === 'discard' && (
         <ConfirmDialog
+          name="schemas/discard-draft"
           title="Discard draft"
           confirmLabel="Discard"
           onCancel={() => setDialog(null)}

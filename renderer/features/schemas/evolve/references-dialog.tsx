@@ -1,9 +1,10 @@
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import { X } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
 import { z } from 'zod'
 import { AppError } from '#contract/errors'
 import type { SchemaReference, SchemaText, SchemaType, SchemaVersion } from '#contract/schemas'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
@@ -36,8 +37,8 @@ export function ReferencesDialog({ draft, onChange, onClose }: ReferencesDialogP
   const connectionId = useConnectionId()
   const subjectsQuery = useQuery(schemaQueries.list(client, connectionId))
   const [rows, setRows] = useState(() => draft.references.map((reference, id) => ({ ...reference, id })))
-  const adding = useMutation({
-    mutationFn: async (subject: string): Promise<SchemaReference> => {
+  const adding = useAction({
+    run: async ({ client }, subject: string): Promise<SchemaReference> => {
       const latest = (await client.schemas.versions({ connectionId, subject })).find(
         ({ isDeleted }) => !isDeleted,
       )
@@ -61,6 +62,7 @@ export function ReferencesDialog({ draft, onChange, onClose }: ReferencesDialogP
   }
   return (
     <Dialog
+      name="schemas/references-of-the-draft"
       isOpen
       title="References of the draft"
       width={600}

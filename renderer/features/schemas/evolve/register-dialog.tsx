@@ -28,6 +28,7 @@ export function RegisterDialog({ subject, draftState, onClose }: RegisterDialogP
   if (isRejected) {
     return (
       <Dialog
+        name="schemas/register-verdict"
         isOpen
         title={verdict.title}
         onClose={onClose}
@@ -42,6 +43,7 @@ export function RegisterDialog({ subject, draftState, onClose }: RegisterDialogP
   }
   return (
     <ChangeDialog
+      name="schemas/register"
       title={`Register version ${nextVersion}`}
       confirmLabel="Register"
       changes={[{ type: 'registerSchema', subject, schema: draft }]}

@@ -1,10 +1,9 @@
-import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { quoteName } from '#broker/ecosystem/ksql/language/suggest-name'
 import { AppError } from '#contract/errors'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { DryRunSummary, RecordView } from '#contract/stream-debug'
-import { useClient } from '../../../bridge/client-context.tsx'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnection, useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
@@ -35,7 +34,6 @@ export function describeComparison({ differenceCount }: NonNullable<DryRunSummar
 /** Says what the statement of a dry run would create, keep and change, and runs it. */
 export function ReviewDialog({ run, effect, onGoTo, onClose }: ReviewDialogProps) {
   const { comparison, stores, items, text } = run
-  const client = useClient()
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
   const timeText = useTimeText()
@@ -43,8 +41,8 @@ export function ReviewDialog({ run, effect, onGoTo, onClose }: ReviewDialogProps
   const { confirm, readOnlyReason } = useGuardedAction()
   const title = `${comparison === null ? 'Start' : 'Replace'} the query of ${run.stages.at(-1)?.title}`
   const [isReprocessed, setIsReprocessed] = useState(false)
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: async () => {
+  const { mutate, error, isPending } = useAction({
+    run: async ({ client }) => {
       const consent = await confirm({
         title,
         description: 'The statements of the dry run are executed.',
@@ -74,6 +72,7 @@ export function ReviewDialog({ run, effect, onGoTo, onClose }: ReviewDialogProps
   const problem = effect.problem ?? (error && errorMessage(error))
   return (
     <Dialog
+      name="sql/review"
       isOpen
       isTextOnly
       width={820}

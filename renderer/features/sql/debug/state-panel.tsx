@@ -1,8 +1,9 @@
 import { useDebouncedValue } from '@mantine/hooks'
-import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query'
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { Terminal } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import type { StateRow, StateStore, StateSubject } from '#contract/stream-debug'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
@@ -79,8 +80,8 @@ function StoreRows({ subject, store }: { readonly subject: StateSubject; readonl
     gcTime: 0,
   })
   const rows = data?.rows ?? NO_ROWS
-  const exporting = useMutation({
-    mutationFn: () => client.streamDebug.exportState({ connectionId, subject, store }),
+  const exporting = useAction({
+    run: ({ client }) => client.streamDebug.exportState({ connectionId, subject, store }),
     onSuccess: ({ text }) => openPage(newQueryLink(connectionId, { engine: 'snapshot', draft: text })),
   })
   const recordColumns = useRecordColumns(rows, recordOf)

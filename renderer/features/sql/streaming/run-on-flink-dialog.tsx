@@ -70,6 +70,7 @@ export function RunOnFlinkDialog({
   const isChange = /^INSERT INTO /m.test(flinkSql ?? '')
   return (
     <Dialog
+      name="sql/run-on-flink"
       isOpen
       title="Run on Flink"
       width={1040}

@@ -1,9 +1,10 @@
 import { useCallbackRef, useDebouncedValue } from '@mantine/hooks'
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
 import { describeStreamingWord, suggestStreaming } from '#broker/ecosystem/ksql/language/completion'
 import { splitStatements } from '#broker/ecosystem/ksql/language/tokens'
 import type { KsqlSource, RemoteEngine } from '#contract/ksql'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
@@ -80,8 +81,8 @@ function StreamingEditor({
     const offset = append(script)
     runRange(({ length }) => ({ start: offset, end: length }))
   })
-  const inference = useMutation({
-    mutationFn: (topic: string) => client.ksql.infer({ connectionId, server, topic }),
+  const inference = useAction({
+    run: ({ client }, topic: string) => client.ksql.infer({ connectionId, server, topic }),
     onSuccess: (statement) => append(statement.text),
   })
   const { mutate: declareTopic } = inference

@@ -1,9 +1,9 @@
 /** What the user can do with a stream, a table or a persistent query. */
-import { useMutation } from '@tanstack/react-query'
+
 import { quoteName } from '#broker/ecosystem/ksql/language/suggest-name'
 import { AppError } from '#contract/errors'
 import type { KsqlQuery, KsqlSource, RemoteEngine } from '#contract/ksql'
-import { useClient } from '../../../bridge/client-context.tsx'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnection, useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { useOpenPage } from '../../../navigation/navigation.tsx'
@@ -23,11 +23,13 @@ export function asReplacement(sql: string): string {
 
 /** Runs one statement. It asks first if the connection requires that, or if the label ends with an ellipsis. */
 export function useConfirmedStatement(onSettled: () => unknown, server?: RemoteEngine) {
-  const client = useClient()
   const { id: connectionId, name: objectName } = useConnection()
   const { confirm, readOnlyReason } = useGuardedAction()
-  const { mutate, error } = useMutation({
-    mutationFn: async ({ label, text, description }: Record<'label' | 'text' | 'description', string>) => {
+  const { mutate, error } = useAction({
+    run: async (
+      { client },
+      { label, text, description }: Record<'label' | 'text' | 'description', string>,
+    ) => {
       const confirmLabel = label.replace('…', '')
       const consent = await confirm({
         title: text,

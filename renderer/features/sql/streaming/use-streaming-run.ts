@@ -1,10 +1,12 @@
 /** Runs the statements of the editor on the streaming engine. Leaving the tab stops a live query. */
+
 import { useQueryClient } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
-import type { AppClient } from '#contract'
+import type { AppReader } from '#contract'
 import type { KsqlEvent, KsqlProblem, KsqlStep, RemoteEngine } from '#contract/ksql'
 import { joinChanges } from '#contract/logic/sql/ksql-steps'
 import { plural } from '#contract/logic/text/format-number'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { connectionKey } from '../../../bridge/contract-requests.ts'
 import { type ChangeRequest, useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
@@ -18,7 +20,7 @@ const RENDER_INTERVAL_MS = 250
 const MAX_MESSAGES = 200
 const MAX_LISTED_CHANGES = 5
 
-export type Script = Parameters<AppClient['ksql']['check']>[0]
+export type Script = Parameters<AppReader['ksql']['check']>[0]
 
 export interface StreamingRun {
   readonly state: 'running' | 'ended' | 'stopped' | 'failed'
@@ -49,6 +51,10 @@ export function useStreamingRun(server: RemoteEngine | undefined) {
     [server],
   )
 
+  const { mutateAsync: execute } = useAction({
+    run: ({ client }, call: { input: Parameters<typeof client.ksql.execute>[0]; signal: AbortSignal }) =>
+      client.ksql.execute(call.input, { signal: call.signal }),
+  })
   const start = async (script: Script) => {
     current.current?.abort()
     const controller = new AbortController()
@@ -70,7 +76,7 @@ export function useStreamingRun(server: RemoteEngine | undefined) {
         signal.throwIfAborted()
         const input = { ...script, start, end }
         if (isChange) {
-          const answer = await client.ksql.execute({ ...input, ...consent }, { signal })
+          const answer = await execute({ input: { ...input, ...consent }, signal })
           for (const text of answer.messages) collector.add({ type: 'message', text })
           if (answer.problem !== null) return answer.problem
         } else {
