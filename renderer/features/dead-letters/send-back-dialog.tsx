@@ -103,7 +103,7 @@ export function SendBackDialog(props: SendBackDialogProps) {
     const followed = changeCount === 0 ? 'stop' : omitsFollowed ? 'skip' : 'send'
     const choices = plan.id === undefined ? undefined : ({ id: plan.id, outdated: 'stop', followed } as const)
     const write = { ...writeChoices, allow }
-    if (hasTargets) void start({ letters, targetOf, keepsTimestamps, editedValue, plan: choices, write })
+    if (hasTargets) start({ letters, targetOf, keepsTimestamps, editedValue, plan: choices, write })
   }
   // If nothing was sent, the form returns, so that the edit is not lost.
   if (run !== null && (run.isRunning || run.sentCount > 0))
