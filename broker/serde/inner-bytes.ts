@@ -98,7 +98,7 @@ export function restoreBytes(text: string, target: BytesField): Buffer | null {
   const restored = ownForms.length > 0 ? candidates[0] : readKind(readString(text, target), text, target)
   if (candidates.some((bytes) => !restored?.equals(bytes)))
     throw new PayloadError(
-      `This string can stand for different bytes. Select it as {'@utf8': …} for a text, {'@uuid': …} for a UUID of 16 bytes, or {'@bytes': …} for binary data`,
+      `The string in ${target.name} can stand for different bytes. Select it as {'@utf8': …} for a text, {'@uuid': …} for a UUID of 16 bytes, or {'@bytes': …} for binary data.`,
     )
   return candidates[0] ?? null
 }

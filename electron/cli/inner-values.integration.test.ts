@@ -143,6 +143,14 @@ it('writes the strings of a query as the bytes that they came from, and refuses 
   expect(await plan('mixed', "{'@utf8': data}")).toBeNull()
 })
 
+it('writes the rows of events whose Any has several types', async () => {
+  await register('acme.Credit', 'syntax = "proto3"; package acme; message Credit { int32 cents = 1; }')
+  await fill('kinds', [EVENTS[1] ?? Buffer.of(), protoEvent('k2', anyField('acme.Credit', Buffer.of(8, 5)))])
+  const { runId } = await app.run('SELECT * FROM kinds')
+  const input = { runId, connectionId: app.connectionId, topic: 'kinds' }
+  expect((await app.services.sql.planProduce(input, CALL_CONTEXT)).problem).toBeNull()
+})
+
 it('imports an export to the same bytes, and encodes its edits', async () => {
   const file = path.join(loupe.dataDirectory, 'events.ndjson')
   expect(await run('export-records', 'events', file)).toMatchObject({ status: 0 })

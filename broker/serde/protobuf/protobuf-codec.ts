@@ -293,7 +293,7 @@ function tryEncode(type: protobuf.Type, node: JsonNode, inner: InnerValues | nul
     const json = toJsonValue(node, readNumber)
     return type.encode(protojson.fromJson(type, inner === null ? json : inner.read(type, json))).finish()
   } catch (error) {
-    return `${describeProblem(error)}.`
+    return describeProblem(error).replace(/\.?$/, '.')
   }
 }
 
@@ -312,7 +312,16 @@ function describeProblem(error: unknown): string {
  * function tries to encode the fields one by one.
  */
 function findInvalidNode(type: protobuf.Type, node: JsonNode, inner: InnerValues | null): JsonNode {
-  if (node.kind !== 'object' || isWellKnown(type)) return node
+  if (node.kind !== 'object') return node
+  const url = type.fullName === ANY_NAME ? node.entries.find(({ key }) => key === '@type')?.value : undefined
+  const innerType = url?.kind === 'string' ? inner?.findType(url.value)?.type : undefined
+  if (innerType !== undefined)
+    return findInvalidNode(
+      innerType,
+      { ...node, entries: node.entries.filter(({ value }) => value !== url) },
+      inner,
+    )
+  if (isWellKnown(type)) return node
   const withSingleField = (key: string, value: JsonNode): JsonNode => ({
     ...node,
     entries: [{ key, keyText: JSON.stringify(key), value }],

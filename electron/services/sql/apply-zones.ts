@@ -1,5 +1,5 @@
 /**
- * DuckDB ignores the offset or the zone in a text that it converts to a timestamp without a zone. The syntax tree shows
+ * DuckDB ignores the offset or the zone in a text that it converts to a timestamp without a zone, a date or a time. The syntax tree shows
  * where that can happen, and `DESCRIBE` tells the types there without reading a row. Such a text is converted to UTC first.
  */
 import type { DuckDBConnection } from '@duckdb/node-api'
@@ -13,12 +13,14 @@ import { printEdited, type TreeEdit } from './tree-edits.ts'
 const ZONED_TIME = /^\s*\d{4}[-/]\d\d?[-/]\d\d?[T ]+\d\d?:[\d:.]+(\s*[+-][0:]*[1-9]|\s+(?!UTC\s*$)[a-z])/i
 const MARK = 'loupe_type'
 const TYPES_WITHOUT_ZONE = "'TIMESTAMP', 'TIMESTAMP_S', 'TIMESTAMP_MS', 'TIMESTAMP_NS'"
+/** A text that is only a time of day stays as it is. */
+const TEXT_IN_UTC = `coalesce(TRY_CAST(trim(x::VARCHAR, '"') AS TIMESTAMPTZ)::TIMESTAMP::VARCHAR, trim(x::VARCHAR, '"'))`
 /** These take each argument as a text. */
 const TEXT_FUNCTION = /^(?:\|\||concat\w*|format|printf|row|struct_pack|json_\w+)$/i
 
 /** Returns the query itself if it needs no change. */
 export async function applyZones(connection: DuckDBConnection, query: string): Promise<string> {
-  if (!/\btimestamp|datetime|\d:\d/i.test(query)) return query
+  if (!/\btime|\bdate|\d:\d/i.test(query)) return query
   const tree = await parseQuery(connection, query)
   const nodes = allNodes(tree)
   /** Binds a copy in which each operand is wrapped in an expression that fails for these types. */
@@ -49,6 +51,12 @@ export async function applyZones(connection: DuckDBConnection, query: string): P
       if (isZonedTime(child)) await convertLiteral(child)
       else if (isComputed(child) && (await hasType([child], "'VARCHAR', 'JSON'")))
         edits.set(child, { sql: `${cast}(trim(x::VARCHAR, '"') AS TIMESTAMPTZ${zoned})` })
+    } else if (/^(?:date|time)$/i.test(type?.type_name ?? '')) {
+      if (isZonedTime(child)) await convertLiteral(child)
+      else if (isComputed(child) && (await hasType([child], "'VARCHAR', 'JSON'")))
+        edits.set(child, { sql: TEXT_IN_UTC })
+      else if (isComputed(child) && (await hasType([child], "'TIMESTAMP WITH TIME ZONE'")))
+        edits.set(child, { sql: 'x::TIMESTAMP' })
     } else if (!TEXT_FUNCTION.test(node.function_name ?? '')) {
       const operands = [...listOperands(node), ...listResults(node)]
       const literals = operands.filter(isZonedTime)

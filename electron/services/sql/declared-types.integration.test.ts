@@ -186,6 +186,14 @@ describe('a large topic gives the same result', () => {
     expect((await ask('SELECT n + place.floor FROM updated'))?.rows).toEqual([['3']])
   })
 
+  it('for a path into a string that ends in a list in every record', async () => {
+    await small.createTopic('retries')
+    await small.produce('retries', [JSON.stringify({ details: '{"retries":[9,120,30]}' })])
+    const select =
+      'len(details.retries), details.retries[2], list_max(details.retries), details.retries::INT[]'
+    expect((await ask(`SELECT ${select} FROM retries`))?.rows).toEqual([['3', '120', '120', '[9,120,30]']])
+  })
+
   it('for a path into a string, in any letter case, through further strings, and with dots in names', async () => {
     const details = [
       { userId: { 'a/b': 1 } },

@@ -374,6 +374,8 @@ it.each([
 it.each([
   'zoned::TIMESTAMP = seen',
   'try(zoned::TIMESTAMP) = seen',
+  "replace(zoned, 'T03', 'T01')::DATE = '2023-12-31' AND date(replace(zoned, 'T03', 'T01')) = '2023-12-31'",
+  "zoned::TIME = '01:00' AND zoned::TIMESTAMPTZ::TIME = '01:00' AND zoned[12:19]::TIME = '03:00'",
   'TRY_CAST(to_json(zoned) AS TIMESTAMP_NS) = seen',
   "TIMESTAMP '2024-01-01 02:00:00 CET' = seen",
   "max(seen) = '2024-01-01T03:00:00+02:00'",

@@ -17,14 +17,14 @@ export interface TablePath {
 }
 
 /**
- * Looks at the records of a path into a text. `isList` is true if some have a value behind a list, or if only some have a list at
- * its end. The caveat counts those in which the path meets a plain value before its end.
+ * Looks at the records of a path into a text. `isList` is true if some have a value behind a list, or a list at its end.
+ * The caveat counts those in which the path meets a plain value before its end.
  */
 export async function inspectTextPath(
   connection: DuckDBConnection,
   place: TablePath,
 ): Promise<{ readonly isList: boolean; readonly caveats: readonly Caveat[] }> {
-  const [blockedCount = 0, plainCount = 0, listCount = 0, singleCount = 0] = await countKinds(
+  const [blockedCount = 0, plainCount = 0, listCount = 0] = await countKinds(
     connection,
     place,
     (textSql, path) => {
@@ -48,7 +48,7 @@ export async function inspectTextPath(
         )
   const message = `${place.path.join('.')} is NULL in ${countOf(plainCount, 'record')}, in which the path meets a value that is no object.`
   return {
-    isList: hiddenCount > 0 || (listCount > 0 && singleCount > 0),
+    isList: hiddenCount > 0 || listCount > 0,
     caveats: plainCount === 0 ? [] : [advice(message, 'ignored')],
   }
 }

@@ -64,7 +64,7 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
       ? 'Checking the rows.'
       : listChoices(planQuery.error).length > 0
         ? 'Choose how to continue.'
-        : planProblem
+        : planProblem && 'The rows cannot be written.'
   const isConfirmed = guard !== 'typed' || typedName === topic
   const disabledReason = planReason ?? (isConfirmed ? null : `Type ${topic} to continue.`)
   const recordCountText = plural(rowCount, 'record')
