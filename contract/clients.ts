@@ -92,10 +92,10 @@ export const clients = {
     output: z.string().nullable(),
   }),
   addRule: mutation({
-    doc: 'Adds a fault rule.',
+    doc: 'Adds a fault rule, which is on unless `isOn` is false.',
     effect: 'cluster-change',
     label: labelOf('add a fault rule'),
-    input: Change.extend({ rule: z.custom<NewFaultRule>() }),
+    input: Change.extend({ rule: z.custom<NewFaultRule>(), isOn: z.boolean().optional() }),
     output: z.custom<FaultRule>(),
   }),
   turnRuleOn: mutation({

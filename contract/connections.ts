@@ -426,9 +426,9 @@ export const connections = {
     output: z.array(ConnectionProfile),
   }),
   save: mutation({
-    doc: 'Creates a connection to a remote cluster, or replaces the connection with the same id. The connection `local` cannot be replaced.',
+    doc: 'Creates a connection to a remote cluster, or replaces the connection with the same id. The connection `local` cannot be replaced. A new connection starts with the secrets of the remote connection `copyOf`.',
     effect: 'local-setting',
-    input: ConnectionInput,
+    input: ConnectionInput.extend({ copyOf: ConnectionId.optional() }),
     output: ConnectionProfile,
   }),
   attach: mutation({
@@ -453,12 +453,7 @@ export const connections = {
     input: z.object({ connectionId: ConnectionId }),
     output: z.object({}),
   }),
-  duplicate: mutation({
-    doc: 'Saves a copy of a remote connection and its secrets under an unused name.',
-    effect: 'local-setting',
-    input: z.object({ connectionId: ConnectionId }),
-    output: ConnectionProfile,
-  }),
+
   export: mutation({
     doc: 'Writes all remote connections to a new file. With a passphrase, the file is encrypted and contains the secrets. If `folder` is an empty string, the file is written to the download folder.',
     effect: 'local-setting',

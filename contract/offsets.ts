@@ -260,10 +260,10 @@ export const offsets = {
     }),
   }),
   stopWaiting: mutation({
-    doc: 'Cancels a reset that waits for the group to become empty. Has no effect if the reset is already applied.',
+    doc: 'Cancels a reset that waits for the group to become empty. Answers when the reset has ended. `isTooLate` is true if it was being applied, so that `waiting` has its result or error.',
     effect: 'local-setting',
     input: z.object(GroupIdentityFields),
-    output: z.object({}),
+    output: z.object({ isTooLate: z.boolean() }),
   }),
   snapshots: query({
     doc: 'Saved offsets of a group, newest first.',

@@ -58,5 +58,6 @@ test('answers whether acks=1 is safe', async ({ loupe: { page } }) => {
   await saveScreenshotVariants(page, 'experiment')
   await expectAccessible(page)
   await page.getByRole('button', { name: 'Delete report' }).click()
+  await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click()
   await expect(page.getByText('No reports yet')).toBeVisible()
 })

@@ -11,7 +11,7 @@ const WITHOUT_COMMAND = {
   'it opens something on the desktop': 'system.installCommand system.chooseFolder system.showFile',
   'other programs must not reveal a secret or loosen a protection':
     'connections.export connect.storeSecrets settings.update',
-  '`connections add` takes a file': 'connections.duplicate connections.import',
+  '`connections add` takes a file': 'connections.import',
   'it is a flag of `loupe cluster`':
     'localCluster.configure localCluster.setRacks localCluster.setRemoteTier localCluster.secure localCluster.allowContainers localCluster.demo',
   'scripts break a cluster through its control port':

@@ -24,6 +24,7 @@ import { createTemporaryFolder } from '#broker/testing/temporary-folder'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import type { TestStep } from '#contract/connection-checks'
 import {
+  ConnectionInput,
   type ConnectionSecrets,
   type ConnectionSecurity,
   NO_CONNECTION_SECURITY,
@@ -302,7 +303,10 @@ const saveAdminConnection = (name: string, overrides: Partial<ConnectionSecurity
   })
 
 it('exports connections, and requires the passphrase to import their passwords', async () => {
-  await connections.service.duplicate({ connectionId: await saveAdminConnection('moved') }, context())
+  const copyOf = await saveAdminConnection('moved')
+  const original = (await connections.service.list({}, context())).find(({ id }) => id === copyOf)
+  const copy = ConnectionInput.parse({ ...original, id: undefined, name: 'moved (2)' })
+  await connections.service.save({ ...copy, copyOf }, context())
   const exportConnections = async (passphrase: string) =>
     fs.readFileSync(
       (await connections.service.export({ folder: dataDirectory, passphrase }, context())).filePath,

@@ -13,7 +13,14 @@ const ordersTab = {
 const paymentsTab = { ...ordersTab, href: '/c/local/topics/payments', path: '/c/local/topics/payments' }
 
 beforeEach(() =>
-  tabStore.set({ connectionId: 'local', tabs: [], hiddenTabs: [], activePath: null, closedTabs: [] }),
+  tabStore.set({
+    connectionId: 'local',
+    tabs: [],
+    hiddenTabs: [],
+    activePath: null,
+    recentPaths: [],
+    closedTabs: [],
+  }),
 )
 
 it('keeps a separate value for each tab', () => {

@@ -129,7 +129,7 @@ export const routes = {
     connectionId: string,
     search: {
       readonly view?: 'acls' | 'roles' | 'users' | 'quotas'
-      readonly dialog?: 'add'
+      readonly dialog?: 'add' | 'import'
       readonly q?: string
     } = {},
   ): Target => linkTo(pageRoutes.acls, { connectionId }, search),
@@ -139,7 +139,7 @@ export const routes = {
   ): Target => linkTo(pageRoutes.brokers, { connectionId }, search),
   metrics: (connectionId: string, search: { readonly view?: string } = {}): Target =>
     linkTo(pageRoutes.metrics, { connectionId }, search),
-  localCluster: (search: { readonly dialog?: 'create' | 'compose' } = {}): Target =>
+  localCluster: (search: { readonly dialog?: 'create' | 'compose' | 'rolling-restart' } = {}): Target =>
     linkTo(pageRoutes.localCluster, {}, search),
   activity: (): Target => linkTo(pageRoutes.activity),
   settings: (search: { readonly setting?: string } = {}): Target => linkTo(pageRoutes.settings, {}, search),

@@ -4,7 +4,14 @@ import { deactivateTab, tabStore, visitPage } from './tab-store.ts'
 const topicsTab = { page: 'topics', params: {}, href: '/c/local/topics', path: '/c/local/topics' } as const
 
 beforeEach(() =>
-  tabStore.set({ connectionId: '', tabs: [], hiddenTabs: [], activePath: null, closedTabs: [] }),
+  tabStore.set({
+    connectionId: '',
+    tabs: [],
+    hiddenTabs: [],
+    activePath: null,
+    recentPaths: [],
+    closedTabs: [],
+  }),
 )
 
 describe('tabStore', () => {

@@ -11,6 +11,8 @@ export interface TabState {
   readonly hiddenTabs: TabList
   /** Path of the active tab; null if no tab is active. */
   readonly activePath: string | null
+  /** The paths of the open tabs that have been active, the latest last. */
+  readonly recentPaths: readonly string[]
   /** Closed tabs that the user can open again. The most recently closed tab is last. */
   readonly closedTabs: readonly OpenTab[]
 }
@@ -22,6 +24,7 @@ export const tabStore: Store<TabState> = createStore<TabState>({
   tabs: [],
   hiddenTabs: [],
   activePath: null,
+  recentPaths: [],
   closedTabs: [],
 })
 
@@ -36,7 +39,13 @@ export interface VisitedPage {
 /** Restores the stored tabs of a connection. Ignores tabs of pages that no longer exist. */
 export function loadTabs(connectionId: string, isKnownPage: (name: string) => boolean): void {
   if (tabStore.get().connectionId === connectionId) return
-  tabStore.set({ connectionId, ...readTabs(connectionId, isKnownPage), activePath: null, closedTabs: [] })
+  tabStore.set({
+    connectionId,
+    ...readTabs(connectionId, isKnownPage),
+    activePath: null,
+    recentPaths: [],
+    closedTabs: [],
+  })
 }
 
 function readTabs(connectionId: string, isKnownPage: (name: string) => boolean) {
@@ -81,7 +90,10 @@ export function visitPage(page: VisitedPage, kind: 'side-bar' | 'detail' | 'othe
     const hiddenTabs = [...state.hiddenTabs, ...state.tabs].filter(
       ({ path, isSideBarPage }) => isSideBarPage && !tabs.some((openTab) => openTab.path === path),
     )
-    return { ...state, tabs, hiddenTabs, activePath: page.path }
+    const earlierPaths = state.recentPaths.filter(
+      (path) => path !== page.path && tabs.some((each) => each.path === path),
+    )
+    return { ...state, tabs, hiddenTabs, activePath: page.path, recentPaths: [...earlierPaths, page.path] }
   })
 }
 
@@ -117,7 +129,10 @@ export function closeOpenTab(path: string): OpenTab | null | undefined {
   if (tab === undefined) return undefined
   const { tabs, nextTab } = closeTab(state.tabs, path)
   updateTabs(() => ({ ...state, tabs, closedTabs: [...state.closedTabs, tab].slice(-MAX_CLOSED_TABS) }))
-  return state.activePath === path ? nextTab : undefined
+  const previousTab = state.recentPaths
+    .flatMap((recent) => tabs.filter((each) => each.path === recent))
+    .at(-1)
+  return state.activePath === path ? (previousTab ?? nextTab) : undefined
 }
 
 /** Removes the most recently closed tab from `closedTabs` and returns it, so that the caller can navigate to it. */

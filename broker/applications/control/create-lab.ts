@@ -133,9 +133,9 @@ export function createLab(observers: Observers, cluster: LabCluster): Applicatio
     },
     faults: {
       list: () => rules.list(),
-      add: async (rule) => {
+      add: async (rule, { isOn = true } = {}) => {
         requireRunning()
-        return rules.add(rule)
+        return rules.add(rule, { isOn })
       },
       setOn: (id, isOn) => rules.setOn(id, isOn),
       remove: (id) => rules.remove(id),

@@ -54,7 +54,7 @@ export class RuleBook {
     return this.#describe(this.#require(id))
   }
 
-  async add(input: NewFaultRule, { isOfRun = false } = {}): Promise<FaultRule> {
+  async add(input: NewFaultRule, { isOfRun = false, isOn = true } = {}): Promise<FaultRule> {
     const rule = parseFaultRule(input)
     const { client } = rule.match
     if (client === 'loupe' || this.#observers.ledger.applications.get(client ?? '')?.isOwn)
@@ -73,7 +73,7 @@ export class RuleBook {
       counterFile: this.#files.create(),
       isOfRun,
     }
-    const entry = { rule: armed, isOn: true, hitCount: 0, lastHitAtMs: null }
+    const entry = { rule: armed, isOn, hitCount: 0, lastHitAtMs: null }
     this.#entries.set(armed.id, entry)
     await this.#publish()
     return this.#describe(entry)

@@ -33,7 +33,7 @@ export interface Clients {
 /** The faults for applications. A change resolves when every running broker has it. */
 export interface Faults {
   list(): Promise<readonly FaultRule[]>
-  add(rule: NewFaultRule): Promise<FaultRule>
+  add(rule: NewFaultRule, options?: { readonly isOn?: boolean }): Promise<FaultRule>
   setOn(id: number, isOn: boolean): Promise<void>
   /** Without an id, removes all rules. */
   remove(id?: number): Promise<void>

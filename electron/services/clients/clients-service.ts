@@ -95,10 +95,10 @@ export function createClientsService({
     rules: async ({ connectionId }) => findLab(connectionId)?.faults.list() ?? [],
     findWarning: ({ connectionId, match }) =>
       withLab(connectionId, ({ faults }) => faults.findWarning(match)),
-    addRule: ({ connectionId, rule }) =>
+    addRule: ({ connectionId, rule, isOn = true }) =>
       logged(
         { connectionId, action: 'Add fault rule', objectName: 'clients' },
-        ({ faults }) => faults.add(rule),
+        ({ faults }) => faults.add(rule, { isOn }),
         (added) => Object.values(describeRule(added)).join('; '),
       ),
     turnRuleOn: ({ connectionId, id }) => run(connectionId, ({ faults }) => faults.setOn(id, true)),

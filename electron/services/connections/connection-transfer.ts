@@ -1,4 +1,5 @@
 /** Duplicates, exports and imports connections. The service writes the file, so that the UI never receives secrets. */
+
 import fs from 'node:fs/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { describeError } from '#broker/base/logger'
@@ -6,6 +7,7 @@ import type { AppServices } from '#contract'
 import type { ConnectionProfile, ConnectionSecrets, ImportedConnection } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { markForAcceptance } from '#contract/logic/connections/local-actions'
+import { makeUniqueName } from '#contract/logic/connections/unique-name'
 import type { ConnectionId } from '#contract/values'
 import { buildExportFilePath } from '../shared/runtime/export-file.ts'
 import {
@@ -23,18 +25,12 @@ export function createConnectionTransfer({
   readonly profiles: () => readonly ConnectionProfile[]
   readonly getSecrets: (id: ConnectionId) => ConnectionSecrets
   readonly save: (connection: PortableConnection) => Promise<ConnectionProfile>
-}): Pick<AppServices['connections'], 'duplicate' | 'export' | 'import'> {
+}): Pick<AppServices['connections'], 'export' | 'import'> {
   const remoteProfiles = () => profiles().filter(({ kind }) => kind === 'remote')
   const profileNames = () => new Set(profiles().map(({ name }) => name))
   const toPortable = (profile: ConnectionProfile) =>
     PortableConnection.parse({ ...profile, secrets: getSecrets(profile.id) })
   return {
-    duplicate: async ({ connectionId }) => {
-      const profile = remoteProfiles().find(({ id }) => id === connectionId)
-      if (profile === undefined)
-        throw new AppError('not-found', `No remote connection has the id ${connectionId}.`)
-      return save({ ...toPortable(profile), name: makeUniqueName(profile.name, profileNames()) })
-    },
     export: async ({ folder, passphrase }) => {
       const filePath = buildExportFilePath({
         folder,
@@ -91,17 +87,4 @@ function isSameConnection(
     isDeepStrictEqual(savedConnection, importedConnection) ||
     isDeepStrictEqual(withoutSecrets(savedConnection), importedConnection)
   )
-}
-
-/**
- * Maximum length of a name before its numeric suffix. This length keeps the name and the suffix together within the
- * limit of 80 characters.
- */
-const MAX_BASE_NAME_LENGTH = 72
-
-function makeUniqueName(requestedName: string, usedNames: ReadonlySet<string>): string {
-  let name = requestedName
-  for (let suffix = 2; usedNames.has(name); suffix += 1)
-    name = `${requestedName.slice(0, MAX_BASE_NAME_LENGTH)} (${suffix})`
-  return name
 }

@@ -53,9 +53,17 @@ export class ProfileWriter {
     }
   }
 
-  async save(input: ConnectionInput): Promise<ConnectionProfile> {
+  async save({
+    copyOf,
+    ...input
+  }: ConnectionInput & { readonly copyOf?: ConnectionId | undefined }): Promise<ConnectionProfile> {
     if (resumeLogins()) forgetAccessTokens()
-    return this.#store(await this.#addCredentials(separateSecrets(input)))
+    const separated = separateSecrets(input)
+    if (copyOf === undefined) return this.#store(await this.#addCredentials(separated))
+    if (this.#options.profiles.get(copyOf) === undefined)
+      throw new AppError('not-found', 'The connection that you are duplicating has been removed.')
+    const secrets = mergeSecrets(this.#options.secrets.get(copyOf), separated.secrets)
+    return this.#store(await this.#addCredentials({ ...separated, secrets }))
   }
 
   async #store({ secrets, ...input }: ConnectionInput): Promise<ConnectionProfile> {

@@ -122,10 +122,7 @@ export function createOffsetsService(
     setOffsets: (change, changeContext) => setOffsets(context, change, changeContext),
     applyWhenEmpty: (input, { signal }) => applyWhenEmpty(context, input, signal),
     waiting: (input, { signal }) => waitingResets.watch(input, signal),
-    stopWaiting: async (input) => {
-      waitingResets.stop(input)
-      return {}
-    },
+    stopWaiting: async (input) => ({ isTooLate: await waitingResets.stop(input) }),
     snapshots: (input) => snapshots.list(input),
     saveSnapshot: (input, { signal }) =>
       withAppErrors(`Reading the offsets of ${input.groupId}`, () => saveSnapshot(context, input, signal)),

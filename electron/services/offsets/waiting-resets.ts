@@ -35,6 +35,7 @@ export class WaitingResetManager {
   readonly #clock: Clock
   readonly #states = new Map<string, WaitingState>()
   readonly #jobIds = new Map<string, string>()
+  readonly #endings = new Map<string, Promise<unknown>>()
   readonly #listeners = new Listeners()
 
   constructor(options: { readonly jobs: JobRunner; readonly clock: Clock }) {
@@ -51,31 +52,41 @@ export class WaitingResetManager {
   }
 
   start(reset: WaitingReset): void {
-    this.stop(reset)
+    void this.stop(reset)
     const key = toMapKey(reset)
     const { id } = this.#jobs.start({
       connectionId: reset.connectionId,
       title: `Reset offsets of ${reset.groupId} when it is empty`,
       logsItself: true,
-      run: ({ signal, report }) =>
-        this.#run(key, {
+      run: ({ signal, report }) => {
+        const run = this.#run(key, {
           reset,
           signal,
           onMemberCount: (done) => report({ done, unit: 'members connected' }),
-        }),
+        })
+        const ended = Promise.allSettled([run]).finally(() => {
+          if (this.#endings.get(key) === ended) this.#endings.delete(key)
+        })
+        this.#endings.set(key, ended)
+        return run
+      },
     })
     this.#jobIds.set(key, id)
     this.#setState(key, { ...NO_WAITING_RESET, state: 'waiting' })
   }
 
-  /** Cancels the waiting reset of a group, if there is one. */
-  stop(group: GroupKey): void {
+  /** Cancels the waiting reset of a group, if there is one. Resolves when it has ended, to true if that was too late. */
+  async stop(group: GroupKey): Promise<boolean> {
     const key = toMapKey(group)
     const id = this.#jobIds.get(key)
-    if (id === undefined) return
-    this.#jobs.cancel(id)
-    this.#jobIds.delete(key)
-    this.#setState(key, { ...NO_WAITING_RESET, state: 'stopped' })
+    if (id !== undefined) {
+      this.#jobs.cancel(id)
+      this.#jobIds.delete(key)
+      this.#setState(key, { ...NO_WAITING_RESET, state: 'stopped' })
+      await this.#endings.get(key)
+    }
+    const state = this.#states.get(key)?.state
+    return state === 'applied' || state === 'failed'
   }
 
   async #run(
@@ -90,12 +101,15 @@ export class WaitingResetManager {
     const setStateUnlessCancelled = (state: WaitingState) => {
       if (!signal.aborted) this.#setState(key, state)
     }
+    let isApplying = false
     try {
       for (;;) {
         const memberCount = await reset.countMembers(signal)
         signal.throwIfAborted()
         if (memberCount === 0) {
+          isApplying = true
           const result = await applyIfStillEmpty(reset, signal)
+          isApplying = false
           if (result !== null) {
             // Report the result even if the user has just cancelled, because the offsets have already changed.
             this.#setState(key, { state: 'applied', memberCount, result, error: null })
@@ -107,11 +121,15 @@ export class WaitingResetManager {
         await delay(this.#clock, CHECK_INTERVAL_MS, signal)
       }
     } catch (error) {
-      setStateUnlessCancelled({
-        ...NO_WAITING_RESET,
-        state: 'failed',
-        error: error instanceof Error ? error.message : String(error),
-      })
+      // After a cancellation, any other error of `apply` can mean that some offsets have changed.
+      const isCancellation =
+        signal.aborted && (!isApplying || (error instanceof AppError && error.code === 'cancelled'))
+      if (!isCancellation && (!signal.aborted || !this.#jobIds.has(key)))
+        this.#setState(key, {
+          ...NO_WAITING_RESET,
+          state: 'failed',
+          error: error instanceof Error ? error.message : String(error),
+        })
       throw error
     } finally {
       if (!signal.aborted) this.#jobIds.delete(key)

@@ -53,8 +53,8 @@ interface ActionControls<Result, Input> {
   readonly mutate: (input: Input, callbacks?: Callbacks<Result, Input>) => void
   /** Like `mutate`, but resolves to the result, and rejects even after a cancellation. A repeat shares the first run's outcome. */
   readonly mutateAsync: (input: Input, callbacks?: Callbacks<Result, Input>) => Promise<Result>
-  /** For the Cancel button of a page. A dialog cancels its actions by itself. */
-  readonly cancel: () => void
+  /** For the Cancel button of a page. A dialog cancels its actions by itself. Resolves to true if the action has not succeeded or failed. */
+  readonly cancel: () => Promise<boolean>
   readonly reset: () => void
   readonly isError: boolean
   readonly error: Error | null
@@ -120,7 +120,15 @@ export function useAction<Result, Input = void>(
     (input: Input, callbacks = {}) => attempt(input, callbacks, true),
     [attempt],
   )
-  const cancel = useCallback(() => latest.current?.run.cancel(), [])
+  const cancel = useCallback(async () => {
+    if (latest.current === null) return true
+    const { run, outcome } = latest.current
+    run.cancel()
+    return outcome.then(
+      () => false,
+      (error: unknown) => run.isCancellation(error),
+    )
+  }, [])
   const { reset, isPending, isSuccess, data, variables } = mutation
   const readError = () => {
     showsErrors.current = true

@@ -103,6 +103,17 @@ export function useGuardedAction(connectionId?: ConnectionId): GuardedAction {
   )
 }
 
+/** Returns a function that asks before Loupe deletes something that is stored on this computer, whatever the connection's protection. */
+export function useDeletionConfirmation() {
+  const askForConfirmation = useContext(ConfirmationContext)
+  return (request: Pick<ChangeRequest, 'title' | 'description'>, onConfirm: () => void): void => {
+    const [confirmLabel = ''] = request.title.split(' ')
+    void askForConfirmation({ ...request, confirmLabel, objectName: '', isDestructive: true }, false).then(
+      (answer) => answer !== null && onConfirm(),
+    )
+  }
+}
+
 function readOnlyReason(connection: {
   readonly name: string
   readonly isUnknown: boolean

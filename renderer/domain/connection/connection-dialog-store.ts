@@ -5,9 +5,12 @@ import { createStore } from '../../lib/create-store.ts'
  * The state of the connection dialog: closed (null), open for a new connection (`profile` is null), or open to edit a
  * connection.
  */
-export const connectionDialogStore = createStore<{ readonly profile: ConnectionProfile | null } | null>(null)
+export const connectionDialogStore = createStore<{
+  readonly profile: ConnectionProfile | null
+  readonly isCopy: boolean
+} | null>(null)
 
-/** Opens the connection dialog. */
-export function openConnectionDialog(profile: ConnectionProfile | null): void {
-  connectionDialogStore.set({ profile })
+/** Opens the connection dialog. With `isCopy`, it saves the profile as a new connection. */
+export function openConnectionDialog(profile: ConnectionProfile | null, { isCopy = false } = {}): void {
+  connectionDialogStore.set({ profile, isCopy })
 }

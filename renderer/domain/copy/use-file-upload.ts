@@ -35,7 +35,7 @@ export function useFileUpload(onReady: (path: string) => void): FileUpload {
   return {
     status: upload.isPending ? progress || null : problem,
     open: (file) => {
-      upload.cancel()
+      void upload.cancel()
       setProgress('')
       upload.mutate(file)
     },

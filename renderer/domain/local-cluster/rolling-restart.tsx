@@ -1,11 +1,13 @@
 /** The confirmation dialog and the progress banner for a rolling restart of the local cluster. */
 
-import { type ReactNode, useState } from 'react'
+import { type ReactNode } from 'react'
+import { z } from 'zod'
 import type { LocalClusterStatus, RollingRestart } from '#contract/local-cluster'
 import { formatDuration } from '#contract/logic/text/format-duration'
 import { plural } from '#contract/logic/text/format-number'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { nowMs } from '../../lib/now.ts'
+import { useSearchState } from '../../navigation/navigation.tsx'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
@@ -19,28 +21,32 @@ import { Notice } from '../../ui/notice.tsx'
 /** How long the banner shows the result after the restart has ended. */
 const RESULT_VISIBLE_MS = 60_000
 
+const SearchParams = z.object({ dialog: z.literal('rolling-restart').optional().catch(undefined) })
+
+export function findRollingRestartProblem(status: LocalClusterStatus | undefined): string | null {
+  if (status?.rollingRestart?.state === 'running') return 'A rolling restart is already running.'
+  return status?.state === 'running' ? null : 'All nodes must be running.'
+}
+
 /** Returns the menu entry for a rolling restart, and its confirmation dialog, which the caller must render. */
 export function useRollingRestart(status: LocalClusterStatus | undefined): {
   readonly entry: MenuEntry
   readonly dialog: ReactNode
 } {
   const connectionId = useLocalClusterId()
-  const [isDialogOpen, setDialogOpen] = useState(false)
+  const [{ dialog }, setSearch] = useSearchState(SearchParams)
+  const isDialogOpen = dialog !== undefined
+  const setDialogOpen = (isOpen: boolean) => setSearch({ dialog: isOpen ? 'rolling-restart' : undefined })
   const mutation = useAction({
     run: ({ client }) => client.localCluster.rollingRestart({ connectionId }),
     onSuccess: () => setDialogOpen(false),
   })
-  const isClusterRunning = status?.state === 'running'
-  const isRestarting = status?.rollingRestart?.state === 'running'
+
   return {
     entry: {
       id: 'rolling',
       label: 'Rolling restart…',
-      disabledReason: isRestarting
-        ? 'A rolling restart is already running.'
-        : isClusterRunning
-          ? null
-          : 'All nodes must be running.',
+      disabledReason: findRollingRestartProblem(status),
       onSelect: () => setDialogOpen(true),
     },
     dialog: isDialogOpen && (

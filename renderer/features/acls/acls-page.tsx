@@ -24,7 +24,7 @@ import { NewButton } from '../../ui/button.tsx'
 
 const SearchParams = z.object({
   view: z.enum(['matrix', 'acls', 'roles', 'users', 'quotas']).catch('matrix'),
-  dialog: z.enum(['add']).optional().catch(undefined),
+  dialog: z.enum(['add', 'import']).optional().catch(undefined),
 })
 
 const TABS_ID = 'acls'
@@ -104,7 +104,13 @@ export function AclsPage() {
               disabledReason={readOnlyReason}
               onClick={() => setSearch({ dialog: 'add' })}
             />
-            {showsAcls && aclListing !== undefined && <TransferMenu listing={aclListing} />}
+            {showsAcls && aclListing !== undefined && (
+              <TransferMenu
+                listing={aclListing}
+                isImporting={dialog === 'import'}
+                setIsImporting={(isOpen) => setSearch({ dialog: isOpen ? 'import' : undefined })}
+              />
+            )}
           </>
         )
       }

@@ -29,6 +29,13 @@ function useCommands({ connectionId, openPage }: CommandContext): readonly Comma
       run: () => openPage(routes.acls(connectionId, { dialog: 'add' })),
     },
     {
+      id: 'acl.import',
+      title: 'Import ACLs…',
+      keywords: 'csv file export',
+      disabledReason: readOnlyReason,
+      run: () => openPage(routes.acls(connectionId, { dialog: 'import' })),
+    },
+    {
       id: 'acl.roles',
       title: 'Show roles',
       keywords: 'rbac permission binding',

@@ -166,6 +166,7 @@ function replicaMapColumns(
       header: 'State',
       // On a healthy cluster the column is empty, and the names can use its room.
       width: hasStates ? 170 : 64,
+      isFlexible: true,
       priority: 2,
       cell: (row) => <RowState row={row} />,
     },

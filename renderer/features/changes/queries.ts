@@ -1,10 +1,12 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import type { ChangePreview, ChangeResult, ClusterChange } from '#contract/changes'
 import { toReviewedChange } from '#contract/logic/changes/change-batches'
+import { plural } from '#contract/logic/text/format-number'
 import type { ConnectionId } from '#contract/values'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
+import { useDeletionConfirmation } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { createStore } from '../../lib/create-store.ts'
 
@@ -81,10 +83,19 @@ export function useApplyStagedChanges() {
   })
 }
 
-export function useUnstage() {
+export function useUnstage(): (targets: readonly string[]) => void {
   const connectionId = useConnectionId()
-  return useAction({
+  const confirmDeletion = useDeletionConfirmation()
+  const { mutate } = useAction({
     run: ({ client }, targets: readonly string[]) =>
       client.changes.unstage({ connectionId, targets: [...targets] }),
   })
+  return (targets) =>
+    confirmDeletion(
+      {
+        title: `Discard ${plural(targets.length, 'staged change')}`,
+        description: 'The cluster stays as it is.',
+      },
+      () => mutate(targets),
+    )
 }

@@ -66,7 +66,7 @@ export function StagedChangeList({ lines, readyLines, onCheckedChange }: StagedC
               isSmall
               label={`Remove ${preview.action} on ${preview.objectName}`}
               icon={<X size={13} />}
-              onClick={() => unstage.mutate([target])}
+              onClick={() => unstage([target])}
             />
           </ChangeLine>
         )

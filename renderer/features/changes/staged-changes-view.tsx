@@ -46,9 +46,7 @@ export function StagedChangesView() {
           {readyLines.length} ready{hasDeletion && readyLines.length > 1 && ', deletions are applied last'}
         </span>
         {nameField}
-        <Button onClick={() => unstage.mutate(lines.map(({ preview }) => preview.target))}>
-          Discard all
-        </Button>
+        <Button onClick={() => unstage(lines.map(({ preview }) => preview.target))}>Discard all</Button>
         <Button
           variant="primary"
           isBusy={isBusy}

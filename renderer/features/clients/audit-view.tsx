@@ -90,7 +90,7 @@ export function AuditView() {
             >
               Audit
             </Button>
-            {isPending && <Button onClick={cancel}>Stop</Button>}
+            {isPending && <Button onClick={() => void cancel()}>Stop</Button>}
           </div>
         </form>
       </Section>

@@ -7,6 +7,7 @@ import { isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
+import { useDeletionConfirmation } from '../../domain/changes/guarded-action.tsx'
 import { useLocalCluster } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { QueryFailure } from '../../domain/requests/describe-error.tsx'
 import { PageLink, useSearchState } from '../../navigation/navigation.tsx'
@@ -31,6 +32,7 @@ const MAX_SHOWN_FINDINGS = 5
 const SearchParams = z.object({ view: z.enum(['applications', 'audit', 'faults']).catch('applications') })
 
 export function ClientsPage() {
+  const confirmDeletion = useDeletionConfirmation()
   const { connectionId, run, notice } = useClientChange()
   const [search, setSearch] = useSearchState(SearchParams)
   const [periodMs, setPeriodMs] = usePageState('period', HOUR_MS)
@@ -98,7 +100,15 @@ export function ClientsPage() {
                 {
                   id: 'forget',
                   label: 'Forget what was observed',
-                  onSelect: () => run((service) => service.forget({ connectionId })),
+                  onSelect: () =>
+                    confirmDeletion(
+                      {
+                        title: 'Forget what was observed',
+                        description:
+                          'Loupe deletes the requests, events and findings of all clients of this cluster.',
+                      },
+                      () => run((service) => service.forget({ connectionId })),
+                    ),
                 },
               ]}
             >

@@ -59,6 +59,8 @@ const COLUMNS: readonly Column<KeptRequest>[] = [
     header: 'Answer',
     width: 130,
     priority: 4,
+    nameOf: ({ problem }) => problem,
+    besideName: 24,
     cell: (request) => <AnswerText request={request} />,
   },
   {

@@ -48,14 +48,14 @@ export function RulePanel({ match, application, cause, audit, onEdit }: RulePane
     effect: 'lose-answer',
     durationMs: 2_000,
   })
-  const [result, setResult] = useState<{ readonly text: string; readonly removedRule?: NewFaultRule } | null>(
+  const [result, setResult] = useState<{ readonly text: string; readonly removedRule?: FaultRule } | null>(
     null,
   )
   const inWords = (rule: NewFaultRule) => Object.values(describeRule(rule)).join('; ')
-  const add = (rule: NewFaultRule) =>
+  const add = (rule: NewFaultRule, isOn = true) =>
     runGuarded('Add rule', inWords(rule), (service, target) =>
       service
-        .addRule({ ...target, rule: { match: rule.match, trigger: rule.trigger, effect: rule.effect } })
+        .addRule({ ...target, rule: { match: rule.match, trigger: rule.trigger, effect: rule.effect }, isOn })
         .then(() => setResult(null)),
     )
   const turnOff = (targets: readonly FaultRule[]) =>
@@ -102,7 +102,7 @@ export function RulePanel({ match, application, cause, audit, onEdit }: RulePane
             <Notice tone="good" role="status" onDismiss={() => setResult(null)}>
               {toVisibleText(result.text)}
               {removedRule && (
-                <Button isSmall onClick={() => add(removedRule)}>
+                <Button isSmall onClick={() => add(removedRule, removedRule.state === 'on')}>
                   Undo
                 </Button>
               )}

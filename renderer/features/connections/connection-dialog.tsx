@@ -47,15 +47,16 @@ import { SecurityFields } from './security-fields.tsx'
 export function ConnectionDialogHost() {
   const dialogState = useStore(connectionDialogStore)
   if (dialogState === null) return null
-  return <ConnectionDialog profile={dialogState.profile} onClose={() => connectionDialogStore.set(null)} />
+  return <ConnectionDialog {...dialogState} onClose={() => connectionDialogStore.set(null)} />
 }
 
 interface ConnectionDialogProps {
   readonly profile: ConnectionProfile | null
+  readonly isCopy: boolean
   readonly onClose: () => void
 }
 
-function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
+function ConnectionDialog({ profile, isCopy, onClose }: ConnectionDialogProps) {
   const [enteredDraft, setDraft] = useState(() => createDraft(profile))
   const [isGuardChosen, setIsGuardChosen] = useState(profile !== null)
   const draft = isGuardChosen ? enteredDraft : { ...enteredDraft, guard: suggestGuard(enteredDraft) }
@@ -87,12 +88,16 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
     formRef.current?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus()
     const namedDraft = { ...draft, name: draft.name.trim() || suggestName(draft) }
     if (Object.keys(validateDraft(namedDraft)).length > 0) return
-    save.mutate(profile === null ? namedDraft : { ...namedDraft, id: profile.id }, {
-      onSuccess: (savedProfile) => {
-        onClose()
-        if (profile === null) openPage(routes.overview(savedProfile.id))
+    const origin = profile && (isCopy ? { copyOf: profile.id } : { id: profile.id })
+    save.mutate(
+      { ...namedDraft, ...origin },
+      {
+        onSuccess: (savedProfile) => {
+          onClose()
+          if (profile === null) openPage(routes.overview(savedProfile.id))
+        },
       },
-    })
+    )
   }
   const onSettingsPasted = (settings: PastedSettings) => {
     // The settings of another cluster replace those pasted before, so that it never receives their password.
@@ -119,7 +124,7 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
     <Dialog
       name="connections/connection"
       isOpen
-      title={profile === null ? 'Add connection' : 'Edit connection'}
+      title={profile === null ? 'Add connection' : isCopy ? 'Duplicate connection' : 'Edit connection'}
       width={1_008}
       onClose={onClose}
       onSubmit={submit}
@@ -139,7 +144,7 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
               <Button onClick={() => startTest(draft)}>
                 {testedSettings === null ? 'Test' : 'Test again'}
               </Button>
-              {profile === null ? (
+              {profile === null || isCopy ? (
                 <span className="muted">Nothing is saved yet</span>
               ) : (
                 <RemoveButton profile={profile} onRemoved={onClose} />

@@ -1,5 +1,4 @@
 import { useQueryClient } from '@tanstack/react-query'
-import type { ConnectionInput } from '#contract/connections'
 import type { ConnectionId } from '#contract/values'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { connectionQueries } from '../../domain/connection/connection-context.tsx'
@@ -7,7 +6,7 @@ import { connectionQueries } from '../../domain/connection/connection-context.ts
 export function useSaveConnection() {
   const queryClient = useQueryClient()
   return useAction({
-    run: ({ client }, input: ConnectionInput) => client.connections.save(input),
+    run: ({ client }, input: Parameters<typeof client.connections.save>[0]) => client.connections.save(input),
     onSuccess: () => queryClient.invalidateQueries({ queryKey: connectionQueries.all }),
   })
 }

@@ -4,6 +4,7 @@ import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { useLocalCluster } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { openNodeDialog } from '../../domain/local-cluster/node-action-dialog.tsx'
 import { nodesByRole } from '../../domain/local-cluster/node-name.ts'
+import { findRollingRestartProblem } from '../../domain/local-cluster/rolling-restart.tsx'
 import type { Command, CommandContext, Feature } from '../../navigation/feature.ts'
 import { linkTo, pageRoutes, routes } from '../../navigation/routes.ts'
 import { ExperimentsPage } from './experiments/experiments-page.tsx'
@@ -67,6 +68,12 @@ function useCommands({ openPage }: CommandContext): readonly Command[] {
       title: `Add broker to ${name}`,
       disabledReason: isStopped ? 'The cluster is stopped.' : null,
       run: () => add.mutate(),
+    },
+    {
+      id: 'cluster.roll',
+      title: `Rolling restart of ${name}…`,
+      disabledReason: findRollingRestartProblem(status),
+      run: () => openPage(routes.localCluster({ dialog: 'rolling-restart' })),
     },
     {
       id: 'cluster.create',

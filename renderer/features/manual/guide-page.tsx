@@ -23,6 +23,7 @@ export function GuidePage() {
   const [{ section }] = useSearchState(SearchParams)
   const guide = GUIDES.find((each) => each.id === id)
   useEffect(() => {
+    document.querySelector('.guide')?.parentElement?.focus({ preventScroll: true }) // so that Page Down scrolls it
     // The id of a heading can equal that of another element of the window, such as `main`.
     if (section !== '') document.querySelector(`.guide #${CSS.escape(section)}`)?.scrollIntoView()
   }, [id, section])

@@ -18,7 +18,7 @@ import { RangeButton } from './range/range-button.tsx'
 import { estimateScanDurationMs } from './run/scan-speed.ts'
 import { type SearchCost, searchTexts } from './search-texts.ts'
 import type { RecordTable } from './table/use-record-table.ts'
-import type { MessageBrowserState } from './use-messages.ts'
+import { INVALID_FILTER_REASON, type MessageBrowserState } from './use-messages.ts'
 import { ViewsButton } from './views/views-button.tsx'
 
 export interface MessagesToolbarProps extends MessagesTabProps {
@@ -75,11 +75,12 @@ export function MessagesToolbar(props: MessagesToolbarProps) {
           {topics === undefined && (
             <IconButton
               label="Copy records"
+              disabledReason={problemText && INVALID_FILTER_REASON}
               icon={<CopyPlus size={14} />}
               onClick={() => openCopy({ ...view, topic })}
             />
           )}
-          <ExportButton messages={messages} />
+          <ExportButton messages={messages} isRefused={problemText !== null} />
         </span>
       </div>
       {problemText !== null && (
@@ -92,7 +93,13 @@ export function MessagesToolbar(props: MessagesToolbarProps) {
   )
 }
 
-function ExportButton({ messages }: { readonly messages: MessageBrowserState }) {
+function ExportButton({
+  messages,
+  isRefused,
+}: {
+  readonly messages: MessageBrowserState
+  readonly isRefused: boolean
+}) {
   const { scan, view } = messages
   const [isOpen, setOpen] = useState(false)
   const { input } = scan
@@ -101,7 +108,12 @@ function ExportButton({ messages }: { readonly messages: MessageBrowserState }) 
     isFiltered: isFiltered(view),
     onClose: () => setOpen(false),
   }
-  const disabledReason = input === null ? 'No records have been read yet.' : null
+  // After a refusal, `input` is that of the previous filter.
+  const disabledReason = isRefused
+    ? INVALID_FILTER_REASON
+    : input === null
+      ? 'No records have been read yet.'
+      : null
   return (
     <>
       <IconButton

@@ -26,6 +26,9 @@ import { type Scan, useScan } from './scan/use-scan.ts'
 import { linkToView, MessagesLink } from './view.ts'
 import { type Arrangement, useArrangement } from './views/use-arrangement.ts'
 
+/** Why an action on the filtered records is unavailable while `problem` is set. */
+export const INVALID_FILTER_REASON = 'First correct the filter or the range.'
+
 export interface MessageBrowserState extends Arrangement {
   /** Replaces the filter, the range and the arrangement. Null shows all records. */
   readonly openView: (view: SavedView | null) => void

@@ -10,6 +10,7 @@ import {
   describeBound,
   type RuleState,
 } from '#contract/metrics'
+import { useDeletionConfirmation } from '../../domain/changes/guarded-action.tsx'
 import { nowMs } from '../../lib/now.ts'
 import { Badge, StateDot, type StateDotProps } from '../../ui/badge.tsx'
 import { Button, IconButton, NewButton } from '../../ui/button.tsx'
@@ -144,6 +145,7 @@ function RuleRow({
     chartContext.runAction(({ client, connectionId }) =>
       client.metrics.saveRule({ connectionId, rule: { ...rule, ...change } }),
     )
+  const confirmDeletion = useDeletionConfirmation()
   const isSilenced = rule.silencedUntilMs > nowMs()
   return (
     <tr>
@@ -194,11 +196,18 @@ function RuleRow({
             'divider',
             {
               id: 'delete',
-              label: 'Delete',
+              label: 'Delete…',
               isDanger: true,
               onSelect: () =>
-                chartContext.runAction(({ client, connectionId }) =>
-                  client.metrics.deleteRule({ connectionId, id: rule.id }),
+                confirmDeletion(
+                  {
+                    title: 'Delete alert rule',
+                    description: `Loupe deletes the rule ${rule.name}. To keep it for later, turn it off instead.`,
+                  },
+                  () =>
+                    chartContext.runAction(({ client, connectionId }) =>
+                      client.metrics.deleteRule({ connectionId, id: rule.id }),
+                    ),
                 ),
             },
           ]}

@@ -2,6 +2,7 @@ import { Trash2 } from 'lucide-react'
 import { useState } from 'react'
 import { type MetricsEndpoint, type MetricsStatus, WebAddress } from '#contract/metrics'
 import { isLocalId } from '#contract/values'
+import { useDeletionConfirmation } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { StateDot } from '../../ui/badge.tsx'
@@ -26,6 +27,7 @@ export function EndpointsDialog({
   readonly endpoints: MetricsStatus['endpoints']
   readonly onClose: () => void
 }) {
+  const confirmDeletion = useDeletionConfirmation()
   const isLocal = isLocalId(useConnectionId())
   const firstBrokerWithoutEndpoint = useSeriesNames('leaders', 'node').find(
     (id) => !endpoints.some(({ node }) => node === id),
@@ -92,8 +94,15 @@ export function EndpointsDialog({
               label={`Remove the address of ${nodeLabel(node)}`}
               icon={<Trash2 size={14} />}
               onClick={() =>
-                action.mutate(({ client, connectionId }) =>
-                  client.metrics.removeEndpoint({ connectionId, node }),
+                confirmDeletion(
+                  {
+                    title: 'Remove the address',
+                    description: `Loupe stops reading the metrics of ${nodeLabel(node)} from ${endpointUrl}, and forgets its login.`,
+                  },
+                  () =>
+                    action.mutate(({ client, connectionId }) =>
+                      client.metrics.removeEndpoint({ connectionId, node }),
+                    ),
                 )
               }
             />

@@ -2,6 +2,7 @@ import { useState } from 'react'
 import { findRoutingKey, findWebhookKind, WEBHOOK_LABELS } from '#contract/logic/health/webhook-kind'
 import { type AlertListing, WebAddress, WebhookKind } from '#contract/metrics'
 import { isLocalId } from '#contract/values'
+import { useDeletionConfirmation } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { Button } from '../../ui/button.tsx'
@@ -27,6 +28,7 @@ export function WebhookDialog({
   const isLocal = isLocalId(useConnectionId())
   const [problem, setProblem] = useState<string>()
   const action = useMetricsAction(onClose)
+  const confirmDeletion = useDeletionConfirmation()
   const address = text.trim()
   const keepsAddress = saved !== null && address === ''
   const kind = chosenKind ?? (keepsAddress ? saved.kind : findWebhookKind(address))
@@ -53,7 +55,23 @@ export function WebhookDialog({
           confirmLabel="Test and save"
           isBusy={action.isPending}
           onCancel={onClose}
-          aside={saved !== null && <Button onClick={() => save(null)}>Remove webhook</Button>}
+          aside={
+            saved !== null && (
+              <Button
+                onClick={() =>
+                  confirmDeletion(
+                    {
+                      title: 'Remove the webhook',
+                      description: 'Loupe forgets its address, and posts no further alerts.',
+                    },
+                    () => save(null),
+                  )
+                }
+              >
+                Remove webhook
+              </Button>
+            )
+          }
         />
       }
     >

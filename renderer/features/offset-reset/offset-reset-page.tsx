@@ -65,7 +65,7 @@ export function OffsetResetPage({ groupId }: OffsetResetProps) {
       onKeyDown={(event) => {
         // If a drop-down is open, Escape closes only the drop-down.
         const isDropDownOpen = event.target instanceof Element && event.target.ariaExpanded === 'true'
-        if (event.key === 'Escape' && !event.defaultPrevented && !isDropDownOpen) leavePage()
+        if (event.key === 'Escape' && !event.defaultPrevented && !isDropDownOpen) reset.cancel(leavePage)
       }}
     >
       <ResetHeader groupId={groupId} reset={reset} memberCount={members.length} onLeave={leavePage} />

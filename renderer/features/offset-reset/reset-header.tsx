@@ -12,18 +12,19 @@ export interface ResetHeaderProps {
 
 export function ResetHeader({ groupId, memberCount, reset, onLeave }: ResetHeaderProps) {
   const { applied, clearResult } = reset
+  const isWaiting = applied === null && reset.membersToWaitFor !== null
   const close = () => {
     if (applied !== null) clearResult()
-    onLeave()
+    reset.cancel(onLeave)
   }
   return (
     <PageHeader
       back={
         <IconButton
-          label="Back to the group"
+          label={isWaiting ? 'Stop the reset, and go back' : 'Back to the group'}
           icon={<ArrowLeft size={15} />}
           shortcut="Esc"
-          onClick={onLeave}
+          onClick={() => reset.cancel(onLeave)}
         />
       }
       title={
@@ -36,6 +37,7 @@ export function ResetHeader({ groupId, memberCount, reset, onLeave }: ResetHeade
           <Button variant="quiet" onClick={close}>
             {applied === null ? 'Cancel' : 'Close'}
           </Button>
+          {isWaiting && <Button onClick={onLeave}>Wait in the background</Button>}
           <MainAction reset={reset} memberCount={memberCount} />
         </>
       }

@@ -44,6 +44,8 @@ export interface Reset {
   readonly apply: () => void
   readonly applyWhenEmpty: () => void
   readonly stopWaiting: () => void
+  /** Stops what is running or waiting, and calls `onCancelled` unless the page has a result or an error to show. */
+  readonly cancel: (onCancelled: () => void) => void
   readonly undo: () => void
   /** Clears the result of the applied reset, so that the user can start another one. */
   readonly clearResult: () => void
@@ -89,11 +91,11 @@ export function useReset(input: ResetInput): Reset {
 
   const confirmPlan = async (when: 'now' | 'when-empty') => {
     if (query.input === null || query.plan === undefined) return null
-    const plan = await queryClient.fetchQuery({ ...planQuery(client, query.input), staleTime: 0 })
-    // Only an immediate reset checks whether the committed offsets have changed. While a scheduled reset waits, the
-    // members keep committing, so the plan is computed again when the reset runs.
-    if (when === 'now') assertCommittedOffsetsUnchanged(query.plan.partitions, plan.partitions)
-    const unreadText = describeUnreadPartitions(plan.partitions)
+    const { plan } = query
+    const current = await queryClient.fetchQuery({ ...planQuery(client, query.input), staleTime: 0 })
+    // While a scheduled reset waits, the members keep committing, so its plan is computed again when it runs.
+    if (when === 'now') assertPlanHolds(plan.partitions, current.partitions)
+    const unreadText = describeUnreadPartitions(current.partitions)
     if (unreadText !== null) throw new AppError('broker-error', unreadText)
     const changes = plan.partitions.flatMap(({ topic, partition, committedOffset, newOffset }) =>
       newOffset === null || newOffset === committedOffset
@@ -185,7 +187,16 @@ export function useReset(input: ResetInput): Reset {
     membersToWaitFor: scheduledReset.memberCount,
     apply: () => startAction(() => applyMutation.mutate()),
     applyWhenEmpty: () => startAction(() => scheduleMutation.mutate()),
-    stopWaiting: scheduledReset.stop,
+    stopWaiting: () => scheduledReset.stop(() => {}),
+    cancel: (onCancelled) => {
+      // A reset that is only being scheduled can still be stopped.
+      const stop = () => scheduledReset.stop(onCancelled)
+      if (scheduleMutation.isPending) void scheduleMutation.cancel().then(stop)
+      else if (applyMutation.isPending)
+        void applyMutation.cancel().then((isCancelled) => isCancelled && onCancelled())
+      else if (scheduledReset.memberCount !== null) stop()
+      else onCancelled()
+    },
     undo: () => {
       if (applied !== null) startAction(() => undoMutation.mutate(applied.result))
     },
@@ -215,15 +226,20 @@ function describeUnreadPartitions(partitions: readonly PlannedOffset[]): string 
     : `${plural(count, 'selected partition')} cannot be read. Deselect ${count === 1 ? 'it' : 'them'} to reset only the others.`
 }
 
-/** @throws AppError with code `invalid-input` if the committed offsets have changed since the page showed its plan. */
-function assertCommittedOffsetsUnchanged(
+/** @throws AppError with code `invalid-input` if a committed offset has changed since the page showed its plan, or a new offset has left the log. */
+function assertPlanHolds(
   displayedPlan: readonly PlannedOffset[],
   currentPlan: readonly PlannedOffset[],
 ): void {
-  const displayedOffsets = new Map(displayedPlan.map((row) => [partitionKey(row), row.committedOffset]))
-  const changedPartitions = currentPlan.filter(
-    (row) => row.isSelected && displayedOffsets.get(partitionKey(row)) !== row.committedOffset,
-  )
+  const displayedRows = new Map(displayedPlan.map((row) => [partitionKey(row), row]))
+  const changedPartitions = currentPlan.filter((row) => {
+    const { committedOffset, newOffset = null } = displayedRows.get(partitionKey(row)) ?? {}
+    const isInLog =
+      newOffset !== null && newOffset >= (row.startOffset ?? 0) && newOffset <= (row.endOffset ?? -1)
+    return (
+      row.isSelected && (committedOffset !== row.committedOffset || !(isInLog || newOffset === row.newOffset))
+    )
+  })
   if (changedPartitions.length === 0) return
   throw new AppError(
     'invalid-input',
@@ -236,7 +252,8 @@ interface ScheduledResetStatus {
   readonly problem: string | null
   /** Starts watching for the result. Call it after the reset was scheduled. */
   readonly expectResult: () => void
-  readonly stop: () => void
+  /** Calls `onStopped` unless the reset has already been applied, or has failed. */
+  readonly stop: (onStopped: () => void) => void
 }
 
 /**
@@ -266,10 +283,14 @@ function useScheduledReset(
     memberCount: latest?.state === 'waiting' ? (latest.memberCount ?? 0) : null,
     problem: pendingReset !== null && latest?.state === 'failed' ? latest.error : null,
     expectResult: () => setPendingReset({ previousSnapshotId: latest?.result?.snapshotId ?? null }),
-    stop: () => {
-      setPendingReset(null)
-      stop.mutate()
-    },
+    stop: (onStopped) =>
+      stop.mutate(undefined, {
+        onSuccess: ({ isTooLate }) => {
+          if (isTooLate) return
+          setPendingReset(null)
+          onStopped()
+        },
+      }),
   }
 }
 

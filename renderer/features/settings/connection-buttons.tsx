@@ -1,6 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { ConnectionProfile } from '#contract/connections'
+import { makeUniqueName } from '#contract/logic/connections/unique-name'
 import { plural } from '#contract/logic/text/format-number'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { connectionQueries, useConnections } from '../../domain/connection/connection-context.tsx'
@@ -10,31 +11,21 @@ import { errorMessage, mutationProps } from '../../domain/requests/describe-erro
 import { Button } from '../../ui/button.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
-import { Dialog, DialogProblem } from '../../ui/dialog.tsx'
+import { Dialog } from '../../ui/dialog.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 
 /** A button that duplicates a connection, including its passwords, and opens the copy for editing. */
 export function DuplicateButton({ profile }: { readonly profile: ConnectionProfile }) {
-  const queryClient = useQueryClient()
-  const duplicateMutation = useAction({
-    run: ({ client }) => client.connections.duplicate({ connectionId: profile.id }),
-    onSuccess: async (copy) => {
-      await queryClient.invalidateQueries({ queryKey: connectionQueries.all })
-      openConnectionDialog(copy)
-    },
-  })
+  const usedNames = new Set(useConnections().profiles.map(({ name }) => name))
+  const copy = { ...profile, name: makeUniqueName(profile.name, usedNames) }
   return (
-    <>
-      {duplicateMutation.isError && <DialogProblem>{errorMessage(duplicateMutation.error)}</DialogProblem>}
-      <Button
-        isSmall
-        aria-label={`Duplicate ${profile.name}`}
-        isBusy={duplicateMutation.isPending}
-        onClick={() => duplicateMutation.mutate()}
-      >
-        Duplicate
-      </Button>
-    </>
+    <Button
+      isSmall
+      aria-label={`Duplicate ${profile.name}`}
+      onClick={() => openConnectionDialog(copy, { isCopy: true })}
+    >
+      Duplicate
+    </Button>
   )
 }
 

@@ -21,6 +21,41 @@ it('builds one series per value of the series column, sorts the points by time, 
       { atMs: 1_000, values: [undefined, 3] },
       { atMs: 2_000, values: [-5] },
     ],
-    note: 'Adds up rows with the same at.',
+    note: 'Adds up rows with the same at. Where at is NULL, n is 9.',
   })
+})
+
+it.each([
+  [['count_star()', 'code'], 'code', 'count_star()'],
+  [['code', 'count_star()'], 'code', 'count_star()'],
+  [['failures', 'http_status'], 'http_status', 'failures'],
+  [['_partition', 'size'], '_partition', 'size'],
+])('plots the measure of %s by the group', (names, x, y) => {
+  expect(chooseDefaultAxes(names.map((name) => ({ name, type: 'BIGINT' })))).toMatchObject({ x, y })
+})
+
+it.each([
+  [
+    ['2027-01-01', '2027-01-03', '2027-01-04'],
+    [1, undefined, 1, 1],
+  ],
+  [
+    ['2027-01-01', '2027-02-01', '2027-03-01', '2027-05-01'],
+    [1, 1, 1, undefined, 1],
+  ],
+  [
+    ['2027-01-01 00:00:01', '2027-01-01 00:00:02', '2027-01-01 00:09:02'],
+    [1, 1, 1],
+  ],
+])('ends the line of %s only at a bucket without rows', (times, values) => {
+  const columns = [
+    { name: 'at', type: 'TIMESTAMP' },
+    { name: 'n', type: 'BIGINT' },
+  ]
+  const { points } = buildChartModel(
+    columns,
+    times.map((time) => [time, '1']),
+    { x: 'at', y: 'n', series: '' },
+  )
+  expect(points.map((point) => point.values[0])).toEqual(values)
 })

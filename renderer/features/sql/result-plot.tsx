@@ -45,7 +45,7 @@ export const ResultPlot = memo(function ResultPlot({
   readonly model: ChartModel
   readonly label: string
 }) {
-  const { points, series, hasTimeAxis } = model
+  const { points, series, hasTimeAxis, hasBuckets } = model
   const data = useMemo(() => [...points], [points])
   const highlightedPoint = points.find((point) => point.label === highlightedLabel)
   const range = { fromMs: points[0]?.atMs ?? 0, toMs: points.at(-1)?.atMs ?? 0 }
@@ -115,10 +115,10 @@ export const ResultPlot = memo(function ResultPlot({
             <Line
               key={name}
               {...seriesProps}
-              connectNulls
+              connectNulls={!hasBuckets}
               stroke={color}
               strokeWidth={1.5}
-              dot={points.length <= MAX_POINTS_WITH_DOTS && { r: 1.5 }}
+              dot={(points.length <= MAX_POINTS_WITH_DOTS || hasBuckets) && { r: 1.5 }}
             />
           ) : (
             <Bar key={name} {...seriesProps} maxBarSize={48} />

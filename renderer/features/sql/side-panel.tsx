@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import { memo } from 'react'
 import { matchesFilter } from '#contract/logic/text/list-filter'
 import { useClient } from '../../bridge/client-context.tsx'
+import { useDeletionConfirmation } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { NameTree, type TreeRow } from '../../domain/lists/name-tree.tsx'
 import { asStringList, asText } from '../../lib/local-store.ts'
@@ -64,6 +65,7 @@ function SavedQueryTree({ names, filter }: { readonly names: readonly string[]; 
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
   const [closedFolders, setClosedFolders] = usePageState<readonly string[]>('closedFolders', [], asStringList)
+  const confirmDeletion = useDeletionConfirmation()
   const drafts = useClosedDrafts().filter(({ state }) => matchesFilter(state.draft ?? '', filter))
   if (names.length + drafts.length === 0)
     return <EmptyState title="No queries">Save a query to keep it as a .sql file.</EmptyState>
@@ -97,9 +99,10 @@ function SavedQueryTree({ names, filter }: { readonly names: readonly string[]; 
       },
       {
         id: 'delete',
-        label: 'Delete the draft',
+        label: 'Delete the draft…',
         isDanger: true,
-        onSelect: () => void takeClosedDraft(draft),
+        onSelect: () =>
+          confirmDeletion({ title: 'Delete the draft', description: hint }, () => takeClosedDraft(draft)),
       },
     ]
     rows.set(draft.id, {

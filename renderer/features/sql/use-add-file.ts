@@ -20,7 +20,7 @@ export function useAddFile(): {
     }
   })
   const run = () => {
-    if (isPending) return cancel()
+    if (isPending) return void cancel()
     const input = Object.assign(document.createElement('input'), { type: 'file' })
     input.addEventListener('change', () => input.files?.[0] && mutate(input.files[0]))
     input.click()

@@ -41,7 +41,7 @@ export function nonEmptyGroupError(
 ): AppError {
   return new AppError(
     'broker-error',
-    `${summary} Kafka accepts new offsets only while a group is empty. Stop its consumers, or apply the change when the group is empty.`,
+    `${summary} Kafka accepts new offsets only while a group is empty. Stop its consumers first.`,
     { detail: { kafkaError: 'NON_EMPTY_GROUP' } },
   )
 }

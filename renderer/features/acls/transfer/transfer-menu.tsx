@@ -16,9 +16,16 @@ import { AclPreview } from '../acl-preview.tsx'
 import { type AclFormat, formatAcls, parseAcls } from './acl-file.ts'
 
 /** Imports and exports ACLs. */
-export function TransferMenu({ listing }: { readonly listing: Pick<ListedAcls, 'acls'> }) {
+export function TransferMenu({
+  listing,
+  isImporting,
+  setIsImporting,
+}: {
+  readonly listing: Pick<ListedAcls, 'acls'>
+  readonly isImporting: boolean
+  readonly setIsImporting: (isImporting: boolean) => void
+}) {
   const { acls } = listing
-  const [isImporting, setIsImporting] = useState(false)
   const { readOnlyReason } = useGuardedAction()
   const createExportEntry = (format: AclFormat, name: string, form?: CsvForm): MenuEntry => ({
     id: name,

@@ -6,6 +6,7 @@ import { useContractStream } from '../../../bridge/contract-requests.ts'
 import { useLatest } from '../../../bridge/use-stream.ts'
 import { useJobs } from '../../../domain/app-state/jobs-context.tsx'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
+import { useDeletionConfirmation } from '../../../domain/changes/guarded-action.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { formatDateTime } from '../../../lib/format-time.ts'
 import { usePageState } from '../../../navigation/page-state.ts'
@@ -84,6 +85,7 @@ function Reports({
 }) {
   const { timeZone } = useSettings().settings
   const [selectedId, setSelectedId] = useState<string | null>(null)
+  const confirmDeletion = useDeletionConfirmation()
   const remove = useAction({ run: ({ client }, id: string) => client.experiments.remove({ id }) })
   const report = reports.find(({ id }) => id === selectedId) ?? reports[0]
   if (report === undefined)
@@ -115,7 +117,16 @@ function Reports({
         <Button isSmall variant="quiet" onClick={() => onReuse(report.experiment)}>
           Use these settings
         </Button>
-        <Button isSmall variant="quiet" onClick={() => remove.mutate(report.id)}>
+        <Button
+          isSmall
+          variant="quiet"
+          onClick={() =>
+            confirmDeletion(
+              { title: 'Delete report', description: 'Loupe deletes the results of this experiment.' },
+              () => remove.mutate(report.id),
+            )
+          }
+        >
           Delete report
         </Button>
       </div>

@@ -5,7 +5,7 @@ import { listTableFields } from '../../../domain/records/table/table-fields.ts'
 import { useOpenPage } from '../../../navigation/navigation.tsx'
 import { routes } from '../../../navigation/routes.ts'
 import type { MenuAction } from '../../../ui/menu.tsx'
-import type { MessageBrowserState } from '../use-messages.ts'
+import { INVALID_FILTER_REASON, type MessageBrowserState } from '../use-messages.ts'
 import type { RecordTable } from './use-record-table.ts'
 import { toViewSql } from './view-sql.ts'
 
@@ -15,7 +15,7 @@ const MAX_SAMPLE_CHARACTERS = 200_000
 export type SqlAction = Pick<MenuAction, 'onSelect' | 'disabledReason'>
 
 /** Returns a function that returns the action for a question to SQL, or null if SQL lacks its column. */
-export function useOpenSql({ scan }: MessageBrowserState, table: RecordTable) {
+export function useOpenSql({ scan, problem }: MessageBrowserState, table: RecordTable) {
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
   const input = scan.input && toOnlyTopic(scan.input)
@@ -42,7 +42,10 @@ export function useOpenSql({ scan }: MessageBrowserState, table: RecordTable) {
     }
     return {
       // Only a condition depends on the loaded values.
-      disabledReason: (input.filters.length === 0 ? draft : translate())?.refusal,
+      disabledReason:
+        problem !== null
+          ? INVALID_FILTER_REASON
+          : (input.filters.length === 0 ? draft : translate())?.refusal,
       onSelect: () => {
         const sql = translate()
         if (sql?.refusal === null) openPage(routes.newQuery(connectionId, { statement: sql.text, run: true }))
