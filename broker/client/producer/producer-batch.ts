@@ -124,6 +124,12 @@ export class ProducerBatch {
     return this.#packed?.isSettled() ?? this.#records.every((record) => record.isSettled())
   }
 
+  /** True if the call of a record was cancelled or has timed out, and no broker can have the batch. */
+  get hasWithdrawnRecords(): boolean {
+    if (this.isOutcomeUnknown) return false
+    return this.#packed?.isSettled() ?? this.#records.some((record) => record.isSettled())
+  }
+
   /**
    * Removes the records whose `send` call was cancelled or timed out. The batch must not have a sequence number yet.
    */

@@ -351,6 +351,19 @@ describe('a producer', () => {
     await client.close()
   })
 
+  it('retries a refused batch without its cancelled record', async () => {
+    const abortController = new AbortController()
+    const leader = createFakeLeader((_batch, attempt) => (attempt === 1 ? 'NOT_ENOUGH_REPLICAS' : null))
+    const { producer, client, runWithClock } = createProducerFixture(leader)
+    const cancelledSend = producer.send(createRecord('cancelled'), {
+      signal: abortController.signal,
+      onWriteStateChange: (mayBeWritten) => mayBeWritten || abortController.abort(new Error('enough')),
+    })
+    await runWithClock(Promise.allSettled([cancelledSend, producer.send(createRecord('kept'))]))
+    expect(leader.log.get(0)).toEqual(['kept'])
+    await client.close()
+  })
+
   it('reports that a record may have been written if the broker does not respond', async () => {
     const leader = createFakeLeader(() => NO_RESPONSE)
     const { producer, client } = createProducerFixture(leader, { lingerMs: 0 })

@@ -13,7 +13,7 @@ import type { CompressionName } from '../../wire/compression/codec.ts'
 import { produce } from '../../wire/generated/produce.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { ClientCore } from '../client-core.ts'
-import { isKafkaError, STALE_METADATA_ERRORS } from '../failures.ts'
+import { isKafkaError, STALE_METADATA_ERRORS, UnreachableError } from '../failures.ts'
 import { METADATA_MAX_AGE_MS } from '../metadata-cache.ts'
 import { backoffMs, MAX_BACKOFF_MS } from '../retry.ts'
 import { groupByTopic } from '../send-items.ts'
@@ -184,9 +184,7 @@ export class Sender {
     for (const queue of queues) {
       sizeBytes += queue.waitingBatches[0]?.sizeBytes ?? 0
       if (batches.length > 0 && sizeBytes > MAX_REQUEST_BYTES) break
-      const batch = queue.takeNextBatch(producerIdentity)
-      batch.notifyWriteState(true)
-      batches.push({ queue, batch })
+      batches.push({ queue, batch: queue.takeNextBatch(producerIdentity) })
     }
     return batches
   }
@@ -229,7 +227,7 @@ export class Sender {
     const options = { broker: leader, scope, connectionName: this.#connectionName, maxVersion }
     const transactionalId = this.#producerIdSource?.transactionalId ?? null
     const items = batches.map(({ batch }) => ({ topic: batch.topic, batch }))
-    const createRequest = (version: number) => ({
+    const toRequest = (version: number) => ({
       transactionalId,
       acks,
       timeoutMs: Math.floor(this.#core.requestTimeoutMs * 0.9),
@@ -241,6 +239,13 @@ export class Sender {
         })),
       })),
     })
+    // Runs when the connection is open, immediately before the request is written.
+    const createRequest = (version: number) => {
+      if (batches.some(({ batch }) => batch.hasWithdrawnRecords))
+        throw new UnreachableError('A record was cancelled while its request waited for the connection')
+      for (const { batch } of batches) batch.notifyWriteState(true)
+      return toRequest(version)
+    }
     if (acks === 0) {
       const { connection, versions } = await this.#core.open(leader, this.#connectionName, scope)
       const version = versions.selectVersion(produce, maxVersion)
@@ -292,6 +297,7 @@ export class Sender {
       if (batch.sequence !== null) this.#producerIdSource?.reset(batch.lastError)
       return
     }
+    this.#hasCancelledRecords ||= batch.hasWithdrawnRecords
     switch (decision.action) {
       case 'resend':
         queue.notBeforeMs =
@@ -323,8 +329,8 @@ export class Sender {
   }
 
   /**
-   * Removes batches whose records were all cancelled. If a batch has no sequence number yet, also removes its
-   * individual cancelled records. In-flight batches are checked when their response arrives.
+   * Removes batches whose records were all cancelled. If no broker can have a batch, also removes its individual cancelled
+   * records, which requires new sequence numbers. In-flight batches are checked when their response arrives.
    */
   #removeCancelledRecords(): void {
     this.#hasCancelledRecords = false
@@ -338,6 +344,10 @@ export class Sender {
           queue.remove(batch)
           if (batch.sequence !== null) this.#producerIdSource?.reset(batch.lastError)
         } else if (batch.sequence === null) batch.removeSettledRecords()
+        else if (batch.hasWithdrawnRecords) {
+          this.#producerIdSource?.reset(batch.lastError)
+          this.#hasCancelledRecords = true
+        }
       }
     }
   }
