@@ -197,7 +197,7 @@ export const recovery = {
       sentCount: z.number().int(),
       /** Why the plan no longer holds, or null. The call has then written nothing, and needs a new plan. */
       planChange: z.string().nullable(),
-      /** The letters that were left out, because the plan holds them, or because their key has got a newer record since then. */
+      /** The letters that were left out, because the plan holds them, their key has got a newer record since then, or the call was cancelled. */
       skipped: z.array(z.object(PositionFields)),
       /** They name the records with the key of a letter that have arrived since the plan. */
       caveats: Caveats,

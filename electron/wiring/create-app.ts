@@ -55,7 +55,9 @@ export async function createApp(options: AppOptions): Promise<App> {
   resources.defer(startOrder.dispose)
   const services = mapMethods((find, definition) => (input, callContext) => {
     for (const { host } of clusters.list()) host.rest.wake()
-    return startOrder.call(definition, input, () => find(innerServices)(input, callContext))
+    return startOrder.call(definition, { input, signal: callContext.signal }, () =>
+      find(innerServices)(input, callContext),
+    )
   })
   return {
     services,

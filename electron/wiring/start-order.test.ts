@@ -5,6 +5,8 @@ import { contract } from '#contract'
 import type { LocalClusters } from '../services/local-cluster/local-clusters.ts'
 import { createStartOrder } from './start-order.ts'
 
+const { signal } = new AbortController()
+
 function launch(coreCount: number) {
   const [clock, events] = [new ManualClock(), new Array<string>()]
   let finishStart = () => {}
@@ -13,7 +15,7 @@ function launch(coreCount: number) {
   const order = createStartOrder(clusters, clock)
   void order.begin({ coreCount }).then(() => events.push('start'))
   const call = (connectionId: string) =>
-    order.call(contract.topics.list, { connectionId }, () => events.push(connectionId))
+    order.call(contract.topics.list, { input: { connectionId }, signal }, () => events.push(connectionId))
   return { clock, events, order, call, finishStart }
 }
 
@@ -23,12 +25,24 @@ it('starts the cluster after the first page, and holds back only the calls to th
   call('remote')
   await nextTurn()
   expect(events).toEqual(['remote'])
-  order.call(contract.workspace.watchWhileVisible, {}, () => {})
+  order.call(contract.workspace.watchWhileVisible, { input: {}, signal }, () => {})
   await nextTurn()
   expect(events).toEqual(['remote', 'start'])
   finishStart()
   await nextTurn()
   expect(events).toEqual(['remote', 'start', 'local'])
+})
+
+it('never runs a mutation that was cancelled while it waited for the start', async () => {
+  const { events, order, finishStart } = launch(2)
+  const controller = new AbortController()
+  const call = { input: { connectionId: 'local' }, signal: controller.signal }
+  const answer = order.call(contract.changes.apply, call, () => events.push('applied'))
+  controller.abort('cancelled')
+  await expect(answer).rejects.toBe('cancelled')
+  finishStart()
+  await nextTurn()
+  expect(events).toEqual([])
 })
 
 it('waits neither for a page nor for a start for ever', async () => {

@@ -181,6 +181,7 @@ export class BalancerService implements Service {
   async start(plan: Reassignment, context: ChangeContext): Promise<void> {
     const { title, moves, pace, emptiedBrokerIds } = plan
     const { folder, clusterId, brokers } = await this.check(plan, context)
+    context.signal.throwIfAborted()
     this.#change(folder, (stored) => {
       refuseSecondRun(stored)
       stored.begin(
@@ -192,6 +193,7 @@ export class BalancerService implements Service {
 
   readonly control: Service['control'] = async ({ connectionId, action, pace }, { signal }) => {
     const { folder } = await this.#findCluster(connectionId, signal)
+    signal.throwIfAborted()
     this.#change(folder, (stored) => {
       const state = stored.value?.progress.state
       if (state === undefined) throw new AppError('not-found', 'The balancer has no run on this cluster.')

@@ -1,7 +1,9 @@
 /** Applies changes. Each is in the activity log, with its undo, before its request is sent. */
+
 import { randomUUID } from 'node:crypto'
 import { assert } from '#broker/base/assert'
 import { groupBy } from '#broker/base/group-by'
+import { raceAbort } from '#broker/base/race-abort'
 import type { AppServices } from '#contract'
 import { type ChangeResult, type ClusterChange, isPermanentDeletion } from '#contract/changes'
 import { listAclMistakes } from '#contract/logic/access/acl-mistakes'
@@ -9,9 +11,10 @@ import { getConfigResource } from '#contract/logic/changes/change-batches'
 import { plural } from '#contract/logic/text/format-number'
 import { carryOut } from '../shared/changes/carry-out.ts'
 import type { ChangeContext, ChangeOutcome } from '../shared/changes/change-handler.ts'
+import { withGracePeriod } from '../shared/changes/grace-period.ts'
 import { findReplacement } from '../shared/changes/identity.ts'
 import { toOutcomeFields, UNANSWERED } from '../shared/changes/logged-change.ts'
-import { describeOutcome, notApplied } from '../shared/changes/outcome.ts'
+import { describeOutcome, mayHaveEffect, notApplied } from '../shared/changes/outcome.ts'
 import type { SentRequest } from '../shared/changes/sent-request.ts'
 import type { ClusterAccess, NewActivityEntry } from '../shared/cluster/cluster-access.ts'
 import { getHandler, targetOf } from './change-handlers.ts'
@@ -39,21 +42,27 @@ const RESULT_STATES = { applied: 'done', 'not-applied': 'failed', unknown: 'unkn
 
 const OTHER_ACL_REFUSAL = { reason: 'Not added, because another ACL is invalid.', isOutdated: false }
 
-/** Permanent deletions run last, and only if all other changes were applied. */
+/**
+ * Permanent deletions run last, and only if all other changes were applied. After a cancellation, the remaining changes are
+ * not sent. @throws the reason of the signal if no change can have had an effect.
+ */
 export async function applyChanges(
   access: ClusterAccess,
   { changes, isUndo, beforeSend }: ApplyInput & { readonly beforeSend: (targets: string[]) => Promise<void> },
   context: ChangeContext,
 ): Promise<ChangeResult[]> {
+  const { signal } = context
   const steps: PreparedStep[] = []
-  for (const [index, step] of (await describeChanges(context)).entries())
+  for (const [index, step] of (await raceAbort(describeChanges(context), signal)).entries())
     steps.push(await prepare({ ...changes[index], ...step, isUndo }, context))
   // An Allow without the Deny beside it would open more than the user means.
   if (steps.some(isInvalidAcl))
     for (const [index, step] of steps.entries())
       if (step.change.type === 'createAcl')
         steps[index] = { ...step, refusal: step.refusal ?? OTHER_ACL_REFUSAL }
+  signal.throwIfAborted()
   const results = new Map<PreparedStep, ChangeResult>()
+  const outcomes: ChangeOutcome[] = []
   const followsFailure = ({ earlierIndexes }: PreparedStep) =>
     steps.some((step, index) => earlierIndexes.includes(index) && results.get(step)?.state !== 'done')
   const applyAll = async (selectedSteps: readonly PreparedStep[]) => {
@@ -69,7 +78,10 @@ export async function applyChanges(
         : (getConfigResource(change) ?? change.type)
     for (const group of groupBy(selectedSteps, toRequestKey).values())
       for (const [step, outcome] of await applyGroup(group, context, followsFailure)) {
-        const entry = await toFinalEntry(step, outcome, context)
+        outcomes.push(outcome)
+        const entry = await withGracePeriod(context, (lateSignal) =>
+          toFinalEntry(step, outcome, { ...context, signal: lateSignal }),
+        )
         access.recordActivity(entry)
         results.set(step, toResult(step, outcome, entry))
       }
@@ -77,6 +89,7 @@ export async function applyChanges(
   await applyAll(steps.filter(({ change }) => !isPermanentDeletion(change)))
   if ([...results.values()].every(({ state }) => state === 'done'))
     await applyAll(steps.filter(({ change }) => isPermanentDeletion(change)))
+  if (!outcomes.some(mayHaveEffect)) signal.throwIfAborted()
   const error = 'Not deleted, because another change failed.'
   return steps.map(
     (step) => results.get(step) ?? { target: step.target, state: 'skipped', error, undo: null },
@@ -161,8 +174,7 @@ async function applyGroup(
   const findReason = (step: PreparedStep) => {
     if (step.refusal !== null) return step.refusal.reason
     if (followsFailure(step)) return 'Not sent, because an earlier change of the same object was not applied.'
-    if (isBlocked) return 'Not changed, because another config of the same resource failed.'
-    return context.signal.aborted ? 'Not sent, because the call was cancelled.' : null
+    return isBlocked ? 'Not changed, because another config of the same resource failed.' : null
   }
   const outcomes = new Map<PreparedStep, ChangeOutcome>(
     steps.map((step) => [step, notApplied(findReason(step) ?? '')]),
@@ -178,7 +190,8 @@ async function applyGroup(
             openSteps.map(({ change }) => change),
             context,
           ),
-    readBack: ({ change, request }) => handler.readBack(change, context, request.before),
+    readBack: ({ change, request }, signal) =>
+      handler.readBack(change, { ...context, signal }, request.before),
   })
   for (const [index, step] of readySteps.entries()) {
     const outcome = readyOutcomes[index]

@@ -4,7 +4,7 @@ import { MIB } from '#broker/base/units'
 import type { ClusterChange } from '#contract/changes'
 import { bytesToCopy } from '#contract/logic/changes/reassignment'
 import type { ChangeHandler } from '../shared/changes/change-handler.ts'
-import { APPLIED, notApplied } from '../shared/changes/outcome.ts'
+import { APPLIED, notApplied, notSent } from '../shared/changes/outcome.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 
@@ -45,7 +45,10 @@ export const reassign: ChangeHandler<Extract<ClusterChange, { type: 'reassign' }
     const whenStarted = context
       .runner('balancer')
       .start(change, context)
-      .then(() => APPLIED)
+      .then(
+        () => APPLIED,
+        (error: unknown) => (context.signal.aborted ? notSent(context.signal) : Promise.reject(error)),
+      )
     const result = await resultOrErrorMessage('The change', whenStarted, context.signal)
     return typeof result === 'string' ? notApplied(result) : result
   },

@@ -75,9 +75,9 @@ export const restoreSchema: ChangeHandler<RestoreSchema> = {
       others: { ...withoutFields(wanted.others, MERGED_SETTINGS), ...current.others },
     }
     const lostFields: string[] = []
-    const write = async (step: Record<'current' | 'wanted', SubjectSettings>) => {
+    const write = async (step: Record<'current' | 'wanted', SubjectSettings> & { signal?: undefined }) => {
       if (!haveSameFields(step.current, step.wanted))
-        lostFields.push(...(await writeSubjectSettings(client, { subject, ...step, signal })))
+        lostFields.push(...(await writeSubjectSettings(client, { subject, signal, ...step })))
     }
     await write({ current, wanted: first })
     let previous = (await nullIfNotFound(readVersion(client, { subject, version: 'latest', signal })))
@@ -89,7 +89,8 @@ export const restoreSchema: ChangeHandler<RestoreSchema> = {
         await writeSubjectSettings(client, { subject, current: first, wanted: unchecked, signal })
         return await add()
       } finally {
-        await write({ current: unchecked, wanted: first }).catch((cause: unknown) => {
+        // The level must return even after a cancellation.
+        await write({ current: unchecked, wanted: first, signal: undefined }).catch((cause: unknown) => {
           const message = `${subject} may still have the level NONE, which Loupe has set to restore it. ${describeError(cause)}`
           throw new AppError('broker-error', message, { cause })
         })

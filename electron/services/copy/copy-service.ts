@@ -6,6 +6,7 @@ import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import type { Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
+import { raceAbort } from '#broker/base/race-abort'
 import type { AppServices } from '#contract'
 import type { ConnectionProfile } from '#contract/connections'
 import type { CopySpec, FileTarget } from '#contract/copy'
@@ -208,7 +209,7 @@ export class CopyService {
         'invalid-input',
         `${MAX_OPEN_COPIES} copies are not finished. Cancel some of them first.`,
       )
-    const { plan, copyId, ...definition } = await this.#plan(input, context)
+    const { plan, copyId, ...definition } = await raceAbort(this.#plan(input, context), context.signal)
     if (plan.problem !== null) throw new AppError('invalid-input', `${plan.problem} Nothing was written.`)
     const { spec } = definition
     const stored: StoredCopy = {

@@ -44,8 +44,9 @@ export function createJavaPluginsService(
         .request(z.array(ConnectorLogEntry), { path: 'loupe/java/log' })
       return masking ? log.map((entry) => ({ ...entry, text: quoteForeign(entry.text) })) : log
     },
-    control: async ({ connectionId, connectUrl, action }, { signal }) => {
-      const rest = access.connect(connectionId).open(connectUrl, signal)
+    control: async ({ connectionId, connectUrl, action }) => {
+      // A restart must not end after its stop, so the requests cannot be cancelled.
+      const rest = access.connect(connectionId).open(connectUrl, new AbortController().signal)
       if (!rest.endpoint.isBuiltIn) throw new AppError('unsupported', 'This app does not run that worker.')
       for (const step of action === 'restart' ? ['stop', 'start'] : [action])
         await rest.send({ method: 'POST', path: `loupe/java/${step}` })

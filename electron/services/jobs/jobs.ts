@@ -124,7 +124,8 @@ export class JobManager implements JobRunner {
       const result = await run({ signal, report: (progress) => this.#report(id, progress) })
       this.#finishJob(id, signal.aborted ? 'stopped' : 'done', result)
     } catch (error) {
-      if (signal.aborted) this.#finishJob(id, 'stopped', 'Stopped.')
+      const isUnknown = error instanceof AppError && error.code === 'outcome-unknown'
+      if (signal.aborted && !isUnknown) this.#finishJob(id, 'stopped', 'Stopped.')
       else this.#finishJob(id, 'failed', asSentence(describeError(error)))
     }
   }

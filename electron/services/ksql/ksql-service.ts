@@ -109,6 +109,7 @@ export function createKsqlService(
         after: messages.at(-1) ?? null,
         error: problem?.message ?? null,
       })
+      context.signal.throwIfAborted()
       const log = { action: ACTIONS[input.server ?? 'builtIn'], outcome }
       return runLoggedChange(
         access,

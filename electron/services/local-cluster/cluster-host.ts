@@ -19,6 +19,7 @@ import {
 } from '#broker'
 import { Listeners } from '#broker/base/listeners'
 import { describeError } from '#broker/base/logger'
+import { raceAbort } from '#broker/base/race-abort'
 import { SECOND_MS } from '#broker/base/units'
 import { basicAuthorization, type HttpEndpoint } from '#broker/http/http-client'
 import { bootstrapOf, type DeploymentReport } from '#broker/launch/deployment'
@@ -519,6 +520,15 @@ export class ClusterHost {
     const cluster = this.#cluster
     this.#cluster = null
     await cluster?.dispose()
+  }
+
+  /** Waits until no operation runs or is queued, so that the next one starts at once. Rejects with the reason of the signal. */
+  async waitForTurn(signal: AbortSignal): Promise<void> {
+    while (this.#operationCount > 0)
+      await raceAbort(
+        this.#inTurn(() => {}),
+        signal,
+      )
   }
 
   #enqueue(task: () => Promise<void>): Promise<void> {

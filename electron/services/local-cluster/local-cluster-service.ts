@@ -7,6 +7,7 @@
 
 import type { LocalCluster } from '#broker'
 import type { AppServices } from '#contract'
+import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { type LogLine, MAX_TRAFFIC_RANGE_MS } from '#contract/local-cluster'
 import { isDemoClient } from '#contract/logic/demo-shop'
@@ -39,6 +40,15 @@ export function createLocalClusterService(
       await act(cluster, input)
       return clusters.statusOf(cluster)
     }
+  /** For an operation that the host queues. It can be cancelled while it waits, and finishes once it has started. */
+  const inTurn =
+    <Input extends { readonly connectionId?: ConnectionId | undefined }, Result>(
+      method: (input: Input) => Promise<Result>,
+    ) =>
+    async (input: Input, { signal }: CallContext) => {
+      await clusters.get(input.connectionId).host.waitForTurn(signal)
+      return method(input)
+    }
   return {
     ...createSnapshotMethods(clusters, dependencies),
     status: onCluster(() => {}),
@@ -57,8 +67,8 @@ export function createLocalClusterService(
       await clusters.remove(cluster)
       return {}
     },
-    start: onCluster((cluster, input) => clusters.start(cluster, input)),
-    stop: onCluster((cluster) => clusters.stop(cluster)),
+    start: inTurn(onCluster((cluster, input) => clusters.start(cluster, input))),
+    stop: inTurn(onCluster((cluster) => clusters.stop(cluster))),
     node: onCluster(({ host }, { nodeId, action }) => host.actions.act(nodeId, action)),
     freeze: onCluster(({ host }, { nodeId, seconds }) => host.actions.freeze(nodeId, seconds)),
     rollingRestart: onCluster(({ rollingRestarts }) => rollingRestarts.start()),
@@ -68,19 +78,23 @@ export function createLocalClusterService(
     cancelBrokerRemoval: onCluster(({ host }) => host.cluster?.cancelRemoval()),
     cutOff: onCluster(({ host }, { groups }) => host.actions.cutOff(groups)),
     slowDisk: onCluster(({ host }, { nodeId, latencyMs }) => host.actions.slowDisk(nodeId, latencyMs)),
-    setRacks: onCluster(({ host }, { racks }) => host.setRacks(racks)),
+    setRacks: inTurn(onCluster(({ host }, { racks }) => host.setRacks(racks))),
     setRemoteTier: createSetRemoteTier(clusters, dependencies),
     delayRacks: onCluster(({ host }, { delayMs }) => host.actions.delayRacks(delayMs)),
     rack: onCluster(({ host }, { rack, action }) => host.actions.actOnRack(rack, action)),
-    reset: onCluster(({ host }, { confirmation }) => {
-      requireConfirmation(confirmation, host.cluster?.clusterId, 'cluster id')
-      return host.reset()
-    }),
-    secure: onCluster(({ host, settings }, { isSecured }) => {
-      requireOwnSetting(settings.read(), 'the security')
-      return host.setSecured(isSecured)
-    }),
-    allowContainers: onCluster(({ host }, { bindHost }) => host.setContainerAccess(bindHost)),
+    reset: inTurn(
+      onCluster(({ host }, { confirmation }) => {
+        requireConfirmation(confirmation, host.cluster?.clusterId, 'cluster id')
+        return host.reset()
+      }),
+    ),
+    secure: inTurn(
+      onCluster(({ host, settings }, { isSecured }) => {
+        requireOwnSetting(settings.read(), 'the security')
+        return host.setSecured(isSecured)
+      }),
+    ),
+    allowContainers: inTurn(onCluster(({ host }, { bindHost }) => host.setContainerAccess(bindHost))),
     adminPassword: async ({ connectionId }) => {
       const password = clusters.get(connectionId).host.cluster?.options.client?.password
       if (password === undefined) throw new AppError('cluster-error', 'The local cluster is not secured.')
@@ -89,14 +103,14 @@ export function createLocalClusterService(
     demo: onCluster(({ host }, { isEnabled }) => host.setDemo(isEnabled)),
     startDemoServices: onCluster(({ host }, { services }) => host.demo.startServices(services)),
     demoPreview: async ({ connectionId }) => clusters.get(connectionId).host.demo.preview(),
-    removeDemo: async ({ connectionId }) => {
+    removeDemo: inTurn(async ({ connectionId }) => {
       const { id, host } = clusters.get(connectionId)
       const applications = (await clusters.findLab(id)?.clients.list())?.clients ?? []
       const usedTopics = applications
         .filter(({ name, isOwn }) => !isOwn && !isDemoClient(name))
         .flatMap(({ writes }) => writes.map(({ topic }) => topic))
       return { kept: await host.removeDemo(usedTopics) }
-    },
+    }),
     traffic: async ({ connectionId, fromMs, toMs }) => {
       const { recordCounts, demo } = clusters
         .get(connectionId)

@@ -179,6 +179,7 @@ function endpointMethods(
         )
       const encryptedAuthorization =
         authorization && (await options.platform.secretCipher.encrypt(authorization))
+      signal.throwIfAborted()
       settings.update(connectionId, {
         endpoints: [
           ...endpointsExceptNode(connectionId, endpoint.node),

@@ -22,15 +22,15 @@ it('copies schemas with their ids and references, and refuses an id that is take
     ...record('Order', 'Money'),
     references: [{ name: 'Money', subject: 'money', version: 1 }],
   })
-  await expect(copySchemas([id, taken.id], { source, target }, systemRuntime.clock)).rejects.toThrow(
+  await expect(copySchemas([id, taken.id], { source, target }, systemRuntime)).rejects.toThrow(
     'with the id 1. Nothing was copied.',
   )
-  expect(await copySchemas([id], { source, target }, systemRuntime.clock)).toEqual({
+  expect(await copySchemas([id], { source, target }, systemRuntime)).toEqual({
     versionCount: 2,
     caveats: [],
   })
   expect(await target.fetchSchema(id)).toEqual(await source.fetchSchema(id))
-  expect(await copySchemas([id], { source, target }, systemRuntime.clock)).toEqual({
+  expect(await copySchemas([id], { source, target }, systemRuntime)).toEqual({
     versionCount: 0,
     caveats: [],
   })

@@ -5,6 +5,7 @@ import { assert } from '#broker/base/assert'
 import type { Clock } from '#broker/base/clock'
 import { formatNames } from '#broker/base/format-names'
 import { describeError } from '#broker/base/logger'
+import { raceAbort } from '#broker/base/race-abort'
 import { nullIfNotFound, nullIfStatus } from '#broker/http/service-error'
 import { compareSchemaId } from '#broker/registry-client/compare-schema-id'
 import { haveSameFields, listLostFields } from '#broker/registry-client/open-fields'
@@ -35,8 +36,14 @@ type Plan = Awaited<ReturnType<typeof planCopy>>
  * Returns the number of added versions, and what the target lacks of them. After a lost answer, it reads the target and
  * finishes the copy. @throws AppError, before any write if an id or a version is taken.
  */
-export async function copySchemas(ids: readonly number[], registries: Registries, clock: Clock) {
-  const plan = await planCopy(ids, registries).catch((error: unknown) => {
+export async function copySchemas(
+  ids: readonly number[],
+  registries: Registries,
+  { clock, signal }: { readonly clock: Clock; readonly signal?: AbortSignal },
+) {
+  const plan = await raceAbort(planCopy(ids, registries), signal).catch((error: unknown) => {
+    if (signal?.aborted)
+      throw new AppError('cancelled', 'The call was cancelled.', { detail: { mayBeWritten: false } })
     // Without its cause, a failed read does not pass for a change whose answer was lost.
     if (findDoubt(error) === null) throw error
     throw new AppError('broker-error', `${asSentence(describeError(error))} Nothing was copied.`)
@@ -45,7 +52,7 @@ export async function copySchemas(ids: readonly number[], registries: Registries
   const [outcome] = await carryOut([plan], {
     client: { forgetReads: () => {} },
     clock,
-    signal: new AbortController().signal,
+    signal: new AbortController().signal, // a subject must not stay in the mode IMPORT
     operationName: 'Copying the schemas',
     isStepwise: true,
     send: () => writeCopy(plan, registries, notes).then(() => [APPLIED]),

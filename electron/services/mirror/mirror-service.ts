@@ -96,7 +96,8 @@ export function createMirrorService(dependencies: MirrorDependencies): AppServic
       try {
         for (const config of configs) {
           const connector = { connector: config['name'] ?? '', connectUrl }
-          await apply(dependencies, input, [
+          // Half a mirror is of no use, so only its first connector can be cancelled.
+          await apply(dependencies, undoChanges.length === 0 ? { ...input, ...context } : input, [
             { type: 'saveConnector', ...connector, config, createAs: 'RUNNING' },
           ])
           undoChanges.push({ type: 'deleteConnector', ...connector })
@@ -123,7 +124,7 @@ export function createMirrorService(dependencies: MirrorDependencies): AppServic
           ? [resume, { type: 'restartConnector', ...connector, tasks: 'failed' }]
           : [resume]
       })
-      await apply(dependencies, input, changes)
+      await apply(dependencies, { ...input, ...context }, changes)
       return {}
     },
     complete: async (input, context) => {
@@ -140,10 +141,10 @@ export function createMirrorService(dependencies: MirrorDependencies): AppServic
         const config = toSiblingConfig(template, role)
         return { type: 'saveConnector', connector: config['name'] ?? '', connectUrl, config, createAs }
       })
-      if (changes.length > 0) await apply(dependencies, input, changes)
+      if (changes.length > 0) await apply(dependencies, { ...input, ...context }, changes)
       return {}
     },
-    copySchemas: async ({ connectionId, sourceId, ids }) => {
+    copySchemas: async ({ connectionId, sourceId, ids }, { signal }) => {
       const open = (id: ConnectionId) => {
         const endpoint = access.address(id).schemaRegistry
         if (!endpoint)
@@ -155,7 +156,11 @@ export function createMirrorService(dependencies: MirrorDependencies): AppServic
         outcome: ({ versionCount }: { versionCount: number }) => ({ after: plural(versionCount, 'version') }),
       }
       const run = () =>
-        copySchemas(ids, { source: open(sourceId), target: open(connectionId) }, dependencies.clock)
+        copySchemas(
+          ids,
+          { source: open(sourceId), target: open(connectionId) },
+          { clock: dependencies.clock, signal },
+        )
       return runLoggedChange(access, { connectionId, objectName: `ids ${ids.join(', ')}`, log }, run)
     },
     status: async (input, context) => {
@@ -355,12 +360,12 @@ async function listOtherMirrors(
 /** The caller has checked the write protection. It cannot be cancelled, because half a mirror would remain. */
 async function apply(
   { access, services }: MirrorDependencies,
-  { connectionId }: Worker,
+  { connectionId, signal = new AbortController().signal }: Worker & Partial<CallContext>,
   changes: readonly ClusterChange[],
 ) {
   const confirmation = getConfirmationText(changes, access.profileOf(connectionId).name)
   const input = { connectionId, confirmation, changes: changes.map((change) => ({ change })) }
-  const results = await services().changes.apply(input, { signal: new AbortController().signal })
+  const results = await services().changes.apply(input, { signal })
   const failure = results.find(({ state }) => state === 'failed')
   if (
     failure &&

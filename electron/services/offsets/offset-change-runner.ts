@@ -1,6 +1,6 @@
 /**
  * Changes the offsets of a group: saves a snapshot, writes the offsets, reads them back, and writes the result to the
- * activity log. A change that has started cannot be cancelled, because its result would be unknown.
+ * activity log.
  */
 
 import { randomUUID } from 'node:crypto'
@@ -39,6 +39,7 @@ import type { SnapshotStore } from './snapshot-store.ts'
 export interface PermittedChange {
   readonly connectionId: ConnectionId
   readonly groupId: string
+  readonly signal: AbortSignal
   /** The action in the activity log; `Reset offsets` by default. */
   readonly action?: string
   readonly isUndo?: boolean
@@ -51,7 +52,7 @@ export interface PermittedChange {
   readonly boundTo?: Identity | undefined
 }
 
-type Group = Pick<PermittedChange, 'connectionId' | 'groupId'>
+type Group = Pick<PermittedChange, 'connectionId' | 'groupId' | 'signal'>
 type Prepare = () => Promise<Omit<PermittedChange, keyof Group>>
 
 /** It has `offsets` if an offset has changed. */
@@ -100,7 +101,7 @@ export class OffsetChangeRunner {
 
   /** Like `run`, for a caller that writes the activity log itself. @throws AppError only before anything is sent. */
   async attempt(
-    { connectionId, groupId }: Group,
+    { connectionId, groupId, signal }: Group,
     prepare: Prepare,
     recordAhead?: (entry: NewActivityEntry) => Promise<void>,
   ): Promise<OffsetsOutcome> {
@@ -112,7 +113,7 @@ export class OffsetChangeRunner {
       )
     this.#busyGroups.add(key)
     try {
-      return await this.#apply({ connectionId, groupId, ...(await prepare()) }, recordAhead)
+      return await this.#apply({ connectionId, groupId, signal, ...(await prepare()) }, recordAhead)
     } finally {
       this.#busyGroups.delete(key)
     }
@@ -122,7 +123,7 @@ export class OffsetChangeRunner {
     change: PermittedChange,
     recordAhead: ((entry: NewActivityEntry) => Promise<void>) | undefined,
   ): Promise<OffsetsOutcome> {
-    const { connectionId, groupId, reason, changes, rejectedChanges, groupState } = change
+    const { connectionId, groupId, reason, changes, rejectedChanges, groupState, signal } = change
     if (changes.length === 0)
       throw new AppError(
         'broker-error',
@@ -130,7 +131,7 @@ export class OffsetChangeRunner {
       )
     const client = this.#access.client(connectionId)
     const topics = changes.map(({ topic }) => topic)
-    const identity = (await readIdentities(client, topics, new AbortController().signal))()
+    const identity = (await readIdentities(client, topics, signal))()
     const replacement = findReplacement(change.boundTo, identity)
     if (replacement !== null) throw new AppError('invalid-input', `${replacement} Nothing was changed.`)
     const offsetsBefore = toSavedOffsets(groupState, changes)
@@ -163,8 +164,10 @@ export class OffsetChangeRunner {
       positions: groupState,
       changes,
       clock: this.#clock,
+      signal,
     })
-    if (reply.state === 'unknown') return { ...reply, activity: toEntry(reply) }
+    if (reply.state === 'unknown' || changedPartitions.length === 0)
+      return { ...reply, activity: toEntry(reply) }
     const previousOffsetByKey = new Map(offsetsBefore.map((row) => [partitionKey(row), row.offset]))
     const partitions = [
       ...changedPartitions.map(({ topic, partition, committedOffset, error }) => {

@@ -13,7 +13,7 @@ import { sentOnce } from '../shared/changes/carry-out.ts'
 import type { ChangeContext, ChangeOutcome, ChangeRunners } from '../shared/changes/change-handler.ts'
 import { readIdentities } from '../shared/changes/identity.ts'
 import { runCheckedRequest } from '../shared/changes/logged-change.ts'
-import { APPLIED, requireApplied } from '../shared/changes/outcome.ts'
+import { APPLIED, notSent, requireApplied } from '../shared/changes/outcome.ts'
 import { type ClusterAccess, formatKafkaCommand, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { checkWriteProtection, type Profiles } from '../shared/guards/write-protection.ts'
 import {
@@ -215,9 +215,8 @@ async function setOffsets(
 ): Promise<ChangeOutcome> {
   const { groupId, reason = 'Set offsets' } = change
   const isReset = change.reason !== undefined
-  const { activity, offsets, ...outcome } = await changeRunner.attempt(
-    { connectionId, groupId },
-    async () => {
+  const result = await changeRunner
+    .attempt({ connectionId, groupId, signal }, async () => {
       const groupState = await readPositions(
         client,
         { groupId, additionalPartitions: change.offsets },
@@ -231,8 +230,10 @@ async function setOffsets(
         command,
         boundTo: change.boundTo,
       }
-    },
-  )
+    })
+    .catch((error: unknown) => (signal.aborted ? null : Promise.reject(error)))
+  if (result === null) return notSent(signal)
+  const { activity, offsets, ...outcome } = result
   return isReset ? { ...outcome, activity, ...(offsets && { offsets }) } : outcome
 }
 
@@ -246,6 +247,7 @@ async function applyWhenEmpty(context: Context, input: InputOf<'applyWhenEmpty'>
     readIdentities(access.client(connectionId), topics, signal),
   )
   const boundTo = { ...identityOf(), ...input.boundTo }
+  signal.throwIfAborted()
   waitingResets.start({
     connectionId,
     groupId,
@@ -256,7 +258,7 @@ async function applyWhenEmpty(context: Context, input: InputOf<'applyWhenEmpty'>
     },
     apply: (signal) =>
       withAppErrors('Changing offsets', () =>
-        changeRunner.run(input, async () => {
+        changeRunner.run({ ...input, signal }, async () => {
           const { groupState, partitions, command } = await createPlan(context, plan, signal)
           assertGroupIsEmpty(groupState, groupId)
           // A leader can fail during the wait. Resetting only the other partitions would leave the group at two times.
@@ -307,7 +309,7 @@ async function restoreSnapshot(
   signal: AbortSignal,
 ) {
   const { connectionId, groupId, snapshotId } = input
-  return changeRunner.run(input, async () => {
+  return changeRunner.run({ ...input, signal }, async () => {
     const { offsets: snapshotOffsets, boundTo } = await snapshots.load({ connectionId, groupId }, snapshotId)
     const client = access.client(connectionId)
     const groupState = await readPositions(client, { groupId, additionalPartitions: snapshotOffsets }, signal)
@@ -332,7 +334,7 @@ async function deleteTopicOffsets(
   signal: AbortSignal,
 ) {
   const { connectionId, groupId, topic } = input
-  return changeRunner.run(input, async () => {
+  return changeRunner.run({ ...input, signal }, async () => {
     const groupState = await readPositions(
       access.client(connectionId),
       { groupId, additionalPartitions: [] },

@@ -2,7 +2,9 @@
  * Manages produce runs, which send many records from one template. Each topic has at most one active run. Runs continue
  * when the window closes.
  */
+
 import type { Clock } from '#broker/base/clock'
+import { raceAbort } from '#broker/base/race-abort'
 import type { AppServices } from '#contract'
 import { listMessages } from '#contract/caveat'
 import { AppError } from '#contract/errors'
@@ -81,9 +83,12 @@ export class ProduceRunManager {
       )
     }
     const id = this.#clock.nowMs().toString(36)
-    const encode = await createPayloadEncoder(
-      [input.value, input.keyPattern ?? { type: 'null' }],
-      this.#schemaCache(this.#access.address(connectionId)),
+    const encode = await raceAbort(
+      createPayloadEncoder(
+        [input.value, input.keyPattern ?? { type: 'null' }],
+        this.#schemaCache(this.#access.address(connectionId)),
+      ),
+      signal,
     )
     const createRecord = createRecordFactory(input, id, { encode, fitter })
     createRecord(0, this.#clock.nowMs()) // validates the template: this call throws if the value does not match its schema

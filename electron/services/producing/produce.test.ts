@@ -126,7 +126,7 @@ describe('producing one record', () => {
       },
       { cancelAtMs: 500 },
     )
-    expect(sentResult.outcome).toMatchObject({ reason: { message: 'cancelled' } })
+    expect(sentResult.outcome).toMatchObject({ reason: { code: 'outcome-unknown' } })
     expect(isAborted).toBe(true)
   })
 

@@ -8,6 +8,7 @@ import { type Clock, delay } from '#broker/base/clock'
 import { int64FromJson, int64ToJson } from '#broker/base/int64'
 import { AppError } from '#contract/errors'
 import type { ProducedRecord, ProduceInput } from '#contract/producing'
+import { RecordWrite } from '../shared/changes/record-write.ts'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
 import type { RecordParts } from '../shared/payloads/topic-fitter.ts'
 import { PRODUCE_TIMEOUT_MS, readTopicMetadata } from '../shared/payloads/topic-sample.ts'
@@ -36,7 +37,8 @@ export interface ProduceOptions {
 }
 
 /**
- * @throws AppError with code `not-found`, `invalid-input`, `broker-error` or `timeout`; the abort reason of the signal.
+ * @throws AppError with code `not-found`, `invalid-input`, `broker-error`, `timeout` or `outcome-unknown`; the abort
+ * reason of the signal if nothing was written.
  */
 export async function produceRecord(options: ProduceOptions): Promise<ProducedRecord> {
   const { input, clock } = options
@@ -47,28 +49,18 @@ export async function produceRecord(options: ProduceOptions): Promise<ProducedRe
   })
   const sizeBytes = (key?.length ?? 0) + (value?.length ?? 0)
   const abortController = new AbortController()
-  const onCancel = () => abortController.abort(options.signal.reason)
-  options.signal.addEventListener('abort', onCancel, { once: true })
   const stopTimer = clock.after(Math.max(1, deadlineMs - clock.monotonicMs()), () => abortController.abort())
-  let mayBeWritten = false
+  const write = new RecordWrite({ clock, signal: options.signal, deadline: abortController.signal })
   const startMs = clock.monotonicMs()
   try {
-    const recordMetadata = await options.producer().send(
-      {
-        topic: input.topic,
-        partition,
-        key,
-        value,
-        headers: input.headers,
-        timestampMs: int64FromJson(input.timestampMs ?? clock.nowMs()),
-      },
-      {
-        signal: abortController.signal,
-        onWriteStateChange: (isPossiblyWritten) => {
-          mayBeWritten = isPossiblyWritten
-        },
-      },
-    )
+    const recordMetadata = await write.send(options.producer(), {
+      topic: input.topic,
+      partition,
+      key,
+      value,
+      headers: input.headers,
+      timestampMs: int64FromJson(input.timestampMs ?? clock.nowMs()),
+    })
     return {
       partition: recordMetadata.partition,
       offset: recordMetadata.offset,
@@ -77,7 +69,12 @@ export async function produceRecord(options: ProduceOptions): Promise<ProducedRe
       elapsedMs: clock.monotonicMs() - startMs,
     }
   } catch (error) {
-    options.signal.throwIfAborted()
+    const { mayBeWritten } = write
+    if (options.signal.aborted && !mayBeWritten) throw toUnsentError(options.signal.reason)
+    if (options.signal.aborted)
+      throw new AppError('outcome-unknown', `It was too late to cancel. ${MAYBE_WRITTEN_TEXT}`, {
+        detail: { mayBeWritten },
+      })
     throw toDeliveryError(error, {
       partitionLabel: describePartition(input.topic, partition),
       mayBeWritten,
@@ -85,7 +82,6 @@ export async function produceRecord(options: ProduceOptions): Promise<ProducedRe
     })
   } finally {
     stopTimer()
-    options.signal.removeEventListener('abort', onCancel)
   }
 }
 

@@ -3,13 +3,16 @@
 import { type KafkaClient, type Producer, partitionForKey } from '#broker'
 import { assert } from '#broker/base/assert'
 import type { Clock } from '#broker/base/clock'
+import { raceAbort } from '#broker/base/race-abort'
 import { listWriteRules } from '#broker/registry-client/write-rules'
 import { sampleText } from '#broker/serde/text-schema'
 import type { AppServices } from '#contract'
+import { AppError } from '#contract/errors'
 import type { Compression, PartEncoding, ProduceInput } from '#contract/producing'
 import type { ConnectionId } from '#contract/values'
 import { Allowance } from '#contract/write-plan'
 import { type LoggedChange, runLoggedChange } from '../shared/changes/logged-change.ts'
+import { findDoubt, isCancellation } from '../shared/changes/outcome.ts'
 import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { listGuesses } from '../shared/payloads/describe-plan.ts'
 import { KeyFollower, type PlacedRecord } from '../shared/payloads/key-follower.ts'
@@ -32,7 +35,7 @@ import { BATCH_BYTES, encodeBatch, RecordFeeds } from './record-feed.ts'
 import { listTimestampCaveats } from './timestamp-caveats.ts'
 import { writeCurl } from './write-curl.ts'
 
-/** A batch of a feed cannot be cancelled. */
+/** The searches of a feed outlast the call that has started them. */
 const NEVER = new AbortController().signal
 
 type OtherServices = Pick<AppServices, 'topics' | 'schemas'>
@@ -107,10 +110,8 @@ export class ProducingService implements ProduceService {
 
   readonly send: ProduceService['send'] = (input, { signal }) =>
     withAppErrors(`Producing to ${input.topic}`, async () => {
-      const encode = await createPayloadEncoder(
-        [input.key, input.value],
-        this.#schemaDecodersFor(input.connectionId),
-      )
+      const schemas = this.#schemaDecodersFor(input.connectionId)
+      const encode = await raceAbort(createPayloadEncoder([input.key, input.value], schemas), signal)
       const change: LoggedChange<Awaited<ReturnType<typeof produceRecord>>> = {
         connectionId: input.connectionId,
         objectName: input.topic,
@@ -131,10 +132,10 @@ export class ProducingService implements ProduceService {
             clock: this.#clock,
             signal,
           })
-        const [producedRecord] = await Promise.all([
-          produce(record),
-          ...(record.furtherPlaces ?? []).map(produce),
-        ])
+        const writes = [produce(record), ...(record.furtherPlaces ?? []).map(produce)] as const
+        const [producedRecord] = await Promise.all(writes).catch((error: unknown) =>
+          explainFailure(error, writes),
+        )
         return {
           ...producedRecord,
           caveats: [...fitter.caveats, ...listTimestampCaveats(fitter.rules, input.timestampMs)],
@@ -163,9 +164,10 @@ export class ProducingService implements ProduceService {
     return { problem: { index, message }, caveats, firstPartition }
   }
 
-  readonly sendBatch: ProduceService['sendBatch'] = (input) =>
+  readonly sendBatch: ProduceService['sendBatch'] = (input, { signal }) =>
     withAppErrors(`Producing to ${input.topic}`, () =>
       this.#feeds.send(input, {
+        signal,
         producer: this.#getOrCreateProducer(input.connectionId, input.compression),
         schemas: this.#schemaDecodersFor(input.connectionId),
         openFollower: async () => this.#openFollower(input, await this.#openFitter(input, NEVER), NEVER),
@@ -262,7 +264,7 @@ export class ProducingService implements ProduceService {
   ) {
     const record: typeof parts & PlacedRecord = { ...parts, partition: input.partition }
     await this.#readBeforeSend(input.topic, () =>
-      this.#openFollower(input, fitter, signal).place([record], input.key),
+      raceAbort(this.#openFollower(input, fitter, signal).place([record], input.key), signal),
     )
     return record
   }
@@ -296,4 +298,17 @@ export class ProducingService implements ProduceService {
     producerByCompression.set(compression, producer)
     return producer
   }
+}
+
+/** A tombstone can go to several partitions. It counts as cancelled only if none of them can have it. */
+async function explainFailure(error: unknown, writes: readonly Promise<unknown>[]): Promise<never> {
+  if (!isCancellation(error)) throw error
+  const results = await Promise.allSettled(writes)
+  if (results.every((result) => result.status === 'rejected' && findDoubt(result.reason) === null))
+    throw error
+  throw new AppError(
+    'outcome-unknown',
+    'It was too late to cancel. The tombstone may have been written to some partitions of its key. Produce it again to reach all of them.',
+    { detail: { mayBeWritten: true } },
+  )
 }

@@ -4,6 +4,7 @@ import { type BatchRecord, BatchSendError, type Producer } from '#broker'
 import type { CancelTimer, Clock } from '#broker/base/clock'
 import { int64FromJson } from '#broker/base/int64'
 import { MASK } from '#broker/base/mask'
+import { raceAbort } from '#broker/base/race-abort'
 import { KIB } from '#broker/base/units'
 import { ValuePacker } from '#broker/client/producer/value-packer'
 import { isJson } from '#broker/serde/text-decoder'
@@ -179,24 +180,28 @@ export class RecordFeeds {
     this.#recordActivity = recordActivity
   }
 
-  /** A batch cannot be cancelled, because the caller would not know which of its records were written. */
+  /** A batch can be cancelled only while it is encoded. Later, the caller would not know which of its records were written. */
   async send(
     input: FeedInput,
     {
       producer,
       schemas,
       openFollower,
+      signal,
     }: {
       readonly producer: Producer
       readonly schemas: SchemaDecoders | null
       readonly openFollower: () => Promise<KeyFollower>
+      readonly signal: AbortSignal
     },
   ) {
     const { feedId, connectionId, topic } = input
-    const follower = this.#feeds.get(feedId)?.follower ?? (await openFollower())
+    const follower = this.#feeds.get(feedId)?.follower ?? (await raceAbort(openFollower(), signal))
     const { fitter } = follower
     const packer = this.#feeds.get(feedId)?.packer ?? new ValuePacker(BATCH_BYTES)
-    const batch = this.#packValues(input, fitter, packer) ?? (await encodeBatch(input, schemas, follower))
+    const batch =
+      this.#packValues(input, fitter, packer) ??
+      (await raceAbort(encodeBatch(input, schemas, follower), signal))
     let problem: BatchProblem | null = batch.problem
     // The user repeats a refused write with a choice, so it should not have begun.
     const isRefused = problem?.choices !== undefined && !this.#feeds.has(feedId)

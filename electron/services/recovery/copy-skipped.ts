@@ -95,6 +95,8 @@ export async function copyRecords(
         ? 'The record was not skipped.'
         : `${isUnsure ? 'At least ' : ''}${copiedCount} of ${rows.length} records were copied, and none was skipped.`
     const message = `${cause.message} ${outcome}${isLeft ? ` The new topic ${topic} was not deleted.` : ''}${advice}`
+    if (cause.code === 'cancelled' && (copiedCount > 0 || isLeft))
+      throw new AppError('broker-error', message, { cause })
     throw cause.withMessage(message)
   }
 }

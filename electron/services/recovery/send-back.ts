@@ -7,14 +7,17 @@ import { KafkaError } from '#broker'
 import { countOf } from '#broker/base/count-of'
 import { groupBy } from '#broker/base/group-by'
 import { describeError } from '#broker/base/logger'
+import { raceAbort } from '#broker/base/race-abort'
 import { KIB } from '#broker/base/units'
 import { advice, type Caveat, incomplete } from '#contract/caveat'
 import { AppError, listChoices } from '#contract/errors'
+import { withGracePeriod } from '../shared/changes/grace-period.ts'
 import {
   describeWriteFailure,
   runLoggedChange,
   toBatchOutcomeFields,
 } from '../shared/changes/logged-change.ts'
+import { RecordWrite } from '../shared/changes/record-write.ts'
 import { withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { withFurtherTombstones } from '../shared/payloads/key-follower.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
@@ -87,8 +90,7 @@ export async function sendBack(
     plan === undefined ? (await planSendBack(context, request, { signal, schemas })).watch : plannedWatch
   if (watch === undefined)
     return { ...NOTHING_SENT, planChange: 'The plan has expired.', skipped: [], caveats: [] }
-  // Like the write, the searches of the fitter cannot be cancelled.
-  const fitter = await LetterFitter.open(input, { ...source, signal: new AbortController().signal })
+  const fitter = await LetterFitter.open(input, { ...source, signal })
   const places = new Set(records.map(positionKey))
   const allHeld = watch.held.filter(({ allowance }) => !allow.includes(allowance))
   const held = allHeld.filter((letter) => places.has(positionKey(letter)))
@@ -111,16 +113,19 @@ export async function sendBack(
     after: `${sent.length} of ${records.length} to ${targets.join(', ')}`,
     ...toBatchOutcomeFields(failures.find(({ mayBeWritten }) => mayBeWritten) ?? failures[0]),
   })
-  const { sent, ...result } = await runLoggedChange(
+  signal.throwIfAborted()
+  const { sent, withdrawn, ...result } = await runLoggedChange(
     context.access,
     { connectionId, objectName: topic, log: { action: 'Send back dead letters', outcome } },
     () =>
       context.writes.track(connectionId, targets, () =>
-        sendRecords(context, { ...input, records: wanted }, { fitter, watch }),
+        sendRecords(context, { ...input, records: wanted }, { fitter, watch, signal }),
       ),
   )
-  // Like the write, this search cannot be cancelled, because the caller must get the result.
-  const race = await watch.readArrivals(source, new AbortController().signal)
+  if (sent.length === 0 && !result.failures.some(({ mayBeWritten }) => mayBeWritten)) signal.throwIfAborted()
+  const race = await withGracePeriod({ signal, clock: context.clock }, (lateSignal) =>
+    watch.readArrivals(source, lateSignal),
+  ).catch((error: unknown) => ({ arrivals: [], gaps: [describeError(error)] }))
   watch.finish(wanted)
   const sentPlaces = new Set(sent.map(positionKey))
   const arrivals = race.arrivals.filter(({ letter }) => sentPlaces.has(positionKey(letter)))
@@ -129,20 +134,24 @@ export async function sendBack(
     ...fitter.caveats.filter(({ code }) => !PLACEMENT_CODES.includes(code)),
     ...describeRace(arrivals, race.gaps),
   ]
-  return { ...result, ...check, sentCount: sent.length, caveats }
+  return { ...result, ...check, skipped: [...check.skipped, ...withdrawn], sentCount: sent.length, caveats }
 }
 
-/** Cannot be cancelled, because the caller would not know which records were written. */
+/** After a cancellation, `withdrawn` lists the records that no broker has received. */
 async function sendRecords(
   context: RecoveryContext,
   input: Input,
-  { fitter, watch }: { readonly fitter: LetterFitter; readonly watch: KeyWatch },
+  {
+    fitter,
+    watch,
+    signal,
+  }: { readonly fitter: LetterFitter; readonly watch: KeyWatch; readonly signal: AbortSignal },
 ) {
   const { connectionId, topic, topicId, editedValue } = input
-  const { signal } = new AbortController()
   const unread = new Map(input.records.map((request) => [positionKey(request), request]))
   const failures: (Request & { message: string; mayBeWritten?: boolean })[] = []
   const sent: Request[] = []
+  const withdrawn: Request[] = []
   const client = context.access.client(connectionId)
   const producer = client.producer({ deliveryTimeoutMs: DELIVERY_TIMEOUT_MS })
   // A size limit applies to the compressed batch. Not every service accepts compression, so it is the second choice.
@@ -151,27 +160,25 @@ async function sendRecords(
     unread.delete(positionKey(request))
     let writtenCount = 0
     const writes = withFurtherTombstones([record]).records.map(async (placed) => {
-      let mayBeWritten = false
-      const options = { onWriteStateChange: (isPossible: boolean) => (mayBeWritten = isPossible) }
+      const write = new RecordWrite({ clock: context.clock, signal })
       try {
-        const written = await producer.send(placed, options).catch((error: unknown) => {
+        const written = await write.send(producer, placed).catch((error: unknown) => {
           if (!(error instanceof KafkaError && error.errorName === 'MESSAGE_TOO_LARGE')) throw error
-          return compressor.send(placed, options)
+          return write.send(compressor, placed)
         })
         watch.noteWrite(record.topic, written)
         writtenCount += 1
         return []
       } catch (error) {
-        return [{ error, mayBeWritten }]
+        return [{ error, mayBeWritten: write.mayBeWritten }]
       }
     })
-    const [failure] = (await Promise.all(writes)).flat()
+    const errors = (await Promise.all(writes)).flat()
+    const mayBeWritten = writtenCount > 0 || errors.some((each) => each.mayBeWritten)
+    const [failure] = errors
     if (failure === undefined) sent.push(request)
-    else
-      failures.push({
-        ...request,
-        ...describeWriteFailure(failure.error, failure.mayBeWritten || writtenCount > 0),
-      })
+    else if (failure.error === signal.reason && !mayBeWritten) withdrawn.push(request)
+    else failures.push({ ...request, ...describeWriteFailure(failure.error, mayBeWritten) })
   }
   const prepare = async (rows: readonly HeaderRow[]) => {
     const sources = await readSources(context, connectionId, rows)
@@ -201,7 +208,7 @@ async function sendRecords(
     for await (const event of scanLetters(context, input, signal)) {
       if (event.type === 'records') {
         const rows = event.records.filter((row) => unread.has(positionKey(row)))
-        await sendInOrder(await prepare(rows), send)
+        await sendInOrder(await raceAbort(prepare(rows), signal), send)
       } else if (event.type === 'progress') [readProblem] = listProblems(event)
     }
   } catch (error) {
@@ -211,13 +218,19 @@ async function sendRecords(
     await Promise.all([producer.close(), compressor.close()])
   }
   for (const request of unread.values())
-    failures.push({ ...request, message: readProblem ?? `The record no longer exists in ${topic}.` })
+    if (signal.aborted) withdrawn.push(request)
+    else failures.push({ ...request, message: readProblem ?? `The record no longer exists in ${topic}.` })
   const storageProblem = await rememberSent(
     context.database,
     { ...input, atMs: context.clock.nowMs() },
     sent,
   ).then(() => null, describeError)
-  return { sent, failures, storageProblem }
+  return {
+    sent,
+    failures,
+    withdrawn: withdrawn.map(({ partition, offset }) => ({ partition, offset })),
+    storageProblem,
+  }
 }
 
 async function sendInOrder(deliveries: readonly Delivery[], send: (delivery: Delivery) => Promise<void>) {

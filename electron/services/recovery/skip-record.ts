@@ -87,8 +87,9 @@ export async function skipRecord(
     reason: recordCount === 1 ? 'Skip one record' : `Skip ${recordCount} records`,
     ...(input.topicId && { identity: { [toTopicKey(topic)]: input.topicId } }),
   }
+  // Kafka cannot take the copies back, so the commit follows them even after a cancellation.
   return context.services.changes
-    .apply(toResetInput(change), { signal })
+    .apply(toResetInput(change), deadLetterTopic === null ? { signal } : new AbortController())
     .then(requireResetResult)
     .catch((cause: unknown) => {
       if (deadLetterTopic === null) throw cause

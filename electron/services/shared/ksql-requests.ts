@@ -1,5 +1,7 @@
 /** Calls the routes under `/loupe` of a connection's streaming SQL server. Every route answers with lines of JSON. */
+
 import { systemRuntime } from '#broker'
+import { raceAbort } from '#broker/base/race-abort'
 import type { HttpEndpoint } from '#broker/http/http-client'
 import { ServiceClient } from '#broker/http/service-client'
 import type { ServiceError } from '#broker/http/service-error'
@@ -27,7 +29,7 @@ export function createKsqlRequests(servers: KsqlEndpoints) {
     { connectionId, ...body }: Input,
     { signal }: CallContext,
   ): AsyncGenerator<unknown> {
-    const endpoint = await servers.endpointOf(connectionId)
+    const endpoint = await raceAbort(servers.endpointOf(connectionId), signal)
     const client = new ServiceClient(systemRuntime, endpoint, { name: 'The streaming SQL server', toError })
     for await (const line of client.readLines({ path: `loupe/${route}`, body, signal }))
       yield JSON.parse(line)

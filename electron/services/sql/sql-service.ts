@@ -42,7 +42,7 @@ import { readTopicFormats } from '../shared/payloads/topic-formats.ts'
 import { APP_WORKERS } from '../shared/runtime/app-workers.ts'
 import { isForeignFileName } from '../shared/runtime/export-file.ts'
 import type { JobRunner } from '../shared/runtime/job-runner.ts'
-import { ServiceThread } from '../shared/runtime/service-thread.ts'
+import { ServiceThread, untilAnswered } from '../shared/runtime/service-thread.ts'
 import {
   type EngineSettings,
   engineContract,
@@ -147,7 +147,7 @@ export class SqlService {
           )
         await (await this.#getEngine()).export(
           { ...this.#getVisibleResult(runId), format, csvForm, filePath },
-          context,
+          untilAnswered(context),
         )
         return { filePath }
       },
@@ -190,7 +190,7 @@ export class SqlService {
       addFile: (chunk) =>
         withSqlErrors('Adding the file', () => writeFileChunk(filesFolder, chunk)).then(() => ({})),
       deleteSnapshots: async (_, context) =>
-        (await this.#getEngine()).deleteSnapshots({ folder }, context).then(() => ({})),
+        (await this.#getEngine()).deleteSnapshots({ folder }, untilAnswered(context)).then(() => ({})),
     }
   }
 

@@ -45,6 +45,7 @@ export async function startLocalCopy(
     throw new AppError('invalid-input', `A local copy supports only the kinds ${KINDS.join(', ')}.`)
   if (isSameCluster(await readMetadata(source), await readMetadata(target)))
     throw new AppError('invalid-input', 'The source and the target are the same cluster.')
+  source.context.signal.throwIfAborted()
   const { id } = parts.jobs.start({
     connectionId: target.connectionId,
     title: `Copy ${nameOf(source)} to ${nameOf(target)}`,

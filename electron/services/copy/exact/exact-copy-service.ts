@@ -85,8 +85,9 @@ export function createExactCopyService(parts: ExactCopyParts): Service {
       return plan
     },
     preview: async (input, context) => (await thread.client()).exact.preview(await toCall(input), context),
-    start: async ({ file, isMasked, ...input }) => {
+    start: async ({ file, isMasked, ...input }, { signal }) => {
       const { rules, ...planned } = await toCall(input)
+      signal.throwIfAborted()
       if (!isMasked && planned.address.masking !== undefined)
         throw new AppError(
           'invalid-input',

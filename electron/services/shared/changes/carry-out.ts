@@ -1,14 +1,17 @@
 /**
  * Sends changes, and finds out what became of them. A request without an answer is never repeated blindly: Loupe reads
- * the cluster first, and repeats the request only if the object is still as it was.
+ * the cluster first, and repeats the request only if the object is still as it was. After a cancellation, it sends
+ * nothing more, and only reads what became of the requests that were sent.
  */
 
 import { assert, assertNever } from '#broker/base/assert'
 import { type Clock, delay } from '#broker/base/clock'
+import { raceAbort } from '#broker/base/race-abort'
 import { isKafkaError } from '#broker/client/failures'
 import type { ClusterView } from '../cluster/cluster-view.ts'
 import { inParallel } from '../runtime/in-parallel.ts'
-import { APPLIED, findDoubt, type Outcome, toOutcome, type UnknownOutcome } from './outcome.ts'
+import { withGracePeriod } from './grace-period.ts'
+import { APPLIED, findDoubt, notSent, type Outcome, toOutcome, type UnknownOutcome } from './outcome.ts'
 
 /**
  * What the cluster shows of a change that was sent:
@@ -35,8 +38,8 @@ export interface Delivery<Item> {
   readonly signal: AbortSignal
   /** Returns one outcome for each item. An error that it throws counts for all. */
   readonly send: (items: readonly Item[]) => Promise<readonly Outcome[]>
-  /** Rejects if the object cannot be read. */
-  readonly readBack: (item: Item) => Promise<Reading>
+  /** Rejects if the object cannot be read. Its signal outlasts a cancellation for a moment. */
+  readonly readBack: (item: Item, signal: AbortSignal) => Promise<Reading>
   /** True if a change takes several requests, so that a refusal does not prove that nothing has changed. */
   readonly isStepwise?: boolean | undefined
   /** Starts the text of a refusal. */
@@ -50,6 +53,8 @@ export function sentOnce(signal: AbortSignal) {
 
 /** Returns one outcome for each item, in order. Never rejects because of the cluster or the signal. */
 export async function carryOut<Item>(items: readonly Item[], delivery: Delivery<Item>): Promise<Outcome[]> {
+  const { signal } = delivery
+  if (signal.aborted) return items.map(() => notSent(signal))
   const outcomes = new Map<Item, Outcome>()
   let openItems = items
   for (let sendCount = 1; openItems.length > 0; sendCount += 1) {
@@ -61,11 +66,13 @@ export async function carryOut<Item>(items: readonly Item[], delivery: Delivery<
         ? reply.isChecked !== true
         : reply.state === 'not-applied' && (sendCount > 1 || delivery.isStepwise === true)
     const mayRepeat = (reply: Outcome | undefined) =>
-      sendCount < MAX_SEND_COUNT && reply?.state === 'unknown' && reply.doubt === 'lost'
-    const readings = await readAll(
-      [...replies].flatMap(([item, reply]) => (needsReading(reply) ? [item] : [])),
-      delivery,
-      (item, reading) => reading === 'applied' || mayRepeat(replies.get(item)),
+      sendCount < MAX_SEND_COUNT && !signal.aborted && reply?.state === 'unknown' && reply.doubt === 'lost'
+    const readings = await withGracePeriod(delivery, (lateSignal) =>
+      readAll(
+        [...replies].flatMap(([item, reply]) => (needsReading(reply) ? [item] : [])),
+        { ...delivery, signal: lateSignal },
+        (item, reading) => reading === 'applied' || mayRepeat(replies.get(item)),
+      ),
     )
     for (const [item, reply] of replies)
       outcomes.set(item, needsReading(reply) ? judge(reply, readings.get(item)) : reply)
@@ -144,7 +151,7 @@ async function readAll<Item>(
       readings.delete(item)
       if (failures.length > 0) return // the other reads would wait for the same link
       try {
-        readings.set(item, await readBack(item))
+        readings.set(item, await raceAbort(readBack(item, signal), signal))
       } catch (error) {
         if (findDoubt(error) !== null) failures.push(error)
       }

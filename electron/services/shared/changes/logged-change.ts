@@ -96,6 +96,7 @@ export interface CheckedRequest {
 /** For a change that can be read back. */
 export async function runCheckedRequest(access: ClusterAccess, change: CheckedRequest): Promise<Outcome> {
   const { request, signal } = change
+  signal.throwIfAborted()
   const entry = { ...change.entry, key: randomUUID() }
   const client = access.client(entry.connectionId)
   await access.recordAhead([{ ...entry, ...toOutcomeFields(UNANSWERED, request) }])
@@ -104,7 +105,7 @@ export async function runCheckedRequest(access: ClusterAccess, change: CheckedRe
     client,
     operationName: entry.action,
     send: async () => [await change.send()],
-    readBack: () => readBack(client, request, signal),
+    readBack: (_, lateSignal) => readBack(client, request, lateSignal),
   })
   assert(outcome !== undefined, 'the request has an outcome')
   const undo = mayHaveEffect(outcome) ? (entry.undo ?? null) : null

@@ -46,10 +46,17 @@ export function notApplied(reason: string): Outcome {
   return { state: 'not-applied', reason }
 }
 
+/** For a change whose call was cancelled before any of it was sent. */
+export function notSent(signal: AbortSignal): Outcome {
+  return { state: 'not-applied', reason: 'Not sent, because the call was cancelled.', cause: signal.reason }
+}
+
 /** Returns the outcome that the reply to a request proves. The request must have been sent only once. */
 export function toOutcome(error: unknown, operationName = 'The change'): Outcome {
   if (error === null || error === undefined) return APPLIED
   const doubt = findDoubt(error)
+  if (doubt === 'late' && isCancellation(error))
+    return { state: 'unknown', reason: 'The call was cancelled while Loupe waited for the answer.', doubt }
   return doubt === null
     ? { state: 'not-applied', reason: describeError(toAppError(error, operationName)), cause: error }
     : { state: 'unknown', reason: asSentence(describeError(error)), doubt }
@@ -103,6 +110,10 @@ export function requireApplied(outcome: Outcome): void {
   const message = String(describeOutcome(outcome))
   if (outcome.state === 'unknown') throw new AppError('outcome-unknown', message)
   throw outcome.cause ?? new AppError('broker-error', message)
+}
+
+export function isCancellation(error: unknown): boolean {
+  return error instanceof AppError && error.code === 'cancelled'
 }
 
 function findKafkaDoubt({ errorName }: KafkaError): Doubt | null {

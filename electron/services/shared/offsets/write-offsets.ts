@@ -1,12 +1,14 @@
 /** Writes the offsets of a group and reads them back. */
+
 import { type KafkaClient, KafkaError } from '#broker'
 import { assert } from '#broker/base/assert'
 import type { Clock } from '#broker/base/clock'
 import { clampInt64, int64ToJson } from '#broker/base/int64'
 import { describeError } from '#broker/base/logger'
 import { partitionKey } from '#broker/base/partition-key'
-import { carryOut, combineReadings, compareValue, type Reading } from '../changes/carry-out.ts'
-import { combineErrors, type Outcome } from '../changes/outcome.ts'
+import { carryOut, combineReadings, compareValue, type Reading, sentOnce } from '../changes/carry-out.ts'
+import { withGracePeriod } from '../changes/grace-period.ts'
+import { combineErrors, findDoubt, type Outcome } from '../changes/outcome.ts'
 import { formatItemError } from '../cluster/cluster-access.ts'
 import type { ClusterView } from '../cluster/cluster-view.ts'
 import { isRefusal } from '../rights/refusals.ts'
@@ -16,6 +18,7 @@ import { type GroupPosition, type GroupState, readPositions, type TopicPartition
 
 export interface GroupOffsetsChange {
   readonly clock: Clock
+  readonly signal: AbortSignal
   readonly groupId: string
   /** The state of the group before the change. */
   readonly positions: GroupState
@@ -27,15 +30,12 @@ interface PartitionChangeResult extends PartitionResult {
   readonly isRejectedAsNonEmpty: boolean
 }
 
-const WRITE_OPTIONS = { timeoutMs: COORDINATOR_TIMEOUT_MS, isSentOnce: true }
-
-/** Returns the outcome, and what the cluster has stored for each partition. It cannot be cancelled. */
+/** Returns the outcome, and what the cluster has stored for each partition. A change that was not sent has no partitions. */
 export async function changeOffsets(
   client: ClusterView,
   change: GroupOffsetsChange,
 ): Promise<{ readonly outcome: Outcome; readonly partitions: PartitionChangeResult[] }> {
-  const { groupId, changes, clock } = change
-  const { signal } = new AbortController()
+  const { groupId, changes, clock, signal } = change
   const errors = new Map<string, KafkaError | null>()
   const before = change.positions.positions.map((row) => ({ ...row, offset: row.committedOffset }))
   const [outcome] = await carryOut([change], {
@@ -49,12 +49,17 @@ export async function changeOffsets(
       for (const reply of replies) errors.set(partitionKey(reply), reply.error)
       return [combineErrors([...errors.values()])]
     },
-    readBack: () => readOffsetsBack(client, { groupId, before, after: changes }, signal),
+    readBack: (_, lateSignal) => readOffsetsBack(client, { groupId, before, after: changes }, lateSignal),
   })
   assert(outcome !== undefined, 'the change has an outcome')
+  if (errors.size === 0) return { outcome, partitions: [] }
   // If this reading fails, the replies tell the result of each partition.
   const positions =
-    outcome.state === 'unknown' ? null : await readVisiblePositions(client, change, signal).catch(() => null)
+    outcome.state === 'unknown'
+      ? null
+      : await withGracePeriod(change, (lateSignal) => readVisiblePositions(client, change, lateSignal)).catch(
+          () => null,
+        )
   const beforeByKey = new Map(before.map((row) => [partitionKey(row), row.offset]))
   const partitions = changes.map((row) => {
     const key = partitionKey(row)
@@ -136,28 +141,37 @@ async function writeOffsets(
   change: GroupOffsetsChange,
 ): Promise<readonly WriteOutcome[]> {
   const { admin } = client
-  const { groupId, changes, positions } = change
+  const { groupId, changes, positions, signal } = change
   if (positions.isShareGroup) return writeShareGroupOffsets(client, change)
   const newOffsets = changes.flatMap(({ offset, ...rest }) => (offset === null ? [] : [{ ...rest, offset }]))
   const deletions = changes.filter(({ offset }) => offset === null)
   const commitOutcomes =
-    newOffsets.length === 0 ? [] : await admin.alterGroupOffsets(groupId, newOffsets, WRITE_OPTIONS)
+    newOffsets.length === 0 ? [] : await admin.alterGroupOffsets(groupId, newOffsets, toWriteOptions(signal))
   if (deletions.length === 0) return commitOutcomes
   // A failed deletion must not hide the results of the commit.
   const deletionOutcomes = await admin
-    .deleteGroupOffsets(groupId, deletions, WRITE_OPTIONS)
+    .deleteGroupOffsets(groupId, deletions, toWriteOptions(signal))
     .catch((error: unknown) => deletions.map((row) => ({ ...row, error: toKafkaError(error) })))
   return [...commitOutcomes, ...deletionOutcomes]
 }
 
 function toKafkaError(error: unknown): KafkaError {
-  return error instanceof KafkaError ? error : new KafkaError('NETWORK_EXCEPTION', describeError(error))
+  if (error instanceof KafkaError) return error
+  // As after a timeout, a cancelled request can still be under way.
+  return new KafkaError(
+    findDoubt(error) === 'late' ? 'REQUEST_TIMED_OUT' : 'NETWORK_EXCEPTION',
+    describeError(error),
+  )
+}
+
+function toWriteOptions(signal: AbortSignal) {
+  return { ...sentOnce(signal), timeoutMs: COORDINATOR_TIMEOUT_MS }
 }
 
 /** Alters and deletes the offsets of a share group. Kafka can delete them only per topic, not per partition. */
 async function writeShareGroupOffsets(
   { admin }: KafkaClient,
-  { groupId, changes, positions }: GroupOffsetsChange,
+  { groupId, changes, positions, signal }: GroupOffsetsChange,
 ): Promise<readonly WriteOutcome[]> {
   const newOffsets = changes.flatMap(({ topic, partition, offset }) =>
     offset === null ? [] : [{ topic, partition, offset: clampInt64(offset) }],
@@ -175,12 +189,12 @@ async function writeShareGroupOffsets(
   const outcomes =
     topicsToDelete.length === 0
       ? []
-      : await admin.deleteShareGroupOffsets(groupId, topicsToDelete, WRITE_OPTIONS)
+      : await admin.deleteShareGroupOffsets(groupId, topicsToDelete, toWriteOptions(signal))
   const errorByTopic = new Map(outcomes.map(({ name, error }) => [name, error]))
   return [
     ...(newOffsets.length === 0
       ? []
-      : await admin.alterShareGroupOffsets(groupId, newOffsets, WRITE_OPTIONS)),
+      : await admin.alterShareGroupOffsets(groupId, newOffsets, toWriteOptions(signal))),
     ...deletions.map(({ topic, partition }) => ({
       topic,
       partition,

@@ -1,11 +1,12 @@
 /** Runs services in a worker thread. The thread starts on the first call, and ends when idle. The next call starts it again. */
 
+import { randomUUID } from 'node:crypto'
 import { describeError, type Logger } from '#broker/base/logger'
 import { MINUTE_MS } from '#broker/base/units'
 import { type RunningWorker, startWorker } from '#broker/cluster/start-worker'
 import type { WorkerEntry } from '#broker/cluster/worker-entries'
 import { type ClientHandle, createClient } from '#contract/client'
-import type { Client, Contract } from '#contract/define'
+import type { CallContext, CallOptions, Client, Contract } from '#contract/define'
 import { createMessagePortTransport } from '../../../host/message-port-transport.ts'
 
 /** An idle thread holds about 25 MB, and a start takes a few hundred milliseconds. */
@@ -25,6 +26,11 @@ export interface ServiceThreadOptions<C extends Contract> {
    */
   readonly contract: C
   readonly logger: Logger
+}
+
+/** The options of a call that changes something. After a cancellation, it waits for the thread to tell its outcome. */
+export function untilAnswered({ signal }: CallContext): CallOptions {
+  return { signal, requestId: randomUUID() }
 }
 
 export class ServiceThread<C extends Contract> {
