@@ -53,7 +53,12 @@ export function GuardProvider({ children }: { readonly children: ReactNode }) {
   const [pendingConfirmation, setPendingConfirmation] = useState<PendingConfirmation | null>(null)
   const askForConfirmation = useCallback<AskForConfirmation>(
     (request, mustTypeName) =>
-      new Promise((resolve) => setPendingConfirmation({ request, mustTypeName, resolve })),
+      new Promise((resolve) =>
+        setPendingConfirmation((previous) => {
+          previous?.resolve(null) // a new question replaces the one before it, whose action must end
+          return { request, mustTypeName, resolve }
+        }),
+      ),
     [],
   )
   const closeWithAnswer = (answer: { readonly confirmation?: string } | null) => {
