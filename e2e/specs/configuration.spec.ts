@@ -56,7 +56,7 @@ test('opens a folder, checks and completes a file, and applies its plan', async 
   await page.keyboard.press('Shift+End')
   await page.keyboard.type('parti')
   await expect(page.locator('.suggest-widget')).toContainText('partitions')
-  await page.keyboard.press('Enter')
+  await page.keyboard.press('Tab')
   await page.keyboard.type('4')
   await page.reload()
   await click(page, 'Save')

@@ -79,7 +79,7 @@ test('autocompletes column names, underlines errors, and stops a running query',
   await expectAccessible(page)
   await page.keyboard.type('o.tot')
   await expect(page.locator('.suggest-widget .focused')).toContainText('totalCents')
-  await page.keyboard.press('Enter')
+  await page.keyboard.press('Tab')
   await expect(queryEditor(page)).toContainText('o.totalCents')
 
   await runQuery(page, 'SELECT sum(a.range * b.range) FROM range(9999999) a, range(999999) b;')

@@ -82,6 +82,12 @@ function MonacoEditor(props: CodeEditorProps) {
       newEditor.trigger('loupe', 'hideSuggestWidget', null)
       latestProps.current.onSubmit?.()
     })
+    // Enter starts a new line, unless the user has just asked for the suggestions or has moved among them.
+    newEditor.onKeyDown(({ browserEvent: { key, ctrlKey } }) => {
+      const isChoosing = key === 'ArrowDown' || key === 'ArrowUp' || (ctrlKey && key === ' ')
+      if (isChoosing) newEditor.updateOptions({ acceptSuggestionOnEnter: 'on' })
+    })
+    newEditor.onDidChangeModelContent(() => newEditor.updateOptions({ acceptSuggestionOnEnter: 'off' }))
     newEditor.onDidChangeCursorSelection(({ selection }) => {
       const model = newEditor.getModel()
       if (model === null) return
@@ -251,6 +257,7 @@ const STATIC_OPTIONS = {
   unusualLineTerminators: 'off',
   occurrencesHighlight: 'off',
 
+  acceptSuggestionOnEnter: 'off',
   wordBasedSuggestions: 'off',
   suggest: { showIcons: false, showStatusBar: false },
   scrollbar: { verticalScrollbarSize: 8, horizontalScrollbarSize: 8, useShadows: false },
@@ -265,7 +272,6 @@ function optionsFromProps(props: CodeEditorProps) {
     lineNumbers: props.hidesLineNumbers === true ? ('off' as const) : ('on' as const),
     lineNumbersMinChars: 3,
     quickSuggestions: props.language === 'yaml' ? { other: true, strings: true } : props.language === 'sql',
-    acceptSuggestionOnEnter: ['sql', 'yaml'].includes(props.language) ? ('smart' as const) : ('on' as const),
     placeholder: props.placeholder ?? '',
   }
 }
