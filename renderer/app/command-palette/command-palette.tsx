@@ -1,4 +1,5 @@
 import { Modal } from '@mantine/core'
+import { useIsFetching } from '@tanstack/react-query'
 import { useEffect, useId, useRef } from 'react'
 import { MAX_LINK_CHARACTERS } from '#contract/logic/app-links'
 import { KeyHint } from '../../ui/key-hint.tsx'
@@ -40,6 +41,7 @@ function PaletteContent({ onClose, shellActions }: Omit<CommandPaletteProps, 'is
     shellActions,
     onClose,
   )
+  const isLoading = useIsFetching({ predicate: ({ state }) => state.status === 'pending' }) > 0
   const listId = useId()
   const listRef = useRef<HTMLDivElement>(null)
   useEffect(() => {
@@ -84,9 +86,11 @@ function PaletteContent({ onClose, shellActions }: Omit<CommandPaletteProps, 'is
         ))}
         {rows.length === 0 && (
           <div className="palette-none">
-            {query === ''
-              ? 'This cluster has no resources for this action.'
-              : `No results for “${query}” on the connected clusters.`}
+            {isLoading
+              ? 'Loading…'
+              : query === ''
+                ? 'This cluster has no resources for this action.'
+                : `No results for “${query}” on the connected clusters.`}
           </div>
         )}
       </div>

@@ -58,6 +58,8 @@ export interface StatsView<T> {
   readonly error: unknown
   /** True if the current batch takes longer than `SLOW_AFTER_MS`. */
   readonly isSlow: boolean
+  /** True while `needsAllRows` is set and some rows still wait for their statistics. A filter can then miss rows. */
+  readonly isLoadingAll: boolean
   /** When the oldest statistics of the visible rows were read. Infinity if none are loaded. */
   readonly oldestReadAtMs: number
   /** Reads the list again, and then the statistics of all its rows. For an export. */
@@ -116,7 +118,8 @@ export function useBatchedStats<T>(source: StatsSource<T>, request: StatsRequest
     (oldestMs, name) => Math.min(oldestMs, data.get(name)?.readAtMs ?? oldestMs),
     Infinity,
   )
-  return { statsByName: data, error, isSlow, oldestReadAtMs, readAll }
+  const isLoadingAll = needsAllRows && error === null && allNames.some((name) => !data.has(name))
+  return { statsByName: data, error, isSlow, isLoadingAll, oldestReadAtMs, readAll }
 }
 
 /**

@@ -61,6 +61,7 @@ export function GroupsPage() {
     statsByName,
     error: statsError,
     isSlow,
+    isLoadingAll,
     oldestReadAtMs,
     readAll,
   } = useGroupSummaries({ visibleNames, allNames: groupIds, needsAllRows })
@@ -132,7 +133,7 @@ export function GroupsPage() {
         storageKey="groups"
         csv={{ isIncomplete: caveats.length > 0, readAll }}
         preferences={preferences}
-        isLoading={groupsQuery.isPending}
+        isLoading={groupsQuery.isPending || (rows.length === 0 && filter.needsStats && isLoadingAll)}
         error={
           groupsQuery.isError && groupsQuery.data === undefined ? (
             <QueryFailure what="Consumer groups" query={groupsQuery} />

@@ -154,7 +154,10 @@ export function SchemasPage() {
             shouldReuseRowElements
             storageKey="schemas"
             preferences={preferences}
-            isLoading={subjectsQuery.isPending}
+            isLoading={
+              subjectsQuery.isPending ||
+              (rows.length === 0 && (subjectsQuery.isPlaceholderData || stats.isLoadingAll))
+            }
             empty={
               <NoSubjects
                 isFiltered={filterText !== '' || type !== null}

@@ -78,7 +78,12 @@ export function TopicsPage() {
     [topicsQuery.data, includesInternal],
   )
   const needsAllRows = filter.needsStats || STATS_COLUMN_IDS.has(preferences.sort?.columnId ?? '')
-  const { rows: allRows, loadedCount, stats } = useTopicRows(topics, { visibleNames, needsAllRows })
+  const {
+    rows: allRows,
+    loadedCount,
+    stats,
+    isLoadingValues,
+  } = useTopicRows(topics, { visibleNames, needsAllRows })
   const sortedRows = useSortedRows(allRows, topicColumns, preferences.sort)
   const rows = useMemo(() => sortedRows.filter(filter.test), [sortedRows, filter])
   const onVisibleRows = useCallback(
@@ -152,7 +157,7 @@ export function TopicsPage() {
         shouldReuseRowElements
         storageKey="topics"
         preferences={preferences}
-        isLoading={topicsQuery.isPending}
+        isLoading={topicsQuery.isPending || (rows.length === 0 && isLoadingValues)}
         error={
           topicsQuery.isError && topicsQuery.data === undefined ? (
             <QueryFailure what="Topics" query={topicsQuery} />

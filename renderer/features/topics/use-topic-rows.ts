@@ -27,6 +27,8 @@ export interface TopicRows {
   /** Number of topics whose statistics are loaded. Always 0 unless the caller needs the statistics of all topics. */
   readonly loadedCount: number
   readonly stats: StatsView<TopicStats>
+  /** True while statistics or lags that a filter can need are loading. */
+  readonly isLoadingValues: boolean
 }
 
 /** Combines topics with their statistics, lag and rates. Data for the visible topics is loaded first. */
@@ -39,7 +41,7 @@ export function useTopicRows(
   const stats = useTopicStats({ visibleNames, allNames, needsAllRows })
   const { statsByName } = stats
   const { statsByName: ratesByName } = useTopicRates(visibleNames)
-  const { getTopicLag, lagGap } = useTopicLags()
+  const { getTopicLag, lagGap, isPending } = useTopicLags()
   const rows = useMemo(
     () =>
       topics.map((topic) =>
@@ -57,7 +59,7 @@ export function useTopicRows(
     () => (needsAllRows ? allNames.filter((name) => statsByName.has(name)).length : 0),
     [needsAllRows, allNames, statsByName],
   )
-  return { rows, loadedCount, stats }
+  return { rows, loadedCount, stats, isLoadingValues: stats.isLoadingAll || isPending }
 }
 
 /**
@@ -65,14 +67,15 @@ export function useTopicRows(
  * topic, and undefined while the lags load.
  */
 function useTopicLags() {
-  const { data } = useQuery(topicQueries.lags(useClient(), useConnectionId()))
+  const { data, isPending } = useQuery(topicQueries.lags(useClient(), useConnectionId()))
   return useMemo(() => {
     const lagByTopic = new Map(data?.lags.map((lag) => [lag.topic, lag]))
     return {
       getTopicLag: (topic: string): TopicLag | null | undefined => data && (lagByTopic.get(topic) ?? null),
       lagGap: explainCaveats(data?.caveats, 'groups') ?? undefined,
+      isPending,
     }
-  }, [data])
+  }, [data, isPending])
 }
 
 function useTopicRates(visibleNames: readonly string[]): StatsView<TopicRates> {

@@ -52,13 +52,14 @@ export function AclMatrix({ listing, draft, onCheck, onDelete }: AclMatrixProps)
   const [filter, setFilter] = useFilterText()
   const [appliedFilter] = useDebouncedValue(filter, DEBOUNCE_MS)
   const [host] = useDebouncedValue(draft.host.trim() || ACL_WILDCARD, DEBOUNCE_MS)
-  const { data: topics } = useQuery({
+  const { data: topics, isLoading: isLoadingTopics } = useQuery({
     ...topicQueries.list(client, connectionId),
     select: (allTopics) =>
       allTopics.toSorted((a, b) => Number(isPlumbing(a)) - Number(isPlumbing(b))).map(({ name }) => name),
   })
-  const groups = useQuery({ ...groupQueries.list(client, connectionId), enabled: type === 'GROUP' }).data
-    ?.groups
+  const groupsQuery = useQuery({ ...groupQueries.list(client, connectionId), enabled: type === 'GROUP' })
+  const groups = groupsQuery.data?.groups
+  const isLoadingNames = type === 'TOPIC' ? isLoadingTopics : groupsQuery.isLoading
   const users = useQuery(aclQueries.users(client, connectionId)).data
   const findings = useMemo(
     () => findAclProblems(listing, { topics, users: users?.map(({ name }) => name) }),
@@ -126,7 +127,7 @@ export function AclMatrix({ listing, draft, onCheck, onDelete }: AclMatrixProps)
           others.
         </Notice>
       )}
-      {matrixQuery.data === undefined ? (
+      {matrixQuery.data === undefined || isLoadingNames ? (
         matrixQuery.isError ? (
           <QueryFailure what="The matrix" query={matrixQuery} />
         ) : (
