@@ -1,4 +1,4 @@
-import { QueryClient } from '@tanstack/react-query'
+import { type QueryCache, QueryClient } from '@tanstack/react-query'
 import { backoffMs } from '#broker/base/backoff'
 import { AppError } from '#contract/errors'
 import { paceInterval, readsWholeCluster } from '../bridge/query-pace.ts'
@@ -28,6 +28,7 @@ export function createQueryClient(): QueryClient {
       mutations: { retry: false, networkMode: 'always' },
     },
   })
+  keepErrorsWhileRefetching(client.getQueryCache())
   const withDefaults = client.defaultQueryOptions.bind(client)
   client.defaultQueryOptions = (givenOptions) => {
     const options = withDefaults(givenOptions)
@@ -43,4 +44,22 @@ export function createQueryClient(): QueryClient {
     }
   }
   return client
+}
+
+/**
+ * TanStack Query sets a query without data back to `pending` whenever it fetches. Loupe keeps the error on the screen until
+ * the next response, as it keeps data. Otherwise, each poll would unmount the editors and dialogs that an error has led to.
+ */
+function keepErrorsWhileRefetching(cache: QueryCache): void {
+  const shownErrors = new WeakMap<object, Error>()
+  cache.subscribe((event) => {
+    const { query } = event
+    if (query.getObserversCount() === 0) shownErrors.delete(query)
+    else if (event.type === 'updated') {
+      const error = event.action.type === 'fetch' ? shownErrors.get(query) : undefined
+      if (error !== undefined) query.setState({ status: 'error', error })
+      else if (query.state.error === null) shownErrors.delete(query)
+      else shownErrors.set(query, query.state.error)
+    }
+  })
 }

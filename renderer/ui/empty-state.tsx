@@ -26,13 +26,21 @@ export interface ErrorStateProps {
   /** Describes the problem, its effect, and what the user can do. */
   readonly message: string
   readonly onRetry?: (() => void) | undefined
+  readonly isRetrying?: boolean
   /** Error codes and names, collapsed by default. */
   readonly details?: Readonly<Record<string, string>> | undefined
   /** Further actions. */
   readonly children?: ReactNode
 }
 
-export function ErrorState({ title, message, onRetry, details, children }: ErrorStateProps) {
+export function ErrorState({
+  title,
+  message,
+  onRetry,
+  isRetrying = false,
+  details,
+  children,
+}: ErrorStateProps) {
   const [areDetailsOpen, setAreDetailsOpen] = useState(false)
   const detailEntries = Object.entries(details ?? {})
   return (
@@ -40,7 +48,11 @@ export function ErrorState({ title, message, onRetry, details, children }: Error
       <p className="empty-title">{title}</p>
       <p className="empty-text">{message}</p>
       <div className="empty-action row">
-        {onRetry !== undefined && <Button onClick={onRetry}>Retry</Button>}
+        {onRetry !== undefined && (
+          <Button isBusy={isRetrying} onClick={onRetry}>
+            Retry
+          </Button>
+        )}
         {children}
         {detailEntries.length > 0 && (
           <Button

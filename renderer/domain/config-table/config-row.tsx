@@ -164,6 +164,10 @@ interface ConfigEditorProps {
 }
 
 function ConfigEditor({ name, editState, onDraftChange, onSave, onStage, onCancel }: ConfigEditorProps) {
+  const input = useRef<HTMLInputElement>(null)
+  useEffect(() => {
+    if (!editState.isBusy) input.current?.focus()
+  }, [editState.isBusy])
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter') onSave()
     else if (event.key === 'Escape') {
@@ -178,9 +182,7 @@ function ConfigEditor({ name, editState, onDraftChange, onSave, onStage, onCance
         value={editState.draft}
         onChange={onDraftChange}
         onKeyDown={onKeyDown}
-        inputRef={(input) => {
-          if (input !== null && document.activeElement !== input && !editState.isBusy) input.focus()
-        }}
+        inputRef={input}
         help={conversionHint(name, editState.draft) ?? '\u00a0'}
         error={editState.problem}
         isData

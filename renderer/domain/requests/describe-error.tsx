@@ -1,3 +1,4 @@
+import { useIsFetching } from '@tanstack/react-query'
 import { useContext } from 'react'
 import { AppError } from '#contract/errors'
 import { EmptyState, ErrorState } from '../../ui/empty-state.tsx'
@@ -41,6 +42,7 @@ export interface LoadFailureProps {
 
 /** Shows an error in place of the data that failed to load. */
 export function LoadFailure({ what, error, onRetry, outageNote }: LoadFailureProps) {
+  const isRetrying = useIsFetching({ predicate: ({ state }) => state.error === error }) > 0
   if (useIsOutageError(error))
     return (
       <EmptyState title={`${what} cannot be loaded now`}>
@@ -53,6 +55,7 @@ export function LoadFailure({ what, error, onRetry, outageNote }: LoadFailurePro
       title={`${what} failed to load`}
       message={errorMessage(error)}
       onRetry={onRetry}
+      isRetrying={isRetrying}
       details={errorDetails(error)}
     />
   )

@@ -61,7 +61,7 @@ export function AccessPage() {
         </>
       }
     >
-      {query.isError ? (
+      {report === undefined && query.isError ? (
         <QueryFailure what="Your access" query={query} />
       ) : report === undefined ? (
         <div className="access-main">

@@ -54,15 +54,16 @@ export function ClientsPage() {
         (isLocal ? <WaitingForClient /> : <EmptyState title="No group has a member" />)}
     </>
   )
-  const body = query.isError ? (
-    <QueryFailure what="the clients" query={query} />
-  ) : (
-    (list ?? (
-      <PageScroll>
-        <Skeleton width="60%" />
-      </PageScroll>
-    ))
-  )
+  const body =
+    data === undefined && query.isError ? (
+      <QueryFailure what="the clients" query={query} />
+    ) : (
+      (list ?? (
+        <PageScroll>
+          <Skeleton width="60%" />
+        </PageScroll>
+      ))
+    )
   return (
     <Page
       title="Clients"

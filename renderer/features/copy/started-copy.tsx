@@ -43,7 +43,7 @@ export function StartedCopy({ copy, copies }: { readonly copy: Copy; readonly co
   const request = useTask()
   const control = (action: 'pause' | 'resume' | 'cancel') =>
     request.mutate((client) => client.copy.control({ id, action }))
-  if (detail.isError)
+  if (detail.data === undefined && detail.isError)
     return <LoadFailure what="The copy" error={detail.error} onRetry={() => void detail.refetch()} />
   if (detail.data === undefined) return null
   const spec = { ...detail.data.spec, ...adjustments }

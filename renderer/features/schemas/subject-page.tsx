@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { Ellipsis } from 'lucide-react'
+import { useState } from 'react'
 import { z } from 'zod'
 import { AppError } from '#contract/errors'
 import type { SchemaVersion, SubjectDetails } from '#contract/schemas'
@@ -52,7 +53,11 @@ function SubjectContent({ subject }: { readonly subject: string }) {
   const actions = useSubjectActions((isPermanent) => {
     if (isPermanent) openPage(routes.schemas(connectionId), { replaces: true })
   })
-  const isNotFound = versionsQuery.error instanceof AppError && versionsQuery.error.code === 'not-found'
+  const [wasNotFound, setWasNotFound] = useState(false)
+  const isNotFoundError = versionsQuery.error instanceof AppError && versionsQuery.error.code === 'not-found'
+  // A poll that fails for another reason must not close the editor of a first schema.
+  const isNotFound = isNotFoundError || (wasNotFound && versionsQuery.isError)
+  if (isNotFound !== wasNotFound) setWasNotFound(isNotFound)
   const loadedVersions = isNotFound ? NO_VERSIONS : versionsQuery.data
   const draftState = useDraftState({
     subject,
@@ -135,7 +140,7 @@ function SubjectContent({ subject }: { readonly subject: string }) {
         />
       ) : (
         <>
-          {versionsQuery.isError && !isNotFound && (
+          {versionsQuery.isError && !isNotFoundError && versionsQuery.data !== undefined && (
             <OutOfDate
               error={versionsQuery.error}
               updatedAtMs={versionsQuery.dataUpdatedAt}

@@ -47,7 +47,7 @@ export function RoleList({ query, acls, principals, isAdding, onAddDialogClose }
     () => cluster.roles.map((role) => ({ ...role, driftCount: countRoleDrift(role, cluster) })),
     [cluster],
   )
-  if (query.isError) return <QueryFailure what="Roles" query={query} />
+  if (query.data === undefined && query.isError) return <QueryFailure what="Roles" query={query} />
   if (query.data === null)
     return (
       <EmptyState title="The roles cannot be read">

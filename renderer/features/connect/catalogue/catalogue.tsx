@@ -36,7 +36,7 @@ export function Catalogue({ onChoose }: { readonly onChoose: (config: ConnectorC
   }).data
   const [search, setSearch] = useState('')
   const [side, setSide] = useState('all')
-  if (plugins.isError) return <ConnectFailure what="Plugins" query={plugins} />
+  if (plugins.data === undefined && plugins.isError) return <ConnectFailure what="Plugins" query={plugins} />
   const listed = plugins.data?.filter(({ version }) => java === null || version !== 'java') ?? []
   const choose = (className: string, isExact: boolean) =>
     !isExact && className.includes('.mirror.Mirror')

@@ -115,7 +115,7 @@ function LoadedRecord({
     enabled: isPartial && shouldLoadFullValue,
   })
   const showsSkeleton = useDelayedFlag(partialQuery.isPending)
-  if (partialQuery.isError) {
+  if (partialQuery.data === undefined && partialQuery.isError) {
     return <QueryFailure what="The record" query={partialQuery} />
   }
   if (partialQuery.data === undefined)
