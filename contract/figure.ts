@@ -124,7 +124,7 @@ export function isZero(figure: Figure | null | undefined): boolean {
   return figure?.kind === 'exact' && figure.value === 0
 }
 
-/** Returns text for a sentence, such as `at least 1 204` or `unknown`. */
+/** Returns text for a sentence, such as `at least 1,204` or `unknown`. */
 export function formatFigure(figure: Figure, format: (value: number) => string = formatInteger): string {
   if (figure.kind === 'unknown') return 'unknown'
   return figure.kind === 'exact'

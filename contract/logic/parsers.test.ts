@@ -22,8 +22,8 @@ import { parseEnd, parseStart } from './records/range.ts'
 import { parseViewFile } from './records/view-file.ts'
 import { toPowerShell } from './shell/powershell-command.ts'
 import { findSqlParameters, splitSqlStatements } from './sql/sql-text.ts'
-import { parseBytes } from './text/format-bytes.ts'
 import { matchesFilter, toFilterPattern } from './text/list-filter.ts'
+import { readDuration, readNumber, readSize } from './text/read-amount.ts'
 import { readTable } from './text/text-table.ts'
 import { parseDurationValue } from './time/parse-duration.ts'
 import { parseRecordTime } from './time/record-time.ts'
@@ -81,7 +81,9 @@ const PARSERS: Readonly<Record<string, FuzzedParser>> = {
     ],
   },
   durations: { parse: parseDurationValue, samples: ['1 h 30.5 min', 'P1DT1M30.5S'] },
-  sizes: { parse: parseBytes, samples: ['1.5 MiB'] },
+  sizes: { parse: readSize, samples: ['1.5 MiB'] },
+  'typed durations': { parse: readDuration, samples: ['1 h 30,5 min'] },
+  'typed numbers': { parse: readNumber, samples: ['1,00,000.5', '1_000k'] },
   partitions: { parse: (text) => parsePartitions(text, 100), samples: ['0, 2-5 7 - 9'] },
   'pasted properties and commands': {
     parse: readSettings,

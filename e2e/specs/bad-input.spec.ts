@@ -150,7 +150,7 @@ test('opens a record with 500,000 headers, and does not copy only some of them',
   await goToRoute(page, `#/c/local/topics/${topic}`)
   await recordGrid(page, topic).getByText('many headers').click()
   const inspector = inspectorPanel(page)
-  await expect(inspector).toContainText(/Headers500\s000/)
+  await expect(inspector).toContainText(/Headers500,000/)
   await expect(inspector.getByRole('button', { name: 'Edit as new' })).toBeDisabled()
   await inspector.getByText('Export the record to see all headers.').scrollIntoViewIfNeeded()
   await saveScreenshotVariants(page, 'many-headers')

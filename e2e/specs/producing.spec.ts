@@ -53,7 +53,7 @@ test('keeps a bulk produce job running while the panel is closed, and lets the u
   await expect(panel).toBeHidden()
   await page.getByRole('button', { name: 'Produce', exact: true }).first().click()
   const readSentCount = async () =>
-    Number((await panel.getByRole('status').locator('b').textContent())?.replace(/\s/g, ''))
+    Number((await panel.getByRole('status').locator('b').textContent())?.replaceAll(',', ''))
   await expect.poll(readSentCount).toBeGreaterThan(0)
   const previousSentCount = await readSentCount()
   await expect.poll(readSentCount).toBeGreaterThan(previousSentCount)

@@ -1,7 +1,9 @@
+import { useMergedRef } from '@mantine/hooks'
 import { Plus } from 'lucide-react'
-import { type ComponentPropsWithRef, type ReactNode, useState } from 'react'
+import { type ComponentPropsWithRef, type ReactNode, useRef, useState } from 'react'
 import { cx } from '../lib/cx.ts'
 import { findStartedAction, waitForAction } from './actions/running-actions.ts'
+import { useFieldProblem } from './field-problems.ts'
 import { useDelayedFlag } from './skeleton.tsx'
 import { Tooltip } from './tooltip.tsx'
 import './button.css'
@@ -15,11 +17,19 @@ export interface ButtonProps extends Omit<ComponentPropsWithRef<'button'>, 'disa
   readonly isBusy?: boolean
   /** If set, the button is disabled and its tooltip shows this reason. */
   readonly disabledReason?: string | null | undefined
+  /** If true, an invalid field disables the button. The default is true for a main button and a submit button. */
+  readonly usesFields?: boolean
 }
 
 /** Shows a spinner while the action that its click has started is running. */
 export function Button(props: ButtonProps) {
-  const { variant = 'default', isSmall, icon, isBusy, disabledReason, children, className, ...rest } = props
+  const { variant = 'default', isSmall, icon, isBusy, children, className, ...otherProps } = props
+  const isMain = variant === 'primary' || variant === 'danger' || props.type === 'submit'
+  const { usesFields = isMain, disabledReason: ownReason, ...rest } = otherProps
+  const element = useRef<HTMLButtonElement>(null)
+  const fieldProblem = useFieldProblem(element)
+  const disabledReason = ownReason ?? (usesFields ? fieldProblem : null)
+  const ref = useMergedRef(element, props.ref)
   const [isRunning, setIsRunning] = useState(false)
   const showsSpinner = useDelayedFlag(isRunning) || isBusy === true
   const isDisabled = isBusy === true || (disabledReason !== null && disabledReason !== undefined)
@@ -27,6 +37,7 @@ export function Button(props: ButtonProps) {
     <button
       type="button"
       {...rest}
+      ref={ref}
       className={cx('button', `button--${variant}`, isSmall && 'button--small', className)}
       aria-disabled={isDisabled}
       aria-description={disabledReason ?? undefined}
@@ -44,7 +55,7 @@ export function Button(props: ButtonProps) {
     </button>
   )
   // The tooltip stays while there is no reason. Adding or removing it would replace the button, which loses the focus.
-  if (!('disabledReason' in props)) return button
+  if (!usesFields && !('disabledReason' in props)) return button
   return (
     <Tooltip label={disabledReason} isUrgent>
       {button}

@@ -15,7 +15,7 @@ export type ShownValue =
 
 export function readShownValue(cell: Element): ShownValue {
   const collect = (node: Node): string => {
-    if (!(node instanceof HTMLElement)) return node instanceof Text ? node.data : ''
+    if (!(node instanceof HTMLElement)) return node instanceof Text ? removeGrouping(node) : ''
     if (node.ariaHidden === 'true') return ''
     const ownText = node.dataset['csv'] ?? (node.classList.contains('name') ? node.textContent : undefined)
     return `\0${ownText ?? [...node.childNodes].map(collect).join('')}\0`
@@ -28,9 +28,15 @@ export function readShownValue(cell: Element): ShownValue {
     ? 'not loaded'
     : cell.querySelector<HTMLElement>('[data-csv-note]')?.dataset['csvNote']
   if (text === '' && note === undefined) return null
-  const digits = text.replace(/(?<=\d)\u202f(?=\d{3})/g, '').replace(/^\u2212(?=\d)/, '-')
+  const digits = text.replace(/^\u2212(?=\d)/, '-')
   const unit = cell.querySelector<HTMLElement>('[data-unit]')?.dataset['unit']
   return { text: digits, isNumber: /^-?\d+(\.\d+)?$/.test(digits), unit, note }
+}
+
+/** Removes the commas from counts. Monospaced text is data, in which a comma can separate the items of a list. */
+function removeGrouping({ data, parentElement }: Text): string {
+  if (parentElement?.closest('.figure, .mono')?.matches('.mono:not(.figure)')) return data
+  return data.replaceAll(/(?<![\w,.])\d{1,3}(?:,\d{3})+(?!,?\d)/g, (count) => count.replaceAll(',', ''))
 }
 
 /** A CSV file has no place for a note, so the name of an incomplete list says that it is. */

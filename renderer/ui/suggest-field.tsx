@@ -1,5 +1,6 @@
 import { Autocomplete } from '@mantine/core'
-import { type ReactNode, useContext } from 'react'
+import { type ReactNode, useContext, useRef } from 'react'
+import { useBlockActions } from './field-problems.ts'
 import { PopoverContext } from './popover-context.ts'
 import './field.css'
 
@@ -17,6 +18,8 @@ export interface SuggestFieldProps {
   readonly label?: ReactNode
   readonly ariaLabel?: string
   readonly help?: ReactNode
+  /** As in `TextField`. */
+  readonly problem?: string | undefined
   readonly placeholder?: string
   readonly width?: number
   readonly autoFocus?: boolean
@@ -26,8 +29,12 @@ export interface SuggestFieldProps {
 export function SuggestField(props: SuggestFieldProps) {
   const { value, onChange, suggestions, label, ariaLabel, help, placeholder, width, autoFocus } = props
   const isInPopover = useContext(PopoverContext)
+  const input = useRef<HTMLInputElement>(null)
+  const message = useBlockActions(input, props.problem)
   return (
     <Autocomplete
+      ref={input}
+      error={message}
       value={value}
       onChange={onChange}
       data={[...new Set(suggestions)]}

@@ -1,15 +1,11 @@
-import {
-  Checkbox as MantineCheckbox,
-  Switch as MantineSwitch,
-  NumberInput,
-  Textarea,
-  TextInput,
-} from '@mantine/core'
-import { type ReactNode, type Ref, useState } from 'react'
+import { Checkbox as MantineCheckbox, Switch as MantineSwitch, Textarea, TextInput } from '@mantine/core'
+import { useMergedRef } from '@mantine/hooks'
+import { type ReactNode, type Ref, useRef } from 'react'
 import { cx } from '../lib/cx.ts'
+import { useBlockActions } from './field-problems.ts'
 import './field.css'
 
-interface FieldProps {
+export interface FieldProps {
   /** The label above the field. Use `ariaLabel` if there is no space for a label. */
   readonly label?: ReactNode
   readonly ariaLabel?: string
@@ -30,6 +26,10 @@ export interface TextFieldProps extends FieldProps {
   /** Hides the characters, for passwords. */
   readonly isSecret?: boolean
   readonly maxLength?: number
+  /** Why the text is invalid. It is shown unless there is an `error`, and it makes the form's action unavailable. */
+  readonly problem?: string | undefined
+  /** The width of the input. The label and the messages can be wider. */
+  readonly width?: number | undefined
   readonly leftSection?: ReactNode
   readonly rightSection?: ReactNode
   readonly onBlur?: () => void
@@ -39,10 +39,13 @@ export interface TextFieldProps extends FieldProps {
 
 export function TextField(props: TextFieldProps) {
   const { onChange, isData, isReadOnly, inputRef, ...rest } = props
+  const input = useRef<HTMLInputElement>(null)
+  const message = useBlockActions(input, props.problem)
   return (
     <TextInput
-      {...toMantineProps(props)}
-      {...(inputRef === undefined ? {} : { ref: inputRef })}
+      {...toMantineProps({ ...props, error: props.error || message })}
+      ref={useMergedRef(input, inputRef)}
+      styles={{ wrapper: { width: rest.width } }}
       value={rest.value}
       placeholder={rest.placeholder ?? ''}
       readOnly={isReadOnly === true}
@@ -55,7 +58,10 @@ export function TextField(props: TextFieldProps) {
       spellCheck={isData !== true}
       type={rest.isSecret === true ? 'password' : 'text'}
       autoComplete={rest.isSecret === true ? 'new-password' : 'off'}
-      classNames={{ input: cx(isData === true && 'field-data') }}
+      classNames={{
+        root: cx(rest.width !== undefined && 'field-fixed'),
+        input: cx(isData === true && 'field-data'),
+      }}
       onChange={(event) => onChange(event.currentTarget.value)}
     />
   )
@@ -84,62 +90,6 @@ export function TextArea(props: TextAreaProps) {
       onChange={(event) => props.onChange(event.currentTarget.value)}
     />
   )
-}
-
-export interface NumberFieldProps extends FieldProps {
-  /** Null if the field is empty, or contains no whole number. */
-  readonly value: number | null
-  readonly onChange: (value: number | null) => void
-  readonly min?: number
-  readonly max?: number
-  readonly width?: number
-  readonly placeholder?: string
-}
-
-/** A field for a whole number. It accepts a decimal point and shows an error, because dropping it turns 1.5 into 15. */
-export function NumberField(props: NumberFieldProps) {
-  const { value } = props
-  const [typedText, setTypedText] = useState<string | null>(null)
-  const [previousValue, setPreviousValue] = useState(value)
-  if (!Object.is(value, previousValue)) {
-    setPreviousValue(value)
-    // A caller that saves the value can report 1 after the user has gone on to type the point.
-    if (
-      typedText !== null &&
-      value !== parseWholeNumber(typedText) &&
-      value !== Number.parseInt(typedText, 10)
-    )
-      setTypedText(null)
-  }
-  const isInvalid = typedText !== null && /\d/.test(typedText) && parseWholeNumber(typedText) === null
-  return (
-    <NumberInput
-      {...toMantineProps(props)}
-      {...(isInvalid && {
-        error: `Enter a whole number.${value === null ? '' : ` The value is still ${value}.`}`,
-      })}
-      value={typedText === null || typedText === String(value) ? (value ?? '') : typedText}
-      placeholder={props.placeholder ?? ''}
-      {...(props.min === undefined ? {} : { min: props.min })}
-      {...(props.max === undefined ? {} : { max: props.max })}
-      {...(props.width === undefined ? {} : { w: props.width })}
-      // A dropped exponent would turn 1e3 into 13, so it gets the same error.
-      allowedDecimalSeparators={['.', ',', 'e', 'E']}
-      clampBehavior="none"
-      classNames={{ input: 'field-data' }}
-      onValueChange={({ value: text }, { source }) => {
-        if (source === 'prop') return
-        setTypedText(text)
-        props.onChange(parseWholeNumber(text))
-      }}
-      // The caller can have ignored the number, so the field goes back to the value in use.
-      onBlur={() => isInvalid || setTypedText(null)}
-    />
-  )
-}
-
-function parseWholeNumber(text: string): number | null {
-  return /^-?\d+$/.test(text) && Number.isSafeInteger(Number(text)) ? Number(text) : null
 }
 
 export interface CheckboxProps {

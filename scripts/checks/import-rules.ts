@@ -298,7 +298,7 @@ export const importRules: readonly ImportRule[] = [
   forbid('ui-is-independent-of-kafka', 'ui/ and lib/ are independent of Kafka. Move this code to domain/.', {
     from: /^renderer\/(ui|lib)\//,
     to: /^renderer\/(navigation|domain|features|app|bridge)\/|^contract\//,
-    allowedTargets: /^contract\/logic\/text\/(format-|csv-text)/,
+    allowedTargets: /^contract\/logic\/text\/(format-|csv-text|read-amount)/,
     allowedSources: TEST_FILE,
   }),
   forbid(

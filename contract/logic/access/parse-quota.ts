@@ -1,10 +1,9 @@
 import type { QuotaName } from '../../quotas.ts'
-import { parseBytes } from '../text/format-bytes.ts'
+import { type Reading, readNumber, readSize } from '../text/read-amount.ts'
 
-/** Parses a limit such as `5 MiB/s`. Returns null for an empty string, and NaN for an invalid one. */
-export function parseQuota(name: QuotaName, text: string): number | null {
-  if (text.trim() === '') return null
-  const amount = text.trim().replace(/(\/s|%)$/, '')
-  const value = name.endsWith('byte_rate') ? (parseBytes(amount) ?? Number.NaN) : Number(amount)
-  return Number.isFinite(value) && value > 0 ? value : Number.NaN
+/** Parses a limit such as `5 MiB/s`. The value of an empty text is null. */
+export function parseQuota(name: QuotaName, text: string): Reading<number | null> {
+  if (text.trim() === '') return { value: null }
+  const reading = (name.endsWith('byte_rate') ? readSize : readNumber)(text.trim().replace(/(\/s|%)$/, ''))
+  return reading.problem !== undefined || reading.value > 0 ? reading : { problem: 'Enter a number above 0.' }
 }

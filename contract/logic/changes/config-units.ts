@@ -1,7 +1,7 @@
 /** Formats and parses config values with units. */
-import { formatBytes, parseBytes } from '../text/format-bytes.ts'
+import { formatBytes } from '../text/format-bytes.ts'
 import { formatDuration } from '../text/format-duration.ts'
-import { parseDuration } from '../time/parse-duration.ts'
+import { type Reading, readDuration, readSize, readWholeNumber } from '../text/read-amount.ts'
 
 /**
  * Java's `Long.MAX_VALUE`. Configs such as `flush.ms` use it for "never". It is a string because a JavaScript number
@@ -34,7 +34,7 @@ function configUnit(name: string): ConfigUnit | null {
   return DURATION_UNITS.find(([suffix]) => name.endsWith(suffix))?.[1] ?? null
 }
 
-/** Returns the value in readable units, or null if the raw value is already readable. */
+/** Returns the value in readable units, or null if it has no unit. */
 export function readableConfigValue(name: string, value: string | null): string | null {
   if (value === null) return null
   if (value === LONG_MAX) return 'never'
@@ -45,32 +45,46 @@ export function readableConfigValue(name: string, value: string | null): string 
   const number = Number(value)
   const unit = configUnit(name)
   if (unit === null || !Number.isSafeInteger(number)) return null
-  if (unit === 'bytes') return number < 1_000 ? null : formatBytes(number)
-  return unit.ms === 1 && number < 1_000 ? null : formatDuration(number * unit.ms)
+  return unit === 'bytes' ? formatBytes(number) : formatDuration(number * unit.ms)
 }
 
 /**
- * Converts user input to the value that Kafka expects: `172800000` for `2 d`, and `-1` for `no limit`. Other input is
- * only trimmed; the broker validates it.
+ * Converts user input to the value that Kafka expects: `172800000` for `2 d`, and `-1` for `no limit`. The value of a config without
+ * a unit is only trimmed, unless Kafka's `type` says that it is an integer.
  */
-export function toRawConfigValue(name: string, text: string): string {
+export function readConfigValue(name: string, text: string, type = ''): Reading<string> {
   const trimmedText = text.trim()
-  if (CONFIGS_ALLOWING_UNLIMITED.has(name) && /^(no limit|unlimited|forever)$/i.test(trimmedText)) return '-1'
+  if (CONFIGS_ALLOWING_UNLIMITED.has(name) && /^(no limit|unlimited|forever)$/i.test(trimmedText))
+    return { value: '-1' }
   const unit = configUnit(name)
-  if (unit === null || /^-?\d*$/.test(trimmedText)) return trimmedText
-  const amount =
-    unit === 'bytes' ? parseBytes(trimmedText) : (parseDuration(trimmedText) ?? Number.NaN) / unit.ms
-  return amount !== null && Number.isSafeInteger(amount) ? String(amount) : trimmedText
+  const isNumber = unit !== null || ['SHORT', 'INT', 'LONG'].includes(type)
+  if (!isNumber || /^(-?\d*$|\$\{)/.test(trimmedText)) return { value: trimmedText }
+  const { value, problem } = readAmount(trimmedText, unit)
+  return problem === undefined ? { value: String(value) } : { problem }
 }
 
-/**
- * Returns the hint to show below the input field. For example, the input `2 d` has the hint `= 172800000 ms`, and the
- * input `172800000` has the hint `2 d`. Returns null if no conversion applies.
- */
-export function conversionHint(name: string, text: string): string | null {
-  const value = toRawConfigValue(name, text)
-  if (value === text.trim()) return readableConfigValue(name, value)
+/** Like `readConfigValue`, but leaves invalid text to the broker, which rejects it. */
+export function toRawConfigValue(name: string, text: string): string {
+  return readConfigValue(name, text).value ?? text.trim()
+}
+
+/** Says how the text is understood: `= 172800000 ms` for `2 d`, and `2 d` for `172800000`. Null if there is nothing to add. */
+export function conversionHint(name: string, text: string, type = ''): string | null {
+  const { value = null } = readConfigValue(name, text, type)
+  const readableValue = readableConfigValue(name, value)
+  if (value === null || value === text.trim()) return readableValue
   const unit = configUnit(name)
   const symbol = unit === null || value === '-1' ? '' : ` ${unit === 'bytes' ? 'B' : unit.symbol}`
-  return `= ${value}${symbol}`
+  const isRepeated = [undefined, text.trim(), value + symbol].includes(readableValue?.replace('.0 ', ' '))
+  return `= ${value}${symbol}${isRepeated ? '' : ` (${readableValue})`}`
+}
+
+function readAmount(text: string, unit: ConfigUnit | null): Reading<number> {
+  if (unit === 'bytes') return readSize(text)
+  if (unit === null) return readWholeNumber(text)
+  const hasUnit = /[a-z]/i.test(text)
+  const amount = hasUnit ? readDuration(text) : readWholeNumber(text)
+  if (hasUnit && amount.problem !== undefined) return amount
+  const value = (amount.value ?? Number.NaN) / (hasUnit ? unit.ms : 1)
+  return Number.isSafeInteger(value) ? { value } : { problem: `Enter a whole number of ${unit.symbol}.` }
 }

@@ -15,7 +15,7 @@ const SAFE_DIGITS = 15
 /** Closer to zero, a JavaScript number has fewer digits. */
 const MIN_PRECISE_NUMBER = 1e-300
 
-/** `10 000` as Loupe prints it, or with another separator that cannot be a decimal mark. */
+/** `10 000`, or a number with another separator that cannot be a decimal mark. */
 const NUMBER_WITH_SPACES = /^-?[1-9]\d{0,2}(?:[\s_'’]\d{3})+(?:[.]\d+)?$/
 /** `.5`, `5.` and `+5.5`. Not `+5`, which starts a phone number. */
 const NUMBER_WITHOUT_JSON_FORM = /^(?:[+-]?(?:\.\d+|\d+\.)|\+\d+\.\d+)$/

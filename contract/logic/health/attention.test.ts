@@ -108,7 +108,7 @@ describe('findAttentionItems', () => {
       'Controller 101 is down',
       'Broker 2 is down',
       '1 replica is out of sync',
-      'billing is 371\u202f152 records behind',
+      'billing is 371,152 records behind',
     ])
   })
 

@@ -1,7 +1,8 @@
 import type { MetricUnit } from '#contract/metric-catalog'
-import { formatBytes, parseBytes } from '../text/format-bytes.ts'
+import { formatBytes } from '../text/format-bytes.ts'
 import { formatDuration } from '../text/format-duration.ts'
 import { formatCompact, formatInteger } from '../text/format-number.ts'
+import { readSize } from '../text/read-amount.ts'
 
 /** From this many seconds on, a time is given in minutes, hours or days. */
 const MIN_LONG_SECONDS = 1_000
@@ -29,7 +30,8 @@ export function formatValue(value: number, unit: MetricUnit): string {
 
 /** Formats a value with its unit and without rounding, for the threshold of a rule. */
 export function formatExactValue(value: number, unit: MetricUnit): string {
-  if (unit.startsWith('bytes') && parseBytes(formatBytes(value)) === value) return formatValue(value, unit)
+  if (unit.startsWith('bytes') && readSize(formatBytes(value)).value === value)
+    return formatValue(value, unit)
   if (unit === 'ms' && value >= 1_000 && value % 100 === 0) return joinUnit(String(value / 1_000), 's')
   return joinUnit(
     Number.isSafeInteger(value) ? formatInteger(value) : String(value),

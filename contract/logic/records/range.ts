@@ -7,6 +7,7 @@ import { z } from 'zod'
 import type { ScanEnd, ScanRange, SeekPosition } from '../../messages.ts'
 import type { Int64 } from '../../values.ts'
 import { plural } from '../text/format-number.ts'
+import { readWholeNumber } from '../text/read-amount.ts'
 import { parseEndTime, parsePastTime, type TimeContext } from '../time/parse-time.ts'
 
 /** An empty `from` means the beginning of the log, and an empty `to` its end. */
@@ -84,8 +85,8 @@ export function withLogEnd(end: ScanEnd, readsToLogEnd: boolean | undefined): Sc
 function parseTimeOrOffset(text: string, timestampMs: Int64 | null) {
   const [, offsetText] = /^offset\s+(\S.*)$/.exec(text.trim()) ?? []
   if (offsetText !== undefined) {
-    const isValidOffset = /^\d{1,16}$/.test(offsetText) && Number.isSafeInteger(Number(offsetText))
-    return isValidOffset ? ({ type: 'offset', offset: Number(offsetText) } as const) : INVALID_OFFSET_MESSAGE
+    const { value: offset = -1 } = readWholeNumber(offsetText)
+    return offset >= 0 ? ({ type: 'offset', offset } as const) : INVALID_OFFSET_MESSAGE
   }
   return timestampMs === null
     ? `“${text.trim()}” is not a time. ${TIME_HELP}`

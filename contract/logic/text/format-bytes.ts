@@ -27,27 +27,3 @@ export function formatRateNumber(perSec: number): string {
   if (perSec < 9.95) return perSec.toFixed(1)
   return formatInteger(Math.round(perSec))
 }
-
-const SIZE_FACTORS: Readonly<Record<string, number>> = {
-  b: 1,
-  k: 1024,
-  kb: 1024,
-  kib: 1024,
-  m: 1024 ** 2,
-  mb: 1024 ** 2,
-  mib: 1024 ** 2,
-  g: 1024 ** 3,
-  gb: 1024 ** 3,
-  gib: 1024 ** 3,
-  t: 1024 ** 4,
-  tb: 1024 ** 4,
-  tib: 1024 ** 4,
-}
-
-/** Parses a size: `10MB` is 10485760 bytes. Returns null if the text is not a size. All units are powers of 1024. */
-export function parseBytes(text: string): number | null {
-  const match = /^(\d+(?:\.\d+)?)\s*([a-z]*)$/i.exec(text.trim())
-  if (match === null) return null
-  const factor = SIZE_FACTORS[(match[2] === '' ? 'b' : (match[2] ?? 'b')).toLowerCase()]
-  return factor === undefined ? null : Math.round(Number(match[1]) * factor)
-}

@@ -1,11 +1,11 @@
-/** The separator between groups of digits: a narrow no-break space. */
-export const THIN_SPACE = '\u202f'
+/** A narrow no-break space. */
+const THIN_SPACE = '\u202f'
 
-/** Formats `1204` as `1 204`. Pass integers above 2^53 as a string, so that all digits are kept. */
+/** Formats `1204` as `1,204`. Pass integers above 2^53 as a string, so that all digits are kept. */
 export function formatInteger(value: number | string): string {
   const digits = typeof value === 'string' ? value.replace('-', '') : Math.trunc(Math.abs(value)).toString()
   // Pattern cost: the widest integer, of 128 bits, has 39 digits.
-  const groupedDigits = digits.replace(/\B(?=(\d{3})+$)/g, THIN_SPACE)
+  const groupedDigits = digits.replace(/\B(?=(\d{3})+$)/g, ',')
   return Number(value) < 0 ? `\u2212${groupedDigits}` : groupedDigits
 }
 
@@ -17,20 +17,6 @@ export function formatCompact(value: number): string {
     if (magnitude < limit) return `${trimTrailingZeros((value / divisor).toPrecision(3))}${suffix}`
   }
   return formatInteger(value)
-}
-
-/**
- * Reads a number as Loupe shows it, such as `1 204` or `2.5k`, or returns NaN. `isWhole` is for things that are counted:
- * there, `10,000` and `10.000` can only mean thousands.
- */
-export function parseCompact(text: string, isWhole: boolean): number {
-  const compactText = text.replaceAll(/\s/g, '')
-  if (isWhole && /^[1-9]\d{0,2}(?:[.,]\d{3})+$/.test(compactText))
-    return Number(compactText.replaceAll(/[.,]/g, ''))
-  const step = COMPACT_STEPS.find(([, , suffix]) => compactText.replace(/K$/, 'k').endsWith(suffix))
-  const digits = step === undefined ? compactText : compactText.slice(0, -1)
-  // An exponent avoids the rounding of a product: 1.1 * 1000 is not 1100.
-  return Number(step === undefined ? digits || Number.NaN : `${digits}e${Math.log10(step[1])}`)
 }
 
 const COMPACT_STEPS = [

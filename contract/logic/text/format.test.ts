@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { formatDateTime, formatIso, formatTimeOfDay, zoneLabel } from '../../../renderer/lib/format-time.ts'
-import { parseDuration } from '../time/parse-duration.ts'
-import { formatBytes, formatRate, parseBytes } from './format-bytes.ts'
+import { formatBytes, formatRate } from './format-bytes.ts'
 import { formatAgo, formatDuration } from './format-duration.ts'
 import { formatCompact, formatInteger, formatPercent, plural } from './format-number.ts'
+import { readDuration } from './read-amount.ts'
 
 const TIMESTAMP_MS = Date.UTC(2026, 10, 21, 14, 3, 22, 118)
 
@@ -11,9 +11,9 @@ describe('formatInteger', () => {
   it.each([
     [0, '0'],
     [999, '999'],
-    [1_204, '1\u202f204'],
-    [-1_234_567, '\u22121\u202f234\u202f567'],
-    [Number.MAX_SAFE_INTEGER, '9\u202f007\u202f199\u202f254\u202f740\u202f991'],
+    [1_204, '1,204'],
+    [-1_234_567, '\u22121,234,567'],
+    [Number.MAX_SAFE_INTEGER, '9,007,199,254,740,991'],
   ])('groups the digits of %d', (value, text) => {
     expect(formatInteger(value)).toBe(text)
   })
@@ -21,7 +21,7 @@ describe('formatInteger', () => {
 
 describe('formatCompact', () => {
   it.each([
-    [9_999, '9\u202f999'],
+    [9_999, '9,999'],
     [12_400, '12.4k'],
     [999_499, '999k'],
     [999_500, '1M'],
@@ -42,16 +42,6 @@ describe('formatBytes', () => {
     [5.5 * 1024 ** 4, '5.5 TiB'],
   ])('formats %d', (bytes, text) => {
     expect(formatBytes(bytes)).toBe(text)
-  })
-
-  it('parses size units as powers of 1024', () => {
-    expect(parseBytes('10MB')).toBe(10 * 1024 * 1024)
-    expect(parseBytes('1.5 KiB')).toBe(1_536)
-    expect(parseBytes('512')).toBe(512)
-  })
-
-  it.each(['', 'MB', '10 XB', '-4', '1e3'])('rejects %j as a size', (text) => {
-    expect(parseBytes(text)).toBeNull()
   })
 })
 
@@ -85,7 +75,7 @@ describe('formatDuration', () => {
   })
 })
 
-describe('parseDuration', () => {
+describe('readDuration', () => {
   it.each([
     ['2 d', 172_800_000],
     ['36h', 129_600_000],
@@ -96,11 +86,11 @@ describe('parseDuration', () => {
     ['53 m 50 s', 3_230_000],
     ['53 min 50 s', 3_230_000],
   ])('parses %j', (text, ms) => {
-    expect(parseDuration(text)).toBe(ms)
+    expect(readDuration(text).value).toBe(ms)
   })
 
   it.each(['', '5', 'soon', '2 x', '2 d soon', '-1 d', '3 months'])('rejects %j', (text) => {
-    expect(parseDuration(text)).toBeNull()
+    expect(readDuration(text).value).toBeUndefined()
   })
 })
 

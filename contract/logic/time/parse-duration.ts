@@ -48,12 +48,6 @@ export function parseDurationValue(text: string): bigint | null {
   return readNanos(plainText.startsWith('P') ? plainText : plainText.toLowerCase(), NANOS_BY_NAME)
 }
 
-/** Returns the milliseconds of what `parseDurationValue` reads. Null if it is negative or no duration. */
-export function parseDuration(text: string): number | null {
-  const nanos = parseDurationValue(text) ?? -1n
-  return nanos < 0n ? null : Number((nanos + MILLISECOND_NANOS / 2n) / MILLISECOND_NANOS)
-}
-
 function readNanos(text: string, nanosByUnit: ReadonlyMap<string, bigint>): bigint | null {
   if (text.length > MAX_DURATION_CHARACTERS) return null
   const [iso, days = '', time = ''] = ISO_DURATION.exec(text) ?? []

@@ -7,7 +7,7 @@ import { DAY_MS, SECOND_MS } from '#broker/base/units'
 import { openDisplayZone, toInstantMs } from '#broker/base/zone-offset'
 import type { Settings } from '../../settings.ts'
 import type { Int64 } from '../../values.ts'
-import { parseDuration } from './parse-duration.ts'
+import { readDuration } from '../text/read-amount.ts'
 import { NANOS_PER_MS, parseRecordTime } from './record-time.ts'
 
 /** Ten digits are the seconds of a time between 2001 and 2286. */
@@ -52,8 +52,8 @@ export function parseEndTime(text: string, context: TimeContext, startText: stri
 function parseOnDay(text: string, context: TimeContext, dayCount: number): Int64 | null {
   const bareText = text.trim().replace(/^["'[(]([^,]*(?:,[^,]*)?)["'\])]$/, '$1')
   if (bareText === 'now') return context.nowMs
-  const ageMs = parseDuration(bareText.replace(/(?<!\s)\s+ago$/, ''))
-  if (ageMs !== null) return Math.max(0, context.nowMs - ageMs)
+  const ageMs = readDuration(bareText.replace(/(?<!\s)\s+ago$/, '')).value
+  if (ageMs !== undefined) return Math.max(0, context.nowMs - ageMs)
   if (/^\d+$/.test(bareText)) return parseTimestamp(bareText)
   const zone = openDisplayZone(context.timeZone)
   const [dayAndSpace = '', day = 'today'] = /^(?:(today|yesterday)[ T]?|(?=\d\d?:\d\d))/.exec(bareText) ?? [

@@ -63,7 +63,7 @@ export const quotas: CommandGroup = {
           call,
           pairs.map(([name, text]) => {
             const quota = parseChoice(name, QuotaName.options, 'A quota')
-            const value = text === null ? null : (parseQuota(quota, text) ?? Number.NaN)
+            const value = text === null ? null : (parseQuota(quota, text).value ?? Number.NaN)
             if (Number.isNaN(value)) throw new UsageError(`${name} must be a number above 0, not "${text}".`)
             return { type: 'quota', entity, quota, value }
           }),

@@ -18,6 +18,7 @@ export function StageButton({ changes, disabledReason, onStaged }: StageButtonPr
     <span className="row">
       <Button
         variant="quiet"
+        usesFields
         isBusy={stageMutation.isPending}
         disabledReason={disabledReason}
         onClick={() => stageMutation.mutate()}

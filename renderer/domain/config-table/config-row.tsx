@@ -1,11 +1,11 @@
 import { RotateCcw } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import type { ConfigEntry, ConfigSource } from '#contract/brokers'
-import { conversionHint, readableConfigValue, toRawConfigValue } from '#contract/logic/changes/config-units'
+import { readableConfigValue, readConfigValue } from '#contract/logic/changes/config-units'
 import { Badge, type Tone } from '../../ui/badge.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
-import { TextField } from '../../ui/text-field.tsx'
 import { errorMessage } from '../requests/describe-error.tsx'
+import { ConfigValueField } from './config-value-field.tsx'
 
 const SOURCE_BADGES: Readonly<Record<ConfigSource, readonly [word: string, tone: Tone]>> = {
   topic: ['Topic', 'accent'],
@@ -58,6 +58,10 @@ export function ConfigRow({ config, onChange, onStage }: ConfigRowProps) {
       }))
     }
   }
+  const save = (text: string, changeOrStage: ConfigRowProps['onChange']) => {
+    const { value } = readConfigValue(config.name, text, config.type)
+    if (value !== undefined) void apply(value, changeOrStage)
+  }
   return (
     <tr className={editState === null ? 'config-row' : 'config-row config-row--editing'}>
       <th scope="row">
@@ -76,15 +80,11 @@ export function ConfigRow({ config, onChange, onStage }: ConfigRowProps) {
           />
         ) : (
           <ConfigEditor
-            name={config.name}
+            config={config}
             editState={editState}
             onDraftChange={(draft) => setEditState({ ...editState, draft, problem: null })}
-            onSave={() => void apply(toRawConfigValue(config.name, editState.draft))}
-            onStage={
-              onStage === undefined
-                ? null
-                : () => void apply(toRawConfigValue(config.name, editState.draft), onStage)
-            }
+            onSave={() => save(editState.draft, onChange)}
+            onStage={onStage === undefined ? null : () => save(editState.draft, onStage)}
             onCancel={stopEditing}
           />
         )}
@@ -155,7 +155,7 @@ function ConfigValue({ config, canEdit, buttonRef, onEdit }: ConfigValueProps) {
 }
 
 interface ConfigEditorProps {
-  readonly name: string
+  readonly config: ConfigEntry
   readonly editState: EditState
   readonly onDraftChange: (draft: string) => void
   readonly onSave: () => void
@@ -163,7 +163,7 @@ interface ConfigEditorProps {
   readonly onCancel: () => void
 }
 
-function ConfigEditor({ name, editState, onDraftChange, onSave, onStage, onCancel }: ConfigEditorProps) {
+function ConfigEditor({ config, editState, onDraftChange, onSave, onStage, onCancel }: ConfigEditorProps) {
   const input = useRef<HTMLInputElement>(null)
   useEffect(() => {
     if (!editState.isBusy) input.current?.focus()
@@ -176,22 +176,25 @@ function ConfigEditor({ name, editState, onDraftChange, onSave, onStage, onCance
     }
   }
   return (
-    <div className="config-editor">
-      <TextField
-        ariaLabel={name}
+    <div className="config-editor" data-fields>
+      <ConfigValueField
+        config={config}
+        ariaLabel={config.name}
         value={editState.draft}
         onChange={onDraftChange}
         onKeyDown={onKeyDown}
         inputRef={input}
-        help={conversionHint(name, editState.draft) ?? '\u00a0'}
         error={editState.problem}
-        isData
         className="fill"
       />
       <Button variant="primary" isBusy={editState.isBusy} onClick={onSave}>
         Save
       </Button>
-      {onStage !== null && <Button onClick={onStage}>Stage</Button>}
+      {onStage !== null && (
+        <Button usesFields onClick={onStage}>
+          Stage
+        </Button>
+      )}
       <Button variant="quiet" onClick={onCancel}>
         Cancel
       </Button>

@@ -30,7 +30,9 @@ describe('toRawConfigValue', () => {
     ['retention.ms', ' 2 d ', '172800000'],
     ['retention.ms', 'no limit', '-1'],
     ['segment.bytes', '1 GiB', '1073741824'],
-    ['max.message.bytes', '2MB', '2097152'],
+    ['max.message.bytes', '2MB', '2000000'],
+    ['retention.ms', '1,5 d', '129600000'],
+    ['retention.ms', '1,000', '1000'],
     ['log.retention.hours', '1 week', '168'],
     ['retention.ms', '9223372036854775807', '9223372036854775807'],
   ])('converts %s=%j to %s', (name, text, value) => {
@@ -52,8 +54,10 @@ describe('conversionHint', () => {
   it('converts input with a unit to the raw value, and a raw number to readable units', () => {
     expect(conversionHint('retention.ms', '2 d')).toBe('= 172800000 ms')
     expect(conversionHint('segment.bytes', '1 GiB')).toBe('= 1073741824 B')
-    expect(conversionHint('retention.ms', 'forever')).toBe('= -1')
+    expect(conversionHint('retention.ms', 'forever')).toBe('= -1 (no limit)')
     expect(conversionHint('retention.ms', '172800000')).toBe('2 d')
+    expect(conversionHint('retention.ms', '30')).toBe('30 ms')
+    expect(conversionHint('retention.ms', '1,5 d')).toBe('= 129600000 ms (1 d 12 h)')
     expect(conversionHint('retention.ms', 'soon')).toBeNull()
   })
 })

@@ -5,8 +5,8 @@
  */
 
 import { formatNames } from '#broker/base/format-names'
-import { parseBytes } from '#contract/logic/text/format-bytes'
 import { matchesFilter } from '#contract/logic/text/list-filter'
+import { readNumber, readSize } from '#contract/logic/text/read-amount'
 
 /**
  * The result of parsing one filter token (a word, keyword or operator): a row predicate or an error message. An
@@ -102,7 +102,7 @@ export function numberOperator<Row>(
 ): (value: string) => FilterCondition<Row> {
   return (value) => {
     if (/^[<>=]*$/.test(value)) return {}
-    const matchesComparison = parseComparison(value)
+    const matchesComparison = parseComparison(value, name === 'size' ? readSize : readNumber)
     if (matchesComparison === null)
       return { problem: `${name}:${value} is not a comparison. Example: ${name}:>10.` }
     return {
@@ -132,10 +132,10 @@ export function textOperator<Row>(options: {
   }
 }
 
-function parseComparison(text: string): ((value: number) => boolean) | null {
+function parseComparison(text: string, read: typeof readNumber): ((value: number) => boolean) | null {
   const match = /^(<=|>=|<|>|=)?(.+)$/.exec(text)
-  const operand = match === null ? null : parseBytes(match[2] ?? '')
-  if (match === null || operand === null) return null
+  const operand = read(match?.[2] ?? '').value
+  if (match === null || operand === undefined) return null
   switch (match[1]) {
     case '<':
       return (value) => value < operand

@@ -2,14 +2,19 @@ import { useQuery } from '@tanstack/react-query'
 import { type ExactCopyPlan, MAX_RANGE_COUNT } from '#contract/exact-copy'
 import { formatBytes } from '#contract/logic/text/format-bytes'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
+import { parseEndTime, parsePastTime } from '#contract/logic/time/parse-time'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
+import { nowMs } from '../../lib/now.ts'
 import { Name } from '../../ui/name/name.tsx'
+import { NumberField } from '../../ui/number-field.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
-import { Checkbox, NumberField, TextField } from '../../ui/text-field.tsx'
+import { Checkbox } from '../../ui/text-field.tsx'
+import { useSettings } from '../app-state/settings-context.tsx'
 import { useConnectionId } from '../connection/connection-context.tsx'
+import { TimeField } from '../values/time-field.tsx'
 import type { DraftProps } from './reproduce-draft.ts'
 
 const MAX_SHOWN_PARTITIONS = 200
@@ -26,6 +31,7 @@ export function RangeSection({ draft, onChange, plan, isGroupFixed }: RangeSecti
   const topics = plan?.topics.filter(({ isWhole }) => !isWhole) ?? []
   const sum = (name: 'recordCount' | 'sizeBytes') => topics.reduce((total, topic) => total + topic[name], 0)
   const isPeriod = draft.range === 'period'
+  const time = { timeZone: useSettings().settings.timeZone, nowMs: nowMs() }
   const count = (name: 'beforeCount' | 'afterCount', ariaLabel: string) => (
     <NumberField
       ariaLabel={ariaLabel}
@@ -62,11 +68,16 @@ export function RangeSection({ draft, onChange, plan, isGroupFixed }: RangeSecti
       {isPeriod ? (
         <div className="row reproduce-fields">
           From
-          <TextField ariaLabel="From" isData value={draft.since} onChange={(since) => onChange({ since })} />
+          <TimeField
+            ariaLabel="From"
+            time={{ timestampMs: parsePastTime(draft.since, time) }}
+            value={draft.since}
+            onChange={(since) => onChange({ since })}
+          />
           to
-          <TextField
+          <TimeField
             ariaLabel="To"
-            isData
+            time={{ timestampMs: parseEndTime(draft.until, time, draft.since) }}
             placeholder="now"
             value={draft.until}
             onChange={(until) => onChange({ until })}

@@ -1,5 +1,6 @@
 import type { ClusterChange } from '#contract/changes'
-import { toRawConfigValue } from '#contract/logic/changes/config-units'
+import { readConfigValue } from '#contract/logic/changes/config-units'
+import { readNumberEntry } from '../../ui/number-field.tsx'
 
 /** The maximum partition count. It equals the limit that the back-end API enforces. */
 const MAX_PARTITIONS = 10_000
@@ -19,9 +20,14 @@ export function editableValue(change: ClusterChange): string | null {
 
 /** Parses `text` and returns a copy of the change with that value. Returns null if the text is not valid. */
 export function withValue(change: ClusterChange, text: string): ClusterChange | null {
-  if (change.type === 'topicConfig' || change.type === 'brokerConfig')
-    return { ...change, value: toRawConfigValue(change.config, text) }
-  if (change.type !== 'addPartitions' || !/^\d+$/.test(text.trim())) return null
-  const partitionCount = Number(text)
-  return partitionCount >= 1 && partitionCount <= MAX_PARTITIONS ? { ...change, partitionCount } : null
+  if (change.type === 'topicConfig' || change.type === 'brokerConfig') {
+    const { value } = readConfigValue(change.config, text)
+    return value === undefined ? null : { ...change, value }
+  }
+  const partitionCount = readPartitionCount(text).value
+  return change.type === 'addPartitions' && partitionCount ? { ...change, partitionCount } : null
+}
+
+export function readPartitionCount(text: string) {
+  return readNumberEntry(text, { min: 1, max: MAX_PARTITIONS, isRequired: true })
 }

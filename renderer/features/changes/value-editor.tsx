@@ -1,11 +1,11 @@
 import { type KeyboardEvent, useState } from 'react'
 import type { ClusterChange } from '#contract/changes'
-import { conversionHint } from '#contract/logic/changes/config-units'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { useStagedChanges } from '../../domain/changes/staged-changes-context.tsx'
+import { ConfigValueField } from '../../domain/config-table/config-value-field.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { TextField } from '../../ui/text-field.tsx'
-import { editableValue, withValue } from './change-value.ts'
+import { editableValue, readPartitionCount, withValue } from './change-value.ts'
 
 export interface ValueEditorProps {
   readonly change: ClusterChange
@@ -25,23 +25,21 @@ export function ValueEditor({ change, label, onClose }: ValueEditorProps) {
     },
     onSuccess: onClose,
   })
-  const problem = editedChange === null ? 'Enter a number' : save.isError ? errorMessage(save.error) : null
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' && event.key !== 'Escape') return
     event.stopPropagation() // if the event bubbled up, Ctrl+Enter would apply the staged changes, and Escape would close the inspector
     if (event.key === 'Escape') onClose()
     else if (editedChange !== null) save.mutate()
   }
-  return (
-    <TextField
-      ariaLabel={`New value for ${label}`}
-      isData
-      autoFocus
-      value={text}
-      error={problem}
-      help={change.type === 'topicConfig' ? conversionHint(change.config, text) : undefined}
-      onChange={setText}
-      onKeyDown={onKeyDown}
-    />
-  )
+  const field = {
+    ariaLabel: `New value for ${label}`,
+    autoFocus: true,
+    value: text,
+    error: save.isError && errorMessage(save.error),
+    onChange: setText,
+    onKeyDown,
+  }
+  if (change.type === 'topicConfig' || change.type === 'brokerConfig')
+    return <ConfigValueField {...field} config={{ name: change.config }} />
+  return <TextField {...field} isData problem={readPartitionCount(text).problem} />
 }

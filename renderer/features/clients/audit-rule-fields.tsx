@@ -5,6 +5,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { usePageState } from '../../navigation/page-state.ts'
+import { readNumberEntry } from '../../ui/number-field.tsx'
 import { SuggestField } from '../../ui/suggest-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 
@@ -19,6 +20,8 @@ const Draft = z.object({
   outputs: Text,
 })
 type Draft = z.infer<typeof Draft>
+
+const readOutputs = (text: string) => readNumberEntry(text, { min: 1, max: 1_000 })
 
 /** The draft outlives a restart. */
 export function useAuditDraft() {
@@ -56,7 +59,7 @@ export function toAuditRule({
     match: match.trim(),
     where: where.trim(),
     group: group.trim(),
-    outputsPerInput: outputs.trim() && Number(outputs),
+    outputsPerInput: readOutputs(outputs).value ?? '',
   }
   return Object.fromEntries(Object.entries(rule).filter(([, value]) => String(value) !== ''))
 }
@@ -86,7 +89,13 @@ export function AuditRuleFields({ defaultMatch }: { readonly defaultMatch: strin
         {...bind('match')}
       />
       <TextField isData label="Inputs that give output" help="SQL, such as in.total > 0" {...bind('where')} />
-      <TextField isData label="Outputs of each input" placeholder="1" {...bind('outputs')} />
+      <TextField
+        isData
+        label="Outputs of each input"
+        placeholder="1"
+        problem={readOutputs(draft.outputs).problem}
+        {...bind('outputs')}
+      />
     </div>
   )
 }

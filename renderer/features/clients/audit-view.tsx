@@ -10,6 +10,7 @@ import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { TimeField } from '../../domain/values/time-field.tsx'
 import { asText } from '../../lib/local-store.ts'
 import { nowMs } from '../../lib/now.ts'
 import { saveFile } from '../../lib/save-file.ts'
@@ -20,7 +21,6 @@ import { Notice } from '../../ui/notice.tsx'
 import { PageScroll } from '../../ui/page.tsx'
 import { Progress } from '../../ui/progress.tsx'
 import { Section } from '../../ui/section.tsx'
-import { TextField } from '../../ui/text-field.tsx'
 import { AuditChart } from './audit-chart.tsx'
 import { AuditRecords } from './audit-records.tsx'
 import { AuditRuleFields, toAuditRule, useAuditDraft } from './audit-rule-fields.tsx'
@@ -74,7 +74,13 @@ export function AuditView() {
         >
           <AuditRuleFields defaultMatch="key" />
           <div className="client-form">
-            <TextField label="Since" placeholder="All records" value={since} onChange={setSince} />
+            <TimeField
+              time={{ timestampMs: sinceMs ?? null }}
+              label="Since"
+              placeholder="All records"
+              value={since}
+              onChange={setSince}
+            />
             <Button
               type="submit"
               variant="primary"

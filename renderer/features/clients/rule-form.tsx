@@ -9,9 +9,10 @@ import { toVisibleText } from '../../domain/clients/client-links.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { Button } from '../../ui/button.tsx'
 import { Notice } from '../../ui/notice.tsx'
+import { NumberField } from '../../ui/number-field.tsx'
 import { Section } from '../../ui/section.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
-import { NumberField, TextField } from '../../ui/text-field.tsx'
+import { TextField } from '../../ui/text-field.tsx'
 import { listEffects, type RuleDraft, toRule } from './rule-draft.ts'
 
 const TRIGGERS = [
@@ -115,7 +116,7 @@ export function RuleForm({ draft, asksForClient, readOnlyReason, onChange, onAdd
             onChange={(durationMs) => onChange({ ...draft, durationMs })}
           />
         )}
-        <Button disabledReason={problem ?? readOnlyReason} onClick={add}>
+        <Button usesFields disabledReason={problem ?? readOnlyReason} onClick={add}>
           Add rule
         </Button>
       </div>

@@ -1,8 +1,9 @@
 import { LOGIN_LABELS } from '#contract/connections'
 import { CREDENTIAL_LABELS, GOOGLE_LOGIN } from '#contract/logic/connections/token-presets'
 import { Fold } from '../../ui/fold.tsx'
+import { NumberField } from '../../ui/number-field.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
-import { NumberField, Switch, TextField } from '../../ui/text-field.tsx'
+import { Switch, TextField } from '../../ui/text-field.tsx'
 import { type FieldGroupProps, SecretField } from './secret-field.tsx'
 
 type TextSetting =

@@ -105,7 +105,11 @@ export function CopyLayout({
             />
           </fieldset>
           <fieldset disabled={state === 'done' || state === 'cancelled'}>
-            <SpeedSection speed={draft.speed} onChange={(speed) => onChange({ speed })} />
+            <SpeedSection
+              speed={draft.speed}
+              isStarted={state !== null}
+              onChange={(speed) => onChange({ speed })}
+            />
           </fieldset>
           <fieldset disabled={state !== null && state !== 'failed' && state !== 'paused'}>
             <FailureSection

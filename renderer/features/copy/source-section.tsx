@@ -5,15 +5,16 @@ import type { ColumnMapping, CopyPlan, ImportFormat } from '#contract/copy'
 import { formatFigure } from '#contract/figure'
 import { FORMAT_LABELS } from '#contract/logic/copies/file-layout'
 import { convertRange, pinTime, unpinTime } from '#contract/logic/filter/pinned-time'
-import { RANGE_PRESETS, type Range } from '#contract/logic/records/range'
+import { parseEnd, parseStart, RANGE_PRESETS, type Range } from '#contract/logic/records/range'
 import { plural } from '#contract/logic/text/format-number'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import type { FileUpload } from '../../domain/copy/use-file-upload.ts'
+import { TimeField } from '../../domain/values/time-field.tsx'
+import { nowMs } from '../../lib/now.ts'
 import { Button } from '../../ui/button.tsx'
 import { Section } from '../../ui/section.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
-import { SuggestField } from '../../ui/suggest-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import { type SectionProps, TopicFields } from './form-parts.tsx'
 import { TableFields, TypeFields } from './table-fields.tsx'
@@ -62,6 +63,7 @@ function TopicSourceFields({ draft, onChange }: SectionProps) {
   const { timeZone } = useSettings().settings
   const { records } = draft
   const range = convertRange(draft.range, unpinTime, timeZone)
+  const time = { timeZone, nowMs: nowMs() }
   const changeRange = (part: Partial<Range>) =>
     onChange({ range: convertRange({ ...range, ...part }, pinTime, timeZone) })
   return (
@@ -73,15 +75,17 @@ function TopicSourceFields({ draft, onChange }: SectionProps) {
       />
       {records === null ? (
         <div className="copy-pair copy-range">
-          <SuggestField
+          <TimeField
             label="Start"
+            time={parseStart(range.from, time)}
             value={range.from}
             placeholder="Earliest"
             suggestions={START_SUGGESTIONS}
             onChange={(from) => changeRange({ from })}
           />
-          <SuggestField
+          <TimeField
             label="End"
+            time={parseEnd(range.to, time, range.from)}
             value={range.to}
             placeholder="Latest"
             suggestions={['1 h ago', 'today']}

@@ -4,10 +4,11 @@ import { formatInteger, plural } from '#contract/logic/text/format-number'
 import { ExportFields } from '../../domain/copy/export-fields.tsx'
 import { Badge } from '../../ui/badge.tsx'
 import { Fold } from '../../ui/fold.tsx'
+import { NumberField } from '../../ui/number-field.tsx'
 import { Section } from '../../ui/section.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
-import { Checkbox, NumberField, TextField } from '../../ui/text-field.tsx'
+import { Checkbox, TextField } from '../../ui/text-field.tsx'
 import { type SectionProps, TopicFields } from './form-parts.tsx'
 
 const DEFAULT_RATE = 1_000
@@ -99,7 +100,7 @@ function TopicTargetFields({ draft, plan, onChange }: SectionProps) {
             value={target.partitionCount ?? null}
             min={1}
             max={10_000}
-            onChange={(count) => change({ partitionCount: count || undefined })}
+            onChange={(count) => change({ partitionCount: count ?? undefined })}
           />
           <Checkbox
             label="Use transactions"
@@ -114,9 +115,11 @@ function TopicTargetFields({ draft, plan, onChange }: SectionProps) {
 
 export function SpeedSection({
   speed,
+  isStarted,
   onChange,
 }: {
   readonly speed: CopySpeed
+  readonly isStarted: boolean
   readonly onChange: (speed: CopySpeed) => void
 }) {
   const options = [
@@ -143,9 +146,9 @@ export function SpeedSection({
               className="fill"
               value={speed.recordsPerSecond}
               min={1}
-              onChange={(rate) =>
-                rate !== null && rate > 0 && onChange({ type: 'rate', recordsPerSecond: rate })
-              }
+              isRequired
+              waitsForEnter={isStarted}
+              onChange={(recordsPerSecond) => onChange({ type: 'rate', recordsPerSecond })}
             />
             <span className="muted">rec/s</span>
           </>

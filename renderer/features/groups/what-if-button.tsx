@@ -5,9 +5,9 @@ import { formatRate } from '#contract/logic/text/format-bytes'
 import { plural } from '#contract/logic/text/format-number'
 import { formatRoundedSeconds } from '../../domain/groups/delay.tsx'
 import { highestReadRate } from '../../domain/groups/highest-read-rate.ts'
+import { NumberField } from '../../ui/number-field.tsx'
 import { PlainTable } from '../../ui/plain-table.tsx'
 import { PopoverButton } from '../../ui/popover-button.tsx'
-import { NumberField } from '../../ui/text-field.tsx'
 import { type CatchUpInput, secondsToCatchUp } from './what-if.ts'
 
 export interface WhatIfButtonProps {

@@ -10,8 +10,9 @@ import { useAction } from '../../bridge/actions/use-action.ts'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { mutationProps } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
+import { NumberField } from '../../ui/number-field.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
-import { Checkbox, NumberField, TextField } from '../../ui/text-field.tsx'
+import { Checkbox, TextField } from '../../ui/text-field.tsx'
 
 const VERSIONS = KafkaVersion.options.toReversed()
 

@@ -3,7 +3,7 @@ import { formatBytes, formatRate } from '#contract/logic/text/format-bytes'
 import { formatInteger } from '#contract/logic/text/format-number'
 import type { ScanSnapshot } from './scan/scan-session.ts'
 
-/** For example: `Newest first, all 6 partitions, committed records only · 350 MiB read at 612 000 rec/s`. */
+/** For example: `Newest first, all 6 partitions, committed records only · 350 MiB read at 612,000 rec/s`. */
 export function formatScanSummary(
   { input, model }: Pick<ScanSnapshot, 'input' | 'model'>,
   partitionCount: number,

@@ -1,7 +1,13 @@
 import { useState } from 'react'
-import { formatValue } from '#contract/logic/health/metric-value'
+import { formatExactValue, formatValue } from '#contract/logic/health/metric-value'
 import { formatDuration } from '#contract/logic/text/format-duration'
-import { parseCompact } from '#contract/logic/text/format-number'
+import {
+  formatTypedNumber,
+  type Reading,
+  readNumber,
+  readSize,
+  readWholeNumber,
+} from '#contract/logic/text/read-amount'
 import { METRICS, type MetricDefinition, resolveMetricDefinition } from '#contract/metric-catalog'
 import { type AlertRule, METRICS_INTERVAL_MS } from '#contract/metrics'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
@@ -37,7 +43,9 @@ export function RuleDialog({
     id: crypto.randomUUID(),
     ...initial,
   }))
-  const [thresholdText, setThresholdText] = useState(String(initial.threshold ?? ''))
+  const [thresholdText, setThresholdText] = useState(
+    initial.threshold === undefined ? '' : formatTypedNumber(initial.threshold),
+  )
   const [isSubmitted, setIsSubmitted] = useState(false)
   const saveMutation = useMetricsAction(onClose)
   const updateRule = (fields: Partial<AlertRule>) => setRule({ ...rule, ...fields })
@@ -45,12 +53,13 @@ export function RuleDialog({
   const itemLabel = /^group_(delay|stuck)$/.test(rule.metric) ? 'Group' : getItemTypeLabel(definition)
   /** A verdict is yes or no, so the rule needs no condition. */
   const isVerdict = rule.metric === 'group_stuck'
-  const threshold = isVerdict
-    ? 0
-    : parseCompact(thresholdText, ['count', 'records'].includes(definition.unit))
+  const { value: threshold, problem } = isVerdict
+    ? { value: 0, problem: undefined }
+    : readThreshold(thresholdText, definition.unit)
   const currentValueText = useCurrentValueText(rule, definition)
   const submit = () => {
     setIsSubmitted(true)
+    if (threshold === undefined) return
     const ruleToSave = {
       ...rule,
       threshold,
@@ -58,10 +67,9 @@ export function RuleDialog({
       item: rule.item.trim(),
       name: rule.name.trim() || definition.title.slice(0, 200),
     }
-    if (Number.isFinite(threshold))
-      saveMutation.mutate(({ client, connectionId }) =>
-        client.metrics.saveRule({ connectionId, rule: ruleToSave }),
-      )
+    saveMutation.mutate(({ client, connectionId }) =>
+      client.metrics.saveRule({ connectionId, rule: ruleToSave }),
+    )
   }
   const metricOptions = [...new Set([...Object.keys(METRICS), rule.metric])].map((value) => ({
     value,
@@ -112,12 +120,14 @@ export function RuleDialog({
             <TextField
               autoFocus
               label={definition.unit === 'count' ? 'Threshold' : `Threshold (${definition.unit})`}
-              help={currentValueText}
+              help={
+                threshold === undefined || String(threshold) === thresholdText
+                  ? currentValueText
+                  : `= ${formatExactValue(threshold, definition.unit)}`
+              }
               value={thresholdText}
               onChange={setThresholdText}
-              error={
-                isSubmitted && !Number.isFinite(threshold) ? 'Enter a number, such as 2.5 or 10k.' : null
-              }
+              problem={isSubmitted || thresholdText !== '' ? problem : undefined}
             />
           </>
         )}
@@ -171,4 +181,10 @@ function useCurrentValueText(
   const range = data?.results[0]?.currentRange
   if (range === undefined) return isPending ? 'Now: …' : 'No current value'
   return `Now: ${range.isLowerBound ? 'at least ' : ''}${formatValue(comparison === 'above' ? range.max : range.min, definition.unit)}`
+}
+
+function readThreshold(text: string, unit: string): Reading<number> {
+  const count = readWholeNumber(text)
+  if (['count', 'records'].includes(unit) && count.problem === undefined) return count
+  return unit.startsWith('bytes') ? readSize(text.replace(/\/s$/, '')) : readNumber(text)
 }

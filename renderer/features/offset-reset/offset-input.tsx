@@ -1,5 +1,8 @@
-import { useState } from 'react'
+import { useRef } from 'react'
 import { formatInteger } from '#contract/logic/text/format-number'
+import { useBlockActions } from '../../ui/field-problems.ts'
+import { readNumberEntry } from '../../ui/number-field.tsx'
+import { useEntry } from '../../ui/use-entry.ts'
 
 export interface OffsetInputProps {
   readonly label: string
@@ -14,34 +17,35 @@ export interface OffsetInputProps {
 
 /** Input field for the new offset of a partition. Pressing Enter applies the offset that the user entered. */
 export function OffsetInput({ label, value, tabIndex, onApply }: OffsetInputProps) {
-  const [pendingText, setPendingText] = useState<string | null>(null)
-  const displayText = value === null ? '' : formatInteger(value)
-  const applyText = () => {
-    if (pendingText === null) return
-    const digits = pendingText.replaceAll(/\s|[,._'](?=\d{3}(?!\d))/g, '')
-    setPendingText(null)
-    // Only group separators are dropped. After text such as -2 or 1.5, the field shows the planned offset again.
-    if (/\D/.test(digits)) return
-    if (digits === '') onApply(null)
-    else if (Number.isSafeInteger(Number(digits)) && Number(digits) !== value) onApply(Number(digits))
-  }
+  const { reading, ...entry } = useEntry({
+    text: value === null ? '' : formatInteger(value),
+    read: (text) => readNumberEntry(text, { min: 0 }),
+    waitsForEnter: true,
+    onChange: (offset) => {
+      if (offset === null || offset !== value) onApply(offset)
+    },
+  })
+  const input = useRef<HTMLInputElement>(null)
+  useBlockActions(input, reading?.problem)
   return (
     <input
+      ref={input}
+      aria-invalid={reading?.problem !== undefined}
+      title={reading?.problem}
       className="offset-input"
       aria-label={label}
       inputMode="numeric"
       autoComplete="off"
       tabIndex={tabIndex}
-      value={pendingText ?? displayText}
-      placeholder={pendingText === null ? '–' : ''}
+      value={entry.value}
+      placeholder={reading === null ? '–' : ''}
       onFocus={(event) => event.currentTarget.select()}
-      onChange={(event) => setPendingText(event.currentTarget.value)}
-      onBlur={applyText}
+      onChange={(event) => entry.onChange(event.currentTarget.value)}
+      onBlur={entry.onBlur}
       onKeyDown={(event) => {
-        if (event.key === 'Enter') applyText()
+        entry.onKeyDown(event)
         if (event.key !== 'Escape') return
         event.stopPropagation() // Otherwise Escape would also close the page.
-        setPendingText(null)
         event.currentTarget.closest('[role="row"]')?.querySelector<HTMLElement>('[role="slider"]')?.focus()
       }}
     />

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import type { GroupDetail } from '#contract/groups'
 import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useLatest } from '../../bridge/use-stream.ts'
@@ -10,8 +10,8 @@ import { useCurrentPage, useOpenPage } from '../../navigation/navigation.tsx'
 import { usePageState } from '../../navigation/page-state.ts'
 import { routes } from '../../navigation/routes.ts'
 import { keepTabOpen } from '../../navigation/tab-store.ts'
+import { useFieldProblem } from '../../ui/field-problems.ts'
 import { Skeleton } from '../../ui/skeleton.tsx'
-import { FieldProblemContext } from './deferred-text-field.tsx'
 import { createDraft, ResetDraft, ResetSearch, toAppliedDraft } from './draft.ts'
 import { LiveBanner } from './live-banner.tsx'
 import { hasMovedSince, withAppliedResult } from './plan-rows.ts'
@@ -38,7 +38,8 @@ export function OffsetResetPage({ groupId }: OffsetResetProps) {
     isEnabled: !isApplied,
     isDragging: previewDraft !== null,
   })
-  const [fieldProblem, setFieldProblem] = useState<string | null>(null)
+  const page = useRef<HTMLElement>(null)
+  const fieldProblem = useFieldProblem(page)
   const reset = useReset({ groupId, draft, query: planQuery, fieldProblem })
   const group = useGroup(groupId)
   const members = group?.members ?? planQuery.plan?.members ?? []
@@ -60,6 +61,7 @@ export function OffsetResetPage({ groupId }: OffsetResetProps) {
   }
   return (
     <section
+      ref={page}
       className="page reset-page"
       tabIndex={-1} // focusable, so that Escape still works after a click on the page background
       onKeyDown={(event) => {
@@ -76,15 +78,13 @@ export function OffsetResetPage({ groupId }: OffsetResetProps) {
         caveats={planQuery.plan?.caveats.filter(({ subject }) => subject !== 'topics')}
         isNewGroup={plannedOffsets?.every(({ committedOffset }) => committedOffset === null) ?? false}
       />
-      <FieldProblemContext value={setFieldProblem}>
-        <StrategyBar
-          groupId={groupId}
-          draft={visibleDraft}
-          isDisabled={isApplied}
-          disabledReason={draft.isUntouched && !isApplied ? PREVIEW_TEXT : null}
-          onChange={changeDraft}
-        />
-      </FieldProblemContext>
+      <StrategyBar
+        groupId={groupId}
+        draft={visibleDraft}
+        isDisabled={isApplied}
+        disabledReason={draft.isUntouched && !isApplied ? PREVIEW_TEXT : null}
+        onChange={changeDraft}
+      />
       {plannedOffsets !== undefined && (
         <PlanView
           groupId={groupId}

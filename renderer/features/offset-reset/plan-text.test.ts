@@ -60,7 +60,7 @@ describe('planNotices', () => {
   it('reports how many records were deleted if the new offset falls back to the log start', () => {
     const rows = [createPlannedOffset('orders', 4, { note: 'log-start', deletedCount: 5_083 })]
     expect(planNotices(rows, false)).toEqual([
-      'orders-4: the new offset is the log start, because 5\u202f083 older records were deleted',
+      'orders-4: the new offset is the log start, because 5,083 older records were deleted',
     ])
   })
 

@@ -1,13 +1,16 @@
 import { ChevronDown } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
+import { formatPinnedTime, unpinTime } from '#contract/logic/filter/pinned-time'
 import { formatDuration } from '#contract/logic/text/format-duration'
-import { parseDuration } from '#contract/logic/time/parse-duration'
+import { readDuration } from '#contract/logic/text/read-amount'
 import { parsePastTime } from '#contract/logic/time/parse-time'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
-import { formatDateTime, zoneLabel } from '../../lib/format-time.ts'
+import { TIME_PROBLEM } from '../../domain/values/time-field.tsx'
+import { zoneLabel } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import { Button, DisabledReason } from '../../ui/button.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
+import { readNumberEntry } from '../../ui/number-field.tsx'
 import { revealField } from '../../ui/reveal-field.ts'
 import { Segmented, type SegmentedOption } from '../../ui/segmented.tsx'
 import { DeferredTextField } from './deferred-text-field.tsx'
@@ -97,12 +100,8 @@ function StrategyField(props: FieldProps) {
           label="Duration"
           width={120}
           text={formatDuration(draft.agoMs)}
-          onApply={(text) => {
-            const agoMs = parseDuration(text)
-            if (agoMs === null) return 'Enter a duration such as 50 min or 1 h 30 min.'
-            onChange({ ...draft, agoMs, moved: [] })
-            return null
-          }}
+          read={readDuration}
+          onChange={(agoMs) => onChange({ ...draft, agoMs, moved: [] })}
         />
       )
     case 'shift':
@@ -136,25 +135,23 @@ function StrategyField(props: FieldProps) {
 
 function TimeField({ draft, onChange }: FieldProps) {
   const { timeZone } = useSettings().settings
-  const text = formatDateTime(draft.timestampMs, timeZone).replace(/[.]000$/, '')
+  // In the second pass of a repeated hour, the text keeps its offset, so that an edit stays in that pass.
+  const text = unpinTime(formatPinnedTime(draft.timestampMs, timeZone), timeZone).replace('.000', '')
+  const hasOffset = /(Z|[+-]\d\d:\d\d)$/.test(text)
   return (
     <DeferredTextField
       label="Date and time"
       width={222}
       text={text}
-      unit={<span className="muted">{zoneLabel(timeZone, draft.timestampMs)}</span>}
-      onApply={(enteredText) => {
+      unit={!hasOffset && <span className="muted">{zoneLabel(timeZone, draft.timestampMs)}</span>}
+      read={(enteredText) => {
         const timestampMs = parsePastTime(enteredText, { timeZone, nowMs: nowMs() })
-        if (typeof timestampMs !== 'number')
-          return 'Enter a time such as 14:30, yesterday 9:00 or 2026-03-01 09:15.'
+        if (typeof timestampMs !== 'number') return { problem: TIME_PROBLEM }
         // Round down to a whole second unless the user typed milliseconds. A relative time such as "2 h ago" inherits
         // the milliseconds of the current time.
-        const roundedTimeMs = enteredText.includes('.')
-          ? timestampMs
-          : Math.floor(timestampMs / 1_000) * 1_000
-        onChange({ ...draft, timestampMs: roundedTimeMs, moved: [] })
-        return null
+        return { value: enteredText.includes('.') ? timestampMs : Math.floor(timestampMs / 1_000) * 1_000 }
       }}
+      onChange={(timestampMs) => onChange({ ...draft, timestampMs, moved: [] })}
     />
   )
 }
@@ -174,14 +171,8 @@ function NumberStrategyField(props: {
       width={190}
       text={value === null ? '' : String(value)}
       unit={<span className="muted">{unit}</span>}
-      onApply={(enteredText) => {
-        const digits = enteredText.replaceAll(/[\s\u202f]/g, '').replace('\u2212', '-')
-        const parsedNumber = Number(digits)
-        if (!/^([+-]?\d+)?$/.test(digits) || !Number.isSafeInteger(parsedNumber))
-          return 'Enter a whole number.'
-        onChange(digits === '' ? null : parsedNumber)
-        return null
-      }}
+      read={(text) => readNumberEntry(text, {})}
+      onChange={onChange}
     />
   )
 }

@@ -13,9 +13,10 @@ import {
 import { useSearchState } from '../../navigation/navigation.tsx'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
+import { NumberField } from '../../ui/number-field.tsx'
 import { Page, PageScroll } from '../../ui/page.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
-import { NumberField, Switch } from '../../ui/text-field.tsx'
+import { Switch } from '../../ui/text-field.tsx'
 import { About } from './about.tsx'
 import { AssistantAccessList, AssistantConfiguration } from './assistant-access.tsx'
 import { DuplicateButton, ImportExportButtons } from './connection-buttons.tsx'
@@ -90,9 +91,9 @@ export function SettingsPage() {
                 min={1}
                 max={9}
                 width={80}
-                onChange={(count) => {
-                  if (count !== null && count >= 1 && count <= 9) updateSettings({ localBrokerCount: count })
-                }}
+                isRequired
+                waitsForEnter
+                onChange={(localBrokerCount) => updateSettings({ localBrokerCount })}
               />
             </Setting>
             <Setting
@@ -111,7 +112,7 @@ export function SettingsPage() {
             <Setting
               id="scanLimit"
               label={SETTING_LABELS.Messages.scanLimit}
-              help="A scan stops after this number of records (10 to 100 000)."
+              help="A scan stops after this number of records (10 to 100,000)."
             >
               <NumberField
                 ariaLabel="Records per scan"
@@ -119,10 +120,9 @@ export function SettingsPage() {
                 min={10}
                 max={100_000}
                 width={112}
-                onChange={(scanLimit) => {
-                  if (scanLimit !== null && scanLimit >= 10 && scanLimit <= 100_000)
-                    updateSettings({ scanLimit })
-                }}
+                isRequired
+                waitsForEnter
+                onChange={(scanLimit) => updateSettings({ scanLimit })}
               />
             </Setting>
             <Setting
@@ -136,14 +136,9 @@ export function SettingsPage() {
                 min={0}
                 max={MAX_KEPT_RECORDS_MIB}
                 width={112}
-                onChange={(keptRecordsMib) => {
-                  if (
-                    keptRecordsMib !== null &&
-                    keptRecordsMib >= 0 &&
-                    keptRecordsMib <= MAX_KEPT_RECORDS_MIB
-                  )
-                    updateSettings({ keptRecordsMib })
-                }}
+                isRequired
+                waitsForEnter
+                onChange={(keptRecordsMib) => updateSettings({ keptRecordsMib })}
               />
             </Setting>
             <Setting

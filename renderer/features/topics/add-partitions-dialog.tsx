@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { plural } from '#contract/logic/text/format-number'
 import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
-import { NumberField } from '../../ui/text-field.tsx'
+import { NumberField } from '../../ui/number-field.tsx'
 
 export interface AddPartitionsDialogProps {
   readonly name: string

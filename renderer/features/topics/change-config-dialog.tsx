@@ -1,18 +1,18 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { MAX_CHANGES } from '#contract/changes'
-import { conversionHint } from '#contract/logic/changes/config-units'
+import { readConfigValue } from '#contract/logic/changes/config-units'
 import { plural } from '#contract/logic/text/format-number'
 import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useStagedChanges } from '../../domain/changes/staged-changes-context.tsx'
+import { ConfigValueField } from '../../domain/config-table/config-value-field.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage, QueryFailure } from '../../domain/requests/describe-error.tsx'
 import { topicQueries } from '../../domain/requests/queries.ts'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
-import { TextField } from '../../ui/text-field.tsx'
 
 export interface ChangeConfigDialogProps {
   readonly topics: readonly string[]
@@ -41,7 +41,10 @@ export function ChangeConfigDialog({ topics, onClose }: ChangeConfigDialogProps)
           type: 'topicConfig',
           topic,
           config: configName,
-          value: action === 'reset' ? null : value,
+          value:
+            action === 'reset'
+              ? null
+              : (readConfigValue(configName, value, selectedConfig?.type).value ?? value),
         })),
       ),
     onSuccess: onClose,
@@ -95,7 +98,8 @@ export function ChangeConfigDialog({ topics, onClose }: ChangeConfigDialogProps)
         />
       </div>
       {action === 'set' && (
-        <TextField
+        <ConfigValueField
+          config={selectedConfig ?? { name: configName }}
           label="Value"
           value={value}
           onChange={(next) => {
@@ -103,9 +107,7 @@ export function ChangeConfigDialog({ topics, onClose }: ChangeConfigDialogProps)
             setProblem(null)
           }}
           placeholder={selectedConfig?.defaultValue ?? ''}
-          help={conversionHint(configName, value) ?? '\u00a0'}
           error={problem}
-          isData
           autoFocus
         />
       )}

@@ -1,4 +1,4 @@
-import { toRawConfigValue } from '#contract/logic/changes/config-units'
+import { readConfigValue, toRawConfigValue } from '#contract/logic/changes/config-units'
 import { checkTopicName } from '#contract/logic/changes/topic-name'
 import { commandConfigArgs, formatShellCommand } from '#contract/logic/shell/shell-command'
 import { formatDuration } from '#contract/logic/text/format-duration'
@@ -68,16 +68,19 @@ export function validateTopicDraft(
     problems.localRetention = 'A compacted topic cannot use tiered storage.'
   const invalidLine = parseConfigLines(draft.moreConfigs).find((line) => !/^[a-z][\w.]*\s*=/.test(line))
   if (invalidLine !== undefined) problems.moreConfigs = `“${invalidLine}” must have the form name=value.`
+  else
+    for (const [name, text] of parseConfigEntries(draft.moreConfigs)) {
+      const { problem } = readConfigValue(name, text)
+      if (problem !== undefined) problems.moreConfigs ??= `${name}: ${problem}`
+    }
   return problems
 }
 
 /** Returns the config overrides of the new topic. Omits the fields that still have their default value. */
 export function configOverrides(draft: TopicDraft): Record<string, string> {
-  const extraConfigs = parseConfigLines(draft.moreConfigs).map((line) => {
-    const separatorIndex = line.indexOf('=')
-    const name = line.slice(0, separatorIndex).trim()
-    return [name, toRawConfigValue(name, line.slice(separatorIndex + 1))] as const
-  })
+  const extraConfigs = parseConfigEntries(draft.moreConfigs).map(
+    ([name, text]) => [name, toRawConfigValue(name, text)] as const,
+  )
   return {
     ...(draft.cleanupPolicy === 'delete' ? {} : { 'cleanup.policy': draft.cleanupPolicy }),
     ...(draft.retention === '' ? {} : { 'retention.ms': draft.retention }),
@@ -147,4 +150,11 @@ function parseConfigLines(text: string): readonly string[] {
     .split('\n')
     .map((line) => line.trim())
     .filter((line) => line !== '' && !line.startsWith('#'))
+}
+
+function parseConfigEntries(text: string): (readonly [name: string, value: string])[] {
+  return parseConfigLines(text).map((line) => {
+    const separatorIndex = line.indexOf('=')
+    return [line.slice(0, separatorIndex).trim(), line.slice(separatorIndex + 1)]
+  })
 }

@@ -34,7 +34,7 @@ describe('TimeSeriesChart', () => {
     const screen = await renderWidget(chart({}))
     const linePath = () => screen.container.querySelector('.recharts-area-curve')?.getAttribute('d') ?? ''
     await expect.poll(linePath).toMatch(/^M.+M/)
-    await expect.poll(() => screen.container.textContent).toMatch(/2\s000\srecords/)
+    await expect.poll(() => screen.container.textContent).toMatch(/2,000\srecords/)
   })
 
   it('lets a keyboard user open a table of the samples, newest first', async () => {
@@ -43,7 +43,7 @@ describe('TimeSeriesChart', () => {
     await userEvent.keyboard('{Enter}')
     const rows = screen.getByRole('dialog').getByRole('row')
     await expect.element(rows.nth(1)).toHaveTextContent('2026-01-02 03:04:30.00060+20')
-    await expect.element(rows.nth(3)).toMatchTextContent(/^2026-01-02 03:04:01.0001\s200\+1\s195$/)
+    await expect.element(rows.nth(3)).toMatchTextContent(/^2026-01-02 03:04:01.0001,200\+1,195$/)
   })
 
   it('shows the crosshair at the same timestamp in all charts that share a crosshair store', async () => {
@@ -59,7 +59,7 @@ describe('TimeSeriesChart', () => {
     crosshair.set(START_MS + 1_100)
     const values = () =>
       [...screen.container.querySelectorAll('.crosshair-values')].map((element) => element.textContent)
-    await expect.poll(values).toEqual(['1\u202f20003:04:01', '203:04:01'])
+    await expect.poll(values).toEqual(['1,20003:04:01', '203:04:01'])
   })
 
   it('has the same height while loading, without samples and with samples', async () => {

@@ -10,7 +10,7 @@ import {
 import { ChangeDialog } from '../../../domain/changes/change-dialog.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
 import { TextField } from '../../../ui/text-field.tsx'
-import { formatQuotaForInput, QUOTA_TEXTS, quotaAppliesToEntity } from './quota-values.ts'
+import { describeQuota, formatQuotaForInput, QUOTA_TEXTS, quotaAppliesToEntity } from './quota-values.ts'
 
 const ENTITY_TYPES_BY_KIND = {
   user: ['user'],
@@ -46,18 +46,18 @@ export function QuotaDialog({ quotas, editedEntity, onClose }: QuotaDialogProps)
     .filter((quota) => quotaAppliesToEntity(quota, entity))
     .map((quota) => {
       const text = inputTexts[quota] ?? formatQuotaForInput(quota, currentValues[quota])
-      return { quota, text, value: parseQuota(quota, text) }
+      return { quota, text, ...parseQuota(quota, text) }
     })
   const changedFields = fields.filter(
     ({ quota, value }) => quota in inputTexts && value !== (currentValues[quota] ?? null),
   )
-  const invalidField = changedFields.find(({ value }) => Number.isNaN(value))
+  const invalidField = changedFields.find((field) => field.problem !== undefined)
   const missingLimitMessage =
     editedEntity === null && changedFields.length === 0 ? 'Enter at least one limit.' : null
   const problem =
     invalidField === undefined
       ? missingLimitMessage
-      : `${QUOTA_TEXTS[invalidField.quota].label}: enter a number above 0.`
+      : `${QUOTA_TEXTS[invalidField.quota].label}: ${invalidField.problem}`
   return (
     <ChangeDialog
       name="acls/quota"
@@ -66,7 +66,7 @@ export function QuotaDialog({ quotas, editedEntity, onClose }: QuotaDialogProps)
       problem={problem}
       changes={
         problem === null
-          ? changedFields.map(({ quota, value }) => ({ type: 'quota', entity, quota, value }))
+          ? changedFields.map(({ quota, value = null }) => ({ type: 'quota', entity, quota, value }))
           : []
       }
       onClose={onClose}
@@ -99,10 +99,12 @@ export function QuotaDialog({ quotas, editedEntity, onClose }: QuotaDialogProps)
         </>
       )}
       <div className="form-columns">
-        {fields.map(({ quota, text }) => (
+        {fields.map(({ quota, text, value, problem: fieldProblem }) => (
           <TextField
             key={quota}
             {...QUOTA_TEXTS[quota]}
+            {...(typeof value === 'number' && { help: describeQuota(quota, value) })}
+            problem={fieldProblem}
             placeholder="Not set"
             value={text}
             onChange={(next) => setInputTexts({ ...inputTexts, [quota]: next })}

@@ -27,7 +27,7 @@ it('resolves quotas in the order of precedence that Kafka documents', () => {
 
 it('formats and parses a value without rounding it, and rejects invalid values', () => {
   for (const value of [1_048_576, 1_048_577])
-    expect(parseQuota(RATE, formatQuotaForInput(RATE, value))).toBe(value)
-  expect(parseQuota(RATE, '5 MiB/s')).toBe(5_242_880)
-  for (const text of ['fast', '0', '-1']) expect(parseQuota(RATE, text)).toBeNaN()
+    expect(parseQuota(RATE, formatQuotaForInput(RATE, value)).value).toBe(value)
+  expect(parseQuota(RATE, '5 MiB/s').value).toBe(5_242_880)
+  for (const text of ['fast', '0', '-1']) expect(parseQuota(RATE, text).problem).toBeDefined()
 })

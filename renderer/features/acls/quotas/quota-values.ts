@@ -1,6 +1,8 @@
 /** Formats and parses quota values, and finds the quota that applies to a client. */
 
-import { formatBytes, parseBytes } from '#contract/logic/text/format-bytes'
+import { formatBytes } from '#contract/logic/text/format-bytes'
+import { formatInteger } from '#contract/logic/text/format-number'
+import { formatTypedNumber, readSize } from '#contract/logic/text/read-amount'
 import { type EntityQuotas, entityKey, type QuotaEntity, type QuotaName } from '#contract/quotas'
 
 export const QUOTA_TEXTS: Readonly<Record<QuotaName, { readonly label: string; readonly help: string }>> = {
@@ -19,13 +21,21 @@ export function quotaAppliesToEntity(name: QuotaName, entity: QuotaEntity): bool
 
 export function formatQuota(name: QuotaName, value: number): string {
   if (name === 'request_percentage') return `${value} %`
-  return `${isByteRate(name) ? formatBytes(value) : value}/s`
+  return `${isByteRate(name) ? formatBytes(value) : Number.isInteger(value) ? formatInteger(value) : value}/s`
+}
+
+/** Says how the text of a field is understood. */
+export function describeQuota(name: QuotaName, value: number): string {
+  const exactValue = isByteRate(name) && value >= 1_000 ? `${formatInteger(value)} B/s, or ` : ''
+  return `= ${exactValue}${formatQuota(name, value)}`
 }
 
 /** Formats a quota for an input field. Uses a unit only if no rounding is needed. */
 export function formatQuotaForInput(name: QuotaName, value: number | undefined): string {
   if (value === undefined) return ''
-  return isByteRate(name) && parseBytes(formatBytes(value)) === value ? formatBytes(value) : String(value)
+  return isByteRate(name) && readSize(formatBytes(value)).value === value
+    ? formatBytes(value)
+    : formatTypedNumber(value)
 }
 
 /**

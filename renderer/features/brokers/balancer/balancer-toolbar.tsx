@@ -10,11 +10,12 @@ import { useConnectionId } from '../../../domain/connection/connection-context.t
 import { OpenFileButton } from '../../../domain/files/open-file-button.tsx'
 import { topicQueries } from '../../../domain/requests/queries.ts'
 import { Button } from '../../../ui/button.tsx'
+import { NumberField } from '../../../ui/number-field.tsx'
 import { PopoverButton } from '../../../ui/popover-button.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
 import { SuggestField } from '../../../ui/suggest-field.tsx'
-import { Checkbox, NumberField, TextField } from '../../../ui/text-field.tsx'
+import { Checkbox, TextField } from '../../../ui/text-field.tsx'
 import type { DraftProps } from './balancer-draft.ts'
 
 const MAX_LISTED_CHOICES = 200
@@ -115,7 +116,8 @@ export function BalancerToolbar({
             min={1}
             max={1_000}
             value={draft.replicaCount}
-            onChange={(count) => count && onChange({ replicaCount: Math.min(1_000, count) })}
+            isRequired
+            onChange={(replicaCount) => onChange({ replicaCount })}
           />
         </>
       )}

@@ -1,6 +1,6 @@
 import { MIB } from '#broker/base/units'
 import { MAX_WAVE_REPLICAS, type Pace } from '#contract/balancer'
-import { NumberField } from '../../../ui/text-field.tsx'
+import { NumberField } from '../../../ui/number-field.tsx'
 
 const MAX_MIB_PER_SECOND = 1_000_000
 
@@ -18,22 +18,16 @@ export function PaceFields({
         min={1}
         max={MAX_MIB_PER_SECOND}
         value={Math.ceil(pace.bytesPerSecond / MIB)}
-        onChange={(rate) =>
-          rate !== null &&
-          rate > 0 &&
-          onChange({ ...pace, bytesPerSecond: Math.min(MAX_MIB_PER_SECOND, rate) * MIB })
-        }
+        isRequired
+        onChange={(rate) => onChange({ ...pace, bytesPerSecond: rate * MIB })}
       />
       <NumberField
         label="Replicas per wave"
         min={1}
         max={MAX_WAVE_REPLICAS}
         value={pace.waveReplicaCount}
-        onChange={(count) =>
-          count !== null &&
-          count > 0 &&
-          onChange({ ...pace, waveReplicaCount: Math.min(MAX_WAVE_REPLICAS, count) })
-        }
+        isRequired
+        onChange={(waveReplicaCount) => onChange({ ...pace, waveReplicaCount })}
       />
     </div>
   )

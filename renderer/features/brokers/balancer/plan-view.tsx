@@ -26,7 +26,8 @@ import { DataTable } from '../../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
 import { Figure, Figures } from '../../../ui/figure.tsx'
 import { MenuButton } from '../../../ui/menu.tsx'
-import { Checkbox, NumberField } from '../../../ui/text-field.tsx'
+import { NumberField } from '../../../ui/number-field.tsx'
+import { Checkbox } from '../../../ui/text-field.tsx'
 import { type DraftProps, toRequest, useBalancerDraft } from './balancer-draft.ts'
 import { BalancerToolbar } from './balancer-toolbar.tsx'
 import { LoadTable } from './load-table.tsx'
@@ -234,7 +235,8 @@ function Settings({ draft, onChange, plan }: DraftProps & { readonly plan: Balan
         min={1}
         max={100}
         value={draft.diskLimitPercent}
-        onChange={(percent) => percent && onChange({ diskLimitPercent: Math.min(100, percent) })}
+        isRequired
+        onChange={(diskLimitPercent) => onChange({ diskLimitPercent })}
       />
     </aside>
   )

@@ -87,6 +87,7 @@ export function RunView({ run, onChanged }: { readonly run: BalanceRun; readonly
   const button = (action: Action) => (
     <Button
       key={action}
+      usesFields={action === 'setPace'}
       disabledReason={readOnlyReason}
       isBusy={control.isPending && control.variables === action}
       onClick={() => control.mutate(action)}

@@ -34,9 +34,9 @@ describe('HistoryCursor', () => {
     const { open, slider } = await renderCursor()
     await userEvent.tab()
     await userEvent.keyboard('{ArrowLeft}')
-    await expect.element(slider).toMatchTextContent(/Lag 3\s000, 76 read\/s, 46 written\/s/)
+    await expect.element(slider).toMatchTextContent(/Lag 3,000, 76 read\/s, 46 written\/s/)
     await userEvent.keyboard('{Home}{ArrowRight}{Enter}')
-    await expect.element(slider).toMatchTextContent(/Lag 1\s000, 76 read\/s, \? written\/s/)
+    await expect.element(slider).toMatchTextContent(/Lag 1,000, 76 read\/s, \? written\/s/)
     expect(open).toHaveBeenCalledWith(expect.objectContaining({ timeMs: START_MS + MINUTE_MS }))
   })
 

@@ -1,9 +1,10 @@
 import { z } from 'zod'
 import { Experiment, Fault, type Load } from '#contract/experiments'
 import { Button } from '../../../ui/button.tsx'
+import { NumberField } from '../../../ui/number-field.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
-import { Checkbox, NumberField } from '../../../ui/text-field.tsx'
+import { Checkbox } from '../../../ui/text-field.tsx'
 import { QUESTIONS, SAFE_LOAD } from './questions.ts'
 import { FAULT_LABELS, settingName } from './report-text.ts'
 

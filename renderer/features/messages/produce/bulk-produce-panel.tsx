@@ -87,6 +87,7 @@ export function BulkProducePanel(props: ProducePanelProps & { readonly modeSwitc
     <section
       ref={props.panelRef}
       className="produce"
+      data-fields
       aria-label={`Produce to ${topic}`}
       onKeyDown={(event) => {
         if (!(event.ctrlKey || event.metaKey)) return

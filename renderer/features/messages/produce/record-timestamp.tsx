@@ -1,10 +1,9 @@
 /** The timestamp that a user gives to a single record. */
+
 import { parseRecordTimestamp } from '#contract/logic/time/parse-time'
-import { MAX_DATE_MS } from '#contract/values'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
-import { formatDateTime, zoneLabel } from '../../../lib/format-time.ts'
+import { describeTime, TimeField } from '../../../domain/values/time-field.tsx'
 import { nowMs } from '../../../lib/now.ts'
-import { TextField } from '../../../ui/text-field.tsx'
 
 const MAX_TIMESTAMP_CHARACTERS = 100
 const FORMS = '2026-03-01 09:15, 2 h ago, or epoch milliseconds'
@@ -21,12 +20,11 @@ export function useRecordTimestamp(text = '') {
         problem: `The timestamp "${text}" under More is not a time, such as ${FORMS}.`,
         sentence: '',
       }
-    const timeMs = Number(timestampMs)
-    const time =
-      timeMs <= MAX_DATE_MS
-        ? `${formatDateTime(timeMs, timeZone)} ${zoneLabel(timeZone, timeMs)}`
-        : timestampMs
-    return { timestampMs, problem: null, sentence: `Has the timestamp ${time}.` }
+    return {
+      timestampMs,
+      problem: null,
+      sentence: `Has the timestamp ${describeTime(timestampMs, timeZone)}.`,
+    }
   }
 }
 
@@ -37,13 +35,13 @@ export function TimestampField({
   readonly value: string | undefined
   readonly onChange: (text: string) => void
 }) {
-  const { problem } = useRecordTimestamp(value)()
+  const { timestampMs } = useRecordTimestamp(value)()
   return (
-    <TextField
+    <TimeField
       label="Timestamp"
       placeholder="The time of the send"
-      help={problem === null ? `Such as ${FORMS}.` : undefined}
-      error={problem === null ? undefined : `Enter a time, such as ${FORMS}.`}
+      help={`Such as ${FORMS}.`}
+      time={{ timestampMs }}
       maxLength={MAX_TIMESTAMP_CHARACTERS}
       value={value}
       onChange={onChange}

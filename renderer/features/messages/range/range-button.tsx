@@ -5,12 +5,11 @@ import { useClient } from '../../../bridge/client-context.tsx'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { topicQueries } from '../../../domain/requests/queries.ts'
+import { TimeField } from '../../../domain/values/time-field.tsx'
 import { cx } from '../../../lib/cx.ts'
-import { formatDateTime } from '../../../lib/format-time.ts'
 import { nowMs } from '../../../lib/now.ts'
 import { Button } from '../../../ui/button.tsx'
 import { PopoverButton } from '../../../ui/popover-button.tsx'
-import { TextField } from '../../../ui/text-field.tsx'
 
 export interface RangeButtonProps {
   /** Null for several topics. */
@@ -96,23 +95,24 @@ function CustomRangeForm({ topic, range, onChange }: Omit<RangeButtonProps, 'isL
         if (disabledReason === null) onChange({ from: from.trim(), to: to.trim() })
       }}
     >
-      <TextField
+      <TimeField
         label="From"
-        isData
         value={from}
         placeholder="the beginning"
         onChange={setFrom}
-        help={boundHelpText(start, timeZone)}
-        error={typeof start === 'string' && start}
+        time={start}
+        help={
+          from.trim() === '' ? 'yesterday, 2 h ago, 2026-03-01 09:15, offset 1200' : offsetHelpText(start)
+        }
       />
-      <TextField
+      <TimeField
         label="To"
-        isData
         value={to}
         placeholder="the end"
         onChange={setTo}
-        help={boundHelpText(end, timeZone)}
-        error={typeof end === 'string' ? end : isEndNotAfterStart && disabledReason}
+        time={end}
+        help={offsetHelpText(end)}
+        error={isEndNotAfterStart && disabledReason}
       />
       {topic !== null && (
         <GroupStartButtons topic={topic} onChoose={(groupId) => setFrom(`group ${groupId}`)} />
@@ -124,20 +124,10 @@ function CustomRangeForm({ topic, range, onChange }: Omit<RangeButtonProps, 'isL
   )
 }
 
-/**
- * Returns the help text of a field: the absolute time that the input resolves to, a note for an offset, or examples if
- * the From field is empty.
- */
-function boundHelpText(
-  bound: ReturnType<typeof parseStart> | ReturnType<typeof parseEnd>,
-  timeZone: string,
-): string | undefined {
-  if (typeof bound === 'string') return undefined
-  if (bound.type === 'earliest') return 'yesterday, 2 h ago, 2026-03-01 09:15, offset 1200'
-  if (bound.type === 'offset') return 'Inclusive. Applies to each partition.'
-  if (bound.type !== 'timestamp') return undefined
-  const timestampMs = Number(bound.timestampMs)
-  return timestampMs < 253_402_300_800_000 ? formatDateTime(timestampMs, timeZone) : String(bound.timestampMs)
+function offsetHelpText(bound: { readonly type: string } | string): string | undefined {
+  return typeof bound !== 'string' && bound.type === 'offset'
+    ? 'Inclusive. Applies to each partition.'
+    : undefined
 }
 
 /** Maximum number of listed groups. The user can type the name of another group. */

@@ -164,7 +164,7 @@ function LiveHistogram({ scan, isFiltered }: ScanStatusBarProps) {
   )
 }
 
-/** Shows the rate and lag of a live tail, for example `2 480 rec/s · 38 records behind`. */
+/** Shows the rate and lag of a live tail, for example `2,480 rec/s · 38 records behind`. */
 function LiveProgress({ scan }: { readonly scan: Scan }) {
   const { state, model, samples, input } = scan
   const only = input && toOnlyTopic(input)
@@ -189,7 +189,7 @@ function LiveProgress({ scan }: { readonly scan: Scan }) {
 }
 
 /**
- * Shows the lag of a paused live tail, for example `Paused, 1 204 records behind`. A paused scan receives no events, so
+ * Shows the lag of a paused live tail, for example `Paused, 1,204 records behind`. A paused scan receives no events, so
  * this component fetches the end offsets.
  */
 function PausedProgress({ model, input }: { readonly model: ScanModel; readonly input: ScanInput }) {
@@ -208,7 +208,7 @@ function formatLag(lagRecords: number): string {
   return lagRecords === 0 ? 'up to date' : `${plural(lagRecords, 'record')} behind`
 }
 
-/** Shows the scan progress, for example `1 305 885 of 2 418 306 read · 2 s left`. */
+/** Shows the scan progress, for example `1,305,885 of 2,418,306 read · 2 s left`. */
 function ReadProgress({ scan, isFiltered, histogram, newerRecordCount }: ScanStatusBarProps) {
   const { model, state } = scan
   const readCountText = formatInteger(model.scannedRecords)

@@ -27,7 +27,7 @@ describe('the message about unreadable partitions', () => {
       1_000,
     )
     expect(message).toBe(
-      '333 of 1\u202f000 partitions could not be read: 0, 3, 6, 9, 12 and 328 more. It has no leader.',
+      '333 of 1,000 partitions could not be read: 0, 3, 6, 9, 12 and 328 more. It has no leader.',
     )
     expect(failedPartitionsText([failedPartition(2)], 3)).toBe(
       'Partition 2 could not be read. It has no leader.',

@@ -6,13 +6,15 @@ import { plural } from '#contract/logic/text/format-number'
 import { DropType } from '#contract/query-stages'
 import { type InputStart, MAX_DRY_RUN_RECORDS } from '#contract/stream-debug'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
+import { TimeField } from '../../../domain/values/time-field.tsx'
 import { nowMs } from '../../../lib/now.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { KeyHint } from '../../../ui/key-hint.tsx'
+import { NumberField } from '../../../ui/number-field.tsx'
 import { PopoverButton } from '../../../ui/popover-button.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
-import { NumberField, TextField } from '../../../ui/text-field.tsx'
+import { TextField } from '../../../ui/text-field.tsx'
 import { DROP_LABELS, type TimeText } from './debug-text.ts'
 import type { Breakpoint, DryRunState } from './dry-run-tabs.ts'
 import { useTimeText } from './record-parts.tsx'
@@ -129,25 +131,24 @@ function InputForm({
   const { timeZone } = useSettings().settings
   const [kind, setKind] = useState(STARTS.find(({ value }) => value === state.start.type)?.value ?? 'custom')
   const [text, setText] = useState('15 min ago')
-  const [recordCount, setRecordCount] = useState<number | null>(state.recordCount)
+  const [recordCount, setRecordCount] = useState(state.recordCount)
   const start = kind === 'custom' ? readStart(parseStart(text, { nowMs: nowMs(), timeZone })) : { type: kind }
   return (
     <form
       className="stack"
       onSubmit={(event) => {
         event.preventDefault()
-        if (typeof start !== 'string')
-          onSubmit({ start, recordCount: Math.max(1, Math.min(MAX_DRY_RUN_RECORDS, recordCount ?? 1)) })
+        if (typeof start !== 'string') onSubmit({ start, recordCount })
       }}
     >
       <Segmented label="Start" value={kind} options={STARTS} onChange={setKind} />
       {kind === 'custom' && (
-        <TextField
+        <TimeField
           label="From"
           value={text}
           onChange={setText}
           help="For example 14:30, 2 h ago or offset 1200"
-          error={typeof start === 'string' ? start : undefined}
+          time={start}
         />
       )}
       <NumberField
@@ -155,6 +156,7 @@ function InputForm({
         value={recordCount}
         min={1}
         max={MAX_DRY_RUN_RECORDS}
+        isRequired
         onChange={setRecordCount}
       />
       <Button type="submit" variant="primary">

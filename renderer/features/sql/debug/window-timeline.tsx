@@ -1,13 +1,13 @@
 import { useState } from 'react'
 import { formatDuration } from '#contract/logic/text/format-duration'
-import { parseDuration } from '#contract/logic/time/parse-duration'
+import { readDuration } from '#contract/logic/text/read-amount'
 import { parseTime } from '#contract/logic/time/parse-time'
 import type { OpenWindows } from '#contract/query-stages'
 import type { StageTrace } from '#contract/stream-debug'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
+import { TimeField } from '../../../domain/values/time-field.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { PopoverButton } from '../../../ui/popover-button.tsx'
-import { TextField } from '../../../ui/text-field.tsx'
 import { useTimeText } from './record-parts.tsx'
 
 const MAX_BARS = 5
@@ -109,9 +109,9 @@ function AdvanceForm({ streamTimeMs, nextCloseMs, onSubmit }: AdvanceFormProps) 
   const timeText = useTimeText()
   const { timeZone } = useSettings().settings
   const [text, setText] = useState('1 min')
-  const durationMs = parseDuration(text)
+  const durationMs = readDuration(text).value
   const timeMs =
-    durationMs === null
+    durationMs === undefined
       ? Number(parseTime(text, { nowMs: streamTimeMs, timeZone }))
       : streamTimeMs + durationMs
   const isValid = Number.isSafeInteger(timeMs) && timeMs > streamTimeMs
@@ -126,11 +126,13 @@ function AdvanceForm({ streamTimeMs, nextCloseMs, onSubmit }: AdvanceFormProps) 
       {nextCloseMs !== null && (
         <Button onClick={() => onSubmit(nextCloseMs)}>To the next close, {timeText(nextCloseMs)}</Button>
       )}
-      <TextField
+      <TimeField
         label="By a duration, or to a time"
         value={text}
         onChange={setText}
-        error={isValid ? undefined : 'Enter a duration such as 30 s, or a later time such as 14:30.'}
+        time={
+          isValid ? { timestampMs: timeMs } : 'Enter a duration such as 30 s, or a later time such as 14:30.'
+        }
       />
       <Button type="submit" variant="primary">
         Advance
