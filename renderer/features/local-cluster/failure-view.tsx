@@ -6,7 +6,7 @@ import { plural } from '#contract/logic/text/format-number'
 import { nodeName } from '../../domain/local-cluster/node-name.ts'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { useNow } from '../../ui/use-now.ts'
-import { type Failure, failureSentence, findAwaitedBrokerIds } from './failure.ts'
+import { type Failure, failureSentence, findAwaitedBrokerIds, findNewLeaderIds } from './failure.ts'
 import { axisDurationAfterFailureMs, FailureChart } from './failure-chart.tsx'
 import { BrokerText, FailureTimeline } from './failure-timeline.tsx'
 import { describeFaultTolerance, type FaultToleranceSummary } from './fault-tolerance.ts'
@@ -108,13 +108,12 @@ function leadersText(failure: Failure, clusterMap: ClusterMap | undefined): Text
     return ['Reads from and writes to these partitions are blocked until the controller elects new leaders.']
   const partitionCount = clusterMap?.topics.reduce((sum, { partitions }) => sum + partitions.length, 0) ?? 0
   const unaffectedCount = partitionCount - lanes.length
-  const newLeaderIds = [...new Set(lanes.flatMap(({ spans }) => spans.at(-1)?.leaderId ?? []))].toSorted(
-    (left, right) => left - right,
-  )
+  const newLeaderIds = findNewLeaderIds(failure)
   const otherPartitionsText =
     unaffectedCount > 0
       ? ` ${plural(unaffectedCount, 'other partition')} kept ${unaffectedCount === 1 ? 'its' : 'their'} leader.`
       : ''
+  if (newLeaderIds.length === 0) return [`No other broker has taken over.${otherPartitionsText}`]
   return [
     newLeaderIds.length === 1 ? 'New leader: ' : 'New leaders: ',
     ...listBrokers(newLeaderIds),

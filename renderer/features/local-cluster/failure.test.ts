@@ -4,6 +4,7 @@ import { buildChartRows, SEVERAL_LEADERS } from './chart-rows.ts'
 import {
   failureSentence,
   findAwaitedBrokerIds,
+  findNewLeaderIds,
   latestFailure,
   leaderCounts,
   leaderCountsBeforeFailure,
@@ -408,4 +409,21 @@ it('does not count a partition for a killed broker if it had no leader before', 
   const failure = latestFailure(events, map)
   expect(failure?.leaderlessCount).toBe(2)
   expect(failure && leaderCountsBeforeFailure(failure, leaderCounts(map)).get(1)).toBe(1)
+})
+
+it('does not name a frozen broker as the new leader of the partitions that it gets back', () => {
+  const events = createEvents([
+    [0, { kind: 'node', nodeId: 3, change: 'frozen' }],
+    [1_800, leaderElected('orders', 1, 1, 1_800)],
+    [1_800, leaderElected('single', 0, -1, null)],
+    [5_000, { kind: 'node', nodeId: 3, change: 'unfrozen' }],
+    [
+      5_100,
+      { kind: 'leader', topic: 'single', partition: 0, from: -1, to: 3, leaderEpoch: 3, afterMs: 5_100 },
+    ],
+    [9_000, { kind: 'leader', topic: 'orders', partition: 1, from: 1, to: 3, leaderEpoch: 3, afterMs: null }],
+  ])
+  const failure = latestFailure(events, undefined)
+  expect(failure?.lanes.map(({ spans }) => spans.at(-1)?.leaderId)).toEqual([3, 3])
+  expect(failure && findNewLeaderIds(failure)).toEqual([1])
 })

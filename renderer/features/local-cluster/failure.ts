@@ -147,6 +147,15 @@ export function leaderCountsBeforeFailure(
   return countsBefore
 }
 
+/** Returns the brokers that have taken over. A broker that resumes its partitions, or gets them back later, is not among them. */
+export function findNewLeaderIds({ lanes }: Failure): number[] {
+  const ids = lanes.flatMap(
+    ({ spans }) =>
+      spans.find(({ leaderId }) => leaderId !== null && leaderId !== spans[0]?.leaderId)?.leaderId ?? [],
+  )
+  return [...new Set(ids)].toSorted((left, right) => left - right)
+}
+
 /** Returns how many partitions each broker currently leads. A broker that is down leads no partition. */
 export function leaderCounts(map: ClusterMap): ReadonlyMap<number, number> {
   const counts = new Map(map.brokers.map(({ id }) => [id, 0]))
