@@ -275,6 +275,8 @@ export const CopyPlan = z.object({
   skipped: z.array(SkippedRecord),
   /** Null unless the source is a file or a SQL result. */
   file: FileLayout.nullable(),
+  /** Changes when the source file is changed, or the source topic is created again. Pass it to `start` or `export`. */
+  sourceId: z.string().nullish(),
   /** Null if the target is a file. */
   topic: z
     .object({
@@ -339,6 +341,8 @@ const StartInput = CopySpec.extend({
    * differ from its start. A command needs this, because a connection from its flags ends with its process.
    */
   resumes: z.string().optional(),
+  /** The `sourceId` of the plan that the user has seen. With another source, nothing is written. */
+  plannedSourceId: z.string().nullish(),
   writePlan: WritePlan.optional(),
 })
 

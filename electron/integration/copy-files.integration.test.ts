@@ -5,7 +5,8 @@ import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { partitionForKey } from '#broker'
 import { pickSeed } from '#broker/testing/case-counts'
-import type { FileTarget } from '#contract/copy'
+import { contract } from '#contract'
+import { type CopyPlan, CopySpec, type FileTarget } from '#contract/copy'
 import { CALL_CONTEXT, readPartitions, wholeTopic } from '../testing/copy-fixture.ts'
 import { createTopic, json, numbered, openTwoClusters } from '../testing/two-clusters.ts'
 
@@ -108,6 +109,26 @@ describe('files', () => {
       fixture.plan({ source, target: { ...toLaptop('two'), partitionCount } })
     expect((await plan(2)).topic?.partitioning).toBe('same')
     expect((await plan(6)).topic?.partitioning).toBe('key')
+  })
+
+  it('refuses a file that has changed since its preview', async () => {
+    const target = toLaptop('changed')
+    const spec = CopySpec.parse({ source: writeFile('changed.ndjson', '{"n":1}\n'), target })
+    const { copy } = fixture.services
+    const start = ({ sourceId }: CopyPlan) =>
+      copy.start(
+        contract.copy.start.input.parse({
+          ...spec,
+          connectionId: target.connectionId,
+          plannedSourceId: sourceId,
+        }),
+        CALL_CONTEXT,
+      )
+    const seenPlan = await copy.plan(spec, CALL_CONTEXT)
+    writeFile('changed.ndjson', '{"n":2}\n{"n":3}\n')
+    await expect(start(seenPlan)).rejects.toThrow('changed.ndjson has changed since the preview.')
+    await fixture.waitForEnd((await start(await copy.plan(spec, CALL_CONTEXT))).id)
+    expect(await valuesOf('changed')).toEqual(['{"n":2}', '{"n":3}'])
   })
 
   it('previews a new topic with the limits of its broker', async () => {

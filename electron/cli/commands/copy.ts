@@ -371,6 +371,7 @@ async function copyToTopic(
     confirmation,
     resumes: flags.resume,
     writePlan: plan?.topic?.writePlan,
+    plannedSourceId: plan?.sourceId,
   })
   return followCopy(call, id)
 }

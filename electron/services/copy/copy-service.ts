@@ -75,7 +75,11 @@ export class CopyService {
 
   get service(): AppServices['copy'] {
     return {
-      plan: async (spec, context) => (await this.#plan(spec, context)).plan,
+      plan: async (spec, context) => {
+        const { plan, decisions } = await this.#plan(spec, context)
+        // The file of a SQL result is written again after a change of the masking, with the same rows.
+        return spec.source.type === 'sql' ? plan : { ...plan, sourceId: decisions.sourceId }
+      },
       start: async ({ connectionId, confirmation: _confirmation, ...spec }, context) => {
         if (connectionId !== spec.target.connectionId)
           throw new AppError('invalid-input', 'connectionId must be that of the target.')
@@ -200,7 +204,12 @@ export class CopyService {
   }
 
   async #start(
-    { resumes, ...input }: CopySpec & Pick<PlanCall, 'writePlan'> & { readonly resumes?: string | undefined },
+    {
+      resumes,
+      plannedSourceId,
+      ...input
+    }: CopySpec &
+      Pick<Parameters<AppServices['copy']['export']>[0], 'writePlan' | 'resumes' | 'plannedSourceId'>,
     context: CallContext,
   ): Promise<StoredCopy> {
     if (resumes !== undefined) return this.#resumeWith(resumes, input)
@@ -210,6 +219,11 @@ export class CopyService {
         `${MAX_OPEN_COPIES} copies are not finished. Cancel some of them first.`,
       )
     const { plan, copyId, ...definition } = await raceAbort(this.#plan(input, context), context.signal)
+    if (typeof plannedSourceId === 'string' && plannedSourceId !== definition.decisions.sourceId)
+      throw new AppError(
+        'invalid-input',
+        `${nameOf(input.source)} has ${input.source.type === 'topic' ? 'been replaced' : 'changed'} since the preview. Nothing was written. Check the new preview.`,
+      )
     if (plan.problem !== null) throw new AppError('invalid-input', `${plan.problem} Nothing was written.`)
     const { spec } = definition
     const stored: StoredCopy = {

@@ -97,7 +97,10 @@ function DraftCopy({ id, draft, copies, onChange }: DraftCopyProps) {
           icon={<Play size={13} aria-hidden="true" />}
           isBusy={start.isPending}
           disabledReason={disabledReason}
-          onClick={() => typeof spec !== 'string' && start.mutate({ spec, plan })}
+          onClick={() =>
+            typeof spec !== 'string' &&
+            start.mutate({ spec, plan }, { onError: () => void planQuery.refetch() })
+          }
         >
           Start copying
         </Button>
@@ -161,7 +164,7 @@ function usePlan(draft: CopyDraft) {
     spec,
     previewSpec,
     planQuery,
-    isOutdated: previewSpec !== plannedSpec || planQuery.isPlaceholderData,
+    isOutdated: previewSpec !== plannedSpec || planQuery.isFetching,
   }
 }
 
@@ -176,7 +179,7 @@ function useStart(draft: CopyDraft, onStarted: (copyId: string) => void) {
       const { target } = spec
       if (target.type === 'file') {
         rememberFolder(draft.fileTarget)
-        return client.copy.export({ ...spec, target })
+        return client.copy.export({ ...spec, target, plannedSourceId: plan?.sourceId })
       }
       const answer = await confirm({
         title: 'Copy records',
@@ -191,6 +194,7 @@ function useStart(draft: CopyDraft, onStarted: (copyId: string) => void) {
           target,
           connectionId: target.connectionId,
           writePlan: plan?.topic?.writePlan,
+          plannedSourceId: plan?.sourceId,
           ...answer,
         })
       )
