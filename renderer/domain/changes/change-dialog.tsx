@@ -22,6 +22,10 @@ export interface ChangeDialogProps {
    * user first tries to confirm.
    */
   readonly problem?: string | null
+  /** The `before` of a single change, as the dialog shows it. If the cluster has another value, the change is refused. */
+  readonly expectedBefore?: string | null | undefined
+  /** True while the dialog loads what it shows. */
+  readonly isLoading?: boolean
   readonly width?: number
   readonly children: ReactNode
   readonly onClose: () => void
@@ -47,11 +51,16 @@ export function ChangeDialog(props: ChangeDialogProps) {
   const confirmationName = getConfirmationText(changes, name)
   const submit = () => {
     setIsSubmitted(true)
-    if (readOnlyReason !== null || problem !== null) return
+    if (readOnlyReason !== null || problem !== null || props.isLoading) return
     if (changes.length === 0) onClose()
     else
       apply.mutate(
-        { changes, identity: identity.data, confirmation: confirmationName },
+        {
+          changes,
+          identity: identity.data,
+          expectedBefore: props.expectedBefore,
+          confirmation: confirmationName,
+        },
         { onSuccess: () => finish('applied'), onError: () => identity.isEnabled && void identity.refetch() },
       )
   }
@@ -63,7 +72,7 @@ export function ChangeDialog(props: ChangeDialogProps) {
       confirmLabel={confirmLabel}
       isDanger={hasDeletion}
       {...(problem === null && (hasDeletion || guard === 'typed') ? { nameToType: confirmationName } : {})}
-      isBusy={apply.isPending}
+      isBusy={apply.isPending || props.isLoading === true}
       problem={
         readOnlyReason ?? (isSubmitted ? problem : null) ?? (apply.isError ? errorMessage(apply.error) : null)
       }

@@ -20,13 +20,15 @@ export function useApplyChanges() {
         readonly changes: readonly ClusterChange[]
         /** The objects that the user has seen. */
         readonly identity?: Identity | undefined
+        /** The value that the user has seen, for a single change. */
+        readonly expectedBefore?: string | null | undefined
         readonly confirmation?: string
       },
     ) => {
-      const { changes, identity, ...rest } = input
+      const { changes, identity, expectedBefore, ...rest } = input
       const results = await client.changes.apply({
         connectionId,
-        changes: changes.map((change) => ({ change, expectedIdentity: identity })),
+        changes: changes.map((change) => ({ change, expectedIdentity: identity, expectedBefore })),
         ...rest,
       })
       requireAllDone(results)

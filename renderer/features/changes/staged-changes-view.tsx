@@ -24,7 +24,10 @@ export function StagedChangesView() {
   const readyLines = lines.filter(
     ({ preview }) => preview.problem === null && !uncheckedTargets.has(preview.target),
   )
-  const { apply, error, isBusy, nameField, readOnlyReason } = useApplyWithConfirmation(readyLines)
+  const { apply, error, isBusy, nameField, disabledReason } = useApplyWithConfirmation(
+    readyLines,
+    previewsQuery.isPlaceholderData,
+  )
   const setChecked = (target: string, isChecked: boolean) =>
     setUncheckedTargets(
       (current) =>
@@ -50,7 +53,7 @@ export function StagedChangesView() {
         <Button
           variant="primary"
           isBusy={isBusy}
-          disabledReason={readOnlyReason ?? (readyLines.length === 0 ? 'No change is ready' : null)}
+          disabledReason={disabledReason}
           onClick={() => void apply()}
         >
           Apply {readyLines.length}
@@ -72,7 +75,7 @@ export function StagedChangesView() {
  * Applies the selected changes. Asks for confirmation first if the protection mode of the connection requires it, or if
  * one of the changes deletes data permanently.
  */
-function useApplyWithConfirmation(readyLines: readonly StagedLine[]) {
+function useApplyWithConfirmation(readyLines: readonly StagedLine[], isOutdated: boolean) {
   const { name, guard } = useConnection()
   const { confirm, readOnlyReason } = useGuardedAction()
   const applyMutation = useApplyStagedChanges()
@@ -83,8 +86,12 @@ function useApplyWithConfirmation(readyLines: readonly StagedLine[]) {
   const objectName = getConfirmationText(changes, name)
   const needsTypedName =
     readyLines.length > 0 && (guard === 'typed' || readyLines.some(({ preview }) => preview.destroysData))
+  // Outdated lines can include a change that was just edited or discarded.
+  const disabledReason =
+    readOnlyReason ??
+    (isOutdated ? 'Checking the changes' : readyLines.length === 0 ? 'No change is ready' : null)
   const apply = async () => {
-    if (readyLines.length === 0 || readOnlyReason !== null || applyMutation.isPending) return
+    if (disabledReason !== null || applyMutation.isPending) return
     if (needsTypedName && typedName !== objectName) {
       setProblem(`To apply, type ${objectName}.`)
       nameInputRef.current?.focus()
@@ -120,7 +127,7 @@ function useApplyWithConfirmation(readyLines: readonly StagedLine[]) {
   return {
     apply,
     nameField,
-    readOnlyReason,
+    disabledReason,
     isBusy: applyMutation.isPending,
     error: problem ?? applyMutation.error,
   }

@@ -1,10 +1,17 @@
+import { useQuery } from '@tanstack/react-query'
+import type { ClusterChange } from '#contract/changes'
 import type { Connector, ConnectorConfig } from '#contract/connect'
 import { listChangedSettings, maskSecrets } from '#contract/logic/connect/connector-secrets'
+import { useClient } from '../../bridge/client-context.tsx'
+import { contractQuery } from '../../bridge/contract-requests.ts'
 import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
 import { useConnectCluster } from './connect-cluster.ts'
+import { mergeDraft } from './editor/merge-draft.ts'
 
 interface SaveDialogProps {
   readonly config: ConnectorConfig
+  /** The config from which the edits began. Only the edits are applied to `current`. */
+  readonly base?: ConnectorConfig | null
   /** Null for a new connector. */
   readonly current: Connector | null
   readonly onClose: () => void
@@ -12,25 +19,50 @@ interface SaveDialogProps {
 }
 
 /** Shows the settings that differ from the worker's, and saves or stages the config. */
-export function SaveDialog({ config, current, ...handlers }: SaveDialogProps) {
-  const { connectUrl } = useConnectCluster()
+export function SaveDialog({ config: draft, base, current, ...handlers }: SaveDialogProps) {
+  const { connectionId, connectUrl } = useConnectCluster()
+  const { config, foreignNames } =
+    current && base
+      ? mergeDraft({ base, draft, current: current.config })
+      : { config: draft, foreignNames: [] }
   const connector = current?.name ?? config['name']?.trim() ?? ''
   const before = current?.config ?? {}
   const after = maskSecrets(config)
   const names = listChangedSettings(before, config)
   const creation = current === null ? ({ createAs: 'RUNNING' } as const) : {}
+  const changes: ClusterChange[] =
+    names.length === 0 ? [] : [{ type: 'saveConnector', connector, connectUrl, config, ...creation }]
+  // `current` is as old as the last poll, so the service says what the change would overwrite.
+  const previews = useQuery({
+    ...contractQuery(useClient(), 'changes.preview', { connectionId, changes }),
+    enabled: current !== null && changes.length > 0,
+    refetchOnWindowFocus: false,
+    retry: false,
+    gcTime: 0,
+  })
+  const preview = previews.data?.[0]?.problem === null ? previews.data[0] : undefined
+  const rows =
+    preview?.lines?.map((line): Difference => [line.property, line.before, line.after]) ??
+    names.map((name): Difference => [name, before[name] ?? null, after[name] ?? null])
   return (
     <ChangeDialog
       name="connect/save"
       {...handlers}
       title={`${current === null ? 'Create' : 'Change'} ${connector}`}
       confirmLabel={current === null ? 'Create' : 'Save and restart'}
-      changes={
-        names.length === 0 ? [] : [{ type: 'saveConnector', connector, connectUrl, config, ...creation }]
-      }
+      changes={changes}
+      expectedBefore={preview?.before}
+      isLoading={previews.isFetching}
     >
+      {foreignNames.length > 0 && (
+        <p className="secondary">
+          Since you began this draft, another client has changed{' '}
+          <span className="mono">{foreignNames.join(', ')}</span>. Loupe keeps these changes, except where the
+          list below replaces them.
+        </p>
+      )}
       {names.length === 0 && <p className="secondary">No setting has changed.</p>}
-      <Differences rows={names.map((name) => [name, before[name] ?? null, after[name] ?? null])} />
+      <Differences rows={rows} />
     </ChangeDialog>
   )
 }

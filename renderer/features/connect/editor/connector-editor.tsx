@@ -146,6 +146,7 @@ export function ConnectorEditor({ draft, current, frame = withToolbar }: EditorP
       {isSaving && (
         <SaveDialog
           config={config}
+          base={draft.base}
           current={current}
           onClose={() => setIsSaving(false)}
           onDone={(result) => {

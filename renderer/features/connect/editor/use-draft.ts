@@ -1,5 +1,7 @@
 /** The config that the user edits. The form and the JSON text are one document. It survives a restart. */
+
 import { useState } from 'react'
+import { z } from 'zod'
 import { ConnectorConfig } from '#contract/connect'
 import { maskSecrets, withSettings } from '#contract/logic/connect/connector-secrets'
 import { readStored, writeStored } from '../../../lib/local-store.ts'
@@ -8,6 +10,12 @@ import { formatConfig, parseConfig } from './config-text.ts'
 
 const NO_CONFIG: ConnectorConfig = {}
 
+/** Version 1 is a bare config. */
+const StoredDraft = z.union([
+  z.object({ version: z.literal(2), config: ConnectorConfig, base: ConnectorConfig.nullable() }),
+  ConnectorConfig.transform((config) => ({ config, base: null })),
+])
+
 export type Draft = ReturnType<typeof useDraft>
 
 /** `connector` is empty for a new one. Until the first edit, the draft follows `current`. */
@@ -15,17 +23,27 @@ export function useDraft(connector: string, current: ConnectorConfig | undefined
   const { connectionId, connectUrl = '' } = useConnectCluster()
   const key = `connector-draft.${connectionId}/${connectUrl}/${connector}`
   const [edit, setEdit] = useState(() => {
-    const config = readStored(key, (value) => ConnectorConfig.safeParse(value).data ?? null)
-    return config && { config, text: formatConfig(config), problem: null as string | null } // the cast only widens the type
+    const stored = readStored(key, (value) => StoredDraft.safeParse(value).data ?? null)
+    return (
+      stored && {
+        config: stored.config,
+        base: stored.base,
+        text: formatConfig(stored.config),
+        problem: null as string | null,
+      }
+    ) // the cast only widens the type
   })
   const config = edit?.config ?? current ?? NO_CONFIG
+  const base = edit === null ? (current ?? null) : edit.base
   const update = (next: ConnectorConfig, text = formatConfig(next)) => {
-    setEdit({ config: next, text, problem: null })
-    writeStored(key, maskSecrets(next))
+    setEdit({ config: next, base, text, problem: null })
+    writeStored(key, { version: 2, config: maskSecrets(next), base: base && maskSecrets(base) })
   }
   return {
     /** The last valid state of the text. */
     config,
+    /** The config at the first edit. Null for a new connector, and in a draft of version 1. */
+    base,
     text: edit?.text ?? formatConfig(config),
     /** Why the text is not a config. */
     problem: edit?.problem ?? null,
@@ -35,7 +53,7 @@ export function useDraft(connector: string, current: ConnectorConfig | undefined
     setSettings: (settings: ConnectorConfig) => update(withSettings(config, settings)),
     setText: (text: string) => {
       const result = parseConfig(text)
-      if (typeof result === 'string') setEdit({ config, text, problem: result })
+      if (typeof result === 'string') setEdit({ config, base, text, problem: result })
       else update(result, text)
     },
     discard: () => {

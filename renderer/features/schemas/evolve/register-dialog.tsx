@@ -21,7 +21,7 @@ export interface RegisterDialogProps {
 export function RegisterDialog({ subject, draftState, onClose }: RegisterDialogProps) {
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
-  const { nextVersion, draft, level, discard } = draftState
+  const { nextVersion, latestVersion, draft, level, discard } = draftState
   const check = getValidCheckResult(draftState)
   const verdict = getVerdict(draftState)
   const isRejected = verdict.tone === 'bad'
@@ -47,6 +47,7 @@ export function RegisterDialog({ subject, draftState, onClose }: RegisterDialogP
       title={`Register version ${nextVersion}`}
       confirmLabel="Register"
       changes={[{ type: 'registerSchema', subject, schema: draft }]}
+      expectedBefore={latestVersion === undefined ? null : `version ${latestVersion.version}`}
       onClose={onClose}
       onDone={(result) => {
         if (result === 'staged') return
