@@ -96,6 +96,8 @@ const SendBackPlan = z.object({
   held: z.array(z.object({ ...PositionFields, allowance: z.enum(['outdated', 'unchecked']) })),
   /** Where Loupe has looked for newer records, and when it began. Null if it has searched no topic. */
   search: z.object({ topics: z.array(z.string()), atMs: TimestampMs }).nullable(),
+  /** In a plan for sending: the letters that were sent back before. `sendBack` needs a new plan if a letter is sent after this one. */
+  sentBefore: z.array(z.object(PositionFields)).optional(),
   /** Set if the plan was made for sending. `sendBack` takes it. */
   id: z.string().optional(),
   caveats: Caveats,

@@ -60,6 +60,21 @@ async function createLetters(name: string, { count, target }: { count: number; t
   }
 }
 
+it('sends a letter once for two windows, and shows the second one a new plan', async () => {
+  const { plan, send, records } = await createLetters('twice', { count: 2, target: 'twice.retry' })
+  const [first, second] = [await plan(), await plan()]
+  const [sending, overlapping] = await Promise.all([
+    send(first.id, 'stop', records.slice(1)),
+    send(second.id, 'stop'),
+  ])
+  expect([sending.sentCount, overlapping.sentCount]).toEqual([1, 0])
+  expect(await send(second.id, 'stop')).toMatchObject({
+    sentCount: 0,
+    planChange: expect.stringContaining('has sent back 1 letter'),
+  })
+  expect([second.sentBefore, (await plan()).sentBefore]).toEqual([[], [{ partition: 0, offset: 1 }]])
+})
+
 it.each(listSeeds(4))('never writes a letter over a row that has changed, with seed %i', async (seed) => {
   const random = new SeededRandom(seed)
   const name = `rows-${seed}`

@@ -152,8 +152,9 @@ async function planSend({ client, flags, terminal, options }: SendCall, request:
       .map(placeOf)
       .filter((place) => !leftOut.has(place)),
   )
+  const sent = new Set(flags.again ? [] : plan.sentBefore?.map(placeOf))
   const kept = request.records.filter(
-    (record) => !leftOut.has(placeOf(record)) && !unchecked.has(placeOf(record)),
+    (record) => ![leftOut, unchecked, sent].some((places) => places.has(placeOf(record))),
   )
   const rows = [...groupBy(kept, ({ targetTopic }) => targetTopic)].map(([target, { length }]) => ({
     action: 'Send back',

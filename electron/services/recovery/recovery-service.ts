@@ -21,7 +21,8 @@ import { findOrigin } from './find-origin.ts'
 import type { KeyWatch } from './key-watch.ts'
 import { planSendBack } from './plan-send-back.ts'
 import { type InputOf, type RecoveryContext, scanRows, summarizeRows } from './recovery-context.ts'
-import { sendBack } from './send-back.ts'
+import { sendBack, toPlanChange } from './send-back.ts'
+import { Sendings, type SentMarks } from './sendings.ts'
 import { positionKey, readSent } from './sent-store.ts'
 import { skipRecord } from './skip-record.ts'
 import { toPreview } from './to-preview.ts'
@@ -35,15 +36,20 @@ export function createRecoveryService(context: RecoveryContext): AppServices['re
   const schemaCache = createSchemaCache(context.clock)
   const schemasOf = ({ connectionId }: Pick<InputOf<'sendBack'>, 'connectionId'>) =>
     schemaCache(context.access.address(connectionId))
-  const watches = new BoundedCache<string, KeyWatch>(MAX_REMEMBERED_PLANS)
+  const plans = new BoundedCache<string, { watch: KeyWatch; marks: SentMarks }>(MAX_REMEMBERED_PLANS)
+  const sendings = new Sendings(context.database)
   return {
     planSendBack: (input, { signal }) =>
       withAppErrors('Checking the dead letters', async () => {
         const { plan, watch } = await planSendBack(context, input, { signal, schemas: schemasOf(input) })
         if (input.isForSending !== true) return plan
         const id = randomUUID()
-        watches.set(id, watch)
-        return { ...plan, id }
+        const marks = await sendings.readMarks(input)
+        plans.set(id, { watch, marks })
+        const sentBefore = input.records.flatMap(({ partition, offset }) =>
+          marks?.has(positionKey({ partition, offset })) ? { partition, offset } : [],
+        )
+        return { ...plan, id, sentBefore }
       }),
     async deadLetters(input, { signal }) {
       const steps = readDeadLetters(context, input, signal)
@@ -57,13 +63,13 @@ export function createRecoveryService(context: RecoveryContext): AppServices['re
     },
     findOrigin: (input, { signal }) => findOrigin(context, input, signal),
     sendBack: (input, { signal }) =>
-      withAppErrors('Sending back', () =>
-        sendBack(context, input, {
-          signal,
-          schemas: schemasOf(input),
-          watch: watches.get(input.plan?.id ?? ''),
-        }),
-      ),
+      withAppErrors('Sending back', async () => {
+        const { watch, marks = null } = plans.get(input.plan?.id ?? '') ?? {}
+        const result = await sendings.runOnce(input, marks, () =>
+          sendBack(context, input, { signal, schemas: schemasOf(input), watch }),
+        )
+        return typeof result === 'string' ? toPlanChange(result) : result
+      }),
     explainPosition: (input, { signal }) => explainPosition(context, input, signal),
     findDeadLetterTopic: (input, { signal }) =>
       withAppErrors('Listing topics', async () => {

@@ -88,8 +88,7 @@ export async function sendBack(
   const request = { ...input, isForSending: true, isEdited: editedValue !== undefined }
   const watch =
     plan === undefined ? (await planSendBack(context, request, { signal, schemas })).watch : plannedWatch
-  if (watch === undefined)
-    return { ...NOTHING_SENT, planChange: 'The plan has expired.', skipped: [], caveats: [] }
+  if (watch === undefined) return toPlanChange('The plan has expired.')
   const fitter = await LetterFitter.open(input, { ...source, signal })
   const places = new Set(records.map(positionKey))
   const allHeld = watch.held.filter(({ allowance }) => !allow.includes(allowance))
@@ -98,8 +97,7 @@ export async function sendBack(
   const { gaps } = await watch.readArrivals(source, signal)
   const needsCheck = watch.hasStates && !allow.includes('unchecked')
   const recheck = recheckPlan({ changes: watch.changes, gaps, places, needsCheck }, plan ?? UNSEEN_PLAN)
-  if (recheck.planChange !== null)
-    return { ...NOTHING_SENT, planChange: recheck.planChange, skipped: [], caveats: [] }
+  if (recheck.planChange !== null) return toPlanChange(recheck.planChange)
   const check = {
     ...recheck,
     skipped: [...held.map(({ partition, offset }) => ({ partition, offset })), ...recheck.skipped],
@@ -135,6 +133,11 @@ export async function sendBack(
     ...describeRace(arrivals, race.gaps),
   ]
   return { ...result, ...check, skipped: [...check.skipped, ...withdrawn], sentCount: sent.length, caveats }
+}
+
+/** The result of a call that needs a new plan. */
+export function toPlanChange(planChange: string) {
+  return { ...NOTHING_SENT, planChange, skipped: [], caveats: [] }
 }
 
 /** After a cancellation, `withdrawn` lists the records that no broker has received. */

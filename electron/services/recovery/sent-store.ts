@@ -53,7 +53,19 @@ export async function rememberSent(
   )
 }
 
+/** Forgets the sendings that a restore has taken back. Their offsets can also belong to new letters afterwards. */
+export async function forgetSentAfter(
+  database: Database,
+  connectionId: ConnectionId,
+  timeMs: number,
+): Promise<void> {
+  await database.run(`DELETE FROM sent_dead_letters WHERE starts_with(source, $1) AND time_ms > $2`, [
+    `[${JSON.stringify(connectionId)},`,
+    timeMs,
+  ])
+}
+
 /** Contains the topic id, because a recreated topic reuses offsets. */
-function sourceKey({ connectionId, topic, topicId }: Source): string {
+export function sourceKey({ connectionId, topic, topicId }: Source): string {
   return JSON.stringify([withoutVariant(connectionId), topic, topicId])
 }

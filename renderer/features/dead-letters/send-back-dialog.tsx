@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'react'
 import { groupBy } from '#broker/base/group-by'
 import type { AppClient } from '#contract'
 import { type Caveat, mergeCaveats } from '#contract/caveat'
-import { type Choice, listChoices } from '#contract/errors'
+import { AppError, type Choice, listChoices } from '#contract/errors'
 import { describeSearch } from '#contract/logic/records/describe-search'
 import { formatInteger, plural } from '#contract/logic/text/format-number'
 import type { PayloadInput } from '#contract/producing'
@@ -60,7 +60,7 @@ export function SendBackDialog(props: SendBackDialogProps) {
   const [keepsTimestamps, setKeepsTimestamps] = useState(true)
   const [formProblem, setFormProblem] = useState<string | null>(null)
   const { timeZone } = useSettings().settings
-  const { run, changeCount, start, stop, reset } = useSendBack(props)
+  const { run, changeCount, stopCount, start, stop, reset } = useSendBack(props)
   const [writeChoices, setWriteChoices] = useState<WriteChoices>({})
   const targetOf = ({ originalTopic }: DeadLetter) => otherTopic.trim() || (originalTopic ?? '')
   const hasTargets = props.letters.every((letter) => TopicName.safeParse(targetOf(letter)).success)
@@ -68,7 +68,7 @@ export function SendBackDialog(props: SendBackDialogProps) {
     ...props,
     otherTopic: otherTopic.trim(),
     isEnabled: hasTargets,
-    revision: changeCount,
+    revision: changeCount + stopCount,
     isForSending: true,
     isEdited: edit !== undefined,
     choices: writeChoices,
@@ -106,9 +106,9 @@ export function SendBackDialog(props: SendBackDialogProps) {
     if (hasTargets) start({ letters, targetOf, keepsTimestamps, editedValue, plan: choices, write })
   }
   // If nothing was sent, the form returns, so that the edit is not lost.
-  if (run !== null && (run.isRunning || run.sentCount > 0))
+  if (run !== null && (run.isRunning || run.sentCount > 0 || run.isStopped))
     return <RunDialog run={run} onClose={run.isRunning ? stop : onClose} />
-  const againCount = letters.filter(({ sent }) => sent !== null).length
+  const againCount = letters.filter(plan.wasSent).length
   return (
     <ConfirmDialog
       name="dead-letters/send-back"
@@ -248,12 +248,12 @@ function RunDialog({ run, onClose }: { readonly run: Run; readonly onClose: () =
     <Dialog
       name="dead-letters/send-back-progress"
       isOpen
-      title={run.isRunning ? 'Sending back' : 'Sent back'}
+      title={run.isRunning ? 'Sending back' : run.isStopped ? 'Stopped' : 'Sent back'}
       onClose={onClose}
       footer={
         <>
           <div className="fill" />
-          <Button autoFocus onClick={onClose}>
+          <Button autoFocus isBusy={run.isRunning && run.isStopped === true} onClick={onClose}>
             {run.isRunning ? 'Stop' : 'Done'}
           </Button>
         </>
@@ -261,6 +261,9 @@ function RunDialog({ run, onClose }: { readonly run: Run; readonly onClose: () =
     >
       <p role="status">
         Sent {formatInteger(run.sentCount)} of {plural(run.totalCount, 'record')}.
+        {run.isStopped &&
+          !run.isRunning &&
+          ` The others were not sent${run.problems.length > 0 ? ', unless a problem below says otherwise' : ''}.`}
       </p>
       {run.isRunning && <Progress label="Sent records" ratio={run.sentCount / run.totalCount} />}
       <CaveatNotes caveats={run.caveats} />
@@ -276,6 +279,8 @@ function RunDialog({ run, onClose }: { readonly run: Run; readonly onClose: () =
 
 interface Run {
   readonly isRunning: boolean
+  /** True if the user has stopped the run before its last record. */
+  readonly isStopped?: boolean
   readonly sentCount: number
   readonly totalCount: number
   readonly problems: readonly string[]
@@ -293,19 +298,23 @@ interface Choices {
   readonly write: WriteChoices
 }
 
-/** Sends the records oldest first, in calls of limited size. Stopping takes effect between two calls. */
+/** Sends the records oldest first, in calls of limited size. After a stop, the service says what it has sent. */
 function useSendBack({ topic, headerNames, onSent, onClose }: SendBackDialogProps) {
   const connectionId = useConnectionId()
   const [run, setRun] = useState<Run | null>(null)
   /** How often a newer record has made the plan invalid. */
   const [changeCount, setChangeCount] = useState(0)
-  const isStopped = useRef(false)
-  useEffect(() => () => void (isStopped.current = true), [])
+  /** A stopped call can have used up its plan. */
+  const [stopCount, setStopCount] = useState(0)
+  // The run reports its own outcome, so Stop does not cancel the action, which would add a notice.
+  const stopper = useRef<AbortController | null>(null)
+  useEffect(() => () => stopper.current?.abort(), [])
   const send = async (
     client: AppClient,
     { letters, targetOf, editedValue, keepsTimestamps, plan, write }: Choices,
   ) => {
-    isStopped.current = false
+    stopper.current = new AbortController()
+    const { signal } = stopper.current
     const records = letters.toReversed().map((letter) => ({
       partition: letter.partition,
       offset: letter.offset,
@@ -326,13 +335,16 @@ function useSendBack({ topic, headerNames, onSent, onClose }: SendBackDialogProp
     let caveats: Caveat[] = []
     let refusal: unknown
     try {
-      for (let index = 0; index < records.length && !isStopped.current; index += MAX_SEND_BACK_RECORDS) {
+      for (let index = 0; index < records.length && !signal.aborted; index += MAX_SEND_BACK_RECORDS) {
         setRun({ isRunning: true, sentCount, totalCount: letters.length, problems: [...problems], caveats })
-        const result = await client.recovery.sendBack({
-          ...input,
-          records: records.slice(index, index + MAX_SEND_BACK_RECORDS),
-          ...(editedValue === undefined ? {} : { editedValue }),
-        })
+        const result = await client.recovery.sendBack(
+          {
+            ...input,
+            records: records.slice(index, index + MAX_SEND_BACK_RECORDS),
+            ...(editedValue === undefined ? {} : { editedValue }),
+          },
+          { signal },
+        )
         if (result.planChange !== null) {
           const next =
             sentCount === 0 ? 'Nothing was written. Check the new plan.' : 'The other records were not sent.'
@@ -352,12 +364,36 @@ function useSendBack({ topic, headerNames, onSent, onClose }: SendBackDialogProp
       }
     } catch (error) {
       if (sentCount === 0 && listChoices(error).length > 0) refusal = error
-      else problems.unshift(errorMessage(error))
+      else if (!(error instanceof AppError && error.code === 'cancelled'))
+        problems.unshift(errorMessage(error))
+      else stopper.current.abort()
     }
-    setRun({ isRunning: false, sentCount, totalCount: letters.length, problems, caveats, refusal })
+    if (signal.aborted && sentCount + problems.length === 0) {
+      setStopCount((count) => count + 1)
+      return setRun({
+        isRunning: false,
+        sentCount,
+        totalCount: letters.length,
+        problems: ['Stopped. Nothing was sent.'],
+        caveats,
+      })
+    }
+    setRun({
+      isRunning: false,
+      isStopped: signal.aborted && sentCount < letters.length,
+      sentCount,
+      totalCount: letters.length,
+      problems,
+      caveats,
+      refusal,
+    })
     if (sentCount > 0) onSent(sentCount)
     if (sentCount === letters.length && problems.length + caveats.length === 0) onClose()
   }
   const { mutate: start } = useAction({ run: ({ client }, choices: Choices) => send(client, choices) })
-  return { run, changeCount, start, reset: () => setRun(null), stop: () => void (isStopped.current = true) }
+  const stop = () => {
+    stopper.current?.abort()
+    setRun((current) => current && { ...current, isStopped: true })
+  }
+  return { run, changeCount, stopCount, start, reset: () => setRun(null), stop }
 }

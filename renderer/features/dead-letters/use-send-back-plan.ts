@@ -105,12 +105,15 @@ export function useSendBackPlan({
   }, [data])
   const unchecked = useMemo(() => new Set(data?.unchecked.map(placeOf)), [data])
   const held = useMemo(() => new Map(data?.held.map((letter) => [placeOf(letter), letter.allowance])), [data])
+  const sentBefore = useMemo(() => new Set(data?.sentBefore?.map(placeOf)), [data])
   const refusal = listChoices(error).length > 0 ? error : null
   return {
     isPending,
     refusal,
     /** Returns the allowance without which the service leaves the letter out. */
     allowanceOf: (letter: DeadLetter) => held.get(placeOf(letter)),
+    /** The list can be older than a sending by another window. */
+    wasSent: (letter: DeadLetter) => letter.sent !== null || sentBefore.has(placeOf(letter)),
     id: data?.id,
     search: data?.search ?? null,
     isUnchecked: (letter: DeadLetter) => unchecked.has(placeOf(letter)),
