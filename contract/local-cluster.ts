@@ -232,6 +232,8 @@ export const LocalClusterStatus = z.object({
   settings: LocalClusterSettings,
   /** The latest job that copies a snapshot or the remote tier; null if there has been none. */
   snapshotJobId: z.string().nullable(),
+  /** Grows when the cluster runs again after a restore or a reset. Missing before the first one. */
+  dataVersion: z.number().int().optional(),
   state: z.enum(['stopped', 'starting', 'running', 'degraded', 'stopping', 'failed']),
   clusterId: z.string().nullable(),
   bootstrapServers: z.string(),

@@ -1,4 +1,5 @@
 /** Added local clusters and their snapshots, through the services of the app. The tests build on each other. */
+
 import fs from 'node:fs'
 import net from 'node:net'
 import path from 'node:path'
@@ -6,6 +7,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
+import { Allowance } from '#contract/write-plan'
 import { createCommandFixture } from '../testing/command-fixture.ts'
 import type { App } from '../wiring/create-app.ts'
 
@@ -107,6 +109,11 @@ it('refuses a name or ports that are taken, an older version, and changes to `lo
   await expect(
     local().create({ ...SETTINGS, name: 'a', port: 65_535, brokerCount: 2 }, context),
   ).rejects.toThrow('consecutive')
+  const { bootstrapServers, schemaRegistry } = await local().status(of, context)
+  for (const port of [bootstrapServers, schemaRegistry].map((address) => Number(address?.split(':').at(-1))))
+    await expect(local().create({ ...SETTINGS, name: 'a', port }, context)).rejects.toThrow(
+      `../staging uses the port ${port}.`,
+    )
   await expect(local().configure({ ...of, kafkaVersion: '3.8' }, context)).rejects.toThrow('cannot go back')
   await expect(local().configure({ name: 'mine' }, context)).rejects.toThrow('fixed')
   const removal = { connectionId: LOCAL_CONNECTION_ID, confirmation: 'Local cluster' }
@@ -140,6 +147,37 @@ it('gives SQL the records that follow a restore, although their offsets were use
   await writeAvro('orders', 'first', 63)
   await writeAvro('later', 'third')
   expect((await loupe.run(sql)).stdout).toMatch(/\b63\b/)
+})
+
+it('does not mark a dead letter as sent back because a restore has reused its offset', async () => {
+  const snapshotId = (await local().snapshots(of, context))[0]?.id ?? ''
+  const source = { ...of, topic: 'orders', headerNames: null }
+  const readNewest = async () => (await app.services.recovery.deadLetters(source, context)).letters[0]
+  const { offset = 0, topicId = null } = (await readNewest()) ?? {}
+  const records = [{ partition: 0, offset, targetTopic: 'later' }]
+  await app.services.recovery.sendBack(
+    { ...source, topicId, records, keepsTimestamps: false, allow: Allowance.options },
+    context,
+  )
+  expect(await readNewest()).toMatchObject({ offset, sent: { topic: 'later' } })
+  const { dataVersion = 0 } = await local().status(of, context)
+  await finish(local().restoreSnapshot({ ...of, snapshotId }, context))
+  expect(await local().status(of, context)).toMatchObject({ dataVersion: dataVersion + 1 })
+  await writeAvro('orders', 'first', 63)
+  await writeAvro('later', 'third')
+  expect(await readNewest()).toMatchObject({ offset, sent: null })
+})
+
+it('does not reset a cluster if that is cancelled while it waits for another operation', async () => {
+  const { clusterId } = await local().status(of, context)
+  const restart = local().setRacks({ ...of, racks: [] }, context)
+  const controller = new AbortController()
+  await new Promise(setImmediate)
+  const reset = local().reset({ ...of, confirmation: clusterId ?? '' }, controller)
+  controller.abort('cancelled')
+  await expect(reset).rejects.toBe('cancelled')
+  await restart
+  expect(await listTopics()).toContain('orders')
 })
 
 it('keeps the data and leaves no files if the disk fills up, or the job is stopped', async () => {

@@ -1,6 +1,7 @@
 /** All other services. A command loads them at its first call to one of them. */
 
 import { internalAccessOf } from '#broker'
+import { describeError } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import { withoutVariant } from '#contract/values'
 import { startDemo } from '../../resources/demo/demo.ts'
@@ -35,6 +36,7 @@ import { createOffsetsService } from '../services/offsets/offsets-service.ts'
 import { SnapshotStore } from '../services/offsets/snapshot-store.ts'
 import { createQuotasService } from '../services/quotas/quotas-service.ts'
 import { createRecoveryService } from '../services/recovery/recovery-service.ts'
+import { forgetSentAfter } from '../services/recovery/sent-store.ts'
 import { createRolesService } from '../services/roles/roles-service.ts'
 import { withAppErrors } from '../services/shared/cluster/cluster-access.ts'
 import { createKsqlRequests } from '../services/shared/ksql-requests.ts'
@@ -182,6 +184,10 @@ export function createFurtherServices(
         clock,
         secrets: core.secrets,
         stopUses: (id) => uses.stop(id),
+        onRestored: (id, timeMs) =>
+          forgetSentAfter(database, id, timeMs).catch((error: unknown) =>
+            logger.warn('could not forget the sent dead letters', { error: describeError(error) }),
+          ),
       }),
       clusters,
       connections.recordActivity,

@@ -74,6 +74,9 @@ export class ClusterHost {
   #report: DeploymentReport | undefined
   /** Changes when the data is deleted or replaced. */
   #dataId = randomUUID()
+  #servedDataId = this.#dataId
+  /** See `LocalClusterStatus.dataVersion`. */
+  dataVersion = 0
   /** True during `whileStopped`. */
   #isDataInUse = false
   #isDisposed = false
@@ -544,6 +547,10 @@ export class ClusterHost {
         throw error
       } finally {
         this.#operationCount -= 1
+        if (this.#servedDataId !== this.#dataId && this.bootstrapServers !== '') {
+          this.#servedDataId = this.#dataId
+          this.dataVersion += 1
+        }
         this.#notify()
       }
     })

@@ -1,7 +1,7 @@
 /** Where the settings of a local cluster are stored, and which settings it may have. */
 import { KAFKA_RELEASES, NEWEST_RELEASE } from '#broker'
 import { AppError } from '#contract/errors'
-import type { LocalClusterSettings } from '#contract/local-cluster'
+import type { LocalClusterSettings, PortOwner } from '#contract/local-cluster'
 import type { SettingsStore } from '../../store/settings-store.ts'
 
 const MAX_PORT = 65_535
@@ -56,6 +56,8 @@ export function checkSettings(
     readonly previous: LocalClusterSettings | null
     readonly otherNames: readonly string[]
     readonly otherClusters: readonly LocalClusterSettings[]
+    /** The ports that the other clusters have or keep, including those that Loupe has selected for them. */
+    readonly portOwners: readonly PortOwner[]
   },
 ): void {
   const { name, port, brokerCount, kafkaVersion } = settings
@@ -83,9 +85,18 @@ export function checkSettings(
       'port',
       `${neighbour.name} uses the ports ${neighbour.port} to ${neighbour.port + neighbour.brokerCount - 1}.`,
     )
+  const held = findHeldPort(settings, context.portOwners)
+  if (held !== undefined && (previous?.port !== port || previous.brokerCount < brokerCount))
+    throw refuse('port', `${held.name} uses the port ${held.port}. Choose another port, or leave it empty.`)
 }
 
 type Ports = Pick<LocalClusterSettings, 'port' | 'brokerCount'>
+
+export function findHeldPort(wanted: Ports, owners: readonly PortOwner[]) {
+  return owners
+    .flatMap(({ name, ports }) => ports.map((port) => ({ name, port })))
+    .find(({ port }) => sharePorts(wanted, { port, brokerCount: 1 }))
+}
 
 export function sharePorts(a: Ports, b: Ports): boolean {
   return a.port !== 0 && b.port !== 0 && a.port < b.port + b.brokerCount && b.port < a.port + a.brokerCount

@@ -25,7 +25,7 @@ import type { JsonStore } from '../../store/json-store.ts'
 import type { LocalClusterStore, StoredCluster } from '../../store/local-cluster-store.ts'
 import type { LocalConnection } from '../shared/cluster/local-connection.ts'
 import type { ClusterHost, ClusterHostOptions } from './cluster-host.ts'
-import { type ClusterSettingsStore, checkSettings, sharePorts } from './cluster-settings.ts'
+import { type ClusterSettingsStore, checkSettings, findHeldPort, sharePorts } from './cluster-settings.ts'
 import { readComposeSettings, requireOwnSetting } from './compose-cluster.ts'
 import { KeptPorts } from './kept-ports.ts'
 import { countOutOfSync, RollingRestartManager } from './rolling-restart.ts'
@@ -135,6 +135,7 @@ export class LocalClusters {
       settings: settings.read(),
       rollingRestart,
       snapshotJobId,
+      ...(host.dataVersion > 0 && { dataVersion: host.dataVersion }),
     }
   }
 
@@ -354,7 +355,17 @@ export class LocalClusters {
       otherClusters: this.list()
         .filter(isOther)
         .map((other) => other.settings.read()),
+      portOwners: this.#listPortHolders().filter(({ connectionId }) => connectionId !== cluster?.id),
     })
+  }
+
+  /** Unlike `listPortOwners`, includes the ports that a stopped cluster keeps for its next start. */
+  #listPortHolders(): PortOwner[] {
+    return this.list().map(({ id, settings, host, ports }) => ({
+      connectionId: id,
+      name: settings.read().name,
+      ports: [...host.openPorts, ...Object.values(ports.all)],
+    }))
   }
 
   requireSlot(): number {
@@ -375,6 +386,9 @@ export class LocalClusters {
     if (defaultPort === 0) return 0
     const firstPort = defaultPort + this.requireSlot() * PORTS_PER_SLOT
     const port = await findPortRange('127.0.0.1', { firstPort, count: brokerCount })
-    return this.list().some(({ settings }) => sharePorts({ port, brokerCount }, settings.read())) ? 0 : port
+    const isTaken =
+      this.list().some(({ settings }) => sharePorts({ port, brokerCount }, settings.read())) ||
+      findHeldPort({ port, brokerCount }, this.#listPortHolders()) !== undefined
+    return isTaken ? 0 : port
   }
 }

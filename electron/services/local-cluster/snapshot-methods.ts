@@ -1,9 +1,11 @@
 /** The methods of the `localCluster` service that save, restore and delete snapshots. */
+
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { describePlace } from '#contract/remote-tier'
+import type { ConnectionId } from '#contract/values'
 import { createClusterJobs, explain, type Jobs } from './cluster-jobs.ts'
 import { requireSpace } from './copy-files.ts'
 import type { LocalClusters, ManagedCluster } from './local-clusters.ts'
@@ -16,11 +18,13 @@ type SnapshotMethods = Pick<
 export interface SnapshotDependencies {
   readonly jobs: Jobs
   readonly clock: Clock
+  /** Called when the data of a cluster has returned to this time. Never rejects. */
+  readonly onRestored: (connectionId: ConnectionId, timeMs: number) => Promise<void>
 }
 
 export function createSnapshotMethods(
   clusters: LocalClusters,
-  { jobs, clock }: SnapshotDependencies,
+  { jobs, clock, onRestored }: SnapshotDependencies,
 ): SnapshotMethods {
   const { startJob, getIdle } = createClusterJobs(clusters, jobs)
   return {
@@ -52,6 +56,7 @@ export function createSnapshotMethods(
             await cluster.snapshots.restore(directory, snapshot, context).catch(fail)
             isReplaced = true
             cluster.settings.update({ brokerCount: snapshot.brokerCount })
+            await onRestored(cluster.id, snapshot.createdAtMs)
           })
           .catch((cause: unknown) => {
             if (!isReplaced) throw cause

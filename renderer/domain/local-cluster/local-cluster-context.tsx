@@ -41,3 +41,9 @@ export function useLocalCluster(): LocalClusterStatus | undefined {
   const id = useLocalClusterId()
   return useLocalClusters().find(({ connectionId }) => connectionId === id)
 }
+
+/** Returns a number that grows when a restore or a reset has replaced the records of the current connection. */
+export function useDataVersion(): number {
+  const id = useConnectionId()
+  return useLocalClusters().find(({ connectionId }) => connectionId === id)?.dataVersion ?? 0
+}

@@ -11,6 +11,7 @@ import { type DeadLetter, DeadLetterHeaders, type LetterProgress } from '#contra
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { useDataVersion } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { HAS_RECORDS_META } from '../../domain/records/use-masking.ts'
 import { readStored, writeStored } from '../../lib/local-store.ts'
 
@@ -37,13 +38,14 @@ export type DeadLettersState = ReturnType<typeof useDeadLetters>
 export function useDeadLetters(topic: string) {
   const client = useClient()
   const connectionId = useConnectionId()
+  const dataVersion = useDataVersion()
   const storageKey = `deadLetterHeaders.${connectionId}.${topic}`
   const [headerNames, setHeaderNames] = useState(() =>
     readStored(storageKey, (value) => StoredHeaders.safeParse(value).data?.names ?? null),
   )
   const [progress, setProgress] = useState<LetterProgress | null>(null)
   const query = useInfiniteQuery({
-    queryKey: [...connectionKey(connectionId), 'dead-letters', topic, headerNames],
+    queryKey: [...connectionKey(connectionId), 'dead-letters', topic, headerNames, dataVersion],
     queryFn: async ({ pageParam, signal }) => {
       const input = { connectionId, topic, headerNames, opensEnvelopes: true, ...pageParam }
       setProgress(null)

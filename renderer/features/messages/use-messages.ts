@@ -12,6 +12,7 @@ import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import type { LinkedRecord } from '../../domain/links/app-link.ts'
+import { useDataVersion } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { VIEW_STATE } from '../../domain/records/messages-state.ts'
 import { REFRESH_STATE_NAME } from '../../domain/records/refresh-messages.ts'
 import { useTabFormats } from '../../domain/records/tab-formats.ts'
@@ -72,6 +73,7 @@ export function useMessages({
 }: MessagesTabProps): MessageBrowserState {
   const connectionId = useConnectionId()
   const { settings } = useSettings()
+  const dataVersion = useDataVersion()
   const [view, setView] = usePageState(VIEW_STATE.name, DEFAULT_VIEW, VIEW_STATE.parse)
   const [refreshCount, setRefreshCount] = usePageState(REFRESH_STATE_NAME, 0)
   const arrangement = useArrangement(topics === undefined ? topic : SEVERAL_TOPICS)
@@ -117,6 +119,7 @@ export function useMessages({
     })
     const otherKeyParts = [
       refreshCount,
+      dataVersion,
       settings.scanLimit,
       settings.timeZone,
       sources ?? formats,
@@ -131,6 +134,7 @@ export function useMessages({
   }, [
     view,
     refreshCount,
+    dataVersion,
     connectionId,
     topic,
     topics,
@@ -149,7 +153,7 @@ export function useMessages({
     if (isOwnScan) setStartedAtMs(request.startedAtMs)
   }, [isOwnScan, request, setStartedAtMs])
   const histogram = useHistogram(request.isReady ? request.input : null, {
-    refreshCount,
+    refreshCount: refreshCount + dataVersion,
     scan,
   })
   const restart = useCallback(() => setRefreshCount(refreshCount + 1), [refreshCount, setRefreshCount])
