@@ -60,8 +60,9 @@ export function createCopyClusters(
         ? summarizeCopy(await open(path, { checksBlocks: false }))
         : null
     },
-    open: async ({ path }) => {
+    open: async ({ path }, { signal }) => {
       const file = await open(path)
+      signal.throwIfAborted()
       const name = chooseName(file, listNames())
       const cluster = await clusters.create({
         name,
@@ -80,7 +81,7 @@ export function createCopyClusters(
         throw error
       })
     },
-    startAgain: async ({ connectionId }) => {
+    startAgain: async ({ connectionId }, { signal }) => {
       const cluster = clusters.get(connectionId)
       const path = clusters.copyFileOf(connectionId)
       if (!fs.existsSync(path))
@@ -90,6 +91,8 @@ export function createCopyClusters(
         )
       const prepare = async () => {
         const file = await open(path) // a damaged file must not cost the data
+        await cluster.host.waitForTurn(signal)
+        signal.throwIfAborted()
         await clusters.findLab(connectionId)?.faults.remove()
         await cluster.host.reset()
         return file
