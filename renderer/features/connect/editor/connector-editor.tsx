@@ -3,7 +3,7 @@ import { type Connector } from '#contract/connect'
 import { plural } from '#contract/logic/text/format-number'
 import { useAction } from '../../../bridge/actions/use-action.ts'
 import { CaveatNotes } from '../../../domain/caveats/caveat-notes.tsx'
-import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
+import { useDeletionConfirmation, useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { saveFile } from '../../../lib/save-file.ts'
 import { useOpenPage } from '../../../navigation/navigation.tsx'
@@ -54,6 +54,7 @@ export function ConnectorEditor({ draft, current, frame = withToolbar }: EditorP
   const cluster = useConnectCluster()
   const openPage = useOpenPage()
   const { readOnlyReason } = useGuardedAction()
+  const confirmDeletion = useDeletionConfirmation()
   const isNew = current === null
   const checks = useChecks(draft, isNew)
   const [view, setView] = useState<(typeof VIEWS)[number]>('Both')
@@ -104,7 +105,15 @@ export function ConnectorEditor({ draft, current, frame = withToolbar }: EditorP
       {errorCount > 0 && <StateDot tone="bad" label={plural(errorCount, 'error')} />}
       {warningCount > 0 && <StateDot tone="notice" label={plural(warningCount, 'warning')} />}
       {draft.isEdited && !isNew && (
-        <Button variant="quiet" onClick={draft.discard}>
+        <Button
+          variant="quiet"
+          onClick={() =>
+            confirmDeletion(
+              { title: 'Discard draft', description: 'The connector keeps its current settings.' },
+              draft.discard,
+            )
+          }
+        >
           Discard draft
         </Button>
       )}
