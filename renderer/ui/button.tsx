@@ -30,6 +30,8 @@ export function Button(props: ButtonProps) {
   const fieldProblem = useFieldProblem(element)
   const disabledReason = ownReason ?? (usesFields ? fieldProblem : null)
   const ref = useMergedRef(element, props.ref)
+  // The press can complete a field, and so enable the button for a preview that the user has not seen.
+  const wasDisabledAtPress = useRef(false)
   const [isRunning, setIsRunning] = useState(false)
   const showsSpinner = useDelayedFlag(isRunning) || isBusy === true
   const isDisabled = isBusy === true || (disabledReason !== null && disabledReason !== undefined)
@@ -42,8 +44,11 @@ export function Button(props: ButtonProps) {
       aria-disabled={isDisabled}
       aria-description={disabledReason ?? undefined}
       aria-busy={isBusy}
+      onPointerDownCapture={() => {
+        wasDisabledAtPress.current = isDisabled
+      }}
       onClick={(event) => {
-        if (isDisabled) return event.preventDefault()
+        if (isDisabled || (event.detail > 0 && wasDisabledAtPress.current)) return event.preventDefault()
         const actionId = findStartedAction(() => rest.onClick?.(event))
         if (actionId === null) return
         setIsRunning(true)

@@ -1,5 +1,5 @@
 import { Modal } from '@mantine/core'
-import { createContext, type ReactNode, useContext, useId } from 'react'
+import { createContext, type ReactNode, useContext, useId, useState } from 'react'
 import type { FormName } from './actions/form-names.ts'
 import { type DialogActions, useDialogActions } from './actions/use-dialog-actions.ts'
 import { Button, DisabledReason } from './button.tsx'
@@ -29,20 +29,15 @@ export interface DialogProps {
 }
 
 /** Closing the dialog cancels the actions that were started in it. */
-export function Dialog({
-  name,
-  isOpen,
-  title,
-  onClose,
-  children,
-  width = 480,
-  result,
-  footer,
-  isTextOnly,
-  onSubmit,
-}: DialogProps) {
+export function Dialog(props: DialogProps) {
+  const { name, isOpen, onClose, width = 480, result, footer, isTextOnly, onSubmit } = props
   const actions = useDialogActions(isOpen)
   const { notice, dismissNotice } = actions
+  // A poll can already show the effect of the request, but the notice is about what the user has confirmed.
+  const [confirmedProps, setConfirmedProps] = useState<DialogProps | null>(null)
+  if (actions.isRunning !== (confirmedProps !== null)) setConfirmedProps(actions.isRunning ? props : null)
+  const { title, children } = ((actions.isCancelling || notice !== null) && confirmedProps) || props
+
   const content = (
     <ActionsContext value={actions}>
       <div

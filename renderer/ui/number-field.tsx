@@ -26,7 +26,11 @@ const STEP_BY_KEY: Readonly<Record<string, number>> = { ArrowUp: 1, ArrowDown: -
 /** A field for a whole number in any usual spelling. Invalid text and a number outside the limits never reach `onChange`. */
 export function NumberField(props: NumberFieldProps) {
   const read = (text: string) => readNumberEntry(text, props)
-  const { reading, ...entry } = useEntry({
+  const {
+    reading,
+    isPending: _,
+    ...entry
+  } = useEntry({
     text: String(props.value ?? ''),
     read,
     waitsForEnter: props.waitsForEnter,

@@ -13,13 +13,24 @@ export interface EntryOptions<T> {
    * Enter, leaves the field or leaves the page, and Escape discards the text.
    */
   readonly waitsForEnter?: boolean | undefined
+  /** With `waitsForEnter`, a pause also calls `onChange`. Set it if the value only changes a preview. */
+  readonly takesPause?: boolean | undefined
 }
 
+const PAUSE_MS = 400
+
 /** Holds the text of a field whose value is not text. A change of the value never replaces the text while the user is typing. */
-export function useEntry<T>({ text, read, onChange, waitsForEnter = false }: EntryOptions<T>) {
+export function useEntry<T>({
+  text,
+  read,
+  onChange,
+  waitsForEnter = false,
+  takesPause = false,
+}: EntryOptions<T>) {
   const [typedText, setTypedText] = useState<string | null>(null)
   const [isTyping, setIsTyping] = useState(false)
   const [previousText, setPreviousText] = useState(text)
+  const [takenText, setTakenText] = useState<string | null>(null)
   const reading = typedText === null ? null : read(typedText)
   const isInUse = reading?.problem === undefined && reading?.value === read(text).value
   if (text !== previousText) {
@@ -29,9 +40,20 @@ export function useEntry<T>({ text, read, onChange, waitsForEnter = false }: Ent
   const complete = () => {
     setIsTyping(false)
     if (reading === null || reading.problem !== undefined) return
-    if (waitsForEnter) onChange(reading.value)
+    if (waitsForEnter && takenText !== typedText) onChange(reading.value)
     if (waitsForEnter || !isInUse) setTypedText(null)
   }
+  const isPending =
+    takesPause && isTyping && reading !== null && reading.problem === undefined && takenText !== typedText
+  const take = useEffectEvent(() => {
+    setTakenText(typedText)
+    if (reading !== null && reading.problem === undefined) onChange(reading.value)
+  })
+  useEffect(() => {
+    if (!isPending) return
+    const timer = setTimeout(take, PAUSE_MS)
+    return () => clearTimeout(timer)
+  }, [isPending, typedText])
   const completeOnLeave = useEffectEvent(() => isTyping && complete())
   useEffect(() => {
     window.addEventListener('pagehide', completeOnLeave)
@@ -44,8 +66,11 @@ export function useEntry<T>({ text, read, onChange, waitsForEnter = false }: Ent
     /** Null until the user types. */
     reading,
     value: typedText ?? text,
+    /** True while `takesPause` waits, so that the preview is still that of the previous value. */
+    isPending,
     onChange: (nextText: string) => {
       setTypedText(nextText)
+      setTakenText(null)
       setIsTyping(true)
       const next = read(nextText)
       if (!waitsForEnter && next.problem === undefined) onChange(next.value)

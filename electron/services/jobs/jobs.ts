@@ -148,7 +148,7 @@ export class JobManager implements JobRunner {
     for (const oldJob of finishedJobs.slice(0, -MAX_FINISHED_JOBS)) this.#jobs.delete(oldJob.id)
     this.#notifyListeners()
     if (isLogged) return
-    const [action = '', ...objectWords] = job.title.split(' ')
+    const [action = '', ...objectWords] = (state === 'stopped' ? `Stop ${job.title}` : job.title).split(' ')
     this.#recordActivity({
       kind: 'job',
       connectionId: job.connectionId,

@@ -8,7 +8,7 @@ import type { Store } from '../../lib/create-store.ts'
 import { wait } from '../../lib/wait.ts'
 import type { BackendConnectionState } from '../backend-connection.ts'
 import { callByName } from '../contract-requests.ts'
-import { findStep, STOPPING_MUTATIONS } from './steps.ts'
+import { findStep, READING_STEP, STOPPING_MUTATIONS } from './steps.ts'
 
 /** The back end must still remember a request when the window repeats it. */
 const MAX_RECONNECT_MS = REQUEST_MEMORY_MS / 2
@@ -17,7 +17,7 @@ const RECONNECT_CHECK_MS = 100
 interface ActionClientOptions {
   readonly connection: Store<BackendConnectionState>
   readonly signal: AbortSignal
-  /** Receives each mutation that the user would notice, with its phrase from `steps.ts`. */
+  /** Receives each query, and each mutation that the user would notice, with its phrase from `steps.ts`. */
   readonly onStep: (step: string, request: Promise<unknown>) => void
 }
 
@@ -33,8 +33,12 @@ export function createActionClient({ connection, signal, onStep }: ActionClientO
     (name: string, kind: string) =>
     (input: unknown, options: CallOptions = {}) => {
       const ownSignal = options.signal ? AbortSignal.any([signal, options.signal]) : signal
-      if (kind !== 'mutation')
-        return callByName(requireClient(connection), name, input, { signal: ownSignal })
+      if (kind !== 'mutation') {
+        const answer = callByName(requireClient(connection), name, input, { signal: ownSignal })
+        if (answer instanceof Promise) onStep(READING_STEP, answer)
+        return answer
+      }
+
       if (ownSignal.aborted) return Promise.reject(new AppError('cancelled', 'The call was cancelled.'))
       if (latestRequest?.name !== name || replaceEqualDeep(input, latestRequest.input) !== input) {
         const outcome = sendOnce(connection, {

@@ -1,4 +1,5 @@
 /** One run of an action: its signal, the steps that it has completed, and what the user is told after cancelling it. */
+
 import type { AppClient } from '#contract'
 import { AppError } from '#contract/errors'
 import type { Store } from '../../lib/create-store.ts'
@@ -11,6 +12,7 @@ import {
 } from '../../ui/actions/running-actions.ts'
 import type { BackendConnectionState } from '../backend-connection.ts'
 import { createActionClient } from './action-client.ts'
+import { READING_STEP } from './steps.ts'
 
 export interface ActionContext {
   /** The only client with mutations. Its calls are aborted when the user cancels. */
@@ -49,7 +51,7 @@ export class ActionRun {
       updateAction(this.#id, { step })
       void request
         .then(
-          () => this.#doneSteps.add(step),
+          () => step !== READING_STEP && this.#doneSteps.add(step),
           () => {}, // the action receives the error
         )
         .then(() => updateAction(this.#id, { step: null }))

@@ -125,6 +125,9 @@ const STEPS: Readonly<Record<string, string | null>> = {
   'workspace.write': null,
 } satisfies Record<MutationName, string | null>
 
+/** The step of every query. It changes nothing. */
+export const READING_STEP = 'read the current state'
+
 /** These stop other work, so closing their dialog must not abort them. */
 export const STOPPING_MUTATIONS: ReadonlySet<string> = new Set<MutationName>([
   'clients.stopRun',

@@ -51,7 +51,7 @@ export function SourceSection(props: SectionProps & { readonly upload: FileUploa
       }
       help={
         plan !== undefined &&
-        `The source contains ${formatFigure(plan.sourceRecordCount, (count) => plural(count, sourceType === 'topic' ? 'record' : 'row'))}${draft.hasUncommitted ? ', including uncommitted ones' : ''}. It is not changed.`
+        `The source contains ${formatFigure(plan.sourceRecordCount, (count) => plural(count, sourceType === 'topic' ? 'record' : 'row'))}${sourceType === 'topic' ? ' in this range' : ''}${draft.hasUncommitted ? ', including uncommitted ones' : ''}. It is not changed.`
       }
     >
       {sourceType === 'topic' ? <TopicSourceFields {...props} /> : <FileSourceFields {...props} />}

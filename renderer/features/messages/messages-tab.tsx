@@ -235,7 +235,12 @@ function RecordsPane({
     <div className="scan-grid" onClick={(event) => isRowClick(event) && setOpen(true)}>
       <ScanStatusBar
         scan={scan}
-        isFiltered={isFiltered(view)}
+        // After a refusal, the scan is that of the previous filter.
+        isFiltered={
+          messages.problem === null
+            ? isFiltered(view)
+            : Boolean(scan.input?.filters.length || scan.input?.predicate)
+        }
         histogram={messages.histogram}
         newerRecordCount={messages.newerRecordCount}
         offsetGapReason={offsetGapReason}

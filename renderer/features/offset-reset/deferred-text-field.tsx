@@ -1,6 +1,8 @@
-import type { ReactNode } from 'react'
+import { type ReactNode, useRef } from 'react'
+import { useBlockActions } from '../../ui/field-problems.ts'
 import { TextField } from '../../ui/text-field.tsx'
 import { type EntryOptions, useEntry } from '../../ui/use-entry.ts'
+import { PLAN_IS_LOADING } from './plan-text.ts'
 
 export interface DeferredTextFieldProps<T> extends EntryOptions<T> {
   readonly label: string
@@ -9,7 +11,7 @@ export interface DeferredTextFieldProps<T> extends EntryOptions<T> {
   readonly width: number
 }
 
-/** The field of a strategy. It changes the plan when the user presses Enter or leaves the field. */
+/** The field of a strategy. It changes the plan when the user pauses, presses Enter or leaves the field. */
 export function DeferredTextField<T>({
   label,
   placeholder = '',
@@ -17,11 +19,14 @@ export function DeferredTextField<T>({
   width,
   ...options
 }: DeferredTextFieldProps<T>) {
-  const { reading, ...entry } = useEntry({ ...options, waitsForEnter: true })
+  const { reading, isPending, ...entry } = useEntry({ ...options, waitsForEnter: true, takesPause: true })
+  const input = useRef<HTMLInputElement>(null)
+  useBlockActions(input, isPending ? PLAN_IS_LOADING : undefined)
   return (
     <TextField
       {...entry}
       {...{ placeholder, width }}
+      inputRef={input}
       className="reset-field row"
       ariaLabel={label}
       rightSection={unit}

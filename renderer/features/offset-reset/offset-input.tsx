@@ -3,6 +3,7 @@ import { formatInteger } from '#contract/logic/text/format-number'
 import { useBlockActions } from '../../ui/field-problems.ts'
 import { readNumberEntry } from '../../ui/number-field.tsx'
 import { useEntry } from '../../ui/use-entry.ts'
+import { PLAN_IS_LOADING } from './plan-text.ts'
 
 export interface OffsetInputProps {
   readonly label: string
@@ -17,16 +18,17 @@ export interface OffsetInputProps {
 
 /** Input field for the new offset of a partition. Pressing Enter applies the offset that the user entered. */
 export function OffsetInput({ label, value, tabIndex, onApply }: OffsetInputProps) {
-  const { reading, ...entry } = useEntry({
+  const { reading, isPending, ...entry } = useEntry({
     text: value === null ? '' : formatInteger(value),
     read: (text) => readNumberEntry(text, { min: 0 }),
     waitsForEnter: true,
+    takesPause: true,
     onChange: (offset) => {
       if (offset === null || offset !== value) onApply(offset)
     },
   })
   const input = useRef<HTMLInputElement>(null)
-  useBlockActions(input, reading?.problem)
+  useBlockActions(input, isPending ? PLAN_IS_LOADING : reading?.problem)
   return (
     <input
       ref={input}

@@ -140,3 +140,6 @@ export function noteText({ note }: Pick<PlannedOffset, 'note'>): string | null {
       return null
   }
 }
+
+/** Why Apply is unavailable after an input has changed. */
+export const PLAN_IS_LOADING = 'The plan is loading. Review it before you apply it.'

@@ -22,6 +22,7 @@ import { usePageState } from '../../navigation/page-state.ts'
 import { describeReset, missingValueText, partitionKey, type ResetDraft } from './draft.ts'
 import { describePartialUndo } from './partial-undo.ts'
 import { calculateTotals } from './plan-rows.ts'
+import { PLAN_IS_LOADING } from './plan-text.ts'
 import { type PlanQuery, planQuery } from './use-plan.ts'
 
 /** The result of an applied reset, together with the plan that it was based on. */
@@ -214,7 +215,7 @@ function planProblem({ draft, query, fieldProblem }: ResetInput): string | null 
   if (fieldProblem !== null) return fieldProblem
   if (draft.isUntouched === true) return 'First choose where the group starts.'
   if (query.input === null) return missingValueText(draft)
-  if (query.isOutdated) return 'The plan is loading. Review it before you apply it.'
+  if (query.isOutdated) return PLAN_IS_LOADING
   return describeUnreadPartitions(query.plan?.partitions ?? [])
 }
 

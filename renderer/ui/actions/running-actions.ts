@@ -6,7 +6,7 @@ import { createStore } from '../../lib/create-store.ts'
 
 export interface RunningAction {
   readonly dialogId: string | null
-  /** The request that is in flight, as in "delete the group". Null while the action only reads, or waits for the user. */
+  /** The request that is in flight, as in "delete the group". Null while the action waits for nothing, or for the user. */
   readonly step: string | null
   readonly isCancelled: boolean
   /** Set if the action was cancelled too late, or has failed where nothing else shows it. */

@@ -5,6 +5,7 @@ import { openDialog, runningActions, waitForAction } from './running-actions.ts'
 export interface DialogActions {
   /** Cancels the running actions, and calls `close` if they have changed nothing. A second call does not wait. */
   readonly cancel: (close: () => void) => void
+  readonly isRunning: boolean
   readonly isCancelling: boolean
   /** Says what was done although the user has cancelled. */
   readonly notice: string | null
@@ -46,6 +47,7 @@ export function useDialogActions(isOpen: boolean): DialogActions {
   }
   return {
     cancel: (close) => void cancel(close),
+    isRunning: actions.length > 0,
     isCancelling,
     notice: noticed.length === 0 ? null : noticed.map(({ notice }) => notice).join(' '),
     dismissNotice,

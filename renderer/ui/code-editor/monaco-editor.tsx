@@ -234,6 +234,7 @@ const STATIC_OPTIONS = {
   theme: 'loupe',
   automaticLayout: true,
   minimap: { enabled: false },
+  autoSurround: 'never', // typing a bracket over a selection replaces it
   fontFamily: "'JetBrains Mono Variable', monospace",
   fontSize: 12,
   lineHeight: 18,
