@@ -36,6 +36,8 @@ describe('tidy', () => {
       'deferred()',
     ],
     ['direct use of Electron IPC', { 'electron/services/a.ts': 'ipcMain.handle("x", f)' }, 'MessagePort'],
+    ['a form without a name', { 'renderer/a.ts': '<form onSubmit={f} />' }, 'form-names.ts'],
+    ['a dialog without a name', { 'renderer/a.ts': '<Modal opened />' }, 'form-names.ts'],
     ['a rename without retries', { 'electron/a.ts': 'fs.renameSync(a, b)' }, 'virus scanner'],
     [
       'an imported rename',

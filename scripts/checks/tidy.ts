@@ -96,6 +96,13 @@ const FORBIDDEN_USES: readonly ForbiddenUse[] = [
     suggestion: 'read with useClient(), and change something with useAction() (ADR 44)',
   },
   {
+    pattern: /<form\b(?!\s+data-form=)|<Modal\b/,
+    // `Dialog` names its body, and the command palette only navigates.
+    allowedPaths:
+      /^(?!renderer\/)|^renderer\/(ui\/dialog|app\/command-palette\/command-palette)[.]tsx$|[.]test[.]tsx$/,
+    suggestion: 'use Dialog, or start the form with a data-form attribute from form-names.ts (ADR 44)',
+  },
+  {
     pattern: /\bipcMain\b|\bipcRenderer\b/,
     allowedPaths: /^electron\/(host\/ipc-host|preload)[.]ts$|^scripts\//,
     suggestion: 'use the MessagePort of ipc-host',

@@ -1,7 +1,9 @@
 import { RotateCcw } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import type { ConfigEntry, ConfigSource } from '#contract/brokers'
+import { AppError } from '#contract/errors'
 import { readableConfigValue, readConfigValue } from '#contract/logic/changes/config-units'
+import { findStartedAction, runningActions } from '../../ui/actions/running-actions.ts'
 import { Badge, type Tone } from '../../ui/badge.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { errorMessage } from '../requests/describe-error.tsx'
@@ -31,6 +33,7 @@ export function ConfigRow({ config, onChange, onStage }: ConfigRowProps) {
   const [editState, setEditState] = useState<EditState | null>(null)
   const valueButtonRef = useRef<HTMLButtonElement>(null)
   const shouldRefocus = useRef(false)
+  const actionId = useRef<string | null>(null)
   const canEdit = onChange !== undefined && !config.isReadOnly
   const [sourceLabel, sourceTone] = SOURCE_BADGES[config.source]
   const isOverridden = config.source === 'topic' || config.source === 'broker' || config.source === 'group'
@@ -51,6 +54,7 @@ export function ConfigRow({ config, onChange, onStage }: ConfigRowProps) {
       await changeOrStage(config.name, value)
       stopEditing()
     } catch (error) {
+      if (error instanceof AppError && error.code === 'cancelled') return stopEditing()
       setEditState((current) => ({
         draft: current?.draft ?? '',
         isBusy: false,
@@ -60,7 +64,15 @@ export function ConfigRow({ config, onChange, onStage }: ConfigRowProps) {
   }
   const save = (text: string, changeOrStage: ConfigRowProps['onChange']) => {
     const { value } = readConfigValue(config.name, text, config.type)
-    if (value !== undefined) void apply(value, changeOrStage)
+    if (value === undefined) return
+    actionId.current = findStartedAction(() => void apply(value, changeOrStage)) ?? actionId.current
+  }
+  const cancel = () => {
+    runningActions
+      .get()
+      .get(actionId.current ?? '')
+      ?.cancel()
+    stopEditing()
   }
   return (
     <tr className={editState === null ? 'config-row' : 'config-row config-row--editing'}>
@@ -85,7 +97,7 @@ export function ConfigRow({ config, onChange, onStage }: ConfigRowProps) {
             onDraftChange={(draft) => setEditState({ ...editState, draft, problem: null })}
             onSave={() => save(editState.draft, onChange)}
             onStage={onStage === undefined ? null : () => save(editState.draft, onStage)}
-            onCancel={stopEditing}
+            onCancel={cancel}
           />
         )}
       </td>
@@ -176,7 +188,7 @@ function ConfigEditor({ config, editState, onDraftChange, onSave, onStage, onCan
     }
   }
   return (
-    <div className="config-editor" data-fields>
+    <div data-form="changes/config-row" className="config-editor" data-fields>
       <ConfigValueField
         config={config}
         ariaLabel={config.name}

@@ -66,6 +66,7 @@ export function AuditView() {
     <PageScroll>
       <Section title="Account for every record" remark="Compares committed input with committed output">
         <form
+          data-form="clients/audit"
           className="audit-form"
           onSubmit={(event) => {
             event.preventDefault()

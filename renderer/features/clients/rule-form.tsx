@@ -66,7 +66,7 @@ export function RuleForm({ draft, asksForClient, readOnlyReason, onChange, onAdd
   }
   return (
     <Section title="New rule">
-      <div className="client-form" data-form>
+      <div data-form="clients/fault-rule" className="client-form" data-fields>
         <SelectField label="Request" width={170} value={api} options={APIS} onChange={changeApi} />
         {asksForClient && api !== REGISTRY_API && renderName('client', 'Client id')}
         {scopes.includes('topic') && renderName('topic', 'Topic')}
@@ -83,7 +83,7 @@ export function RuleForm({ draft, asksForClient, readOnlyReason, onChange, onAdd
         )}
         {scopes.includes('group') && renderName('group', 'Group')}
       </div>
-      <div className="client-form" data-form>
+      <div data-form="clients/fault-rule" className="client-form" data-fields>
         <SelectField
           label="Trigger"
           width={170}

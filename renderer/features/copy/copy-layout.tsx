@@ -88,7 +88,7 @@ export function CopyLayout({
       }
     >
       <div className="copy-layout">
-        <div className="copy-form" data-form>
+        <div data-form="copy/new-copy" className="copy-form" data-fields>
           <fieldset disabled={state !== null}>
             <SourceSection {...form} upload={upload} />
             <FilterAndRules {...form} />

@@ -61,6 +61,7 @@ export function OffsetResetPage({ groupId }: OffsetResetProps) {
   }
   return (
     <section
+      data-form="groups/offset-reset"
       ref={page}
       className="page reset-page"
       tabIndex={-1} // focusable, so that Escape still works after a click on the page background

@@ -32,7 +32,7 @@ export function SettingsPage() {
   return (
     <Page title="Settings">
       <PageScroll>
-        <div className="settings">
+        <div data-form="settings/settings" className="settings">
           <Section title="Appearance">
             <Setting
               id="theme"

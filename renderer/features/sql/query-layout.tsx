@@ -88,7 +88,11 @@ export function QueryLayout(props: QueryLayoutProps) {
                 initialSize={Math.round(window.innerHeight * 0.48)}
                 minSize={120}
                 maxSize={window.innerHeight - 280}
-                main={<div className="sql-column">{props.children}</div>}
+                main={
+                  <div data-form="sql/editor" className="sql-column">
+                    {props.children}
+                  </div>
+                }
                 side={props.results}
               />
             }

@@ -190,6 +190,7 @@ function AssignmentForm({
   }).data
   return (
     <form
+      data-form="brokers/assignment"
       className="stack"
       onSubmit={(event) => {
         event.preventDefault()

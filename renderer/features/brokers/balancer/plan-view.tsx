@@ -209,7 +209,7 @@ function Summary(
 
 function Settings({ draft, onChange, plan }: DraftProps & { readonly plan: BalancePlan }) {
   return (
-    <aside className="balancer-side stack" aria-label="Throttle and goals">
+    <aside data-form="brokers/balancer" className="balancer-side stack" aria-label="Throttle and goals">
       <h2>Throttle</h2>
       <PaceFields pace={draft.pace} onChange={(pace) => onChange({ pace })} />
       <h2>Goals, in this order</h2>

@@ -86,7 +86,11 @@ export function FileEditor({ file, savedText, plan, jump, onReload, onPlan }: Fi
     onReload().catch(() => {}) // the view shows the error
   }
   return (
-    <div className="configuration-editor" onKeyDownCapture={saveOnShortcut}>
+    <div
+      data-form="configuration/file-editor"
+      className="configuration-editor"
+      onKeyDownCapture={saveOnShortcut}
+    >
       <div className="configuration-bar">
         <span className="fill">
           <Name text={file.name} />

@@ -134,7 +134,12 @@ export function ConnectorEditor({ draft, current, frame = withToolbar }: EditorP
       <DraftNotices draft={draft} checks={checks} problem={problem} />
       {exporting.variables?.config === config && <CaveatNotes caveats={exporting.data ?? []} />}
       {/* oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- It receives the events of its fields. */}
-      <div className="page-body" onKeyDown={onKeyDown} onBlur={checks.storeSecrets}>
+      <div
+        data-form="connect/connector-editor"
+        className="page-body"
+        onKeyDown={onKeyDown}
+        onBlur={checks.storeSecrets}
+      >
         <SplitPane
           label="Resize preview"
           storageKey="connector-preview.share"

@@ -123,7 +123,7 @@ function NewMirror() {
         </Button>
       }
     >
-      <div className="mirror-layout fill-row">
+      <div data-form="connect/new-mirror" className="mirror-layout fill-row">
         <MirrorForm
           onSwap={swap}
           spec={spec}

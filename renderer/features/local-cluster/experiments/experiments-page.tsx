@@ -65,7 +65,7 @@ export function ExperimentsPage() {
         </Notice>
       )}
       <PageScroll>
-        <div className="experiments">
+        <div data-form="local-cluster/experiment" className="experiments">
           <ExperimentForm draft={draft} onChange={setDraft} />
           {latest !== undefined && (
             <Reports key={latest.reports[0]?.id} reports={latest.reports} onReuse={setDraft} />

@@ -85,6 +85,7 @@ export function BulkProducePanel(props: ProducePanelProps & { readonly modeSwitc
   }
   return (
     <section
+      data-form="messages/produce-many"
       ref={props.panelRef}
       className="produce"
       data-fields

@@ -77,6 +77,7 @@ export function NameForm(props: {
   useEffect(() => input.current?.focus(), [])
   return (
     <form
+      data-form="messages/name-record"
       className="name-form"
       onSubmit={(event) => {
         event.preventDefault()

@@ -84,6 +84,7 @@ function SingleRecordPanel(props: ProducePanelProps & { readonly modeSwitch: Rea
   const invalidParts = new Set(prepared.problems.map(({ part }) => part))
   return (
     <section
+      data-form="messages/produce-one"
       ref={props.panelRef}
       className="produce"
       aria-label={`Produce to ${topic}`}

@@ -89,6 +89,7 @@ function CustomRangeForm({ topic, range, onChange }: Omit<RangeButtonProps, 'isL
   const disabledReason = parseError ?? (isEndNotAfterStart ? 'The end must be after the start.' : null)
   return (
     <form
+      data-form="messages/range"
       className="range-typed"
       onSubmit={(event) => {
         event.preventDefault()

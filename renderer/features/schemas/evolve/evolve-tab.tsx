@@ -41,7 +41,11 @@ export function EvolveTab({ subject, versions, draftState, usage }: EvolveTabPro
         initialSize={452}
         minSize={340}
         maxSize={720}
-        main={<DraftEditor ref={editor} versions={versions} draftState={draftState} />}
+        main={
+          <div data-form="schemas/schema-editor" style={{ display: 'contents' }}>
+            <DraftEditor ref={editor} versions={versions} draftState={draftState} />
+          </div>
+        }
         side={
           <section className="evolve-results" aria-label="Effect of the draft" tabIndex={0}>
             <Verdict draftState={draftState} moveCursorTo={moveCursorTo} />

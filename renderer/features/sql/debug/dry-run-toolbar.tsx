@@ -135,6 +135,7 @@ function InputForm({
   const start = kind === 'custom' ? readStart(parseStart(text, { nowMs: nowMs(), timeZone })) : { type: kind }
   return (
     <form
+      data-form="sql/dry-run-input"
       className="stack"
       onSubmit={(event) => {
         event.preventDefault()
@@ -179,6 +180,7 @@ function BreakpointForm({ onSubmit }: { readonly onSubmit: (breakpoint: Breakpoi
   const [key, setKey] = useState('')
   return (
     <form
+      data-form="sql/breakpoint"
       className="stack"
       onSubmit={(event) => {
         event.preventDefault()

@@ -117,6 +117,7 @@ function AdvanceForm({ streamTimeMs, nextCloseMs, onSubmit }: AdvanceFormProps) 
   const isValid = Number.isSafeInteger(timeMs) && timeMs > streamTimeMs
   return (
     <form
+      data-form="sql/advance-time"
       className="stack"
       onSubmit={(event) => {
         event.preventDefault()
