@@ -2,6 +2,7 @@ import { useState } from 'react'
 import { z } from 'zod'
 import type { Finding } from '#broker/applications/model/application'
 import { formatAcceptedFindings } from '#contract/logic/health/accepted-findings'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'
 import { readStored, writeStored } from '../../lib/local-store.ts'
 import { saveFile } from '../../lib/save-file.ts'
@@ -40,6 +41,7 @@ export function AcceptFindingsDialog({
     writeStored(REASONS_KEY, next)
     setReasons(next)
   }
+  const save = useAction({ run: () => saveFile(FILE_NAME, formatAcceptedFindings(accepted)) })
   return (
     <Dialog
       name="clients/accept-the-muted-findings"
@@ -55,7 +57,7 @@ export function AcceptFindingsDialog({
             accepted.some(({ reason }) => reason === '') ? 'Enter a reason for each finding.' : null
           }
           onCancel={onClose}
-          onConfirm={() => saveFile(FILE_NAME, formatAcceptedFindings(accepted))}
+          onConfirm={() => save.mutate()}
         />
       }
     >

@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { AclFileKind } from '#contract/clients'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { toVisibleText } from '../../domain/clients/client-links.tsx'
@@ -22,6 +23,7 @@ export function DeriveAclsDialog({
   const { data: text, error } = useQuery(
     contractQuery(useClient(), 'clients.deriveAcls', { connectionId: useConnectionId(), client, kind }),
   )
+  const save = useAction({ run: () => saveFile('permissions.yaml', text ?? '') })
   return (
     <Dialog
       name="clients/derive-acls"
@@ -35,7 +37,7 @@ export function DeriveAclsDialog({
           cancelLabel="Close"
           disabledReason={text === undefined ? 'There is no file yet.' : null}
           onCancel={onClose}
-          onConfirm={() => saveFile('permissions.yaml', text ?? '')}
+          onConfirm={() => save.mutate()}
         />
       }
     >

@@ -55,7 +55,7 @@ export function useBulkRun(topic: string): RunControl {
     try {
       return await task()
     } catch (error) {
-      setProblem(error)
+      if (!(error instanceof AppError && error.code === 'cancelled')) setProblem(error)
       return null
     }
   }

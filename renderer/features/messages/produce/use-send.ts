@@ -20,8 +20,6 @@ import { createSentEntry, type SentList } from './sent-store.ts'
  */
 const confirmations = new Map<string, string | undefined>()
 
-const CANCELLED_MESSAGE = 'Cancelled. If the broker already received the record, it may still be written.'
-
 export interface SendRequest {
   readonly prepared: Pick<PrepareResult, 'record' | 'sizeBytes'>
   /** The draft to restore if the broker rejects the record. Null for a resend. */
@@ -69,8 +67,11 @@ export function useSend(topic: string, sentList: SentList): Sender {
       setOutcome({ producedRecord, problem: null })
       return producedRecord
     } catch (error) {
-      const problem =
-        error instanceof AppError && error.code === 'cancelled' ? CANCELLED_MESSAGE : errorMessage(error)
+      if (error instanceof AppError && error.code === 'cancelled') {
+        setOutcome({ producedRecord: null, problem: null }) // nothing was written (ADR 44)
+        return null
+      }
+      const problem = errorMessage(error)
       if (error instanceof AppError && error.code === 'confirmation-required') confirmations.clear()
       const isRefused = listChoices(error).length > 0
       if (!isRefused) sentList.add(createSentEntry(prepared, { atMs: nowMs(), stored: null, problem, draft }))
