@@ -1,5 +1,6 @@
 import { X } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
+import { useAction } from '../../../bridge/actions/use-action.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
 import { TextField } from '../../../ui/text-field.tsx'
@@ -75,15 +76,18 @@ export function NameForm(props: {
   const [problem, setProblem] = useState<string | null>(null)
   const input = useRef<HTMLInputElement>(null)
   useEffect(() => input.current?.focus(), [])
+  // As an action, Keep makes the shell drop the second click of a double click, which would press Send again.
+  const keep = useAction({
+    run: (_, newName: string) => onSave(newName),
+    onSuccess: (reason) => (reason === null ? onClose() : setProblem(reason)),
+  })
   return (
     <form
       data-form="messages/name-record"
       className="name-form"
       onSubmit={(event) => {
         event.preventDefault()
-        const reason = onSave(name.trim())
-        if (reason === null) onClose()
-        else setProblem(reason)
+        keep.mutate(name.trim())
       }}
       onKeyDown={(event) => {
         // In the panel, Ctrl+Enter sends the draft.
