@@ -33,10 +33,7 @@ export interface Recipe {
   readonly isStop?: true
   /** What a dialog says that stays open after its request was cancelled. */
   readonly stopText?: string
-  /** Says why the form is not tried at all. */
-  readonly skipReason?: string
-  /** Says why the form would fail a Cancel during its request, which is then skipped. */
-  readonly knownFault?: string
+
   /** The inputs of the mutations of a form that saves each entry when it is complete. */
   readonly saves?: readonly object[]
   readonly mocks?: Mocks
@@ -110,7 +107,7 @@ export function write(text: string, editor?: Locator): Step {
       .locator('[role=textbox]')
       .focus()
     await keyboard.press('ControlOrMeta+a')
-    // A bracket would surround the selection, or bring its own closing bracket.
+    // A bracket would bring its own closing bracket.
     await keyboard.insertText(` ${bench.expand(text)}`)
   }
 }

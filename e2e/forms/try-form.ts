@@ -1,5 +1,5 @@
 /** The routine that every form goes through: slow typing, Cancel before and during the request, and a double click. */
-import { expect, type Locator, type Page, test } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { goToRoute } from '../screens/shell.ts'
 import { type Bench, SLOW } from './bench.ts'
@@ -29,15 +29,14 @@ export class FormTrial {
   }
 
   async run(): Promise<void> {
-    const { sends, isStop, knownFault, saves, tearDown } = this.#recipe
+    const { sends, isStop, saves, tearDown } = this.#recipe
     await this.setUp()
     await this.open()
     await typeSlowly(this.#bench, this.form, this.#recipe)
     const hasMainButton = (await this.#findMainButton()) !== null
     if (saves === undefined) await this.#cancelBeforeRequest()
     else await expect.poll(() => this.#listMutations().map(({ input }) => input)).toEqual(saves)
-    if (knownFault !== undefined) test.info().annotations.push({ type: 'skip', description: knownFault })
-    else if (sends !== undefined && sends !== 'download' && !isStop) await this.#cancelDuringRequest()
+    if (sends !== undefined && sends !== 'download' && !isStop) await this.#cancelDuringRequest()
     if (hasMainButton) await this.#doubleClick()
     await closeDialogs(this.#bench.page)
     await runSteps(this.#bench, tearDown)

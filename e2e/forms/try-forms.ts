@@ -16,10 +16,6 @@ export async function tryForms(app: LoupeApp, recipes: Recipes, setUp: readonly 
   await withBench(app, async (bench) => {
     await runSteps(bench, setUp)
     for (const [name, recipe] of selected) {
-      if (recipe.skipReason !== undefined) {
-        test.info().annotations.push({ type: 'skip', description: `${name}: ${recipe.skipReason}` })
-        continue
-      }
       try {
         await test.step(name, () => new FormTrial(bench, name, recipe).run())
       } catch (error) {

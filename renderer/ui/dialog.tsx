@@ -110,14 +110,11 @@ export interface DialogFooterProps {
 export function DialogFooter(props: DialogFooterProps) {
   const { confirmLabel, isDanger, isBusy, disabledReason, cancelLabel = 'Cancel', onCancel } = props
   const { onConfirm, aside } = props
-  const actions = useContext(ActionsContext)
   return (
     <>
       <div className="fill">{aside}</div>
       <DisabledReason reason={disabledReason} />
-      <Button onClick={() => (actions ? actions.cancel(onCancel) : onCancel())}>
-        {actions?.isCancelling ? 'Cancelling…' : cancelLabel}
-      </Button>
+      <DialogCancel onCancel={onCancel}>{cancelLabel}</DialogCancel>
       <Button
         variant={isDanger === true ? 'danger' : 'primary'}
         isBusy={isBusy === true}
@@ -128,6 +125,22 @@ export function DialogFooter(props: DialogFooterProps) {
         {confirmLabel}
       </Button>
     </>
+  )
+}
+
+/** The button that leaves a dialog. It first cancels the actions that are running in it. */
+export function DialogCancel({
+  onCancel,
+  children,
+}: {
+  readonly onCancel: () => void
+  readonly children: string
+}) {
+  const actions = useContext(ActionsContext)
+  return (
+    <Button onClick={() => (actions ? actions.cancel(onCancel) : onCancel())}>
+      {actions?.isCancelling ? 'Cancelling…' : children}
+    </Button>
   )
 }
 

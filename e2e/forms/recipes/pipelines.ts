@@ -163,7 +163,6 @@ export const PIPELINE_RECIPES: Recipes = {
     ...DRY_RUN,
     open: ['Review and apply'],
     sends: 'ksql.execute',
-    skipReason: 'After the other dry runs, Review and apply is sometimes unavailable.',
   },
 
   'connect/connector-editor': { ...NEW_SINK, submit: 'Create connector', tearDown: ['Start over'] },

@@ -11,7 +11,6 @@ import {
 import { chooseFile, fill, findCell, inRowMenu, press, type Recipes, type Step, write } from '../recipe.ts'
 
 const APPLY = 'changes.apply'
-const OWN_CANCEL = 'The Cancel button of an export closes the dialog without aborting the request.'
 const ON_TOPIC = { setUp: [topic()], route: 'topics/$' }
 const ON_GROUP = { setUp: [topic(), group], route: 'groups/$' }
 const PRODUCING = { setUp: [topic()], route: 'topics/$?tab=messages&produce=true' }
@@ -146,7 +145,6 @@ export const RECORD_RECIPES: Recipes = {
     open: ['Export'],
     values: { Folder: '~' },
     sends: 'copy.export',
-    knownFault: OWN_CANCEL,
   },
   'messages/export-topics': {
     ...TWO_TOPICS,
@@ -154,7 +152,6 @@ export const RECORD_RECIPES: Recipes = {
     open: ['Export'],
     values: { Folder: '~' },
     sends: 'messages.export',
-    knownFault: OWN_CANCEL,
   },
   'messages/name-view': {
     ...ON_TOPIC,
@@ -261,8 +258,9 @@ export const RECORD_RECIPES: Recipes = {
     route: 'groups/$?view=reset',
     open: ['radio:Offset'],
     values: { Offset: '2' },
-    submit: null,
-    knownFault: 'Apply is not tried, because a click on it just after an entry sometimes sends no request.',
+    submit: 'Apply',
+    sends: APPLY,
+    changes: '+ group $ $/0 2',
   },
   'groups/skip': {
     setUp: [topic('$', ['{"id":1}', '{"id":', '{"id":3}', '{"id":4}']), group],

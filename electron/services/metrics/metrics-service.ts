@@ -171,7 +171,9 @@ function endpointMethods(
       const samples = await createEndpointReader(
         { ...endpoint, ...collector.routeOf(connectionId), authorization },
         signal,
-      ).read(mbeanSourcesFor([]))
+      )
+        .read(mbeanSourcesFor([]))
+        .finally(() => signal.throwIfAborted())
       if (samples.length === 0)
         throw new AppError(
           'invalid-input',

@@ -21,7 +21,7 @@ import { useMaskingKey } from '../../domain/records/use-masking.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { FailureNotice } from '../../domain/requests/failure-notice.tsx'
 import { Button } from '../../ui/button.tsx'
-import { Dialog } from '../../ui/dialog.tsx'
+import { Dialog, DialogCancel } from '../../ui/dialog.tsx'
 import { Notice } from '../../ui/notice.tsx'
 import { Progress } from '../../ui/progress.tsx'
 
@@ -86,7 +86,7 @@ export function ExportDialog({ scan, isFiltered, onClose }: ExportDialogProps) {
           {started !== undefined && copy !== undefined && isFinished(copy) && (
             <ShowFileButton path={started.filePath} />
           )}
-          <Button onClick={onClose}>{started === undefined ? 'Cancel' : 'Close'}</Button>
+          <DialogCancel onCancel={onClose}>{started === undefined ? 'Cancel' : 'Close'}</DialogCancel>
           {started === undefined && (
             <Button type="submit" variant="primary" isBusy={startExport.isPending}>
               Export

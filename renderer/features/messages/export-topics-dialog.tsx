@@ -15,7 +15,7 @@ import {
 import { useMaskingKey } from '../../domain/records/use-masking.ts'
 import { FailureNotice } from '../../domain/requests/failure-notice.tsx'
 import { Button } from '../../ui/button.tsx'
-import { Dialog } from '../../ui/dialog.tsx'
+import { Dialog, DialogCancel } from '../../ui/dialog.tsx'
 import type { ExportDialogProps } from './export-dialog.tsx'
 
 /** Exports the matches of several topics to one file. Closing the dialog cancels the export. */
@@ -66,7 +66,7 @@ export function ExportTopicsDialog({
         <>
           <div className="fill" />
           {data && <ShowFileButton path={data.filePath} />}
-          <Button onClick={onClose}>{data ? 'Close' : 'Cancel'}</Button>
+          <DialogCancel onCancel={onClose}>{data ? 'Close' : 'Cancel'}</DialogCancel>
           {data === undefined && (
             <Button type="submit" variant="primary" isBusy={isPending}>
               Export
