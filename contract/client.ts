@@ -84,14 +84,16 @@ interface MethodDescriptor {
 
 function createMethod(clientState: ClientState, descriptor: MethodDescriptor): unknown {
   return descriptor.definition.kind === 'stream'
-    ? (input: unknown, options: CallOptions = {}) =>
-        openStream(clientState, descriptor, { input, ...options })
-    : (input: unknown, options: CallOptions = {}) =>
-        callMethod(clientState, descriptor, { input, ...options })
+    ? (input: unknown, { signal }: CallOptions = {}) => openStream(clientState, descriptor, { input, signal })
+    : (input: unknown, { signal, requestId }: CallOptions = {}) =>
+        callMethod(clientState, descriptor, { input, signal, requestId })
 }
 
-interface CallArguments extends CallOptions {
+/** The options are read by name, because spreading an `AbortController` would lose its signal. */
+interface CallArguments {
   readonly input: unknown
+  readonly signal: AbortSignal | undefined
+  readonly requestId?: string | undefined
 }
 
 function callMethod(

@@ -203,7 +203,7 @@ describe.each([
   it('aborts the signal of the service method when the client cancels a call', async () => {
     const { handle, counters } = await connect()
     const abortController = new AbortController()
-    const call = handle.client.numbers.wait({}, { signal: abortController.signal })
+    const call = handle.client.numbers.wait({}, abortController)
     await handle.client.numbers.double({ value: 1 }) // ensures that the `wait` call has reached the host
     abortController.abort()
     await expect(call).rejects.toMatchObject({ code: 'cancelled' })
