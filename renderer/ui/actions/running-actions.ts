@@ -82,6 +82,10 @@ export function openDialog(dialogId: string): () => void {
   }
 }
 
+export function isTopDialog(dialogId: string): boolean {
+  return openDialogIds.at(-1) === dialogId
+}
+
 /** Grows whenever an action starts, or a dialog opens or closes. The rest of a gesture that has done either is ignored. */
 export function countEffects(): number {
   return effectCount

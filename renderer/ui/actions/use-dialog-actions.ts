@@ -1,6 +1,6 @@
 import { useEffect, useId, useRef, useState } from 'react'
 import { useStore } from '../../lib/create-store.ts'
-import { openDialog, runningActions, waitForAction } from './running-actions.ts'
+import { isTopDialog, openDialog, runningActions, waitForAction } from './running-actions.ts'
 
 export interface DialogActions {
   /** Cancels the running actions, and calls `close` if they have changed nothing. A second call does not wait. */
@@ -32,6 +32,7 @@ export function useDialogActions(isOpen: boolean): DialogActions {
     for (const action of noticed) action.dismiss()
   }
   const cancel = async (close: () => void) => {
+    if (!isTopDialog(dialogId)) return // every open dialog receives Escape
     if (noticed.length > 0) return dismissNotice()
     if (actions.length === 0 || isCancelling) return close()
     setIsCancelling(true)
