@@ -26,6 +26,18 @@ export function mutationProps({
 /** The error codes that requests return during a cluster outage. */
 const OUTAGE_CODES: ReadonlySet<string> = new Set(['not-connected', 'timeout', 'disconnected'])
 
+/** True if the failure of a query must replace its data. After a poll that only had no answer, the data and its dialogs stay. */
+export function isBlockingFailure({
+  data,
+  error,
+}: {
+  readonly data: unknown
+  readonly error: unknown
+}): boolean {
+  const isTransient = error instanceof AppError && (error.isRetriable || OUTAGE_CODES.has(error.code))
+  return error !== null && (data === undefined || !isTransient)
+}
+
 /** Returns true if the outage banner is visible and the error is a symptom of that outage. */
 export function useIsOutageError(error: unknown): boolean {
   return useContext(OutageContext) && error instanceof AppError && OUTAGE_CODES.has(error.code)

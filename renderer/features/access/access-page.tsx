@@ -11,7 +11,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useCheckAgain } from '../../domain/access/use-hidden.ts'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
-import { QueryFailure } from '../../domain/requests/describe-error.tsx'
+import { isBlockingFailure, QueryFailure } from '../../domain/requests/describe-error.tsx'
 import { Age } from '../../domain/values/age.tsx'
 import { FigureValue } from '../../domain/values/figure-value.tsx'
 import { useSearchState } from '../../navigation/navigation.tsx'
@@ -61,7 +61,7 @@ export function AccessPage() {
         </>
       }
     >
-      {report === undefined && query.isError ? (
+      {isBlockingFailure(query) ? (
         <QueryFailure what="Your access" query={query} />
       ) : report === undefined ? (
         <div className="access-main">

@@ -9,7 +9,7 @@ import { contractQuery } from '../../bridge/contract-requests.ts'
 import { CaveatNotes } from '../../domain/caveats/caveat-notes.tsx'
 import { useDeletionConfirmation } from '../../domain/changes/guarded-action.tsx'
 import { useLocalCluster } from '../../domain/local-cluster/local-cluster-context.tsx'
-import { QueryFailure } from '../../domain/requests/describe-error.tsx'
+import { isBlockingFailure, QueryFailure } from '../../domain/requests/describe-error.tsx'
 import { PageLink, useSearchState } from '../../navigation/navigation.tsx'
 import { usePageState } from '../../navigation/page-state.ts'
 import { routes } from '../../navigation/routes.ts'
@@ -54,16 +54,15 @@ export function ClientsPage() {
         (isLocal ? <WaitingForClient /> : <EmptyState title="No group has a member" />)}
     </>
   )
-  const body =
-    data === undefined && query.isError ? (
-      <QueryFailure what="the clients" query={query} />
-    ) : (
-      (list ?? (
-        <PageScroll>
-          <Skeleton width="60%" />
-        </PageScroll>
-      ))
-    )
+  const body = isBlockingFailure(query) ? (
+    <QueryFailure what="the clients" query={query} />
+  ) : (
+    (list ?? (
+      <PageScroll>
+        <Skeleton width="60%" />
+      </PageScroll>
+    ))
+  )
   return (
     <Page
       title="Clients"

@@ -12,7 +12,7 @@ import { type CopyDraft, useOpenCopy } from '../../domain/copy/copy-draft.ts'
 import { ShowFileButton } from '../../domain/copy/export-fields.tsx'
 import { isFinished } from '../../domain/copy/use-copies.ts'
 import { refreshMessages } from '../../domain/records/refresh-messages.ts'
-import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.tsx'
+import { errorMessage, isBlockingFailure, LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
@@ -43,7 +43,7 @@ export function StartedCopy({ copy, copies }: { readonly copy: Copy; readonly co
   const request = useTask()
   const control = (action: 'pause' | 'resume' | 'cancel') =>
     request.mutate((client) => client.copy.control({ id, action }))
-  if (detail.data === undefined && detail.isError)
+  if (isBlockingFailure(detail))
     return <LoadFailure what="The copy" error={detail.error} onRetry={() => void detail.refetch()} />
   if (detail.data === undefined) return null
   const spec = { ...detail.data.spec, ...adjustments }

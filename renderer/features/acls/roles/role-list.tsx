@@ -6,7 +6,7 @@ import { countRoleDrift, expandRole, formatBindings, formatPermissions, type Rol
 import { ChangeDialog } from '../../../domain/changes/change-dialog.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
-import { QueryFailure } from '../../../domain/requests/describe-error.tsx'
+import { isBlockingFailure, QueryFailure } from '../../../domain/requests/describe-error.tsx'
 import { PageLink } from '../../../navigation/navigation.tsx'
 import { routes } from '../../../navigation/routes.ts'
 import { StateDot } from '../../../ui/badge.tsx'
@@ -47,7 +47,7 @@ export function RoleList({ query, acls, principals, isAdding, onAddDialogClose }
     () => cluster.roles.map((role) => ({ ...role, driftCount: countRoleDrift(role, cluster) })),
     [cluster],
   )
-  if (query.data === undefined && query.isError) return <QueryFailure what="Roles" query={query} />
+  if (isBlockingFailure(query)) return <QueryFailure what="Roles" query={query} />
   if (query.data === null)
     return (
       <EmptyState title="The roles cannot be read">

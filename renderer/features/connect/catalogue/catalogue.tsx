@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { type ConnectorConfig } from '#contract/connect'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
+import { isBlockingFailure } from '../../../domain/requests/describe-error.tsx'
 import { useOpenPage } from '../../../navigation/navigation.tsx'
 import { FilterBox } from '../../../ui/filter-box.tsx'
 import { Section } from '../../../ui/section.tsx'
@@ -36,7 +37,7 @@ export function Catalogue({ onChoose }: { readonly onChoose: (config: ConnectorC
   }).data
   const [search, setSearch] = useState('')
   const [side, setSide] = useState('all')
-  if (plugins.data === undefined && plugins.isError) return <ConnectFailure what="Plugins" query={plugins} />
+  if (isBlockingFailure(plugins)) return <ConnectFailure what="Plugins" query={plugins} />
   const listed = plugins.data?.filter(({ version }) => java === null || version !== 'java') ?? []
   const choose = (className: string, isExact: boolean) =>
     !isExact && className.includes('.mirror.Mirror')

@@ -12,7 +12,7 @@ import { FailureSummary } from '../../../domain/records/view/failure-summary.tsx
 import { savePayload } from '../../../domain/records/view/payload-body.tsx'
 import { readCopiedText, readKeyText } from '../../../domain/records/view/record-texts.ts'
 import { fileNameOf, RecordTitle, RecordView } from '../../../domain/records/view/record-view.tsx'
-import { errorMessage, QueryFailure } from '../../../domain/requests/describe-error.tsx'
+import { errorMessage, isBlockingFailure, QueryFailure } from '../../../domain/requests/describe-error.tsx'
 import { topicQueries } from '../../../domain/requests/queries.ts'
 import { copyText } from '../../../lib/clipboard.ts'
 import { timestampAsText } from '../../../lib/record-time.ts'
@@ -115,7 +115,7 @@ function LoadedRecord({
     enabled: isPartial && shouldLoadFullValue,
   })
   const showsSkeleton = useDelayedFlag(partialQuery.isPending)
-  if (partialQuery.data === undefined && partialQuery.isError) {
+  if (isBlockingFailure(partialQuery)) {
     return <QueryFailure what="The record" query={partialQuery} />
   }
   if (partialQuery.data === undefined)
