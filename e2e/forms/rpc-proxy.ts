@@ -25,7 +25,7 @@ export interface SentMutation {
   outcome: string | null
 }
 
-/** By method. A query's mock receives the real output. A mutation with a mock never reaches the back end. */
+/** By method. A query's mock receives the real output. A mutation with a mock never reaches the back end, and nor does a stream, which then counts as a mutation. */
 export type Mocks = Readonly<Record<string, (output: object) => unknown>>
 
 /**
@@ -119,6 +119,10 @@ export class RpcProxy {
         openCalls.set(message.id, message)
         const isDelayed = this.#record(message) && this.#delay !== null && this.#delay !== 'answers'
         return isDelayed ? this.#delayedCalls.set(message.id, message) : forward(message)
+      }
+      if (message.type === 'open' && this.mocks[`${message.area}.${message.method}`] !== undefined) {
+        const { id, area, method, input } = message
+        return this.mutations.set(`stream ${id}`, { name: `${area}.${method}`, input, outcome: 'done' })
       }
       if (message.type === 'cancel') {
         const delayedCall = this.#delayedCalls.get(message.id)

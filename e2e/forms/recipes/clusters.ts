@@ -176,16 +176,28 @@ export const COPY_RECIPES: Recipes = {
   'connect/resume-mirror': {
     ...ON_MIRROR,
     prepare: ['Pause', 'Pause'],
-    open: ['Resume'],
-    submit: null,
     // The dialog opens only after a failure.
-    mocks: { 'mirror.resume': () => new AppError('timeout', 'The worker does not respond.') },
+    open: [
+      async ({ proxy }) => {
+        proxy.mocks = { 'mirror.resume': () => new AppError('timeout', 'The worker does not respond.') }
+      },
+      'Resume',
+      async ({ page, proxy }) => {
+        await page.getByText('The mirror has not resumed.').waitFor()
+        proxy.mocks = {}
+      },
+    ],
+    sends: 'mirror.resume',
+    isSlow: true,
+    changes: '+ connector $-source ON',
   },
   // A drill is a stream, which the page of the mirror shows and stops.
   'connect/stop-the-source-in-a-drill': {
     ...ON_MIRROR,
     open: ['Mirror menu > Run a drill that stops'],
-    submit: null,
+    sends: 'mirror.drill',
+    isStop: true,
+    mocks: { 'mirror.drill': () => null },
   },
 }
 
