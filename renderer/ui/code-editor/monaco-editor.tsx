@@ -45,7 +45,9 @@ function MonacoEditor(props: CodeEditorProps) {
     else if (lineEndings.current.restore(currentEditor.getValue()) !== props.value) {
       reportedTexts.current = []
       lineEndings.current = new LineEndings(props.value)
+      const selection = currentEditor.hasTextFocus() ? currentEditor.getSelection() : null
       currentEditor.setValue(props.value)
+      if (selection?.isEmpty()) currentEditor.setSelection(selection)
     }
     currentEditor.updateOptions(optionsFromProps(props))
     const model = currentEditor.getModel()

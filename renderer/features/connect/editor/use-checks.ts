@@ -38,9 +38,9 @@ export function useChecks(draft: Draft, isNew: boolean) {
   const secrets = useAction({
     run: async ({ client }) => {
       const stored = await client.connect.storeSecrets({ connectionId: cluster.connectionId, config })
-      const { config: latest, isEdited, problem, setSettings } = latestDraft.current
+      const { config: latest, isEdited, problem, setSettings, isOvertaken } = latestDraft.current
       const names = listChangedSettings(config, stored).filter((name) => latest[name] === config[name])
-      if (isEdited && problem === null)
+      if (isEdited && problem === null && !isOvertaken())
         setSettings(Object.fromEntries(names.map((name) => [name, stored[name] ?? ''])))
     },
   })
@@ -97,7 +97,7 @@ export function useChecks(draft: Draft, isNew: boolean) {
 
 /** Chooses the converters once for each choice of topics, unless the user has set one. */
 function useMatchingConverters(
-  { config, problem, setSettings }: Draft,
+  { config, problem, setSettings, isOvertaken }: Draft,
   suggestion: ConfigFix | null,
   namedConverter: RefObject<ConnectorConfig>,
 ): void {
@@ -106,6 +106,7 @@ function useMatchingConverters(
     settings: {},
   })
   useEffect(() => {
+    if (isOvertaken()) return
     const topics = config['topics'] ?? config['topics.regex']
     const { settings } = chosen.current
     const isUsersChoice = Object.keys(config).some(
@@ -125,13 +126,13 @@ function useMatchingConverters(
 
 /** Kafka's plugins turn null into the default of a field. This tells each one not to, once, so the user can undo it. */
 function useKeptNulls(
-  { config, problem, setSettings }: Draft,
+  { config, problem, setSettings, isOvertaken }: Draft,
   settings: readonly ConnectorSetting[] | undefined,
   namedConverterRef: RefObject<ConnectorConfig>,
 ): void {
   const addedNames = useRef(new Set<string>())
   useEffect(() => {
-    if (settings === undefined || problem !== null) return
+    if (settings === undefined || problem !== null || isOvertaken()) return
     const listed = settings.filter(
       ({ name, doc }) =>
         REPLACE_NULL.test(name) &&

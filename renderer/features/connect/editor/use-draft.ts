@@ -1,6 +1,6 @@
 /** The config that the user edits. The form and the JSON text are one document. It survives a restart. */
 
-import { useState } from 'react'
+import { useRef, useState } from 'react'
 import { z } from 'zod'
 import { ConnectorConfig } from '#contract/connect'
 import { maskSecrets, withSettings } from '#contract/logic/connect/connector-secrets'
@@ -35,7 +35,10 @@ export function useDraft(connector: string, current: ConnectorConfig | undefined
   })
   const config = edit?.config ?? current ?? NO_CONFIG
   const base = edit === null ? (current ?? null) : edit.base
+  /** The text of the latest key, unless another change has followed it. */
+  const typedText = useRef<string | null>(null)
   const update = (next: ConnectorConfig, text = formatConfig(next)) => {
+    typedText.current = null
     setEdit({ config: next, base, text, problem: null })
     writeStored(key, { version: 2, config: maskSecrets(next), base: base && maskSecrets(base) })
   }
@@ -48,6 +51,8 @@ export function useDraft(connector: string, current: ConnectorConfig | undefined
     /** Why the text is not a config. */
     problem: edit?.problem ?? null,
     isEdited: edit !== null,
+    /** True if the user has typed since this render, so that a change that is based on it would drop the keys. */
+    isOvertaken: () => typedText.current !== null && typedText.current !== edit?.text,
     setConfig: (next: ConnectorConfig) => update(next),
     /** An empty value removes a setting, except the name. */
     setSettings: (settings: ConnectorConfig) => update(withSettings(config, settings)),
@@ -55,8 +60,10 @@ export function useDraft(connector: string, current: ConnectorConfig | undefined
       const result = parseConfig(text)
       if (typeof result === 'string') setEdit({ config, base, text, problem: result })
       else update(result, text)
+      typedText.current = text
     },
     discard: () => {
+      typedText.current = null
       setEdit(null)
       writeStored(key, undefined)
     },
