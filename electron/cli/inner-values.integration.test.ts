@@ -70,6 +70,7 @@ beforeAll(async () => {
   cluster = await startTestCluster({ brokers: 1, schemaRegistry: true })
   app = await openSqlFixture(cluster)
   await register('shipments-value', SHIPMENT_PROTO)
+  await register('acme.Credit', 'syntax = "proto3"; package acme; message Credit { int32 cents = 1; }')
   await fill('events', EVENTS)
   // A later version gives conditions another codec.
   await register('events-value', ENVELOPE_PROTO.replace('string id = 1;', 'string id = 1; bool is_late = 5;'))
@@ -144,7 +145,6 @@ it('writes the strings of a query as the bytes that they came from, and refuses 
 })
 
 it('writes the rows of events whose Any has several types', async () => {
-  await register('acme.Credit', 'syntax = "proto3"; package acme; message Credit { int32 cents = 1; }')
   await fill('kinds', [EVENTS[1] ?? Buffer.of(), protoEvent('k2', anyField('acme.Credit', Buffer.of(8, 5)))])
   const { runId } = await app.run('SELECT * FROM kinds')
   const input = { runId, connectionId: app.connectionId, topic: 'kinds' }
