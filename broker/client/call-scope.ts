@@ -15,6 +15,8 @@ export class CallScope {
   readonly signal: AbortSignal
   /** See `CallOptions`. */
   readonly isSentOnce: boolean
+  /** True once the call has sent a request that can change the cluster. */
+  hasSentChange = false
   readonly #clock: Clock
   readonly #startMs: number
   readonly #timeoutMs: number

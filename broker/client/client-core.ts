@@ -25,7 +25,7 @@ import type {
 } from './client-types.ts'
 import { type BrokerConnection, ConnectionPool, type Endpoint, SHARED_CONNECTION } from './connection-pool.ts'
 import { COORDINATOR_KEY, Coordinators } from './coordinators.ts'
-import { isKafkaError, throwIfError, UnreachableError } from './failures.ts'
+import { isKafkaError, throwIfError, UnreachableError, WithdrawnError } from './failures.ts'
 import { FollowerRoutes } from './followers/follower-routes.ts'
 import { addressOf, BrokerMonitor } from './health/broker-monitor.ts'
 import type { BrokerStates } from './health/broker-states.ts'
@@ -139,16 +139,21 @@ export class ClientCore {
   /** Creates the `CallScope` (deadline and abort signal) for one client call. */
   scope(options: CallOptions = {}, defaultTimeoutMs = DEFAULT_CALL_TIMEOUT_MS): CallScope {
     const closeSignal = this.#closeController.signal
-    const signal = options.signal === undefined ? closeSignal : AbortSignal.any([closeSignal, options.signal])
+    const callSignal =
+      options.signal && options.isSentOnce
+        ? markWithdrawal(options.signal, () => scope.hasSentChange)
+        : options.signal
+    const signal = callSignal === undefined ? closeSignal : AbortSignal.any([closeSignal, callSignal])
     // Each request in flight listens until its response. Node 20 takes more than ten listeners for a leak, and prints a warning.
     setMaxListeners(0, signal)
-    return new CallScope({
+    const scope: CallScope = new CallScope({
       clock: this.runtime.clock,
       timeoutMs: options.timeoutMs ?? defaultTimeoutMs,
       linkPace: this.linkPace,
       isSentOnce: options.isSentOnce,
       signal,
     })
+    return scope
   }
 
   /** Returns a unique connection name. */
@@ -223,6 +228,8 @@ export class ClientCore {
     const version = openConnection.versions.selectVersion(api, options.maxVersion)
     const fullTimeoutMs = this.requestTimeoutMs + (options.waitMs ?? 0)
     const requestScope = this.linkPace === null ? null : this.scope({ timeoutMs: fullTimeoutMs })
+    scope.signal.throwIfAborted()
+    if (!isRead(api)) scope.hasSentChange = true
     const endWatch = this.monitor?.watch(openConnection.address, options.waitMs)
     try {
       return await openConnection.connection.send(api, createRequest(version), {
@@ -366,3 +373,16 @@ const MAX_METADATA_ATTEMPTS = 4
 const FIRST_VERSION_WITH_AUTO_CREATION_FLAG = 4
 /** First Metadata version with the field `includeTopicAuthorizedOperations`. */
 const FIRST_VERSION_WITH_AUTHORIZED_OPERATIONS = 8
+
+/** Returns a signal that aborts with `signal`. While no change has been sent, its reason is a `WithdrawnError`. */
+function markWithdrawal(signal: AbortSignal, hasSentChange: () => boolean): AbortSignal {
+  if (signal.aborted) return AbortSignal.abort(new WithdrawnError(signal.reason))
+  const controller = new AbortController()
+  setMaxListeners(0, signal) // each change of a plan listens
+  signal.addEventListener(
+    'abort',
+    () => controller.abort(hasSentChange() ? signal.reason : new WithdrawnError(signal.reason)),
+    { once: true },
+  )
+  return controller.signal
+}

@@ -21,6 +21,13 @@ export class SilentBrokerError extends UnreachableError {
   }
 }
 
+/** A call with `isSentOnce` was aborted before it had sent its change. The `cause` is the reason of the signal. */
+export class WithdrawnError extends Error {
+  constructor(cause: unknown) {
+    super('The call was cancelled before its change was sent.', { cause })
+  }
+}
+
 /** A broker has rejected the credentials. Another attempt with them could lock the user's account. */
 export class LoginRefusedError extends KafkaError {
   constructor(message: string, options?: ErrorOptions) {

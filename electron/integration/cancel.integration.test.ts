@@ -1,6 +1,8 @@
 /** A cancelled mutation has changed nothing, or says what it has changed. KafkaJS and plain HTTP read the truth. */
+
 import { once } from 'node:events'
-import net from 'node:net'
+import http from 'node:http'
+import type net from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Kafka, logLevel } from 'kafkajs'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
@@ -14,6 +16,7 @@ import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { ConnectionId } from '#contract/values'
 import { startCountingProxy } from '../testing/counting-proxy.ts'
+import { callRegistry } from '../testing/generated-subjects.ts'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../testing/sql-fixture.ts'
 
 const CANCELLED = new AppError('cancelled', 'The call was cancelled.')
@@ -21,21 +24,35 @@ const CANCELLED = new AppError('cancelled', 'The call was cancelled.')
 const QUIET_MS = 300
 
 let cluster: RunningCluster
+let source: RunningCluster
+let sourceId: ConnectionId
 let app: SqlFixture
 let admin: ReturnType<Kafka['admin']>
 
 beforeAll(async () => {
-  cluster = await startTestCluster({ brokers: 1, schemaRegistry: true })
+  cluster = await startTestCluster({ brokers: 1, schemaRegistry: true, connect: true })
   app = await openSqlFixture(cluster)
+  source = await startTestCluster({ brokers: 1, schemaRegistry: true })
+  sourceId = await save({
+    name: 'source',
+    bootstrapServers: source.bootstrap,
+    schemaRegistry: source.schemaRegistry,
+  })
   admin = new Kafka({ brokers: [cluster.bootstrap], logLevel: logLevel.NOTHING }).admin()
 })
 afterAll(async () => {
   await admin.disconnect()
   await app.close()
-  await cluster.stop()
+  await Promise.all([cluster.stop(), source.stop()])
 })
 
-/** Returns a connection whose broker and registry freeze at the first request that `freezesAt` accepts. */
+async function save(fields: object) {
+  const defaults = { color: 1, environment: 'staging', guard: 'open', security: NO_CONNECTION_SECURITY }
+  const input = ConnectionInput.parse({ ...defaults, ...fields })
+  return ConnectionId.parse((await app.services.connections.save(input, CALL_CONTEXT)).id)
+}
+
+/** Returns a connection whose broker, registry and worker freeze at the first request that `freezesAt` accepts. */
 async function connect(name: string, freezesAt: (api: string, earlierApis: readonly string[]) => boolean) {
   const [frozen, thawed] = [deferred<void>(), deferred<void>()]
   const apis: string[] = []
@@ -47,33 +64,39 @@ async function connect(name: string, freezesAt: (api: string, earlierApis: reado
     return thawed.promise
   }
   const proxy = await startCountingProxy(cluster.bootstrap, { hold })
-  const registry = net.createServer(async (socket) => {
-    socket.on('error', () => {}) // a cancelled request resets its connection
-    await hold('registry')
-    const server = net.connect(Number(new URL(cluster.schemaRegistry ?? '').port), '127.0.0.1')
-    socket.pipe(server.on('error', () => {})).pipe(socket)
-  })
-  await once(registry.listen(0, '127.0.0.1'), 'listening')
-  const input = ConnectionInput.parse({
+  const relay = async (url: string | null | undefined) => {
+    const server = http.createServer(async (request, response) => {
+      await hold(`${request.method} ${request.url}`)
+      const forwarded = http.request(
+        `${url}${request.url}`,
+        { method: request.method, headers: request.headers },
+        (answer) => answer.pipe(response.writeHead(answer.statusCode ?? 502, answer.headers)),
+      )
+      request.pipe(forwarded.on('error', () => response.destroy()))
+    })
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    onTestFinished(() => void server.close())
+    return `http://127.0.0.1:${(server.address() as net.AddressInfo).port}`
+  }
+
+  const connectionId = await save({
     name,
     bootstrapServers: cluster.bootstrap,
-    // The cast is safe, because the server listens on a port.
-    schemaRegistry: `http://127.0.0.1:${(registry.address() as net.AddressInfo).port}`,
-    color: 1,
-    environment: 'staging',
-    guard: 'open',
-    security: { ...NO_CONNECTION_SECURITY, addresses: proxy.addresses },
+    schemaRegistry: await relay(cluster.schemaRegistry),
+    security: {
+      ...NO_CONNECTION_SECURITY,
+      addresses: proxy.addresses,
+      connectUrls: await relay(cluster.connect),
+    },
   })
-  const connectionId = ConnectionId.parse((await app.services.connections.save(input, CALL_CONTEXT)).id)
   onTestFinished(async () => {
     await app.services.connections.remove({ connectionId }, CALL_CONTEXT)
     proxy.close()
-    registry.close()
   })
   /** Cancels the call during the freeze, and returns its result or error. By default, the freeze outlasts the call. */
   const cancel = async (call: (context: CallContext) => Promise<unknown>, { thawsAtOnce = false } = {}) => {
     const controller = new AbortController()
-    const whenAnswered = call(controller).catch((error: unknown) => error)
+    const whenAnswered = call({ signal: controller.signal }).catch((error: unknown) => error)
     await Promise.race([frozen.promise, whenAnswered])
     controller.abort(CANCELLED)
     if (thawsAtOnce) thawed.resolve()
@@ -110,7 +133,7 @@ it('sends no change that has waited for a frozen broker', async () => {
 })
 
 it('registers no schema that has waited for a silent registry', async () => {
-  const { cancel, apply } = await connect('silent', (api) => api === 'registry')
+  const { cancel, apply } = await connect('silent', (api) => api.startsWith('GET '))
   const schema = { type: 'AVRO' as const, text: '"string"', references: [] }
   expect(await cancel(apply({ type: 'registerSchema', subject: 'silent', schema }))).toBe(CANCELLED)
   expect(await (await fetch(`${cluster.schemaRegistry}/subjects`)).json()).toEqual([])
@@ -221,3 +244,144 @@ it.each(RECORD_CASES)(
     expect((await list()).filter(({ sent }) => sent !== null)).toHaveLength(each.writtenCount)
   },
 )
+
+it('sends no change that has waited for its connection', async () => {
+  await app.createTopic('opening')
+  const { cancel, apply } = await connect(
+    'opening',
+    (api, earlier) => api === 'ApiVersions' && earlier.includes('DescribeCluster'),
+  )
+  expect(await cancel(apply(addPartition('opening')))).toBe(CANCELLED)
+  expect(await countPartitions('opening')).toBe(1)
+})
+
+it.each([
+  ...RECORD_CASES,
+  { name: 'silence', freezesAt: (api: string) => api === 'Produce', thawsAtOnce: false, writtenCount: null },
+])('tells the truth about a batch that waits for its $name', async (each) => {
+  const topic = `batch-${each.name}`
+  await app.createTopic(topic)
+  const { connectionId, cancel } = await connect(topic, each.freezesAt)
+  const record = {
+    key: { type: 'null' },
+    value: { type: 'text', text: 'a' },
+    headers: [],
+    partition: null,
+    timestampMs: null,
+  }
+  const input = contract.producing.sendBatch.input.parse({
+    connectionId,
+    topic,
+    records: [record, record],
+    feedId: crypto.randomUUID(),
+    isLast: true,
+    compression: 'none',
+  })
+  const answer = await cancel((context) => app.services.producing.sendBatch(input, context), each)
+  if (each.writtenCount === null)
+    return expect(answer).toMatchObject({
+      problem: { message: expect.stringContaining('It is unknown whether') },
+    })
+  expect(answer).toMatchObject(each.writtenCount === 0 ? CANCELLED : { writtenCount: 2, problem: null })
+  expect(await countRecords(topic)).toBe(2 * each.writtenCount)
+})
+
+it('does not commit a skip that was cancelled after its copy, and copies only once at the next attempt', async () => {
+  const [topic, groupId, deadLetterTopic] = ['skipped', 'skipping', 'skipped.dlq']
+  await Promise.all([app.fillTopic(topic, ['a', 'b']), app.createTopic(deadLetterTopic)])
+  await app.client.admin.alterGroupOffsets(groupId, [{ topic, partition: 0, offset: 0 }])
+  const { connectionId, cancel } = await connect(topic, (api) => api === 'Produce')
+  const { topicId } = (await app.client.metadata({ topics: [topic] })).topics.get(topic) ?? {}
+  const input = contract.recovery.skipRecord.input.parse({
+    connectionId,
+    groupId,
+    topic,
+    topicId,
+    partition: 0,
+    offset: 0,
+    expectedOffset: 0,
+    deadLetterTopic,
+  })
+  const skip = (context: CallContext) => app.services.recovery.skipRecord(input, context)
+  const readOffset = async () => (await admin.fetchOffsets({ groupId }))[0]?.partitions[0]?.offset
+  expect(await cancel(skip, { thawsAtOnce: true })).toMatchObject({
+    message: expect.stringContaining('copied to skipped.dlq, but not skipped'),
+  })
+  expect([await readOffset(), await countRecords(deadLetterTopic)]).toEqual(['0', 1])
+  await skip(CALL_CONTEXT)
+  expect([await readOffset(), await countRecords(deadLetterTopic)]).toEqual(['1', 1])
+})
+
+it.each([
+  {
+    subject: 'mode',
+    request: 'PUT /mode/',
+    thawsAtOnce: true,
+    answer: { code: 'cancelled' },
+    versions: null,
+  },
+  {
+    subject: 'first',
+    request: 'POST /subjects/first/versions',
+    thawsAtOnce: true,
+    answer: { message: expect.stringContaining('after 1 of 2 versions') },
+    versions: [1],
+  },
+  {
+    subject: 'unanswered',
+    request: 'POST /subjects/unanswered/versions',
+    thawsAtOnce: false,
+    answer: { code: 'outcome-unknown' },
+  },
+])('stops a copy of schemas at $request, and restores the mode', async ({ subject, request, ...each }) => {
+  const ids = [1, 2].map((version) => 1_000 * subject.length + version)
+  await callRegistry(`${source.schemaRegistry}/mode/${subject}`, 'PUT', { mode: 'IMPORT' })
+  for (const [index, id] of ids.entries())
+    await callRegistry(`${source.schemaRegistry}/subjects/${subject}/versions`, 'POST', {
+      schema: JSON.stringify({ type: 'fixed', name: 'F', size: id }),
+      id,
+      version: index + 1,
+    })
+  const { connectionId, cancel } = await connect(`copy-${subject}`, (api) => api.startsWith(request))
+  const copy = (context: CallContext) =>
+    app.services.mirror.copySchemas({ connectionId, sourceId, ids }, context)
+  expect(await cancel(copy, each)).toMatchObject(each.answer)
+  expect((await fetch(`${cluster.schemaRegistry}/mode/${subject}`)).status).toBe(404)
+  if (each.versions === undefined) return
+  const versions = await fetch(`${cluster.schemaRegistry}/subjects/${subject}/versions`)
+  expect(versions.ok ? await versions.json() : null).toEqual(each.versions)
+})
+
+it('deletes the first connector of a mirror that was cancelled before the second', async () => {
+  const { connectionId, cancel } = await connect(
+    'mirror',
+    (api, earlier) => earlier.includes('POST /connectors') && api.includes('half-checkpoint'),
+  )
+  const input = contract.mirror.create.input.parse({
+    connectionId,
+    sourceId,
+    targetId: connectionId,
+    name: 'half',
+    sourceAlias: 'east',
+    targetAlias: 'west',
+    topics: 'none',
+    groups: 'none',
+    keepsTopicNames: false,
+    isExactlyOnce: false,
+    syncsGroupOffsets: false,
+    readsSourceOnly: true,
+    settings: '',
+    acceptsPlainSecrets: false,
+  })
+  expect(await cancel((context) => app.services.mirror.create(input, context))).toMatchObject({
+    message: expect.stringContaining('was deleted again'),
+  })
+  expect(await (await fetch(`${cluster.connect}/connectors`)).json()).toEqual([])
+})
+
+it('says that a connector without an answer may be saved', async () => {
+  const { cancel, apply } = await connect('connector', (api) => api === 'POST /connectors')
+  const config = { 'connector.class': 'FileStreamSink', topics: 'none' }
+  const save = apply({ type: 'saveConnector', connector: 'unanswered', config, createAs: 'STOPPED' })
+  expect(await cancel(save)).toMatchObject([{ state: 'unknown' }])
+})

@@ -222,7 +222,10 @@ export function createFurtherServices(
     quotas: createQuotasService(connections),
     users: createUsersService(connections),
     connect: createConnectService(connections, readPastedResources),
-    javaPlugins: createJavaPluginsService(connections, ownWorkers, javaFolderOf(platform.dataDirectory)),
+    javaPlugins: createJavaPluginsService(connections, ownWorkers, {
+      folderPath: javaFolderOf(platform.dataDirectory),
+      clock,
+    }),
     mirror: createMirror(context, core, sources),
     changes,
     configFiles: createConfigFilesService({
@@ -242,9 +245,10 @@ export function createFurtherServices(
       query: (...call) => sql.query(...call),
     }),
     ksql: ksqlUse.watch(createKsqlService(connections, ksqlServers, remoteEngines)),
-    streamDebug: createStreamDebugService(connections, ksqlServers, (chunk, context) =>
-      sql.service.addFile(chunk, context),
-    ),
+    streamDebug: createStreamDebugService(connections, ksqlServers, {
+      add: (chunk, context) => sql.service.addFile(chunk, context),
+      discard: (name) => sql.discardFile(name),
+    }),
     views: createViewsService(platform.dataDirectory, logger.child('views')),
   }
   return {

@@ -14,7 +14,7 @@ import {
   type PendingRecord,
   recordSizeBytes,
 } from './producer-batch.ts'
-import type { BatchRecord, SentBatch, SentRecord } from './producer-types.ts'
+import type { BatchRecord, SendOptions, SentBatch, SentRecord } from './producer-types.ts'
 
 /** Some or all records of a `sendBatch` call failed. `errorName` and `cause` are those of the first failure. */
 export class BatchSendError extends KafkaError {
@@ -54,6 +54,8 @@ export class BulkSend {
   } | null = null
   /** See `BatchSendError`. */
   mayBeWritten = false
+  /** Receives the write state of each record or packed batch. Null if the caller does not listen. */
+  readonly onWriteStateChange: PendingRecord['onWriteStateChange']
   readonly #partitions: number[] = []
   readonly #offsets: number[]
   readonly #errorByIndex = new Map<number, Error>()
@@ -63,8 +65,12 @@ export class BulkSend {
   constructor(
     topic: string,
     records: readonly BatchRecord[] | PackedRecords,
-    options: { readonly nowMs: number; readonly check: (record: PendingRecord) => KafkaError | null },
+    options: Pick<SendOptions, 'onWriteStateChange'> & {
+      readonly nowMs: number
+      readonly check: (record: PendingRecord) => KafkaError | null
+    },
   ) {
+    this.onWriteStateChange = options.onWriteStateChange ? joinWriteStates(options.onWriteStateChange) : null
     let highestPartition = -1
     let sizeBytes = 0
     let nextIndex = 0
@@ -114,6 +120,7 @@ export class BulkSend {
     return {
       partition: records.partition,
       encoded,
+      onWriteStateChange: this.onWriteStateChange,
       isSettled: () => this.call?.isSettled() ?? false,
       succeed: (partition, baseOffset) => {
         this.#partitions.fill(partition, start, end)
@@ -165,8 +172,8 @@ class BulkRecord implements PendingRecord, RecordInput {
     return this
   }
 
-  get onWriteStateChange(): null {
-    return null
+  get onWriteStateChange(): PendingRecord['onWriteStateChange'] {
+    return this.#bulk.onWriteStateChange
   }
 
   isSettled(): boolean {
@@ -185,4 +192,13 @@ class BulkRecord implements PendingRecord, RecordInput {
 function findPartitionError(topic: string, partition: number | null): KafkaError | null {
   if (partition === null || (Number.isInteger(partition) && partition >= 0)) return null
   return new KafkaError('UNKNOWN_TOPIC_OR_PARTITION', `${topic} has no partition ${partition}`)
+}
+
+/** Returns a listener for many records, which reports whether any of them may be written. */
+function joinWriteStates(listener: (mayBeWritten: boolean) => void): (mayBeWritten: boolean) => void {
+  let sentCount = 0
+  return (mayBeWritten) => {
+    sentCount += mayBeWritten ? 1 : -1
+    if (sentCount === (mayBeWritten ? 1 : 0)) listener(mayBeWritten)
+  }
 }

@@ -159,7 +159,7 @@ export class KafkaProducer implements Producer {
   sendBatch(
     topic: string,
     records: readonly BatchRecord[] | PackedRecords,
-    options: CallOptions = {},
+    options: SendOptions = {},
   ): Promise<SentBatch> {
     return new Promise((resolve, reject) => {
       this.#throwIfNotAccepting(options)
@@ -169,7 +169,7 @@ export class KafkaProducer implements Producer {
       }
       if (!(records instanceof PackedRecords)) for (const record of records) checkRecordBytes(record)
       const nowMs = Math.floor(this.#core.runtime.clock.nowMs())
-      const bulk = new BulkSend(topic, records, { nowMs, check: this.#checkRecord })
+      const bulk = new BulkSend(topic, records, { ...options, nowMs, check: this.#checkRecord })
       const call = this.#createCall(bulk, options, { resolve, reject })
       bulk.call = call
       this.#addToBuffer(call)

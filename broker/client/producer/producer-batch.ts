@@ -30,6 +30,7 @@ export interface PendingRecord {
 export interface PendingBatch {
   readonly partition: number | null
   readonly encoded: EncodedRecords
+  readonly onWriteStateChange: PendingRecord['onWriteStateChange']
   readonly isSettled: () => boolean
   /** Reports that all records were written. The offset is -1 if it is unknown. */
   readonly succeed: (partition: number, baseOffset: number) => void
@@ -70,6 +71,7 @@ export class ProducerBatch {
   /** Takes the place of `#records` until the batch is split or fails. */
   #packed: PendingBatch | null = null
   #hasWriteStateListeners = false
+  #mayBeWritten = false
   sizeBytes = 0
   /** A sealed batch accepts no more records. */
   isSealed = false
@@ -142,8 +144,11 @@ export class ProducerBatch {
     this.#encodedBytes = null
   }
 
-  /** Calls `onWriteStateChange` of each record. */
+  /** Calls `onWriteStateChange` of each record if the state has changed. */
   notifyWriteState(mayBeWritten: boolean): void {
+    if (mayBeWritten === this.#mayBeWritten) return
+    this.#mayBeWritten = mayBeWritten
+    this.#packed?.onWriteStateChange?.(mayBeWritten)
     if (!this.#hasWriteStateListeners) return
     for (const record of this.#records) record.onWriteStateChange?.(mayBeWritten)
   }

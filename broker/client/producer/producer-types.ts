@@ -77,7 +77,7 @@ export interface BulkProducer {
   sendBatch(
     topic: string,
     records: readonly BatchRecord[] | PackedRecords,
-    options?: CallOptions,
+    options?: SendOptions,
   ): Promise<SentBatch>
   /** Returns false if the buffer is full, so that further records would have to wait. */
   hasBufferSpace(): boolean
@@ -85,11 +85,12 @@ export interface BulkProducer {
   waitForBufferSpace(options?: CallOptions): Promise<void>
 }
 
-/** Options of one `send`. */
+/** Options of one `send` or `sendBatch`. */
 export interface SendOptions extends CallOptions {
   /**
    * Reports whether the broker may have written the record. Called with true when the record is sent, and with false
-   * when it is certain that the broker did not write it. The initial state is false.
+   * when it is certain that the broker did not write it. The initial state is false. For a batch, it is true while
+   * the broker may have written any record.
    */
   readonly onWriteStateChange?: (mayBeWritten: boolean) => void
 }

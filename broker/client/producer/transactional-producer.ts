@@ -3,6 +3,7 @@
  * and a `TransactionSession` to communicate with the coordinator. Calls that are not allowed in the current transaction
  * state are rejected.
  */
+
 import { describeError } from '../../base/logger.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { OffsetToCommit } from '../admin/admin.ts'
@@ -14,6 +15,7 @@ import type { PackedRecords } from './packed-records.ts'
 import type {
   BatchRecord,
   ProducerRecord,
+  SendOptions,
   SentBatch,
   SentRecord,
   TransactionalGroup,
@@ -73,7 +75,7 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
   sendBatch(
     topic: string,
     records: readonly BatchRecord[] | PackedRecords,
-    options: CallOptions = {},
+    options: SendOptions = {},
   ): Promise<SentBatch> {
     return this.#sendInTransaction(
       (sendOptions) => this.#producer.sendBatch(topic, records, sendOptions),

@@ -119,6 +119,7 @@ export const saveConnector = toHandler<ChangeOf<'saveConnector'>>({
       connect.unmask({ ...change.config, name: change.connector }, worker.config),
     )
     await rest.send(toSaveRequest(change, config)).catch((error: unknown) => {
+      if (worker.signal.aborted && error === worker.signal.reason) throw error // no refusal: the worker may have the config
       const message = connect.hide(describeError(error), config)
       // The cause keeps only the kind of the failure, because its text can quote a password.
       const call = findServiceError(error)

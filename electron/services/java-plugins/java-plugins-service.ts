@@ -3,6 +3,7 @@
 import fs from 'node:fs/promises'
 import path from 'node:path'
 import { z } from 'zod'
+import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { quoteForeign } from '#broker/base/quoted-text'
 import { addJavaPlugin, findJava, JavaFolder, readHostEnvironment } from '#broker/ecosystem/connect/index'
@@ -10,13 +11,14 @@ import type { AppServices } from '#contract'
 import { ConnectorLogEntry } from '#contract/connect'
 import { AppError } from '#contract/errors'
 import { JavaStatus } from '#contract/java-plugins'
+import { withGracePeriod } from '../shared/changes/grace-period.ts'
 import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
 import type { OwnWorkers } from './own-workers.ts'
 
 export function createJavaPluginsService(
   access: ClusterAndConnectAccess,
   ownWorkers: OwnWorkers,
-  folderPath: string,
+  { folderPath, clock }: { readonly folderPath: string; readonly clock: Clock },
 ): AppServices['javaPlugins'] {
   const folder = new JavaFolder(folderPath)
   const uploads = path.join(folder.path, 'uploads')
@@ -44,14 +46,21 @@ export function createJavaPluginsService(
         .request(z.array(ConnectorLogEntry), { path: 'loupe/java/log' })
       return masking ? log.map((entry) => ({ ...entry, text: quoteForeign(entry.text) })) : log
     },
-    control: async ({ connectionId, connectUrl, action }) => {
-      // A restart must not end after its stop, so the requests cannot be cancelled.
-      const rest = access.connect(connectionId).open(connectUrl, new AbortController().signal)
-      if (!rest.endpoint.isBuiltIn) throw new AppError('unsupported', 'This app does not run that worker.')
-      for (const step of action === 'restart' ? ['stop', 'start'] : [action])
-        await rest.send({ method: 'POST', path: `loupe/java/${step}` })
-      return {}
-    },
+    control: ({ connectionId, connectUrl, action }, { signal }) =>
+      withGracePeriod({ signal, clock }, async (lateSignal) => {
+        const rest = access.connect(connectionId).open(connectUrl, lateSignal)
+        if (!rest.endpoint.isBuiltIn) throw new AppError('unsupported', 'This app does not run that worker.')
+        for (const [index, step] of (action === 'restart' ? ['stop', 'start'] : [action]).entries()) {
+          if (signal.aborted && index > 0)
+            throw new AppError('broker-error', 'The Java worker was stopped, and not started again.')
+          await rest.send({ method: 'POST', path: `loupe/java/${step}` }).catch((cause: unknown) => {
+            if (!lateSignal.aborted) throw cause
+            const message = `It was too late to cancel. The Java worker was asked to ${step}, and has not answered yet.`
+            throw new AppError('outcome-unknown', message, { cause })
+          })
+        }
+        return {}
+      }),
     upload: async ({ name, offset, base64 }) => {
       const file = path.join(uploads, name)
       await explain(async () => {

@@ -21,6 +21,7 @@ import type { RegisteredVersion } from '#broker/registry-client/whole-schema'
 import { approximate } from '#contract/caveat'
 import { AppError } from '#contract/errors'
 import { carryOut, combineReadings, compareValue, type Reading } from '../shared/changes/carry-out.ts'
+import { withGracePeriod } from '../shared/changes/grace-period.ts'
 import { APPLIED, describeOutcome, findDoubt, mayHaveEffect } from '../shared/changes/outcome.ts'
 import { describeLeftSettings } from '../shared/payloads/left-settings.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
@@ -28,42 +29,51 @@ import { asSentence } from '../shared/runtime/sentence.ts'
 const MAX_VERSIONS = 1_000
 const Mode = z.object({ mode: z.string() })
 type Version = RegisteredVersion & { readonly subject: string }
+type SubjectCall = { readonly subject: string; readonly signal: AbortSignal }
 type Registries = Readonly<Record<'source' | 'target', RegistryClient>>
 
 type Plan = Awaited<ReturnType<typeof planCopy>>
 
+interface Progress {
+  readonly notes: Set<string>
+  readonly copiedVersions: Set<Version>
+}
+
 /**
  * Returns the number of added versions, and what the target lacks of them. After a lost answer, it reads the target and
- * finishes the copy. @throws AppError, before any write if an id or a version is taken.
+ * finishes the copy. A cancellation stops it before the next version. @throws AppError, before any write if an id or a version is taken.
  */
 export async function copySchemas(
   ids: readonly number[],
   registries: Registries,
-  { clock, signal }: { readonly clock: Clock; readonly signal?: AbortSignal },
+  { clock, signal = new AbortController().signal }: { readonly clock: Clock; readonly signal?: AbortSignal },
 ) {
   const plan = await raceAbort(planCopy(ids, registries), signal).catch((error: unknown) => {
-    if (signal?.aborted)
-      throw new AppError('cancelled', 'The call was cancelled.', { detail: { mayBeWritten: false } })
+    if (signal.aborted) throw cancelled()
     // Without its cause, a failed read does not pass for a change whose answer was lost.
     if (findDoubt(error) === null) throw error
     throw new AppError('broker-error', `${asSentence(describeError(error))} Nothing was copied.`)
   })
-  const notes = new Set(plan.notes)
+  const progress: Progress = { notes: new Set(plan.notes), copiedVersions: new Set() }
+  if (signal.aborted) throw cancelled()
   const [outcome] = await carryOut([plan], {
     client: { forgetReads: () => {} },
     clock,
-    signal: new AbortController().signal, // a subject must not stay in the mode IMPORT
+    signal,
     operationName: 'Copying the schemas',
     isStepwise: true,
-    send: () => writeCopy(plan, registries, notes).then(() => [APPLIED]),
+    send: () => writeCopy(plan, registries, { progress, clock, signal }).then(() => [APPLIED]),
     readBack: () => readCopy(plan, registries.target),
   })
   assert(outcome !== undefined, 'the copy has an outcome')
-  if (outcome.state === 'applied')
-    return {
-      versionCount: plan.missingVersions.length,
-      caveats: [...notes].map((note) => approximate('differs', note)),
-    }
+  if (outcome.state === 'applied') {
+    const [versionCount, copiedCount] = [plan.missingVersions.length, progress.copiedVersions.size]
+    if (copiedCount === versionCount)
+      return { versionCount, caveats: [...progress.notes].map((note) => approximate('differs', note)) }
+    if (copiedCount === 0) throw cancelled()
+    const message = `The call was cancelled after ${copiedCount} of ${versionCount} versions were copied.`
+    throw new AppError('broker-error', `Applied only in part. ${message}`)
+  }
   const names = formatNames([...plan.ownModes.keys()])
   const advice = mayHaveEffect(outcome)
     ? ` Check the mode of ${names}: while it is IMPORT, producers cannot register schemas.`
@@ -128,20 +138,34 @@ async function planCopy(ids: readonly number[], registries: Registries) {
 async function writeCopy(
   { missingVersions, newSubjects, ownModes }: Plan,
   registries: Registries,
-  notes: Set<string>,
-) {
+  { progress, ...call }: { readonly progress: Progress; readonly clock: Clock; readonly signal: AbortSignal },
+): Promise<void> {
   const { target } = registries
-  for (const { subject, id, version, ...schema } of missingVersions)
-    try {
-      await writeMode(target, subject, 'IMPORT')
-      const { lostFields } = await addVersion(target, { subject, schema, place: { id, version } })
-      if (lostFields.length > 0) notes.add(describeLoss(subject, lostFields))
-    } finally {
-      await writeMode(target, subject, ownModes.get(subject) ?? null)
-    }
-  for (const subject of ownModes.keys())
-    for (const note of await copySettings(registries, { subject, isNew: newSubjects.has(subject) }))
-      notes.add(note)
+  const lastVersions = new Map(missingVersions.map((each) => [each.subject, each]))
+  for (const missing of missingVersions) {
+    const { subject, id, version, ...schema } = missing
+    if (call.signal.aborted) return
+    // A request that is given up could arrive after the next one, and leave the subject in the mode IMPORT.
+    const added = await withGracePeriod(call, async (signal) => {
+      await writeMode(target, { subject, mode: 'IMPORT', signal })
+      return call.signal.aborted
+        ? null
+        : addVersion(target, { subject, schema, place: { id, version }, signal })
+    }).finally(() =>
+      withGracePeriod({ ...call, isUndo: true }, (signal) =>
+        writeMode(target, { subject, mode: ownModes.get(subject) ?? null, signal }),
+      ),
+    )
+    if (added === null) return
+    progress.copiedVersions.add(missing)
+    if (added.lostFields.length > 0) progress.notes.add(describeLoss(subject, added.lostFields))
+    if (lastVersions.get(subject) !== missing) continue
+    // The next copy would not take the subject for a new one, so its settings belong to this step.
+    const notes = await withGracePeriod(call, (signal) =>
+      copySettings(registries, { subject, isNew: newSubjects.has(subject), signal }),
+    )
+    for (const note of notes) progress.notes.add(note)
+  }
 }
 
 /** Never `applied`, because only `writeCopy` compares the settings and finds the fields that the target drops. */
@@ -167,17 +191,19 @@ async function listActiveVersions(registry: RegistryClient, subject: string): Pr
 /** Only a new subject without settings gets those of the source. Returns what stays different. */
 async function copySettings(
   { source, target }: Registries,
-  { subject, isNew }: { readonly subject: string; readonly isNew: boolean },
+  { subject, isNew, signal }: SubjectCall & { readonly isNew: boolean },
 ): Promise<string[]> {
   const [wanted, current] = await Promise.all(
-    [source, target].map((registry) => nullIfStatus([403], readSubjectSettings(registry, { subject }))),
+    [source, target].map((registry) =>
+      nullIfStatus([403], readSubjectSettings(registry, { subject, signal })),
+    ),
   )
   if (!wanted || !current)
     return [`The settings of ${subject} are left out, because a login may not read them.`]
   if (haveSameFields(wanted, current)) return []
   if (!isNew || !haveSameFields(current, NO_SETTINGS))
     return [`${subject} has other settings in the target, which stay.`]
-  const lostFields = await writeSubjectSettings(target, { subject, current, wanted })
+  const lostFields = await writeSubjectSettings(target, { subject, current, wanted, signal })
   return lostFields.length === 0 ? [] : [describeLoss(subject, lostFields)]
 }
 
@@ -185,12 +211,15 @@ async function readOwnMode(registry: RegistryClient, subject: string): Promise<s
   return (await nullIfNotFound(registry.request(Mode, { path: modePath(subject) })))?.mode ?? null
 }
 
-async function writeMode(registry: RegistryClient, subject: string, mode: string | null): Promise<void> {
+async function writeMode(
+  registry: RegistryClient,
+  { subject, mode, signal }: SubjectCall & { readonly mode: string | null },
+): Promise<void> {
   const path = modePath(subject)
   await registry.send(
     mode === null
-      ? { method: 'DELETE', path, expectedStatuses: [404] }
-      : { method: 'PUT', path: `${path}?force=true`, body: { mode } },
+      ? { method: 'DELETE', path, expectedStatuses: [404], signal }
+      : { method: 'PUT', path: `${path}?force=true`, body: { mode }, signal },
   )
 }
 
@@ -200,4 +229,8 @@ function modePath(subject: string): string {
 
 function refusal(cause: string): AppError {
   return new AppError('invalid-input', `${cause} Nothing was copied.`)
+}
+
+function cancelled(): AppError {
+  return new AppError('cancelled', 'The call was cancelled.', { detail: { mayBeWritten: false } })
 }

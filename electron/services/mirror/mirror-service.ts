@@ -24,7 +24,9 @@ import {
   mirror as methods,
 } from '#contract/mirror'
 import { type ConnectionId, isLocalId } from '#contract/values'
+import { withGracePeriod } from '../shared/changes/grace-period.ts'
 import { runLoggedChange } from '../shared/changes/logged-change.ts'
+import { isCancellation } from '../shared/changes/outcome.ts'
 import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
 import { checkWriteProtection } from '../shared/guards/write-protection.ts'
 import { openRegistry } from '../shared/payloads/open-registry.ts'
@@ -96,22 +98,28 @@ export function createMirrorService(dependencies: MirrorDependencies): AppServic
       try {
         for (const config of configs) {
           const connector = { connector: config['name'] ?? '', connectUrl }
-          // Half a mirror is of no use, so only its first connector can be cancelled.
-          await apply(dependencies, undoChanges.length === 0 ? { ...input, ...context } : input, [
+          await apply(dependencies, { ...input, ...context }, [
             { type: 'saveConnector', ...connector, config, createAs: 'RUNNING' },
           ])
           undoChanges.push({ type: 'deleteConnector', ...connector })
         }
       } catch (error) {
-        if (undoChanges.length > 0)
-          await apply(dependencies, input, undoChanges).catch((cause: unknown) => {
-            const message = `Applied only in part. ${describeError(error)} A part of the mirror may remain: ${describeError(cause)}`
-            const isUnknown = [error, cause].some(
-              (each) => each instanceof AppError && each.code === 'outcome-unknown',
-            )
-            throw new AppError(isUnknown ? 'outcome-unknown' : 'broker-error', message, { cause })
-          })
-        throw error
+        if (undoChanges.length === 0) throw error
+        // Half a mirror is of no use, and would go on copying.
+        await withGracePeriod({ ...context, clock: dependencies.clock, isUndo: true }, (signal) =>
+          apply(dependencies, { ...input, signal }, undoChanges),
+        ).catch((cause: unknown) => {
+          const message = `Applied only in part. ${describeError(error)} A part of the mirror may remain: ${describeError(cause)}`
+          const isUnknown = [error, cause].some(
+            (each) => each instanceof AppError && each.code === 'outcome-unknown',
+          )
+          throw new AppError(isUnknown ? 'outcome-unknown' : 'broker-error', message, { cause })
+        })
+        if (!isCancellation(error)) throw error
+        throw new AppError(
+          'broker-error',
+          'The mirror had already started, and was deleted again. What it has copied stays in the target.',
+        )
       }
       return { connector: configs[0]?.['name'] ?? '' }
     },

@@ -23,6 +23,7 @@ import {
   type WriteFailure,
 } from '../shared/changes/logged-change.ts'
 import { findDoubt } from '../shared/changes/outcome.ts'
+import { RecordWrite } from '../shared/changes/record-write.ts'
 import type { RecordActivity } from '../shared/cluster/cluster-access.ts'
 import {
   type KeyFollower,
@@ -180,7 +181,7 @@ export class RecordFeeds {
     this.#recordActivity = recordActivity
   }
 
-  /** A batch can be cancelled only while it is encoded. Later, the caller would not know which of its records were written. */
+  /** A cancelled batch is withdrawn if no broker can have any of its records. Otherwise, the result tells what is known. */
   async send(
     input: FeedInput,
     {
@@ -212,9 +213,14 @@ export class RecordFeeds {
     const { records, origins } = Array.isArray(batch.encodedRecords)
       ? withFurtherTombstones(batch.encodedRecords)
       : { records: batch.encodedRecords, origins: null }
+    const write = new RecordWrite({ clock: this.#clock, signal })
     try {
-      if (writtenCount > 0) await producer.sendBatch(topic, records)
+      if (writtenCount > 0) await write.run((options) => producer.sendBatch(topic, records, options))
     } catch (error) {
+      if (signal.aborted && !write.mayBeWritten) {
+        this.#log(feedId)
+        throw signal.reason
+      }
       const errorByIndex =
         error instanceof BatchSendError
           ? new Map([...error.errorByIndex].map(([index, cause]) => [origins?.[index] ?? index, cause]))

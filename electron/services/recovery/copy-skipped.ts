@@ -7,6 +7,7 @@ import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { requireDone } from '#contract/logic/changes/single-change'
 import type { Allowance } from '#contract/write-plan'
+import { withGracePeriod } from '../shared/changes/grace-period.ts'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
 import type { HeaderRow } from '../shared/records/header-rows.ts'
 import { fetchTopicMetadata } from '../shared/records/scan-ranges.ts'
@@ -81,7 +82,9 @@ export async function copyRecords(
     const isLeft =
       isCreated &&
       (copiedCount > 0 ||
-        (await apply({ type: 'deleteTopic', topic, onlyIfEmpty: true }, new AbortController())
+        (await withGracePeriod({ signal, clock: context.clock, isUndo: true }, (lateSignal) =>
+          apply({ type: 'deleteTopic', topic, onlyIfEmpty: true }, { signal: lateSignal }),
+        )
           .then(requireDone)
           .then(
             () => false,

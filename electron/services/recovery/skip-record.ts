@@ -87,9 +87,9 @@ export async function skipRecord(
     reason: recordCount === 1 ? 'Skip one record' : `Skip ${recordCount} records`,
     ...(input.topicId && { identity: { [toTopicKey(topic)]: input.topicId } }),
   }
-  // Kafka cannot take the copies back, so the commit follows them even after a cancellation.
+  // After a cancellation, the copies stay. The next attempt finds them, and does not write them again.
   return context.services.changes
-    .apply(toResetInput(change), deadLetterTopic === null ? { signal } : new AbortController())
+    .apply(toResetInput(change), { signal })
     .then(requireResetResult)
     .catch((cause: unknown) => {
       if (deadLetterTopic === null) throw cause

@@ -61,6 +61,13 @@ export async function writeQuery(
   await replaceFile(file, text)
 }
 
+const PART_SUFFIX = '.part'
+
+/** Removes the chunks of a file whose last chunk will not come. */
+export function discardFileChunks(folder: string, name: string): Promise<void> {
+  return fs.rm(path.join(folder, name + PART_SUFFIX), { force: true })
+}
+
 /** Appends a chunk to a temporary file, which gets its name with the last chunk. @throws AppError `invalid-input`. */
 export async function writeFileChunk(
   folder: string,
@@ -76,7 +83,7 @@ export async function writeFileChunk(
     throw new AppError('invalid-input', `${name} is not a Parquet, CSV or JSON file.`)
   if (existsSync(file))
     throw new AppError('invalid-input', `${name} already exists in ${folder}. Rename one of the two files.`)
-  const partFile = `${file}.part`
+  const partFile = file + PART_SUFFIX
   await fs.mkdir(folder, { recursive: true, mode: 0o700 })
   if (offset > 0 && (await fs.stat(partFile)).size !== offset)
     throw new AppError('invalid-input', `A part of ${name} is missing. Add the file again.`)

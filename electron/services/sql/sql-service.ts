@@ -55,7 +55,7 @@ import {
 import type { TableContext } from './kafka-tables.ts'
 import { KAFKA_TABLES } from './kafka-tables.ts'
 import { bindParameters } from './parse-statement.ts'
-import { listFiles, readQueries, writeFileChunk, writeQuery } from './query-files.ts'
+import { discardFileChunks, listFiles, readQueries, writeFileChunk, writeQuery } from './query-files.ts'
 import { DATA_FILE_PATTERN, resolveTables, type TopicTable } from './resolve-tables.ts'
 import { RunHistory } from './run-history.ts'
 import { withSqlErrors } from './sql-errors.ts'
@@ -192,6 +192,11 @@ export class SqlService {
       deleteSnapshots: async (_, context) =>
         (await this.#getEngine()).deleteSnapshots({ folder }, untilAnswered(context)).then(() => ({})),
     }
+  }
+
+  /** Removes what `addFile` has received of an incomplete file. */
+  discardFile(name: string): Promise<void> {
+    return discardFileChunks(this.#settings.filesFolder, name)
   }
 
   /** Runs a statement for another service, and returns all its rows. It can read no file, and leaves no history. */

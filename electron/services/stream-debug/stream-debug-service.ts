@@ -21,7 +21,7 @@ interface Subject {
 export function createStreamDebugService(
   access: ClusterAccess,
   servers: KsqlEndpoints,
-  addFile: AppServices['sql']['addFile'],
+  files: { readonly add: AppServices['sql']['addFile']; readonly discard: (name: string) => Promise<void> },
 ): AppServices['streamDebug'] {
   const { send, call } = createKsqlRequests(servers)
   /** The SQL of the dry runs that are open. */
@@ -65,7 +65,8 @@ export function createStreamDebugService(
       return writeStateFile(send('debug/export', input, context), {
         name: `${'queryId' in input.subject ? input.subject.queryId : 'dry-run'}-${input.store}`,
         mask: (field) => (masker === null ? field.value : maskField(field, masker)),
-        addChunk: (chunk) => addFile(chunk, context),
+        addChunk: (chunk) => files.add(chunk, context),
+        discard: files.discard,
       })
     },
     async test(input, context) {

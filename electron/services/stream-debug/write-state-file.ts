@@ -19,6 +19,8 @@ interface FileOptions {
     base64: string
     isLast: boolean
   }) => Promise<unknown>
+  /** Removes the chunks after a failure or a cancellation. */
+  readonly discard: (name: string) => Promise<void>
 }
 
 /** Returns the query that reads the file. */
@@ -41,20 +43,25 @@ export async function writeStateFile(
     }
     offset += bytes.length
   }
-  for await (const json of lines) {
-    const line = Line.parse(json)
-    columns = line.columns ?? columns
-    for (const row of line.rows) {
-      const entries = columns.map((column, index) => {
-        const value = options.mask({ name: column.name, value: row[index] ?? null })
-        if (value !== row[index]) maskedNames.add(column.name)
-        return [column.name, value]
-      })
-      pendingText += `${JSON.stringify(Object.fromEntries(entries))}\n`
+  try {
+    for await (const json of lines) {
+      const line = Line.parse(json)
+      columns = line.columns ?? columns
+      for (const row of line.rows) {
+        const entries = columns.map((column, index) => {
+          const value = options.mask({ name: column.name, value: row[index] ?? null })
+          if (value !== row[index]) maskedNames.add(column.name)
+          return [column.name, value]
+        })
+        pendingText += `${JSON.stringify(Object.fromEntries(entries))}\n`
+      }
+      if (pendingText.length >= FILE_CHUNK_BYTES / 2) await flush(false)
     }
-    if (pendingText.length >= FILE_CHUNK_BYTES / 2) await flush(false)
+    await flush(true)
+  } catch (error) {
+    await options.discard(name)
+    throw error
   }
-  await flush(true)
   const types = columns.map(
     (column) =>
       `  ${quoteStringLiteral(column.name)}: '${maskedNames.has(column.name) ? 'VARCHAR' : toDuckDbType(column.type)}'`,

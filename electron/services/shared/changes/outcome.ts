@@ -1,7 +1,7 @@
 /** The three outcomes of a change, and the one rule for which errors prove that a change was not applied. */
 import { KafkaError } from '#broker'
 import { describeError } from '#broker/base/logger'
-import { INCONCLUSIVE_ERRORS } from '#broker/client/failures'
+import { INCONCLUSIVE_ERRORS, WithdrawnError } from '#broker/client/failures'
 import { ServiceError } from '#broker/http/service-error'
 import { AppError } from '#contract/errors'
 import { toAppError } from '../cluster/cluster-access.ts'
@@ -47,13 +47,14 @@ export function notApplied(reason: string): Outcome {
 }
 
 /** For a change whose call was cancelled before any of it was sent. */
-export function notSent(signal: AbortSignal): Outcome {
+export function notSent(signal: Pick<AbortSignal, 'reason'>): Outcome {
   return { state: 'not-applied', reason: 'Not sent, because the call was cancelled.', cause: signal.reason }
 }
 
 /** Returns the outcome that the reply to a request proves. The request must have been sent only once. */
 export function toOutcome(error: unknown, operationName = 'The change'): Outcome {
   if (error === null || error === undefined) return APPLIED
+  if (error instanceof WithdrawnError) return notSent({ reason: error.cause })
   const doubt = findDoubt(error)
   if (doubt === 'late' && isCancellation(error))
     return { state: 'unknown', reason: 'The call was cancelled while Loupe waited for the answer.', doubt }
@@ -83,6 +84,7 @@ export function findDoubt(error: unknown): Doubt | null {
   for (let depth = 0; depth < MAX_CAUSE_DEPTH && cause instanceof Error; depth += 1) {
     if (cause instanceof AppError && typeof cause.detail['mayBeWritten'] === 'boolean')
       return cause.detail['mayBeWritten'] ? 'lasting' : null
+    if (cause instanceof WithdrawnError) return null
     if (cause instanceof KafkaError) return findKafkaDoubt(cause)
     if (cause instanceof ServiceError) return findServiceDoubt(cause)
     cause = cause.cause

@@ -1,7 +1,9 @@
-/** Produces one record so that its outcome is known after a cancellation, too. */
+/** Produces one record, or one batch, so that its outcome is known after a cancellation, too. */
+
 import { setMaxListeners } from 'node:events'
 import type { Producer, ProducerRecord } from '#broker'
 import type { Clock } from '#broker/base/clock'
+import type { SendOptions } from '#broker/client/producer/producer-types'
 import { withGracePeriod } from './grace-period.ts'
 
 interface WriteOptions {
@@ -23,6 +25,11 @@ export class RecordWrite {
 
   /** Rejects with the error of the producer, or with the reason of a signal. */
   send(producer: Pick<Producer, 'send'>, record: ProducerRecord): ReturnType<Producer['send']> {
+    return this.run((options) => producer.send(record, options))
+  }
+
+  /** Makes one call of a producer. A batch is withdrawn only as a whole. */
+  run<Sent>(send: (options: SendOptions) => Promise<Sent>): Promise<Sent> {
     const { signal, deadline } = this.#options
     setMaxListeners(0, signal) // all records of a call listen to its signal
     return withGracePeriod(this.#options, async (lateSignal) => {
@@ -39,7 +46,7 @@ export class RecordWrite {
       for (const each of signals) each.addEventListener('abort', check)
       check()
       try {
-        return await producer.send(record, { signal: controller.signal, onWriteStateChange })
+        return await send({ signal: controller.signal, onWriteStateChange })
       } finally {
         for (const each of signals) each.removeEventListener('abort', check)
       }
