@@ -1,7 +1,6 @@
 /** The app under test, with the proxy in front of its page, and the clients that work behind the page's back. */
-import { expect, type Page } from '@playwright/test'
+import type { Page } from '@playwright/test'
 import { assert } from '#broker/base/assert'
-import { scaleTimeout } from '#broker/testing/time-limits'
 import { type AppClient, contract } from '#contract'
 import { createClient } from '#contract/client'
 import type { LocalClusterStatus } from '#contract/local-cluster'
@@ -9,10 +8,9 @@ import { connectToHost } from '../../electron/host/web-socket-transport.ts'
 import type { LoupeApp } from '../fixtures.ts'
 import { goToRoute } from '../screens/shell.ts'
 import { installPolls } from './polls.ts'
-import { FAST_POLLING, RpcProxy } from './rpc-proxy.ts'
+import { RpcProxy } from './rpc-proxy.ts'
 import { StockClient } from './stock-client.ts'
-
-export const SLOW = { ...FAST_POLLING, timeout: scaleTimeout(60_000) }
+import { expect, SLOW, STEP_TIMEOUT_MS } from './waits.ts'
 
 export class Bench {
   readonly page: Page
@@ -69,23 +67,41 @@ export class Bench {
   }
 }
 
+const benchesByPage = new WeakMap<Page, Bench>()
+
+/** The tests that share an app also share its bench, so that the page is loaded again only once. */
 export async function withBench(app: LoupeApp, use: (bench: Bench) => Promise<void>): Promise<void> {
+  const { page } = app
+  const bench = benchesByPage.get(page) ?? (await openBench(app))
+  benchesByPage.set(page, bench)
+  await use(bench)
+  // A notice would stay on the screen during the next form.
+  await page.getByRole('button', { name: 'Dismiss' }).evaluateAll(clickAll)
+  // The tabs that are not in front keep their pages.
+  await page.locator('.page-tab:not(.page-tab--active) > .page-tab-close').evaluateAll(clickAll)
+}
+
+async function openBench(app: LoupeApp): Promise<Bench> {
   const { page } = app
   await expect(page).toHaveURL(/#\/./, SLOW)
   const token = await page.evaluate(() => sessionStorage.getItem('loupe.token') ?? '')
   const address = { port: Number(new URL(page.url()).port), token }
   const transport = await connectToHost(address)
   assert(transport !== null, 'the app is running')
+  page.once('close', () => transport.close())
   const bench = new Bench(app, createClient(contract, transport).client)
-  try {
-    await bench.proxy.attach(page, address)
-    await installPolls(page)
-    await bench.client.settings.update({ hasSeenWelcome: true })
-    await goToRoute(page, '#/activity')
-    await Promise.all([page.reload(), bench.connectStock()])
-    await page.locator('main h1').waitFor()
-    await use(bench)
-  } finally {
-    transport.close()
-  }
+  await bench.proxy.attach(page, address)
+  await installPolls(page)
+  await bench.client.settings.update({ hasSeenWelcome: true })
+  await goToRoute(page, '#/activity')
+  await Promise.all([page.reload(), bench.connectStock()])
+  await page.locator('main h1').waitFor()
+  // Chromium lays out a transparent page and sends it the clicks, but does not paint it.
+  await page.evaluate(() => document.documentElement.style.setProperty('opacity', '0'))
+  page.setDefaultTimeout(STEP_TIMEOUT_MS)
+  return bench
+}
+
+function clickAll(buttons: readonly HTMLElement[]): void {
+  for (const button of buttons) button.click()
 }

@@ -1,9 +1,9 @@
 /** Steps that create the objects of a recipe behind the page's back. */
 import fs from 'node:fs'
-import { expect } from '@playwright/test'
 import type { ClusterChange } from '#contract/changes'
-import { type Bench, SLOW } from './bench.ts'
+import type { Bench } from './bench.ts'
 import type { Step } from './recipe.ts'
+import { expect, SLOW } from './waits.ts'
 
 /** A topic with two records. */
 export function topic(name = '$', values = ['{"id":1}', '{"id":2}']): Step {

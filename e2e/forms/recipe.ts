@@ -68,7 +68,9 @@ export function findControl(page: Page, target: string) {
   // Pattern cost: the text is escaped, and comes from a recipe.
   const name = new RegExp(`^${escaped}${label.endsWith('*') ? '' : '$'}`)
   // The cast is safe, because a wrong role finds nothing, which fails the test.
-  return page.getByRole(role as 'button', { name }).last()
+  const controls = page.getByRole(role as 'button', { name })
+  // The tab of the previous form's page can have the name of a button that the current page has yet to show.
+  return controls.locator(':scope:not(.page-tab *)').last()
 }
 
 export function fill(label: string, text: string): Step {

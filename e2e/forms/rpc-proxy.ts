@@ -1,9 +1,11 @@
 /** Stands between the page and the back end. It records the mutations, delays messages, and can answer in the back end's place. */
-import { expect, type Page, type WebSocketRoute } from '@playwright/test'
+import type { Page, WebSocketRoute } from '@playwright/test'
 import { assert } from '#broker/base/assert'
 import { ClientMessage, HostMessage, type Transport } from '#contract/envelope'
 import { AppError } from '#contract/errors'
 import { connectToHost } from '../../electron/host/web-socket-transport.ts'
+import { installBatches } from './batches.ts'
+import { expect, FAST_POLLING } from './waits.ts'
 
 /** The window sends these by itself. They store drafts, and change nothing that a form offers to change. */
 const BACKGROUND_MUTATIONS: ReadonlySet<string> = new Set([
@@ -14,7 +16,8 @@ const BACKGROUND_MUTATIONS: ReadonlySet<string> = new Set([
   'workspace.write',
 ])
 
-export const FAST_POLLING = { intervals: [10, 20, 20, 50, 50, 100] }
+/** Messages for the page wait this long for others, so that the page renders them together. */
+const BATCH_MS = 20
 
 type Call = Extract<ClientMessage, { type: 'call' }>
 
@@ -40,7 +43,8 @@ export class RpcProxy {
   readonly mutations = new Map<string, SentMutation>()
   mocks: Mocks = {}
   #delay: Delay | null = null
-  #delayedAnswers: (() => void)[] = []
+  #delayedAnswers: HostMessage[] = []
+  #batch: HostMessage[] = []
   readonly #delayedCalls = new Map<number, Call>()
   #openCalls = new Map<number, Call>()
   #socket: WebSocketRoute | null = null
@@ -54,6 +58,7 @@ export class RpcProxy {
       this.#host?.close()
       this.#connect(socket, host)
     })
+    await installBatches(page)
   }
 
   delay(delay: Delay): void {
@@ -65,21 +70,39 @@ export class RpcProxy {
     this.#delay = null
     for (const call of this.#delayedCalls.values()) this.#host?.send({ ...call, isCancelled: true })
     this.#delayedCalls.clear()
-    for (const deliver of this.#delayedAnswers.splice(0)) deliver()
+    this.#batch.push(...this.#delayedAnswers.splice(0))
+    this.#sendBatch()
+  }
+
+  /** Waits until the back end has answered the open calls, and then releases the answers. */
+  async releaseTogether(): Promise<void> {
+    await this.#waitForHost()
+    this.release()
   }
 
   /** Waits until the calls that are open at this moment have their answers. */
   async waitForAnswers(): Promise<void> {
-    const calls = [...this.#openCalls.values()]
-    const listOpen = () => calls.filter((call) => this.#openCalls.get(call.id) === call).map(nameOf)
-    if (calls.length > 0) await expect.poll(listOpen, { ...FAST_POLLING, message: 'open calls' }).toEqual([])
+    await this.#waitForHost()
+    this.#sendBatch()
   }
 
   /** Closes the page's connection, and drops the delayed answers. */
   async cut(): Promise<void> {
     this.#delayedAnswers = []
+    this.#batch = []
     this.#delay = null
     await this.#socket?.close()
+  }
+
+  async #waitForHost(): Promise<void> {
+    const calls = [...this.#openCalls.values()]
+    const listOpen = () => calls.filter((call) => this.#openCalls.get(call.id) === call).map(nameOf)
+    if (calls.length > 0) await expect.poll(listOpen, { ...FAST_POLLING, message: 'open calls' }).toEqual([])
+  }
+
+  #sendBatch(): void {
+    const lines = this.#batch.splice(0).map((message) => JSON.stringify(message))
+    if (lines.length > 0) this.#socket?.send(lines.join('\n'))
   }
 
   #connect(socket: WebSocketRoute, host: Transport): void {
@@ -87,16 +110,17 @@ export class RpcProxy {
     this.#socket = socket
     this.#host = host
     this.#openCalls = openCalls
+    this.#batch = []
     const answer = (message: HostMessage) => {
       const call = openCalls.get(message.id)
       const mutation = this.mutations.get(call?.requestId ?? '')
       if (mutation !== undefined) mutation.outcome = message.type === 'error' ? message.error.code : 'done'
-      const deliver = () => {
-        openCalls.delete(message.id)
-        socket.send(JSON.stringify(message))
-      }
-      if (this.#delay === 'answers' && call !== undefined) this.#delayedAnswers.push(deliver)
-      else deliver()
+      openCalls.delete(message.id)
+      if (this.#socket !== socket) return
+      if (this.#delay === 'answers' && call !== undefined) return void this.#delayedAnswers.push(message)
+      if (this.#batch.push(message) === 1) setTimeout(() => this.#sendBatch(), BATCH_MS)
+      // Once the test sees an outcome, it expects that the page has it too.
+      if (mutation !== undefined) this.#sendBatch()
     }
     const forward = (call: Call) => {
       const mock = this.mocks[nameOf(call)]
@@ -113,8 +137,7 @@ export class RpcProxy {
       else answer(message)
     })
     socket.onClose(() => host.close())
-    socket.onMessage((text) => {
-      const message = ClientMessage.parse(JSON.parse(String(text)))
+    const receive = (message: ClientMessage) => {
       if (message.type === 'call') {
         openCalls.set(message.id, message)
         const isDelayed = this.#record(message) && this.#delay !== null && this.#delay !== 'answers'
@@ -132,6 +155,9 @@ export class RpcProxy {
         if (openCalls.get(message.id)?.requestId === undefined) openCalls.delete(message.id)
       }
       return host.send(message)
+    }
+    socket.onMessage((batch) => {
+      for (const line of String(batch).split('\n')) receive(ClientMessage.parse(JSON.parse(line)))
     })
   }
 

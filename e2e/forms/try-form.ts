@@ -1,13 +1,13 @@
 /** The routine that every form goes through: slow typing, Cancel before and during the request, and a double click. */
-import { expect, type Locator, type Page } from '@playwright/test'
+import type { Locator, Page } from '@playwright/test'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { goToRoute } from '../screens/shell.ts'
-import { type Bench, SLOW } from './bench.ts'
+import type { Bench } from './bench.ts'
 import { waitForJobs } from './objects.ts'
 import { startPolls, waitForRender } from './polls.ts'
 import { findControl, type Recipe, runSteps } from './recipe.ts'
-import { FAST_POLLING } from './rpc-proxy.ts'
 import { fillQuickly, typeSlowly } from './typing.ts'
+import { expect, FAST_POLLING, SLOW } from './waits.ts'
 
 /** What a dialog or the shell says about a request that was carried out although the user has cancelled. */
 export const TOO_LATE = /It was too late to cancel/
@@ -18,6 +18,8 @@ export class FormTrial {
   readonly #bench: Bench
   readonly #recipe: Recipe
   readonly form: Locator
+  /** For the waits for the form's own request. */
+  readonly #polling: Partial<typeof SLOW>
   #route = ''
   /** The cluster at the first opening of the form. */
   #facts: readonly string[] | null = null
@@ -25,6 +27,7 @@ export class FormTrial {
   constructor(bench: Bench, formName: string, recipe: Recipe) {
     this.#bench = bench
     this.#recipe = recipe
+    this.#polling = recipe.isSlow ? SLOW : FAST_POLLING
     this.form = bench.page.locator(`[data-form="${formName}"]:visible`)
   }
 
@@ -35,7 +38,7 @@ export class FormTrial {
     await typeSlowly(this.#bench, this.form, this.#recipe)
     const hasMainButton = (await this.#findMainButton()) !== null
     if (saves === undefined) await this.#cancelBeforeRequest()
-    else await expect.poll(() => this.#listMutations().map(({ input }) => input)).toEqual(saves)
+    else await expect.poll(() => this.#listMutations().map(({ input }) => input), FAST_POLLING).toEqual(saves)
     if (sends !== undefined && sends !== 'download' && !isStop) await this.#cancelDuringRequest()
     if (hasMainButton) await this.#doubleClick()
     await closeDialogs(this.#bench.page)
@@ -87,7 +90,7 @@ export class FormTrial {
   /** Waits until the back end has answered the first mutation, and returns the outcome. */
   async waitForOutcome(): Promise<string | null> {
     const read = () => this.#listMutations()[0]?.outcome ?? null
-    await expect.poll(read, { ...SLOW, message: 'the outcome of the request' }).not.toBeNull()
+    await expect.poll(read, { ...this.#polling, message: 'the outcome of the request' }).not.toBeNull()
     return read()
   }
 
@@ -99,7 +102,7 @@ export class FormTrial {
       sends === undefined || sends === 'download' ? [] : sends.split(' ').map((name) => `${name} done`)
     const list = () => this.#listMutations().map(({ name, outcome }) => `${name} ${outcome}`)
     await expect
-      .poll(() => list().filter((line) => !line.endsWith('null')).length, SLOW)
+      .poll(() => list().filter((line) => !line.endsWith('null')).length, this.#polling)
       .toBeGreaterThanOrEqual(expected.length)
     await proxy.waitForAnswers()
     await waitForRender(page)
@@ -107,7 +110,7 @@ export class FormTrial {
       await runSteps(this.#bench, [waitForJobs, (bench) => bench.connectStock()])
     if (changes !== undefined)
       await expect
-        .poll(() => this.#listChanges(), { ...(isSlow && SLOW), message: 'the cluster' })
+        .poll(() => this.#listChanges(), { ...this.#polling, message: 'the cluster' })
         .toContain(this.#bench.expand(changes))
     expect(list(), 'the requests').toEqual(expected)
     await this.#expectNoFailure()
@@ -184,12 +187,13 @@ export class FormTrial {
     await button.click()
     await clickAgain()
     proxy.release()
-    if (sends === 'download') await expect.poll(() => this.#bench.downloadCount).toBeGreaterThan(0)
+    if (sends === 'download')
+      await expect.poll(() => this.#bench.downloadCount, FAST_POLLING).toBeGreaterThan(0)
     else if (sends !== undefined) {
       await this.waitForOutcome()
       await waitForRender(page)
       // A busy button ignores the click anyway.
-      await expect(button.and(page.locator('[aria-busy=true]'))).toHaveCount(0, SLOW)
+      await expect(button.and(page.locator('[aria-busy=true]'))).toHaveCount(0, this.#polling)
       await clickAgain()
     }
     await this.expectOneRun()
@@ -242,10 +246,10 @@ export class FormTrial {
 }
 
 /** Closes the dialogs that a run has left open, which may also close by themselves at any moment. */
-export async function closeDialogs(page: Page): Promise<void> {
+async function closeDialogs(page: Page): Promise<void> {
   const buttons = page.locator('.dialog-header button[aria-label=Close]')
   await expect(async () => {
     await buttons.evaluateAll((all: HTMLElement[]) => all.at(-1)?.click())
     await expect(buttons).toHaveCount(0, { timeout: scaleTimeout(250) })
-  }).toPass({ ...FAST_POLLING, timeout: SLOW.timeout })
+  }).toPass(SLOW)
 }

@@ -1,43 +1,38 @@
-/** Runs the routine for each form of a table, and reports all forms that fail. */
+/**
+ * Each form has a test of its own. The tests of a file share one app, which a failure replaces with a new one. So a failed
+ * form leaves nothing behind for the next one, and the retry repeats only that form.
+ */
 import { test } from '@playwright/test'
-import { scaleTimeout } from '#broker/testing/time-limits'
 import type { LoupeApp } from '../fixtures.ts'
-import { type Bench, withBench } from './bench.ts'
-import { removeConnections } from './objects.ts'
-import { press, type Recipes, runSteps, type Step } from './recipe.ts'
-import { closeDialogs, FormTrial } from './try-form.ts'
+import { withBench } from './bench.ts'
+import type { Recipe, Recipes } from './recipe.ts'
+import { FormTrial } from './try-form.ts'
 
 /** Parts of names, separated by commas. */
 const SELECTION = (process.env['LOUPE_FORMS'] ?? '').split(',')
 
-export async function tryForms(app: LoupeApp, recipes: Recipes, setUp: readonly Step[] = []): Promise<void> {
-  const selected = Object.entries(recipes).filter(([name]) => SELECTION.some((part) => name.includes(part)))
-  test.setTimeout(scaleTimeout(60_000 + selected.length * 15_000))
-  await withBench(app, async (bench) => {
-    await runSteps(bench, setUp)
-    for (const [name, recipe] of selected) {
-      try {
-        await test.step(name, () => new FormTrial(bench, name, recipe).run())
-      } catch (error) {
-        test.expect.soft(error, name).toBeUndefined()
-        await test.info().attach(name, { body: await bench.page.locator('body').ariaSnapshot() })
-        await recover(bench)
-      }
-      // A notice would stay on the screen during the next form.
-      await bench.page.getByRole('button', { name: 'Dismiss' }).evaluateAll(clickAll)
-      // The tabs that are not in front keep their pages.
-      await bench.page.locator('.page-tab:not(.page-tab--active) > .page-tab-close').evaluateAll(clickAll)
+interface FormTest {
+  readonly title: string
+  readonly run: (app: LoupeApp) => Promise<void>
+}
+
+/** The spec file must declare these tests itself, because the file of the declaration selects the app. */
+export function listFormTests(recipes: Recipes): FormTest[] {
+  return Object.entries(recipes)
+    .filter(([name]) => SELECTION.some((part) => name.includes(part)))
+    .map(([name, recipe]) => ({
+      title: `${name} keeps what is typed, cancels, and acts once`,
+      run: (app) => tryForm(app, name, recipe),
+    }))
+}
+
+function tryForm(app: LoupeApp, name: string, recipe: Recipe): Promise<void> {
+  return withBench(app, async (bench) => {
+    try {
+      await new FormTrial(bench, name, recipe).run()
+    } catch (error) {
+      await test.info().attach('page', { body: await bench.page.locator('body').ariaSnapshot() })
+      throw error
     }
   })
-}
-
-/** Removes what a failed form has left on the screen, so that the next form does not fail too. */
-async function recover(bench: Bench): Promise<void> {
-  bench.proxy.release()
-  await closeDialogs(bench.page)
-  await runSteps(bench, [press('Escape'), removeConnections])
-}
-
-function clickAll(buttons: readonly HTMLElement[]): void {
-  for (const button of buttons) button.click()
 }

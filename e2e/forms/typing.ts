@@ -1,9 +1,9 @@
 /** Types into the fields and code editors of a form, with a poll and its late answers between the keys. */
-import { expect, type Locator } from '@playwright/test'
+import type { Locator } from '@playwright/test'
 import type { Bench } from './bench.ts'
 import { startPolls, waitForRender } from './polls.ts'
 import { type Recipe, runSteps, write } from './recipe.ts'
-import { FAST_POLLING } from './rpc-proxy.ts'
+import { expect, FAST_POLLING } from './waits.ts'
 
 const FIELDS =
   ':is(input:is(:not([type]), [type=text], [type=password], [type=search]), textarea):read-write:not(.monaco-editor *):visible, .monaco-editor[role=code]:not(:has([aria-autocomplete=none])):visible'
@@ -43,42 +43,45 @@ export async function typeSlowly(bench: Bench, form: Locator, recipe: Recipe): P
 }
 
 export async function fillQuickly(bench: Bench, form: Locator, recipe: Recipe): Promise<void> {
-  await visitFields(bench, form, recipe, async (locator, field, value) => {
-    if (value !== undefined) await enter(bench, locator, field, value)
-  })
+  await visitFields(bench, form, recipe, (locator, field, value) =>
+    value === undefined ? null : enter(bench, locator, field, value),
+  )
 }
 
-/** Also visits the fields that appear meanwhile. Returns their number. */
+/** Also visits the fields that appear meanwhile. Returns their number. `visit` returns null if it leaves the field alone. */
 async function visitFields(
   bench: Bench,
   form: Locator,
   { values = {} }: Recipe,
-  visit: (locator: Locator, field: Field, value: string | undefined) => Promise<void>,
+  visit: (locator: Locator, field: Field, value: string | undefined) => Promise<void> | null,
 ): Promise<number> {
   const locator = form.locator(FIELDS)
   const visitedLabels = new Set<string>()
   const isMissing = (label: string) => !visitedLabels.has(label)
   // An editor is loaded on demand.
   await expect(form.locator('.code-editor:not(:has(.view-line))')).toHaveCount(0)
+  let fields: Field[] = []
   while (true) {
-    let fields: Field[] = []
     const isComplete = async () => {
       fields = await readFields(locator)
       return fields.some(({ label }) => isMissing(label)) ? [] : Object.keys(values).filter(isMissing)
     }
-    await expect.poll(isComplete, { ...FAST_POLLING, message: 'missing fields' }).toEqual([])
+    if (!fields.some(({ label }) => isMissing(label)))
+      await expect.poll(isComplete, { ...FAST_POLLING, message: 'missing fields' }).toEqual([])
     const index = fields.findIndex(({ label }) => isMissing(label))
     const field = fields[index]
     if (field === undefined) break
     visitedLabels.add(field.label)
     const value = values[field.label]
-    await visit(
+    const change = visit(
       locator.nth(index),
       field,
       value === undefined
         ? /^Type (.+) to confirm$/.exec(field.label)?.[1]
         : bench.expand(typeof value === 'string' ? value : value(bench)),
     )
+    if (change !== null) fields = []
+    await change
   }
   if (visitedLabels.size > 0)
     await bench.page.evaluate(
@@ -112,8 +115,7 @@ async function poll({ page, proxy }: Bench, type?: () => Promise<void>): Promise
   proxy.delay('answers')
   await startPolls(page)
   await type?.()
-  proxy.release()
-  await proxy.waitForAnswers()
+  await proxy.releaseTogether()
   await waitForRender(page)
 }
 

@@ -1,7 +1,9 @@
 /** Tries the forms for ACLs, users and quotas at a person's pace. `forms.spec.ts` checks that no form is left out. */
 import { test } from '../fixtures.ts'
+import { withBench } from '../forms/bench.ts'
 import { ACCESS_RECIPES, secureCluster } from '../forms/recipes/administration.ts'
-import { tryForms } from '../forms/try-forms.ts'
+import { listFormTests } from '../forms/try-forms.ts'
 
-test('keeps what is typed, cancels, and acts once in the forms for ACLs, users and quotas', ({ loupe }) =>
-  tryForms(loupe, ACCESS_RECIPES, [secureCluster]))
+test.beforeEach(({ loupe }) => withBench(loupe, secureCluster))
+
+for (const { title, run } of listFormTests(ACCESS_RECIPES)) test(title, ({ loupe }) => run(loupe))

@@ -1,7 +1,6 @@
 /** Tries the forms that add and mirror clusters at a person's pace. `forms.spec.ts` checks that no form is left out. */
 import { test } from '../fixtures.ts'
 import { COPY_RECIPES } from '../forms/recipes/clusters.ts'
-import { tryForms } from '../forms/try-forms.ts'
+import { listFormTests } from '../forms/try-forms.ts'
 
-test('keeps what is typed, cancels, and acts once in the forms that add and mirror clusters', ({ loupe }) =>
-  tryForms(loupe, COPY_RECIPES))
+for (const { title, run } of listFormTests(COPY_RECIPES)) test(title, ({ loupe }) => run(loupe))

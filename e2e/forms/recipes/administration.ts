@@ -154,7 +154,8 @@ export const ADMINISTRATION_RECIPES: Recipes = {
   'configuration/export': { setUp: [topic()], route: 'configuration', open: ['Export cluster'] },
 }
 
-export const secureCluster: Step = async (bench) => {
+export async function secureCluster(bench: Bench): Promise<void> {
+  if ((await bench.waitForCluster()).settings.isSecured) return
   await bench.client.localCluster.secure({ isSecured: true })
   await bench.connectStock()
 }

@@ -1,6 +1,4 @@
 /** The forms for schemas, SQL and Kafka Connect. */
-import { expect } from '@playwright/test'
-import { SLOW } from '../bench.ts'
 import {
   apply,
   avroRecord,
@@ -11,6 +9,7 @@ import {
   waitForJobs,
 } from '../objects.ts'
 import { fill, findCell, press, type Recipes, type Step, write } from '../recipe.ts'
+import { expect, SLOW } from '../waits.ts'
 
 const APPLY = 'changes.apply'
 const ON_SUBJECT = { setUp: [subject], route: 'schemas/$' }
