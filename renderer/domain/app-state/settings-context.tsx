@@ -21,11 +21,14 @@ const SettingsContext = createContext<SettingsControl>({
 
 export function SettingsProvider({ children }: { readonly children: ReactNode }) {
   const openStream = useContractStream('settings.watch', {})
-  const { latest } = useLatest(openStream)
+  const { latest, refresh } = useLatest(openStream)
+  // The stream can be behind the response to a save, so the response applies until the stream's next item.
+  const [stored, setStored] = useState({ streamItem: latest, settings: latest })
+  if (stored.streamItem !== latest) setStored({ streamItem: latest, settings: latest })
   const [unsavedChanges, setUnsavedChanges] = useState<Partial<Settings>>({})
   const settings = useMemo(
-    () => ({ ...DEFAULT_SETTINGS, ...latest, ...unsavedChanges }),
-    [latest, unsavedChanges],
+    () => ({ ...DEFAULT_SETTINGS, ...stored.settings, ...unsavedChanges }),
+    [stored.settings, unsavedChanges],
   )
   const { mutateAsync: save } = useAction({
     run: ({ client }, change: Partial<Settings>) => client.settings.update(change),
@@ -34,12 +37,14 @@ export function SettingsProvider({ children }: { readonly children: ReactNode })
     async (change: Partial<Settings>) => {
       setUnsavedChanges((current) => ({ ...current, ...change }))
       try {
-        await save(change)
+        const savedSettings = await save(change)
+        setStored((current) => ({ ...current, settings: savedSettings }))
+        refresh() // a delayed response can also be behind the stream
       } finally {
         setUnsavedChanges((current) => omitSavedChanges(current, change))
       }
     },
-    [save],
+    [save, refresh],
   )
   useEffect(() => {
     densityStore.set(settings.density)
@@ -56,6 +61,8 @@ export function useSettings(): SettingsControl {
   return useContext(SettingsContext)
 }
 
+/** Keeps a later change of the same setting, which is still being saved. */
 function omitSavedChanges(current: Partial<Settings>, savedChanges: Partial<Settings>): Partial<Settings> {
-  return Object.fromEntries(Object.entries(current).filter(([key]) => !(key in savedChanges)))
+  const savedValues = new Map(Object.entries(savedChanges))
+  return Object.fromEntries(Object.entries(current).filter(([key, value]) => savedValues.get(key) !== value))
 }
