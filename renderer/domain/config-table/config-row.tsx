@@ -1,9 +1,9 @@
 import { RotateCcw } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
+import type { AppClient } from '#contract'
 import type { ConfigEntry, ConfigSource } from '#contract/brokers'
-import { AppError } from '#contract/errors'
 import { readableConfigValue, readConfigValue } from '#contract/logic/changes/config-units'
-import { findStartedAction, runningActions } from '../../ui/actions/running-actions.ts'
+import { useAction } from '../../bridge/actions/use-action.ts'
 import { Badge, type Tone } from '../../ui/badge.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { errorMessage } from '../requests/describe-error.tsx'
@@ -19,60 +19,64 @@ const SOURCE_BADGES: Readonly<Record<ConfigSource, readonly [word: string, tone:
   unknown: ['Unknown', 'neutral'],
 }
 
+/** Runs in the row's action, with that action's client. */
+export type WriteConfig = (client: AppClient, name: string, value: string | null) => Promise<unknown>
+
 export interface ConfigRowProps {
   readonly config: ConfigEntry
   /** Sets the value, or removes the override if `value` is null. Undefined if the config is read-only. */
-  readonly onChange?: (name: string, value: string | null) => Promise<void>
+  readonly onChange?: WriteConfig
   /** Stages the new value instead of applying it. */
-  readonly onStage?: (name: string, value: string | null) => Promise<void>
+  readonly onStage?: WriteConfig
 }
 
-type EditState = { readonly draft: string; readonly isBusy: boolean; readonly problem: string | null }
+type EditState = { readonly draft: string; readonly problem: string | null }
+
+interface Edit {
+  readonly value: string | null
+  /** The text of the editor, or null for the Reset button. */
+  readonly draft: string | null
+  readonly isStaged: boolean
+}
 
 export function ConfigRow({ config, onChange, onStage }: ConfigRowProps) {
   const [editState, setEditState] = useState<EditState | null>(null)
   const valueButtonRef = useRef<HTMLButtonElement>(null)
   const shouldRefocus = useRef(false)
-  const actionId = useRef<string | null>(null)
   const canEdit = onChange !== undefined && !config.isReadOnly
   const [sourceLabel, sourceTone] = SOURCE_BADGES[config.source]
   const isOverridden = config.source === 'topic' || config.source === 'broker' || config.source === 'group'
-  const stopEditing = () => {
-    shouldRefocus.current = true
-    setEditState(null)
-  }
   // On a busy machine, the next frame can come before the button is back.
   useEffect(() => {
     if (editState !== null || !shouldRefocus.current) return
     shouldRefocus.current = false
     valueButtonRef.current?.focus()
   }, [editState])
-  const apply = async (value: string | null, changeOrStage = onChange) => {
-    if (changeOrStage === undefined) return
-    setEditState((current) => ({ draft: current?.draft ?? '', isBusy: true, problem: null }))
-    try {
-      await changeOrStage(config.name, value)
-      stopEditing()
-    } catch (error) {
-      if (error instanceof AppError && error.code === 'cancelled') return stopEditing()
+  // A late response leaves alone what the user has typed since the request.
+  const write = useAction({
+    run: ({ client }, { value, isStaged }: Edit) =>
+      (isStaged ? onStage : onChange)?.(client, config.name, value),
+    onError: (error) =>
       setEditState((current) => ({
-        draft: current?.draft ?? '',
-        isBusy: false,
+        draft: current?.draft ?? config.value ?? '',
         problem: errorMessage(error),
-      }))
-    }
-  }
-  const save = (text: string, changeOrStage: ConfigRowProps['onChange']) => {
-    const { value } = readConfigValue(config.name, text, config.type)
+      })),
+    onSuccess: (_result, { draft }) => {
+      setEditState((current) => (current?.draft === draft ? null : current))
+      if (draft === null) valueButtonRef.current?.focus() // the Reset button is gone
+    },
+  })
+  const save = (draft: string, isStaged: boolean) => {
+    const { value } = readConfigValue(config.name, draft, config.type)
     if (value === undefined) return
-    actionId.current = findStartedAction(() => void apply(value, changeOrStage)) ?? actionId.current
+    shouldRefocus.current = true
+    setEditState({ draft, problem: null })
+    write.mutate({ value, draft, isStaged })
   }
   const cancel = () => {
-    runningActions
-      .get()
-      .get(actionId.current ?? '')
-      ?.cancel()
-    stopEditing()
+    void write.cancel()
+    shouldRefocus.current = true
+    setEditState(null)
   }
   return (
     <tr className={editState === null ? 'config-row' : 'config-row config-row--editing'}>
@@ -88,15 +92,16 @@ export function ConfigRow({ config, onChange, onStage }: ConfigRowProps) {
             config={config}
             canEdit={canEdit}
             buttonRef={valueButtonRef}
-            onEdit={() => setEditState({ draft: config.value ?? '', isBusy: false, problem: null })}
+            onEdit={() => setEditState({ draft: config.value ?? '', problem: null })}
           />
         ) : (
           <ConfigEditor
             config={config}
             editState={editState}
-            onDraftChange={(draft) => setEditState({ ...editState, draft, problem: null })}
-            onSave={() => save(editState.draft, onChange)}
-            onStage={onStage === undefined ? null : () => save(editState.draft, onStage)}
+            isBusy={write.isPending}
+            onDraftChange={(draft) => setEditState({ draft, problem: null })}
+            onSave={() => save(editState.draft, false)}
+            onStage={onStage === undefined ? null : () => save(editState.draft, true)}
             onCancel={cancel}
           />
         )}
@@ -110,7 +115,7 @@ export function ConfigRow({ config, onChange, onStage }: ConfigRowProps) {
             isSmall
             label={`Reset ${config.name} to ${config.defaultValue ?? 'its default'}`}
             icon={<RotateCcw size={13} />}
-            onClick={() => void apply(null)}
+            onClick={() => write.mutate({ value: null, draft: null, isStaged: false })}
           />
         )}
       </td>
@@ -169,17 +174,26 @@ function ConfigValue({ config, canEdit, buttonRef, onEdit }: ConfigValueProps) {
 interface ConfigEditorProps {
   readonly config: ConfigEntry
   readonly editState: EditState
+  readonly isBusy: boolean
   readonly onDraftChange: (draft: string) => void
   readonly onSave: () => void
   readonly onStage: (() => void) | null
   readonly onCancel: () => void
 }
 
-function ConfigEditor({ config, editState, onDraftChange, onSave, onStage, onCancel }: ConfigEditorProps) {
+function ConfigEditor({
+  config,
+  editState,
+  isBusy,
+  onDraftChange,
+  onSave,
+  onStage,
+  onCancel,
+}: ConfigEditorProps) {
   const input = useRef<HTMLInputElement>(null)
   useEffect(() => {
-    if (!editState.isBusy) input.current?.focus()
-  }, [editState.isBusy])
+    input.current?.focus()
+  }, [editState.problem])
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter') onSave()
     else if (event.key === 'Escape') {
@@ -199,7 +213,7 @@ function ConfigEditor({ config, editState, onDraftChange, onSave, onStage, onCan
         error={editState.problem}
         className="fill"
       />
-      <Button variant="primary" isBusy={editState.isBusy} onClick={onSave}>
+      <Button variant="primary" isBusy={isBusy} onClick={onSave}>
         Save
       </Button>
       {onStage !== null && (

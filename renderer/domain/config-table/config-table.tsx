@@ -7,7 +7,7 @@ import { useScrollMemory } from '../../ui/scroll-memory.ts'
 import { Skeleton, useDelayedFlag } from '../../ui/skeleton.tsx'
 import { Switch } from '../../ui/text-field.tsx'
 import { LoadFailure } from '../requests/describe-error.tsx'
-import { ConfigRow } from './config-row.tsx'
+import { ConfigRow, type WriteConfig } from './config-row.tsx'
 import { compareCategories, configCategory } from './config-text.ts'
 import './config-table.css'
 import { PlainTable } from '../../ui/plain-table.tsx'
@@ -22,9 +22,9 @@ export interface ConfigTableProps {
    * Sets a value; null removes the override. Resolves when the change has been applied, or when the user cancels it.
    * Undefined if the configs are read-only.
    */
-  readonly onChange?: (name: string, value: string | null) => Promise<void>
+  readonly onChange?: WriteConfig
   /** Adds the value to the staged changes instead of setting it. */
-  readonly onStage?: (name: string, value: string | null) => Promise<void>
+  readonly onStage?: WriteConfig
   readonly readOnlyReason?: string | null
   /** If set, the table opens with this filter, and the focus is on the best match. */
   readonly initialFilter?: string | undefined
