@@ -10,7 +10,7 @@ import { Button } from '../../ui/button.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { Properties } from '../../ui/page.tsx'
 import { Inspector } from '../../ui/slots.tsx'
-import { parsePropertyValues } from './property-values.ts'
+import { breakOffsetLines, parsePropertyValues } from './property-values.ts'
 
 export interface EntryInspectorProps {
   readonly entry: ActivityEntry
@@ -104,7 +104,7 @@ function ExactValue({ text }: { readonly text: string }) {
   const readableValue = property === null ? null : readableConfigValue(property, after)
   return (
     <>
-      <span className="mono activity-exact">{text}</span>
+      <span className="mono activity-exact">{breakOffsetLines(text)}</span>
       {readableValue !== null && <span className="secondary"> ({readableValue})</span>}
     </>
   )

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { parsePropertyValues, summarizeOffsets } from './property-values.ts'
+import { breakOffsetLines, parsePropertyValues, summarizeOffsets } from './property-values.ts'
 
 it.each([
   ['retention.ms=604800000', 'retention.ms=60000', ['retention.ms', '604800000', '60000']],
@@ -28,4 +28,12 @@ it.each([
   [null, null, null],
 ])('summarizes the offsets of a change from %j to %j', (before, after, summary) => {
   expect(summarizeOffsets({ before, after })).toEqual(summary)
+})
+
+it.each([
+  ['Shift by −25: t-0=73 t-1=none', 'Shift by −25:\nt-0=73\nt-1=none'],
+  ['t-0=5 t-1=2', 't-0=5\nt-1=2'],
+  ['Note: 6 partitions', 'Note: 6 partitions'],
+])('puts only offsets on lines of their own in %j', (text, lines) => {
+  expect(breakOffsetLines(text)).toBe(lines)
 })

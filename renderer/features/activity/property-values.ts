@@ -38,10 +38,9 @@ export function summarizeOffsets({
   before,
   after,
 }: Pick<ActivityEntry, 'before' | 'after'>): PropertyValues | null {
-  const text = after ?? before ?? ''
-  const target = /^.*: /.exec(text)?.[0] ?? ''
-  const offsets = text.slice(target.length).split(' ')
-  if (!offsets.every((offset) => OFFSET_PATTERN.test(offset))) return null
+  const parts = splitOffsets(after ?? before ?? '')
+  if (parts === null) return null
+  const { target, offsets } = parts
   if (offsets.length > 1)
     return { property: null, before: null, after: target + plural(offsets.length, 'partition') }
   const partitionOf = (offset = '') => OFFSET_PATTERN.exec(offset)?.[1]
@@ -49,4 +48,17 @@ export function summarizeOffsets({
     before: before?.split(' ').find((offset) => partitionOf(offset) === partitionOf(offsets[0])) ?? null,
     after: after?.slice(target.length) ?? null,
   })
+}
+
+/** Puts the target and each offset of a group on a line of its own. Returns any other text unchanged. */
+export function breakOffsetLines(text: string): string {
+  const parts = splitOffsets(text)
+  return parts === null ? text : [parts.target.trimEnd(), ...parts.offsets].join('\n').trimStart()
+}
+
+/** Splits `Earliest: orders-0=5 orders-1=7`. Returns null if the text is not a list of offsets. */
+function splitOffsets(text: string): { readonly target: string; readonly offsets: readonly string[] } | null {
+  const target = /^.*: /.exec(text)?.[0] ?? ''
+  const offsets = text.slice(target.length).split(' ')
+  return offsets.every((offset) => OFFSET_PATTERN.test(offset)) ? { target, offsets } : null
 }

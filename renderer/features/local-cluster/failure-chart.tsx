@@ -28,6 +28,9 @@ const MIN_LEADERLESS_MS = 1_000
 /** Minimum distance between two labels, as a fraction of the width. */
 const MIN_LABEL_GAP = 0.07
 
+/** The end of the axis after this fraction belongs to the label of the current leaders. */
+const MAX_LABEL_FRACTION = 0.82
+
 export interface FailureChartProps {
   readonly failure: Failure
   readonly timeline: readonly TimelineEntry[]
@@ -232,13 +235,16 @@ function elapsedTimeLabel(elapsedMs: number, kind: string): string {
   return elapsedMs === 0 ? kind : `+${formatDuration(elapsedMs)}`
 }
 
-/** Returns the markers whose label does not overlap the previous label. */
+/** Returns the markers whose label overlaps neither the previous label nor that of the current leaders. */
 function dropOverlappingMarkers<Marker extends { readonly axisFraction: number }>(
   markers: readonly Marker[],
 ): readonly Marker[] {
   const visibleMarkers: Marker[] = []
   for (const marker of markers)
-    if (marker.axisFraction - (visibleMarkers.at(-1)?.axisFraction ?? -1) >= MIN_LABEL_GAP)
+    if (
+      marker.axisFraction <= MAX_LABEL_FRACTION &&
+      marker.axisFraction - (visibleMarkers.at(-1)?.axisFraction ?? -1) >= MIN_LABEL_GAP
+    )
       visibleMarkers.push(marker)
   return visibleMarkers
 }

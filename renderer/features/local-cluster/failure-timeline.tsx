@@ -48,9 +48,7 @@ export function FailureTimeline({
             <span>now</span>
             <StateDot tone={currentState.tone} label="" />
             <strong className="truncate">{currentState.title}</strong>
-            <span className="secondary truncate" title={currentState.text}>
-              {currentState.text}
-            </span>
+            <span className="secondary moment-detail">{currentState.text}</span>
           </div>
         </li>
       )}
@@ -76,7 +74,7 @@ function TimelineItem({ entry, failureTimeMs, isHighlighted, onHighlight }: Time
       <span>{elapsedMs === 0 ? '0 s' : `+${formatDuration(elapsedMs)}`}</span>
       <StateDot tone={tone} label="" />
       <strong className="truncate">{title}</strong>
-      <span className="secondary truncate">
+      <span className="secondary moment-detail">
         <BrokerText text={detail} />
       </span>
       <time className="mono muted" title={formatIso(timeMs, timeZone)}>

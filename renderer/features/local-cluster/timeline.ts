@@ -174,8 +174,8 @@ function coordinatorParts(changes: readonly ClusterEventDetail[]): readonly Entr
   const coordinatorMoves = changes.filter((what) => what.kind === 'coordinator')
   const [firstMove] = coordinatorMoves
   if (firstMove === undefined) return []
+  const title = `${plural(coordinatorMoves.length, 'group')} can commit offsets again`
   if (coordinatorMoves.length > 1) {
-    const title = `${plural(coordinatorMoves.length, 'group')} can commit offsets again`
     return [
       {
         tone: 'good',
@@ -185,11 +185,9 @@ function coordinatorParts(changes: readonly ClusterEventDetail[]): readonly Entr
       },
     ]
   }
-  const title = `${firstMove.groupId} can commit offsets again`
   const from = firstMove.from < 0 ? [] : [' from ', firstMove.from]
-  return [
-    { tone: 'good', title, text: [title], detail: ['its coordinator moved', ...from, ' to ', firstMove.to] },
-  ]
+  const detail = [`the coordinator of ${firstMove.groupId} moved`, ...from, ' to ', firstMove.to]
+  return [{ tone: 'good', title, text: [`${firstMove.groupId} can commit offsets again`], detail }]
 }
 
 function replicaParts(changes: readonly ClusterEventDetail[]): readonly EntryPart[] {

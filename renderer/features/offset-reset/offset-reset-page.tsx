@@ -83,7 +83,7 @@ export function OffsetResetPage({ groupId }: OffsetResetProps) {
         groupId={groupId}
         draft={visibleDraft}
         isDisabled={isApplied}
-        disabledReason={draft.isUntouched && !isApplied ? PREVIEW_TEXT : null}
+        disabledReason={draft.isUntouched && !isApplied && fieldProblem === null ? PREVIEW_TEXT : null}
         onChange={changeDraft}
       />
       {plannedOffsets !== undefined && (

@@ -13,7 +13,14 @@ export function Sparkline({ values }: { readonly values: readonly number[] }) {
     return `${x.toFixed(1)},${y.toFixed(1)}`
   })
   return (
-    <svg className="rate-line" width={WIDTH} height={HEIGHT} aria-hidden="true">
+    <svg
+      className="rate-line"
+      width={WIDTH}
+      height={HEIGHT}
+      viewBox={`0 0 ${WIDTH} ${HEIGHT}`}
+      preserveAspectRatio="none"
+      aria-hidden="true"
+    >
       <polyline points={points.join(' ')} fill="none" stroke="currentColor" />
     </svg>
   )
