@@ -21,7 +21,7 @@ export const activityColumns: readonly Column<ActivityEntry>[] = [
   {
     id: 'connection',
     header: 'Connection',
-    width: 124,
+    width: 148,
     isFlexible: true,
     maxWidth: 240,
     isAlwaysVisible: true,
@@ -73,11 +73,11 @@ export const activityColumns: readonly Column<ActivityEntry>[] = [
 /** The entry of a removed connection, or of a command with `--bootstrap`, shows the id, which is then an address. */
 function ConnectionCell({ entry: { connectionId } }: { readonly entry: ActivityEntry }) {
   const profile = useConnections().profiles.find(({ id }) => id === connectionId)
-  if (profile === undefined) return <span className="truncate muted">{connectionId}</span>
+  if (profile === undefined) return <Name className="muted" text={connectionId} />
   return (
     <span className="row truncate" title={`${profile.name} (${profile.environment})`}>
       <span className="activity-color" style={{ background: connectionColor(profile) }} aria-hidden="true" />
-      <span className="truncate">{profile.name}</span>
+      <Name text={profile.name} />
     </span>
   )
 }

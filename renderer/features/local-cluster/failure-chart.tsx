@@ -28,7 +28,7 @@ const MIN_LEADERLESS_MS = 1_000
 /** Minimum distance between two labels, as a fraction of the width. */
 const MIN_LABEL_GAP = 0.07
 
-/** The end of the axis after this fraction belongs to the label of the current leaders. */
+/** The end of the axis after this fraction belongs to the label of the new leaders. */
 const MAX_LABEL_FRACTION = 0.82
 
 export interface FailureChartProps {
@@ -79,7 +79,9 @@ export function FailureChart(props: FailureChartProps) {
       axisFraction: axisFractionOf(timeMs),
       label: elapsedTimeLabel(timeMs - cause.timeMs, cause.kind),
     }))
-  const leaderIds = [...new Set(lanes.map(({ spans }) => spans.at(-1)?.leaderId ?? null))]
+  // The preferred leaders usually return after the end of the axis.
+  const reachesAxisEnd = ({ untilMs }: LaneSpan) => untilMs === null || axisFractionOf(untilMs) === 1
+  const leaderIds = [...new Set(lanes.map(({ spans }) => spans.find(reachesAxisEnd)?.leaderId ?? null))]
   return (
     <figure className="lanes" aria-label="Leaders of the affected partitions over time">
       <div className="lanes-head" aria-hidden="true">
@@ -235,7 +237,7 @@ function elapsedTimeLabel(elapsedMs: number, kind: string): string {
   return elapsedMs === 0 ? kind : `+${formatDuration(elapsedMs)}`
 }
 
-/** Returns the markers whose label overlaps neither the previous label nor that of the current leaders. */
+/** Returns the markers whose label overlaps neither the previous label nor that of the new leaders. */
 function dropOverlappingMarkers<Marker extends { readonly axisFraction: number }>(
   markers: readonly Marker[],
 ): readonly Marker[] {
