@@ -62,7 +62,6 @@ export function ConfigRow({ config, onChange, onStage }: ConfigRowProps) {
         problem: errorMessage(error),
       })),
     onSuccess: (_result, { draft }) => {
-      setEditState((current) => (current?.draft === draft ? null : current))
       if (draft === null) valueButtonRef.current?.focus() // the Reset button is gone
     },
   })
@@ -71,7 +70,10 @@ export function ConfigRow({ config, onChange, onStage }: ConfigRowProps) {
     if (value === undefined) return
     shouldRefocus.current = true
     setEditState({ draft, problem: null })
-    write.mutate({ value, draft, isStaged })
+    // The editor closes after a success or an abort. After a failure, it shows the problem.
+    const onSettled = () =>
+      setEditState((current) => (current?.draft === draft && current.problem === null ? null : current))
+    write.mutate({ value, draft, isStaged }, { onSettled })
   }
   const cancel = () => {
     void write.cancel()
