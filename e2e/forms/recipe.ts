@@ -70,7 +70,7 @@ export function findControl(page: Page, target: string) {
   // The cast is safe, because a wrong role finds nothing, which fails the test.
   const controls = page.getByRole(role as 'button', { name })
   // The tab of the previous form's page can have the name of a button that the current page has yet to show.
-  return controls.locator(':scope:not(.page-tab *)').last()
+  return controls.locator('xpath=self::*[not(ancestor::*[@class="tab-strip"])]').last()
 }
 
 export function fill(label: string, text: string): Step {
