@@ -21,7 +21,7 @@ export class SilentBrokerError extends UnreachableError {
   }
 }
 
-/** A call with `isSentOnce` was aborted before it had sent its change. The `cause` is the reason of the signal. */
+/** A call with `isSentOnce`, or a producer, was aborted before it had sent the change. The `cause` is the reason of the signal. */
 export class WithdrawnError extends Error {
   constructor(cause: unknown) {
     super('The call was cancelled before its change was sent.', { cause })

@@ -14,6 +14,7 @@ import type { ClusterChange } from '#contract/changes'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/connections'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
+import type { RunStatus } from '#contract/producing'
 import { ConnectionId } from '#contract/values'
 import { startCountingProxy } from '../testing/counting-proxy.ts'
 import { callRegistry } from '../testing/generated-subjects.ts'
@@ -384,4 +385,38 @@ it('says that a connector without an answer may be saved', async () => {
   const config = { 'connector.class': 'FileStreamSink', topics: 'none' }
   const save = apply({ type: 'saveConnector', connector: 'unanswered', config, createAs: 'STOPPED' })
   expect(await cancel(save)).toMatchObject([{ state: 'unknown' }])
+})
+
+it('writes none of the queued records of a run that was stopped', async () => {
+  await app.createTopic('many')
+  const { connectionId, cancel } = await connect('many', (api) => api === 'Produce')
+  const { producing, jobs } = app.services
+  const input = contract.producing.startRun.input.parse({
+    connectionId,
+    topic: 'many',
+    ratePerSecond: 100,
+    total: 1_000,
+    keys: { distribution: 'none', count: 1, prefix: '' },
+    seed: 1,
+    partition: 0,
+    value: { type: 'text', text: 'a' },
+    headers: [],
+    fillsTemplates: false,
+    compression: 'none',
+  })
+  const status = await cancel(async ({ signal }) => {
+    const { jobId } = await producing.startRun(input, CALL_CONTEXT)
+    // The pause lets records queue up behind the frozen request.
+    signal.addEventListener(
+      'abort',
+      () => void sleep(QUIET_MS).then(() => jobs.cancel({ id: jobId }, CALL_CONTEXT)),
+    )
+    for await (const run of producing.watchRun({ connectionId, topic: 'many' }, CALL_CONTEXT))
+      if (run?.state === 'stopped') return run
+    return null
+  })
+  expect(status).toMatchObject({ storedCount: 0, error: expect.stringContaining('may be written') })
+  // Only the unanswered request can still arrive.
+  expect(await countRecords('many')).toBeLessThanOrEqual((status as RunStatus).failedCount)
+  expect(status).toMatchObject({ sentCount: (status as RunStatus).failedCount })
 })

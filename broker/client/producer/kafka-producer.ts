@@ -12,6 +12,7 @@ import { KafkaError } from '../../wire/kafka-error.ts'
 import { checkChoice, checkRecordBytes } from '../check-arguments.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { CallOptions, TopicMetadata } from '../client-types.ts'
+import { WithdrawnError } from '../failures.ts'
 import { BulkSend } from './bulk-send.ts'
 import { PackedRecords } from './packed-records.ts'
 import {
@@ -39,6 +40,9 @@ import { TopicMetadataLoader } from './topic-metadata-loader.ts'
 const DEFAULT_SEND_TIMEOUT_MS = 60_000
 /** While this many records wait for buffer space, further calls are rejected. */
 const MAX_WAITING_RECORDS = 100_000
+
+/** A user waits for the end of a stop. */
+const STOP_WAIT_MS = 2_000
 
 const DEFAULT_LINGER_MS = 5
 const DEFAULT_MAX_BUFFERED_BYTES = 32 * MIB
@@ -126,6 +130,9 @@ export class KafkaProducer implements Producer {
         isIdempotent && options.isIdempotent === undefined && options.identity === undefined,
       isFlushing: () => this.#activeFlushCount > 0,
     })
+    const { stopSignal } = options
+    if (stopSignal?.aborted) this.#stop(stopSignal.reason)
+    else stopSignal?.addEventListener('abort', () => this.#stop(stopSignal.reason), { once: true })
   }
 
   send(record: ProducerRecord, options: SendOptions = {}): Promise<SentRecord> {
@@ -234,6 +241,18 @@ export class KafkaProducer implements Producer {
     this.#waitingRecordCount = 0
     for (const call of this.#unfinishedCalls) call.complete(reason)
     this.#onClose()
+  }
+
+  /** See `stopSignal`. */
+  #stop(reason: unknown): void {
+    const withdrawn = new WithdrawnError(reason)
+    const unanswered = new KafkaError(
+      'REQUEST_TIMED_OUT',
+      'The broker had not answered when the producer was stopped, so the records may be written',
+    )
+    this.#sender.withdraw(({ isOutcomeUnknown }) => (isOutcomeUnknown ? unanswered : withdrawn))
+    const cancelTimer = this.#core.runtime.clock.after(STOP_WAIT_MS, () => this.abort(unanswered))
+    void this.flush().then(cancelTimer)
   }
 
   /** Starts to track a call. The call's promise is settled exactly once. */

@@ -8,6 +8,11 @@ import type { PackedRecords } from './packed-records.ts'
 /** Options of a producer. */
 export interface ProducerOptions {
   /**
+   * When it aborts, the producer starts no further request. Unsent records fail with `WithdrawnError`. Sent records can
+   * still be acknowledged for two seconds, and then fail with REQUEST_TIMED_OUT.
+   */
+  readonly stopSignal?: AbortSignal
+  /**
    * Required acknowledgements: -1 waits for all in-sync replicas (default), 1 waits for the leader only, and 0 does not
    * wait.
    */
@@ -111,7 +116,8 @@ export interface Producer extends BulkProducer {
 }
 
 /** Options of a transactional producer. Such a producer is always idempotent and uses acks -1. */
-export interface TransactionalProducerOptions extends Omit<ProducerOptions, 'acks' | 'isIdempotent'> {
+export interface TransactionalProducerOptions
+  extends Omit<ProducerOptions, 'acks' | 'isIdempotent' | 'stopSignal'> {
   /** Identifies the producer across restarts. A new producer with the same id fences the previous one. */
   readonly transactionalId: string
   /** Time after which the coordinator aborts an open transaction; default 60,000 ms. */

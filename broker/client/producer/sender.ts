@@ -73,6 +73,7 @@ export class Sender {
   #isRunScheduled = false
   #isStopped = false
   #hasCancelledRecords = false
+  #withdrawalErrorOf: ((batch: ProducerBatch) => Error) | null = null
   #cancelTimer: CancelTimer = () => {}
   #isRefreshingMetadata = false
   #leaderlessRefreshCount = 0
@@ -105,6 +106,12 @@ export class Sender {
     this.wake()
   }
 
+  /** Starts no further request. `errorOf` gives the error of each batch that would need one. */
+  withdraw(errorOf: (batch: ProducerBatch) => Error): void {
+    this.#withdrawalErrorOf = errorOf
+    this.wake()
+  }
+
   /** Stops the sender. The producer is responsible for failing the remaining records. */
   stop(): void {
     this.#isStopped = true
@@ -115,6 +122,14 @@ export class Sender {
   #runOnce(): void {
     this.#cancelTimer()
     const nowMs = this.#core.runtime.clock.monotonicMs()
+    if (this.#withdrawalErrorOf !== null) {
+      for (const queue of this.#options.queues)
+        for (const batch of queue.waitingBatches.slice()) {
+          queue.remove(batch)
+          batch.fail(this.#withdrawalErrorOf(batch))
+        }
+      return
+    }
     if (this.#hasCancelledRecords) this.#removeCancelledRecords()
     this.#failExpiredBatches(nowMs)
     let wakeAtMs =
@@ -241,7 +256,7 @@ export class Sender {
     })
     // Runs when the connection is open, immediately before the request is written.
     const createRequest = (version: number) => {
-      if (batches.some(({ batch }) => batch.hasWithdrawnRecords))
+      if (this.#withdrawalErrorOf !== null || batches.some(({ batch }) => batch.hasWithdrawnRecords))
         throw new UnreachableError('A record was cancelled while its request waited for the connection')
       for (const { batch } of batches) batch.notifyWriteState(true)
       return toRequest(version)

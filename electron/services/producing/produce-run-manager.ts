@@ -96,7 +96,12 @@ export class ProduceRunManager {
       id,
       input,
       partitionCount: partitions.length,
-      producer: client.producer({ compression: input.compression, deliveryTimeoutMs: DELIVERY_TIMEOUT_MS }),
+      openProducer: (stopSignal) =>
+        client.producer({
+          compression: input.compression,
+          deliveryTimeoutMs: DELIVERY_TIMEOUT_MS,
+          stopSignal,
+        }),
       createRecord,
       clock: this.#clock,
     })

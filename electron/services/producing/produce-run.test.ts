@@ -14,7 +14,7 @@ it('does not report the final acknowledgements as a burst above the rate limit',
     id: 'run',
     // The casts are safe, because the run uses only these members.
     input: { ratePerSecond: 1_000, total: 2_000 } as ProduceRunOptions['input'],
-    producer: { send, close: flush } as unknown as Producer,
+    openProducer: () => ({ send, close: flush }) as unknown as Producer,
     partitionCount: 1,
     createRecord: () => ({ topic: 'orders', key: null, value: null }),
     clock,

@@ -2,9 +2,11 @@
  * A produce run sends many records at a steady rate. The user can pause the run, or change its rate and total record
  * count. If the cluster is slow, the actual rate drops, and the run does not catch up later.
  */
+
 import type { Producer } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
+import { WithdrawnError } from '#broker/client/failures'
 import type { RunInput, RunSample, RunStatus } from '#contract/producing'
 import { LatencyHistogram } from './latency-histogram.ts'
 import type { RecordFactory } from './run-records.ts'
@@ -30,7 +32,8 @@ export interface ProduceRunOptions {
   readonly id: string
   readonly input: Omit<RunInput, 'confirmation'>
   readonly partitionCount: number
-  readonly producer: Producer
+  /** The producer must send nothing more after `stopSignal` has aborted. */
+  readonly openProducer: (stopSignal: AbortSignal) => Producer
   readonly createRecord: RecordFactory
   readonly clock: Clock
 }
@@ -121,7 +124,8 @@ export class ProduceRun {
 
   /** Sends all records and waits for their acknowledgements. Stops when `signal` aborts. Never rejects. */
   async run(signal: AbortSignal, onProgress: () => void): Promise<void> {
-    const { clock, producer } = this.#options
+    const { clock, openProducer } = this.#options
+    const producer = openProducer(signal)
     let lastTickMs = clock.monotonicMs()
     let dueCount = 1 // the first record is sent immediately
     while (
@@ -134,7 +138,7 @@ export class ProduceRun {
       dueCount = this.#state === 'paused' ? 0 : dueCount + newlyDueCount
       lastTickMs = nowMs
       while (dueCount >= 1 && this.#sentCount < this.#input.total && this.#inFlightCount < MAX_IN_FLIGHT) {
-        this.#send()
+        this.#send(producer)
         dueCount -= 1
       }
       if (this.#inFlightCount >= MAX_IN_FLIGHT) dueCount = 0
@@ -144,8 +148,8 @@ export class ProduceRun {
     }
     await producer.close().catch((error: unknown) => this.#rememberFirstError(error))
     this.#takeSample(true)
-    this.#state =
-      this.#consecutiveFailures >= MAX_CONSECUTIVE_FAILURES ? 'failed' : signal.aborted ? 'stopped' : 'done'
+    const hasFailed = this.#consecutiveFailures >= MAX_CONSECUTIVE_FAILURES
+    this.#state = signal.aborted ? 'stopped' : hasFailed ? 'failed' : 'done'
     onProgress()
   }
 
@@ -153,8 +157,8 @@ export class ProduceRun {
     return this.#sentCount - this.#acknowledgedCount - this.#failedCount
   }
 
-  #send(): void {
-    const { clock, producer, createRecord } = this.#options
+  #send(producer: Producer): void {
+    const { clock, createRecord } = this.#options
     const record = createRecord(this.#sentCount, clock.nowMs())
     const sentAtMs = clock.monotonicMs()
     this.#sentCount += 1
@@ -169,6 +173,10 @@ export class ProduceRun {
         this.#partitionCounts[partition] = (this.#partitionCounts[partition] ?? 0) + 1
       },
       (error: unknown) => {
+        if (error instanceof WithdrawnError) {
+          this.#sentCount -= 1
+          return
+        }
         this.#failedCount += 1
         this.#consecutiveFailures += 1
         this.#rememberFirstError(error)

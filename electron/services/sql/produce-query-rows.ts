@@ -104,7 +104,10 @@ export async function* produceQueryRows(
 ): AsyncGenerator<number> {
   const { topic } = call.target
   const { toRecord, place } = await openRowRecords(call, dependencies)
-  const producer = dependencies.client.producer({ deliveryTimeoutMs: DELIVERY_TIMEOUT_MS })
+  const producer = dependencies.client.producer({
+    deliveryTimeoutMs: DELIVERY_TIMEOUT_MS,
+    stopSignal: dependencies.signal,
+  })
   let producedCount = 0
   try {
     for await (const batch of readBatches(call, dependencies)) {

@@ -547,7 +547,7 @@ export class SqlService {
         let done = 0
         for await (done of this.#thread.stream({ signal }, ({ engine }) => engine.produce(call, { signal })))
           report({ done, total: rowCount, unit: 'records' })
-        // After a stop, the engine can still finish the batch that it has sent.
+        // After a stop, the broker can still write the requests that were sent.
         return `${done < rowCount ? 'At least ' : ''}${done} of ${rowCount} rows produced to ${topic}.`
       },
     })

@@ -49,7 +49,7 @@ export function describeSkip(records: readonly WaitingRecord[]): string {
   const [first, last] = [records[0]?.offset, records.at(-1)?.offset]
   const unmarkedCount = records.filter((row) => !isMarked(row)).length
   if (records.length === 1)
-    return `Moves past 1 record, ${first}.${unmarkedCount === 0 ? '' : ' It has no mark, and may not have been processed.'}`
+    return `Moves past the record at offset ${first}.${unmarkedCount === 0 ? '' : ' It has no mark, and may not have been processed.'}`
   const subject = unmarkedCount === records.length ? 'all of them' : `${unmarkedCount} of them`
   const unmarked = ` ${capitalize(subject)} ${unmarkedCount === 1 ? 'has' : 'have'} no mark, and may not have been processed.`
   return `Moves past ${plural(records.length, 'record')}, ${first} to ${last}.${unmarkedCount === 0 ? '' : unmarked}`
