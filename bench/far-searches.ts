@@ -69,10 +69,11 @@ export async function measureFarSearches(client: AppClient, folder: string): Pro
 export async function startFarCluster(
   resources: AsyncDisposableStack,
   overrides: Readonly<Record<string, string | number>> = {},
+  brokerCount = 3,
 ): Promise<FarCluster & { readonly ports: readonly number[] }> {
   reportProgress('starting Apache Kafka')
-  const [controller = '', ...addresses] = await findFreeAddresses(7)
-  const [near, far] = [addresses.slice(0, 3), addresses.slice(3)]
+  const [controller = '', ...addresses] = await findFreeAddresses(1 + 2 * brokerCount)
+  const [near, far] = [addresses.slice(0, brokerCount), addresses.slice(brokerCount)]
   const farPorts = far.map((address) => Number(address.split(':')[1]))
   const starts = near.map(async (address, index) => {
     const configs = {
@@ -85,6 +86,9 @@ export async function startFarCluster(
       'advertised.listeners': `NEAR://${address},FAR://${FAR_HOST}:${farPorts[index]}`,
       'listener.security.protocol.map': 'NEAR:PLAINTEXT,FAR:PLAINTEXT,CONTROLLER:PLAINTEXT',
       'offsets.topic.num.partitions': 3,
+      'offsets.topic.replication.factor': brokerCount,
+      'transaction.state.log.replication.factor': brokerCount,
+      'transaction.state.log.min.isr': 1,
       'log.index.size.max.bytes': 64 * KIB,
       ...overrides,
     }

@@ -1,8 +1,5 @@
 /** A cancelled mutation has changed nothing, or says what it has changed. KafkaJS and plain HTTP read the truth. */
 
-import { once } from 'node:events'
-import http from 'node:http'
-import type net from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Kafka, logLevel } from 'kafkajs'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
@@ -18,6 +15,7 @@ import type { RunStatus } from '#contract/producing'
 import { ConnectionId } from '#contract/values'
 import { startCountingProxy } from '../testing/counting-proxy.ts'
 import { callRegistry } from '../testing/generated-subjects.ts'
+import { startHttpRelay } from '../testing/http-relay.ts'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../testing/sql-fixture.ts'
 
 const CANCELLED = new AppError('cancelled', 'The call was cancelled.')
@@ -66,18 +64,9 @@ async function connect(name: string, freezesAt: (api: string, earlierApis: reado
   }
   const proxy = await startCountingProxy(cluster.bootstrap, { hold })
   const relay = async (url: string | null | undefined) => {
-    const server = http.createServer(async (request, response) => {
-      await hold(`${request.method} ${request.url}`)
-      const forwarded = http.request(
-        `${url}${request.url}`,
-        { method: request.method, headers: request.headers },
-        (answer) => answer.pipe(response.writeHead(answer.statusCode ?? 502, answer.headers)),
-      )
-      request.pipe(forwarded.on('error', () => response.destroy()))
-    })
-    await once(server.listen(0, '127.0.0.1'), 'listening')
-    onTestFinished(() => void server.close())
-    return `http://127.0.0.1:${(server.address() as net.AddressInfo).port}`
+    const server = await startHttpRelay(url, hold)
+    onTestFinished(server.close)
+    return server.url
   }
 
   const connectionId = await save({

@@ -1,0 +1,74 @@
+/** The everyday jobs of the window, for `everyday.bench.ts`. Each opens a page on a connection that has read nothing. */
+import type { Page } from 'playwright'
+import { goToRoute } from '../e2e/screens/shell.ts'
+import { connectorAt, topicAt } from '../electron/testing/everyday/fill-cluster.ts'
+import type { Facts } from '../electron/testing/everyday/jobs.ts'
+import { measureMs } from './app-page.ts'
+
+export interface PageJob {
+  readonly name: string
+  readonly route: string
+  /** A text of the first content. */
+  readonly first: string | RegExp
+  /** Ends when the job is done. By default, that is when the page shows nothing as loading. */
+  readonly finish?: (page: Page) => Promise<unknown>
+  readonly facts: Facts
+}
+
+const show = (page: Page, text: string | RegExp) => page.getByRole('main').getByText(text).first().waitFor()
+
+export const PAGE_JOBS: readonly PageJob[] = [
+  { name: 'Overview', route: 'overview', first: /^Topics$/, facts: 'health' },
+  { name: 'Topics', route: 'topics', first: 'orders-avro', facts: 'topics' },
+  { name: 'a topic, Avro', route: 'topics/orders-avro', first: /^order-\d/, facts: 'last' },
+  { name: 'a topic, many schema ids', route: 'topics/events', first: /^order-\d/, facts: 'lastOfManyIds' },
+  { name: 'dead letters', route: 'topics/orders-json-dlt/dead-letters', first: /order-\d/, facts: 'last' },
+  { name: 'Groups', route: 'groups', first: 'billing', facts: 'groups' },
+  { name: 'a group', route: 'groups/billing', first: 'orders-json', facts: 'group' },
+  {
+    name: 'a group with a tenth of the topics',
+    route: 'groups/team0-archive',
+    first: /shipment-\d/,
+    facts: 'group',
+  },
+  { name: 'Schemas', route: 'schemas', first: 'orders-avro-value', facts: 'subjects' },
+  { name: 'a subject', route: 'schemas/orders-avro-value', first: 'extra3', facts: 'subject' },
+  { name: 'Connect', route: 'connect', first: connectorAt(0), facts: 'connectors' },
+  { name: 'a connector', route: `connect/${connectorAt(0)}`, first: topicAt(0), facts: 'connectors' },
+  { name: 'ACLs', route: 'acls', first: /team0/, facts: 'acls' },
+  { name: 'My access', route: 'my-access', first: /ANONYMOUS|All topics|Topics/, facts: 'topics' },
+  { name: 'Brokers', route: 'brokers', first: /127\.0\.0\.2/, facts: 'topics' },
+  { name: 'Data flow', route: 'data-flow', first: /shipment-\d|orders-json/, facts: 'health' },
+  {
+    name: 'command palette',
+    route: 'topics/orders-json',
+    first: /^order-\d/,
+    facts: 'topics',
+    finish: async (page) => {
+      await page.keyboard.press('ControlOrMeta+k')
+      await page.keyboard.type('shipment-199')
+      await page
+        .getByRole('option', { name: /shipment-199/ })
+        .first()
+        .waitFor()
+    },
+  },
+]
+
+/** Returns the times until the first content, and until the job is done. */
+export async function timePage(
+  page: Page,
+  connectionId: string,
+  job: PageJob,
+): Promise<{ firstMs: number; doneMs: number }> {
+  const firstMs = await measureMs(async () => {
+    await goToRoute(page, `#/c/${connectionId}/${job.route}`)
+    await show(page, job.first)
+  })
+  const restMs = await measureMs(async () => {
+    await (job.finish?.(page) ??
+      page.getByRole('main').locator('[aria-busy="true"]').first().waitFor({ state: 'detached' }))
+  })
+  await page.keyboard.press('Escape')
+  return { firstMs, doneMs: firstMs + restMs }
+}
