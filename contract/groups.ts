@@ -165,7 +165,11 @@ const GroupIdentityFields = { connectionId: ConnectionId, groupId: GroupId }
 export const groups = {
   list: query({
     doc: 'The groups of all coordinators, sorted by id. A caveat with `brokerIds` names the brokers whose groups might be missing. Such a broker either did not respond, or is down and its `__consumer_offsets` partitions have no new leader yet.',
-    input: z.object({ connectionId: ConnectionId }),
+    input: z.object({
+      connectionId: ConnectionId,
+      /** Saves the requests to Connect and for the topics. */
+      omitsOwners: z.boolean().optional(),
+    }),
     output: z.object({ groups: z.array(GroupListing), caveats: Caveats }),
   }),
   summaries: query({

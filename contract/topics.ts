@@ -158,6 +158,8 @@ export const topics = {
       connectionId: ConnectionId,
       /** If true, the list of a large remote cluster can be as old as the current round. */
       isPoll: z.boolean().optional(),
+      /** Saves the requests to Connect and for the groups. */
+      omitsOwners: z.boolean().optional(),
     }),
     output: z.array(TopicSummary),
   }),

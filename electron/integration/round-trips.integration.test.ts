@@ -6,7 +6,9 @@ import { listJobs } from '../testing/everyday/jobs.ts'
 
 const SMALL = { topicCount: 40, recordCount: 400, schemaIdCount: 10 }
 const LARGE = { topicCount: 400, recordCount: 400, schemaIdCount: 100 }
-/** A further page of names or schemas, and a read that two parts of a job share only if they overlap. The large cluster has 18 more connectors. */
+/** With its further topics, the large cluster has three pages of 200. */
+const FURTHER_PAGES = 2
+/** For reads that two parts of a job share only if they overlap. The large cluster has 18 more connectors. */
 const SPARE_REQUESTS = 8
 
 const results: Awaited<ReturnType<typeof countRequests>>[] = []
@@ -14,14 +16,17 @@ beforeAll(async () => {
   for (const size of [SMALL, LARGE]) results.push(await countRequests(size))
 }, scaleTimeout(600_000))
 
-it.each(listJobs(LARGE).map(({ name }) => name))('needs no more requests on a larger cluster: %s', (name) => {
-  const [small = 0, large = 0] = results.map((countsByJob) => {
-    const counts = countsByJob.get(name)
-    expect(counts, String(counts)).toBeTypeOf('object')
-    return Object.values(counts ?? {}).reduce((sum, count) => sum + count, 0)
-  })
-  const requests = JSON.stringify(results[1]?.get(name))
-  if (process.env['LOUPE_JOBS'] !== undefined)
-    process.stdout.write(`${name}: ${small}, ${large} ${requests}\n`)
-  expect(large, requests).toBeLessThanOrEqual(small + SPARE_REQUESTS)
-})
+it.each(listJobs(LARGE))(
+  'needs no more requests on a larger cluster: $name',
+  ({ name, pageRequests = 0 }) => {
+    const [small = 0, large = 0] = results.map((countsByJob) => {
+      const counts = countsByJob.get(name)
+      expect(counts, String(counts)).toBeTypeOf('object')
+      return Object.values(counts ?? {}).reduce((sum, count) => sum + count, 0)
+    })
+    const requests = JSON.stringify(results[1]?.get(name))
+    if (process.env['LOUPE_JOBS'] !== undefined)
+      process.stdout.write(`${name}: ${small}, ${large} ${requests}\n`)
+    expect(large, requests).toBeLessThanOrEqual(small + SPARE_REQUESTS + FURTHER_PAGES * pageRequests)
+  },
+)

@@ -157,7 +157,10 @@ async function describeNewGroup(
   context: ClusterContext,
   { groupId, strategy }: ResetRequest,
 ): Promise<string> {
-  const { groups } = await context.client.groups.list({ connectionId: context.connectionId }, context.options)
+  const { groups } = await context.client.groups.list(
+    { connectionId: context.connectionId, omitsOwners: true },
+    context.options,
+  )
   const ids = groups.map((group) => group.groupId)
   if (ids.includes(groupId)) return `The group ${groupId} has no offsets yet.`
   const nearestId = strategy.type === 'group' ? null : findNearestName(groupId, ids)

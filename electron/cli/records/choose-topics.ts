@@ -37,7 +37,7 @@ export async function chooseTopics(call: ClusterCall<typeof CONSUME_FLAGS>): Pro
     throw new UsageError('A view belongs to one topic. Specify only that topic.')
   const pattern = source === undefined ? null : await compile(source)
   const list = async () =>
-    (await call.backend.client.topics.list({ connectionId }, options)).filter(
+    (await call.backend.client.topics.list({ connectionId, omitsOwners: true }, options)).filter(
       ({ name, isInternal }) => args.includes(name) || (!isInternal && pattern?.matches(name) === true),
     )
   const needsList = pattern !== null || (namesTopics && (flags.follow || flags.group !== undefined))

@@ -101,7 +101,9 @@ export async function withTopicSuggestion<Result>(
     return await task()
   } catch (error) {
     if (!(error instanceof AppError) || error.code !== 'not-found') throw error
-    const names = (await client.topics.list({ connectionId }, { signal })).map(({ name }) => name)
+    const names = (await client.topics.list({ connectionId, omitsOwners: true }, { signal })).map(
+      ({ name }) => name,
+    )
     if (names.includes(topic)) throw error
     const nearestName = findNearestName(topic, names)
     const suggestion = nearestName === null ? '' : ` Did you mean ${nearestName}?`

@@ -157,7 +157,7 @@ export function openRegistry({ access, connectionId }: LiveCluster): RegistryRea
 }
 
 const readTopics: Reader = async ({ access, services, connectionId, context }, state, isSelected) => {
-  const allTopics = await services.topics.list({ connectionId }, context)
+  const allTopics = await services.topics.list({ connectionId, omitsOwners: true }, context)
   const topics = allTopics.filter(({ name }) => isSelected(name))
   state.serviceTopics = allTopics.map(({ name }) => name).filter((name) => findOwnerByName(name) !== null)
   const { counts, warnings } = await readReplicaCounts(access.client(connectionId), topics, context.signal)

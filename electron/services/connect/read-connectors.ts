@@ -12,7 +12,8 @@ import {
   ConnectorHistory,
   type ConnectWorker,
 } from '#contract/connect'
-import { ConfigReply, connectorPath, StatusReply } from '../shared/connect/connect-client.ts'
+import type { ConnectClient } from '../shared/connect/connect-client.ts'
+import { connectorPath, InfoReply } from '../shared/connect/connect-client.ts'
 import type { ConnectCall } from './connect-call.ts'
 import { explainFailure } from './explain-failure.ts'
 import { readSinkLags } from './read-sink-lags.ts'
@@ -21,9 +22,6 @@ const UNKNOWN_LAG = approximate(
   'unknown',
   'The offsets of the sink could not be read, so it is not known whether it keeps up.',
 )
-
-const Info = z.object({ config: ConfigReply, type: z.string().nullish() })
-const Expanded = z.record(z.string(), z.object({ info: Info.optional(), status: StatusReply.optional() }))
 
 const LoupeTasks = z.array(
   z.object({
@@ -54,19 +52,21 @@ export async function readConnectors(
   const { rest } = call
   const readOne = async (connector: string) => ({
     [connector]: {
-      info: await rest.request(Info, { path: connectorPath(connector) }),
+      info: await rest.request(InfoReply, { path: connectorPath(connector) }),
       status: (await rest.readStatus(connector)) ?? undefined,
     },
   })
   const [worker, entries] = await Promise.all([
     rest.describeWorker(),
-    name === null ? rest.request(Expanded, { path: 'connectors?expand=info&expand=status' }) : readOne(name),
+    name === null ? rest.readAll() : readOne(name),
   ])
-  await call.connect.loadTypes(
-    rest,
-    Object.values(entries).map(({ info }) => info?.config),
-  )
-  const extras = worker.isLoupe ? await rest.request(LoupeTasks, { path: 'loupe/tasks' }) : null
+  const [extras] = await Promise.all([
+    worker.isLoupe ? rest.request(LoupeTasks, { path: 'loupe/tasks' }) : null,
+    call.connect.loadTypes(
+      rest,
+      Object.values(entries).map(({ info }) => info?.config),
+    ),
+  ])
   const connectors = Object.entries(entries)
     .map(([each, entry]) =>
       toConnector(call, {
@@ -113,7 +113,10 @@ export async function readHistory(
 
 function toConnector(
   { connect, address }: ConnectCall,
-  entry: z.output<typeof Expanded>[string] & { name: string; extras: z.output<typeof LoupeTasks> | null },
+  entry: Awaited<ReturnType<ConnectClient['readAll']>>[string] & {
+    name: string
+    extras: z.output<typeof LoupeTasks> | null
+  },
 ): Connector {
   const { name, info, status, extras } = entry
   const config = info?.config ?? {}

@@ -68,7 +68,7 @@ export function createFlowService(dependencies: FlowDependencies): AppServices['
     const { connect, mirror, ksql, transactions } = services()
     const [observed, topics, traffic, topologies, producers, queries, connectors] = await Promise.all([
       dependencies.findLab(connectionId)?.clients.list(),
-      services().topics.list({ connectionId, isPoll: true }, { signal: callSignal }),
+      services().topics.list({ connectionId, isPoll: true, omitsOwners: true }, { signal: callSignal }),
       readTraffic(connectionId, callSignal),
       topologySources.get({ key, round, what: 'Topologies' }, async (signal) => {
         const groups = await readStreamsGroups(client, signal)

@@ -27,7 +27,13 @@ it('says that kafka.lag_history can miss a peak', async () => {
     groups: { list: async () => ({ groups: [{ groupId: 'billing' }], caveats: [] }) },
     history: { group: async () => ({ points: [{ timeMs: 0, lagRecords: 686 }] }) },
   }
-  const context = Object.assign(Object.create(null), { services, addCaveat, connectionId: 'local', nowMs: 0 })
+  const context = Object.assign(Object.create(null), {
+    services,
+    addCaveat,
+    connectionId: 'local',
+    nowMs: 0,
+    valuesOf: () => null,
+  })
   await KAFKA_TABLES.find(({ name }) => name === 'lag_history')?.readRows(context)
   expect(addCaveat.mock.calls).toMatchObject([[{ message: expect.stringContaining('a peak can be higher') }]])
 })

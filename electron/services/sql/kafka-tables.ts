@@ -1,41 +1,12 @@
 /** The `kafka.*` SQL tables, which expose the state of a cluster. To add a table, add an entry to `KAFKA_TABLES`. */
 
-import type { AppServices } from '#contract'
-import {
-  advice,
-  type Caveat,
-  incomplete,
-  type ListSubject,
-  selectCaveats,
-  toFailureCaveat,
-} from '#contract/caveat'
-import type { CallContext } from '#contract/define'
-import { AppError } from '#contract/errors'
+import { advice, incomplete, type ListSubject, selectCaveats } from '#contract/caveat'
 import { numberOf } from '#contract/figure'
 import { resolveMetricDefinition } from '#contract/metric-catalog'
-import { type ConnectionId, withoutVariant } from '#contract/values'
+import { withoutVariant } from '#contract/values'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
-
-export interface TableContext extends CallContext {
-  readonly services: Pick<
-    AppServices,
-    | 'access'
-    | 'acls'
-    | 'brokers'
-    | 'connections'
-    | 'groups'
-    | 'history'
-    | 'messages'
-    | 'metrics'
-    | 'schemas'
-    | 'topics'
-  >
-  readonly connectionId: ConnectionId
-  readonly nowMs: number
-  readonly addCaveat: (caveat: Caveat) => void
-}
-
-type Rows = readonly (readonly unknown[])[]
+import { readConfigRows, readGroupOffsetRows, readPartitionRows } from './read-state-rows.ts'
+import type { NameColumn, Rows, TableContext } from './table-context.ts'
 
 export interface KafkaTable {
   readonly name: string
@@ -48,6 +19,8 @@ export interface KafkaTable {
 
 const MAX_PARALLEL_REQUESTS = 8
 const NAMES_PER_REQUEST = 200
+/** More batches would wait behind each other on the same connection, and could exceed their timeouts there. */
+const MAX_PARALLEL_BATCHES = 4
 const HISTORY_WINDOW_MS = 24 * 3_600_000
 const LAG_HISTORY_POINTS = 720
 
@@ -68,12 +41,11 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       error: 'VARCHAR',
     },
     readRows: async (context) =>
-      readRowsInBatches(await listTopics(context), async (topics) => {
+      readRowsInBatches(await listTopics(context, 'topic'), async (topics) => {
         const { services, connectionId, signal } = context
-        const stats = await services.topics.stats(
-          { connectionId, names: topics.map(({ name }) => name) },
-          { signal },
-        )
+        const stats = ['records', 'size_bytes', 'cleanup_policy', 'error'].some(context.needs)
+          ? await services.topics.stats({ connectionId, names: topics.map(({ name }) => name) }, { signal })
+          : []
         // An upper bound is what the column means. Any other doubt comes from partitions that were not read.
         for (const { name, records } of stats)
           if (records.kind === 'atLeast' || records.kind === 'unknown')
@@ -112,23 +84,7 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       error: 'VARCHAR',
     },
     readRows: async (context) =>
-      readRowsPerResource(context, await listTopicNames(context), async (name) => {
-        const { partitions } = await withCaveatsAdded(
-          context,
-          context.services.topics.get({ connectionId: context.connectionId, name }, context),
-        )
-        return partitions.map((entry) => [
-          name,
-          entry.partition,
-          entry.leaderId,
-          entry.replicas,
-          entry.inSyncReplicas,
-          entry.startOffset,
-          entry.endOffset,
-          entry.sizeBytes,
-          entry.error,
-        ])
-      }),
+      readRowsInBatches(await listTopicNames(context, 'topic'), (names) => readPartitionRows(context, names)),
   },
   {
     name: 'configs',
@@ -141,30 +97,19 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       source: 'VARCHAR',
     },
     readRows: async (context) => {
-      const { services, connectionId } = context
-      const { brokers } = await services.brokers.summary({ connectionId }, context)
-      const topicRows = await readRowsPerResource(context, await listTopicNames(context), async (name) =>
-        (await services.topics.configs({ connectionId, name }, context)).map((entry) => [
-          'topic',
-          name,
-          entry.name,
-          entry.value,
-          entry.source,
-        ]),
+      const { client, signal } = context
+      const listNames = {
+        topic: () => listTopicNames(context, 'resource'),
+        broker: async () => {
+          const { brokers } = await client.admin.describeCluster({ signal })
+          return brokers.map(({ brokerId }) => String(brokerId)).filter(isSelected(context, 'resource'))
+        },
+      }
+      const types = (['topic', 'broker'] as const).filter(isSelected(context, 'resource_type'))
+      const rows = types.map(async (type) =>
+        readRowsInBatches(await listNames[type](), (names) => readConfigRows(context, type, names)),
       )
-      const brokerRows = await readRowsPerResource(
-        context,
-        brokers.map(({ id }) => String(id)),
-        async (id) =>
-          (await services.brokers.configs({ connectionId, brokerId: Number(id) }, context)).map((entry) => [
-            'broker',
-            id,
-            entry.name,
-            entry.value,
-            entry.source,
-          ]),
-      )
-      return [...topicRows, ...brokerRows]
+      return (await Promise.all(rows)).flat()
     },
   },
   {
@@ -206,27 +151,26 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       topics: 'VARCHAR[]',
       lag: 'BIGINT',
     },
-    readRows: (context) =>
-      readRowsPerGroup(
-        context,
-        async (groupId) => {
-          const group = await withCaveatsAdded(
-            context,
-            context.services.groups.get({ connectionId: context.connectionId, groupId }, context),
-          )
+    readRows: async (context) =>
+      readRowsInBatches(await listGroups(context), async (groups) => {
+        const { services, connectionId, signal } = context
+        const groupIds = groups.map(({ groupId }) => groupId)
+        const summaries = ['members', 'topics', 'lag'].some(context.needs)
+          ? await services.groups.summaries({ connectionId, groupIds }, { signal })
+          : []
+        summaries.flatMap(({ caveats }) => caveats).forEach(context.addCaveat)
+        return groups.map(({ groupId, kind, state }, index) => {
+          const summary = summaries[index]
           return [
-            [
-              groupId,
-              group.kind,
-              group.state,
-              group.members.length,
-              [...new Set(group.partitions.map(({ topic }) => topic))],
-              numberOf(group.lag),
-            ],
+            groupId,
+            kind,
+            state,
+            summary?.memberCount,
+            summary?.error === null ? summary.topics : null,
+            numberOf(summary?.lag),
           ]
-        },
-        (groupId) => [[groupId, null, null, null, null, null]],
-      ),
+        })
+      }),
   },
   {
     name: 'group_offsets',
@@ -239,21 +183,13 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       end_offset: 'BIGINT',
       lag: 'BIGINT',
     },
-    readRows: (context) =>
-      readRowsPerGroup(context, async (groupId) => {
-        const { partitions } = await withCaveatsAdded(
+    readRows: async (context) =>
+      readRowsInBatches(await listGroups(context), (groups) =>
+        readGroupOffsetRows(
           context,
-          context.services.groups.get({ connectionId: context.connectionId, groupId }, context),
-        )
-        return partitions.map((entry) => [
-          groupId,
-          entry.topic,
-          entry.partition,
-          entry.committedOffset,
-          entry.endOffset,
-          entry.lagRecords,
-        ])
-      }),
+          groups.map(({ groupId }) => groupId),
+        ),
+      ),
   },
   {
     name: 'lag_history',
@@ -266,32 +202,34 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       read_per_second: 'DOUBLE',
       written_per_second: 'DOUBLE',
     },
-    readRows: (context) =>
-      readRowsPerGroup(context, async (groupId) => {
-        const { services, connectionId, nowMs } = context
-        const { points } = await services.history.group(
-          {
-            connectionId: withoutVariant(connectionId),
-            groupId,
-            partition: null,
-            fromMs: nowMs - HISTORY_WINDOW_MS,
-            toMs: nowMs,
-            pointCount: LAG_HISTORY_POINTS,
-          },
-          context,
-        )
-        if (points.some(({ lagRecords }) => lagRecords !== null))
-          context.addCaveat(advice('Each row has the last lag of 2 minutes, so a peak can be higher.'))
-        return points
-          .filter(({ lagRecords }) => lagRecords !== null)
-          .map((entry) => [
-            groupId,
-            new Date(entry.timeMs).toISOString(),
-            entry.lagRecords,
-            entry.readPerSecond,
-            entry.writtenPerSecond,
-          ])
-      }),
+    readRows: async (context) =>
+      (
+        await inParallel(await listGroups(context), MAX_PARALLEL_REQUESTS, async ({ groupId }) => {
+          const { services, connectionId, nowMs } = context
+          const { points } = await services.history.group(
+            {
+              connectionId: withoutVariant(connectionId),
+              groupId,
+              partition: null,
+              fromMs: nowMs - HISTORY_WINDOW_MS,
+              toMs: nowMs,
+              pointCount: LAG_HISTORY_POINTS,
+            },
+            context,
+          )
+          if (points.some(({ lagRecords }) => lagRecords !== null))
+            context.addCaveat(advice('Each row has the last lag of 2 minutes, so a peak can be higher.'))
+          return points
+            .filter(({ lagRecords }) => lagRecords !== null)
+            .map((entry) => [
+              groupId,
+              new Date(entry.timeMs).toISOString(),
+              entry.lagRecords,
+              entry.readPerSecond,
+              entry.writtenPerSecond,
+            ])
+        })
+      ).flat(),
   },
   {
     name: 'metrics',
@@ -392,16 +330,6 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
   },
 ]
 
-/** Returns a result, and adds its caveats to those of the table. */
-async function withCaveatsAdded<Result extends { readonly caveats: readonly Caveat[] }>(
-  { addCaveat }: TableContext,
-  whenRead: Promise<Result>,
-): Promise<Result> {
-  const result = await whenRead
-  result.caveats.forEach(addCaveat)
-  return result
-}
-
 async function addHidden(
   { services, connectionId, signal, addCaveat }: TableContext,
   subjects: ListSubject[],
@@ -410,72 +338,41 @@ async function addHidden(
   caveats.forEach(addCaveat)
 }
 
-async function listTopics(context: TableContext) {
+function isSelected({ valuesOf }: TableContext, column: NameColumn): (name: string) => boolean {
+  const names = valuesOf(column)
+  return (name) => names?.includes(name) ?? true
+}
+
+/** `column` contains the names of the topics. */
+async function listTopics(context: TableContext, column: NameColumn) {
   const { services, connectionId, signal } = context
   const [topics] = await Promise.all([
-    services.topics.list({ connectionId }, { signal }),
+    services.topics.list({ connectionId, omitsOwners: true }, { signal }),
     addHidden(context, ['topics']),
   ])
-  return topics
+  return topics.filter(({ name }) => isSelected(context, column)(name))
 }
 
-async function listTopicNames(context: TableContext): Promise<string[]> {
-  return (await listTopics(context)).map(({ name }) => name)
+async function listTopicNames(context: TableContext, column: NameColumn): Promise<string[]> {
+  return (await listTopics(context, column)).map(({ name }) => name)
 }
 
-async function readRowsPerGroup(
-  context: TableContext,
-  readRows: (groupId: string) => Promise<Rows>,
-  toUnknownRows?: (groupId: string) => Rows,
-): Promise<Rows> {
-  const { groups, caveats } = await context.services.groups.list(
-    { connectionId: context.connectionId },
-    context,
-  )
+async function listGroups(context: TableContext) {
+  const { services, connectionId, signal } = context
+  const [{ groups, caveats }] = await Promise.all([
+    services.groups.list({ connectionId, omitsOwners: true }, { signal }),
+    addHidden(context, ['topics']),
+  ])
   caveats.forEach(context.addCaveat)
-  await addHidden(context, ['topics'])
-  return readRowsPerResource(
-    context,
-    groups.map(({ groupId }) => groupId),
-    readRows,
-    toUnknownRows,
-  )
-}
-
-/** Reads the rows of each named resource. One that cannot be read gets `toUnknownRows`, and the result a caveat. */
-async function readRowsPerResource(
-  context: TableContext,
-  names: readonly string[],
-  readRows: (name: string) => Promise<Rows>,
-  toUnknownRows: (name: string) => Rows = () => [],
-): Promise<Rows> {
-  const errors: AppError[] = []
-  const rows = await inParallel(names, MAX_PARALLEL_REQUESTS, (name) =>
-    readRows(name).catch((error: unknown) => {
-      if (context.signal.aborted || !(error instanceof AppError)) throw error
-      errors.push(error)
-      return error.code === 'not-found' ? [] : toUnknownRows(name)
-    }),
-  )
-  // A resource that was deleted after the listing is not missing.
-  const failures = errors
-    .filter(({ code }) => code !== 'not-found')
-    .map((error) => toFailureCaveat(error, error.message))
-  const worst = failures.find(({ code }) => code === 'unreadable') ?? failures[0]
-  if (worst !== undefined)
-    context.addCaveat({
-      ...worst,
-      message: `The data of ${failures.length} of ${names.length} resources is missing. ${worst.message}`,
-    })
-  return rows.flat()
+  return groups.filter(({ groupId }) => isSelected(context, 'group_id')(groupId))
 }
 
 async function readRowsInBatches<Item>(
   items: readonly Item[],
   readRows: (batch: Item[]) => Promise<Rows>,
 ): Promise<Rows> {
-  const rows: Rows[number][] = []
-  for (let batchStart = 0; batchStart < items.length; batchStart += NAMES_PER_REQUEST)
-    rows.push(...(await readRows(items.slice(batchStart, batchStart + NAMES_PER_REQUEST))))
-  return rows
+  const batches = Array.from({ length: Math.ceil(items.length / NAMES_PER_REQUEST) }, (_, index) =>
+    items.slice(index * NAMES_PER_REQUEST, (index + 1) * NAMES_PER_REQUEST),
+  )
+  return (await inParallel(batches, MAX_PARALLEL_BATCHES, readRows)).flat()
 }

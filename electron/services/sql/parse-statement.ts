@@ -30,6 +30,7 @@ import {
   tableNodes,
   usedValueFields,
 } from './syntax-tree.ts'
+import { NAME_COLUMNS } from './table-context.ts'
 import type { ReadPaths } from './topic-content.ts'
 
 /** A table reference. `start` and `end` are positions in the text that `bindParameters` returns. */
@@ -50,6 +51,8 @@ export interface TableReference {
  */
 export interface ScanRequirements {
   readonly conditions: readonly Condition<string>[]
+  /** For a `kafka.*` table: its conditions with `=` or IN on one of `NAME_COLUMNS`. */
+  readonly nameConditions?: readonly Condition<string>[]
   readonly limit?: number | undefined
   /** The lower-case names of the value fields that the statement might use. Null for all fields. */
   readonly fields: readonly string[] | null
@@ -223,11 +226,16 @@ async function analyzeScanRequirements(
   const conditions: Condition<string>[] = []
   for (const condition of findPushdownConditions(root, table))
     conditions.push(...(await evaluateOperands(condition, context)))
+  const nameConditions: Condition<string>[] = []
+  if (/(^|\.)kafka\.\w+$/i.test(table.qualified_name?.path?.join('.') ?? ''))
+    for (const condition of findPushdownConditions(root, table, NAME_COLUMNS))
+      if (condition.operator === 'in') nameConditions.push(...(await evaluateOperands(condition, context)))
   const limit = findPushdownLimit(root, table)
   const fields = usedValueFields(root)
   const location = conditions.at(-1)?.location ?? limit?.node.query_location
   return {
     conditions,
+    nameConditions,
     limit: limit && (await areAllScalarFunctions(limit.functionNames, context)) ? limit.count : undefined,
     fields,
     paths: listReadPaths(root),
@@ -295,7 +303,9 @@ export async function parseToSyntaxTree(
  * for a value that `planScan` cannot compare in the same way as DuckDB.
  */
 const OPERAND_CAST_BY_COLUMN: Readonly<Record<string, string>> = {
-  _key: "CASE WHEN typeof(v) = 'VARCHAR' THEN v END",
+  ...Object.fromEntries(
+    ['_key', ...NAME_COLUMNS].map((name) => [name, "CASE WHEN typeof(v) = 'VARCHAR' THEN v END"]),
+  ),
   _partition: 'CASE WHEN v::DOUBLE = v::BIGINT THEN v::BIGINT END',
   _offset: 'CASE WHEN v::DOUBLE = v::BIGINT THEN v::BIGINT END',
   _timestamp: 'epoch_ms(v::TIMESTAMPTZ)',

@@ -9,11 +9,12 @@ import { ConnectionId, fromAssistantId } from '#contract/values'
 import type { EditedText } from './edited-text.ts'
 import type { FileSource, RunCall } from './engine-contract.ts'
 import { avoidOuterPartitions } from './folder-partitions.ts'
-import { KAFKA_TABLES, type KafkaTable, type TableContext } from './kafka-tables.ts'
+import { KAFKA_TABLES, type KafkaTable } from './kafka-tables.ts'
 import { CSV_FILE_PATTERN, describeGuessedTypes, type TextFileSource } from './load-file.ts'
 import type { ParsedStatement, ScanRequirements, TableReference } from './parse-statement.ts'
 import { buildReaderCall } from './reader-options.ts'
 import { errorAt, suggestName } from './sql-errors.ts'
+import type { TableContext } from './table-context.ts'
 
 export const DATA_FILE_PATTERN = /\.(parquet|csv|tsv|json|jsonl|ndjson)(\.(gz|zst))?$/i
 
@@ -23,7 +24,7 @@ export interface TopicTable {
   readonly topicId: string | null
   readonly requirements: ScanRequirements
 }
-type Table = TopicTable | { readonly connectionId: ConnectionId; readonly state: KafkaTable }
+type Table = TopicTable | (Pick<TopicTable, 'connectionId' | 'requirements'> & { readonly state: KafkaTable })
 
 interface ResolvedTables {
   readonly tables: ReadonlyMap<string, Table>
@@ -174,9 +175,11 @@ async function findTable(tableReference: TableReference, context: ResolveContext
   const connectionId = ConnectionId.parse(namedConnection?.id ?? context.connectionId)
   const names = namedConnection === undefined ? tableReference.names : rest
   const state = findKafkaTable(names)
-  if (state !== undefined) return { connectionId, state }
+  if (state !== undefined) return { connectionId, state, requirements: tableReference.requirements }
   const name = names.join('.')
-  const topics = await context.outlast(connectionId, () => services.topics.list({ connectionId }, context))
+  const topics = await context.outlast(connectionId, () =>
+    services.topics.list({ connectionId, omitsOwners: true }, context),
+  )
   // The list of a large remote cluster can be some seconds old. Without the topic, the error below explains more.
   const topic =
     findByName(topics, name) ??

@@ -52,13 +52,13 @@ import {
   type SqlLimits,
   type TopicSource,
 } from './engine-contract.ts'
-import type { TableContext } from './kafka-tables.ts'
 import { KAFKA_TABLES } from './kafka-tables.ts'
 import { bindParameters } from './parse-statement.ts'
 import { discardFileChunks, listFiles, readQueries, writeFileChunk, writeQuery } from './query-files.ts'
 import { DATA_FILE_PATTERN, resolveTables, type TopicTable } from './resolve-tables.ts'
 import { RunHistory } from './run-history.ts'
 import { withSqlErrors } from './sql-errors.ts'
+import { describeNeeds, type TableContext } from './table-context.ts'
 import { SIZE_COLUMN_PATTERN } from './topic-content.ts'
 
 const DEFAULT_LIMITS: SqlLimits = {
@@ -414,13 +414,15 @@ export class SqlService {
           caveats.length = 0
           return table.state.readRows({
             ...context,
+            ...describeNeeds(table.requirements),
+            client: this.#dependencies.access.client(table.connectionId),
             services: services(),
             connectionId: table.connectionId,
             nowMs: clock.nowMs(),
             addCaveat,
           })
         })
-        sources[view] = { columns: table.state.columns, rows, caveats }
+        sources[view] = { columns: table.state.columns, rows, caveats: mergeCaveats(caveats) }
       } else {
         sources[view] = withSizes(
           scope === 'snapshot'

@@ -198,11 +198,14 @@ export function usedValueFields(root: SyntaxNode): string[] | null {
       node.type === 'PIVOT'
     )
       return null
-    if (aliases.some((alias) => recordColumnName(node, alias, true) !== null)) continue
+    if (aliases.some((alias) => findColumn(node, RECORD_COLUMN_NAMES, { alias, isOnlyTable: true }) !== null))
+      continue
     for (const name of [...path, ...(node.using_columns ?? [])]) fields.add(name.toLowerCase())
   }
   return [...fields]
 }
+
+const RECORD_COLUMN_NAMES = RECORD_COLUMNS.map(({ name }) => name)
 
 /** Returns the lower-case paths of a statement. A path can start with the alias of a table. */
 export function listReadPaths(root: SyntaxNode): ReadPaths {
@@ -213,8 +216,12 @@ export function listReadPaths(root: SyntaxNode): ReadPaths {
   return [...new Map(paths.map((path) => [JSON.stringify(path), path])).values()]
 }
 
-/** Returns the WHERE conditions that test a record metadata column, such as `_key` or `_offset`. */
-export function findPushdownConditions(root: SyntaxNode, table: SyntaxNode): Condition<SyntaxNode>[] {
+/** Returns the WHERE conditions that test one of `columns`. By default, these are the metadata columns of a record. */
+export function findPushdownConditions(
+  root: SyntaxNode,
+  table: SyntaxNode,
+  columns: readonly string[] = RECORD_COLUMN_NAMES,
+): Condition<SyntaxNode>[] {
   const selectNode = allNodes(root).find((node) => pushdownTables(node.from_table).includes(table))
   if (!selectNode?.where_clause || selectNode.sample || table.column_name_alias?.length) return []
   const toConditions = (
@@ -222,7 +229,9 @@ export function findPushdownConditions(root: SyntaxNode, table: SyntaxNode): Con
     operator: Operator,
     operands: readonly (SyntaxNode | undefined)[],
   ) => {
-    const column = operand && recordColumnName(operand, aliasOf(table), selectNode.from_table === table)
+    const column =
+      operand &&
+      findColumn(operand, columns, { alias: aliasOf(table), isOnlyTable: selectNode.from_table === table })
     const values = operands.filter((value) => value !== undefined)
     return column && values.every(isConstant)
       ? [{ column, operator, values, location: operand.query_location ?? 0 }]
@@ -305,12 +314,13 @@ function aliasOf(table: SyntaxNode): string {
   return (table.alias || table.table_name || '').toLowerCase()
 }
 
-function recordColumnName(node: SyntaxNode, alias: string, isOnlyTable: boolean): string | null {
+function findColumn(
+  node: SyntaxNode,
+  names: readonly string[],
+  { alias, isOnlyTable }: { readonly alias: string; readonly isOnlyTable: boolean },
+): string | null {
   const path = node.column_names?.join('.').toLowerCase()
-  return (
-    RECORD_COLUMNS.find(({ name }) => path === `${alias}.${name}` || (isOnlyTable && path === name))?.name ??
-    null
-  )
+  return names.find((name) => path === `${alias}.${name}` || (isOnlyTable && path === name)) ?? null
 }
 
 function isConstant(expression: SyntaxNode): boolean {

@@ -49,6 +49,8 @@ export interface Job {
   /** A text of the right output. */
   readonly expected: string
   readonly facts: Facts
+  /** The requests for each page of 200 topics or groups, if the job reads facts of all. */
+  readonly pageRequests?: number
   /** The file that receives the output. */
   readonly saveAs?: string
   /** The name of a job that must have run before. */
@@ -148,8 +150,8 @@ function listReads({ topicCount, recordCount }: ClusterSize): Job[] {
   const [topic, group] = [topicAt(topicCount - 1), groupAt(topicCount / 4 - 1)]
   const sum = String(range(recordCount).reduce((total, id) => total + orderAt(id).amount, 0))
   const last = `order-${recordCount - 1}`
-  const sql = (text: string, facts: Facts, expected: string) =>
-    command(['sql', text, '--format', 'csv'], facts, expected, { name: `sql ${text}` })
+  const sql = (text: string, facts: Facts, expected: string, more: Partial<Job> = {}) =>
+    command(['sql', text, '--format', 'csv'], facts, expected, { name: `sql ${text}`, ...more })
   return [
     command('topics list', 'topics', topic),
     command('topics describe orders-json', 'topic', 'orders-json'),
@@ -185,9 +187,10 @@ function listReads({ topicCount, recordCount }: ClusterSize): Job[] {
     command('trace order-20 --topic orders-json --topic orders-avro', 'json', 'orders-avro', {
       name: 'trace in two topics',
     }),
-    sql('SELECT * FROM kafka.topics', 'partitions', topic),
+    sql('SELECT * FROM kafka.topics', 'partitions', topic, { pageRequests: 6 }),
     sql('SELECT topic FROM kafka.topics', 'topics', topic),
-    sql('SELECT * FROM kafka.partitions', 'partitions', topic),
+    sql('SELECT * FROM kafka.partitions', 'partitions', topic, { pageRequests: 4 }),
+    sql("SELECT * FROM kafka.partitions WHERE topic = 'orders-json'", 'topic', 'orders-json'),
     sql("SELECT * FROM kafka.configs WHERE name = 'retention.ms'", 'configs', topic),
     sql('SELECT * FROM kafka.groups', 'groups', group),
     sql('SELECT * FROM kafka.group_offsets', 'groups', group),

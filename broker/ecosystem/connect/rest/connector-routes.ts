@@ -114,6 +114,9 @@ export async function typeOfConnector(worker: ConnectWorker, name: string): Prom
 async function listConnectors(worker: ConnectWorker, expansions: readonly string[]): Promise<object> {
   const names = worker.parts.topics.connectorNames()
   if (expansions.length === 0) return names
+  // Java has no such expansion, and needs a request for the topics of each connector.
+  const { topics } = worker.parts
+  if (expansions.includes('topics')) await topics.statuses.catchUp()
   const entries = names.map(async (name) => {
     const [status, info] = await Promise.all([describeStatus(worker, name), describeConnector(worker, name)])
     return [
@@ -121,6 +124,9 @@ async function listConnectors(worker: ConnectWorker, expansions: readonly string
       {
         ...(expansions.includes('status') ? { status } : {}),
         ...(expansions.includes('info') ? { info } : {}),
+        ...(expansions.includes('topics')
+          ? { topics: topics.activeTopicsOf(name).map(([topic]) => topic) }
+          : {}),
       },
     ]
   })

@@ -42,6 +42,18 @@ export const ConfigReply = z
       ),
   )
 
+export const InfoReply = z.object({ config: ConfigReply, type: z.string().nullish() })
+
+/** A connector that is being created or deleted can lack a part. */
+const AllConnectors = z.record(
+  z.string(),
+  z.object({
+    info: InfoReply.optional(),
+    status: StatusReply.optional(),
+    topics: z.array(z.string()).optional(),
+  }),
+)
+
 export interface ConnectEndpoint extends HttpEndpoint {
   /** True for the runtime in this app, which resolves `${loupe:NAME}` itself. */
   readonly isBuiltIn?: boolean
@@ -107,6 +119,14 @@ export class ConnectClient {
     const Reply = z.object({ version: z.string(), commit: z.string() })
     const { version, commit } = await this.request(Reply, { path: '' })
     return { url: this.endpoint.url, version, isLoupe: commit === 'loupe' }
+  }
+
+  /** Reads all connectors with one request. Only Loupe's worker adds `topics`; Java ignores that expansion. */
+  readAll(
+    expansions: readonly ('status' | 'topics')[] = ['status'],
+  ): Promise<z.output<typeof AllConnectors>> {
+    const query = ['info', ...expansions].map((name) => `expand=${name}`).join('&')
+    return this.request(AllConnectors, { path: `connectors?${query}` })
   }
 
   /** Returns the settings that are explicitly null, which `readConfig` leaves out. */

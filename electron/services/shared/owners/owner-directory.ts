@@ -1,4 +1,5 @@
 /** Adds the owners to lists of topics and groups. It starts no service, and a slow one holds no list up for long. */
+import { BoundedCache } from '#broker/base/bounded-cache'
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import type { OwnerLabel } from '#contract/topics'
@@ -16,10 +17,11 @@ import {
 import { readOwnerFacts } from './read-owner-facts.ts'
 import { findRunningServices, type ServiceSources } from './running-services.ts'
 
-/** The facts cost two requests for each connector. A list whose length changes reads them at once. */
+/** On a Java worker, the facts cost a request for each source connector. A list whose length changes reads them at once. */
 const MAX_AGE_MS = 30_000
 /** Longer than the longest time between two polls of a list. */
 const MAX_UNUSED_MS = 660_000
+const MAX_LISTS = 200
 const NO_FACTS: OwnerFacts = { groups: [], connectors: [], queries: [], workers: [] }
 
 interface DirectorySources extends ServiceSources {
@@ -32,11 +34,13 @@ interface DirectorySources extends ServiceSources {
 
 export class OwnerDirectory {
   readonly #sources: DirectorySources
-  readonly #recentOwners: SlowSources<ReadonlyMap<string, Owner | null>>
+  readonly #recentFacts: SlowSources<OwnerFacts & { readonly streamsTopics: readonly string[] }>
+  /** The latest length of each list, and how often it has changed. */
+  readonly #lengths = new BoundedCache<string, { length: number | null; changeCount: number }>(MAX_LISTS)
 
   constructor(sources: DirectorySources) {
     this.#sources = sources
-    this.#recentOwners = new SlowSources({ ...sources, maxAgeMs: MAX_AGE_MS, maxUnusedMs: MAX_UNUSED_MS })
+    this.#recentFacts = new SlowSources({ ...sources, maxAgeMs: MAX_AGE_MS, maxUnusedMs: MAX_UNUSED_MS })
   }
 
   /** Reads the facts now, for a decision that must not rest on old ones. */
@@ -53,52 +57,57 @@ export class OwnerDirectory {
 
   withTopicOwners(service: AppServices['topics']): AppServices['topics'] {
     const list: typeof service.list = async (input, context) => {
-      const { connectionId } = input
-      const topics = await service.list(input, context)
-      const owners = await this.#find(connectionId, `topics ${topics.length}`, async (signal) => {
-        const facts = await this.read(connectionId, signal)
-        return topics.map(({ name }) => [name, findTopicOwner(name, facts)])
-      })
-      return topics.map((topic) =>
-        withOwner(topic, owners?.get(topic.name) ?? findTopicOwner(topic.name, NO_FACTS)),
-      )
+      const listing = service.list(input, context)
+      if (input.omitsOwners) return listing
+      const facts = (await this.#findFacts(input.connectionId, 'topics', listing)) ?? NO_FACTS
+      return (await listing).map((topic) => withOwner(topic, findTopicOwner(topic.name, facts)))
     }
     return { ...service, list }
   }
 
   withGroupOwners(service: AppServices['groups']): AppServices['groups'] {
-    const list: typeof service.list = async ({ connectionId }, context) => {
-      const listing = service.list({ connectionId }, context)
-      // Starting now saves a round trip. The read below reports a failure.
-      const view = this.#sources.access.peek(connectionId)
-      if (view?.link) view.metadata({ fresh: view.roundMs === 0, signal: context.signal }).catch(() => {})
+    const list: typeof service.list = async (input, context) => {
+      const listing = service.list(input, context)
+      if (input.omitsOwners) return listing
+      const whenListed = listing.then(({ groups }) => groups)
+      const facts = await this.#findFacts(input.connectionId, 'groups', whenListed)
       const { groups, ...rest } = await listing
-      const owners = await this.#find(connectionId, `groups ${groups.length}`, async (signal) => {
-        const facts = await this.read(connectionId, signal)
-        const { topics } = await this.#sources.access.client(connectionId).metadata({ signal })
-        const names = [...topics.keys()].filter((name) => STREAMS_TOPIC.test(name))
-        return groups.map(({ groupId }) => [groupId, findGroupOwner(groupId, facts, names)])
-      })
-      return { ...rest, groups: groups.map((group) => withOwner(group, owners?.get(group.groupId) ?? null)) }
+      const findOwner = (groupId: string) => facts && findGroupOwner(groupId, facts, facts.streamsTopics)
+      return { ...rest, groups: groups.map((group) => withOwner(group, findOwner(group.groupId))) }
     }
     return { ...service, list }
   }
 
-  async #find(
+  /** Reads the facts beside the list, and again if its length has changed. Returns null while they are unknown. */
+  async #findFacts(
     connectionId: ConnectionId,
-    list: string,
-    read: (signal: AbortSignal) => Promise<[string, Owner | null][]>,
+    list: 'topics' | 'groups',
+    listing: Promise<readonly unknown[]>,
   ) {
-    const round = this.#sources.access.peek(connectionId)?.roundNumber
-    return (
-      await this.#recentOwners.get(
-        { key: `${connectionId} ${list}`, round, what: 'Owners' },
-        async (signal) => ({
-          value: new Map(await read(signal)),
-          caveats: [],
-        }),
-      )
-    ).value
+    const { access } = this.#sources
+    const state = this.#lengths.getOrCreate(`${connectionId} ${list}`, () => ({
+      length: null,
+      changeCount: 0,
+    }))
+    const read = async (signal: AbortSignal) => {
+      const [facts, metadata] = await Promise.all([
+        this.read(connectionId, signal),
+        list === 'groups' ? access.client(connectionId).metadata({ signal }) : null,
+      ])
+      const streamsTopics = [...(metadata?.topics.keys() ?? [])].filter((name) => STREAMS_TOPIC.test(name))
+      return { value: { ...facts, streamsTopics }, caveats: [] }
+    }
+    const find = async () => {
+      const key = `${connectionId} ${list} ${state.changeCount}`
+      const round = access.peek(connectionId)?.roundNumber
+      return (await this.#recentFacts.get({ key, round, what: 'Owners', otherRead: listing }, read)).value
+    }
+    const [{ length }, facts] = await Promise.all([listing, find()])
+    const hasChanged = state.length !== null && state.length !== length
+    state.length = length
+    if (!hasChanged) return facts
+    state.changeCount += 1
+    return (await find()) ?? facts
   }
 }
 

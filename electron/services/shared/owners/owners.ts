@@ -83,25 +83,16 @@ export function findTopicOwner(topic: string, facts: OwnerFacts): Owner | null {
     (each) => each.topic === topic || (defaultOwner?.kind === 'sql' && containsId(topic, each.id)),
   )
   if (query !== undefined) return { kind: 'query', name: query.name, isInternal: query.topic !== topic }
-  const isNamedIn = (config: ConnectorConfig, setting: RegExp) =>
-    Object.entries(config).some(([key, value]) => value === topic && setting.test(key))
   const workerName =
-    facts.workers.find(({ config }) => isNamedIn(config, STATE_SETTING))?.name ??
+    facts.workers.find(({ config }) => listValues(config, STATE_SETTING).includes(topic))?.name ??
     findWorkerGroup(topic, facts)
   if (workerName !== undefined) return { kind: 'connect', name: workerName, isInternal: true }
 
   if (defaultOwner !== null) return defaultOwner
-  for (const { name, config, writtenTopics } of facts.connectors) {
-    const isMirror = /Mirror\w{1,100}Connector$/.test(config['connector.class'] ?? '')
-    const isInternal = isNamedIn(config, STATE_SETTING)
-    if (
-      isInternal ||
-      isNamedIn(config, OUTPUT_SETTING) ||
-      writtenTopics?.includes(topic) ||
-      hasOutputPrefix(topic, config)
-    )
-      return { kind: isMirror ? 'mirror' : 'connector', name, isInternal }
-  }
+  for (const { name, kind, stateTopics, outputTopics, hasPrefix } of connectorsOf(facts))
+    if (stateTopics.has(topic) || outputTopics.has(topic) || hasPrefix(topic))
+      return { kind, name, isInternal: stateTopics.has(topic) }
+
   if (/(^|\.)heartbeats$/.test(topic))
     return {
       kind: 'mirror',
@@ -158,19 +149,30 @@ function containsId(name: string, queryId: string): boolean {
 }
 
 /** Mirrors, Debezium and the JDBC source name their topics after a prefix. */
-function hasOutputPrefix(topic: string, config: ConnectorConfig): boolean {
+function toPrefixTest(config: ConnectorConfig): (topic: string) => boolean {
   const { 'connector.class': className = '', 'topic.prefix': prefix = '' } = config
-  if (className.endsWith('MirrorSourceConnector'))
-    return (
-      !config['replication.policy.class']?.includes('Identity') &&
-      topic.startsWith(
-        `${config['source.cluster.alias'] ?? 'source'}${config['replication.policy.separator'] ?? '.'}`,
-      )
-    )
-  return (
-    prefix !== '' &&
-    (className.includes('Jdbc') ? topic.startsWith(prefix) : `${topic}.`.startsWith(`${prefix}.`))
-  )
+  if (className.endsWith('MirrorSourceConnector')) {
+    if (config['replication.policy.class']?.includes('Identity')) return () => false
+    const start = `${config['source.cluster.alias'] ?? 'source'}${config['replication.policy.separator'] ?? '.'}`
+    return (topic) => topic.startsWith(start)
+  }
+  if (prefix === '') return () => false
+  const start = className.includes('Jdbc') ? prefix : `${prefix}.`
+  return (topic) => topic === prefix || topic.startsWith(start)
+}
+
+function listValues(config: ConnectorConfig, setting: RegExp): string[] {
+  return Object.entries(config).flatMap(([key, value]) => (setting.test(key) ? value : []))
+}
+
+function describeTopics({ name, config, writtenTopics = [] }: OwnerFacts['connectors'][number]) {
+  return {
+    name,
+    kind: /Mirror\w{1,100}Connector$/.test(config['connector.class'] ?? '') ? 'mirror' : 'connector',
+    stateTopics: new Set(listValues(config, STATE_SETTING)),
+    outputTopics: new Set([...listValues(config, OUTPUT_SETTING), ...writtenTopics]),
+    hasPrefix: toPrefixTest(config),
+  } as const
 }
 
 /** The group of an application that has been stopped for long has expired. */
@@ -185,6 +187,14 @@ function findWorkerGroup(topic: string, facts: OwnerFacts): string | undefined {
 
 /** A list asks about each of thousands of names. */
 const protocolMaps = new WeakMap<OwnerFacts, ReadonlyMap<string, string>>()
+
+const connectorLists = new WeakMap<OwnerFacts, readonly ReturnType<typeof describeTopics>[]>()
+
+function connectorsOf(facts: OwnerFacts): readonly ReturnType<typeof describeTopics>[] {
+  const connectors = connectorLists.get(facts) ?? facts.connectors.map(describeTopics)
+  connectorLists.set(facts, connectors)
+  return connectors
+}
 
 function protocolsOf(facts: OwnerFacts): ReadonlyMap<string, string> {
   const protocols =

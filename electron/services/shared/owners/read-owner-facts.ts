@@ -10,7 +10,7 @@ import { type ConnectClient, connectorPath } from '../connect/connect-client.ts'
 import { inParallel } from '../runtime/in-parallel.ts'
 import type { OwnerFacts } from './owners.ts'
 
-const MAX_PARALLEL_REQUESTS = 8
+const MAX_PARALLEL_REQUESTS = 32
 const TopicsReply = z.record(z.string(), z.object({ topics: z.array(z.string()) }))
 
 interface OwnerSources {
@@ -58,15 +58,14 @@ export async function readOwnerFacts({
 }
 
 async function readConnectors(rest: ConnectClient): Promise<OwnerFacts['connectors']> {
-  const names = await rest.request(z.array(z.string()), { path: 'connectors' })
-  return inParallel(names, MAX_PARALLEL_REQUESTS, async (name) => {
-    const config = (await rest.readConfig(name)) ?? {}
+  const connectors = Object.entries(await rest.readAll(['topics']))
+  return inParallel(connectors, MAX_PARALLEL_REQUESTS, async ([name, { info, topics }]) => {
+    const config = info?.config ?? {}
     const isSink =
       ('topics' in config || 'topics.regex' in config) && !config['connector.class']?.includes('Source')
+    if (isSink || topics !== undefined) return { name, config, writtenTopics: isSink ? [] : (topics ?? []) }
     // A worker can have topic tracking turned off.
-    const reply = isSink
-      ? null
-      : await rest.request(TopicsReply, { path: connectorPath(name, '/topics') }).catch(() => null)
+    const reply = await rest.request(TopicsReply, { path: connectorPath(name, '/topics') }).catch(() => null)
     return { name, config, writtenTopics: reply?.[name]?.topics ?? [] }
   })
 }

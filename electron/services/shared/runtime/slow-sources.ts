@@ -44,14 +44,20 @@ export class SlowSources<Value> {
 
   /**
    * `what` starts the sentence about a failure, for example `Connectors`. A source with a `round` is read only once in
-   * that round. Never rejects.
+   * that round. The limit of the wait starts after `otherRead`, which the caller makes at the same time. Never rejects.
    */
   async get(
     {
       key,
       what,
       round,
-    }: { readonly key: string; readonly what: string; readonly round?: number | undefined },
+      otherRead,
+    }: {
+      readonly key: string
+      readonly what: string
+      readonly round?: number | undefined
+      readonly otherRead?: Promise<unknown>
+    },
     read: (signal: AbortSignal) => Promise<WithCaveats<Value>>,
   ): Promise<WithCaveats<Value | null> & { readonly isLoading: boolean }> {
     const nowMs = this.#clock.monotonicMs()
@@ -73,6 +79,8 @@ export class SlowSources<Value> {
       entry.round = round
       const pendingRead = this.#refresh(entry, what, read)
       entry.pendingRead = pendingRead
+      // The caller reports the failure of its own read.
+      if (otherRead !== undefined) await Promise.race([pendingRead, otherRead.catch(() => {})])
       await new Promise<void>(
         (resolve) => void pendingRead.then(this.#clock.after(MAX_WAIT_MS, resolve)).then(resolve),
       )
