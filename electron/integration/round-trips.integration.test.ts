@@ -18,11 +18,17 @@ beforeAll(async () => {
 
 it.each(listJobs(LARGE))(
   'needs no more requests on a larger cluster: $name',
-  ({ name, pageRequests = 0 }) => {
-    const [small = 0, large = 0] = results.map((countsByJob) => {
+  ({ name, pageRequests = 0, routesPerSchemaId = [] }) => {
+    const [small = 0, large = 0] = results.map((countsByJob, index) => {
       const counts = countsByJob.get(name)
       expect(counts, String(counts)).toBeTypeOf('object')
-      return Object.values(counts ?? {}).reduce((sum, count) => sum + count, 0)
+      const idCount = [SMALL, LARGE][index]?.schemaIdCount ?? 0
+      let sum = 0
+      for (const [route, count] of Object.entries(counts ?? {})) {
+        if (routesPerSchemaId.includes(route)) expect(count, route).toBeLessThanOrEqual(idCount)
+        else sum += Number(count)
+      }
+      return sum
     })
     const requests = JSON.stringify(results[1]?.get(name))
     if (process.env['LOUPE_JOBS'] !== undefined)

@@ -179,6 +179,28 @@ export class FetchedBatches {
     return true
   }
 
+  /**
+   * Passes the unread records below `endOffset` to `visit` without consuming them, including aborted ones. Returns false if `visit`
+   * does. It skips old formats and damaged batches, which `read` reports.
+   */
+  peek(endOffset: number, visit: (record: RecordView) => boolean): boolean {
+    for (const batch of this.#batches) {
+      if ('isLegacy' in batch || batch.isControl || batch.lastOffset < this.#nextOffset) continue
+      if (batch.baseOffset >= endOffset) break
+      if (!isCrcValid(this.#bytes, batch)) continue
+      const decompressed =
+        batch === this.#openBatch?.batch ? this.#openBatch.records.view.bytes : this.#decompressed.get(batch)
+      try {
+        const records = new BatchRecordReader(this.#bytes, batch, { decompressed })
+        while (records.next() && records.view.offset < endOffset)
+          if (records.view.offset >= this.#nextOffset && !visit(records.view)) return false
+      } catch (error) {
+        if (!(error instanceof KafkaError)) throw error
+      }
+    }
+    return true
+  }
+
   /** Decompresses large batches on other cores, into at most `maxBytes`. Never rejects; `read` reports a damaged batch. */
   async decompressAhead(maxBytes: number): Promise<void> {
     let freeBytes = maxBytes

@@ -1,3 +1,4 @@
+import type { RecordView } from '../../wire/record.ts'
 import type { TopicPartition } from '../client-types.ts'
 import type {
   BatchFilter,
@@ -155,6 +156,11 @@ export class PartitionReader implements TopicPartition {
       }
     }
     if (this.isAtEnd) this.#bufferedResponses = []
+  }
+
+  /** Passes the buffered records to `visit` until it returns false, without moving the read position. */
+  peek(visit: (record: RecordView) => boolean): void {
+    for (const response of this.#bufferedResponses) if (!response.peek(this.#endOffset, visit)) return
   }
 
   /** Returns the buffered batches that `read` will reach last, each only once. Returns null if none are left. */

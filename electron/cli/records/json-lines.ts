@@ -2,16 +2,23 @@
 import { recordAsJson, type TextPayload, withJsonTopic } from '#contract/logic/records/record-text'
 import type { WholeRecord } from '#contract/messages'
 import { findOriginal, listSchemaIds } from '../../services/copy/files/original.ts'
+import { inParallel } from '../../services/shared/runtime/in-parallel.ts'
 import type { ClusterContext } from '../read-cluster.ts'
 
 type WholePayload = WholeRecord['key']
+
+interface CarriedSchema {
+  readonly topic: string
+  readonly id: ReturnType<typeof listSchemaIds>[number]
+}
+
+const MAX_PARALLEL_SCHEMAS = 64
 
 /** The records must come from a read with `includesBytes`. */
 export function createJsonFormatter({ client, connectionId, options }: ClusterContext, onlyTopic: string) {
   const carriedIds = new Set<string>()
   return async (records: readonly WholeRecord[]): Promise<string> => {
-    let lines = ''
-    for (const record of records) {
+    const entries = records.map((record) => {
       const { topic = onlyTopic, key, value, headers } = record
       const original = findOriginal(
         record,
@@ -22,12 +29,25 @@ export function createJsonFormatter({ client, connectionId, options }: ClusterCo
         },
         { format: 'ndjson', csvForm: 'raw' },
       )
-      const schemas = []
+      const newSchemas: CarriedSchema[] = []
       for (const id of original === null ? [] : listSchemaIds(original)) {
-        if (!carriedIds.has(`${topic}/${id}`))
-          schemas.push({ id, schema: await client.copy.schema({ connectionId, topic, id }, options) })
+        if (!carriedIds.has(`${topic}/${id}`)) newSchemas.push({ topic, id })
         carriedIds.add(`${topic}/${id}`)
       }
+      return { record, original, newSchemas }
+    })
+    const loadedSchemas = await inParallel(
+      entries.flatMap(({ newSchemas }) => newSchemas),
+      MAX_PARALLEL_SCHEMAS,
+      async ({ topic, id }) => ({
+        id,
+        schema: await client.copy.schema({ connectionId, topic, id }, options),
+      }),
+    )
+    let lines = ''
+    for (const { record, original, newSchemas } of entries) {
+      const { key, value, headers } = record
+      const schemas = loadedSchemas.splice(0, newSchemas.length)
       const line = recordAsJson({
         ...record,
         key: withTextField(key),

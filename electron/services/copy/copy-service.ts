@@ -19,6 +19,7 @@ import type { MaskingRules } from '#contract/settings'
 import { type ConnectionId, withoutVariant } from '#contract/values'
 import type { WorkspaceStore } from '../../store/workspace-store.ts'
 import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
+import type { SchemaCache } from '../shared/payloads/schema-decoders.ts'
 import { readTopicFormats } from '../shared/payloads/topic-formats.ts'
 import { APP_WORKERS } from '../shared/runtime/app-workers.ts'
 import { buildExportFilePath } from '../shared/runtime/export-file.ts'
@@ -58,6 +59,7 @@ export class CopyService {
   readonly #store: CopyStore
   readonly #stagedFiles: StagedFiles
   readonly #listeners = new Set<() => void>()
+  #schemasFor: SchemaCache | undefined
   #loadedCopies: Map<string, CopyJob> | null = null
   /** The SQL result that was staged last. Plans overlap while the user types. */
   #stagedResult: { readonly key: string; readonly filePath: Promise<string> } | null = null
@@ -111,9 +113,14 @@ export class CopyService {
       },
       schema: async ({ connectionId, topic, id }) => {
         // Imported here, because it loads all codecs.
-        const { openRegistrySchemas } = await import('./source-schemas.ts')
-        const schemas = openRegistrySchemas(this.#options.access.address(connectionId), topic)
-        if (schemas === null) throw new AppError('not-found', 'The connection has no schema registry.')
+        const [{ RegistrySchemas }, { createSchemaCache }] = await Promise.all([
+          import('./source-schemas.ts'),
+          import('../shared/payloads/schema-decoders.ts'),
+        ])
+        this.#schemasFor ??= createSchemaCache(this.#options.clock, null)
+        const decoders = this.#schemasFor(this.#options.access.address(connectionId))
+        if (decoders === null) throw new AppError('not-found', 'The connection has no schema registry.')
+        const schemas = new RegistrySchemas(decoders, topic, {})
         await schemas.load(id)
         return schemas.loadPortable(id)
       },

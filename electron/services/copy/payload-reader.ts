@@ -10,6 +10,7 @@ import { tryEncodeText } from '../shared/payloads/encode-text.ts'
 import { isUtf8, openOwnCodec } from '../shared/payloads/payload-format.ts'
 import type { PayloadWithDecoder } from '../shared/payloads/schema-matcher.ts'
 import type { DecodedPayload, PayloadPart, SchemaPayload } from '../shared/payloads/schema-payload.ts'
+import { SchemaPreloader, type UnreadRecords } from '../shared/payloads/schema-preloader.ts'
 import { DecodedRecord } from '../shared/records/decoded-record.ts'
 import { BadRecordError, LoadNeeded, PARTS } from './source-record.ts'
 import { encodeLike, type SourceSchemas } from './source-schemas.ts'
@@ -20,6 +21,8 @@ export class PayloadReader {
   readonly formats: PayloadFormats
   readonly #ignoreRules: readonly string[]
   readonly #decoded: DecodedRecord
+  readonly #preloader: SchemaPreloader | null
+  #lacksSchema = false
 
   #record: RecordView | null = null
 
@@ -35,6 +38,13 @@ export class PayloadReader {
     this.schemas = schemas
     this.formats = formats
     this.#decoded = new DecodedRecord({ ...formats, topic }, schemas)
+    this.#preloader = schemas && new SchemaPreloader({ formats: { ...formats, topic }, schemas })
+  }
+
+  /** If the last record lacked its schema, requests those of the next records too. */
+  preload(records: UnreadRecords): void {
+    if (this.#lacksSchema) this.#preloader?.preload(records)
+    this.#lacksSchema = false
   }
 
   /** @throws LoadNeeded; AppError if the registry does not answer, because no record may be skipped for that. */
@@ -42,6 +52,7 @@ export class PayloadReader {
     if (record === this.#record) return
     this.#record = null
     const missingId = this.#decoded.resolveSchemasOrGetMissingId(record)
+    this.#lacksSchema = missingId !== null
     if (missingId !== null) throw new LoadNeeded(async () => this.schemas?.load(missingId))
     for (const part of PARTS) {
       const decoder = this.#decoded.schemaOf(part)?.decoder

@@ -8,6 +8,7 @@ import type { CopyRule, CopySpec } from '#contract/copy'
 import { AppError, listChoices, refusal } from '#contract/errors'
 import type { MaskingRules } from '#contract/settings'
 import { type Allowance, allowChoice } from '#contract/write-plan'
+import type { UnreadRecords } from '../shared/payloads/schema-preloader.ts'
 import { LetterCases } from '../shared/records/letter-cases.ts'
 import { RecordMatcher } from '../shared/records/record-matcher.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
@@ -144,6 +145,12 @@ export class Pipeline<Output> {
       for (const record of records.slice(outcomes.length, outcomes.length + SLICE_RECORDS))
         outcomes.push(this.#processRecord(record))
     }
+    const unreadRecords: UnreadRecords = {
+      peek: (visit) =>
+        void records
+          .slice(outcomes.length)
+          .every((record) => record.details?.problem !== undefined || visit(record)),
+    }
     let lastLoad = { index: -1, count: 0 }
     while (outcomes.length < records.length) {
       try {
@@ -165,6 +172,7 @@ export class Pipeline<Output> {
           throw new AppError('timeout', 'The schema registry is too slow to load a schema.', {
             isRetriable: true,
           })
+        this.#payloads.preload(unreadRecords)
         await error.load()
       }
     }

@@ -15,7 +15,7 @@ import { LatestSchemas } from '../shared/payloads/latest-schemas.ts'
 import { type Registries, type SchemaDecoder, SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import type { PayloadWithDecoder, Schemas } from '../shared/payloads/schema-matcher.ts'
 import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
-import type { SchemaLoader } from '../shared/payloads/waiting-schemas.ts'
+import { forOneRead, type SchemaLoader } from '../shared/payloads/waiting-schemas.ts'
 import type { PortableSchema } from './portable-schema.ts'
 import { BadRecordError, LoadNeeded, PARTS } from './source-record.ts'
 
@@ -49,7 +49,7 @@ export function openRegistrySchemas(
     : null
 }
 
-class RegistrySchemas implements SourceSchemas {
+export class RegistrySchemas implements SourceSchemas {
   readonly topic: string
   readonly #decoders: SchemaDecoders
   readonly #loader: SchemaLoader
@@ -63,7 +63,7 @@ class RegistrySchemas implements SourceSchemas {
     topic: string,
     { skipsDeniedSubjects, hasDefaults }: RegistryOptions,
   ) {
-    this.#loader = hasDefaults ? new LatestSchemas(decoders, topic) : decoders
+    this.#loader = hasDefaults ? new LatestSchemas(forOneRead(decoders), topic) : forOneRead(decoders)
     this.#skippedStatuses = skipsDeniedSubjects ? [403] : []
     this.#decoders = decoders
     this.topic = topic
@@ -71,7 +71,9 @@ class RegistrySchemas implements SourceSchemas {
 
   find(id: SchemaIdOrGuid): SchemaDecoder | undefined {
     const decoder = this.#missingSchemas.get(id) ?? this.#loader.find(id)
-    if (decoder !== undefined || this.#missingSchemas.size < MAX_MISSING_SCHEMAS) return decoder
+    if (this.#missingSchemas.size < MAX_MISSING_SCHEMAS) return decoder
+    // Parallel loads can exceed the limit, and also that of `SchemaDecoders`.
+    if (decoder !== undefined && !('reason' in decoder && decoder.cause === 'outage')) return decoder
     return {
       reason: `Schema ${id} was not requested, because the registry lacks ${MAX_MISSING_SCHEMAS} other ids of this topic.`,
       cause: 'missing',
@@ -80,7 +82,7 @@ class RegistrySchemas implements SourceSchemas {
 
   serves = (id: SchemaIdOrGuid) => this.#decoders.serves(id)
 
-  findSubjects = (id: SchemaIdOrGuid) => this.#decoders.findSubjects(id)
+  findSubjects = (id: SchemaIdOrGuid) => this.#loader.findSubjects(id)
 
   async load(id: SchemaIdOrGuid): Promise<void> {
     const decoder = await this.#loader.load(id)

@@ -16,7 +16,8 @@ import type { RecordPreview, ScanRange } from '#contract/messages'
 import { AUTOMATIC_FORMATS } from '#contract/payload-formats'
 import { isDecoder } from '../shared/payloads/decoder-plugin.ts'
 import { LatestSchemas, readsValueFields } from '../shared/payloads/latest-schemas.ts'
-import { type SchemaLoader, waitForSchemas } from '../shared/payloads/waiting-schemas.ts'
+import { SchemaPreloader } from '../shared/payloads/schema-preloader.ts'
+import { forOneRead, type SchemaLoader, waitForSchemas } from '../shared/payloads/waiting-schemas.ts'
 import { DecodedRecord } from '../shared/records/decoded-record.ts'
 import { MaskedView } from '../shared/records/masked-view.ts'
 import { RecordMatcher } from '../shared/records/record-matcher.ts'
@@ -89,6 +90,7 @@ export class ScanRun {
   readonly #maskCopies = createCopyMasker()
   readonly #isInTimeRange: ReturnType<typeof compileTimeRange>
   readonly #schemas: SchemaLoader | null
+  readonly #preloader: SchemaPreloader | null
   readonly #decodedRecord: DecodedRecord
   readonly #onChange: () => void
   readonly #toRow: typeof toRecordRow
@@ -119,9 +121,12 @@ export class ScanRun {
     this.#isInTimeRange = compileTimeRange(input)
     const { schemas = null } = options
     const loader =
-      schemas !== null && input.waitsForRegistry
-        ? waitForSchemas(schemas, { signal, onWait: (reason) => (this.registryWait = reason) })
-        : schemas
+      schemas &&
+      forOneRead(
+        input.waitsForRegistry
+          ? waitForSchemas(schemas, { signal, onWait: (reason) => (this.registryWait = reason) })
+          : schemas,
+      )
     this.latestSchemas = loader && readsValueFields(input) ? new LatestSchemas(loader, input.topic) : null
     this.#schemas =
       this.latestSchemas ??
@@ -130,6 +135,9 @@ export class ScanRun {
         : loader)
     const formats = { ...(input.formats ?? AUTOMATIC_FORMATS), topic: input.topic }
     this.#decodedRecord = new DecodedRecord(formats, this.#schemas)
+    const maxRecords = this.#isBackward || isLive || this.#matcher.isFiltering ? undefined : input.limit
+    this.#preloader =
+      this.#schemas && new SchemaPreloader({ formats, schemas: this.#schemas, signal, maxRecords })
     this.#onChange = options.onChange
     this.#masker = options.masker ?? null
     const isAssistantSearch = options.isAssistant === true && this.#matcher.isFiltering
@@ -363,6 +371,7 @@ export class ScanRun {
       return hasTimeLeft()
     }
     cursor.reader.read(visit)
+    if (cursor.isWaitingForSchema) this.#preloader?.preload(cursor.reader)
   }
 
   #matchesMasked(record: MaskedView, partition: number): boolean {

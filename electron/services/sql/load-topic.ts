@@ -16,6 +16,7 @@ import { quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import { NEWEST_RECORD_COUNT, type SqlProgress, type SqlScope } from '#contract/sql'
 import { watchBypass } from '../shared/cluster/followers.ts'
 import type { LatestSchemas } from '../shared/payloads/latest-schemas.ts'
+import { SchemaPreloader } from '../shared/payloads/schema-preloader.ts'
 import { checkHeldRanges } from '../shared/records/held-records.ts'
 import { describeDeleted } from '../shared/records/omissions.ts'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
@@ -310,6 +311,7 @@ export async function sampleContent(
       ...reader,
       ranges: newestOffsetRanges(ranges, Math.max(SAMPLE_RECORD_COUNT, 2 * ranges.length)),
       visit: (record, partition) => lineWriter.add(record, partition),
+      preloader: createPreloader(reader),
     })
   await readNewest(logRanges)
   const lacksField = () =>
@@ -435,6 +437,10 @@ async function readToFiles(options: TableRead, readOptions: ReadToFilesOptions) 
       ...options,
       ranges: readOptions.ranges,
       maxRecords: readOptions.limit,
+      preloader: createPreloader(options, {
+        needsValues: fields?.length !== 0,
+        maxRecords: readOptions.limit,
+      }),
       visit: (record, partition, batch) => {
         if (period === null || (record.timestampMs >= period.fromMs && record.timestampMs <= period.toMs)) {
           const pendingSchemaLoad = lineWriter.add(record, partition)
@@ -456,6 +462,13 @@ async function readToFiles(options: TableRead, readOptions: ReadToFilesOptions) 
   } finally {
     await parquetWriter.close()
   }
+}
+
+function createPreloader(
+  { schemas, formats, topic, signal }: TopicReader,
+  needs: { readonly needsValues?: boolean; readonly maxRecords?: number | undefined } = {},
+): SchemaPreloader | null {
+  return schemas && new SchemaPreloader({ ...needs, schemas, formats: { ...formats, topic }, signal })
 }
 
 function withSampleColumns(content: TopicContent, sample: TopicContent = content): TopicContent {

@@ -19,6 +19,7 @@ import { toAppError } from '../shared/cluster/cluster-access.ts'
 import { shouldWaitFor } from '../shared/cluster/outage.ts'
 import { LongReadSource } from '../shared/fetching/long-read-source.ts'
 import type { StoreAddress } from '../shared/fetching/store-channel.ts'
+import type { SchemaPreloader } from '../shared/payloads/schema-preloader.ts'
 import { narrowSample } from '../shared/records/narrow-sample.ts'
 import { describeReplaced } from '../shared/records/omissions.ts'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
@@ -45,6 +46,8 @@ export interface ReadRangesOptions {
    * again.
    */
   readonly visit: (record: RecordView, partition: number, batch: BatchHeader) => Promise<unknown> | null
+  /** Receives the unread records when `visit` has returned a promise. */
+  readonly preloader?: Pick<SchemaPreloader, 'preload'> | null
 }
 
 /**
@@ -62,6 +65,7 @@ export async function readRanges({
   sizeFetch,
   signal,
   visit,
+  preloader,
 }: ReadRangesOptions): Promise<number> {
   if (maxRecords <= 0) return 0
   let deletedCount = 0
@@ -100,6 +104,7 @@ export async function readRanges({
       return recordCount < maxRecords && recordCount % RECORDS_PER_YIELD !== 0
     })
     if (recordCount >= maxRecords) break
+    if (reader !== undefined && pendingVisit !== null) preloader?.preload(reader)
     await (pendingVisit ?? setImmediate())
   }
   return deletedCount

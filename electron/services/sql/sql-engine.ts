@@ -15,7 +15,7 @@ import { ClientCache } from '../shared/cluster/client-cache.ts'
 import { createPlaceholderMasker } from '../shared/guards/placeholder-masker.ts'
 import { LatestSchemas } from '../shared/payloads/latest-schemas.ts'
 import { createSchemaCache } from '../shared/payloads/schema-decoders.ts'
-import { waitForSchemas } from '../shared/payloads/waiting-schemas.ts'
+import { forOneRead, waitForSchemas } from '../shared/payloads/waiting-schemas.ts'
 import { countOffsets } from '../shared/records/scan-ranges.ts'
 import { DuckDbSession, restrictFileAccessSql } from './duckdb-session.ts'
 import type { engineContract, ProduceCall, RunCall, TopicSource } from './engine-contract.ts'
@@ -247,7 +247,10 @@ export class SqlEngine {
       store: source.address.store,
       schemas:
         schemas &&
-        new LatestSchemas(report ? waitForSchemas(schemas, { signal, onWait }) : schemas, source.topic),
+        new LatestSchemas(
+          forOneRead(report ? waitForSchemas(schemas, { signal, onWait }) : schemas),
+          source.topic,
+        ),
       impatientSchemas: schemas && new LatestSchemas(schemas, source.topic),
       onWait: report && onWait,
     }

@@ -55,7 +55,12 @@ export interface Job {
   readonly saveAs?: string
   /** The name of a job that must have run before. */
   readonly after?: string
+  /** For records with many schema ids: the registry's routes that the job requests once for each id, in parallel. */
+  readonly routesPerSchemaId?: readonly string[]
 }
+
+/** The subjects of a schema tell a damaged payload from other bytes that start like its id. */
+const SCHEMA_ROUTES = ['GET /schemas/ids/*', 'GET /schemas/ids/*/versions']
 
 /** The name of the saved connection. */
 export const CONNECTION = 'Company'
@@ -181,8 +186,8 @@ function listReads({ topicCount, recordCount }: ClusterSize): Job[] {
     }),
     command('consume orders-json --last 10', 'last', last),
     command('consume orders-avro --last 10', 'last', last),
-    command('consume events --last 100', 'lastOfManyIds', last),
-    command('consume events', 'manyIds', last),
+    command('consume events --last 100', 'lastOfManyIds', last, { routesPerSchemaId: SCHEMA_ROUTES }),
+    command('consume events', 'manyIds', last, { routesPerSchemaId: SCHEMA_ROUTES }),
     command('dead-letters list orders-json-dlt', 'last', 'orders-json'),
     command('trace order-20 --topic orders-json --topic orders-avro', 'json', 'orders-avro', {
       name: 'trace in two topics',
@@ -198,7 +203,11 @@ function listReads({ topicCount, recordCount }: ClusterSize): Job[] {
     sql('SELECT * FROM kafka.acls', 'acls', topic),
     sql('SELECT sum(amount) FROM "orders-json"', 'json', sum),
     sql('SELECT sum(amount) FROM "orders-avro"', 'avro', sum),
-    sql('SELECT sum(amount) FROM events', 'manyIds', sum),
+    {
+      ...sql('SELECT sum(amount) FROM events', 'manyIds', sum),
+      // The latest version of a subject has the defaults for its older records.
+      routesPerSchemaId: [...SCHEMA_ROUTES, 'GET /subjects/*/versions/latest'],
+    },
   ]
 }
 

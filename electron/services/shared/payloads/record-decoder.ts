@@ -35,7 +35,12 @@ import {
   tryDecode,
 } from './payload-format.ts'
 import type { SchemaDecoder } from './schema-decoders.ts'
-import { type PayloadWithDecoder, SchemaMatcher, type Schemas } from './schema-matcher.ts'
+import {
+  type MatcherOptions,
+  type PayloadWithDecoder,
+  SchemaMatcher,
+  type Schemas,
+} from './schema-matcher.ts'
 import { type DecodedPayload, decodeWithSchema, hasSchemaHeader, type PayloadPart } from './schema-payload.ts'
 
 /** The selected formats, and the name of the topic. Automatic detection needs the name to be exact. */
@@ -92,7 +97,7 @@ export class RecordDecoder {
   /** What a decoder in another thread needs to read the topic as this one does. It only grows, in the order of first use. */
   readonly usedSchemas = new Map<SchemaIdOrGuid, SchemaText>()
 
-  constructor({ topic, ...formats }: TopicFormats, schemas: Schemas | null) {
+  constructor({ topic, ...formats }: TopicFormats, schemas: Schemas | null, options: MatcherOptions = {}) {
     this.#formats = formats
     this.#topic = topic ?? ''
     this.#topicFormat = topic === undefined ? null : internalFormatOfTopic(topic)
@@ -100,7 +105,11 @@ export class RecordDecoder {
     const createPart = (part: PayloadPart): PartState => {
       const format = formats[part]
       const matcher =
-        schemas && new SchemaMatcher(schemas, part, format === 'registry' ? null : (topic ?? null))
+        schemas &&
+        new SchemaMatcher(schemas, part, {
+          ...options,
+          topic: format === 'registry' ? null : (topic ?? null),
+        })
       const provenSchemas = new BoundedCache<number, ProvenSchema>(MAX_PROVEN_SCHEMAS)
       return { matcher, provenSchemas, format, bytes: null, window: null, schema: null, decoded: null }
     }

@@ -24,14 +24,14 @@ import { fetchGlueSchema, findLatestGlueId } from './glue-client.ts'
 import { openRegistry } from './open-registry.ts'
 import type { RegistryAnySchemas } from './registry-any-schemas.ts'
 
-/** A screen waits this long for a schema. The request goes on, so that a slow registry still serves the next load. */
+/** A screen waits this long for a registry that answers no request. The request goes on, so that a slow registry still serves the next load. */
 const PATIENCE_MS = 3_000
 
 /** Maximum number of registries whose schemas are in memory. The oldest is removed first. */
 const MAX_REGISTRIES = 16
 
 /** Maximum number of decoders. The oldest is removed first. */
-const MAX_DECODERS = 2_000
+export const MAX_DECODERS = 2_000
 
 /** After this time, a schema that could not be loaded is requested again. */
 const FAILURE_CACHE_TTL_MS = 30_000
@@ -58,12 +58,15 @@ export type Registries = Pick<ClusterAddress, 'schemaRegistry' | 'glue'>
 /** Returns the cached decoders for the registry of a cluster, or null if the cluster has no registry. */
 export type SchemaCache = (address: Registries) => SchemaDecoders | null
 
-export function createSchemaCache(clock: MonotonicClock): SchemaCache {
+export function createSchemaCache(
+  clock: MonotonicClock,
+  patienceMs: number | null = PATIENCE_MS,
+): SchemaCache {
   const cache = new BoundedCache<string, SchemaDecoders>(MAX_REGISTRIES)
   return ({ schemaRegistry, glue }) =>
     schemaRegistry || glue
       ? cache.getOrCreate(JSON.stringify([schemaRegistry, glue]), () =>
-          SchemaDecoders.open({ schemaRegistry, glue }, clock, PATIENCE_MS),
+          SchemaDecoders.open({ schemaRegistry, glue }, clock, patienceMs),
         )
       : null
 }
@@ -123,6 +126,7 @@ export class SchemaDecoders {
   readonly #versions = new BoundedCache<string, SchemaVersions & { readAtMs: number }>(MAX_DECODERS)
   readonly #patienceMs: number | null
   #outage: Failure | null = null
+  #answerCount = 0
   #anySchemas: RegistryAnySchemas | null = null
 
   constructor(registry: RegistryClient | null, clock: MonotonicClock, patienceMs: number | null = null) {
@@ -202,13 +206,15 @@ export class SchemaDecoders {
   async readVersions(subject: string, maxAgeMs: number): Promise<SchemaVersions> {
     const known = this.#versions.get(subject)
     if (known !== undefined && this.#clock.monotonicMs() - known.readAtMs < maxAgeMs) return known
-    const signal = this.#patienceMs === null ? undefined : AbortSignal.timeout(this.#patienceMs)
+    const aborter = new AbortController()
+    const stopWatching = this.#watchSilence(() => aborter.abort())
     // Not every login may read subjects. `isUnread` reports the failure.
     const glue = subject.startsWith('glue:') ? this.#glue : undefined
     const whenFound = glue
       ? findLatestGlueId(systemRuntime, glue, parseVendorKey(subject).id).then((each) => `glue:${each}`)
-      : this.#findId(subject, 'latest', signal)
-    const id = await whenFound.catch(() => undefined)
+      : this.#findId(subject, 'latest', aborter.signal)
+    const id = await whenFound.catch(() => undefined).finally(stopWatching)
+    if (id !== undefined) this.#answerCount += 1
     let numbers: Promise<number[]> | undefined
     const earlierIds: Promise<number | null>[] = []
     const findEarlierId = async (index: number) => {
@@ -244,12 +250,25 @@ export class SchemaDecoders {
   load(key: SchemaIdOrGuid): Promise<SchemaDecoder> {
     const load = this.#loads.get(key) ?? this.#load(key).finally(() => this.#loads.delete(key))
     this.#loads.set(key, load)
-    const patienceMs = this.#patienceMs
-    if (patienceMs === null) return load
     return new Promise((resolve) => {
-      const timer = setTimeout(() => resolve(this.#reportSlowLoad(key, patienceMs)), patienceMs)
-      void load.then(resolve).finally(() => clearTimeout(timer))
+      const stopWatching = this.#watchSilence((waitedMs) => resolve(this.#reportSlowLoad(key, waitedMs)))
+      void load.then(resolve).finally(stopWatching)
     })
+  }
+
+  /** A request can wait behind many others, so the registry is slow only if it answers none. Returns a function that ends the watch. */
+  #watchSilence(onSilence: (waitedMs: number) => void): () => void {
+    const patienceMs = this.#patienceMs
+    if (patienceMs === null) return () => {}
+    let answerCount = this.#answerCount
+    const timer = setInterval(() => {
+      if (answerCount === this.#answerCount) {
+        clearInterval(timer)
+        onSilence(patienceMs)
+      }
+      answerCount = this.#answerCount
+    }, patienceMs)
+    return () => clearInterval(timer)
   }
 
   #reportSlowLoad(key: SchemaIdOrGuid, waitedMs: number): SchemaDecoder {
@@ -275,6 +294,7 @@ export class SchemaDecoders {
     if ('reason' in decoder || this.findSubjects(key)?.isStale === false) return decoder
     // The subjects are optional: not every registry lists them, and not every user may read them.
     const versions = isVendorKey(key) ? null : await this.registry.listSubjectVersions(key).catch(() => null)
+    if (versions !== null) this.#answerCount += 1
     const names = versions?.map(({ subject }) => subject) ?? this.#subjects.get(key)?.names ?? null
     if (this.#decoders.has(key)) this.#subjects.set(key, { names, loadedAtMs: this.#clock.monotonicMs() })
     return decoder
@@ -291,6 +311,7 @@ export class SchemaDecoders {
       const decoder = { schema, codec: openCodecOfKey(key, schema, { anySchemas }), anySchemas }
       this.#decoders.set(key, decoder)
       this.#outage = null
+      this.#answerCount += 1
       return decoder
     } catch (error) {
       return this.#cacheFailure(key, error)

@@ -48,6 +48,11 @@ const MAX_DOUBTFUL_MISSES = 10
 /** Maximum number of schemas whose relation is remembered. */
 const MAX_RELATIONS = 10_000
 
+export interface MatcherOptions {
+  /** If true, an id that is not loaded and may be other bytes counts as other bytes. */
+  readonly skipsDoubtfulIds?: boolean
+}
+
 /** Finds the schemas of the keys, or of the values, of one topic. */
 export class SchemaMatcher {
   readonly #schemas: Schemas
@@ -55,9 +60,15 @@ export class SchemaMatcher {
   readonly #topic: string | null
   readonly #relations = new BoundedCache<SchemaIdOrGuid, Relation>(MAX_RELATIONS)
   readonly #doubtfulMisses = new Set<SchemaIdOrGuid>()
+  readonly #maxDoubtfulMisses: number
 
   /** If `topic` is null, every payload that starts like a schema id is taken for one. */
-  constructor(schemas: Schemas, part: PayloadPart, topic: string | null) {
+  constructor(
+    schemas: Schemas,
+    part: PayloadPart,
+    { topic, skipsDoubtfulIds }: MatcherOptions & { readonly topic: string | null },
+  ) {
+    this.#maxDoubtfulMisses = skipsDoubtfulIds ? 0 : MAX_DOUBTFUL_MISSES
     this.#schemas = schemas
     this.#part = part
     this.#topic = topic
@@ -101,7 +112,7 @@ export class SchemaMatcher {
     const mayBeLong = sizeBytes === LONG_BYTES
     const isDoubtful = mayBeLong || typeof key === 'string' || key > MAX_PLAUSIBLE_ID
     if (decoder === undefined)
-      return isDoubtful && this.#doubtfulMisses.size >= MAX_DOUBTFUL_MISSES ? null : undefined
+      return isDoubtful && this.#doubtfulMisses.size >= this.#maxDoubtfulMisses ? null : undefined
     if ('reason' in decoder) {
       if (!isDoubtful || decoder.cause !== 'missing') return { payload, decoder, isCertain: true }
       if (this.#doubtfulMisses.size < MAX_DOUBTFUL_MISSES) this.#doubtfulMisses.add(key)

@@ -177,7 +177,10 @@ function openRecord(hex: string, headerText: string, schema: SchemaText) {
     schema,
     codec: openCodecOfKey(key, schema, { message: 'shop.Order' }),
   })
-  const payload = new SchemaMatcher({ find, serves: () => true }, 'value', null).findPayload(record, false)
+  const payload = new SchemaMatcher({ find, serves: () => true }, 'value', { topic: null }).findPayload(
+    record,
+    false,
+  )
   if (payload === null) throw new TypeError('the record has an id')
   return { payload, find }
 }

@@ -1,8 +1,9 @@
-/** For reads that would miss records without their schemas: they wait while the registry is slow, busy or away. */
+/** The schemas as a read uses them. A read that would miss records without them waits while the registry is slow, busy or away. */
 import { systemRuntime } from '#broker'
+import { BoundedCache } from '#broker/base/bounded-cache'
 import { type OutageOptions, waitOutOutage } from '#broker/http/wait-out-outage'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
-import type { SchemaDecoder, SchemaDecoders } from './schema-decoders.ts'
+import { MAX_DECODERS, type SchemaDecoder, type SchemaDecoders } from './schema-decoders.ts'
 
 /** What a read needs of `SchemaDecoders`. */
 export type SchemaLoader = Pick<
@@ -10,6 +11,23 @@ export type SchemaLoader = Pick<
   'find' | 'findSubjects' | 'findLatestId' | 'readVersions' | 'load'
 > &
   Partial<Pick<SchemaDecoders, 'serves'>>
+
+/** Returns the schemas for one read. Subjects that the read has requested itself stay fresh, however long its other loads take. */
+export function forOneRead(schemas: SchemaLoader): SchemaLoader {
+  const loadedKeys = new BoundedCache<SchemaIdOrGuid, true>(MAX_DECODERS)
+  return {
+    ...bindLoader(schemas),
+    findSubjects(key) {
+      const subjects = schemas.findSubjects(key)
+      return subjects?.isStale && loadedKeys.has(key) ? { ...subjects, isStale: false } : subjects
+    },
+    async load(key) {
+      const decoder = await schemas.load(key)
+      if ('codec' in decoder) loadedKeys.set(key, true)
+      return decoder
+    },
+  }
+}
 
 /** After the longest wait, the read continues and reports the records that it could not decode. */
 export function waitForSchemas(
@@ -26,10 +44,7 @@ export function waitForSchemas(
     return decoder
   }
   return {
-    serves: (key) => decoders.serves(key),
-    findSubjects: (key) => decoders.findSubjects(key),
-    findLatestId: (subject) => decoders.findLatestId(subject),
-    readVersions: (subject, maxAgeMs) => decoders.readVersions(subject, maxAgeMs),
+    ...bindLoader(decoders),
     find(key) {
       const decoder = decoders.find(key)
       return findOutage(decoder) === undefined ? decoder : undefined
@@ -39,5 +54,15 @@ export function waitForSchemas(
         hasGivenUp = true
         return decoders.load(key) // has the reason
       }),
+  }
+}
+
+function bindLoader(schemas: SchemaLoader): Omit<SchemaLoader, 'load'> {
+  return {
+    serves: (key) => schemas.serves?.(key) !== false,
+    find: (key) => schemas.find(key),
+    findSubjects: (key) => schemas.findSubjects(key),
+    findLatestId: (subject) => schemas.findLatestId(subject),
+    readVersions: (subject, maxAgeMs) => schemas.readVersions(subject, maxAgeMs),
   }
 }
