@@ -1,4 +1,4 @@
-/** Spaces the requests to a server that limits its request rate. */
+/** Spaces the requests to a server that is known to limit its request rate, or that has refused a request for this reason. */
 import { type Clock, delay } from '../base/clock.ts'
 
 /** Confluent Cloud allows 75 reads per second. The rest is left for other threads and applications. */
@@ -18,13 +18,16 @@ export class RequestPacer {
   /** Monotonic time at which the next request would start if there were no burst. */
   #nextStartMs = Number.NEGATIVE_INFINITY
   #pausedUntilMs = Number.NEGATIVE_INFINITY
+  #isLimited: boolean
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, { isLimited }: { readonly isLimited: boolean }) {
     this.#clock = clock
+    this.#isLimited = isLimited
   }
 
   /** Resolves when the next request may start. Rejects with the reason of `signal`. */
   async waitForTurn(signal?: AbortSignal): Promise<void> {
+    if (!this.#isLimited) return
     // A pause that begins during the wait cancels the turn. Only a refused request causes a pause, and its retries end.
     do {
       const nowMs = this.#clock.monotonicMs()
@@ -45,6 +48,7 @@ export class RequestPacer {
 
   /** Pauses all requests and lowers the rate. Refusals of requests that were already in flight count as one. */
   recordRefused(pauseMs: number): void {
+    this.#isLimited = true
     const nowMs = this.#clock.monotonicMs()
     if (nowMs >= this.#pausedUntilMs)
       this.#requestsPerSecond = Math.max(MIN_REQUESTS_PER_SECOND, this.#requestsPerSecond / 2)

@@ -47,6 +47,8 @@ export interface ServiceOptions {
   /** True if the URL of the endpoint can be a list of equal servers. `send` then asks the next if one fails. */
   readonly failsOver?: boolean
   readonly pacer?: RequestPacer | undefined
+  /** The connections to the servers of the endpoint. Clients with equal endpoints can share them. */
+  readonly httpByUrl?: Map<string, HttpClient>
   /** True for an answer besides 429 which says that nothing was done, and that the caller should ask again. */
   readonly isBusy?: (response: HttpResponse) => boolean
   /** Returns the error to throw instead. It must have the argument as its `cause`. */
@@ -76,7 +78,7 @@ export class ServiceClient {
   readonly #runtime: ServiceRuntime
   readonly #options: ServiceOptions
   readonly #servers: ServerOrder
-  readonly #httpByUrl = new Map<string, HttpClient>()
+  readonly #httpByUrl: Map<string, HttpClient>
   readonly #endpoint: HttpEndpoint
 
   constructor(runtime: ServiceRuntime, endpoint: HttpEndpoint, options: ServiceOptions) {
@@ -86,6 +88,7 @@ export class ServiceClient {
     this.#runtime = runtime
     this.#options = options
     this.#endpoint = endpoint
+    this.#httpByUrl = options.httpByUrl ?? new Map()
     this.#servers = new ServerOrder(urls)
   }
 

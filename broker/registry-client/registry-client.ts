@@ -27,6 +27,7 @@ const MEDIA_TYPE = 'application/vnd.schemaregistry.v1+json'
 const SCHEMA_LOOKUP = /^(schemas\/ids\/\d+|subjects\/[^/]+\/versions\/[^/?]+)(\?|$)/
 /** An older registry lacks some of these, and then answers with the code 404. */
 const SCHEMA_ROUTE = /^(schemas|subjects)\//
+const CONFLUENT_CLOUD = /\.confluent(\.cloud|gov\.com)\b/i
 
 /** The clients of a thread share one pacer per registry URL, because the rate limit applies to all of them. */
 const pacersByUrl = new BoundedCache<string, RequestPacer>(MAX_PACERS)
@@ -86,7 +87,10 @@ export class RegistryClient extends ServiceClient {
   constructor(
     runtime: ServiceRuntime,
     endpoint: RegistryEndpoint,
-    options: Pick<ServiceOptions, 'timeoutMs' | 'firstRetryDelayMs' | 'followsRedirects' | 'toError'> = {},
+    options: Pick<
+      ServiceOptions,
+      'timeoutMs' | 'firstRetryDelayMs' | 'followsRedirects' | 'toError' | 'httpByUrl'
+    > = {},
   ) {
     super(runtime, endpoint, {
       ...options,
@@ -95,7 +99,10 @@ export class RegistryClient extends ServiceClient {
       headers: { accept: `${MEDIA_TYPE}, application/json`, 'content-type': MEDIA_TYPE },
       pacer: endpoint.isBuiltIn
         ? undefined
-        : pacersByUrl.getOrCreate(endpoint.url, () => new RequestPacer(runtime.clock)),
+        : pacersByUrl.getOrCreate(
+            endpoint.url,
+            (url) => new RequestPacer(runtime.clock, { isLimited: CONFLUENT_CLOUD.test(url) }),
+          ),
     })
     const ownApi = { ...endpoint, url: toApicurioUrl(endpoint.url) }
     this.apicurio = isApicurioUrl(endpoint.url)

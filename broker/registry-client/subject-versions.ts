@@ -18,6 +18,16 @@ interface SubjectCall {
   readonly signal?: AbortSignal | undefined
 }
 
+/** Returns the version numbers, ascending. Empty if the subject does not exist. */
+export async function readVersionNumbers(
+  client: RegistryClient,
+  { subject, withDeleted, signal }: SubjectCall & { readonly withDeleted: boolean },
+): Promise<readonly number[]> {
+  const path = `${subjectPath(subject)}/versions${withDeleted ? '?deleted=true' : ''}`
+  const numbers = (await nullIfNotFound(client.request(z.array(z.int()), { path, signal }))) ?? []
+  return numbers.toSorted((a, b) => a - b)
+}
+
 /** A number also finds a soft-deleted version, except in a subject that Apicurio has deleted as a whole. */
 export function readVersion(
   client: RegistryClient,

@@ -3,16 +3,22 @@ import { once } from 'node:events'
 import http from 'node:http'
 import type { AddressInfo } from 'node:net'
 
-/** `onRequest` gets the method and the path. The request waits for its result before it goes to `url`. */
+/**
+ * `onRequest` gets the method and the path. The request waits for its result before it goes to `url`. If `answer` returns
+ * a status and a body, the relay responds with them instead.
+ */
 export async function startHttpRelay(
   url: string | null | undefined,
   onRequest: (request: string) => unknown,
+  answer?: (target: URL) => Promise<readonly [status: number, body: unknown] | undefined>,
 ): Promise<{ readonly url: string; readonly close: () => void }> {
   const server = http.createServer(async (request, response) => {
     const { method, headers } = request
     await onRequest(`${method} ${request.url}`)
-    const forwarded = http.request(`${url}${request.url}`, { method, headers }, (answer) =>
-      answer.pipe(response.writeHead(answer.statusCode ?? 502, answer.headers)),
+    const reply = await answer?.(new URL(`${url}${request.url}`))
+    if (reply !== undefined) return void response.writeHead(reply[0]).end(JSON.stringify(reply[1]))
+    const forwarded = http.request(`${url}${request.url}`, { method, headers }, (incoming) =>
+      incoming.pipe(response.writeHead(incoming.statusCode ?? 502, incoming.headers)),
     )
     request.pipe(forwarded.on('error', () => response.destroy()))
   })

@@ -27,6 +27,8 @@ export function registryRoutes(registry: Registry): readonly HttpRoute[] {
   return [
     ...routes,
     { method: 'GET', path: '/', handle: () => reply({}) },
+    // Confluent's API needs two requests for the settings of each subject.
+    { method: 'GET', path: '/loupe/settings', handle: () => reply(registry.state.settings()) },
     ...contextRoutes(registry, routes),
   ]
 }

@@ -147,6 +147,13 @@ export class RegistryState {
     return this.#configs.get(subject) ?? null
   }
 
+  /** Returns the own configs and modes of all subjects and contexts. */
+  settings() {
+    const withoutGlobal = <Value>(values: ReadonlyMap<string | null, Value>) =>
+      [...values].filter(([subject]) => subject !== null)
+    return { configs: withoutGlobal(this.#configs), modes: withoutGlobal(this.#modes) }
+  }
+
   /** Returns the subjects and contexts that override the global mode. */
   subjectsWithMode(): readonly string[] {
     return [...this.#modes.keys()].filter((subject) => subject !== null)

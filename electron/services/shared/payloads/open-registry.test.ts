@@ -97,9 +97,9 @@ describe('a list of URLs', () => {
 })
 
 describe('RequestPacer', () => {
-  async function recordStarts(prepare: (pacer: RequestPacer) => void) {
+  async function recordStarts(prepare: (pacer: RequestPacer) => void, isLimited = true) {
     const clock = new ManualClock()
-    const pacer = new RequestPacer(clock)
+    const pacer = new RequestPacer(clock, { isLimited })
     prepare(pacer)
     const firstMs = clock.monotonicMs()
     const startsMs: number[] = []
@@ -117,6 +117,12 @@ describe('RequestPacer', () => {
 
   it('starts at once, and stays below 75 requests in every second', async () => {
     expect(await recordStarts(() => {})).toEqual({ firstStartMs: 0, peakCount: 70 })
+  })
+
+  it('delays nothing for a server without a known limit, until it refuses a request', async () => {
+    expect(await recordStarts(() => {}, false)).toEqual({ firstStartMs: 0, peakCount: 200 })
+    const refuse = (pacer: RequestPacer) => pacer.recordRefused(500)
+    expect(await recordStarts(refuse, false)).toEqual({ firstStartMs: 500, peakCount: 25 })
   })
 
   it('pauses and halves the rate once for refusals that arrive together', async () => {

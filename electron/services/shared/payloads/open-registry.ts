@@ -1,5 +1,7 @@
 /** The registry client, with the errors and the advice of the app. */
 import { systemRuntime } from '#broker'
+import { BoundedCache } from '#broker/base/bounded-cache'
+import type { HttpClient } from '#broker/http/http-client'
 import type { ServiceOptions } from '#broker/http/service-client'
 import type { ServiceError } from '#broker/http/service-error'
 import { toConfluentUrl } from '#broker/registry-client/apicurio-url'
@@ -22,6 +24,11 @@ const ADVICE_BY_STATUS: Readonly<Record<number, string>> = {
 const CERTIFICATE_ADVICE =
   ' Check “Trusted certificates” and “Client certificate” in the connection settings.'
 
+const MAX_REGISTRIES = 16
+
+/** The steps of a job each open a client, and a new connection costs up to three round trips. */
+const connectionsByEndpoint = new BoundedCache<string, Map<string, HttpClient>>(MAX_REGISTRIES)
+
 /**
  * The client throws `AppError`. Its `detail.registryError` is the registry's `error_code`, and `detail.isRegistryOutage`
  * says whether waiting can help.
@@ -33,7 +40,11 @@ export function openRegistry(
   return new RegistryClient(
     systemRuntime,
     { ...endpoint, url: toConfluentUrl(endpoint.url) },
-    { ...options, toError },
+    {
+      ...options,
+      toError,
+      httpByUrl: connectionsByEndpoint.getOrCreate(JSON.stringify(endpoint), () => new Map()),
+    },
   )
 }
 

@@ -4,13 +4,14 @@
  */
 import { BoundedCache } from '#broker/base/bounded-cache'
 import type { Clock } from '#broker/base/clock'
+import type { SubjectVersion } from '#broker/registry-client/list-schemas'
 import type { RegistryClient } from '#broker/registry-client/registry-client'
 import { allMessages } from '#broker/serde/protobuf/message-indexes'
 import { parseProtoFile } from '#broker/serde/protobuf/parse-protobuf'
 import type { AnySchemas, SchemaText } from '#broker/serde/schema-codec'
 import { InvalidSchemaError, type ReferencedSchema } from '#broker/serde/schema-source'
 import { AppError } from '#contract/errors'
-import { type LatestVersion, RegistryReader } from './registry-reader.ts'
+import { RegistryReader } from './registry-reader.ts'
 
 /** A read asks the registry again after this time, or after `FRESH_FACTOR` times the duration of the last request. */
 const MIN_FRESH_MS = 2_000
@@ -24,7 +25,7 @@ export class RegistryAnySchemas implements AnySchemas {
   readonly #reader: RegistryReader
   readonly #clock: Pick<Clock, 'monotonicMs'>
   /** By subject, the newest first. Null before the first load. */
-  #versions: ReadonlyMap<string, LatestVersion> | null = null
+  #versions: ReadonlyMap<string, SubjectVersion> | null = null
   #found = new BoundedCache<string, { readonly schema: SchemaText | null }>(MAX_CACHED_NAMES)
   #staleAtMs = Number.NEGATIVE_INFINITY
   #load: Promise<void> | null = null
@@ -97,10 +98,10 @@ export class RegistryAnySchemas implements AnySchemas {
   }
 
   /** An `Any` names no version, so each reference is taken in its latest version too. */
-  #listReferences(root: LatestVersion): ReferencedSchema[] {
+  #listReferences(root: SubjectVersion): ReferencedSchema[] {
     const references: ReferencedSchema[] = []
     const seenNames = new Set<string>()
-    const add = (version: LatestVersion) => {
+    const add = (version: SubjectVersion) => {
       for (const { name, subject } of version.references) {
         const referenced = this.#versions?.get(subject)
         if (referenced === undefined || seenNames.has(name)) continue

@@ -3,13 +3,14 @@
 import { z } from 'zod'
 import { nullIfNotFound, nullIfStatus } from '#broker/http/service-error'
 import { askVerdict } from '#broker/registry-client/ask-verdict'
+import { listSchemas, type SubjectVersion, withSubject } from '#broker/registry-client/list-schemas'
 import { listSubjects } from '#broker/registry-client/list-subjects'
 import type { RegistryClient } from '#broker/registry-client/registry-client'
 import { subjectPath } from '#broker/registry-client/registry-client'
-import { qualifyReferences } from '#broker/registry-client/subject-name'
+import { MAX_PARALLEL_SUBJECTS, SubjectBatch } from '#broker/registry-client/subject-batch'
 import { configPath, readSubjectSettings, SettingsReply } from '#broker/registry-client/subject-settings'
-import { readVersion } from '#broker/registry-client/subject-versions'
-import { type RegisteredVersion, VersionReply, type WholeSchema } from '#broker/registry-client/whole-schema'
+import { readVersion, readVersionNumbers } from '#broker/registry-client/subject-versions'
+import type { RegisteredVersion, WholeSchema } from '#broker/registry-client/whole-schema'
 import { AppError } from '#contract/errors'
 import type { CompatibilityLevel } from '#contract/schemas'
 import { inParallel } from '../runtime/in-parallel.ts'
@@ -26,9 +27,6 @@ const MAX_REVALIDATED_VERSIONS = 16
 /** How long the list of latest versions is cached. */
 const LATEST_VERSIONS_CACHE_TTL_MS = 30_000
 
-/** Confluent's registry returns at most this many schemas per response. */
-const PAGE_SIZE = 1_000
-
 /** Maximum number of subjects that a search covers. */
 const MAX_SEARCHED_SUBJECTS = 50_000
 
@@ -37,19 +35,6 @@ const MAX_SINGLY_READ_SUBJECTS = 2_000
 
 /** Maximum total length of the cached schema texts. */
 const MAX_CACHED_CHARACTERS = 64 * 1_024 * 1_024
-
-const VersionNumbers = z.array(z.number().int())
-
-/** The latest version of a subject. */
-export interface LatestVersion extends RegisteredVersion {
-  readonly subject: string
-}
-
-/** Apicurio 3 answers with schemas that name no subject. */
-const LatestReply = z
-  .array(z.intersection(z.object({ subject: z.string() }), VersionReply))
-  .nullable()
-  .catch(null)
 
 interface CachedVersion {
   readonly value: Promise<RegisteredVersion>
@@ -63,7 +48,7 @@ export class RegistryReader {
   readonly #versionCache = new Map<string, CachedVersion>()
   #cachedCharacters = 0
   #latestVersionsCache: {
-    readonly value: Promise<readonly LatestVersion[]>
+    readonly value: Promise<readonly SubjectVersion[]>
     readonly cachedAtMs: number
   } | null = null
 
@@ -136,13 +121,11 @@ export class RegistryReader {
   }
 
   /** The version numbers of a subject, ascending. Empty if the subject does not exist. */
-  async versionNumbers(
+  versionNumbers(
     subject: string,
     { withDeleted, signal }: { readonly withDeleted: boolean; readonly signal: AbortSignal },
   ): Promise<readonly number[]> {
-    const path = `${subjectPath(subject)}/versions${withDeleted ? '?deleted=true' : ''}`
-    const numbers = (await nullIfNotFound(this.client.request(VersionNumbers, { path, signal }))) ?? []
-    return numbers.toSorted((a, b) => a - b)
+    return readVersionNumbers(this.client, { subject, withDeleted, signal })
   }
 
   /** Reads a version of a subject, even if it is soft-deleted.  @throws AppError with code `not-found`. */
@@ -195,7 +178,7 @@ export class RegistryReader {
   }
 
   /** The latest version of each subject, for searches. Cached for 30 s. */
-  latestVersions(signal: AbortSignal): Promise<readonly LatestVersion[]> {
+  latestVersions(signal: AbortSignal): Promise<readonly SubjectVersion[]> {
     const cacheEntry = this.#latestVersionsCache
     if (cacheEntry !== null && this.#nowMs() - cacheEntry.cachedAtMs < LATEST_VERSIONS_CACHE_TTL_MS)
       return cacheEntry.value
@@ -208,36 +191,33 @@ export class RegistryReader {
   }
 
   /** Like `latestVersions`, but without the cache. */
-  async loadLatestVersions(signal: AbortSignal): Promise<readonly LatestVersion[]> {
-    const latestBySubject = new Map<string, LatestVersion>()
-    while (latestBySubject.size < MAX_SEARCHED_SUBJECTS) {
-      const path = `schemas?latestOnly=true&offset=${latestBySubject.size}&limit=${PAGE_SIZE}`
-      const page = await nullIfNotFound(this.client.request(LatestReply, { path, signal }))
-      if (page === null) return this.#loadLatestSingly(signal)
-      const previousSize = latestBySubject.size
-      for (const reply of page) latestBySubject.set(reply.subject, withQualifiedReferences(reply))
-      // Some registries ignore the `offset` parameter and always return all schemas.
-      if (latestBySubject.size === previousSize) break
-    }
-    return [...latestBySubject.values()]
-  }
-
-  async #loadLatestSingly(signal: AbortSignal): Promise<readonly LatestVersion[]> {
-    const { names } = await listSubjects(this.client, { withDeleted: false, signal })
-    if (names.length > MAX_SINGLY_READ_SUBJECTS)
+  async loadLatestVersions(signal: AbortSignal): Promise<readonly SubjectVersion[]> {
+    const [listedVersions, listing] = await Promise.all([
+      listSchemas(this.client, { latestOnly: true, maxCount: MAX_SEARCHED_SUBJECTS, signal }),
+      nullIfStatus([403], listSubjects(this.client, { withDeleted: false, signal })),
+    ])
+    if (listing === null && listedVersions.size === 0)
+      throw new AppError('broker-error', 'The registry does not let this login list its subjects.')
+    const subjects = (listing?.names ?? [])
+      .slice(0, MAX_SEARCHED_SUBJECTS)
+      .filter((subject) => !listedVersions.has(subject))
+    if (listedVersions.size === 0 && subjects.length > MAX_SINGLY_READ_SUBJECTS)
       throw new AppError(
         'unsupported',
         `This registry has no list of its schemas, and Loupe searches the fields of at most ${MAX_SINGLY_READ_SUBJECTS} subjects one by one.`,
       )
     // The reads outlast the search that has started them, because each typed letter starts another one.
-    const versions = await inParallel(names, MAX_PARALLEL_REQUESTS, (subject) =>
-      nullIfNotFound(this.#load(subject, 'latest')),
+    const batch = new SubjectBatch(this.client, { subjects, latestOnly: true })
+    const others = await inParallel(subjects, MAX_PARALLEL_SUBJECTS, (subject) =>
+      nullIfStatus([403], batch.latest(subject)),
     )
-    return versions.filter((version) => version !== null)
+    return [...[...listedVersions.values()].flatMap((versions) => versions.slice(-1)), ...others].filter(
+      (version) => version !== null,
+    )
   }
 
-  async #load(subject: string, version: number | 'latest'): Promise<LatestVersion> {
-    return withQualifiedReferences({ ...(await readVersion(this.client, { subject, version })), subject })
+  async #load(subject: string, version: number): Promise<SubjectVersion> {
+    return withSubject(await readVersion(this.client, { subject, version }), subject)
   }
 
   #addToCacheSize(key: string, entry: CachedVersion, characterCount: number): void {
@@ -254,8 +234,4 @@ export class RegistryReader {
     this.#cachedCharacters -= this.#versionCache.get(key)?.characterCount ?? 0
     this.#versionCache.delete(key)
   }
-}
-
-function withQualifiedReferences(version: LatestVersion): LatestVersion {
-  return { ...version, references: [...qualifyReferences(version.references, version.subject)] }
 }
