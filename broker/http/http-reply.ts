@@ -1,6 +1,9 @@
 import type http from 'node:http'
 import { Readable } from 'node:stream'
-import { pipeline } from 'node:stream/promises'
+import { finished, pipeline } from 'node:stream/promises'
+
+/** Maximum time for which the rest of a refused request is read and discarded. */
+const DISCARD_TIMEOUT_MS = 30_000
 
 /** The response of a handler. */
 export interface HttpReply {
@@ -30,12 +33,34 @@ export function jsonReply(
  * the client disconnects.
  */
 export async function sendReply(response: http.ServerResponse, reply: HttpReply): Promise<void> {
-  response.writeHead(reply.status ?? 200, reply.headers)
-  if (typeof reply.body === 'string' || reply.body instanceof Uint8Array) response.end(reply.body)
+  const { status = 200, headers, body } = reply
+  const isWhole = typeof body === 'string' || body instanceof Uint8Array
+  if (isWhole && status >= 400 && response.req.httpVersionMajor === 1 && !response.req.complete)
+    return sendEarlyRefusal(response, { status, headers, body })
+  response.writeHead(status, headers)
+  if (isWhole) response.end(body)
   else if (response.req.method === 'HEAD') response.end()
   else if (reply.hasFramePerLine === true && response.req.httpVersionMajor === 2)
-    await sendFrames(response, reply.body)
-  else await pipeline(Readable.from(reply.body, { objectMode: false }), response)
+    await sendFrames(response, body)
+  else await pipeline(Readable.from(body, { objectMode: false }), response)
+}
+
+/**
+ * Sends the whole response at once, but ends it only after the request. Many clients read nothing until they have sent their body.
+ * If the connection closed before that, they would see a broken pipe instead of the refusal, and retry.
+ */
+async function sendEarlyRefusal(
+  response: http.ServerResponse,
+  { status, headers, body }: { status: number; headers: HttpReply['headers']; body: string | Uint8Array },
+): Promise<void> {
+  response.writeHead(status, { ...headers, 'content-length': Buffer.byteLength(body) }).write(body)
+  const closed = new AbortController()
+  const timer = setTimeout(() => response.destroy(), DISCARD_TIMEOUT_MS).unref()
+  response.once('close', () => closed.abort())
+  // A client that has read the refusal can leave without sending the rest.
+  await finished(response.req.resume(), { signal: closed.signal }).catch(() => {})
+  clearTimeout(timer)
+  response.end()
 }
 
 /** Node joins the writes that wait, so each line is written after the one before it has left. */

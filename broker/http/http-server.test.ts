@@ -127,6 +127,20 @@ describe('openHttpServer: request bodies', () => {
     expect(rejection.status).toBe(413)
     expect(rejection.headers.connection).toBe('close')
   })
+
+  it.each([
+    ['/echo', 413],
+    ['/unknown', 404],
+  ])('lets a client that reads only after its whole body see the refusal of %s', async (path, status) => {
+    await startServer([echoRoute])
+    const body = Buffer.alloc(32_000_000)
+    const socket = net.connect(server.port, '127.0.0.1').pause()
+    socket.write(
+      `POST ${path} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: ${body.length}\r\n\r\n`,
+    )
+    await new Promise((resolve, reject) => socket.on('error', reject).write(body, resolve))
+    expect(Buffer.concat(await socket.toArray()).toString()).toMatch(`HTTP/1.1 ${status}`)
+  })
 })
 
 describe('openHttpServer: access control', () => {
