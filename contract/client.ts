@@ -26,9 +26,14 @@ export interface ClientHandle<C extends Contract> {
 
 /**
  * Creates a client for `contract` over `transport`. A failed call always rejects with an `AppError`. When the
- * transport closes, open calls and streams fail with `disconnected`.
+ * transport closes, open calls and streams fail with the error of `explainClose`, or else with `disconnected`.
  */
-export function createClient<C extends Contract>(contract: C, transport: Transport): ClientHandle<C> {
+export function createClient<C extends Contract>(
+  contract: C,
+  transport: Transport,
+  explainClose?: () => AppError | null,
+): ClientHandle<C> {
+  const closeError = () => explainClose?.() ?? disconnectedError()
   const calls = new Map<number, PendingCall>()
   const closeListeners: (() => void)[] = []
   let nextId = 1
@@ -42,7 +47,7 @@ export function createClient<C extends Contract>(contract: C, transport: Transpo
     isClosed = true
     const pendingCalls = [...calls.values()]
     calls.clear()
-    for (const call of pendingCalls) call.onError(disconnectedError())
+    for (const call of pendingCalls) call.onError(closeError())
     for (const listener of closeListeners) listener()
   })
 
@@ -51,7 +56,7 @@ export function createClient<C extends Contract>(contract: C, transport: Transpo
     calls.set(id, call)
     return id
   }
-  const clientState: ClientState = { transport, calls, registerCall, isClosed: () => isClosed }
+  const clientState: ClientState = { transport, calls, registerCall, closeError, isClosed: () => isClosed }
   const client: Record<string, Record<string, unknown>> = {}
   for (const [area, definitions] of Object.entries(contract)) {
     const methods: Record<string, unknown> = {}
@@ -73,6 +78,7 @@ interface ClientState {
   readonly transport: Transport
   readonly calls: Map<number, PendingCall>
   readonly registerCall: (call: PendingCall) => number
+  readonly closeError: () => AppError
   readonly isClosed: () => boolean
 }
 
@@ -103,7 +109,7 @@ function callMethod(
 ): Promise<unknown> {
   const { transport, calls } = clientState
   return new Promise((resolve, reject) => {
-    if (clientState.isClosed()) return reject(disconnectedError())
+    if (clientState.isClosed()) return reject(clientState.closeError())
     const { input, requestId, signal } = args
     if (signal?.aborted && requestId === undefined) return reject(cancelledError())
     const onAbort = () => {
@@ -133,7 +139,7 @@ async function* openStream(
   args: CallArguments,
 ): AsyncGenerator<unknown> {
   const { transport, calls } = clientState
-  if (clientState.isClosed()) throw disconnectedError()
+  if (clientState.isClosed()) throw clientState.closeError()
   if (args.signal?.aborted) throw cancelledError()
   const credit =
     (descriptor.definition.kind === 'stream' ? descriptor.definition.maxUnread : undefined) ?? STREAM_CREDIT

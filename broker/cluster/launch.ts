@@ -1,5 +1,6 @@
 /** Starts threads and processes. Only this file uses `new Worker` and `fork`. */
 import { type ChildProcess, type ForkOptions, fork, type SpawnOptions } from 'node:child_process'
+import { errorMonitor } from 'node:events'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import v8 from 'node:v8'
@@ -50,7 +51,12 @@ export interface LaunchOptions extends Pick<WorkerOptions, 'workerData' | 'trans
   readonly name: string
 }
 
-/** A thread whose termination cannot end the process. */
+/** Returns true for the error of a thread that has exceeded its heap. */
+export function isOutOfMemory(error: unknown): error is Error {
+  return error instanceof Error && 'code' in error && error.code === 'ERR_WORKER_OUT_OF_MEMORY'
+}
+
+/** A thread whose termination cannot end the process. If it runs out of memory, its error names the limit. */
 class GatedWorker extends Worker {
   readonly #closeGate: ReturnType<typeof createParserGate>
 
@@ -58,6 +64,10 @@ class GatedWorker extends Worker {
     const closeGate = createParserGate()
     super(url, options)
     this.#closeGate = closeGate
+    this.on(errorMonitor, (error: unknown) => {
+      if (isOutOfMemory(error))
+        error.message = `The thread ran out of memory, because its heap is limited to ${options.resourceLimits?.maxOldGenerationSizeMb} MiB.`
+    })
   }
 
   override terminate(): Promise<number> {

@@ -90,7 +90,8 @@ export function findDoubt(error: unknown): Doubt | null {
     cause = cause.cause
   }
   if (!(error instanceof AppError)) return 'late'
-  if (error.code === 'not-connected' || error.code === 'disconnected') return 'lost'
+  if (error.code === 'not-connected' || error.code === 'disconnected' || 'crashedThread' in error.detail)
+    return 'lost'
   return ['timeout', 'cancelled', 'outcome-unknown'].includes(error.code) ? 'late' : null
 }
 

@@ -1,8 +1,9 @@
 import { expect, it, vi } from 'vitest'
 import { silentLogger } from '#broker/base/logger'
+import { startWorker } from '#broker/cluster/start-worker'
 import { engineContract } from '../../sql/engine-contract.ts'
 import { APP_WORKERS } from './app-workers.ts'
-import { ServiceThread } from './service-thread.ts'
+import { connectToThread, ServiceThread } from './service-thread.ts'
 
 it('ends an idle thread, but not during a call, and starts it again', async () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
@@ -27,4 +28,22 @@ it('ends an idle thread, but not during a call, and starts it again', async () =
     vi.useRealTimers()
     await thread.dispose()
   }
+})
+
+it.each([
+  ['throw new TypeError("a bug")', 'a bug', true],
+  ['for (const kept = []; ; ) kept.push(new Array(1_000_000).fill(0))', 'limited to 512 MiB', false],
+])('fails the calls of a thread that dies of %s with the cause', async (code, cause, isRetriable) => {
+  const program = `import { parentPort, workerData } from 'node:worker_threads'
+    workerData.port.on('message', () => { ${code} })
+    parentPort.postMessage(null)`
+  const url = new URL(`data:text/javascript,${encodeURIComponent(program)}`)
+  const { client } = connectToThread(
+    engineContract,
+    await startWorker(url, { name: 'test', data: null }),
+    'test',
+  )
+  const failure = { code: 'internal', message: expect.stringContaining(cause), isRetriable }
+  await expect(client.engine.functions(null)).rejects.toMatchObject(failure)
+  await expect(client.engine.functions(null)).rejects.toMatchObject(failure)
 })

@@ -3,10 +3,12 @@
 import { randomUUID } from 'node:crypto'
 import { describeError, type Logger } from '#broker/base/logger'
 import { MINUTE_MS } from '#broker/base/units'
+import { isOutOfMemory } from '#broker/cluster/launch'
 import { type RunningWorker, startWorker } from '#broker/cluster/start-worker'
 import type { WorkerEntry } from '#broker/cluster/worker-entries'
 import { type ClientHandle, createClient } from '#contract/client'
 import type { CallContext, CallOptions, Client, Contract } from '#contract/define'
+import { AppError } from '#contract/errors'
 import { createMessagePortTransport } from '../../../host/message-port-transport.ts'
 
 /** An idle thread holds about 25 MB, and a start takes a few hundred milliseconds. */
@@ -21,9 +23,7 @@ interface Thread<C extends Contract> {
 export interface ServiceThreadOptions<C extends Contract> {
   /** `idleMs` must outlast whatever the thread remembers between two calls. */
   readonly entry: WorkerEntry & { readonly idleMs?: number }
-  /**
-   * The methods that the thread serves. Pending calls fail with the error code `disconnected` when the thread exits.
-   */
+  /** The methods that the thread serves. Pending calls fail with `disconnected` if it is stopped, and with the cause if it crashes. */
   readonly contract: C
   readonly logger: Logger
 }
@@ -77,7 +77,7 @@ export class ServiceThread<C extends Contract> {
     const { entry, contract, logger } = this.#options
     try {
       const worker = await startWorker(entry, { name: entry.bundle, data: null })
-      const handle = createClient(contract, createMessagePortTransport(worker.port))
+      const handle = connectToThread(contract, worker, entry.bundle)
       const thread = this.#thread
       const idleTimer = setInterval(
         () => {
@@ -92,7 +92,6 @@ export class ServiceThread<C extends Contract> {
       void worker.whenEnded.then((error) => {
         clearInterval(idleTimer)
         if (this.#thread === thread) this.#thread = null
-        handle.close()
         if (error !== null)
           logger.error('a worker thread exited with an error', {
             thread: entry.bundle,
@@ -105,4 +104,33 @@ export class ServiceThread<C extends Contract> {
       throw error
     }
   }
+}
+
+/** The port closes before the cause is known, so the client closes only when the thread has ended. */
+export function connectToThread<C extends Contract>(
+  contract: C,
+  worker: RunningWorker,
+  name: string,
+): ClientHandle<C> {
+  let crash: unknown = null
+  const transport = createMessagePortTransport(worker.port)
+  const whenEnded = worker.whenEnded.then((error) => {
+    crash = error
+    transport.close()
+  })
+  const onClose = (listener: () => void) => void whenEnded.then(listener)
+  return createClient(contract, { ...transport, onClose }, () =>
+    crash === null
+      ? null
+      : new AppError(
+          'internal',
+          `Loupe's ${name} thread has stopped, so the work is incomplete. ${describeError(crash)}`,
+          {
+            cause: crash,
+            // The same input would need the same memory again.
+            isRetriable: !isOutOfMemory(crash),
+            detail: { crashedThread: name },
+          },
+        ),
+  )
 }
