@@ -276,7 +276,11 @@ export const schemas = {
   compare: query({
     doc: 'Returns the fields of version `to`, and the changes since version `from`. If `from` is null, version `to` is compared with an empty schema.',
     input: SubjectInput.extend({ from: z.number().int().nullable(), to: z.number().int() }),
-    output: z.object({ fields: z.array(SchemaField), changes: z.array(FieldChange) }),
+    output: z.object({
+      fields: z.array(SchemaField),
+      changes: z.array(FieldChange),
+      caveats: Caveats.optional(),
+    }),
   }),
   usage: query({
     doc: 'Returns where a subject is used: the schemas that it references, the schemas that reference it, its topics, and the consumer groups that have lag on those topics.',

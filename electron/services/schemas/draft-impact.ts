@@ -10,7 +10,7 @@ import type { SchemaCodec, SchemaText } from '#broker/serde/schema-codec'
 import type { DraftImpact, FieldChange } from '#contract/schemas'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import { type ChangedField, changesValue } from './fields/changes-value.ts'
-import { compareFields, listFields, pairFields } from './fields/compare-fields.ts'
+import { compareFields, listComparableFields, listFields, pairFields } from './fields/compare-fields.ts'
 import type { ListedField } from './fields/field-list.ts'
 import { findFieldValue } from './fields/find-field-value.ts'
 import type { RecordPayload } from './newest-payloads.ts'
@@ -112,8 +112,7 @@ export class ImpactCounter {
     const { schema } = decoder
     if (schema.type !== draft.type)
       return `The schema type of the records is ${schema.type}, but the type of the draft is ${draft.type}.`
-    const oldFields = listFields(schema, messageName)
-    const draftFields = messageName === undefined ? this.#draftFields : listFields(draft, messageName)
+    const [oldFields = [], draftFields = []] = listComparableFields([schema, draft], messageName).value
     const changes = compareFields(oldFields, draftFields)
     const pathsWithChange = (changeType: string) =>
       withoutNestedPaths(changes.filter(({ change }) => change === changeType).map(({ path }) => path))

@@ -64,10 +64,11 @@ export function createSchemaReader(clientFor: (address: ClusterAddress) => Kafka
         input.from === null ? undefined : read(input.from),
         read(input.to),
       ])
-      const { fields, changes } = compareVersions(previous, next)
+      const { fields, changes, caveats } = compareVersions(previous, next)
       return {
         fields: fields.map(({ path, type, doc, defaultValue }) => ({ path, type, doc, defaultValue })),
         changes,
+        ...(caveats.length > 0 && { caveats }),
       }
     },
     check: async ({ input, ...address }, { signal }) => {
@@ -215,16 +216,19 @@ async function checkDraft(
         verdict: null,
       }
     : await reader.judge(subject, source, signal)
+  const comparison = compareVersions(latest, draft)
   return {
     type: 'valid',
     level,
     verdict,
     sameAsVersion,
     levels: [...checkCompatibilityLevels(draft, versions)],
-    changes: compareVersions(latest, draft).changes,
+    changes: comparison.changes,
     ...(latest === undefined && { isNewSubject: true }),
     ...(source.references.length > given.references.length && { inheritedReferences: source.references }),
     caveats: [
+      // The verdict is complete, so a check in CI does not fail for this.
+      ...comparison.caveats.map(({ message }) => advice(message, 'limited')),
       ...(latest === undefined ? [await describeNewSubject(reader, subject, signal)] : []),
       ...(draft.parsed.flaws ?? [])
         .slice(0, MAX_PROBLEMS_PER_LEVEL)

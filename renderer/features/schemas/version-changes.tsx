@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
+import { listMessages } from '#contract/caveat'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { summarizeChanges } from './schema-text.ts'
@@ -21,7 +22,8 @@ export function VersionChanges({ subject, from, to }: VersionChangesProps) {
   if (comparisonQuery.isError)
     return <span className="muted truncate">{errorMessage(comparisonQuery.error)}</span>
   if (comparisonQuery.data === undefined) return <Skeleton width={80} height={8} />
-  const summary = summarizeChanges(comparisonQuery.data.changes)
+  const { changes, caveats = [] } = comparisonQuery.data
+  const summary = [...listMessages(caveats), summarizeChanges(changes)].join(' ')
   return (
     <span className="truncate" title={summary}>
       {summary}

@@ -10,7 +10,7 @@ import {
 } from '#broker/serde/json-text/exact-json'
 import type { ReferencedSchema } from '#broker/serde/schema-source'
 import { toPlainText } from './exact-text.ts'
-import { describeRoot, formatUnionType, type ListedField, MAX_FIELD_DEPTH, MAX_FIELDS } from './field-list.ts'
+import { describeRoot, type FieldLimit, formatUnionType, type ListedField } from './field-list.ts'
 
 const NAMED_KINDS: readonly string[] = ['record', 'error', 'enum', 'fixed']
 
@@ -38,8 +38,9 @@ interface FieldContext {
 export function listAvroFields(
   text: string,
   references: readonly ReferencedSchema[],
+  limit: FieldLimit,
 ): readonly ListedField[] {
-  const lister = new AvroFieldLister()
+  const lister = new AvroFieldLister(limit)
   for (const reference of references) lister.registerNamedTypes(parseExactJson(reference.text), '')
   const json = parseExactJson(toAvroJson(text))
   lister.registerNamedTypes(json, '')
@@ -49,6 +50,11 @@ export function listAvroFields(
 class AvroFieldLister {
   readonly #namedTypes = new Map<string, NamedType>()
   readonly #fields: ListedField[] = []
+  readonly #limit: FieldLimit
+
+  constructor(limit: FieldLimit) {
+    this.#limit = limit
+  }
 
   /** Registers all named types of a schema, so that references to them can be resolved. */
   registerNamedTypes(schema: JsonValue, namespace: string): void {
@@ -75,10 +81,14 @@ class AvroFieldLister {
   }
 
   #addFields({ schema, fullName }: NamedType, { path, ancestors }: FieldContext): void {
-    if (ancestors.includes(fullName) || ancestors.length >= MAX_FIELD_DEPTH) return
+    if (ancestors.includes(fullName)) return
     const namespace = namespaceOf(fullName)
     for (const field of arrayOrEmpty(schema['fields'])) {
-      if (!isJsonObject(field) || this.#fields.length >= MAX_FIELDS) return
+      if (
+        !isJsonObject(field) ||
+        !this.#limit.admits({ depth: ancestors.length, fieldCount: this.#fields.length })
+      )
+        return
       const { text, signature, recordTypes } = this.#describeType(field['type'] ?? null, namespace)
       const fieldPath = path + toPlainText(field['name'])
       const defaultValue = field['default']

@@ -117,3 +117,72 @@ it('folds a new message, and a field of a new type, into one change each', () =>
   expect(fold(previous, next)).toEqual(['total added', 'note added', 'Refund added'])
   expect(fold(next, previous)).toEqual(['total removed', 'note removed', 'Refund removed'])
 })
+
+/** Each level is a type whose `width` fields have the type of the next level, so the paths multiply. */
+function toLevels(type: 'AVRO' | 'JSON' | 'PROTOBUF', widths: readonly number[], extra: readonly number[]) {
+  const fieldsAt = (level: number) => [
+    ...(extra.includes(level) ? [{ name: 'extra', isLeaf: true, number: 1_000 }] : []),
+    ...Array.from({ length: widths[level] ?? 0 }, (_, index) => ({
+      name: `f${index}`,
+      isLeaf: level === widths.length - 1,
+      number: index + 1,
+    })),
+  ]
+  const toAvro = (level: number): object => ({
+    type: 'record',
+    name: `L${level}`,
+    fields: fieldsAt(level).map(({ name, isLeaf }) => ({
+      name,
+      type: isLeaf ? 'string' : name === 'f0' ? toAvro(level + 1) : `L${level + 1}`,
+    })),
+  })
+  const toJson = (level: number) => ({
+    properties: Object.fromEntries(
+      fieldsAt(level).map(({ name, isLeaf }) => [
+        name,
+        isLeaf ? { type: 'string' } : { $ref: `#/$defs/${level + 1}` },
+      ]),
+    ),
+  })
+  const toMessage = (level: number) =>
+    `message L${level} { ${fieldsAt(level)
+      .map(({ name, isLeaf, number }) => `${isLeaf ? 'string' : `L${level + 1}`} ${name} = ${number};`)
+      .join(' ')} }`
+  const levels = [...widths.keys()]
+  const text = {
+    AVRO: JSON.stringify(toAvro(0)),
+    JSON: JSON.stringify({
+      ...toJson(0),
+      $defs: Object.fromEntries(levels.map((level) => [level, toJson(level)])),
+    }),
+    PROTOBUF: `syntax = "proto3"; ${levels.map(toMessage).join(' ')}`,
+  }[type]
+  return { type, text, references: [] }
+}
+
+it.each(listSeeds(9))(
+  'lists exactly the added paths of a large schema, or says to which level, seed %d',
+  (seed) => {
+    const random = new SeededRandom(seed)
+    const type = (['AVRO', 'JSON', 'PROTOBUF'] as const)[seed % 3] ?? 'AVRO'
+    const sizes = [
+      [60 + random.below(40), 90 + random.below(40)],
+      [40 + random.below(20), 40, 40],
+      Array.from({ length: 21 + random.below(5) }, () => 1),
+    ]
+    const widths = sizes[Math.floor(seed / 3) % 3] ?? []
+    const extra = [...widths.keys()].filter((level) => level === widths.length - 1 || random.below(2) === 0)
+    const { changes, caveats } = compareVersions(toLevels(type, widths, []), toLevels(type, widths, extra))
+    const levelCount = [2, 2, 20][sizes.indexOf(widths)] ?? 0
+    const expected: string[] = []
+    let prefixes = ['']
+    for (const [level, length] of widths.slice(0, levelCount).entries()) {
+      if (extra.includes(level)) expected.push(...prefixes.map((prefix) => `added ${prefix}extra`))
+      prefixes = prefixes.flatMap((prefix) => Array.from({ length }, (_, index) => `${prefix}f${index}.`))
+    }
+    expect(changes.map(({ change, path }) => `${change} ${path}`).sort()).toEqual(expected.sort())
+    expect(caveats.map(({ message }) => message)).toEqual(
+      levelCount === widths.length ? [] : [expect.stringContaining(`first ${levelCount} levels`)],
+    )
+  },
+)

@@ -3,29 +3,36 @@ import { groupBy } from '#broker/base/group-by'
 import type { FieldChange } from '#contract/schemas'
 import type { ResolvedSchema } from '../parse-schema.ts'
 import { listAvroFields } from './avro-fields.ts'
-import type { ListedField } from './field-list.ts'
+import { type FieldLimit, type ListedField, listWholeLevels } from './field-list.ts'
 import { listJsonSchemaFields } from './json-fields.ts'
-import { listProtobufFields, listProtobufVersions } from './protobuf-fields.ts'
-
-const FIELD_LISTER_BY_TYPE = {
-  AVRO: listAvroFields,
-  JSON: listJsonSchemaFields,
-  PROTOBUF: listProtobufFields,
-} as const
+import { listProtobufMessage, listProtobufVersions } from './protobuf-fields.ts'
 
 type Schema = Pick<ResolvedSchema, 'type' | 'text' | 'references'>
 
-/** For Protobuf, `messageName` selects one message. */
-export function listFields({ type, text, references }: Schema, messageName?: string): readonly ListedField[] {
-  return FIELD_LISTER_BY_TYPE[type](text, references, messageName)
+export function listFields(schema: Schema): readonly ListedField[] {
+  return listWholeLevels((limit) => listWithin(schema, limit)).value
+}
+
+/** Lists the fields of some schemas to the same depth. For Protobuf, `messageName` selects one message. */
+export function listComparableFields(schemas: readonly Schema[], messageName?: string) {
+  return listWholeLevels((limit) => schemas.map((schema) => listWithin(schema, limit, messageName)))
+}
+
+function listWithin(schema: Schema, limit: FieldLimit, messageName?: string): readonly ListedField[] {
+  if (schema.type === 'AVRO') return listAvroFields(schema.text, schema.references, limit)
+  if (schema.type === 'JSON') return listJsonSchemaFields(schema.text, schema.references, limit)
+  return messageName === undefined
+    ? listProtobufVersions([schema], limit).flat()
+    : listProtobufMessage(schema, messageName, limit)
 }
 
 /** Returns the fields of `next`, and their changes since `previous`. */
 export function compareVersions(previous: Schema | undefined, next: Schema) {
   const isProtobuf = previous?.type === 'PROTOBUF' && next.type === 'PROTOBUF'
-  const [oldFields = [], fields = []] = isProtobuf
-    ? listProtobufVersions([previous, next])
-    : [previous && listFields(previous), listFields(next)]
+  const { value: lists, caveats } = isProtobuf
+    ? listWholeLevels((limit) => listProtobufVersions([previous, next], limit).toReversed())
+    : listComparableFields(previous === undefined ? [next] : [next, previous])
+  const [fields = [], oldFields = []] = lists
   // A Protobuf serializer registers a descriptor, which has lost the comments of its file.
   const ignoresDocs = isProtobuf && [oldFields, fields].some((list) => list.every(({ doc }) => doc === null))
   const changes = compareFields(oldFields, fields).filter(({ change }) => change !== 'doc' || !ignoresDocs)
@@ -45,7 +52,7 @@ export function compareVersions(previous: Schema | undefined, next: Schema) {
         .find((prefix) => !otherPaths.has(prefix))
     return partOf === undefined ? change : { ...change, partOf }
   }
-  return { fields, changes: changes.map(withWhole) }
+  return { fields, changes: changes.map(withWhole), caveats }
 }
 
 /** Returns `a`, `a.b` and `a.b.c` for `a.b.c`. */

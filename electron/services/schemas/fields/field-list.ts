@@ -1,11 +1,53 @@
 /** A format-independent description of schema fields, used to list and compare them. */
+import { countOf } from '#broker/base/count-of'
+import { incomplete, type WithCaveats } from '#contract/caveat'
 import type { SchemaField } from '#contract/schemas'
 
-/** Maximum number of fields in a list. Schemas with unions of records can have millions of paths. */
-export const MAX_FIELDS = 5_000
+/** Maximum number of fields in a list of more than one level. Schemas with unions of records can have millions of paths. */
+const MAX_FIELDS = 50_000
 
 /** Maximum nesting depth of fields. */
 export const MAX_FIELD_DEPTH = 20
+
+/** Tells a lister where to stop, and remembers whether it has left fields out. */
+export class FieldLimit {
+  readonly maxDepth: number
+  hasDeeperFields = false
+  hasTooManyFields = false
+
+  constructor(maxDepth: number) {
+    this.maxDepth = maxDepth
+  }
+
+  /** Returns true if a field with `depth` parents may join a list that has `fieldCount` fields. */
+  admits({ depth, fieldCount }: Readonly<Record<'depth' | 'fieldCount', number>>): boolean {
+    this.hasDeeperFields ||= depth >= this.maxDepth
+    this.hasTooManyFields ||= this.maxDepth > 1 && fieldCount >= MAX_FIELDS
+    return depth < this.maxDepth && !this.hasTooManyFields
+  }
+}
+
+/**
+ * Runs `list` with as many whole levels as fit. Two lists that ended after a number of fields would end at different fields, and
+ * their comparison would invent changes.
+ */
+export function listWholeLevels<Lists>(list: (limit: FieldLimit) => Lists): WithCaveats<Lists> {
+  const attempt = (maxDepth: number) => {
+    const limit = new FieldLimit(maxDepth)
+    return { limit, value: list(limit) }
+  }
+  let best = attempt(MAX_FIELD_DEPTH)
+  if (best.limit.hasTooManyFields)
+    for (let next = attempt(1); !next.limit.hasTooManyFields; next = attempt(best.limit.maxDepth + 1))
+      best = next
+  const { maxDepth, hasDeeperFields } = best.limit
+  const reason =
+    maxDepth === MAX_FIELD_DEPTH
+      ? 'The schema is nested too deeply'
+      : `The schema has more than ${countOf(MAX_FIELDS, 'path')}`
+  const message = `${reason}, so the fields and their changes are incomplete: Loupe lists only the first ${countOf(maxDepth, 'level')}.`
+  return { value: best.value, caveats: hasDeeperFields ? [incomplete('limited', message)] : [] }
+}
 
 /** A field, with the properties needed to match it across versions. */
 export interface ListedField extends SchemaField {

@@ -9,7 +9,13 @@ import {
 } from '#broker/serde/json-text/exact-json'
 import type { ReferencedSchema } from '#broker/serde/schema-source'
 import { splitJsonPointer } from '../json-text.ts'
-import { describeRoot, formatUnionType, type ListedField, MAX_FIELD_DEPTH, MAX_FIELDS } from './field-list.ts'
+import {
+  describeRoot,
+  type FieldLimit,
+  formatUnionType,
+  type ListedField,
+  MAX_FIELD_DEPTH,
+} from './field-list.ts'
 
 /** A schema and the JSON document that contains it. A local `$ref` is resolved against this document. */
 interface SchemaWithDocument {
@@ -28,17 +34,20 @@ interface TypeInfo {
 export function listJsonSchemaFields(
   text: string,
   references: readonly ReferencedSchema[],
+  limit: FieldLimit,
 ): readonly ListedField[] {
   const document = parseExactJson(text)
-  const collector = new PropertyCollector(references)
+  const collector = new PropertyCollector(references, limit)
   return collector.collect({ schema: isJsonObject(document) ? document : {}, document })
 }
 
 class PropertyCollector {
   readonly #referencedTextByName: ReadonlyMap<string, string>
   readonly #fields: ListedField[] = []
+  readonly #limit: FieldLimit
 
-  constructor(references: readonly ReferencedSchema[]) {
+  constructor(references: readonly ReferencedSchema[], limit: FieldLimit) {
+    this.#limit = limit
     this.#referencedTextByName = new Map(references.map(({ name, text }) => [name, text]))
   }
 
@@ -56,9 +65,9 @@ class PropertyCollector {
     ancestors: readonly JsonObject[],
   ): void {
     const { properties, required } = schema
-    if (!isJsonObject(properties) || ancestors.includes(schema) || ancestors.length >= MAX_FIELD_DEPTH) return
+    if (!isJsonObject(properties) || ancestors.includes(schema)) return
     for (const [name, value] of Object.entries(properties)) {
-      if (this.#fields.length >= MAX_FIELDS) return
+      if (!this.#limit.admits({ depth: ancestors.length, fieldCount: this.#fields.length })) return
       const property = isJsonObject(value) ? value : {}
       const { text, signature, objectSchemas } = this.#describeType({ schema: property, document }, 0)
       const isRequired = Array.isArray(required) && required.includes(name)

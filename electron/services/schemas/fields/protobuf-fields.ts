@@ -4,29 +4,30 @@ import protobuf from 'protobufjs'
 import { allMessages } from '#broker/serde/protobuf/message-indexes'
 import { type ProtoFile, parseProtoFile } from '#broker/serde/protobuf/parse-protobuf'
 import type { SchemaText } from '#broker/serde/schema-codec'
-import type { ReferencedSchema } from '#broker/serde/schema-source'
-import { describeRoot, type ListedField, MAX_FIELD_DEPTH, MAX_FIELDS } from './field-list.ts'
+import { describeRoot, type FieldLimit, type ListedField } from './field-list.ts'
 
-/**
- * The field paths of the first message have no prefix, because it is usually the message type of the records. Any other
- * top-level message is listed with its name as the prefix, unless an earlier message references it. With `messageName`,
- * only that message is listed.
- */
-export function listProtobufFields(
-  text: string,
-  references: readonly ReferencedSchema[],
-  messageName?: string,
+/** Lists the fields of one message. */
+export function listProtobufMessage(
+  { text, references }: Pick<SchemaText, 'text' | 'references'>,
+  messageName: string,
+  limit: FieldLimit,
 ): readonly ListedField[] {
-  if (messageName === undefined) return listProtobufVersions([{ text, references }]).flat()
   const messages = allMessages(parseProtoFile(text, references).types)
-  return listMessageFields(messages.filter(({ fullName }) => fullName === `.${messageName}`))
+  return listMessageFields(
+    messages.filter(({ fullName }) => fullName === `.${messageName}`),
+    limit,
+  )
 }
 
 /**
  * Lists the fields of each version. All start from the same message, if the first message of one is in all. An enum that
- * only other files use is listed like a field.
+ * only other files use is listed like a field. The paths of the first message have no prefix, because it is usually the type of
+ * the records. Any other top-level message has its name as the prefix, unless an earlier message references it.
  */
-export function listProtobufVersions(versions: readonly Pick<SchemaText, 'text' | 'references'>[]) {
+export function listProtobufVersions(
+  versions: readonly Pick<SchemaText, 'text' | 'references'>[],
+  limit: FieldLimit,
+) {
   const files = versions.map(({ text, references }) => parseProtoFile(text, references).types)
   const messageLists = files.map((types) => types.filter((type) => type instanceof protobuf.Type))
   const rootName = messageLists
@@ -36,7 +37,10 @@ export function listProtobufVersions(versions: readonly Pick<SchemaText, 'text' 
   // An enum that gets its first field, or loses its last, must not look removed or added.
   const unusedNames = new Set(files.flatMap(findUnusedEnums).map(({ fullName }) => fullName))
   return messageLists.map((messages, index) => [
-    ...listMessageFields(messages.toSorted((a, b) => isRoot(b) - isRoot(a))),
+    ...listMessageFields(
+      messages.toSorted((a, b) => isRoot(b) - isRoot(a)),
+      limit,
+    ),
     ...allEnums(files[index] ?? [])
       .filter(({ fullName }) => unusedNames.has(fullName))
       .map((type) => ({
@@ -69,17 +73,16 @@ interface FieldContext {
   readonly ancestors: readonly protobuf.Type[]
 }
 
-function listMessageFields(messages: readonly protobuf.Type[]): readonly ListedField[] {
+function listMessageFields(messages: readonly protobuf.Type[], limit: FieldLimit): readonly ListedField[] {
   const fields: ListedField[] = []
   const visitedMessages = new Set<protobuf.Type>()
   const addFields = (
     message: protobuf.Type,
     { prefix, numberPrefix, jsonPrefix, ancestors }: FieldContext,
   ): void => {
-    if (ancestors.includes(message) || ancestors.length >= MAX_FIELD_DEPTH) return
-    visitedMessages.add(message)
+    if (ancestors.includes(message)) return
     for (const field of message.fieldsArray) {
-      if (fields.length >= MAX_FIELDS) return
+      if (!limit.admits({ depth: ancestors.length, fieldCount: fields.length })) return
       const defaultValue: unknown = field.options?.['default']
       fields.push({
         path: prefix + field.name,
@@ -105,6 +108,14 @@ function listMessageFields(messages: readonly protobuf.Type[]): readonly ListedF
   }
   for (const [index, message] of messages.entries()) {
     if (visitedMessages.has(message)) continue
+    // This includes the messages below the limit, so that the limit does not decide which ones get a prefix.
+    const reachedMessages = new Set([message])
+    for (const reached of reachedMessages) {
+      visitedMessages.add(reached)
+      for (const { resolvedType } of reached.fieldsArray)
+        if (resolvedType instanceof protobuf.Type && !visitedMessages.has(resolvedType))
+          reachedMessages.add(resolvedType)
+    }
     const prefix = index === 0 ? '' : `${message.name}.`
     addFields(message, { prefix, numberPrefix: prefix, jsonPrefix: '', ancestors: [] })
   }
