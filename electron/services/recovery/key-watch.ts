@@ -3,14 +3,17 @@
  * search and a write. Each call of `readArrivals` reads only what the topics have received since the search before it.
  */
 import { KafkaError } from '#broker'
+import { groupBy } from '#broker/base/group-by'
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import type { SendBackPlan } from '#contract/recovery'
+import { KeyIdentities } from '../shared/payloads/key-identity.ts'
 import type { StoredKey } from '../shared/payloads/key-index.ts'
-import { StoredKeys } from '../shared/payloads/stored-keys.ts'
+import { SEARCH_LIMITS, StoredKeys } from '../shared/payloads/stored-keys.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
 import { positionKey } from './sent-store.ts'
+import { WaitingLetters } from './waiting-letters.ts'
 
 /** Each search keeps the keys that it has read in memory. */
 export const MAX_PARALLEL_TOPICS = 3
@@ -43,25 +46,45 @@ export interface Arrival {
 
 type Source = Pick<ConstructorParameters<typeof StoredKeys>[0], 'client' | 'schemas'>
 type Place = Pick<WatchedLetter, 'partition' | 'offset'>
+type Held = SendBackPlan['held'][number]
 
+/** The letters are sent in many calls, so no call may take time for each letter of the plan. */
 export class KeyWatch {
-  readonly held: SendBackPlan['held']
+  readonly #heldByPlace: ReadonlyMap<string, readonly Held[]>
+  /** The held letters that no call has left out yet. */
+  readonly #heldByAllowance: Map<Held['allowance'], readonly Held[]>
   readonly #topics: readonly WatchedTopic[]
   /** The first arrival that changes what the plan has said about a letter, by the place of the letter. */
   readonly #changes = new Map<string, Arrival>()
   readonly #finishedLetters = new Set<string>()
   readonly #ownRecords = new Set<string>()
+  readonly #waitingStates: Set<string>
+  readonly #waitingLetters = new Map<WatchedTopic, WaitingLetters<WatchedLetter>>()
 
   constructor(topics: readonly WatchedTopic[], held: SendBackPlan['held']) {
     this.#topics = topics
-    this.held = held
+    this.#heldByPlace = groupBy(held, positionKey)
+    this.#heldByAllowance = new Map(groupBy(held, ({ allowance }) => allowance))
+    this.#waitingStates = new Set(
+      topics.flatMap(({ letters }) => letters.filter(({ isState }) => isState).map(positionKey)),
+    )
+  }
+
+  /** Stops watching all held letters that `allow` does not release, and returns those at `places`. */
+  leaveOutHeld(places: ReadonlySet<string>, allow: readonly string[]): Held[] {
+    for (const [allowance, letters] of this.#heldByAllowance) {
+      if (allow.includes(allowance)) continue
+      this.finish(letters)
+      this.#heldByAllowance.delete(allowance)
+    }
+    return [...places]
+      .flatMap((place) => this.#heldByPlace.get(place) ?? [])
+      .filter(({ allowance }) => !allow.includes(allowance))
   }
 
   /** True if a letter that waits to be sent is the state of its key. */
   get hasStates(): boolean {
-    return this.#topics.some(({ letters }) =>
-      letters.some((letter) => letter.isState && !this.#finishedLetters.has(positionKey(letter))),
-    )
+    return this.#waitingStates.size > 0
   }
 
   /** The letters that wait to be sent, and whose key has got a newer record that the plan has not shown. */
@@ -76,7 +99,11 @@ export class KeyWatch {
 
   /** Stops watching letters that were sent or left out. */
   finish(letters: readonly Place[]): void {
-    for (const letter of letters) this.#finishedLetters.add(positionKey(letter))
+    for (const place of letters.map(positionKey)) {
+      this.#finishedLetters.add(place)
+      this.#waitingStates.delete(place)
+      this.#changes.delete(place)
+    }
   }
 
   /** `gaps` say for each topic why arrivals can be missing. */
@@ -98,7 +125,15 @@ export class KeyWatch {
 
   async #readTopic(watched: WatchedTopic, source: Source, signal: AbortSignal) {
     const { topic } = watched
-    const letters = watched.letters.filter((letter) => !this.#finishedLetters.has(positionKey(letter)))
+    const waiting =
+      this.#waitingLetters.get(watched) ??
+      (await WaitingLetters.index(
+        watched.letters,
+        new KeyIdentities(source.schemas, SEARCH_LIMITS.maxSchemas),
+        (letter) => !this.#finishedLetters.has(positionKey(letter)),
+      ))
+    this.#waitingLetters.set(watched, waiting)
+    let letters = await waiting.select([])
     const arrivals: Arrival[] = []
     let gap: string | null = null
     if (letters.length === 0) return { arrivals, gap }
@@ -109,10 +144,17 @@ export class KeyWatch {
       isIgnored: (partition, offset) =>
         this.#ownRecords.has(`${topic} ${positionKey({ partition, offset })}`),
     })
-    const lookUp = await keys.find(
-      letters.map(({ key }) => key),
-      { signal, goal: 'all' },
-    )
+    const find = () =>
+      keys.find(
+        letters.map(({ key }) => key),
+        { signal, goal: 'all' },
+      )
+    let lookUp = await find()
+    // A search for other letters can read further records.
+    for (let keyCount = 0; keyCount < keys.keys.length; lookUp = await find()) {
+      keyCount = keys.keys.length
+      letters = await waiting.select(keys.keys)
+    }
     watched.ends = keys.ends ?? watched.ends
     for (const letter of letters) {
       const history = lookUp(letter.key)

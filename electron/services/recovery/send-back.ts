@@ -91,9 +91,7 @@ export async function sendBack(
   if (watch === undefined) return toPlanChange('The plan has expired.')
   const fitter = await LetterFitter.open(input, { ...source, signal })
   const places = new Set(records.map(positionKey))
-  const allHeld = watch.held.filter(({ allowance }) => !allow.includes(allowance))
-  const held = allHeld.filter((letter) => places.has(positionKey(letter)))
-  watch.finish(allHeld)
+  const held = watch.leaveOutHeld(places, allow)
   const { gaps } = await watch.readArrivals(source, signal)
   const needsCheck = watch.hasStates && !allow.includes('unchecked')
   const recheck = recheckPlan({ changes: watch.changes, gaps, places, needsCheck }, plan ?? UNSEEN_PLAN)
@@ -247,7 +245,7 @@ async function sendInOrder(deliveries: readonly Delivery[], send: (delivery: Del
   await Promise.all(sends)
 }
 
-function describeHeld(held: KeyWatch['held']): Caveat[] {
+function describeHeld(held: ReturnType<KeyWatch['leaveOutHeld']>): Caveat[] {
   return [...groupBy(held, ({ allowance }) => allowance)].map(([allowance, { length }]) =>
     allowance === 'outdated'
       ? advice(`Loupe has left out ${countOf(length, 'outdated letter')}.`)

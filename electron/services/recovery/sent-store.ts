@@ -47,6 +47,9 @@ export async function rememberSent(
     'sent_dead_letters',
     records.map((record) => [sourceKey(source), positionKey(record), record.targetTopic, source.atMs]),
   )
+  // Counting is much cheaper than the sorting below.
+  const [row] = await database.run('SELECT count(*) AS count FROM sent_dead_letters')
+  if (Number(row?.['count']) <= MAX_REMEMBERED_RECORDS) return
   await database.run(
     `DELETE FROM sent_dead_letters WHERE time_ms <
        (SELECT time_ms FROM sent_dead_letters ORDER BY time_ms DESC LIMIT 1 OFFSET ${MAX_REMEMBERED_RECORDS})`,

@@ -53,6 +53,10 @@ export class KeyIndex {
     return this.#keys.length
   }
 
+  get keys(): readonly string[] {
+    return this.#keys
+  }
+
   /** Takes records in any order. */
   add(record: StoredKey): void {
     const places = this.#places.get(record.key)

@@ -90,6 +90,11 @@ export class StoredKeys {
     return this.#ends
   }
 
+  /** The keys that were read, as Latin-1. */
+  get keys(): readonly string[] {
+    return this.#index.keys
+  }
+
   /**
    * Reads what these keys need, and returns a function that looks up any of them.
    * @throws AppError with code `not-found`; KafkaError if the topic cannot be described.
