@@ -27,11 +27,12 @@ export type IsWanted = (label: Label) => boolean
 
 type IsLabel = (name: string) => boolean
 
-const WORD = /[\p{L}\d_$@](?:[\p{L}\d_.$@]|-(?!>))*/gu
+/** A longer word, such as a file in Base64, is read in pieces, because each repetition takes a place on the stack of the pattern. */
+const WORD = /[\p{L}\d_$@](?:[\p{L}\d_.$@]|-(?!>)){0,100000}/gu
 /** What can close a name, and what stands between it and its value: in PHP's `serialize` a `;`. Both can be escaped for JSON, a URL or XML. */
 const SEPARATOR =
   /((?:\\{0,8}["'`]|&quot;|%22|%5D|\]){0,3})([ \t]{0,200})(=>|->|:=|[=:,{]|%3[AD]|(?<=");(?=[a-z]:))?\s{0,200}/iy
-const QUOTED = /[bru]?(?:"((?:[^"\\]|\\[^])*)"|'((?:[^'\\]|\\[^])*)')/dy
+const QUOTED = /[bru]?(?:"([^]*?(?<!\\)(?:\\\\)*)"|'([^]*?(?<!\\)(?:\\\\)*)')/dy
 /** Java's `toString` escapes nothing, so a quotation mark ends a value only before a bracket or the next field. */
 const AFTER_VALUE =
   /\s{0,200}(?:$|[)\]}>]|[/?]>|[,;&\s]\s{0,200}(?:[([{]|[bu]?["']|[\w.:-]{1,200}\s{0,8}[=:]))/y

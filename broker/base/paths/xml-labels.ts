@@ -34,7 +34,8 @@ interface OpenElement {
 }
 
 // A quotation mark ends at the next one of its kind, so only the last of each kind is read to the end of the text.
-const MARKUP = /<!\[CDATA\[|<!--|<(\/?)([\p{L}_][\p{L}\d_.:-]*)(\s(?:[^<>"']|"[^"]*"|'[^']*')*|\/)?>/gu
+const MARKUP =
+  /<!\[CDATA\[|<!--|<(\/?)([\p{L}_][\p{L}\d_.:-]*)(\s[^<>"']*(?:(?:"[^"]*"|'[^']*')[^<>"']*)*|\/)?>/gu
 const WHOLE_MARKUP = new RegExp(MARKUP.source, 'uy')
 const ATTRIBUTE = /(?<![\w.:-])([\w.:-]{1,200})\s{0,8}=\s{0,8}(?:"([^"]*)"|'([^']*)'|([^\s"'>]+))/dg
 

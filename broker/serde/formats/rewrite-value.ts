@@ -2,6 +2,7 @@
  * Carries the changes of a JSON text into the MessagePack or CBOR that it was decoded from. JSON shows bytes, times and the numeric
  * keys of a map as strings, so encoding the whole text again would change the types of fields that nobody has edited.
  */
+import { jsonStringsOr } from '../../base/paths/json-tokens.ts'
 import { type JsonNode, parseJsonNode } from '../json-text/json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import { MAX_VALUE_DEPTH } from './json-values.ts'
@@ -96,9 +97,11 @@ function listValues(
   return values
 }
 
+const STRINGS_AND_SPACES = jsonStringsOr(/\s+/)
+
 /** Removes the layout of valid JSON, and gives each string one spelling. */
 function normalize(json: string): string {
-  return json.replaceAll(/"[^"\\]*(?:\\.[^"\\]*)*"?|\s+/g, (part) =>
+  return json.replaceAll(STRINGS_AND_SPACES, (part) =>
     part.startsWith('"') ? (part.includes('\\') ? JSON.stringify(JSON.parse(part)) : part) : '',
   )
 }

@@ -1,6 +1,7 @@
 /** Parses JSON without rounding large integers, such as the default of a `long` field. */
 
 import { fieldsOf, isObject } from '../../base/objects.ts'
+import { jsonStringsOr } from '../../base/paths/json-tokens.ts'
 import { InvalidSchemaError } from '../schema-source.ts'
 import { fitsDouble } from '../values/decimal.ts'
 import { type JsonNode, parseJsonNode } from './json-node.ts'
@@ -19,7 +20,7 @@ export type JsonValue =
 export type JsonObject = { readonly [key: string]: JsonValue }
 
 /** Matches JSON strings, numbers and white space. */
-const TOKENS = /"(?:[^"\\]|\\.)*"?|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?|\s+/g
+const TOKENS = jsonStringsOr(/-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?|\s+/)
 
 /** Every number that JavaScript rounds has this many digits, or an extreme exponent. */
 const LONG_NUMBER = /[\d.]{16}|[eE][+-]?\d{3,}\s*[,\]}]/
@@ -86,7 +87,7 @@ export function parseExactJson(source: string): JsonValue {
 }
 
 /** Matches JSON strings, comments, and a byte order mark at the start. An open comment extends to the end. */
-const STRINGS_AND_COMMENTS = /"(?:[^"\\]|\\.)*"?|\/\/[^\r\n]*|\/\*[\s\S]*?(?:\*\/|$)|^\ufeff/g
+const STRINGS_AND_COMMENTS = jsonStringsOr(/\/\/[^\r\n]*|\/\*[\s\S]*?(?:\*\/|$)|^\ufeff/)
 
 /**
  * Replaces comments and a byte order mark with spaces, so that all positions stay the same. Avro's Java parser accepts

@@ -4,7 +4,8 @@
 const MAX_INDENT_LEVELS = 30
 
 /** A comment, CDATA, a tag or text. Markup without an end takes the rest, so nothing is read twice. */
-const TOKEN = /<!--[^]*?(?:-->|$)|<!\[CDATA\[[^]*?(?:\]\]>|$)|<(?:[^>"']|"[^"]*"?|'[^']*'?)*>?|[^<]+/g
+const TOKEN =
+  /<!--[^]*?(?:-->|$)|<!\[CDATA\[[^]*?(?:\]\]>|$)|<[^>"']*(?:(?:"[^"]*"?|'[^']*'?)[^>"']*)*>?|[^<]+/g
 
 /** True if the text starts with a declaration or a tag. `<13>` of syslog and `<ann@example.org>` do not count. */
 export function looksLikeXml(text: string): boolean {

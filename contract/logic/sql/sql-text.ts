@@ -1,5 +1,6 @@
 /** Tokenizes and quotes SQL text, and formats result values. The UI and the services share these functions. */
 
+import { jsonStringsOr } from '#broker/base/paths/json-tokens'
 import type { SqlColumn, SqlRow } from '../../sql.ts'
 import { type CsvForm, formatCsvText } from '../text/csv-text.ts'
 
@@ -94,15 +95,15 @@ export function createCsvFormatter(columns: readonly SqlColumn[], form: CsvForm)
   }
 }
 
+const STRINGS_AND_NOT_FINITE = jsonStringsOr(/NaN|-?Infinity/)
+
 /** Formats one value of a row, as `formatRowAsJson` does. */
 export function formatValueAsJson(type: string, value: string | null): string {
   if (value === null) return 'null'
   const kind = classifySqlType(type)
   if (kind === 'boolean') return value
   if (kind === 'nested')
-    return value.replace(/"(?:[^"\\]|\\.)*"?|NaN|-?Infinity/g, (token) =>
-      token.startsWith('"') ? token : `"${token}"`,
-    )
+    return value.replace(STRINGS_AND_NOT_FINITE, (token) => (token.startsWith('"') ? token : `"${token}"`))
   // DuckDB prints a DECIMAL(2,2) without the leading zero (`.50`), which is not valid JSON.
   return kind === 'number' && /\d/.test(value) ? value.replace(/^(-?)\./, '$10.') : JSON.stringify(value)
 }

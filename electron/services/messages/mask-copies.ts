@@ -1,15 +1,19 @@
 /** Masks the other places in which a record repeats a value that masking has hidden. A file of several topics needs that. */
+
 import { MASK } from '#broker/base/mask'
+import { jsonStringsOr } from '#broker/base/paths/json-tokens'
 import { ValueView } from '#broker/base/paths/value-view'
 import { isJson } from '#broker/serde/text-decoder'
 import type { TextPayload } from '#contract/logic/records/record-text'
-import { hasWord, isDistinctive, listRemoved } from '../shared/records/distinctive-text.ts'
+import {
+  createWordFinder,
+  isDistinctive,
+  listRemoved,
+  replaceWords,
+} from '../shared/records/distinctive-text.ts'
 import type { ExportRow } from './export-row.ts'
 
-/** Only so many hidden values of a record are searched inside longer texts. Equal values have no limit. */
-const MAX_SEARCHED_VALUES = 64
-// Pattern cost: it runs only on valid JSON, in which each string ends, so it takes linear time.
-const JSON_SCALAR = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g
+const JSON_SCALAR = jsonStringsOr(/-?\d[\d.eE+-]*/)
 
 /** Takes the rows of one topic. A tombstone has no value that shows what its key contains, so its key is treated like the earlier ones. */
 export function createCopyMasker(): (row: ExportRow, masked: ExportRow) => ExportRow {
@@ -38,14 +42,11 @@ function maskCopies(row: ExportRow, masked: ExportRow): ExportRow {
     }),
   )
   if (hiddenTexts.size === 0) return masked
-  const words = [...hiddenTexts].filter(isDistinctive).slice(0, MAX_SEARCHED_VALUES)
+  const findWords = createWordFinder([...hiddenTexts].filter(isDistinctive))
   const maskText = (text: string, isWholePayload: boolean) => {
     const isWord = isWholePayload && text.length >= 3 && /\p{L}/u.test(text)
     if (hiddenTexts.has(text) && (isWord || isDistinctive(text))) return MASK
-    return words.reduce(
-      (result, word) => (hasWord(result, word) ? result.replaceAll(word, MASK) : result),
-      text,
-    )
+    return replaceWords(text, findWords(text), () => MASK)
   }
   const maskScalar = (source: string) => {
     const text: string = source.startsWith('"') ? JSON.parse(source) : source

@@ -15,8 +15,8 @@ import type { TopicFitter } from '../shared/payloads/topic-fitter.ts'
 const MAX_OMITTED_FIELDS = 200
 const MAX_QUOTED_CHARACTERS = 60
 
-const JSON_STRING = String.raw`"(?:[^"\\]|\\.)*"`
-const KEY_BEFORE_VALUE = new RegExp(String.raw`[{,](${JSON_STRING}):$`)
+const FIELD_NAME = String.raw`"(?:[^"\\]|\\.){0,1000}"`
+const KEY_BEFORE_VALUE = new RegExp(String.raw`[{,](${FIELD_NAME}):$`)
 
 type Encode = (text: string) => Buffer | EncodingProblem
 

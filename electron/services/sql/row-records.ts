@@ -3,6 +3,7 @@
 import { isUtf8 } from 'node:buffer'
 import type { ProducerRecord } from '#broker'
 import { groupBy } from '#broker/base/group-by'
+import { jsonStringsOr } from '#broker/base/paths/json-tokens'
 import { quoteValue } from '#broker/base/quoted-text'
 import { parseJsonNode } from '#broker/serde/json-text/json-node'
 import type { RecordHeader } from '#broker/wire/record'
@@ -19,9 +20,8 @@ import type { PartEncoder } from './part-encoder.ts'
 /** The columns that describe a record. A join repeats them with a suffix. */
 const RECORD_COLUMN = /^_(key|partition|offset|timestamp|headers|value|bytes)([_:]\d+)?$/i
 const SQL_TIMESTAMP = String.raw`(\d{4}-\d\d-\d\d) (\d\d:\d\d:\d\d(?:\.\d+)?)(?:\+00)?`
-// Pattern cost: DuckDB's JSON closes each string, and the last choice takes it whole.
 const NESTED_TIMESTAMP = new RegExp(
-  String.raw`(?:"((?:[^"\\]|\\.)*)":)?"${SQL_TIMESTAMP}"|"(?:[^"\\]|\\.)*"`,
+  String.raw`(?:"((?:[^"\\]|\\.){0,1000})":)?"${SQL_TIMESTAMP}"|${jsonStringsOr(/(?!)/).source}`,
   'g',
 )
 /** DuckDB's names, and those of the schema formats. */

@@ -1,6 +1,7 @@
+import { jsonStringsOr } from '../../../base/paths/json-tokens.ts'
 import { parseExactJson, sortedJson } from '../../../serde/json-text/exact-json.ts'
 
-const STRINGS_AND_NUMBERS = /"(?:[^"\\]|\\.)*"?|-?\d[\d.e+-]*/gi
+const STRINGS_AND_NUMBERS = jsonStringsOr(/-?\d[\d.e+-]*/i)
 
 /** Spells the strings of JSON without comments in one way. Python, for example, escapes all that is not ASCII. */
 export function withPlainEscapes(text: string): string {

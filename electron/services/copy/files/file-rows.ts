@@ -1,4 +1,5 @@
 /** The rows of a file, in a form that is the same for all formats. */
+import { jsonStringsOr } from '#broker/base/paths/json-tokens'
 import type { FileLayout } from '#contract/copy'
 
 /** Null is a missing value. */
@@ -45,6 +46,8 @@ export interface FileRows {
   readonly notes: readonly string[]
 }
 
+const STRINGS_AND_SPACES = jsonStringsOr(/\s+/)
+
 export const INVALID_TEXT_PROBLEM =
   'The line has bytes that are not valid text. Choose the encoding, or save the file as UTF-8.'
 
@@ -60,5 +63,5 @@ export function toCellJson(cell: Cell): string {
 
 /** Removes the white space outside the strings of JSON. */
 export function removeJsonLayout(json: string): string {
-  return json.replace(/("[^"\\]*(?:\\.[^"\\]*)*"?)|\s+/g, '$1')
+  return json.replace(STRINGS_AND_SPACES, (token) => (token.startsWith('"') ? token : ''))
 }

@@ -8,7 +8,12 @@ import { readText } from '#broker/serde/text-decoder'
 import { refusal } from '#contract/errors'
 import { allowChoice } from '#contract/write-plan'
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
-import { hasWord, isDistinctive, listRemoved } from '../../shared/records/distinctive-text.ts'
+import {
+  createWordFinder,
+  isDistinctive,
+  listRemoved,
+  replaceWords,
+} from '../../shared/records/distinctive-text.ts'
 import { isKeyPlace, type RulePlan } from '../rule-plan.ts'
 import type { Draft, HiddenValue } from './draft.ts'
 import { JsonEdit } from './edit-json.ts'
@@ -17,8 +22,8 @@ import { createHashSubstitutes, fitTypes, MASK_SUBSTITUTES } from './fit-types.t
 import { Hasher } from './hasher.ts'
 import { createReplacer, isDocument, parse, replacePart } from './replacer.ts'
 
-/** Only so many hidden values of a record are searched inside longer texts. Equal values have no limit. */
-const MAX_SEARCHED_VALUES = 64
+/** With more hidden values, parsing a part is faster than searching it for each of them. */
+const MAX_SCREENED_VALUES = 64
 
 /** A string or a number in a record. */
 export interface Spot {
@@ -63,11 +68,11 @@ export function rememberMasked(
 /** Finds the hidden values of one record in its spots. */
 export class CopyFinder {
   readonly #hidden: Draft['hidden']
-  readonly #distinctiveTexts: readonly string[]
+  readonly #findWords: (text: string) => string[]
 
   constructor({ hidden }: Draft) {
     this.#hidden = hidden
-    this.#distinctiveTexts = [...hidden.keys()].filter(isDistinctive).slice(0, MAX_SEARCHED_VALUES)
+    this.#findWords = createWordFinder([...hidden.keys()].filter(isDistinctive))
   }
 
   /** Returns how the whole text of a spot was hidden elsewhere. */
@@ -81,14 +86,12 @@ export class CopyFinder {
     const origin = this.findEqual({ part, text })
     const isWord = origin?.part !== part && text.length >= 3 && /\p{L}/u.test(text)
     if (origin !== undefined && (isWord || isDistinctive(text))) return [text]
-    return this.#distinctiveTexts.filter(
-      (each) => hasWord(text, each) && this.findEqual({ part, text: each }),
-    )
+    return this.#findWords(text).filter((each) => this.findEqual({ part, text: each }))
   }
 
   /** False if a part cannot contain a copy. Most parts then need no parsing. */
   mayBeIn(content: string): boolean {
-    if (content.includes('\\') || this.#hidden.size > MAX_SEARCHED_VALUES) return true
+    if (content.includes('\\') || this.#hidden.size > MAX_SCREENED_VALUES) return true
     return [...this.#hidden.keys()].some((text) => content.includes(text))
   }
 }
@@ -108,8 +111,8 @@ export function compileCopyHiding(
     },
     mask: { replacer: createReplacer({ action: 'mask' }, hasher), substitutes: MASK_SUBSTITUTES },
   }
-  const replaceWords = (text: string, words: readonly string[], action: HiddenValue['action']) =>
-    words.reduce((result, word) => result.split(word).join(hiders[action].replacer.text(word) ?? ''), text)
+  const hideWords = (text: string, words: readonly string[], action: HiddenValue['action']) =>
+    replaceWords(text, words, (word) => hiders[action].replacer.text(word) ?? '')
   const hide = (
     draft: Draft,
     { part, action }: { readonly part: PayloadPart; readonly action: HiddenValue['action'] },
@@ -124,13 +127,13 @@ export function compileCopyHiding(
       const isWhole = words[0] === text || view?.type === 'number'
       if (view === null) {
         if (isWhole) replacePart(draft, part, { replacer, isSet: false })
-        else draft.write(part, replaceWords(text, words, action))
+        else draft.write(part, hideWords(text, words, action))
         continue
       }
       edited ??= { source: findRoot(view), edit: new JsonEdit(findRoot(view)) }
       const json = isWhole
         ? replacer.json(parse(view.source))
-        : JSON.stringify(replaceWords(text, words, action))
+        : JSON.stringify(hideWords(text, words, action))
       edited.edit.replace(view, json)
     }
     if (edited === undefined) return
@@ -165,7 +168,7 @@ export function compileCopyHiding(
         const words =
           spot === undefined ? [] : findWords(spot).filter((word) => draft.isShown(spot.place, word))
         if (spot === undefined || words.length === 0) return header
-        return { key: header.key, value: Buffer.from(replaceWords(spot.text, words, action)) }
+        return { key: header.key, value: Buffer.from(hideWords(spot.text, words, action)) }
       })
     }
   }

@@ -3,6 +3,7 @@
 import { isUtf8 } from 'node:buffer'
 import { randomUUID } from 'node:crypto'
 import { z } from 'zod'
+import { jsonStringsOr } from '#broker/base/paths/json-tokens'
 import { quoteForeign } from '#broker/base/quoted-text'
 import { checkRunsAtOnce, compileInSandbox, getErrorMessage } from '../../shared/records/sandbox.ts'
 import { BadRecordError } from '../source-record.ts'
@@ -26,7 +27,7 @@ const wrap = (source: string) => `((run) => {
   const prefix = '${randomUUID()}'
   const markedNumber = new RegExp('"' + prefix + '([^"]*)"', 'g')
   const markNumbers = (json) =>
-    json.replace(/"[^"\\\\]*(?:\\\\.[^"\\\\]*)*"|[-\\d][-+.\\deE]*/g, (token) =>
+    json.replace(${jsonStringsOr(/[-\d][-+.\deE]*/)}, (token) =>
       token[0] === '"' || String(Number(token)) === token ? token : '"' + prefix + token + '"')
   const isJson = (text) => {
     try {

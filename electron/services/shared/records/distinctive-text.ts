@@ -3,6 +3,54 @@
 const MIN_DISTINCTIVE_LENGTH = 6
 const MIN_DISTINCTIVE_DIGITS = 9
 const WORD_CHARACTER = /[\p{L}\p{N}]/u
+/** Up to this number, searching each word is faster than an index. */
+const MAX_UNINDEXED_WORDS = 64
+
+/** Returns a function that lists the distinctive `words` for which `hasWord` is true. It reads a text once, however many there are. */
+export function createWordFinder(words: readonly string[]): (text: string) => string[] {
+  if (words.length <= MAX_UNINDEXED_WORDS) return (text) => words.filter((word) => hasWord(text, word))
+  const listWordsAt = indexWords(words)
+  return (text) => {
+    const found = new Set<string>()
+    for (let start = 0; start + MIN_DISTINCTIVE_LENGTH <= text.length; start += 1)
+      for (const word of WORD_CHARACTER.test(text.charAt(start - 1)) ? [] : listWordsAt(text, start))
+        if (!WORD_CHARACTER.test(text.charAt(start + word.length))) found.add(word)
+    return [...found]
+  }
+}
+
+/** Replaces each occurrence of the words that `createWordFinder` has found. */
+export function replaceWords(
+  text: string,
+  words: readonly string[],
+  replace: (word: string) => string,
+): string {
+  if (words.length <= MAX_UNINDEXED_WORDS)
+    return words.reduce((result, word) => result.split(word).join(replace(word)), text)
+  const listWordsAt = indexWords(words)
+  let [result, end] = ['', 0]
+  for (let start = 0; start < text.length; start = Math.max(start + 1, end)) {
+    const [word] = listWordsAt(text, start)
+    if (word === undefined) continue
+    result += text.slice(end, start) + replace(word)
+    end = start + word.length
+  }
+  return result + text.slice(end)
+}
+
+/** Returns a function that lists the words that start at a position, the longest first. */
+function indexWords(words: readonly string[]): (text: string, start: number) => string[] {
+  const allWords = new Set(words)
+  const lengthsByPrefix = new Map<string, Set<number>>()
+  for (const word of words.toSorted((a, b) => b.length - a.length)) {
+    const prefix = word.slice(0, MIN_DISTINCTIVE_LENGTH)
+    lengthsByPrefix.set(prefix, (lengthsByPrefix.get(prefix) ?? new Set<number>()).add(word.length))
+  }
+  return (text, start) =>
+    [...(lengthsByPrefix.get(text.slice(start, start + MIN_DISTINCTIVE_LENGTH)) ?? [])]
+      .map((length) => text.slice(start, start + length))
+      .filter((word) => allWords.has(word))
+}
 
 /** True if a text contains a word, other than as a part of a longer word or number. */
 export function hasWord(text: string, word: string): boolean {

@@ -1,5 +1,6 @@
 /** JSON Schema for the schema registry: drafts 4, 6, 7, 2019-09 and 2020-12. */
 
+import { jsonStringsOr } from '../../../../base/paths/json-tokens.ts'
 import { SchemaDocuments } from '../../../../serde/json/schema-documents.ts'
 import { assertMatchesMetaSchema, detectDraft } from '../../../../serde/json/schema-draft.ts'
 import { blankComments, compactJson, parseExactJson } from '../../../../serde/json-text/exact-json.ts'
@@ -64,7 +65,7 @@ export const jsonSchemaFormat: SchemaFormat<ParsedJsonSchema> = {
 
 function assertLimitedNesting(text: string): void {
   let depth = 0
-  for (const [token] of text.matchAll(/"(?:[^"\\]|\\.)*"?|[[\]{}]/g)) {
+  for (const [token] of text.matchAll(jsonStringsOr(/[[\]{}]/))) {
     if (token === '{' || token === '[') depth++
     else if (token === '}' || token === ']') depth--
     if (depth > MAX_NESTING)
