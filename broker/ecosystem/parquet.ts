@@ -1,5 +1,13 @@
 /** Converts lines of JSON to Parquet with DuckDB, for Connect, exports and SQL. Parquet cannot be written row by row. */
 
+import type { DuckDBConnection } from '@duckdb/node-api'
+import { MIB } from '../base/units.ts'
+
+/** A writer keeps a whole row group in memory, and a reader much of it. */
+const ROW_GROUP_BYTES = 16 * MIB
+/** About the memory that a cell takes besides its text. */
+const CELL_OVERHEAD_CHARACTERS = 4
+
 /** Loads DuckDB, which is optional, and opens an empty database that downloads and loads no extension. */
 export async function openDuckDb(settings: Readonly<Record<string, string>> = {}) {
   const { DuckDBInstance } = await import('@duckdb/node-api')
@@ -35,18 +43,51 @@ interface ParquetFile {
   readonly file: string
   readonly codec?: string
   readonly groupRowCount?: number
+  readonly groupSizeBytes?: number
 }
 
 /** Returns the statement that writes the result of `selectSql` as Parquet. */
 export function writeParquetSql(
   selectSql: string,
-  { file, codec = 'snappy', groupRowCount }: ParquetFile,
+  { file, codec = 'snappy', groupRowCount, groupSizeBytes }: ParquetFile,
 ): string {
   const options = [
     `COMPRESSION ${quote(codec === 'none' ? 'uncompressed' : codec)}`,
     ...(groupRowCount === undefined ? [] : [`ROW_GROUP_SIZE ${groupRowCount}`]),
+    ...(groupSizeBytes === undefined ? [] : [`ROW_GROUP_SIZE_BYTES ${groupSizeBytes}`]),
   ]
   return `COPY (${selectSql}) TO ${quote(file)} (FORMAT parquet, ${options.join(', ')})`
+}
+
+/** Returns the statements that write rows of any size. The database must have one thread, which keeps the order of the rows. */
+export function writeLargeParquetSql(selectSql: string, file: string): string {
+  const copySql = writeParquetSql(selectSql, { file, codec: 'zstd', groupSizeBytes: ROW_GROUP_BYTES })
+  return `SET preserve_insertion_order = false; ${copySql}`
+}
+
+/** Yields the rows of a query as texts, in lists that end at either limit. DuckDB's own chunks have 2,048 rows of any size. */
+export async function* streamTexts(
+  connection: DuckDBConnection,
+  sql: string,
+  limits: Readonly<Record<'rowCount' | 'characterCount', number>>,
+): AsyncGenerator<(string | null)[][]> {
+  let rows: (string | null)[][] = []
+  let characterCount = 0
+  for await (const chunk of await connection.stream(sql))
+    try {
+      for (let index = 0; index < chunk.rowCount; index += 1) {
+        const row = chunk.getRowValues(index).map((value) => (value === null ? null : String(value)))
+        for (const text of row) characterCount += (text?.length ?? 0) + CELL_OVERHEAD_CHARACTERS
+        rows.push(row)
+        if (rows.length < limits.rowCount && characterCount < limits.characterCount) continue
+        yield rows
+        rows = []
+        characterCount = 0
+      }
+    } finally {
+      chunk.reset() // the garbage collector does not know how much memory the chunk holds
+    }
+  if (rows.length > 0) yield rows
 }
 
 /** Returns the query for a warning about each decimal column that DuckDB reads as DOUBLE. `pathSql` is a literal. */

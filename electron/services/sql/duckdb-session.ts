@@ -27,11 +27,12 @@ export interface SessionOptions {
 }
 
 export class DuckDbSession {
-  readonly #connect: () => Promise<DuckDBConnection>
+  /** The caller closes the connection. */
+  readonly connect: () => Promise<DuckDBConnection>
   readonly close: () => void
 
   private constructor(connect: () => Promise<DuckDBConnection>, close: () => void) {
-    this.#connect = connect
+    this.connect = connect
     this.close = close
   }
 
@@ -69,7 +70,7 @@ export class DuckDbSession {
     task: (connection: DuckDBConnection) => Promise<T>,
   ): Promise<T> {
     signal.throwIfAborted()
-    const connection = await this.#connect()
+    const connection = await this.connect()
     const timer = setInterval(() => {
       if (signal.aborted) connection.interrupt()
     }, INTERRUPT_INTERVAL_MS)

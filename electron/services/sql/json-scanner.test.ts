@@ -24,6 +24,18 @@ describe('JsonScanner', () => {
     expect(sqlTypeOf(shape)).toBe(`STRUCT("a" ${type})`)
   })
 
+  it('gives the type JSON to the object that has too many paths, and keeps the types around it', () => {
+    const shape = emptyShape()
+    const scanner = new JsonScanner(shape)
+    for (let id = 0; id < 10_000; id += 1) {
+      const stock = { [`store${id % 100}`]: { [`sku${Math.floor(id / 100)}`]: 1 } }
+      scanner.scan(Buffer.from(JSON.stringify({ id, data: { owner: { name: 'Ada' }, stock } })))
+    }
+    expect(sqlTypeOf(shape)).toBe(
+      'STRUCT("id" BIGINT, "data" STRUCT("owner" STRUCT("name" VARCHAR), "stock" JSON))',
+    )
+  })
+
   it('accepts a randomly mutated object if and only if `JSON.parse` accepts it', () => {
     const replacementCharacters = fc.constantFrom('', ...Array.from('{}[]",:\\-+.e0 \n'))
     fc.assert(

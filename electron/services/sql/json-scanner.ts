@@ -15,7 +15,14 @@ import {
 } from '#broker/serde/json-text/json-bytes'
 import { type JsonNode, parseJsonNode } from '#broker/serde/json-text/json-node'
 import { Kind, measureNumber, type Shape, widenPrecision } from '#broker/serde/json-text/shape'
-import { DOUBLE_DIGITS, findOrAddField, getOrCreateItemShape, MAX_TYPED_DEPTH } from './shape.ts'
+import {
+  DOUBLE_DIGITS,
+  findField,
+  findOrAddField,
+  getOrCreateItemShape,
+  limitPaths,
+  MAX_TYPED_DEPTH,
+} from './shape.ts'
 import { shapePattern } from './shape-pattern.ts'
 
 const MINUS = 0x2d
@@ -52,6 +59,7 @@ export class JsonScanner {
   /** The start and end positions of numbers that must be quoted, so that DuckDB does not round them. */
   #quotePositions: number[] = []
   #hasRepeatedKey = false
+  #hasNewField = false
   #cachedIsValidJson: boolean | null = null
 
   constructor(shape: Shape) {
@@ -79,6 +87,8 @@ export class JsonScanner {
     const start = skipWhitespace(this.#json, 0)
     if (bytes[start] !== CODES.openObject) return null
     const end = this.#scanObject(start, this.#shape, 0)
+    if (this.#hasNewField) limitPaths(this.#shape)
+    this.#hasNewField = false
     if (end === INVALID || skipWhitespace(this.#json, end) !== bytes.length) return null
     if (this.#json.hasEscapes && bytes.toString('latin1').replace(VALID_ESCAPES, '').includes('\\'))
       return null
@@ -168,11 +178,14 @@ export class JsonScanner {
 
   #findOrAddField(shape: Shape, start: number, end: number): Shape | null {
     if (shape.hint === 'map') return getOrCreateItemShape(shape)
+    // Such an object has the type JSON, so its fields do not matter.
+    if (shape.hasOtherFields && shape.fields.length === 0 && shape !== this.#shape) return null
     const name = String(JSON.parse(this.#json.bytes.toString('utf8', start, end)))
-    return (
-      shape.fields.find((field) => field.name === name) ??
-      (this.#isValidJson() ? findOrAddField(shape, name) : null)
-    )
+    const knownField = findField(shape, name)
+    if (knownField !== undefined || !this.#isValidJson()) return knownField ?? null
+    const field = findOrAddField(shape, name)
+    this.#hasNewField ||= field !== null
+    return field
   }
 
   #scanArray(start: number, shape: Shape | null, depth: number): number {

@@ -24,7 +24,7 @@ const RECORD_OVERHEAD_BYTES = 82
 interface ProduceDependencies {
   readonly client: KafkaClient
   readonly schemas: SchemaDecoders | null
-  readonly readRows: (offset: number) => Promise<readonly SqlRow[]>
+  readonly readPages: () => AsyncIterable<readonly SqlRow[]>
   readonly signal: AbortSignal
 }
 
@@ -39,7 +39,7 @@ export async function planProduce(
   let problem: string | null = null
   let checkedCount = 0
   try {
-    for await (const batch of readBatches(call, dependencies))
+    for await (const batch of readBatches(dependencies))
       await place(
         batch.map((row) => {
           example ??= records.valueText(row)?.slice(0, MAX_EXAMPLE_CHARACTERS) ?? null
@@ -110,7 +110,7 @@ export async function* produceQueryRows(
   })
   let producedCount = 0
   try {
-    for await (const batch of readBatches(call, dependencies)) {
+    for await (const batch of readBatches(dependencies)) {
       const batchRecords = await place(batch.map(toRecord))
       await withAppErrors(`Producing to ${topic} after ${producedCount} records`, () =>
         Promise.all(batchRecords.map((record) => producer.send({ ...record, topic }))),
@@ -139,14 +139,8 @@ async function openRowRecords(
   return { records, toRecord, place, rules: fitter.rules }
 }
 
-async function* readBatches(
-  { result }: ProduceCall,
-  { readRows, signal }: ProduceDependencies,
-): AsyncGenerator<readonly SqlRow[]> {
-  for (let offset = 0; offset < result.rowCount; ) {
-    const rows = await readRows(offset)
-    if (rows.length === 0) throw new AppError('not-found', 'The result is incomplete. Run the query again.')
-    offset += rows.length
+async function* readBatches({ readPages, signal }: ProduceDependencies): AsyncGenerator<readonly SqlRow[]> {
+  for await (const rows of readPages()) {
     for (let start = 0; start < rows.length; start += BATCH_ROWS) {
       signal.throwIfAborted()
       yield rows.slice(start, start + BATCH_ROWS)

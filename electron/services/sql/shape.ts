@@ -23,6 +23,10 @@ const TYPE_FAMILIES = Object.entries({
 
 /** Maximum number of fields that are inferred for an object. */
 const MAX_FIELDS = 500
+/** Maximum number of fields at all depths. DuckDB needs buffers for each of them, even if it is almost always NULL. */
+const MAX_PATHS = 4_000
+/** An object with more fields is searched with an index. */
+const MAX_UNINDEXED_FIELDS = 16
 /** Values that are nested deeper than this get the column type `JSON`. */
 export const MAX_TYPED_DEPTH = 12
 /** Number of significant digits that DOUBLE always preserves. */
@@ -34,13 +38,48 @@ export function getOrCreateItemShape(shape: Shape): Shape {
   return shape.items
 }
 
+const fieldIndexes = new WeakMap<Shape, ReadonlyMap<string, Shape>>()
+
+export function findField(shape: Shape, name: string): Shape | undefined {
+  const { fields } = shape
+  if (fields.length <= MAX_UNINDEXED_FIELDS) return fields.find((field) => field.name === name)
+  if (fieldIndexes.get(shape)?.size !== fields.length)
+    fieldIndexes.set(shape, new Map(fields.map((field) => [field.name, field])))
+  return fieldIndexes.get(shape)?.get(name)
+}
+
+/** Gives nested objects the type JSON until the shape has at most `MAX_PATHS` fields. Those with the most fields come first. */
+export function limitPaths(root: Shape): void {
+  const listChildren = ({ fields, items }: Shape) => (items === null ? fields : [...fields, items])
+  const countPaths = (shape: Shape): number =>
+    listChildren(shape).reduce((sum, child) => sum + countPaths(child), shape.fields.length)
+  const findLargestChild = (shape: Shape) =>
+    listChildren(shape)
+      .map((child) => ({ shape: child, count: countPaths(child) }))
+      .sort((a, b) => b.count - a.count)[0]
+  while (countPaths(root) > MAX_PATHS) {
+    let largest = findLargestChild(root)
+    if (largest === undefined || largest.count === 0) return
+    // A wrapper keeps its type if most of its fields are in one child.
+    for (
+      let child = findLargestChild(largest.shape);
+      child && child.count * 2 > largest.count;
+      child = findLargestChild(child.shape)
+    )
+      largest = child
+    largest.shape.fields.length = 0
+    largest.shape.items = null
+    largest.shape.hasOtherFields = true
+  }
+}
+
 /**
  * Finds or adds a field. Returns null if the object has too many fields or the name is invalid in a STRUCT. For
  * example, a name must not be empty or differ from another name only in case.
  */
 export function findOrAddField(shape: Shape, name: string, maxFields = MAX_FIELDS): Shape | null {
   const { fields } = shape
-  const existingField = fields.find((field) => field.name === name)
+  const existingField = findField(shape, name)
   if (existingField !== undefined) return existingField
   if (
     fields.length >= maxFields ||

@@ -28,7 +28,7 @@ import { ReadSpeed } from './read-speed.ts'
 import { runStatement, WORK_FOLDER } from './run-statement.ts'
 import { SnapshotStore } from './snapshot-store.ts'
 import { withSqlErrors } from './sql-errors.ts'
-import { exportResult, readRows } from './stored-result.ts'
+import { exportResult, readPages, readRows } from './stored-result.ts'
 import { columnsOf } from './topic-content.ts'
 import { Turns } from './turns.ts'
 
@@ -215,7 +215,7 @@ export class SqlEngine {
       signal,
       client: this.#clients.clientFor(address),
       schemas: this.#schemasFor(address),
-      readRows: async (offset: number) => this.service.rows({ ...result, offset }, { signal }),
+      readPages: () => readPages(result, signal),
     }
   }
 

@@ -1,21 +1,20 @@
 /** Reads and exports the stored result of a query. */
 import fs from 'node:fs'
 import path from 'node:path'
-import type { DuckDBConnection, DuckDBValue } from '@duckdb/node-api'
+import type { DuckDBConnection } from '@duckdb/node-api'
+import { streamTexts, writeLargeParquetSql } from '#broker/ecosystem/parquet'
 import { AppError } from '#contract/errors'
 import {
   classifySqlType,
   createCsvFormatter,
   formatValueAsJson,
   quoteIdentifier,
-  quoteStringLiteral,
 } from '#contract/logic/sql/sql-text'
 import type { SqlColumn, SqlRow } from '#contract/sql'
 import { DuckDbSession } from './duckdb-session.ts'
 import type { ExportCall, StoredResult } from './engine-contract.ts'
 
-const MAX_PAGE_ROWS = 10_000
-const MAX_PAGE_CHARACTERS = 8 * 1024 * 1024
+const PAGE_LIMITS = { rowCount: 10_000, characterCount: 8 * 1024 * 1024 }
 
 export function readRows(
   result: StoredResult & { readonly offset: number },
@@ -29,20 +28,29 @@ export async function selectRows(
   connection: DuckDBConnection,
   result: Omit<StoredResult, 'resultFile'> & { readonly offset: number },
 ): Promise<SqlRow[]> {
-  const pageRowCount = Math.max(0, Math.min(MAX_PAGE_ROWS, result.rowCount - result.offset))
-  const stream = await connection.stream(
-    `SELECT ${result.columns.map(textExpression).join(', ')} FROM (FROM result LIMIT ${pageRowCount} OFFSET ${result.offset})`,
-  )
-  const rows: SqlRow[] = []
-  let characterCount = 0
-  for await (const chunk of stream) {
-    for (let index = 0; index < chunk.rowCount && characterCount < MAX_PAGE_CHARACTERS; index++) {
-      const row = toSqlRow(chunk.getRowValues(index))
-      characterCount += row.reduce((sum, value) => sum + (value?.length ?? 0) + 4, 0)
-      rows.push(row)
+  const rowCount = Math.max(0, Math.min(PAGE_LIMITS.rowCount, result.rowCount - result.offset))
+  const sql = `SELECT ${result.columns.map(textExpression).join(', ')} FROM (FROM result LIMIT ${rowCount} OFFSET ${result.offset})`
+  for await (const rows of streamTexts(connection, sql, PAGE_LIMITS)) return rows
+  return []
+}
+
+/** Yields all rows in pages. Unlike calls of `readRows`, it reads each of DuckDB's chunks once. */
+export async function* readPages(result: StoredResult, signal: AbortSignal): AsyncGenerator<SqlRow[]> {
+  const session = await openResult(result)
+  const connection = await session.connect()
+  try {
+    for await (const rows of streamRows(
+      connection,
+      result.columns.map(textExpression).join(', '),
+      result.rowCount,
+    )) {
+      signal.throwIfAborted()
+      yield rows
     }
+  } finally {
+    connection.closeSync()
+    session.close()
   }
-  return rows
 }
 
 /** Writes the result to a new file. Throws an `already-exists` error if the file exists. */
@@ -56,7 +64,10 @@ export async function exportResult(result: ExportCall, signal: AbortSignal): Pro
     await withResultConnection<unknown>(result, signal, (connection) =>
       format === 'parquet'
         ? connection.run(
-            `COPY (SELECT ${result.columns.map(parquetExpression).join(', ')} FROM result LIMIT ${result.rowCount}) TO ${quoteStringLiteral(filePath)} (FORMAT parquet, COMPRESSION zstd)`,
+            writeLargeParquetSql(
+              `SELECT ${result.columns.map(parquetExpression).join(', ')} FROM result LIMIT ${result.rowCount}`,
+              filePath,
+            ),
           )
         : fs.promises.writeFile(filePath, formatLines(connection, result), { signal }),
     )
@@ -102,17 +113,20 @@ async function* streamRows(
   selectList: string,
   rowCount: number,
 ): AsyncGenerator<SqlRow[]> {
-  let writtenCount = 0
-  for await (const chunk of await connection.stream(`SELECT ${selectList} FROM result LIMIT ${rowCount}`)) {
-    writtenCount += chunk.rowCount
-    yield chunk.getRows().map(toSqlRow)
+  let readCount = 0
+  for await (const rows of streamTexts(
+    connection,
+    `SELECT ${selectList} FROM result LIMIT ${rowCount}`,
+    PAGE_LIMITS,
+  )) {
+    readCount += rows.length
+    yield rows
   }
-  if (writtenCount < rowCount)
-    throw new AppError('invalid-input', `The export stopped after ${writtenCount} rows. Run the query again.`)
-}
-
-function toSqlRow(values: readonly DuckDBValue[]): SqlRow {
-  return values.map((value) => (value === null ? null : String(value)))
+  if (readCount < rowCount)
+    throw new AppError(
+      'invalid-input',
+      `The result could be read only up to row ${readCount}. Run the query again.`,
+    )
 }
 
 function textExpression({ name, type }: SqlColumn): string {
@@ -136,15 +150,19 @@ function parquetExpression({ name, type }: SqlColumn): string {
   return exactType === type ? column : `CAST(${column} AS ${exactType}) AS ${column}`
 }
 
-async function withResultConnection<T>(
-  { resultFile }: StoredResult,
-  signal: AbortSignal,
-  task: (connection: DuckDBConnection) => Promise<T>,
-): Promise<T> {
-  const session = await DuckDbSession.open({
+function openResult({ resultFile }: StoredResult): Promise<DuckDbSession> {
+  return DuckDbSession.open({
     file: resultFile,
     settings: { access_mode: 'READ_ONLY', threads: '1', memory_limit: '1GiB' },
   })
+}
+
+async function withResultConnection<T>(
+  result: StoredResult,
+  signal: AbortSignal,
+  task: (connection: DuckDBConnection) => Promise<T>,
+): Promise<T> {
+  const session = await openResult(result)
   try {
     return await session.withConnection(signal, task)
   } finally {

@@ -17,6 +17,7 @@ const MAX_BLOCK_BYTES = 128 * MIB
 /** Values such as null need no bytes, so the size of a block does not limit their number. */
 const MAX_EMPTY_VALUES = 100_000
 const CHUNK_ROWS = 1_000
+const CHUNK_BYTES = MIB
 const MAX_BLOCK_HEADER_BYTES = 20
 
 /** @throws AppError with code `invalid-input`. */
@@ -58,11 +59,12 @@ export function openAvroRows(input: InputFile): FileRows {
       if (sizeBytes < 0 || !sync.equals(block.subarray(sizeBytes))) throw new PayloadError(damage)
       const cursor = toCursor(unpack(block.subarray(0, sizeBytes), MAX_BLOCK_BYTES))
       if (count > cursor.limit + MAX_EMPTY_VALUES) throw new PayloadError(damage)
-      for (let index = 0; index < count; index += CHUNK_ROWS) {
-        const rows = Array.from({ length: Math.min(CHUNK_ROWS, count - index) }, () =>
-          toRow(readValue(cursor), ++line),
-        )
-        fraction = (position + (block.length * (index + rows.length)) / count) / input.sizeBytes
+      for (let index = 0; index < count; ) {
+        const rows: FileRow[] = []
+        const chunkEnd = cursor.position + CHUNK_BYTES
+        for (; index < count && rows.length < CHUNK_ROWS && cursor.position < chunkEnd; index += 1)
+          rows.push(toRow(readValue(cursor), ++line))
+        fraction = (position + (block.length * index) / count) / input.sizeBytes
         yield rows
       }
       if (cursor.position < cursor.limit) throw new PayloadError(damage)

@@ -61,11 +61,13 @@ export async function openFileReader(source: FileSource, options: FileReaderOpti
     sample,
     rows: rowsInFile,
   } = await adaptRows(rawRows, source.columns?.value === null ? 1 : options.layoutVersion)
-  const columnNames = [...new Set(sample.flatMap(({ cells }) => [...cells.keys()]))].slice(0, MAX_COLUMNS)
-  const columns = chooseColumns(source, columnNames)
+  const allNames = [...new Set(sample.flatMap(({ cells }) => [...cells.keys()]))]
+  const columns = chooseColumns(source, allNames)
   const chosenTypes = new Map(
-    source.types?.map(({ name, type }) => [findColumn(source, columnNames, name), type]),
+    source.types?.map(({ name, type }) => [findColumn(source, allNames, name), type]),
   )
+  const usedNames = new Set([...Object.values(columns), ...chosenTypes.keys()])
+  const columnNames = allNames.filter((name, index) => index < MAX_COLUMNS || usedNames.has(name))
   const types = columnNames
     .filter(
       (name) =>
@@ -183,10 +185,12 @@ async function adaptRows(rawRows: FileRows, layoutVersion = 4) {
     detectsTools && rawSample.length === 1 && rawSample[0]
       ? unwrapRecords(rawSample[0], layoutVersion >= 4)
       : null
-  const firstRows = wrapped?.slice(0, DETECTION_ROWS) ?? rawSample
+  const [firstRows = rawSample] = wrapped ?? []
   const tool = detectsTools ? detectTool(firstRows) : undefined
-  const unwrap = (chunk: readonly FileRow[]) =>
-    wrapped === null ? chunk : chunk.flatMap((row) => unwrapRecords(row, layoutVersion >= 4) ?? row)
+  function* unwrap(chunk: readonly FileRow[]): Generator<readonly FileRow[]> {
+    if (wrapped === null || chunk.length === 0) yield chunk
+    else for (const row of chunk) yield* unwrapRecords(row, layoutVersion >= 4) ?? [[row]]
+  }
   const rows: FileRows = {
     ...rawRows,
     get notes() {
@@ -194,7 +198,8 @@ async function adaptRows(rawRows: FileRows, layoutVersion = 4) {
       return [...rawRows.notes, ...(isGuess ? [LIST_NOTE] : [])]
     },
     async *chunks() {
-      for await (const chunk of rawRows.chunks()) yield unwrap(chunk).map((row) => adaptRow(row, tool))
+      for await (const chunk of rawRows.chunks())
+        for (const part of unwrap(chunk)) yield part.map((row) => adaptRow(row, tool))
     },
   }
   const sample = firstRows.map((row) => {

@@ -1,20 +1,24 @@
 /** Reads and writes Parquet files with DuckDB. */
+import { createReadStream } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import type { DuckDBConnection, DuckDBType } from '@duckdb/node-api'
 import { describeError } from '#broker/base/logger'
+import { MIB } from '#broker/base/units'
 import {
   openDuckDb,
   quotePath,
   readJsonLinesSql,
+  streamTexts,
   warnOfRoundedColumnsSql,
-  writeParquetSql,
+  writeLargeParquetSql,
 } from '#broker/ecosystem/parquet'
 import { AppError } from '#contract/errors'
 import { classifySqlType, formatValueAsJson, quoteIdentifier } from '#contract/logic/sql/sql-text'
 import type { Cell, FileRow, FileRows } from './file-rows.ts'
 
-/** Maximum size of a record in the file that is converted. DuckDB allocates buffers of several times this size. */
-const MAX_RECORD_BYTES = 128 * 1024 * 1024
+/** DuckDB reads lines in buffers of twice the longest line, and of at least twice this size. */
+const MIN_LINE_BUFFER_BYTES = 4 * MIB
+const CHUNK_LIMITS = { rowCount: 2_048, characterCount: MIB }
 
 /** The columns of an export. Payloads are text, or base64 if their encoding column says so. The headers are JSON. */
 const COLUMNS = [
@@ -30,14 +34,29 @@ const COLUMNS = [
 export async function convertToParquet(sourcePath: string, targetPath: string): Promise<void> {
   const { connection, close } = await requireDuckDb()
   try {
-    const rows = readJsonLinesSql({ file: sourcePath, columns: COLUMNS, maxLineBytes: MAX_RECORD_BYTES })
-    await connection.run(writeParquetSql(`SELECT * FROM ${rows}`, { file: targetPath, codec: 'zstd' }))
+    const maxLineBytes = Math.max(MIN_LINE_BUFFER_BYTES, await measureLongestLine(sourcePath))
+    const rows = readJsonLinesSql({ file: sourcePath, columns: COLUMNS, maxLineBytes })
+    await connection.run(writeLargeParquetSql(`SELECT * FROM ${rows}`, targetPath))
   } catch (cause) {
     await rm(targetPath, { force: true })
     throw toParquetError(`${targetPath} cannot be written`, cause)
   } finally {
     close()
   }
+}
+
+async function measureLongestLine(file: string): Promise<number> {
+  let [longestBytes, lineBytes] = [0, 0]
+  const pieces: AsyncIterable<Buffer> = createReadStream(file, { highWaterMark: MIB })
+  for await (const piece of pieces)
+    for (let start = 0; start < piece.length; ) {
+      const end = piece.indexOf(0x0a, start) + 1 || piece.length
+      lineBytes += end - start
+      longestBytes = Math.max(longestBytes, lineBytes)
+      if (piece[end - 1] === 0x0a) lineBytes = 0
+      start = end
+    }
+  return longestBytes
 }
 
 export function readParquet(filePath: string): FileRows {
@@ -55,11 +74,9 @@ export function readParquet(filePath: string): FileRows {
     const warnings = await query(warnOfRoundedColumnsSql(quotePath(filePath)))
     notes.splice(0, notes.length, ...warnings.map(String))
     // The driver drops a byte order mark at the start of a text, so each text gets a first character.
-    const result = await connection.stream(
-      `SELECT ${columns.map(({ sql }) => `'.' || ${sql}`).join(', ')} FROM ${table}`,
-    )
+    const sql = `SELECT ${columns.map((column) => `'.' || ${column.sql}`).join(', ')} FROM ${table}`
     readCount = 0
-    for await (const rows of result.yieldRows())
+    for await (const rows of streamTexts(connection, sql, CHUNK_LIMITS))
       yield rows.map((row) => {
         readCount += 1
         const cells = columns.map(({ name, toCell }, index) => {
@@ -80,6 +97,12 @@ export function readParquet(filePath: string): FileRows {
       try {
         yield* readRows(connection)
       } catch (cause) {
+        // Words of DuckDB.
+        if (describeError(cause).startsWith('Out of Memory'))
+          throw toParquetError(
+            `${filePath} needs more than the limit of 1 GB. Write it with smaller row groups`,
+            cause,
+          )
         throw toParquetError(`${filePath} is not a complete Parquet file`, cause)
       } finally {
         close()

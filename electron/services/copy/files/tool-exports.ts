@@ -1,8 +1,14 @@
 /** Recognizes the exports of other tools, and brings their rows into the form of Loupe's own. */
+import {
+  findJsonRoot,
+  type JsonSpan,
+  listJsonChildren,
+  readJsonScalar,
+} from '#broker/base/paths/json-outline'
 import { isJson } from '#broker/serde/text-decoder'
 import { BadRecordError } from '../source-record.ts'
 import { type Cell, type Cells, type FileRow, type GoodRow, toJsonObject } from './file-rows.ts'
-import { readNestedCells } from './json-rows.ts'
+import { readJsonCells, readNestedCells } from './json-rows.ts'
 
 export interface Tool {
   readonly name: string
@@ -138,27 +144,42 @@ export function adaptRow(row: FileRow, tool: Tool | undefined): FileRow {
   }
 }
 
+/** The cells of a row need many times the memory of its text. The document itself limits the bytes. */
+const UNWRAPPED_CHUNK_ROWS = 1_000
+
 /**
- * Returns the records of a document such as `{"messages": [...]}`, or null for another row. With `splitsAnyRecords`, that
+ * Returns chunks of the records of a document such as `{"messages": [...]}`, or null for another row. With `splitsAnyRecords`, that
  * includes several objects of any kind in a document that has nothing but `Records`, as the logs of AWS do.
  */
-export function unwrapRecords(row: FileRow, splitsAnyRecords: boolean): GoodRow[] | null {
+export function unwrapRecords(row: FileRow, splitsAnyRecords: boolean): Iterable<GoodRow[]> | null {
   if ('problem' in row) return null
   const list = ['records', 'messages', 'results', 'data', ...(splitsAnyRecords ? ['Records'] : [])]
     .map((name) => row.cells.get(name))
     .find((cell) => cell?.json?.startsWith('['))
-  const rows = [...readNestedCells(list).values()].map((item) => ({
-    line: row.line,
-    text: item?.text ?? 'null',
-    cells: readNestedCells(item),
-  }))
+  const json = list?.json
+  if (json === undefined) return null
+  const listItems = (limit: number) => listJsonChildren(json, findJsonRoot(json), limit).children
+  const toRow = (item: JsonSpan): GoodRow => {
+    const text = readJsonScalar(json, item)
+    const hasCells = item.type === 'object' || item.type === 'array'
+    return { line: row.line, text, cells: hasCells ? readJsonCells(text) : new Map() }
+  }
+  const rows = listItems(UNWRAPPED_CHUNK_ROWS).map(toRow)
   const hasAddress = ['partition', 'offset', 'key'].every((name) => rows[0]?.cells.has(name))
   const isOnlyList =
     row.cells.size === 1 &&
     row.cells.has('Records') &&
     rows.length > 1 &&
-    rows.every(({ text }) => text.startsWith('{'))
-  return hasAddress || isOnlyList || detectTool(rows) !== undefined ? rows : null
+    listItems(Number.POSITIVE_INFINITY).every(({ type }) => type === 'object')
+  if (!hasAddress && !isOnlyList && detectTool(rows) === undefined) return null
+  return {
+    *[Symbol.iterator]() {
+      yield rows
+      const items = listItems(Number.POSITIVE_INFINITY)
+      for (let start = rows.length; start < items.length; start += UNWRAPPED_CHUNK_ROWS)
+        yield items.slice(start, start + UNWRAPPED_CHUNK_ROWS).map(toRow)
+    },
+  }
 }
 
 function readRedpandaPayload(cell: Cell): Cell {

@@ -15,7 +15,7 @@ it.each([
   ['{"Records":[{"a":1},{"a":2}],"id":7}', true, undefined],
 ])('splits %s only if it is nothing but several records (allowed: %s)', (text, isAllowed, texts) => {
   const rows = unwrapRecords({ line: 1, text, cells: readJsonCells(text) }, isAllowed)
-  expect(rows?.map((row) => row.text)).toEqual(texts)
+  expect(rows === null ? undefined : [...rows].flat().map((row) => row.text)).toEqual(texts)
 })
 
 it.each([
@@ -34,4 +34,12 @@ it.each([
   const values = []
   for await (const chunk of reader.chunks()) values.push(...chunk.map((record) => record.value()?.toString()))
   expect(values).toEqual(['{"id":1}', '{"id":2}'])
+})
+
+it('splits a long list into chunks, because the cells of all rows would not fit into memory', () => {
+  const items = Array.from({ length: 2_500 }, (_, id) => `{"id":${id}}`)
+  const text = `{"Records":[${items.join()}]}`
+  const chunks = [...(unwrapRecords({ line: 1, text, cells: readJsonCells(text) }, true) ?? [])]
+  expect(chunks.map(({ length }) => length)).toEqual([1_000, 1_000, 500])
+  expect(chunks.flat().map((row) => row.text)).toEqual(items)
 })
