@@ -91,7 +91,7 @@ export async function saveJobConnection(client: AppClient, servers: JobServers):
   const input = ConnectionInput.parse({
     name: CONNECTION,
     bootstrapServers: servers.bootstrap,
-    schemaRegistry: servers.registryUrl,
+    schemaRegistry: servers.registryUrl || null,
     color: 1,
     environment: 'staging',
     guard: 'open',
