@@ -11,7 +11,7 @@ import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { promisify } from 'node:util'
 import { assert } from '#broker/base/assert'
-import { MIB } from '#broker/base/units'
+import { MIB, MINUTE_MS } from '#broker/base/units'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
 import { goToRoute } from '../e2e/screens/shell.ts'
 import { openBackend } from '../electron/cli/connection/backend.ts'
@@ -56,7 +56,7 @@ export async function run(): Promise<readonly Metric[] | null> {
   for (const topicCount of TOPIC_COUNTS)
     metrics.push(
       ...(await measureSize(
-        { topicCount, recordCount: 100_000, schemaIdCount: Math.min(200, 0.9 * topicCount) },
+        { topicCount, recordCount: 100_000, recordAgeMs: 10 * MINUTE_MS, schemaIdCount: Math.min(200, 0.9 * topicCount) },
         PYTHON,
       )),
     )

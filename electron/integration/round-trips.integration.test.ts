@@ -1,11 +1,12 @@
 /** The requests of an everyday job grow with its pages of results, and not with the objects of the cluster. */
+import { DAY_MS } from '#broker/base/units'
 import { beforeAll, expect, it } from 'vitest'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { countRequests } from '../testing/everyday/count-requests.ts'
 import { listJobs } from '../testing/everyday/jobs.ts'
 
-const SMALL = { topicCount: 40, recordCount: 400, schemaIdCount: 10 }
-const LARGE = { topicCount: 400, recordCount: 400, schemaIdCount: 100 }
+const SMALL = { topicCount: 40, recordCount: 400, schemaIdCount: 10, recordAgeMs: 2 * DAY_MS }
+const LARGE = { ...SMALL, topicCount: 400, schemaIdCount: 100 }
 /** With its further topics, the large cluster has three pages of 200. */
 const FURTHER_PAGES = 2
 /** For reads that two parts of a job share only if they overlap. The large cluster has 18 more connectors. */

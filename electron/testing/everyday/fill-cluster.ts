@@ -13,6 +13,8 @@ export interface ClusterSize {
   readonly recordCount: number
   /** The schemas of the records in `events`. At most nine tenths of `topicCount`. */
   readonly schemaIdCount: number
+  /** The past of a group is read only if its lag is younger than a day, with requests that depend on the time. */
+  readonly recordAgeMs: number
 }
 
 interface Servers {
@@ -135,7 +137,7 @@ async function fillRecords({ client, registryUrl }: Servers, size: ClusterSize):
     events: latestSchemas.flat().slice(0, size.schemaIdCount),
   }
   const producer = client.producer()
-  const startMs = Date.now() - size.recordCount
+  const startMs = Date.now() - size.recordAgeMs
   for (const ids of toChunks(range(size.recordCount), RECORDS_PER_SEND)) {
     const toRecord = (id: number, value: Buffer) => ({
       key: Buffer.from(`order-${id}`),

@@ -189,7 +189,7 @@ function listReads({ topicCount, recordCount }: ClusterSize): Job[] {
     command('consume events --last 100', 'lastOfManyIds', last, { routesPerSchemaId: SCHEMA_ROUTES }),
     command('consume events', 'manyIds', last, { routesPerSchemaId: SCHEMA_ROUTES }),
     command('dead-letters list orders-json-dlt', 'last', 'orders-json'),
-    command('trace order-20 --topic orders-json --topic orders-avro', 'json', 'orders-avro', {
+    command('trace order-20 --from 3d --topic orders-json --topic orders-avro', 'json', 'orders-avro', {
       name: 'trace in two topics',
     }),
     sql('SELECT * FROM kafka.topics', 'partitions', topic, { pageRequests: 6 }),

@@ -2,7 +2,7 @@
 import { useEffect } from 'react'
 import { fieldsOf } from '#broker/base/objects'
 import { asText, readStored, writeStored } from '../../lib/local-store.ts'
-import { useLocalClusters } from '../local-cluster/local-cluster-context.tsx'
+import { useLocalOutlines } from '../local-cluster/local-cluster-context.tsx'
 import { useConnections } from './connection-context.tsx'
 
 const STORAGE_KEY = 'connection.clusterIds'
@@ -15,7 +15,7 @@ export interface KnownClusterId {
 
 export function useClusterIds(): ReadonlyMap<string, KnownClusterId> {
   const { profiles, states, isLoaded } = useConnections()
-  const localClusters = useLocalClusters()
+  const localClusters = useLocalOutlines()
   const storedIds = readStored(STORAGE_KEY, fieldsOf) ?? {}
   const ids = new Map<string, KnownClusterId>()
   for (const { id } of profiles) {

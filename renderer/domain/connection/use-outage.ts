@@ -1,5 +1,4 @@
-import type { LocalClusterStatus } from '#contract/local-cluster'
-import { useLocalCluster } from '../local-cluster/local-cluster-context.tsx'
+import { useLocalOutlines } from '../local-cluster/local-cluster-context.tsx'
 import { useConnection } from './connection-context.tsx'
 
 /** A period in which the current cluster is unreachable. */
@@ -17,30 +16,15 @@ export interface Outage {
   readonly nextRetryAtMs: number | null
 }
 
-/** Returns true if no broker is running: the cluster was stopped, failed to start, or all its brokers stopped. */
-export function isStopped({ state, nodes }: Pick<LocalClusterStatus, 'state' | 'nodes'>): boolean {
-  const brokers = nodes.filter(({ role }) => role !== 'controller')
-  const areAllBrokersStopped =
-    brokers.length > 0 && brokers.every((broker) => ['stopped', 'failed'].includes(broker.state))
-  return state === 'stopped' || state === 'failed' || (state !== 'starting' && areAllBrokersStopped)
-}
-
 /**
  * Returns the outage of the current cluster. Returns null while the cluster responds, or while Loupe is still
  * connecting.
  */
 export function useOutage(): Outage | null {
   const { id, state } = useConnection()
-  const localCluster = useLocalCluster()
-  if (localCluster?.connectionId === id && isStopped(localCluster)) {
-    const nodeStopTimesMs = localCluster.nodes.map(({ sinceMs }) => sinceMs)
-    return {
-      isStopped: true,
-      sinceMs: nodeStopTimesMs.length === 0 ? null : Math.max(...nodeStopTimesMs),
-      reason: localCluster.error,
-      nextRetryAtMs: null,
-    }
-  }
+    const stop = useLocalOutlines().find(({ connectionId }) => connectionId === id)?.stop
+  if (stop) return { isStopped: true, ...stop, nextRetryAtMs: null }
+
   if (state?.state === 'disconnected')
     return { isStopped: false, isDisconnected: true, sinceMs: null, reason: null, nextRetryAtMs: null }
   if (state?.state !== 'failed') return null

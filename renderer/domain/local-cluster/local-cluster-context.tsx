@@ -1,5 +1,6 @@
-import { useQueryClient } from '@tanstack/react-query'
-import { createContext, type ReactNode, useContext, useEffect } from 'react'
+import { isStopped } from './is-stopped.ts'
+import { replaceEqualDeep, useQueryClient } from '@tanstack/react-query'
+import { createContext, type ReactNode, useContext, useEffect, useState } from 'react'
 import type { LocalClusterStatus } from '#contract/local-cluster'
 import { type ConnectionId, isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { useContractStream } from '../../bridge/contract-requests.ts'
@@ -8,6 +9,8 @@ import { connectionQueries, useConnectionId } from '../connection/connection-con
 
 const NO_CLUSTERS: readonly LocalClusterStatus[] = []
 const LocalClustersContext = createContext(NO_CLUSTERS)
+/** Most pages need only these facts, which rarely change. The whole status would draw them again at each update. */
+const OutlinesContext = createContext<readonly ReturnType<typeof toOutline>[]>([])
 
 /** Subscribes to the status of the local clusters once and shares it with all components. */
 export function LocalClusterProvider({ children }: { readonly children: ReactNode }) {
@@ -19,7 +22,25 @@ export function LocalClusterProvider({ children }: { readonly children: ReactNod
   useEffect(() => {
     if (names !== '') void queryClient.invalidateQueries({ queryKey: connectionQueries.all })
   }, [queryClient, names])
-  return <LocalClustersContext value={latest}>{children}</LocalClustersContext>
+  const [knownOutlines, setKnownOutlines] = useState(() => latest.map(toOutline))
+  const outlines = replaceEqualDeep(knownOutlines, latest.map(toOutline))
+  if (outlines !== knownOutlines) setKnownOutlines(outlines)
+  return (
+    <LocalClustersContext value={latest}>
+      <OutlinesContext value={outlines}>{children}</OutlinesContext>
+    </LocalClustersContext>
+  )
+}
+
+function toOutline(status: LocalClusterStatus) {
+  const { connectionId, clusterId, dataVersion, nodes, error } = status
+  const sinceMs = nodes.length === 0 ? null : Math.max(...nodes.map((node) => node.sinceMs))
+  return { connectionId, clusterId, dataVersion, stop: isStopped(status) ? { sinceMs, reason: error } : null }
+}
+
+/** Returns the facts of each local cluster that rarely change. `stop` is null while a broker runs. */
+export function useLocalOutlines(): readonly ReturnType<typeof toOutline>[] {
+  return useContext(OutlinesContext)
 }
 
 /** Returns all local clusters, `local` first; empty while they load. */
@@ -30,7 +51,7 @@ export function useLocalClusters(): readonly LocalClusterStatus[] {
 /** Returns the id of the current connection if that is a local cluster, and otherwise `local`. */
 export function useLocalClusterId(): ConnectionId {
   const id = useConnectionId()
-  const clusters = useLocalClusters()
+  const clusters = useLocalOutlines()
   const isLocal =
     clusters.length === 0 ? isLocalId(id) : clusters.some(({ connectionId }) => connectionId === id)
   return isLocal ? id : LOCAL_CONNECTION_ID
@@ -45,5 +66,5 @@ export function useLocalCluster(): LocalClusterStatus | undefined {
 /** Returns a number that grows when a restore or a reset has replaced the records of the current connection. */
 export function useDataVersion(): number {
   const id = useConnectionId()
-  return useLocalClusters().find(({ connectionId }) => connectionId === id)?.dataVersion ?? 0
+  return useLocalOutlines().find(({ connectionId }) => connectionId === id)?.dataVersion ?? 0
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { LocalNode } from '#contract/local-cluster'
 import { fakeLocalNode } from '../../testing/fake-local-node.ts'
-import { isStopped } from './use-outage.ts'
+import { isStopped } from './is-stopped.ts'
 
 const broker = (state: LocalNode['state']) => fakeLocalNode(1, { state })
 
