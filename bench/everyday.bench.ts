@@ -56,7 +56,12 @@ export async function run(): Promise<readonly Metric[] | null> {
   for (const topicCount of TOPIC_COUNTS)
     metrics.push(
       ...(await measureSize(
-        { topicCount, recordCount: 100_000, recordAgeMs: 10 * MINUTE_MS, schemaIdCount: Math.min(200, 0.9 * topicCount) },
+        {
+          topicCount,
+          recordCount: 100_000,
+          recordAgeMs: 10 * MINUTE_MS,
+          schemaIdCount: Math.min(200, 0.9 * topicCount),
+        },
         PYTHON,
       )),
     )

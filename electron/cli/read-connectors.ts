@@ -28,13 +28,16 @@ export async function explainConnector(
     fix: connector.fixes.find(({ reason }) => reason === text)?.label,
   }))
   const { topic, partition, offset } = failure?.record ?? {}
-  const findings = await client.connect
-    .inspect({ connectionId, connectUrl, config }, options)
-    .catch((error: unknown) => [{ level: 'error', text: describeError(error), fix: undefined }])
-  // The cause is also useful while no fix can be tried.
-  const repairs = await client.connect
-    .repairs({ connectionId, connectUrl, connector: name }, options)
-    .catch(() => [])
+  const [findings, repairs] = await Promise.all([
+    client.connect
+      .inspect({ connectionId, connectUrl, config }, options)
+      .catch((error: unknown) => [{ level: 'error', text: describeError(error), fix: undefined }]),
+    // The cause is also useful while no fix can be tried.
+    failure === null && !connector.tasks.some(({ skippedCount }) => skippedCount)
+      ? []
+      : client.connect.repairs({ connectionId, connectUrl, connector: name }, options).catch(() => []),
+  ])
+
   return {
     facts: {
       ...toFacts(connector),

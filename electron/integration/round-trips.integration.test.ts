@@ -1,6 +1,7 @@
 /** The requests of an everyday job grow with its pages of results, and not with the objects of the cluster. */
-import { DAY_MS } from '#broker/base/units'
+
 import { beforeAll, expect, it } from 'vitest'
+import { DAY_MS } from '#broker/base/units'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { countRequests } from '../testing/everyday/count-requests.ts'
 import { listJobs } from '../testing/everyday/jobs.ts'

@@ -112,20 +112,21 @@ export async function describeGroups(
           toClassicGroupDescription(group, broker),
       ]),
     )
-    for (const describeGroupType of [
-      describeConsumerGroups,
-      describeShareGroups,
-      describeStreamsGroups,
-      errorsForUnsupportedGroups,
+    // The rare types share a round trip.
+    for (const describers of [
+      [describeConsumerGroups],
+      [describeShareGroups, describeStreamsGroups],
+      [errorsForUnsupportedGroups],
     ]) {
       const remainingIds = [...outcomeById]
         .filter(([, outcome]) => mightNotBeClassic(outcome))
         .map(([groupId]) => groupId)
       if (remainingIds.length === 0) break
-      outcomeById = new Map([
-        ...outcomeById,
-        ...(await emptyIfUnsupported(describeGroupType(core, remainingIds, { broker, scope }))),
-      ])
+      const found = await Promise.all(
+        describers.map((describe) => emptyIfUnsupported(describe(core, remainingIds, { broker, scope }))),
+      )
+      // The first describer that has found a group wins.
+      outcomeById = new Map([...outcomeById, ...found.toReversed().flatMap((outcomes) => [...outcomes])])
     }
     return outcomeById
   })

@@ -57,11 +57,12 @@ const describe = readCommand({
   examples: ['groups describe billing'],
   flags: {},
   run: async (call) => {
-    const { facts, detail, ...lists } = await describeGroup(call, call.args[0] ?? '')
-    const {
-      groups: [stats],
-      caveats,
-    } = await readVerdicts(call, facts.group)
+    const [groupId = ''] = call.args
+    const [{ facts, detail, ...lists }, { groups, caveats }] = await Promise.all([
+      describeGroup(call, groupId),
+      readVerdicts(call, groupId),
+    ])
+    const [stats] = groups
     const { delay, verdict } = toVerdictCells(call, stats)
     call.terminal.report(caveats)
     await printObject(

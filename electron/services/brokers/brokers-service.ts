@@ -35,15 +35,17 @@ export function createBrokersService(
         const { admin } = client
         const nodes = watches.getNodes(connectionId)
         const cluster = await readPlacement(admin, { nodes, signal })
-        const caveats = await client.findHidden(['topics'], signal)
         const whenController = readController(client, { clock, signal })
         const frozenIds = new Set(nodes.filter(({ state }) => state === 'frozen').map(({ id }) => id))
-        const logDirs = await admin.describeLogDirs(
-          cluster.brokers
-            .filter(({ brokerId, isFenced }) => !isFenced && !frozenIds.has(brokerId))
-            .map(({ brokerId }) => brokerId),
-          { timeoutMs: LOG_DIRS_TIMEOUT_MS, signal },
-        )
+        const [caveats, logDirs] = await Promise.all([
+          client.findHidden(['topics'], signal),
+          admin.describeLogDirs(
+            cluster.brokers
+              .filter(({ brokerId, isFenced }) => !isFenced && !frozenIds.has(brokerId))
+              .map(({ brokerId }) => brokerId),
+            { timeoutMs: LOG_DIRS_TIMEOUT_MS, signal },
+          ),
+        ])
         // Without the permission, no request has gone to the brokers. After a failure, the check of the broker may be running.
         if (logDirs.some(({ error }) => error !== null)) await client.greetBrokers(signal)
         const dirsByBroker = new Map(logDirs.map((dirs) => [dirs.brokerId, dirs]))

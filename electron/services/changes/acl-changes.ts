@@ -51,10 +51,12 @@ async function describeAclChanges(
   changes: readonly AclChange[],
   context: ChangeContext,
 ): Promise<readonly ChangeDescription[]> {
-  const acls = await resultOrErrorMessage('Reading the ACLs', listAcls(context), context.signal)
+  const [acls, allowsWithoutAcl] = await Promise.all([
+    resultOrErrorMessage('Reading the ACLs', listAcls(context), context.signal),
+    readDefaultAccess(context),
+  ])
   if (typeof acls === 'string') return changes.map((change) => describeAclChange(change, acls, context))
   const aclKeys = new Set(acls.map(aclKey))
-  const allowsWithoutAcl = await readDefaultAccess(context)
   const checkLockout = createLockoutCheck({ acls, allowsWithoutAcl }, toAclChanges(context.changes))
   return changes.map((change) => {
     const description = describeAclChange(change, aclKeys, context)

@@ -21,13 +21,15 @@ export const deleteTopic: ChangeHandler<Extract<ClusterChange, { type: 'deleteTo
     const names = [...new Set(changes.map(({ topic }) => topic))]
     const { topics } = await client.metadata({ topics: names, fresh: true, signal })
     const existingTopics = [...topics.values()].filter(({ error }) => error === null)
-    const recordCounts = await countRecords(client, existingTopics, signal)
-    const uses = context.isPreview ? await describeTopicUse(existingTopics, context) : null
-    const owners = context.isPreview ? await describeOwners(names, context) : null
-    const overrides = await readOverrides(
-      changes.filter(({ leftAs }) => leftAs !== undefined).map(({ topic }) => topic),
-      context,
-    )
+    const [recordCounts, uses, owners, overrides] = await Promise.all([
+      countRecords(client, existingTopics, signal),
+      context.isPreview ? describeTopicUse(existingTopics, context) : null,
+      context.isPreview ? describeOwners(names, context) : null,
+      readOverrides(
+        changes.filter(({ leftAs }) => leftAs !== undefined).map(({ topic }) => topic),
+        context,
+      ),
+    ])
     return changes.map(({ topic, onlyIfEmpty = false }) => {
       const recordCount = recordCounts.get(topic)
       const error = topics.get(topic)?.error

@@ -48,8 +48,10 @@ export async function describeChanges(context: ChangeContext): Promise<Step[]> {
     assert(description !== undefined, 'every change has a description', { type: change.type })
     return { change, description }
   })
-  const refusals = await findMissingPermissions(context.client, changes.map(listNeeds), context.signal)
-  const mistakes = await findMistakes(context)
+  const [refusals, mistakes] = await Promise.all([
+    findMissingPermissions(context.client, changes.map(listNeeds), context.signal),
+    findMistakes(context),
+  ])
   const conflicts = findConflicts(steps, context)
   return steps.map(({ change, description }, index) => {
     const topics = listTopics(change)

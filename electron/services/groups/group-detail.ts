@@ -15,7 +15,7 @@ import { withFollowers } from '../shared/cluster/followers.ts'
 import { describeUnreadPartitions } from '../shared/cluster/result-caveats.ts'
 import { COORDINATOR_TIMEOUT_MS, computeLag, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
 import { findLagParts } from '../shared/offsets/lag-parts.ts'
-import { readStartAndEndOffsets } from '../shared/offsets/read-offsets.ts'
+import { readRangesWith } from '../shared/offsets/read-offsets.ts'
 import { findSubscribedTopics } from '../shared/offsets/subscriptions.ts'
 import { listUncommitted, readTopicsOf } from '../shared/offsets/uncommitted.ts'
 
@@ -45,7 +45,8 @@ export async function readGroup(
     signal,
     timeoutMs: COORDINATOR_TIMEOUT_MS,
   })
-  const caveats = await client.findHidden(['topics'], signal)
+  const whenChecked = client.findHidden(['topics'], signal)
+  whenChecked.catch(() => {}) // it fails only after a cancellation, as the other reads do
   if (groupWithOffsets === undefined) throw new AppError('not-found', `Group ${groupId} does not exist.`)
   const { group, error, offsets } = groupWithOffsets
   if (error !== null) throw error
@@ -57,14 +58,12 @@ export async function readGroup(
   }
   const ownersByPartition = groupMembersByPartition(group.members)
   const offsetsByKey = new Map(offsets.map((groupOffset) => [partitionKey(groupOffset), groupOffset]))
-  const uncommitted = listUncommitted(
-    groupWithOffsets,
-    await readTopicsOf(client, [groupWithOffsets], signal),
-  )
+  const metadata = await readTopicsOf(client, [groupWithOffsets], signal)
+  const uncommitted = listUncommitted(groupWithOffsets, metadata)
   const groupPartitions = [
     ...new Map([...offsets, ...uncommitted].map((row) => [partitionKey(row), row])),
   ].map(([key, { topic, partition }]) => ({ key, topic, partition }))
-  const offsetRanges = await readStartAndEndOffsets(withFollowers(client), groupPartitions, signal)
+  const offsetRanges = await readRangesWith(withFollowers(client), groupPartitions, { metadata, signal })
   const subscribedTopics = findSubscribedTopics(group)
   const errors = groupPartitions.map(({ key, topic, partition }, index) => ({
     topic,
@@ -92,6 +91,7 @@ export async function readGroup(
     })
     .sort((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1))
   const nowMs = context.clock.nowMs()
+  const caveats = await whenChecked
   return {
     groupId,
     state: group.state,

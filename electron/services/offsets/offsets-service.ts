@@ -79,11 +79,8 @@ export function createOffsetsService(
     plan: (input, { signal }) =>
       withAppErrors(`Previewing the offset reset for ${input.groupId}`, async () => {
         const { groupState, partitions, command, file } = await createPlan(context, input, signal)
-        const hidden = await access.client(input.connectionId).findHidden(['topics'], signal)
-        const hiddenCaveats = hidden.map((caveat) => ({
-          ...caveat,
-          message: `${caveat.message} ${input.strategy.type === 'group' ? 'The offsets in the other topics are not copied' : 'The group keeps its offsets in the other topics'}.`,
-        }))
+        const whenChecked = access.client(input.connectionId).findHidden(['topics'], signal)
+        whenChecked.catch(() => {}) // it fails only after a cancellation, as the other reads do
         const members = groupState.members.map(({ clientId, clientHost }) => ({ clientId, host: clientHost }))
         const identityOf = await readIdentities(
           access.client(input.connectionId),
@@ -99,6 +96,10 @@ export function createOffsetsService(
           : await counter.count(client, partitions, { connectionId, isPoll, signal })
         // Only a page plans again and again, and a command should not open the database for this.
         const saved = input.isPoll === undefined ? null : (await snapshots.list(input)).snapshots
+        const hiddenCaveats = (await whenChecked).map((caveat) => ({
+          ...caveat,
+          message: `${caveat.message} ${input.strategy.type === 'group' ? 'The offsets in the other topics are not copied' : 'The group keeps its offsets in the other topics'}.`,
+        }))
         const caveats = [...hiddenCaveats, ...silentCommits.check(input, groupState, saved)]
         return { partitions: [...counted], members, command, file, caveats, identity: identityOf() }
       }),

@@ -10,7 +10,7 @@ import { toConfigEntries } from '../shared/cluster/config-entries.ts'
 import { withFollowers } from '../shared/cluster/followers.ts'
 import { describeHiddenSizes, describeUnreadPartitions } from '../shared/cluster/result-caveats.ts'
 import { COORDINATOR_TIMEOUT_MS, computeLag, readGroupsWithOffsets } from '../shared/offsets/group-offsets.ts'
-import { readOffsets, readStartAndEndOffsets, STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
+import { readOffsets, readRangesWith, STATS_TIMEOUT_MS } from '../shared/offsets/read-offsets.ts'
 import { listUncommitted, readTopicsOf } from '../shared/offsets/uncommitted.ts'
 import type { Rows, TableContext } from './table-context.ts'
 
@@ -19,7 +19,8 @@ const DELETED_ERRORS = ['UNKNOWN_TOPIC_OR_PARTITION', 'GROUP_ID_NOT_FOUND']
 
 export async function readPartitionRows(context: TableContext, names: readonly string[]): Promise<Rows> {
   const { client, signal, needs, addCaveat } = context
-  const topics = [...(await client.metadata({ topics: names, signal })).topics.values()]
+  const metadata = await client.metadata({ topics: names, signal })
+  const topics = [...metadata.topics.values()]
   reportFailures(
     context,
     topics.map(({ name, error }) => ({ name, error })),
@@ -30,7 +31,7 @@ export async function readPartitionRows(context: TableContext, names: readonly s
   const leaderIds = new Set(partitions.map(({ leaderId }) => leaderId).filter((id) => id >= 0))
   const [ranges, logDirs] = await Promise.all([
     ['start_offset', 'end_offset', 'error'].some(needs)
-      ? readStartAndEndOffsets(withFollowers(client), partitions, signal)
+      ? readRangesWith(withFollowers(client), partitions, { metadata, signal })
       : [],
     needs('size_bytes')
       ? client.admin.describeLogDirs([...leaderIds], { signal, timeoutMs: STATS_TIMEOUT_MS, partitions })

@@ -22,7 +22,7 @@ export interface Outage {
  */
 export function useOutage(): Outage | null {
   const { id, state } = useConnection()
-    const stop = useLocalOutlines().find(({ connectionId }) => connectionId === id)?.stop
+  const stop = useLocalOutlines().find(({ connectionId }) => connectionId === id)?.stop
   if (stop) return { isStopped: true, ...stop, nextRetryAtMs: null }
 
   if (state?.state === 'disconnected')

@@ -1,4 +1,3 @@
-import { isStopped } from './is-stopped.ts'
 import { replaceEqualDeep, useQueryClient } from '@tanstack/react-query'
 import { createContext, type ReactNode, useContext, useEffect, useState } from 'react'
 import type { LocalClusterStatus } from '#contract/local-cluster'
@@ -6,6 +5,7 @@ import { type ConnectionId, isLocalId, LOCAL_CONNECTION_ID } from '#contract/val
 import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useLatest } from '../../bridge/use-stream.ts'
 import { connectionQueries, useConnectionId } from '../connection/connection-context.tsx'
+import { isStopped } from './is-stopped.ts'
 
 const NO_CLUSTERS: readonly LocalClusterStatus[] = []
 const LocalClustersContext = createContext(NO_CLUSTERS)

@@ -143,9 +143,11 @@ export class ClusterView extends KafkaClient {
     const isPaced = this.roundMs > 0
     if (!isPaced && options.fresh !== true) return this.#noteAllTopics(await super.metadata(options))
     const sinceMs = options.fresh === true ? this.#freshSinceMs() : this.#roundStartMs()
-    return this.#allTopics.get({ sinceMs, signal }, async () =>
-      this.#noteAllTopics(await super.metadata({ ...query, fresh: true })),
-    )
+    return this.#allTopics.get({ sinceMs, signal }, async () => {
+      const metadata = this.#noteAllTopics(await super.metadata({ ...query, fresh: true }))
+      this.rights.noteFreshTopics(metadata.topics.keys())
+      return metadata
+    })
   }
 
   /** Sends a small request to each broker that has not answered lately, so that `silentBrokers` covers all brokers. */

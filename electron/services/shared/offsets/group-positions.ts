@@ -2,11 +2,11 @@
  * Reads the position of a group in every partition of its topics. Here, a position consists of the committed offset,
  * the log start offset and the log end offset.
  */
-import { type GroupDescription, type KafkaClient, KafkaError } from '#broker'
+import { type ClusterMetadata, type GroupDescription, type KafkaClient, KafkaError } from '#broker'
 import type { Int64 } from '#broker/base/int64'
 import { partitionKey } from '#broker/base/partition-key'
 import { COORDINATOR_TIMEOUT_MS, readGroupsWithOffsets } from './group-offsets.ts'
-import { readStartAndEndOffsets } from './read-offsets.ts'
+import { readRangesWith } from './read-offsets.ts'
 
 export interface TopicPartition {
   readonly topic: string
@@ -57,27 +57,28 @@ export async function readPositions(
   },
   signal: AbortSignal,
 ): Promise<GroupState> {
-  const [groupResult] = await readGroupsWithOffsets(client, [groupId], {
-    signal,
-    timeoutMs: COORDINATOR_TIMEOUT_MS,
-  })
+  const readTopics = (names: ReadonlySet<string>) =>
+    client.metadata({ topics: [...names], fresh: true, signal })
+  // A change usually names all topics of its group, and reading them at once saves a round trip.
+  const namedTopics = new Set([...topics, ...additionalPartitions.map(({ topic }) => topic)])
+  const [[groupResult], namedMetadata] = await Promise.all([
+    readGroupsWithOffsets(client, [groupId], { signal, timeoutMs: COORDINATOR_TIMEOUT_MS }),
+    readTopics(namedTopics),
+  ])
   if (groupResult === undefined) throw new KafkaError('UNKNOWN_SERVER_ERROR')
   if (groupResult.error !== null && groupResult.error.errorName !== MISSING_GROUP_ERROR)
     throw groupResult.error
   const { members, kind, topology, protocolType } = groupResult.group
   const offsetByKey = new Map(groupResult.offsets.map((offset) => [partitionKey(offset), offset]))
   const allTopics = new Set([
-    ...topics,
+    ...namedTopics,
     ...(topology?.subtopologies.flatMap(({ sourceTopics }) => sourceTopics) ?? []),
     ...groupResult.offsets.map(({ topic }) => topic),
     ...members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic)),
-    ...additionalPartitions.map(({ topic }) => topic),
   ])
-  const partitions = await listPartitions(client, [...allTopics], {
-    knownPartitions: [...groupResult.offsets, ...additionalPartitions],
-    signal,
-  })
-  const bounds = await readStartAndEndOffsets(client, partitions, signal)
+  const metadata = allTopics.size === namedTopics.size ? namedMetadata : await readTopics(allTopics)
+  const partitions = listPartitions(metadata, [...groupResult.offsets, ...additionalPartitions])
+  const bounds = await readRangesWith(client, partitions, { metadata, signal })
   const positions = partitions.map(({ topic, partition }, index): GroupPosition => {
     const offsetEntry = offsetByKey.get(partitionKey({ topic, partition }))
     const { start, end } = bounds[index] ?? {}
@@ -102,18 +103,12 @@ export async function readPositions(
 }
 
 /** Returns all partitions of the topics, plus `knownPartitions`, which can belong to deleted topics. */
-async function listPartitions(
-  client: KafkaClient,
-  topics: readonly string[],
-  {
-    knownPartitions,
-    signal,
-  }: { readonly knownPartitions: readonly TopicPartition[]; readonly signal: AbortSignal },
-): Promise<readonly TopicPartition[]> {
-  if (topics.length === 0) return []
-  const metadata = await client.metadata({ topics, fresh: true, signal })
-  const existingPartitions = topics.flatMap((topic) =>
-    (metadata.topics.get(topic)?.partitions ?? []).map(({ partition }) => ({ topic, partition })),
+function listPartitions(
+  metadata: ClusterMetadata,
+  knownPartitions: readonly TopicPartition[],
+): readonly TopicPartition[] {
+  const existingPartitions = [...metadata.topics].flatMap(([topic, { partitions }]) =>
+    partitions.map(({ partition }) => ({ topic, partition })),
   )
   const partitionByKey = new Map(
     [...knownPartitions, ...existingPartitions].map(({ topic, partition }) => [

@@ -17,6 +17,8 @@ interface OffsetRequest extends TopicPartition {
 
 type OffsetResult = Awaited<ReturnType<KafkaClient['admin']['listOffsets']>>[number]
 
+type OffsetRange = Readonly<Record<'start' | 'end', OffsetResult | undefined>>
+
 /** Returns the offsets in request order. Partitions without a leader fail with LEADER_NOT_AVAILABLE immediately. */
 export async function readOffsets(
   client: OffsetSource,
@@ -51,9 +53,21 @@ export async function readStartAndEndOffsets(
   client: OffsetSource,
   partitions: readonly TopicPartition[],
   signal: AbortSignal,
-): Promise<{ readonly start: OffsetResult | undefined; readonly end: OffsetResult | undefined }[]> {
+): Promise<OffsetRange[]> {
   if (partitions.length === 0) return []
-  const leaderErrors = await findLeaderErrors(client, partitions, signal)
+  return readRangesWith(client, partitions, {
+    metadata: await readLeaders(client, partitions, signal),
+    signal,
+  })
+}
+
+/** Like `readStartAndEndOffsets`, for a caller that has just read the metadata of these partitions. */
+export async function readRangesWith(
+  client: OffsetSource,
+  partitions: readonly TopicPartition[],
+  { metadata, signal }: { readonly metadata: ClusterMetadata; readonly signal: AbortSignal },
+): Promise<OffsetRange[]> {
+  const leaderErrors = toLeaderErrors(metadata, partitions)
   const requestsAt = (timestampMs: number) =>
     partitions.map((topicPartition) => ({ ...topicPartition, timestampMs }))
   const [starts, ends] = await Promise.all([
@@ -115,8 +129,11 @@ async function findLeaderErrors(
   partitions: readonly TopicPartition[],
   signal: AbortSignal,
 ): Promise<readonly (KafkaError | null)[]> {
-  const topics = [...new Set(partitions.map(({ topic }) => topic))]
-  return toLeaderErrors(await client.metadata({ topics, fresh: true, signal }), partitions)
+  return toLeaderErrors(await readLeaders(client, partitions, signal), partitions)
+}
+
+function readLeaders(client: OffsetSource, partitions: readonly TopicPartition[], signal: AbortSignal) {
+  return client.metadata({ topics: [...new Set(partitions.map(({ topic }) => topic))], fresh: true, signal })
 }
 
 function toLeaderErrors(

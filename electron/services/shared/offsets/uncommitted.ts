@@ -23,7 +23,7 @@ export interface GroupOffsets {
 
 /** Returns the metadata that `listUncommitted` needs. */
 export function readTopicsOf(client: KafkaClient, groups: readonly GroupOffsets[], signal: AbortSignal) {
-  return client.metadata({ topics: listTopics(groups), signal })
+  return client.metadata({ topics: listTopics(groups), fresh: true, signal })
 }
 
 /** Returns the partitions without an offset of the topics that the group reads, or may read. */

@@ -26,8 +26,12 @@ import { RIGHTS_MAX_AGE_MS } from './refusals.ts'
 
 /** The name that Loupe asks for. It explains the refusal to whoever reads the broker's log. */
 export const PROBE_NAME = 'loupe-access-check'
-/** The check ends after the first request with a refusal, so this limits the lines in the broker's log. */
-const PROBES_PER_REQUEST = 200
+/**
+ * The check ends after the first request with a refusal, so its size limits the lines in the broker's log. A login that passes
+ * so many names is rarely refused another, and the rest takes few round trips.
+ */
+const FIRST_PROBE_COUNT = 200
+const LATER_PROBE_COUNT = 5_000
 const FIRST_METADATA_VERSION_WITHOUT_CREATION = 4
 /**
  * No answer shows an entry that is hidden from its creation on, so a complete list is also checked again after this
@@ -37,6 +41,7 @@ const COMPLETE_MAX_AGE_MS = 15_000
 const COMPLETE_MAX_AGE_MS_PER_ACL = 100
 /** The answers whose names are kept: one for each group, and one for each list. */
 const MAX_ANSWERS = 50_000
+const LIST_MAX_AGE_MS = 2_000
 const ANY = 1
 const ANY_BROKER = { broker: 'any' } as const
 
@@ -67,6 +72,7 @@ export class Rights {
   readonly #namesByAnswer = new BoundedCache<string, ReadonlySet<string>>(MAX_ANSWERS)
   /** When the latest answer arrived from which Kafka may have omitted something. */
   readonly #doubtedAtMs: Record<ListSubject, number> = { topics: 0, groups: 0, transactions: 0 }
+  #freshTopics: { readonly names: ReadonlySet<string>; readonly atMs: number } | null = null
   #mayDescribeCluster = false
 
   constructor(client: Pick<KafkaClient, 'send'>, clock: Clock) {
@@ -104,6 +110,11 @@ export class Rights {
     this.#namesByAnswer.set(key, currentNames)
     if (previousNames === undefined || [...previousNames].some((name) => !currentNames.has(name)))
       this.#doubtedAtMs[subject] = this.#clock.nowMs()
+  }
+
+  /** Notes the topics that a broker has listed at this moment. Call it after `noteAnswer`. */
+  noteFreshTopics(names: Iterable<string>): void {
+    this.#freshTopics = { names: new Set(names), atMs: this.#clock.nowMs() }
   }
 
   /** Returns true if this list may lack entries. Call it after the list has arrived. Rejects if no broker answers. */
@@ -151,6 +162,7 @@ export class Rights {
   }
 
   forget(): void {
+    this.#freshTopics = null
     for (const read of [this.#clusterOperations, ...Object.values(this.#verdicts)]) read.forget()
   }
 
@@ -175,12 +187,21 @@ export class Rights {
     const patterns = acls?.resources ?? []
     const complete: Verdict = { type: 'complete', aclCount: patterns.flatMap((each) => each.acls).length }
     if (subject === 'groups') return acls === null ? UNCHECKED_GROUPS : complete
-    const names = listProbeNames(patterns)
+    const listedNames = subject === 'topics' ? this.#findListedTopics() : undefined
+    const names = listProbeNames(patterns).filter((name) => !listedNames?.has(name))
     // The first name alone shows that a login has no right on all names, and costs only one line in the broker's log.
     if (await this.#isAnyRefused(subject, [PROBE_NAME])) return PARTIAL
-    for (let start = 0; start < names.length; start += PROBES_PER_REQUEST)
-      if (await this.#isAnyRefused(subject, names.slice(start, start + PROBES_PER_REQUEST))) return PARTIAL
+    for (let count = FIRST_PROBE_COUNT; names.length > 0; count = LATER_PROBE_COUNT)
+      if (await this.#isAnyRefused(subject, names.splice(0, count))) return PARTIAL
     return complete
+  }
+
+  /** Returns the names in a list of all topics that has just arrived, unless a later answer has raised a doubt. They need no probe. */
+  #findListedTopics(): ReadonlySet<string> | undefined {
+    const sinceMs = Math.max(this.#doubtedAtMs.topics, this.#clock.nowMs() - LIST_MAX_AGE_MS)
+    return this.#freshTopics !== null && this.#freshTopics.atMs >= sinceMs
+      ? this.#freshTopics.names
+      : undefined
   }
 
   async #isAnyRefused(subject: 'topics' | 'transactions', names: readonly string[]): Promise<boolean> {
