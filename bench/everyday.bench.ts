@@ -27,6 +27,7 @@ import {
   type Job,
   type JobServers,
   listJobs,
+  prepareJobs,
   saveJobConnection,
   toArguments,
   writeJobFiles,
@@ -115,9 +116,8 @@ async function measureSize(size: ClusterSize, python: string): Promise<Metric[]>
       }
       return []
     })
-  const { client, close } = await openBackend(path.join(folder, 'data'), 'save')
-  await saveJobConnection(client, servers)
-  await close()
+  await prepareJobs(folder, servers)
+
   writeJobFiles(folder, size)
   for (const job of listJobs(size)) await addRow(job.name, await timeJob(job, folder), job.facts)
   return metrics

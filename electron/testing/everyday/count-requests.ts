@@ -13,7 +13,7 @@ import { startCountingProxy } from '../counting-proxy.ts'
 import { startHttpRelay } from '../http-relay.ts'
 import { runInProcess } from '../run-in-process.ts'
 import { AUTHORIZER_CONFIGS, type ClusterSize, fillCluster } from './fill-cluster.ts'
-import { CONNECTION, type Job, listJobs, saveJobConnection, toArguments, writeJobFiles } from './jobs.ts'
+import { CONNECTION, type Job, listJobs, prepareJobs, toArguments, writeJobFiles } from './jobs.ts'
 
 /** The name of an API, or a method and a path without its names and numbers. */
 export type RequestCounts = Readonly<Record<string, number>>
@@ -41,13 +41,11 @@ export async function countRequests(size: ClusterSize): Promise<Map<string, Requ
   const proxy = resources.adopt(await startCountingProxy(cluster.bootstrap), (each) => each.close())
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-test-'))
   resources.defer(() => fs.rmSync(folder, { recursive: true, force: true }))
-  const backend = await openBackend(path.join(folder, 'data'), 'save')
-  await saveJobConnection(backend.client, {
+  await prepareJobs(folder, {
     ...proxy,
     registryUrl: await relay(cluster.schemaRegistry),
     connectUrl: await relay(cluster.connect),
   })
-  await backend.close()
   writeJobFiles(folder, size)
   const countsByJob = new Map<string, RequestCounts | string>()
   for (const job of listJobs(size)) {

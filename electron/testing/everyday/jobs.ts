@@ -8,6 +8,7 @@ import path from 'node:path'
 import type { AppClient } from '#contract'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/connections'
 import { ConnectionId } from '#contract/values'
+import { openBackend } from '../../cli/connection/backend.ts'
 import {
   type ClusterSize,
   connectorAt,
@@ -86,7 +87,13 @@ export function listJobs(size: ClusterSize): Job[] {
   return jobs.filter(isNeeded)
 }
 
-/** Saves the connection of the jobs, and lets assistants read it. */
+/** Saves the connection in the data directory of the jobs, and lets assistants read it. */
+export async function prepareJobs(folder: string, servers: JobServers): Promise<void> {
+  const { client, close } = await openBackend(path.join(folder, 'data'), 'save')
+  await client.settings.update({ assistantAccess: { [await saveJobConnection(client, servers)]: 'read' } })
+  await close()
+}
+
 export async function saveJobConnection(client: AppClient, servers: JobServers): Promise<ConnectionId> {
   const input = ConnectionInput.parse({
     name: CONNECTION,
@@ -102,7 +109,6 @@ export async function saveJobConnection(client: AppClient, servers: JobServers):
     },
   })
   const { id } = await client.connections.save(input)
-  await client.settings.update({ assistantAccess: { [id]: 'read' } })
   return ConnectionId.parse(id)
 }
 
