@@ -18,7 +18,13 @@ export interface PageJob {
 const show = (page: Page, text: string | RegExp) => page.getByRole('main').getByText(text).first().waitFor()
 
 export const PAGE_JOBS: readonly PageJob[] = [
-  { name: 'Overview', route: 'overview', first: /^Topics$/, facts: 'health' },
+  {
+    name: 'Overview',
+    route: 'overview',
+    first: /partitions have a leader/,
+    facts: 'health',
+    finish: (page) => Promise.all([show(page, /^billing$/), show(page, 'orders-avro')]),
+  },
   { name: 'Topics', route: 'topics', first: 'orders-avro', facts: 'topics' },
   { name: 'a topic, Avro', route: 'topics/orders-avro', first: /^order-\d/, facts: 'last' },
   { name: 'a topic, many schema ids', route: 'topics/events', first: /^order-\d/, facts: 'lastOfManyIds' },
@@ -37,12 +43,50 @@ export const PAGE_JOBS: readonly PageJob[] = [
   { name: 'a connector', route: `connect/${connectorAt(0)}`, first: topicAt(0), facts: 'connectors' },
   { name: 'ACLs', route: 'acls', first: /team0/, facts: 'acls' },
   { name: 'My access', route: 'my-access', first: /ANONYMOUS|All topics|Topics/, facts: 'topics' },
-  { name: 'Brokers', route: 'brokers', first: /127\.0\.0\.2/, facts: 'topics' },
+  { name: 'Brokers', route: 'brokers', first: /127\.0\.0\.\d/, facts: 'topics' },
   { name: 'Data flow', route: 'data-flow', first: /shipment-\d|orders-json/, facts: 'health' },
   {
+    name: 'Topics, sorted by size',
+    route: 'topics',
+    first: 'orders-avro',
+    facts: 'topics',
+    finish: async (page) => {
+      await page.getByRole('columnheader', { name: /^Size/ }).click()
+      await page
+        .getByRole('row')
+        .nth(1)
+        .getByText(/^orders-json$/)
+        .waitFor()
+    },
+  },
+  {
+    name: 'reset preview of a group with a tenth of the topics',
+    route: 'groups/team0-archive?view=reset',
+    first: /shipment-\d/,
+    facts: 'group',
+  },
+  ...[
+    { name: 'topic', text: 'SELECT * FROM orders-j', option: /orders-json/ },
+    { name: 'column', text: 'FROM "orders-json" SELECT amo', option: /amount/ },
+  ].map(
+    ({ name, text, option }): PageJob => ({
+      name: `SQL, completion of a ${name}`,
+      route: 'sql',
+      first: 'Run',
+      facts: name === 'topic' ? 'topics' : 'last',
+      finish: async (page) => {
+        await page.locator('.monaco-editor').first().click()
+        await page.keyboard.press('ControlOrMeta+a')
+        await page.keyboard.insertText(text)
+        await page.keyboard.press('Control+Space')
+        await page.locator('.suggest-widget').getByText(option).first().waitFor()
+      },
+    }),
+  ),
+  {
     name: 'command palette',
-    route: 'topics/orders-json',
-    first: /^order-\d/,
+    route: 'my-access',
+    first: /ANONYMOUS|All topics|Topics/,
     facts: 'topics',
     finish: async (page) => {
       await page.keyboard.press('ControlOrMeta+k')

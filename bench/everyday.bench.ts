@@ -3,6 +3,7 @@
  * Apache Kafka, and the registry and Connect of a Loupe cluster, are 80 ms and 50 Mbit/s away. Each job starts cold, and runs once.
  * `LOUPE_JOBS` selects jobs by a pattern, and `LOUPE_BENCH_TOPICS` sets the sizes.
  */
+
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import fs from 'node:fs'
@@ -11,9 +12,10 @@ import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { promisify } from 'node:util'
 import { assert } from '#broker/base/assert'
+import { describeError } from '#broker/base/logger'
 import { MIB, MINUTE_MS } from '#broker/base/units'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
-import { goToRoute } from '../e2e/screens/shell.ts'
+import { goToRoute, waitForLocalCluster } from '../e2e/screens/shell.ts'
 import { openBackend } from '../electron/cli/connection/backend.ts'
 import {
   AUTHORIZER_CONFIGS,
@@ -94,6 +96,20 @@ async function measureSize(size: ClusterSize, python: string): Promise<Metric[]>
       compareOnce([elapsedMs, plainMs], { metric: `${size.topicCount} topics: ${name}`, unit: 'ms', budget }),
     )
   }
+  /** The other jobs are still worth their time. */
+  const noteFailure =
+    ({ name }: Pick<Job, 'name'>) =>
+    (error: unknown) => {
+      process.stderr.write(`${name}: ${describeError(error)}\n`)
+      process.exitCode = 1
+      metrics.push({
+        metric: `${size.topicCount} topics: ${name} has failed`,
+        unit: 'items',
+        value: 1,
+        budget: 0,
+      })
+      return null
+    }
   const pageJobs = PAGE_JOBS.map((job) => ({ ...job, name: `window: ${job.name}` })).filter(isSelected)
   if (pageJobs.length > 0)
     await measureInApp(async (page, _, dataDirectory) => {
@@ -103,14 +119,17 @@ async function measureSize(size: ClusterSize, python: string): Promise<Metric[]>
       )
       for (const job of pageJobs) {
         const connectionId = await saveJobConnection(client, servers)
-        const { firstMs, doneMs } = await timePage(page, connectionId, job)
+        await page.reload() // the window then has the connection, and no data
+        await waitForLocalCluster(page)
+        const times = await timePage(page, connectionId, job).catch(noteFailure(job))
         await goToRoute(page, '#/c/local/topics')
         await client.connections.remove({ connectionId })
-        await addRow(job.name, doneMs, job.facts)
+        if (times === null) continue
+        await addRow(job.name, times.doneMs, job.facts)
         metrics.push({
           metric: `${size.topicCount} topics: ${job.name}, first content`,
           unit: 'ms',
-          value: firstMs,
+          value: times.firstMs,
           budget: FIRST_CONTENT_GOAL_MS,
         })
       }
@@ -119,7 +138,10 @@ async function measureSize(size: ClusterSize, python: string): Promise<Metric[]>
   await prepareJobs(folder, servers)
 
   writeJobFiles(folder, size)
-  for (const job of listJobs(size)) await addRow(job.name, await timeJob(job, folder), job.facts)
+  for (const job of listJobs(size)) {
+    const elapsedMs = await timeJob(job, folder).catch(noteFailure(job))
+    if (elapsedMs !== null) await addRow(job.name, elapsedMs, job.facts)
+  }
   return metrics
 }
 

@@ -66,44 +66,47 @@ export function createFlowService(dependencies: FlowDependencies): AppServices['
     const key = `${connectionId} ${bootstrapServers.join()}`
     const round = client.roundNumber
     const { connect, mirror, ksql, transactions } = services()
-    const [observed, topics, traffic, topologies, producers, queries, connectors] = await Promise.all([
-      dependencies.findLab(connectionId)?.clients.list(),
-      services().topics.list({ connectionId, isPoll: true, omitsOwners: true }, { signal: callSignal }),
-      readTraffic(connectionId, callSignal),
-      topologySources.get({ key, round, what: 'Topologies' }, async (signal) => {
-        const groups = await readStreamsGroups(client, signal)
-        const failedGroup = groups.find(({ error }) => error !== null)
-        return {
-          value: groups,
-          caveats: failedGroup
-            ? [
-                toFailureCaveat(
-                  failedGroup.error,
-                  `The topology of ${failedGroup.groupId} cannot be read: ${failedGroup.error?.message}`,
-                ),
-              ]
-            : [],
-        }
-      }),
-      producerSources.get({ key, round, what: 'Producers' }, (signal) =>
-        readProducers({ client, transactions }, connectionId, signal),
-      ),
-      dependencies.isKsqlRunning(connectionId)
-        ? querySources.get({ key, what: 'Queries' }, async (signal) => ({
-            value: await ksql.catalog({ connectionId }, { signal }),
-            caveats: [],
-          }))
-        : null,
-      Promise.all(
-        dependencies
-          .listConnectUrls(connectionId)
-          .map((connectUrl) =>
-            connectorSources.get({ key: `${key} ${connectUrl}`, what: 'Connectors' }, (signal) =>
-              readConnectors({ access, connect, mirror }, { connectionId, connectUrl }, signal),
+    const [observed, topics, traffic, topologies, producers, queries, connectors, health] = await Promise.all(
+      [
+        dependencies.findLab(connectionId)?.clients.list(),
+        services().topics.list({ connectionId, isPoll: true, omitsOwners: true }, { signal: callSignal }),
+        readTraffic(connectionId, callSignal),
+        topologySources.get({ key, round, what: 'Topologies' }, async (signal) => {
+          const groups = await readStreamsGroups(client, signal)
+          const failedGroup = groups.find(({ error }) => error !== null)
+          return {
+            value: groups,
+            caveats: failedGroup
+              ? [
+                  toFailureCaveat(
+                    failedGroup.error,
+                    `The topology of ${failedGroup.groupId} cannot be read: ${failedGroup.error?.message}`,
+                  ),
+                ]
+              : [],
+          }
+        }),
+        producerSources.get({ key, round, what: 'Producers' }, (signal) =>
+          readProducers({ client, transactions }, connectionId, signal),
+        ),
+        dependencies.isKsqlRunning(connectionId)
+          ? querySources.get({ key, what: 'Queries' }, async (signal) => ({
+              value: await ksql.catalog({ connectionId }, { signal }),
+              caveats: [],
+            }))
+          : null,
+        Promise.all(
+          dependencies
+            .listConnectUrls(connectionId)
+            .map((connectUrl) =>
+              connectorSources.get({ key: `${key} ${connectUrl}`, what: 'Connectors' }, (signal) =>
+                readConnectors({ access, connect, mirror }, { connectionId, connectUrl }, signal),
+              ),
             ),
-          ),
-      ),
-    ])
+        ),
+        services().health.services({ connectionId }, { signal: callSignal }),
+      ],
+    )
     const { nodes, edges } = buildMap({
       topics: topics.map((topic) => ({
         ...topic,
@@ -117,7 +120,7 @@ export function createFlowService(dependencies: FlowDependencies): AppServices['
       applications: observed?.clients,
       streamsGroups: topologies.value ?? [],
     })
-    markFindings(nodes, (await services().health.services({ connectionId }, { signal: callSignal })).items)
+    markFindings(nodes, health.items)
     const readings = [...connectors, queries, producers, topologies]
     return {
       nodes,

@@ -1,6 +1,5 @@
 /** Reads the connectors and the producers of a cluster, with their topics. */
 
-import { z } from 'zod'
 import { groupBy } from '#broker/base/group-by'
 import { MirrorNames } from '#broker/ecosystem/connect/index'
 import type { AppServices } from '#contract'
@@ -10,16 +9,9 @@ import type { FlowProblem } from '#contract/flow'
 import type { ConnectionId } from '#contract/values'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
-import { connectorPath } from '../shared/connect/connect-client.ts'
 import { listWorkloads } from '../shared/connect/list-workloads.ts'
-import { inParallel } from '../shared/runtime/in-parallel.ts'
+import { readWrittenTopics } from '../shared/connect/read-written-topics.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
-
-/** Connect reports the topics of one connector per request. Beyond this many sources, the map uses their configs. */
-const MAX_ASKED_SOURCES = 200
-const MAX_PARALLEL_REQUESTS = 4
-
-const ActiveTopics = z.record(z.string(), z.object({ topics: z.array(z.string()) }))
 
 export interface FlowConnector {
   readonly name: string
@@ -48,15 +40,16 @@ export async function readConnectors(
   cluster: { readonly connectionId: ConnectionId; readonly connectUrl: string | undefined },
   signal: AbortSignal,
 ): Promise<WithCaveats<FlowConnector[]>> {
-  const connectors = await listWorkloads(services, cluster, signal)
   const rest = access.connect(cluster.connectionId).open(cluster.connectUrl, signal)
+  const [connectors, writers, metadata] = await Promise.all([
+    listWorkloads(services, cluster, signal),
+    readWrittenTopics(rest),
+    access.client(cluster.connectionId).metadata({ signal }),
+  ])
   const sourceNames = connectors.filter(({ type }) => type !== 'sink').map(({ name }) => name)
-  const replies = await inParallel(sourceNames.slice(0, MAX_ASKED_SOURCES), MAX_PARALLEL_REQUESTS, (name) =>
-    // A worker can have topic tracking turned off.
-    rest.request(ActiveTopics, { path: connectorPath(name, '/topics') }).catch(() => ({})),
+  const activeTopics = new Map(
+    writers.flatMap(({ name, writtenTopics }) => (writtenTopics ? [[name, writtenTopics]] : [])),
   )
-  const activeTopics = new Map(replies.flatMap((reply) => Object.entries<{ topics: string[] }>(reply)))
-  const metadata = await access.client(cluster.connectionId).metadata({ signal })
   const unknownCount = sourceNames.filter((name) => !activeTopics.has(name)).length
   return {
     caveats:
@@ -71,7 +64,7 @@ export async function readConnectors(
     value: connectors.map(({ name, type, state, problem, mirror, config, groupId }) => {
       const isSink = type === 'sink'
       const configuredTopics = isSink ? config['topics'] : (config['topic'] ?? config['kafka.topic'])
-      const topics = activeTopics.get(name)?.topics ?? configuredTopics?.match(/[^\s,]+/g) ?? []
+      const topics = activeTopics.get(name) ?? configuredTopics?.match(/[^\s,]+/g) ?? []
       return {
         name,
         connectUrl: cluster.connectUrl,

@@ -33,7 +33,7 @@ export interface OwnerFacts {
   readonly connectors: readonly {
     readonly name: string
     readonly config: ConnectorConfig
-    readonly writtenTopics?: readonly string[]
+    readonly writtenTopics?: readonly string[] | undefined
   }[]
   /** `name` is that of the stream or table that the query fills. */
   readonly queries: readonly { readonly id: string; readonly name: string; readonly topic: string | null }[]

@@ -1,17 +1,13 @@
 /** Reads what `owners.ts` needs. It contacts only the services that the caller passes. */
 
-import { z } from 'zod'
 import type { KafkaClient } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { type Caveat, toFailureCaveat } from '#contract/caveat'
 import type { KsqlQuery, KsqlSource } from '#contract/ksql'
 import { listGroupsOfAllCoordinators } from '../cluster/missing-coordinators.ts'
-import { type ConnectClient, connectorPath } from '../connect/connect-client.ts'
-import { inParallel } from '../runtime/in-parallel.ts'
+import { type ConnectClient } from '../connect/connect-client.ts'
+import { readWrittenTopics } from '../connect/read-written-topics.ts'
 import type { OwnerFacts } from './owners.ts'
-
-const MAX_PARALLEL_REQUESTS = 32
-const TopicsReply = z.record(z.string(), z.object({ topics: z.array(z.string()) }))
 
 interface OwnerSources {
   readonly client: KafkaClient
@@ -38,7 +34,7 @@ export async function readOwnerFacts({
   }
   const [listing, connectors, catalog] = await Promise.all([
     listGroupsOfAllCoordinators(client, { signal }).catch(noteGap('groups')),
-    Promise.all(connectClusters.map((rest) => readConnectors(rest).catch(noteGap('connectors')))),
+    Promise.all(connectClusters.map((rest) => readWrittenTopics(rest).catch(noteGap('connectors')))),
     readCatalog().catch(noteGap('queries')),
   ])
   for (const { brokerId, error } of listing?.failedBrokers ?? [])
@@ -55,17 +51,4 @@ export async function readOwnerFacts({
     workers: [],
     caveats,
   }
-}
-
-async function readConnectors(rest: ConnectClient): Promise<OwnerFacts['connectors']> {
-  const connectors = Object.entries(await rest.readAll(['topics']))
-  return inParallel(connectors, MAX_PARALLEL_REQUESTS, async ([name, { info, topics }]) => {
-    const config = info?.config ?? {}
-    const isSink =
-      ('topics' in config || 'topics.regex' in config) && !config['connector.class']?.includes('Source')
-    if (isSink || topics !== undefined) return { name, config, writtenTopics: isSink ? [] : (topics ?? []) }
-    // A worker can have topic tracking turned off.
-    const reply = await rest.request(TopicsReply, { path: connectorPath(name, '/topics') }).catch(() => null)
-    return { name, config, writtenTopics: reply?.[name]?.topics ?? [] }
-  })
 }
