@@ -124,8 +124,10 @@ export class ValueView implements JsonChild, Member {
 
   /** The names of the properties from the root to this value, with those of the wrappers, and without indexes. */
   get storedPath(): readonly string[] {
-    if (this.parent === null) return NO_NAMES
-    return this.parent.type === 'object' ? [...this.parent.storedPath, this.name] : this.parent.storedPath
+    const names = this.parent?.type === 'object' ? [this.name] : []
+    for (let value = this.parent; value !== null; value = value.parent)
+      if (value.parent?.type === 'object') names.push(value.name)
+    return names.reverse()
   }
 
   /** Returns the strings, numbers, booleans and nulls in this value, in the order of the text. */

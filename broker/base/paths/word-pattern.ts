@@ -40,8 +40,13 @@ export function splitWords(name: string): Words {
 
 /** Returns a test whose time is at most the size of the pattern times that of the name. */
 export function compileWordPattern(pattern: string): (words: Words) => boolean {
-  const parts = (pattern.match(/[~*]|\([^()]*\)|[^~*()]+/g) ?? []).map(compilePart)
+  const sources = pattern.match(/[~*]|\([^()]*\)|[^~*()]+/g) ?? []
+  const parts = sources.map(compilePart)
+  // Most names lack the letters of some part, which is much faster to see. A map can have a new name in each entry.
+  // Pattern cost: the alternatives have only letters and digits, and nothing repeats.
+  const clues = sources.map((source) => new RegExp(listAlternatives(source).join('|')))
   return (words) => {
+    if (!clues.every((clue) => clue.test(words.letters))) return false
     let positions: readonly number[] = [0]
     for (const part of parts) {
       positions = part(words, positions)
@@ -49,6 +54,10 @@ export function compileWordPattern(pattern: string): (words: Words) => boolean {
     }
     return positions.some((position) => /^\d*$/.test(words.letters.slice(position)))
   }
+}
+
+function listAlternatives(source: string): string[] {
+  return source.split('|').map((each) => splitWords(each).letters)
 }
 
 function compilePart(source: string): Part {
@@ -62,7 +71,7 @@ function compilePart(source: string): Part {
       const index = bounds.findIndex((bound) => starts.includes(bound))
       return index < 0 ? [] : bounds.slice(index)
     }
-  const alternatives = source.split('|').map((each) => splitWords(each).letters)
+  const alternatives = listAlternatives(source)
   const byFirstLetter = groupBy(alternatives, (each) => each.charAt(0))
   return ({ letters }, starts) => {
     const ends = new Set(byFirstLetter.has('') ? starts : [])

@@ -21,7 +21,7 @@ import { toTextRecord } from './files/export-line.ts'
 import { maskBeforeScripts } from './mask-before-scripts.ts'
 import type { PayloadReader } from './payload-reader.ts'
 import { Pipeline } from './pipeline.ts'
-import { BadRecordError, PARTS, type SourceRecord } from './source-record.ts'
+import { PARTS, type SourceRecord } from './source-record.ts'
 import { findHidden } from './transform/find-hidden.ts'
 import { hasUnknownBytes, unknownBytesPath } from './unknown-bytes.ts'
 import type { PlanCall } from './worker-contract.ts'
@@ -46,11 +46,6 @@ interface Leaf {
 interface SchemaSummary {
   readonly fieldNames: ReadonlySet<string>
   readonly defaults: readonly Leaf[]
-}
-
-interface Result {
-  readonly pieces: readonly { readonly path: string; readonly fate: Fate }[]
-  readonly losesUnknownBytes: boolean
 }
 
 /** @throws AppError if a registry or a user's code does not answer. */
@@ -94,27 +89,23 @@ export async function listReadableFields(
     }
   }
   const spec = isFile ? maskBeforeScripts(call) : call.spec
-  const convert = (result: SourceRecord, original: SourceRecord): Result => {
+  const fields = new FieldLists()
+  let losesUnknownBytes = false
+  // The paths of deep records take many times the memory of the sample, so no record keeps its own.
+  const convert = (result: SourceRecord, original: SourceRecord): null => {
     const [before, after] = [read(original, null), read(result, masker)]
     const views = { key: ValueView.open(after.shown.key.text), value: ValueView.open(after.shown.value.text) }
     const replacers = ruleTests.map((compile) => compile(views, payloads))
     const keptParts = writesBytes ? after.unknownParts : []
-    return {
-      pieces: [
-        ...judge(after.leaves, { before: before.leaves, hasScript, replacers, copies }),
-        ...keptParts.map((part) => ({ path: unknownBytesPath(part), fate: 'kept' as const })),
-      ],
-      losesUnknownBytes: before.unknownParts.some((part) => !keptParts.includes(part)),
-    }
+    const pieces = [
+      ...judge(after.leaves, { before: before.leaves, hasScript, replacers, copies }),
+      ...keptParts.map((part) => ({ path: unknownBytesPath(part), fate: 'kept' as const })),
+    ]
+    for (const piece of pieces) fields.add(source.type === 'topic' ? source.topic : 'the source', piece)
+    losesUnknownBytes ||= before.unknownParts.some((part) => !keptParts.includes(part))
+    return null
   }
-  const fields = new FieldLists()
-  let losesUnknownBytes = false
-  for (const result of await new Pipeline(spec, { ...call, payloads, convert }).process(sample)) {
-    if (result === null || result instanceof BadRecordError) continue
-    losesUnknownBytes ||= result.losesUnknownBytes
-    for (const piece of result.pieces)
-      fields.add(source.type === 'topic' ? source.topic : 'the source', piece)
-  }
+  await new Pipeline(spec, { ...call, payloads, convert }).process(sample)
   return { ...fields.lists, losesUnknownBytes }
 }
 
@@ -143,8 +134,8 @@ function compileReplaces(
       ...payloads.pathOptionsOf(part),
       findsSecrets: rule.action === 'mask' || rule.action === 'hash',
     })
-    const paths = fields.map(({ storedPath }) => [part, ...storedPath])
-    return ({ names }) => paths.some((path) => path.every((name, index) => name === names[index]))
+    const paths = new Set(fields.map(({ storedPath }) => JSON.stringify([part, ...storedPath])))
+    return ({ names }) => names.some((_, index) => paths.has(JSON.stringify(names.slice(0, index + 1))))
   }
 }
 
@@ -161,7 +152,7 @@ function judge(
     readonly hasScript: boolean
     readonly replacers: readonly Replaces[]
   },
-): Result['pieces'] {
+): { readonly path: string; readonly fate: Fate }[] {
   const values = before.filter(({ isName }) => isName !== true)
   const paths = new Set(values.map(({ path }) => path))
   const placedTexts = new Set(values.map(({ path, text }) => `${path}\n${text}`))

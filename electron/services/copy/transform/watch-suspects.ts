@@ -14,11 +14,15 @@ export function watchSuspects(draft: Draft, rules: readonly PartRule[]): () => v
     return findSuspects(draft, part, target.path).map((field) => ({ field, part, path: target.path }))
   })
   return () => {
+    const spotsByPart = new Map<string, ReadonlySet<string>>()
     for (const { field, part, path } of suspects) {
-      const spots = listSpots(draft, part)
+      const spots =
+        spotsByPart.get(part) ??
+        new Set(listSpots(draft, part).map(({ place, text }) => JSON.stringify([place, text])))
+      spotsByPart.set(part, spots)
       const isReadable = field.listScalars({ entersStrings: true }).some(({ storedPath, text }) => {
         const place = [part, ...storedPath].join('.')
-        return !draft.hidden.has(text) && spots.some((spot) => spot.place === place && spot.text === text)
+        return !draft.hidden.has(text) && spots.has(JSON.stringify([place, text]))
       })
       if (isReadable) throw refusal(describeSuspectedField(field, part, path), [allowChoice('unchecked')])
     }
