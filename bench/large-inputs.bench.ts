@@ -119,9 +119,9 @@ async function prepareInputs(
   folder: string,
   { shapeName, bootstrap }: Readonly<Record<'shapeName' | 'bootstrap', string>>,
 ): Promise<Input[]> {
-  const { client, close } = await openBackend(path.join(folder, 'data'), 'save')
-  const connectionId = await saveJobConnection(client, { bootstrap, registryUrl: '', connectUrl: '' })
-  await close()
+  const backend = await openBackend(path.join(folder, 'data'), 'save')
+  const connectionId = await saveJobConnection(backend.client, { bootstrap, registryUrl: '', connectUrl: '' })
+  await backend.close()
   const shape = SHAPES[shapeName]
   assert(shape !== undefined, 'the shape exists')
   const count = countRecords(shape, (LARGE_MB * 1_000_000) / GROWTH)
@@ -176,7 +176,7 @@ async function runCommand(input: Input, words: readonly string[], talk?: Talk): 
   const loupe = [process.execPath, path.join(CHECKOUT, 'dist/main/loupe.js'), ...args, '--data-dir', 'data']
   const child = spawn(TIME, ['--format', '%M %U %S', '--output', 'cost', ...loupe], { cwd: input.folder })
   let errorText = ''
-  child.stderr.on('data', (bytes: Buffer) => (errorText = `${errorText}${bytes}`.slice(-500)))
+  child.stderr.on('data', (bytes: Buffer) => (errorText = (errorText + bytes.toString()).slice(-500)))
   const whenClosed = once(child, 'close')
   if (talk === undefined) child.stdout.resume()
   else await talk(child, input)
