@@ -54,13 +54,10 @@ async function sendEarlyRefusal(
   { status, headers, body }: { status: number; headers: HttpReply['headers']; body: string | Uint8Array },
 ): Promise<void> {
   response.writeHead(status, { ...headers, 'content-length': Buffer.byteLength(body) }).write(body)
-  const closed = new AbortController()
-  const timer = setTimeout(() => response.destroy(), DISCARD_TIMEOUT_MS).unref()
-  response.once('close', () => closed.abort())
-  // A client that has read the refusal can leave without sending the rest.
-  await finished(response.req.resume(), { signal: closed.signal }).catch(() => {})
-  clearTimeout(timer)
-  response.end()
+  await finished(response.req.resume(), { signal: AbortSignal.timeout(DISCARD_TIMEOUT_MS) }).then(
+    () => response.end(),
+    () => response.destroy(), // the client has left, or keeps sending
+  )
 }
 
 /** Node joins the writes that wait, so each line is written after the one before it has left. */
