@@ -31,7 +31,11 @@ describe('a search', () => {
   /** The record is in partition 7, five of seven days old. Keys are in their partitions, and numbers rise. */
   async function search(
     shape: Shape,
-    { by, endsAtHit }: { readonly by: 'key' | 'number'; readonly endsAtHit: boolean },
+    {
+      by,
+      endsAtHit,
+      hasRival = false,
+    }: { readonly by: 'key' | 'number'; readonly endsAtHit: boolean; readonly hasRival?: boolean },
   ) {
     const { partitionCount, offsetCount, batchRecords, valueBytes } = shape
     const clock = new ManualClock()
@@ -65,13 +69,14 @@ describe('a search', () => {
     const { client, counts } = createSimulatedClient('t', partitions, { transfer, lacksMaxTimestamp: true })
     const filters = [createSearchFilter(idsAt(7, Math.floor((offsetCount * 2) / 7))[by])]
     const input: ScanInput = { ...DEFAULT_SCAN_INPUT, order: 'newest', likelyFirst: {}, filters }
-    const source = openScanSource(client, { address: { linkId: 'far' } as ClusterAddress, input, clock })
-    const options = {
-      clock,
-      random: new SeededRandom(1),
-      isRemote: true,
-      signal: new AbortController().signal,
+    const address = { linkId: 'far' } as ClusterAddress
+    const controller = new AbortController()
+    const options = { clock, random: new SeededRandom(1), isRemote: true, signal: controller.signal }
+    if (hasRival) {
+      const rival = createSimulatedClient('t', partitions, { transfer, lacksMaxTimestamp: true }).client
+      void Array.fromAsync(scan({ ...options, ...openScanSource(rival, { address, input, clock }), input }))
     }
+    const source = openScanSource(client, { address, input, clock })
     const result = { hitMs: Number.POSITIVE_INFINITY, scannedBytes: 0, isDone: false }
     const whenDone = (async () => {
       for await (const event of scan({ ...options, ...source, input })) {
@@ -84,6 +89,7 @@ describe('a search', () => {
       for (let turn = 0; turn < 6; turn += 1) await nextTurn()
       clock.advance(5)
     }
+    controller.abort()
     await whenDone
     return { ...result, ...counts }
   }
@@ -92,6 +98,12 @@ describe('a search', () => {
     const shape = { partitionCount: 48, offsetCount: 4_200, batchRecords: 25, valueBytes: 10_000 }
     const { hitMs, fetchedBytes } = await search(shape, { by: 'key', endsAtHit: true })
     expect(fetchedBytes).toBeLessThan(48e6)
+    expect(hitMs).toBeLessThan(10_000)
+  })
+
+  it('finds a key as soon while an earlier search of another connection uses the same link', async () => {
+    const shape = { partitionCount: 48, offsetCount: 4_200, batchRecords: 25, valueBytes: 10_000 }
+    const { hitMs } = await search(shape, { by: 'key', endsAtHit: true, hasRival: true })
     expect(hitMs).toBeLessThan(10_000)
   })
 

@@ -29,7 +29,10 @@ export function openScanSource(
   })
   if (isLongScan(input) && hasGain) {
     const sources = new Map(
-      topics.map(({ topic }) => [topic, new LongReadSource(client, { clock, store: address.store })]),
+      topics.map(({ topic }) => [
+        topic,
+        new LongReadSource(client, { clock, store: address.store, isRemote }),
+      ]),
     )
     const sourceOf = (topic = '') => {
       const source = sources.get(topic)

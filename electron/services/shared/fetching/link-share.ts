@@ -17,6 +17,35 @@ interface Started<Result> {
   readonly result: Promise<Result>
 }
 
+/**
+ * Remote clusters are often behind one VPN, and the user waits for the newest search. So the reads of other connections that were
+ * started before it, such as a search in another tab, count as its other fetches.
+ */
+export class RemoteLinks {
+  /** By the number of the read. */
+  readonly #reservedLinks = new Map<number, LinkShare>()
+  #readCount = 0
+
+  /** Returns the number of a new read. */
+  addRead(): number {
+    this.#readCount += 1
+    return this.#readCount
+  }
+
+  noteReservation(readNumber: number, link: LinkShare | null): void {
+    if (link === null) this.#reservedLinks.delete(readNumber)
+    else this.#reservedLinks.set(readNumber, link)
+  }
+
+  /** Returns the link of the newest search that has reserved it after this read was started, or else `ownLink`. */
+  choose(readNumber: number, ownLink: LinkShare): LinkShare {
+    let newest = { number: readNumber, link: ownLink }
+    for (const [number, link] of this.#reservedLinks)
+      if (number > newest.number && link.isReserved) newest = { number, link }
+    return newest.link
+  }
+}
+
 export class LinkShare {
   readonly #clock: Clock
   readonly #reservedAtMs = new Map<object, number>()

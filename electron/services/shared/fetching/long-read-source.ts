@@ -15,7 +15,7 @@ import { FetchPipeline, type FetchTarget, type PartitionFetch } from './fetch-pi
 import { FetchSizes, ONE_BATCH } from './fetch-sizes.ts'
 import { GatheredLookups, type LookupClient } from './gathered-lookups.ts'
 import { confirmNewestBatch } from './kept-partition.ts'
-import { LinkShare, SHARED_LINK_BYTES } from './link-share.ts'
+import { LinkShare, RemoteLinks, SHARED_LINK_BYTES } from './link-share.ts'
 import { connectToStore, type StoreAddress, type StoreCall } from './store-channel.ts'
 
 /** A read that is paused or takes long asks again after this time whether the kept batches are true. */
@@ -55,7 +55,16 @@ interface Check {
   keepsFrom: number
 }
 
+interface LongReadOptions {
+  readonly clock: Clock
+  readonly store: StoreAddress | undefined
+  /** If true, the read yields to a newer search on another remote connection. */
+  readonly isRemote?: boolean
+}
+
 const partsByClient = new WeakMap<Client, SharedParts>()
+/** A thread has one clock. */
+const remoteLinksByClock = new WeakMap<Clock, RemoteLinks>()
 
 export class LongReadSource implements RecordSource {
   readonly combinesFetches = true
@@ -64,6 +73,8 @@ export class LongReadSource implements RecordSource {
   /** The bytes of records that have come from the cluster. */
   fetchedBytes = 0
   readonly #parts: SharedParts
+  readonly #remoteLinks: RemoteLinks
+  readonly #readNumber: number
   readonly #clock: Clock
   readonly #store: { readonly call: StoreCall; readonly scopeId: string } | null
   /** By partition. */
@@ -76,8 +87,10 @@ export class LongReadSource implements RecordSource {
   #openCount = 0
 
   /** One source reads one topic. */
-  constructor(client: Client, options: { readonly clock: Clock; readonly store: StoreAddress | undefined }) {
-    const { clock, store } = options
+  constructor(client: Client, { clock, store, isRemote }: LongReadOptions) {
+    this.#remoteLinks = (isRemote && remoteLinksByClock.get(clock)) || new RemoteLinks()
+    if (isRemote) remoteLinksByClock.set(clock, this.#remoteLinks)
+    this.#readNumber = this.#remoteLinks.addRead()
     this.#parts = partsByClient.get(client) ?? {
       pipeline: new FetchPipeline(client, clock),
       lookups: new GatheredLookups(client, clock),
@@ -96,7 +109,11 @@ export class LongReadSource implements RecordSource {
 
   readonly ahead: AheadSource = {
     fetchBatches: (query) => this.#fetchPartition(query, true),
-    reserveLink: (isWanted) => this.#parts.link.reserve(this, isWanted),
+    reserveLink: (isWanted) => {
+      const { link } = this.#parts
+      this.#remoteLinks.noteReservation(this.#readNumber, isWanted ? link : null)
+      link.reserve(this, isWanted)
+    },
     sharesLink: () => this.#parts.openCount > this.#openCount,
   }
 
@@ -154,8 +171,10 @@ export class LongReadSource implements RecordSource {
   }
 
   async #fetchRange(fetch: Fetch): Promise<FetchedPartition | null> {
-    const { sizes, link } = this.#parts
-    const { target, isUrgent = false } = fetch
+    const { sizes, link: ownLink } = this.#parts
+    const link = this.#remoteLinks.choose(this.#readNumber, ownLink)
+    const { target } = fetch
+    const isUrgent = fetch.isUrgent === true && link === ownLink
     const start = (isRetry: boolean) => {
       const limitBytes = Math.min(target.maxBytes, link.isReserved ? SHARED_LINK_BYTES : target.maxBytes)
       const { maxBytes, expectedBytes } = sizes.estimate({ ...target, maxBytes: limitBytes }, this.#openCount)
