@@ -38,7 +38,7 @@ import { writeCurl } from './write-curl.ts'
 /** The searches of a feed outlast the call that has started them. */
 const NEVER = new AbortController().signal
 
-type OtherServices = Pick<AppServices, 'topics' | 'schemas'>
+type OtherServices = Pick<AppServices, 'schemas'>
 type WriteAddress = Pick<ProduceInput, 'connectionId' | 'topic' | 'plan' | 'allow'>
 type ProduceService = AppServices['producing']
 

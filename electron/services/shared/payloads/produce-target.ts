@@ -2,6 +2,8 @@
 
 import type { KafkaClient } from '#broker'
 import { groupBy } from '#broker/base/group-by'
+import { readVersion } from '#broker/registry-client/subject-versions'
+import type { RegisteredVersion } from '#broker/registry-client/whole-schema'
 import { isVendorKey } from '#broker/serde/vendor-frame'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
@@ -19,7 +21,7 @@ import { readWritePlan } from './plan-write.ts'
 import { readSampledPayloads, type SampledPayload, type UsedSchema } from './read-sampled-payloads.ts'
 import type { SchemaDecoders } from './schema-decoders.ts'
 import type { PayloadPart } from './schema-payload.ts'
-import type { TopicSample } from './topic-sample.ts'
+import { readTopicMetadata, type TopicSample } from './topic-sample.ts'
 
 const SCHEMA_TYPE_NAMES = { AVRO: 'Avro', PROTOBUF: 'Protobuf', JSON: 'JSON' } as const
 
@@ -28,7 +30,7 @@ export interface ProduceTarget extends PlannedTopic {
 }
 
 interface TargetContext extends CallContext {
-  readonly services: Pick<AppServices, 'topics' | 'schemas'>
+  readonly services: Pick<AppServices, 'schemas'>
   readonly client: KafkaClient
   readonly schemas: SchemaDecoders | null
   readonly connectionId: ConnectionId
@@ -44,26 +46,43 @@ interface TargetContext extends CallContext {
   readonly planned?: PlannedTopic | undefined
 }
 
+interface TopicSubject {
+  readonly subject: string
+  /** Undefined if the subject does not exist. */
+  readonly latest: RegisteredVersion | undefined
+}
+
 /** `isGuess` is true if the format or the schema comes from the newest record. */
 type FoundEncoding = PartEncoding & { readonly isGuess?: boolean }
 
 /** @throws AppError with code `not-found` if the topic does not exist, so that a typo cannot auto-create one. */
 export async function findProduceTarget(context: TargetContext): Promise<ProduceTarget> {
-  const { services, connectionId, topic } = context
-  await services.topics.get({ connectionId, name: topic }, context)
+  const { client, topic, signal } = context
+  await withAppErrors(`Reading topic ${topic}`, () =>
+    readTopicMetadata({ client, topic, signal, isFresh: true }),
+  )
   return { ...(context.planned ?? (await planTopic(context))), topic }
 }
 
 async function planTopic(context: TargetContext): Promise<PlannedTopic> {
   const { client, topic, signal } = context
+  const lookUpEarly = (part: PayloadPart) => {
+    const format = context.formats[part]
+    const found = format === 'auto' || format === 'registry' ? findLatest(part, context) : undefined
+    found?.catch(() => {}) // it is awaited if the sample shows no format that needs no registry
+    return found
+  }
+  const subjects = { key: lookUpEarly('key'), value: lookUpEarly('value') }
   const { sample, plan } = await withAppErrors(`Reading ${topic}`, () => readWritePlan(client, topic, signal))
   const planPart = async (part: PayloadPart) => {
-    const { isGuess, ...found } = await findEncoding(part, sample, context).catch(
-      (error: unknown): FoundEncoding => {
-        if (context.isLenient !== true || !(error instanceof AppError)) throw error
-        return { format: 'text', schema: null, description: 'unknown', problem: error.message }
-      },
-    )
+    const { isGuess, ...found } = await findEncoding(
+      part,
+      { sample, whenFound: subjects[part] },
+      context,
+    ).catch((error: unknown): FoundEncoding => {
+      if (context.isLenient !== true || !(error instanceof AppError)) throw error
+      return { format: 'text', schema: null, description: 'unknown', problem: error.message }
+    })
     const { format, schema } = found
     const names = schema && 'id' in schema ? schema.types?.map(({ name }) => name) : undefined
     const habit = format === 'auto' && schema === null ? describeHabit(plan[part], part) : null
@@ -120,10 +139,13 @@ export function describeLostEncoding(
 /** The selected format comes first, then the subject of the topic, and then the format of its newest record. */
 async function findEncoding(
   part: PayloadPart,
-  sample: TopicSample,
+  {
+    sample,
+    whenFound,
+  }: { readonly sample: TopicSample; readonly whenFound: Promise<TopicSubject> | undefined },
   context: TargetContext,
 ): Promise<FoundEncoding> {
-  const { services, schemas, connectionId, topic, formats, ignoreRules } = context
+  const { schemas, topic, formats, ignoreRules } = context
   const selectedFormat = formats[part]
   if (typeof selectedFormat === 'object')
     return { format: 'auto', schema: selectedFormat, description: describeFormat(selectedFormat) }
@@ -159,14 +181,7 @@ async function findEncoding(
     const description = `the schema ${usedSchema.key}, as in the newest record`
     return { format, schema: { vendorKey: usedSchema.key, message }, description, isGuess: true }
   }
-  const subject = await services.schemas
-    .subjectOf({ connectionId, topic, part }, context)
-    .catch(ifCode(['unsupported'], `${topic}-${part}`))
-  // Any other registry error stops the job, because plain text would break the consumers of a topic with a schema.
-  const versions = await services.schemas
-    .versions({ connectionId, subject }, context)
-    .catch(ifCode(['not-found', 'unsupported'], []))
-  const latest = versions.find(({ isDeleted }) => !isDeleted)
+  const { subject, latest } = await (whenFound ?? findLatest(part, context))
   // One subject has several types only in Protobuf.
   const mayHaveTypes = usedSchema !== undefined && (latest === undefined || latest.type === 'PROTOBUF')
   const chosenName = context[`${part}Type`]
@@ -206,6 +221,17 @@ async function findEncoding(
     description: `${SCHEMA_TYPE_NAMES[usedSchema.type]} schema ${type.registration?.subject ?? type.id}, as in the newest record${suffix}`,
     isGuess: true,
   }
+}
+
+async function findLatest(part: PayloadPart, context: TargetContext): Promise<TopicSubject> {
+  const { services, schemas, connectionId, topic, signal } = context
+  const subject = await services.schemas
+    .subjectOf({ connectionId, topic, part }, context)
+    .catch(ifCode(['unsupported'], `${topic}-${part}`))
+  const read = async () =>
+    schemas === null ? undefined : readVersion(schemas.registry, { subject, version: 'latest', signal })
+  // Any other registry error stops the job, because plain text would break the consumers of a topic with a schema.
+  return { subject, latest: await read().catch(ifCode(['not-found', 'unsupported'], undefined)) }
 }
 
 /**

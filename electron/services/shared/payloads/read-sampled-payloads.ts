@@ -7,7 +7,9 @@ import type { FormatName } from '#contract/payload-formats'
 import { RecordDecoder } from './record-decoder.ts'
 import type { SchemaDecoders } from './schema-decoders.ts'
 import type { DecodedPayload, PayloadPart } from './schema-payload.ts'
+import { SchemaPreloader } from './schema-preloader.ts'
 import type { TopicSample } from './topic-sample.ts'
+import { forOneRead } from './waiting-schemas.ts'
 
 /** Number of newest payloads that show the format of a topic. */
 const MAX_DECODED_PAYLOADS = 20
@@ -28,10 +30,17 @@ export interface SampledPayload extends Pick<DecodedPayload, 'format' | 'avroSch
 export async function* readSampledPayloads(
   { topic, records }: TopicSample,
   part: PayloadPart,
-  { format, schemas }: { readonly format: FormatName; readonly schemas: SchemaDecoders | null },
+  { format, schemas: allSchemas }: { readonly format: FormatName; readonly schemas: SchemaDecoders | null },
 ): AsyncGenerator<SampledPayload> {
-  const decoder = new RecordDecoder({ key: 'text', value: 'text', [part]: format, topic }, schemas)
-  for (const record of records.filter((each) => each[part] !== null).slice(0, MAX_DECODED_PAYLOADS)) {
+  const formats = { key: 'text', value: 'text', [part]: format, topic } as const
+  const sampled = records.filter((each) => each[part] !== null).slice(0, MAX_DECODED_PAYLOADS)
+  const schemas = allSchemas && forOneRead(allSchemas)
+  const decoder = new RecordDecoder(formats, schemas)
+  if (schemas !== null)
+    new SchemaPreloader({ formats, schemas }).preload({
+      peek: (visit) => sampled.every(({ view }) => visit(view)),
+    })
+  for (const record of sampled) {
     for (let id = decoder.prepare(record.view); id !== null; id = decoder.prepare(record.view))
       await schemas?.load(id)
     const decoded = decoder.decode(part)

@@ -57,7 +57,8 @@ async function read({ ids, toKey = () => null, isKnown = () => true, limit = ids
   for (let roundCount = 0; ; roundCount += 1) {
     reader.read((record) => {
       const key = decoder.prepare(record)
-      if (key !== null) return schemas.load(key) && 'again'
+      if (key !== null) void schemas.load(key)
+      if (key !== null) return 'again'
       const value = decoder.decode('value')
       return texts.push(value !== null && 'text' in value ? value.text : null) < limit
     })
