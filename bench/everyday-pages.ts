@@ -1,7 +1,7 @@
 /** The everyday jobs of the window, for `everyday.bench.ts`. Each opens a page on a connection that has read nothing. */
 import type { Page } from 'playwright'
 import { goToRoute } from '../e2e/screens/shell.ts'
-import { connectorAt, topicAt } from '../electron/testing/everyday/fill-cluster.ts'
+import { connectorAt, orderAt, range, topicAt } from '../electron/testing/everyday/fill-cluster.ts'
 import type { Facts } from '../electron/testing/everyday/jobs.ts'
 import { measureMs } from './app-page.ts'
 
@@ -17,6 +17,11 @@ export interface PageJob {
 
 const show = (page: Page, text: string | RegExp) => page.getByRole('main').getByText(text).first().waitFor()
 
+async function copyAll(page: Page, written: RegExp): Promise<void> {
+  await page.getByRole('button', { name: 'Start copying' }).click()
+  await page.getByRole('region', { name: 'Progress', exact: true }).getByText(written).first().waitFor()
+}
+
 export const PAGE_JOBS: readonly PageJob[] = [
   {
     name: 'Overview',
@@ -29,6 +34,47 @@ export const PAGE_JOBS: readonly PageJob[] = [
   { name: 'a topic, Avro', route: 'topics/orders-avro', first: /^order-\d/, facts: 'last' },
   { name: 'a topic, many schema ids', route: 'topics/events', first: /^order-\d/, facts: 'lastOfManyIds' },
   { name: 'dead letters', route: 'topics/orders-json-dlt/dead-letters', first: /order-\d/, facts: 'last' },
+  {
+    name: 'Produce panel',
+    route: 'topics/orders-avro?tab=messages&produce=true',
+    first: /^Send/,
+    facts: 'produceOne',
+    finish: (page) =>
+      page
+        .getByRole('region', { name: 'Produce to orders-avro' })
+        .getByText(/amount/)
+        .first()
+        .waitFor(),
+  },
+  {
+    name: 'Copy 100,000 records',
+    route: 'topics/orders-json',
+    first: /^order-\d/,
+    facts: 'copy',
+    finish: async (page) => {
+      await page.getByRole('button', { name: 'Copy records', exact: true }).click()
+      const target = page.getByRole('region', { name: 'To', exact: true })
+      await target.getByRole('combobox', { name: 'Topic' }).fill('copied-in-window')
+      await page.keyboard.press('Tab')
+      await copyAll(page, /100.000 written/)
+    },
+  },
+  {
+    name: 'Import 10,000 rows as Avro',
+    route: `topics/${topicAt(1)}`,
+    first: topicAt(1),
+    facts: 'produce',
+    finish: async (page) => {
+      await page.getByRole('button', { name: 'Topic actions' }).waitFor()
+      const lines = range(10_000).map((id) => `${JSON.stringify(orderAt(id))}\n`)
+      await page.evaluate((text) => {
+        const dataTransfer = new DataTransfer()
+        dataTransfer.items.add(new File([text], 'orders.ndjson'))
+        document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }))
+      }, lines.join(''))
+      await copyAll(page, /10.000 written/)
+    },
+  },
   { name: 'Groups', route: 'groups', first: 'billing', facts: 'groups' },
   { name: 'a group', route: 'groups/billing', first: 'orders-json', facts: 'group' },
   {

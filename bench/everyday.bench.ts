@@ -163,14 +163,12 @@ async function startServers(resources: AsyncDisposableStack, size: ClusterSize):
   return { bootstrap: link.bootstrap, registryUrl: toFarUrl(registry), connectUrl: toFarUrl(connect) }
 }
 
-async function timeJob({ name, call, expected, saveAs }: Job, folder: string): Promise<number> {
+async function timeJob({ name, call, expected, stdin, saveAs }: Job, folder: string): Promise<number> {
   if ('tool' in call) return timeTool(call, expected, folder)
   const startedAtMs = performance.now()
-  const { stdout, stderr } = await promisify(execFile)(
-    process.execPath,
-    [LOUPE, ...toArguments(call, folder)],
-    LIMITS,
-  )
+  const command = promisify(execFile)(process.execPath, [LOUPE, ...toArguments(call, folder)], LIMITS)
+  if (stdin !== undefined) command.child.stdin?.end(fs.readFileSync(path.join(folder, stdin)))
+  const { stdout, stderr } = await command
   const elapsedMs = performance.now() - startedAtMs
   assert(`${stdout}${stderr}`.includes(expected), 'the output is right', { name })
   if (saveAs !== undefined) fs.writeFileSync(path.join(folder, saveAs), stdout)

@@ -2,6 +2,7 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
+import { Readable } from 'node:stream'
 import { KafkaClient, systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
 import { startTestCluster } from '#broker/testing/start-test-cluster'
@@ -58,7 +59,8 @@ export async function countRequests(size: ClusterSize): Promise<Map<string, Requ
   return countsByJob
 }
 
-async function runJob({ call, expected, saveAs }: Job, folder: string): Promise<void> {
+async function runJob({ call, expected, stdin, saveAs }: Job, folder: string): Promise<void> {
+  using _stdin = stdin === undefined ? null : replaceStdin(fs.readFileSync(path.join(folder, stdin)))
   const { exitCode, stdout, stderr } =
     'tool' in call ? await callTool(call, folder) : await runInProcess(toArguments(call, folder))
   assert(exitCode === 0, 'the job succeeds', { exitCode, stderr })
@@ -67,6 +69,12 @@ async function runJob({ call, expected, saveAs }: Job, folder: string): Promise<
     stdout: stdout.slice(0, 300),
   })
   if (saveAs !== undefined) fs.writeFileSync(path.join(folder, saveAs), stdout)
+}
+
+function replaceStdin(bytes: Buffer): Disposable {
+  const original = Object.getOwnPropertyDescriptor(process, 'stdin') ?? {}
+  Object.defineProperty(process, 'stdin', { configurable: true, value: Readable.from([bytes]) })
+  return { [Symbol.dispose]: () => void Object.defineProperty(process, 'stdin', original) }
 }
 
 async function callTool(

@@ -52,6 +52,8 @@ export interface Job {
   readonly facts: Facts
   /** The requests for each page of 200 topics or groups, if the job reads facts of all. */
   readonly pageRequests?: number
+  /** The file that is piped into the command. */
+  readonly stdin?: string
   /** The file that receives the output. */
   readonly saveAs?: string
   /** The name of a job that must have run before. */
@@ -273,6 +275,10 @@ function listChanges(size: ClusterSize): Job[] {
     }),
     command('copy orders-json copied --yes', 'copy', count),
     command('produce orders-avro @order.json --yes', 'produceOne', ''),
+    command('produce orders-avro --yes', 'produce', String(size.recordCount / 10), {
+      name: 'produce orders-avro < orders.ndjson',
+      stdin: 'orders.ndjson',
+    }),
     command('import @orders.ndjson orders-avro --yes', 'produce', ''),
     command('import @orders.csv orders-avro --yes', 'produce', ''),
     command('schemas register orders-avro-value @order.avsc --yes', 'subject', 'orders-avro-value'),
