@@ -344,6 +344,8 @@ const StartInput = CopySpec.extend({
   /** The `sourceId` of the plan that the user has seen. With another source, nothing is written. */
   plannedSourceId: z.string().nullish(),
   writePlan: WritePlan.optional(),
+  /** True if the caller has just planned this copy, and has not waited for the user since. That plan is then not made again. */
+  isJustPlanned: z.boolean().optional(),
 })
 
 /** The `copy` service. */

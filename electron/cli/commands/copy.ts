@@ -270,7 +270,7 @@ export const exportRecords = clusterCommand({
         call.terminal.report(
           (await waitForRegistry(call.terminal, () => client.copy.plan(input, options))).caveats,
         )
-      return client.copy.export(input)
+      return client.copy.export({ ...input, isJustPlanned: true })
     })
     return followCopy(call, id)
   },
@@ -372,6 +372,7 @@ async function copyToTopic(
     resumes: flags.resume,
     writePlan: plan?.topic?.writePlan,
     plannedSourceId: plan?.sourceId,
+    isJustPlanned: flags.confirm !== undefined || (flags.yes && connection.guard === 'open'),
   })
   return followCopy(call, id)
 }

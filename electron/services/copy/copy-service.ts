@@ -9,7 +9,7 @@ import { describeError, type Logger } from '#broker/base/logger'
 import { raceAbort } from '#broker/base/race-abort'
 import type { AppServices } from '#contract'
 import type { ConnectionProfile } from '#contract/connections'
-import type { CopySpec, FileTarget } from '#contract/copy'
+import type { CopyPlan, CopySpec, FileTarget } from '#contract/copy'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { checkShadowedNames } from '#contract/logic/filter/shadowed-names'
@@ -37,6 +37,8 @@ import { type PlanCall, type ResolvedSpec, workerContract } from './worker-contr
 /** Maximum number of finished copies in the list, and of copies that can continue. */
 const MAX_FINISHED_COPIES = 50
 const MAX_OPEN_COPIES = 100
+/** A command needs a few milliseconds from its plan to its start. */
+const MAX_PLAN_AGE_MS = 5_000
 
 interface CopyServiceOptions {
   readonly access: Pick<ClusterAccess, 'address'> & { profileOf(id: ConnectionId): ConnectionProfile }
@@ -53,6 +55,11 @@ interface CopyServiceOptions {
   readonly logger: Logger
 }
 
+type PlannedCopy = Pick<StoredCopy, 'spec' | 'maskingRules' | 'isScreenMasked' | 'decisions'> & {
+  readonly plan: CopyPlan
+  readonly copyId: string | undefined
+}
+
 export class CopyService {
   readonly #options: CopyServiceOptions
   readonly #thread: ServiceThread<typeof workerContract>
@@ -60,6 +67,7 @@ export class CopyService {
   readonly #stagedFiles: StagedFiles
   readonly #listeners = new Set<() => void>()
   #schemasFor: SchemaCache | undefined
+  #lastPlan: { readonly basis: unknown; readonly planned: PlannedCopy; readonly atMs: number } | null = null
   #loadedCopies: Map<string, CopyJob> | null = null
   /** The SQL result that was staged last. Plans overlap while the user types. */
   #stagedResult: { readonly key: string; readonly filePath: Promise<string> } | null = null
@@ -78,7 +86,10 @@ export class CopyService {
   get service(): AppServices['copy'] {
     return {
       plan: async (spec, context) => {
-        const { plan, decisions } = await this.#plan(spec, context)
+        const basis = this.#describeBasis(spec)
+        const planned = await this.#plan(spec, context)
+        this.#lastPlan = { basis, planned, atMs: this.#options.clock.monotonicMs() }
+        const { plan, decisions } = planned
         // The file of a SQL result is written again after a change of the masking, with the same rows.
         return spec.source.type === 'sql' ? plan : { ...plan, sourceId: decisions.sourceId }
       },
@@ -188,7 +199,10 @@ export class CopyService {
     })
   }
 
-  async #plan({ writePlan, ...input }: CopySpec & Pick<PlanCall, 'writePlan'>, context: CallContext) {
+  async #plan(
+    { writePlan, ...input }: CopySpec & Pick<PlanCall, 'writePlan'>,
+    context: CallContext,
+  ): Promise<PlannedCopy> {
     const scan = (probe: ScanInput) => this.#options.scan(probe, context)
     if (input.source.type === 'topic')
       await checkShadowedNames({ ...input.source, filters: input.filters }, scan)
@@ -210,13 +224,30 @@ export class CopyService {
     }
   }
 
+  /** Returns what a plan depends on in this process. */
+  #describeBasis({ writePlan: _writePlan, ...spec }: CopySpec & Pick<PlanCall, 'writePlan'>): unknown {
+    return [spec, this.#options.masking()]
+  }
+
+  /** Returns the last plan if it is a recent one for this copy. A plan contains the id of its copy, so it is used only once. */
+  #takeLastPlan(spec: CopySpec): PlannedCopy | null {
+    const last = this.#lastPlan
+    if (last === null || !isDeepStrictEqual(last.basis, this.#describeBasis(spec))) return null
+    this.#lastPlan = null
+    return this.#options.clock.monotonicMs() - last.atMs <= MAX_PLAN_AGE_MS ? last.planned : null
+  }
+
   async #start(
     {
       resumes,
       plannedSourceId,
+      isJustPlanned,
       ...input
     }: CopySpec &
-      Pick<Parameters<AppServices['copy']['export']>[0], 'writePlan' | 'resumes' | 'plannedSourceId'>,
+      Pick<
+        Parameters<AppServices['copy']['export']>[0],
+        'writePlan' | 'resumes' | 'plannedSourceId' | 'isJustPlanned'
+      >,
     context: CallContext,
   ): Promise<StoredCopy> {
     if (resumes !== undefined) return this.#resumeWith(resumes, input)
@@ -225,7 +256,9 @@ export class CopyService {
         'invalid-input',
         `${MAX_OPEN_COPIES} copies are not finished. Cancel some of them first.`,
       )
-    const { plan, copyId, ...definition } = await raceAbort(this.#plan(input, context), context.signal)
+    const { plan, copyId, ...definition } =
+      (isJustPlanned ? this.#takeLastPlan(input) : null) ??
+      (await raceAbort(this.#plan(input, context), context.signal))
     if (typeof plannedSourceId === 'string' && plannedSourceId !== definition.decisions.sourceId)
       throw new AppError(
         'invalid-input',

@@ -38,6 +38,8 @@ interface LedgerParts<Output> {
 export class Ledger<Output> {
   readonly pipeline: Pipeline<Output>
   committedAtMs = clock.monotonicMs()
+  /** Of the last commit. */
+  commitDurationMs = 0
   readonly #parts: LedgerParts<Output>
   readonly #counts
   readonly #skipped: SkippedRecord[]
@@ -104,6 +106,7 @@ export class Ledger<Output> {
   }
 
   async commit(isComplete: boolean): Promise<RunEvent> {
+    const startMs = clock.monotonicMs()
     await this.write()
     const { reader, writer, call } = this.#parts
     const previous = this.#committed
@@ -138,6 +141,7 @@ export class Ledger<Output> {
     this.#committed = await writer.commit(checkpoint, () => this.#save(checkpoint))
     this.#save(null)
     this.committedAtMs = clock.monotonicMs()
+    this.commitDurationMs = this.committedAtMs - startMs
     return toEvent(this.#committed)
   }
 

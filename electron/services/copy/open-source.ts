@@ -53,6 +53,7 @@ export interface SourceOptions extends SourcePosition {
   readonly topicId: string | null
   readonly layoutVersion?: number
   readonly isMerged: boolean
+  readonly isJustPlanned?: boolean
   readonly temporaryPath: string | null
   readonly signal: AbortSignal
 }

@@ -15,7 +15,7 @@ import { formatHex } from '../shared/payloads/payload-format.ts'
 import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
 import { describeHeldRanges, waitForTransactions } from '../shared/records/held-records.ts'
 import { narrowSample } from '../shared/records/narrow-sample.ts'
-import { countOffsets } from '../shared/records/scan-ranges.ts'
+import { countOffsets, limitRanges } from '../shared/records/scan-ranges.ts'
 import { addMargin } from '../shared/records/time-range.ts'
 import { createLineConverter, toTextRecord } from './files/export-line.ts'
 import { requireDuckDb } from './files/parquet.ts'
@@ -25,7 +25,7 @@ import type { PayloadReader } from './payload-reader.ts'
 import { Pipeline } from './pipeline.ts'
 import { planHiddenCopies } from './plan-hidden-copies.ts'
 import { planRules } from './plan-rules.ts'
-import { planTopicTarget } from './plan-target.ts'
+import { type InspectedTarget, inspectTarget, planTopicTarget } from './plan-target.ts'
 import { RecordConverter, sizeOf } from './record-converter.ts'
 import { isKeyPlace } from './rule-plan.ts'
 import { describePlace, toSkippedRecord } from './skipped-record.ts'
@@ -52,6 +52,17 @@ interface PlanContext {
 export async function planCopy(request: PlanCall, context: PlanContext) {
   const { spec } = request
   const { target } = spec
+  const registries = describeRegistries(request)
+  const inspection =
+    target.type === 'topic'
+      ? inspectTarget(target, {
+          ...request,
+          ...context,
+          ...registries,
+          client: context.clients.of(request.targetAddress),
+        })
+      : null
+  inspection?.catch(() => {}) // it is awaited after the source, whose problems come first
   const source = await readSample(request, context)
   const { sample, payloads, reader, sourceCount } = source
   const { rulePlan, places: copiedPlaces } = await planHiddenCopies(sample, { call: request, payloads })
@@ -63,14 +74,13 @@ export async function planCopy(request: PlanCall, context: PlanContext) {
   const isExact = source.isWholeSource
   const masker = call.screenMasking === undefined ? null : new Masker(call.screenMasking)
   const compression = 'compression' in reader ? reader.compression : 'none'
-  const registries = describeRegistries(call)
-  const openTarget = async (topicTarget: TopicTarget) => {
+  const openTarget = async (topicTarget: TopicTarget, inspected: InspectedTarget) => {
     const client = context.clients.of(call.targetAddress)
     const topicPlan = await planTopicTarget(topicTarget, {
       ...source,
       ...context,
       ...call,
-      ...registries,
+      ...inspected,
       spec: { ...spec, rules: [...spec.rules, ...keyRules] },
       client,
     })
@@ -87,7 +97,8 @@ export async function planCopy(request: PlanCall, context: PlanContext) {
     })
     return { topicPlan, converter }
   }
-  const { topicPlan = null, converter = null } = target.type === 'topic' ? await openTarget(target) : {}
+  const { topicPlan = null, converter = null } =
+    target.type === 'topic' && inspection !== null ? await openTarget(target, await inspection) : {}
   if (target.type === 'file' && target.format === 'parquet') (await requireDuckDb()).close()
   const toLine = target.type === 'file' ? createLineConverter(target, { payloads, masker }) : null
   const convert = (after: SourceRecord, before: SourceRecord) => {
@@ -142,7 +153,7 @@ export async function planCopy(request: PlanCall, context: PlanContext) {
       ? await planSubjects(
           written.map(({ after }) => after),
           {
-            ...describeRegistries(call),
+            ...registries,
             findClusterId: () => context.clients.readClusterId(call.targetAddress, context.signal),
             target,
             payloads,
@@ -226,14 +237,13 @@ export async function planCopy(request: PlanCall, context: PlanContext) {
 /** Reads the newest records of a topic, or the first ones of a selection or a file. */
 async function readSample(call: PlanCall, { clients, signal }: PlanContext) {
   const { source } = call.spec
+  const whenPlanned = planSampleRanges(call, { clients, signal })
+  whenPlanned.catch(() => {}) // it is awaited after the check of the topic
   const sourceTopic =
     source.type === 'topic' ? await describeTopic(clients.of(call.sourceAddress), source.topic, signal) : null
   if (source.type === 'topic' && sourceTopic === null)
     throw new AppError('not-found', `Topic ${source.topic} does not exist.`)
-  const { ranges, sampleRanges, sampledShare, caveats } = await planSampleRanges(call, {
-    clients,
-    signal,
-  })
+  const { ranges, sampleRanges, sampledShare, caveats } = await whenPlanned
   const partitions = toPositions(sampleRanges)
   const opened = await openSource(call, {
     clients,
@@ -242,6 +252,7 @@ async function readSample(call: PlanCall, { clients, signal }: PlanContext) {
     rowCount: 0,
     topicId: null,
     isMerged: false,
+    isJustPlanned: true,
     temporaryPath: null,
   })
   const sample: SourceRecord[] = []
@@ -288,13 +299,10 @@ async function planSampleRanges(
   if (countOffsets(ranges) <= SAMPLE_RECORDS)
     return { ranges, sampleRanges: ranges, sampledShare: 1, caveats }
   // The margin after a time range has few records of the range, so it would make a poor sample.
-  const sample = await planSourceRanges(client, source, {
-    signal,
-    ranges: [
-      ...(await narrowSample(client, coreRanges, { topic: source.topic, runtime: systemRuntime, signal })),
-    ],
-    readLimit: SAMPLE_RECORDS,
-  })
+  const sample = limitRanges(
+    await narrowSample(client, coreRanges, { topic: source.topic, runtime: systemRuntime, signal }),
+    { readLimit: SAMPLE_RECORDS, order: 'newest' },
+  )
   const sampledShare = (countOffsets(sample.ranges) || 1) / (countOffsets(coreRanges) || 1)
   return { ranges, sampleRanges: sample.ranges, sampledShare, caveats }
 }

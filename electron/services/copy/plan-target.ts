@@ -32,20 +32,34 @@ const DEFAULT_RETENTION_MS = 7 * 24 * 3_600_000
 const KEY_ASSIGNMENT =
   /(?<![\w$.]|\b(?:const|let|var) )key\s*(?:[-+*/%]|\?\?|\|\||&&)?=(?![=>])|(?:^|[;{])[^\S\n\r\u2028\u2029]*\[(?=[\w\s,]*\bkey\b)[\w\s,]*\]\s*=(?!=)/m
 
-interface TargetContext {
+interface InspectionContext {
+  readonly client: KafkaClient
+  readonly isTargetReadOnly: boolean
+  readonly registry: RegistryEndpoint | null
+  /** The plan that the user has seen. */
+  readonly writePlan?: WritePlan | undefined
+  readonly signal: AbortSignal
+}
+
+export interface InspectedTarget {
+  readonly existing: TopicFacts | null
+  readonly existingPlan: WritePlan | null
+  /** Empty for a topic that exists. */
+  readonly defaultLimits: TopicConfigs
+  readonly hasTransactions: boolean
+  readonly copyId: string | undefined
+}
+
+interface TargetContext extends InspectedTarget {
   readonly client: KafkaClient
   readonly spec: ResolvedSpec
   /** Null for a file. */
   readonly sourceTopic: TopicFacts | null
   readonly sample: readonly SourceRecord[]
   readonly isWholeSource: boolean
-  readonly isTargetReadOnly: boolean
   readonly clients: Clients
   readonly sourceAddress: PlanCall['sourceAddress']
   readonly ranges: readonly OffsetRange[]
-  readonly registry: RegistryEndpoint | null
-  /** The plan that the user has seen. */
-  readonly writePlan?: WritePlan | undefined
   readonly signal: AbortSignal
 }
 
@@ -58,21 +72,34 @@ interface TargetPlan {
   readonly copyId: string | undefined
 }
 
+/** Reads what does not depend on the source, so that a plan can read its sample meanwhile. @throws KafkaError. */
+export async function inspectTarget(
+  target: TopicTarget,
+  context: InspectionContext,
+): Promise<InspectedTarget> {
+  const { client, signal } = context
+  const inspectTopic = async () => {
+    const existing = await describeTopic(client, target.topic, signal)
+    if (existing === null)
+      return { existing, existingPlan: null, defaultLimits: await readDefaultLimits(client, signal) }
+    const existingPlan = context.writePlan ?? (await planTargetWrite(target, { ...context, facts: existing }))
+    return { existing, existingPlan, defaultLimits: {} }
+  }
+  const [topic, transactions] = await Promise.all([
+    inspectTopic(),
+    target.usesTransactions && !context.isTargetReadOnly
+      ? planTransactions(client, signal)
+      : { copyId: undefined, hasTransactions: target.usesTransactions },
+  ])
+  return { ...topic, ...transactions }
+}
+
 /** @throws AppError with code `refused` if the oldest record would expire; KafkaError. */
 export async function planTopicTarget(target: TopicTarget, context: TargetContext): Promise<TargetPlan> {
-  const { client, spec, sourceTopic, signal } = context
+  const { spec, sourceTopic, existing, existingPlan, hasTransactions, copyId } = context
   const name = target.topic
-  const existing = await describeTopic(client, name, signal)
   const neededCount = countSourcePartitions(context)
-  const checkTransactions = async () => {
-    if (target.usesTransactions && !context.isTargetReadOnly) return planTransactions(client, signal)
-    return { copyId: undefined, hasTransactions: target.usesTransactions }
-  }
-  const [{ hasTransactions, copyId }, existingPlan, { oldestMs, expiresInSource }] = await Promise.all([
-    checkTransactions(),
-    existing && (context.writePlan ?? planTargetWrite(target, { ...context, facts: existing })),
-    measureAge(target, existing, context),
-  ])
+  const { oldestMs, expiresInSource } = await measureAge(target, existing, context)
   const topic = existing ?? {
     partitionCount:
       target.partitionCount ??
@@ -80,7 +107,7 @@ export async function planTopicTarget(target: TopicTarget, context: TargetContex
       Math.min(MAX_NEW_PARTITIONS, Math.max(1, neededCount)),
     configs: chooseConfigs(sourceTopic, oldestMs),
   }
-  const configs = existing?.configs ?? { ...(await readDefaultLimits(client, signal)), ...topic.configs }
+  const configs = existing?.configs ?? { ...context.defaultLimits, ...topic.configs }
   const { partitioning, writePlan } = choosePartitioning(target, {
     ...context,
     neededCount,

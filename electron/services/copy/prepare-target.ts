@@ -5,6 +5,7 @@ import { AppError } from '#contract/errors'
 import { withPartitioner } from '#contract/write-plan'
 import { withFurtherTombstones } from '../shared/payloads/key-follower.ts'
 import type { Checkpoint, CheckpointStore } from './checkpoint.ts'
+import { countFilePartitions } from './count-file-partitions.ts'
 import { type Clients, describeRegistries, type openSource } from './open-source.ts'
 import { planEmptyWrite, planTargetWrite } from './plan-target-write.ts'
 import { RecordConverter, type TargetRecord } from './record-converter.ts'
@@ -28,7 +29,7 @@ interface TargetOptions {
 export async function prepareTopicTarget(call: RunCall, options: TargetOptions) {
   const { clients, store, open, signal } = options
   const {
-    spec: { target, rules, allow = [] },
+    spec: { source, target, rules, allow = [] },
     decisions,
   } = call
   assert(target.type === 'topic', 'the target is a topic')
@@ -36,14 +37,19 @@ export async function prepareTopicTarget(call: RunCall, options: TargetOptions) 
   const { committed, pending, arrivedIds, unknownOffsets = [] } = store.value
   const client = clients.of(call.targetAddress)
   const name = target.topic
+  // The source is opened last, but it can connect meanwhile. Its read reports a failure.
+  if (source.type === 'topic' && !call.isCancelled)
+    void clients
+      .of(call.sourceAddress)
+      .metadata({ topics: [source.topic], signal })
+      .catch(() => {})
   let facts = await describeTopic(client, name, signal)
   const isFirstRun = committed.sequence === 0 && committed.targetTopicId === null
   if (facts === null && decisions.newTopic !== null && isFirstRun && !call.isCancelled) {
     const { configs, isCountOpen } = decisions.newTopic
     let { partitionCount } = decisions.newTopic
     if (isCountOpen)
-      for await (const records of (await open(committed)).reader.chunks())
-        for (const { partition } of records) partitionCount = Math.max(partitionCount, (partition ?? 0) + 1)
+      partitionCount = Math.max(partitionCount, await countPartitions(call, () => open(committed)))
     await createTopic(
       client,
       { name, partitionCount: Math.min(partitionCount, MAX_NEW_PARTITIONS), configs },
@@ -86,7 +92,7 @@ export async function prepareTopicTarget(call: RunCall, options: TargetOptions) 
   })
   const { reader, payloads } = await open(sink.start)
   const registries = describeRegistries(call)
-  const needsPlan = call.spec.source.type === 'file' && decisions.newTopic === null && !call.isCancelled
+  const needsPlan = source.type === 'file' && decisions.newTopic === null && !call.isCancelled
   const writePlan =
     decisions.writePlan ??
     (needsPlan
@@ -112,12 +118,7 @@ export async function prepareTopicTarget(call: RunCall, options: TargetOptions) 
     client,
     signal,
   })
-  if (
-    converter.mapper !== null &&
-    payloads.schemas !== null &&
-    call.spec.source.type === 'topic' &&
-    !call.isCancelled
-  )
+  if (converter.mapper !== null && payloads.schemas !== null && source.type === 'topic' && !call.isCancelled)
     for (const id of decisions.valueSchemaIds) await converter.mapper.mapAhead(id, 'value')
   const subjects = await registerSubjects(call.isCancelled ? [] : (decisions.newSubjects ?? []), {
     ...describeRegistries(call),
@@ -144,4 +145,17 @@ export async function prepareTopicTarget(call: RunCall, options: TargetOptions) 
       caveats: () => [...converter.caveats, ...subjects.caveats],
     },
   }
+}
+
+async function countPartitions(
+  { spec: { source }, decisions }: RunCall,
+  open: () => ReturnType<typeof openSource>,
+): Promise<number> {
+  const { reader } = await open() // it refuses a file that has changed
+  let count = source.type === 'file' ? await countFilePartitions(source.path, decisions.fileLayout) : null
+  if (count !== null) return count
+  count = 0
+  for await (const records of reader.chunks())
+    for (const { partition } of records) count = Math.max(count, (partition ?? 0) + 1)
+  return count
 }

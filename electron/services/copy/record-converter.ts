@@ -172,11 +172,13 @@ export class RecordConverter {
   /** Returns the parts without a subject in the target, of a source that has shown schemas or text. */
   async listPlainParts(): Promise<PayloadPart[]> {
     if (this.mappings.length + this.#encodings.size === 0) return []
-    const parts: PayloadPart[] = []
     // After a failure, the run asks again if it needs the subject, and reports the error.
-    for (const part of PARTS)
-      if ((await this.#loadEncodings(part).catch(() => undefined))?.length === 0) parts.push(part)
-    return parts
+    const encodings = await Promise.all(
+      PARTS.map(
+        async (part) => this.#encodings.get(part) ?? this.#loadEncodings(part).catch(() => undefined),
+      ),
+    )
+    return PARTS.filter((_, index) => encodings[index]?.length === 0)
   }
 
   /** Checks what only the whole sample shows. `sizeBytes` is the estimate for the copy. @throws AppError. */

@@ -31,6 +31,9 @@ import { RefusalError, type Writer } from './writer.ts'
 const { clock } = systemRuntime
 
 const COMMIT_INTERVAL_MS = 1_000
+/** Nothing is sent while a transaction ends, so a copy to a distant cluster works this much longer than its last commit took. */
+const WORK_PER_COMMIT = 8
+const MAX_COMMIT_INTERVAL_MS = 3_000
 /** A copy with a speed limit commits more often, because consumers with `read_committed` see only whole transactions. */
 const PACED_COMMIT_INTERVAL_MS = 250
 const MIN_PACING_WAIT_MS = 5
@@ -231,7 +234,10 @@ export class CopyRun {
         needsCommit = ledger.add(record, outcome)
       }
       await ledger.write()
-      const intervalMs = this.#pacer.isLimited ? PACED_COMMIT_INTERVAL_MS : COMMIT_INTERVAL_MS
+      const workMs = Math.min(MAX_COMMIT_INTERVAL_MS, WORK_PER_COMMIT * ledger.commitDurationMs)
+      const intervalMs = this.#pacer.isLimited
+        ? PACED_COMMIT_INTERVAL_MS
+        : Math.max(COMMIT_INTERVAL_MS, workMs)
       const isDue = clock.monotonicMs() + waitMs >= ledger.committedAtMs + intervalMs
       if (needsCommit || (ledger.hasChanges && isDue)) yield await ledger.commit(false)
       if (waitMs > 0)

@@ -1,23 +1,26 @@
 /** Finds the id of each source schema in the target's registry, and registers the schemas that it lacks. */
-import { nullIfStatus } from '#broker/http/service-error'
+import { BoundedCache } from '#broker/base/bounded-cache'
 import { findSubject } from '#broker/registry-client/find-subject'
 import { listLostFields, withoutFields } from '#broker/registry-client/open-fields'
 import type { RegistryClient } from '#broker/registry-client/registry-client'
-import { addVersion, lookUp, readVersion } from '#broker/registry-client/subject-versions'
-import type { RegisteredVersion } from '#broker/registry-client/whole-schema'
+import type { RegisteredVersion, WholeSchema } from '#broker/registry-client/whole-schema'
 import { listWriteRules } from '#broker/registry-client/write-rules'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import type { SchemaMapping } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import { checkWriteRules } from '../shared/payloads/check-write-rules.ts'
-import { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
+import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
 import type { Definition, PortableSchema } from './portable-schema.ts'
-import { BadRecordError, LoadNeeded } from './source-record.ts'
+import { BadRecordError, LoadNeeded, PARTS } from './source-record.ts'
 import type { SourceSchemas } from './source-schemas.ts'
+import { TargetRegistry } from './target-registry.ts'
 
 const MAX_REASON_CHARACTERS = 400
+const MAX_PARALLEL_LOOKUPS = 32
+/** `TargetRegistry` keeps the answers for so many schemas. */
+const MAX_EARLY_LOOKUPS = 500
 
 interface SchemaMapperOptions {
   readonly source: SourceSchemas
@@ -36,6 +39,10 @@ export class SchemaMapper {
   /** What the target's registry drops of the schemas. */
   readonly notes = new Set<string>()
   readonly #options: SchemaMapperOptions
+  readonly #target: TargetRegistry
+  readonly #topicSubjects = new BoundedCache<PayloadPart, Promise<string>>(PARTS.length)
+  /** The schemas that the target has been asked about. */
+  readonly #askedIds = { key: new Set<SchemaIdOrGuid>(), value: new Set<SchemaIdOrGuid>() }
   readonly #mappings = {
     key: new Map<SchemaIdOrGuid, SchemaMapping>(),
     value: new Map<SchemaIdOrGuid, SchemaMapping>(),
@@ -43,6 +50,7 @@ export class SchemaMapper {
 
   constructor(options: SchemaMapperOptions) {
     this.#options = options
+    this.#target = new TargetRegistry(options.registry)
   }
 
   get mappings(): SchemaMapping[] {
@@ -85,6 +93,7 @@ export class SchemaMapper {
 
   async #map(sourceId: SchemaIdOrGuid, schema: PortableSchema, part: PayloadPart): Promise<SchemaMapping> {
     const targetSubject = await this.#chooseSubject(schema.subject, part)
+    if (!this.#askedIds[part].has(sourceId)) await this.#lookUpTogether(part)
     const mapping = { sourceId, sourceSubject: schema.subject, targetSubject, reason: null }
     try {
       const references: Reference[] = []
@@ -103,16 +112,32 @@ export class SchemaMapper {
     }
   }
 
+  /** Asks about the schemas of the records that were read so far. They are still registered one by one, in the order of their use. */
+  async #lookUpTogether(part: PayloadPart): Promise<void> {
+    const { source, isDryRun } = this.#options
+    const askedIds = this.#askedIds[part]
+    const schemas = [...(source.listUsed?.(part) ?? [])]
+      .filter(([id, { references }]) => !askedIds.has(id) && references.length === 0)
+      .slice(0, MAX_EARLY_LOOKUPS)
+    this.#target.forgetLatest() // a long copy can find a schema hours after the previous one
+    for (const [id] of schemas) askedIds.add(id)
+    await inParallel(schemas, MAX_PARALLEL_LOOKUPS, async ([, definition]) => {
+      const subject = await this.#chooseSubject(definition.subject, part)
+      const schema = toWholeSchema(definition, [])
+      if ((await this.#target.lookUp(subject, schema)) !== null) return
+      await Promise.all([this.#target.readLatest(subject), isDryRun && this.#target.judge(subject, schema)])
+    }).catch(() => {}) // the request is repeated, and its failure reported, if a record needs the schema
+  }
+
   /** The target can give a schema rules that the writer of the records has not executed. @throws AppError. */
   async #checkAddedRules(
     schema: Pick<Definition, 'ruleSet'>,
     subject: string,
     found: RegisteredVersion | null,
   ): Promise<void> {
-    const { registry, ignoreRules } = this.#options
+    const { ignoreRules } = this.#options
     // A new version gets the rules of the latest one, or would replace them.
-    const target =
-      found ?? (await nullIfStatus([403, 404], readVersion(registry, { subject, version: 'latest' })))
+    const target = found ?? (await this.#target.readLatest(subject))
     if (target !== null)
       checkWriteRules(
         target.attachments,
@@ -127,7 +152,9 @@ export class SchemaMapper {
   async #chooseSubject(sourceSubject: string | null, part: PayloadPart): Promise<string> {
     const { registry, topic, valueSubject, source, findClusterId } = this.#options
     if (part === 'value' && valueSubject !== undefined) return valueSubject
-    const subject = await findSubject(registry, { topic, part, findClusterId })
+    const subject = await this.#topicSubjects.getOrCreate(part, () =>
+      findSubject(registry, { topic, part, findClusterId }),
+    )
     if (subject !== `${topic}-${part}` || sourceSubject === null || /-(key|value)$/.test(sourceSubject))
       return subject
     return sourceSubject.startsWith(`${source.topic}-`)
@@ -137,17 +164,12 @@ export class SchemaMapper {
 
   /** @throws AppError with code `invalid-input` if the subject does not accept the schema. */
   async #findOrRegister(
-    { type, text, imports, metadata, ruleSet, unknownFields }: Definition,
+    definition: Definition,
     { subject, references }: { readonly subject: string; readonly references: readonly Reference[] },
   ) {
     const { registry, isDryRun } = this.#options
-    const attachments = withoutFields({ ...unknownFields, metadata, ruleSet })
-    const schema = {
-      type,
-      text,
-      attachments,
-      references: references.filter(({ name }) => imports.includes(name)),
-    }
+    const schema = toWholeSchema(definition, references)
+    const { attachments = {} } = schema
     const toResult = (found: RegisteredVersion | null, isNew: boolean) => {
       // Before a registration, only Apicurio is known to drop them.
       const kept = found?.attachments ?? (registry.apicurio === null ? attachments : {})
@@ -158,26 +180,25 @@ export class SchemaMapper {
         )
       return { found, isNew }
     }
-    const found = await lookUp(registry, { subject, schema })
+    const found = await this.#target.lookUp(subject, schema)
     if (found !== null) return toResult(found, false)
-    await this.#checkAddedRules({ ruleSet }, subject, null)
-    if (!isDryRun) {
-      await addVersion(registry, { subject, schema, isRepeatable: true })
-      const added = await lookUp(registry, { subject, schema })
-      if (added === null)
-        throw new AppError(
-          'broker-error',
-          `The registry does not find the schema that it has just added to ${subject}.`,
-        )
-      return toResult(added, true)
-    }
-    const { verdict } = await new RegistryReader(registry, () => 0).judge(
-      subject,
-      schema,
-      new AbortController().signal,
-    )
+    await this.#checkAddedRules(definition, subject, null)
+    if (!isDryRun) return toResult(await this.#target.add(subject, schema), true)
+    const verdict = await this.#target.judge(subject, schema)
     if (verdict?.isAccepted === false)
       throw new AppError('invalid-input', verdict.reasons[0] ?? 'It is not compatible')
     return toResult(null, true)
+  }
+}
+
+function toWholeSchema(
+  { type, text, imports, metadata, ruleSet, unknownFields }: Definition,
+  references: readonly Reference[],
+): WholeSchema {
+  return {
+    type,
+    text,
+    attachments: withoutFields({ ...unknownFields, metadata, ruleSet }),
+    references: references.filter(({ name }) => imports.includes(name)),
   }
 }

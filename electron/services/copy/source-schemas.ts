@@ -34,6 +34,8 @@ export interface SourceSchemas extends Schemas {
   portable(id: SchemaIdOrGuid): PortableSchema
   /** If false, bytes that start like an unknown schema id are other binary data. @throws LoadNeeded. */
   expectsSchema(id: SchemaIdOrGuid, part: PayloadPart): boolean
+  /** Returns the schemas of the records that were read so far, if they are known without a request. */
+  listUsed?(part: PayloadPart): ReadonlyMap<SchemaIdOrGuid, PortableSchema>
 }
 
 type RegistryOptions = Partial<Readonly<Record<'skipsDeniedSubjects' | 'hasDefaults', boolean>>>
@@ -166,6 +168,12 @@ export class FileSchemas implements SourceSchemas {
   markUsed(id: SchemaIdOrGuid, part: PayloadPart): void {
     checkSchemaCount(this.#usedIds[part].size)
     this.#usedIds[part].add(id)
+  }
+
+  listUsed(part: PayloadPart): ReadonlyMap<SchemaIdOrGuid, PortableSchema> {
+    return new Map(
+      [...this.#schemas].flatMap(([id, { schema }]) => (this.#usedIds[part].has(id) ? [[id, schema]] : [])),
+    )
   }
 
   find(id: SchemaIdOrGuid): SchemaDecoder {

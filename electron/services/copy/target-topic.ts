@@ -103,16 +103,18 @@ async function checkCoordinators(client: KafkaClient, key: string, signal: Abort
     { keyType: 1, config: 'transaction.state.log.replication.factor' },
     { keyType: 0, config: 'offsets.topic.replication.factor' },
   ]
-  for (const { keyType, config } of checks) {
+  const find = ({ keyType }: (typeof checks)[number]) => {
     const createRequest = (version: number) =>
       version >= FIRST_VERSION_FOR_SEVERAL_KEYS ? { keyType, coordinatorKeys: [key] } : { keyType, key }
-    const response = await client
-      .send(findCoordinator, createRequest, { broker: 'any', signal })
-      .catch((error: unknown) => {
-        if (error instanceof KafkaError && error.errorName === 'UNSUPPORTED_VERSION') return null
-        throw error
-      })
-    if (response === null) return 'refused'
+    return client.send(findCoordinator, createRequest, { broker: 'any', signal }).catch((error: unknown) => {
+      if (error instanceof KafkaError && error.errorName === 'UNSUPPORTED_VERSION') return null
+      throw error
+    })
+  }
+  const responses = await Promise.all(checks.map(find))
+  for (const [index, { config }] of checks.entries()) {
+    const response = responses[index]
+    if (!response) return 'refused'
     const { errorCode } = response.coordinators[0] ?? response
     if (errorCode === 0) continue
     if (errorCode !== COORDINATOR_NOT_AVAILABLE) return 'refused'

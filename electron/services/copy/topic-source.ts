@@ -40,19 +40,22 @@ interface TopicReaderOptions {
   readonly partitions: CopyProgress['partitions']
   /** Merges the partitions by timestamp, which is slower. */
   readonly isMerged: boolean
+  /** True if `partitions` has just come from `planSourceRanges`, so that its offsets still exist. */
+  readonly isJustPlanned?: boolean
   readonly signal: AbortSignal
 }
 
 /**
- * Plans the ranges of a source, or the newest `readLimit` offsets of them.
+ * Plans the ranges of a source, or the parts of `ranges` that exist.
  * @throws AppError if the topic does not exist or a partition cannot be read; KafkaError.
  */
 export async function planSourceRanges(
   client: KafkaClient,
   source: TopicSource,
-  options: { readonly signal: AbortSignal; readonly readLimit?: number; readonly ranges?: OffsetRange[] },
+  options: { readonly signal: AbortSignal; readonly ranges?: OffsetRange[] },
 ): Promise<ScanPlan> {
-  const { signal, ranges, readLimit = source.newestCount ?? null } = options
+  const { signal, ranges } = options
+  const readLimit = source.newestCount ?? null
   if (source.from.type === 'live') throw new AppError('invalid-input', 'A copy needs a range with an end.')
   const scan = { ...source, order: 'newest', limit: 1, readLimit, filters: [], predicate: '' } as const
   const plan = await planScan(client, { ...scan, filters: [], ...(ranges && { ranges }) }, signal)
@@ -103,11 +106,14 @@ export class TopicReader implements Source {
   }
 
   async *chunks(): AsyncGenerator<readonly SourceRecord[]> {
-    const { client, source, partitions, signal, isMerged } = this.#options
+    const { client, source, partitions, signal, isMerged, isJustPlanned } = this.#options
     const remaining = partitions.flatMap(({ partition, position, to }) =>
       position < to ? { partition, from: position, to } : [],
     )
-    const { ranges } = await planSourceRanges(client, source, { signal, ranges: remaining })
+    const { ranges } =
+      isJustPlanned && source.records === undefined
+        ? { ranges: remaining }
+        : await planSourceRanges(client, source, { signal, ranges: remaining })
     if (source.records !== undefined) return yield* this.#readSelection(source.records, ranges)
     // A log can also lose its end, after an unclean election.
     this.caveats.push(...describeDeleted(source.topic, countOffsets(remaining) - countOffsets(ranges)))

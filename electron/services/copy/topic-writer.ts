@@ -99,15 +99,20 @@ export async function openTopicWriter(
       if (openWrites.push(sent) > MAX_OPEN_WRITES) await awaitWrites(1)
     },
     async commit(checkpoint, savePending) {
-      await awaitWrites(openWrites.length)
       if (transaction !== null && isInTransaction) {
-        savePending()
+        // The marker counts only with the commit, so it need not wait for the records.
         const marker = { topic, partition: 0, offset: 0, metadata: String(checkpoint.sequence) }
-        await transaction.sendOffsets([marker], { groupId, member: null }, callOptions)
+        const results = await Promise.allSettled([
+          awaitWrites(openWrites.length),
+          transaction.sendOffsets([marker], { groupId, member: null }, callOptions),
+        ])
+        for (const result of results) if (result.status === 'rejected') throw result.reason
+        savePending()
         await transaction.commit(callOptions)
         isInTransaction = false
         return { ...checkpoint, lastTransaction: checkpoint.sequence }
       }
+      await awaitWrites(openWrites.length)
       isInTransaction = false
       await arrivals?.commit()
       tail?.commit()

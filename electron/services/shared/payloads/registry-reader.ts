@@ -103,12 +103,21 @@ export class RegistryReader {
 
   /** Asks whether the registry would accept a schema as the next version. `verdict` is null if it does not tell. */
   async judge(subject: string, schema: WholeSchema, signal: AbortSignal) {
+    const basis = await this.readVerdictBasis(subject, signal)
+    return {
+      level: basis.level,
+      verdict: await askVerdict(this.client, { ...basis, subject, schema, signal }),
+    }
+  }
+
+  /** Returns what `askVerdict` needs for any schema of a subject. */
+  async readVerdictBasis(subject: string, signal: AbortSignal) {
     const [versions, globalLevel] = await Promise.all([
       this.versionNumbers(subject, { withDeleted: false, signal }),
       this.globalLevel(signal),
     ])
     const { level } = await this.level(subject, { globalLevel, signal })
-    return { level, verdict: await askVerdict(this.client, { subject, schema, level, versions, signal }) }
+    return { level, versions }
   }
 
   /**

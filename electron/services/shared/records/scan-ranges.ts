@@ -210,7 +210,7 @@ export function countOffsets(ranges: readonly Pick<OffsetRange, 'from' | 'to'>[]
  * Splits the ranges into the first `readLimit` offsets in scan order, and the rest. The limit is divided among the
  * partitions in proportion to their size, so the limited ranges usually cover the same time period.
  */
-function limitRanges(
+export function limitRanges(
   ranges: readonly OffsetRange[],
   { readLimit, order }: Pick<ScanInput, 'readLimit' | 'order'>,
 ): { readonly ranges: readonly OffsetRange[]; readonly rest: readonly ScanRange[] } {
