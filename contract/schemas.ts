@@ -56,17 +56,31 @@ export type SchemaText = z.infer<typeof SchemaText>
 /** Fields of a registry's object by their names in its REST API, also those that Loupe does not know. */
 export const RegistryFields = z.record(z.string(), z.unknown())
 
-/** A row of the subject list. */
-export const SubjectDetails = z.object({
+/** Maximum number of subjects in one call for summaries or details. */
+export const MAX_DESCRIBED_SUBJECTS = 1_000_000
+
+/** What a registry can tell about many subjects with few requests. */
+export const SubjectSummary = z.object({
   subject: SubjectName,
   type: SchemaType,
   latestVersion: z.number().int(),
   latestId: z.number().int(),
-  versionCount: z.number().int(),
-  /** The effective compatibility level, or null if the user may not read it. */
+  /** Null if it was not requested. */
+  versionCount: z.number().int().nullable(),
+  /** The effective compatibility level. Null if the user may not read it, or if it was not requested. */
   compatibility: CompatibilityLevel.nullable(),
   /** True when the subject has no compatibility level of its own and uses the registry's default. */
   isCompatibilityInherited: z.boolean(),
+  /** True after a soft delete of all versions. */
+  isDeleted: z.boolean(),
+  /** Reason why the subject could not be read, for example a missing reference; null otherwise. */
+  error: z.string().nullable(),
+})
+export type SubjectSummary = z.infer<typeof SubjectSummary>
+
+/** A row of the subject list. */
+export const SubjectDetails = SubjectSummary.extend({
+  versionCount: z.number().int(),
   /**
    * The topics that the subject is named after. Such a subject name has the form `TOPIC-key`, `TOPIC-value` or
    * `TOPIC-RECORD`.
@@ -74,10 +88,6 @@ export const SubjectDetails = z.object({
   topics: z.array(z.string()),
   /** Number of schemas that reference the latest version. */
   referencedByCount: z.number().int(),
-  /** True after a soft delete of all versions. */
-  isDeleted: z.boolean(),
-  /** Reason why the details could not be read, for example a missing reference; null otherwise. */
-  error: z.string().nullable(),
 })
 export type SubjectDetails = z.infer<typeof SubjectDetails>
 
@@ -237,6 +247,10 @@ export const SchemaFile = SchemaText.omit({ references: true }).extend({
 })
 export type SchemaFile = z.infer<typeof SchemaFile>
 
+const SubjectsInput = z.object({
+  connectionId: ConnectionId,
+  subjects: z.array(SubjectName).max(MAX_DESCRIBED_SUBJECTS),
+})
 const SubjectInput = z.object({ connectionId: ConnectionId, subject: SubjectName })
 
 /**
@@ -253,9 +267,14 @@ export const schemas = {
       url: z.string(),
     }),
   }),
+  summaries: query({
+    doc: 'The latest version of each subject, in the requested order. A subject that cannot be read has an `error`. `withCompatibility` costs a request for each subject, except at the built-in registry.',
+    input: SubjectsInput.extend({ withVersionCount: z.boolean(), withCompatibility: z.boolean() }),
+    output: z.array(SubjectSummary),
+  }),
   details: query({
-    doc: 'The details of up to 200 subjects, in the requested order. A subject that cannot be read has an `error`.',
-    input: z.object({ connectionId: ConnectionId, subjects: z.array(SubjectName).max(200) }),
+    doc: 'The details of each subject, in the requested order. A subject that cannot be read has an `error`.',
+    input: SubjectsInput,
     output: z.array(SubjectDetails),
   }),
   search: query({
@@ -269,8 +288,8 @@ export const schemas = {
     output: z.string(),
   }),
   versions: query({
-    doc: 'All versions of a subject, newest first, including soft-deleted versions.',
-    input: SubjectInput,
+    doc: 'All versions of a subject, newest first, including soft-deleted versions. With `only`, just that version, if it is active.',
+    input: SubjectInput.extend({ only: z.union([z.number().int(), z.literal('latest')]).optional() }),
     output: z.array(SchemaVersion),
   }),
   compare: query({

@@ -174,8 +174,11 @@ export class RegistryClient extends ServiceClient {
     return ids.find(({ context }) => context === '.' || context === '')?.id ?? null
   }
 
-  /** Resolves references transitively. */
-  async references(references: readonly Reference[]): Promise<ResolvedSchema['references']> {
+  /** Resolves references transitively. `read` returns a version whose own references are qualified with its context. */
+  async references(
+    references: readonly Reference[],
+    read = (reference: Reference): Promise<WholeSchema> => this.#readReferenced(reference),
+  ): Promise<ResolvedSchema['references']> {
     const resolved: ResolvedSchema['references'] = []
     const seenNames = new Set<string>()
     const unusable = (message: string) =>
@@ -184,16 +187,21 @@ export class RegistryClient extends ServiceClient {
       if (seenNames.has(name)) return
       if (seenNames.add(name).size > MAX_REFERENCES)
         throw unusable(`The schema references more than ${MAX_REFERENCES} other schemas.`)
-      const path = `${subjectPath(subject)}/versions/${version}?deleted=true`
-      const reply = await nullIfNotFound(this.request(SchemaReply, { path }))
+      const reply = await nullIfNotFound(read({ name, subject, version }))
       // With the 404, the referring schema would look absent, and a writer would go on without it.
       if (reply === null)
         throw unusable(`The registry has no version ${version} of the referenced subject ${subject}.`)
-      for (const nested of qualifyReferences(reply.references, subject)) await resolve(nested)
+      for (const nested of reply.references) await resolve(nested)
       resolved.push({ ...toDefinition(reply), name, subject })
     }
     for (const reference of references) await resolve(reference)
     return resolved
+  }
+
+  async #readReferenced({ subject, version }: Reference): Promise<WholeSchema> {
+    const path = `${subjectPath(subject)}/versions/${version}?deleted=true`
+    const reply = await this.request(SchemaReply, { path })
+    return { ...reply, references: qualifyReferences(reply.references, subject) }
   }
 
   async #resolve(reply: WholeSchema, subject: string): Promise<ResolvedSchema> {

@@ -15,6 +15,7 @@ import {
   type SubjectSettings,
 } from './subject-settings.ts'
 import { readVersion, readVersionNumbers } from './subject-versions.ts'
+import type { WholeSchema } from './whole-schema.ts'
 
 /** How many subjects a job works on at the same time. It equals the number of connections of an HTTP client. */
 export const MAX_PARALLEL_SUBJECTS = 64
@@ -58,7 +59,7 @@ export class SubjectBatch {
 
   /** Returns the latest active version, or null if the subject has none. */
   async latest(subject: string): Promise<SubjectVersion | null> {
-    const listedVersion = (await this.#listVersions()).get(subject)?.at(-1)
+    const listedVersion = (await this.listVersions()).get(subject)?.at(-1)
     if (listedVersion !== undefined) return listedVersion
     // If the last version is deleted, `latest` can fail at an older Redpanda. Apicurio disables such a version instead.
     if (this.#options.latestOnly && this.client.apicurio === null) {
@@ -72,7 +73,7 @@ export class SubjectBatch {
   /** Returns the numbers of the active versions, ascending. */
   async versionNumbers(subject: string): Promise<readonly number[]> {
     const { latestOnly, signal } = this.#options
-    const versions = latestOnly ? undefined : (await this.#listVersions()).get(subject)
+    const versions = latestOnly ? undefined : (await this.listVersions()).get(subject)
     return (
       versions?.map(({ version }) => version) ??
       readOnce(this.#versionNumbers, subject, () =>
@@ -85,7 +86,7 @@ export class SubjectBatch {
   async version(subject: string, version: number | 'latest'): Promise<SubjectVersion> {
     const { signal } = this.#options
     return (
-      (await this.#listVersions()).get(subject)?.find((each) => each.version === version) ??
+      (await this.listVersions()).get(subject)?.find((each) => each.version === version) ??
       readOnce(this.#versions, `${version} ${subject}`, async () =>
         withSubject(await readVersion(this.client, { subject, version, signal }), subject),
       )
@@ -108,7 +109,13 @@ export class SubjectBatch {
     return mode === 'READWRITE' ? null : mode
   }
 
-  #listVersions(): Promise<ReadonlyMap<string, readonly SubjectVersion[]>> {
+  /** Like `RegistryClient.references`, but reads each version once for the whole batch. */
+  references(references: WholeSchema['references']) {
+    return this.client.references(references, ({ subject, version }) => this.version(subject, version))
+  }
+
+  /** Returns the result of the bulk request, which can lack subjects. */
+  listVersions(): Promise<ReadonlyMap<string, readonly SubjectVersion[]>> {
     const { subjects, latestOnly, signal } = this.#options
     const maxCount = subjects.length * MAX_LISTED_SCHEMAS_PER_SUBJECT
     return (this.#listedVersions ??= this.#isBulk

@@ -27,8 +27,6 @@ export interface ClusterContext {
   readonly options: CallContext
 }
 
-const MAX_DETAILS_SUBJECTS = 200
-
 /** Asks what Kafka hides from the login. The caveats of the answer are reported with those of the command or tool. */
 export async function checkHidden(
   { client, connectionId, options }: ClusterContext,
@@ -190,10 +188,15 @@ export function parseResetTarget(text: string): ResetStrategy {
   return start.type === 'timestamp' ? { type: 'time', timestampMs: Number(start.timestampMs) } : start
 }
 
-export async function listSubjects({ client, connectionId, options }: ClusterContext) {
-  const { subjects } = await client.schemas.list({ connectionId, withDeleted: false }, options)
-  const details = await inBatches(subjects, MAX_DETAILS_SUBJECTS, (batch) =>
-    client.schemas.details({ connectionId, subjects: batch }, options),
+export async function listSubjects(
+  { client, connectionId, options }: ClusterContext,
+  isSelected: (subject: string) => boolean = () => true,
+) {
+  const listing = await client.schemas.list({ connectionId, withDeleted: false }, options)
+  const subjects = listing.subjects.filter(isSelected)
+  const details = await client.schemas.summaries(
+    { connectionId, subjects, withVersionCount: false, withCompatibility: true },
+    options,
   )
   return {
     subjects: details.map(({ subject, type, latestVersion, latestId, compatibility, error }) =>
@@ -201,9 +204,12 @@ export async function listSubjects({ client, connectionId, options }: ClusterCon
         ? { subject, type, version: latestVersion, id: latestId, compatibility }
         : { subject, type: null, version: null, id: null, compatibility: null },
     ),
-    caveats: details.flatMap(({ subject, error }) =>
-      error === null ? [] : incomplete('unreadable', `${subject}: ${error}`, { subject: 'subjects' }),
-    ),
+    caveats: [
+      ...listing.caveats,
+      ...details.flatMap(({ subject, error }) =>
+        error === null ? [] : incomplete('unreadable', `${subject}: ${error}`, { subject: 'subjects' }),
+      ),
+    ],
   }
 }
 
@@ -213,10 +219,7 @@ export async function getSchema(
   subject: string,
   version?: number,
 ) {
-  const versions = (await client.schemas.versions({ connectionId, subject }, options)).filter(
-    ({ isDeleted }) => !isDeleted,
-  )
-  const found = versions.find((candidate) => version === undefined || candidate.version === version)
+  const [found] = await client.schemas.versions({ connectionId, subject, only: version ?? 'latest' }, options)
   if (found === undefined)
     throw new AppError(
       'not-found',

@@ -33,6 +33,7 @@ export class RegistryState {
   /** All created contexts, including empty ones. */
   readonly #contexts = new Set<string>()
   readonly #entries = new Map<string, RegistryEntry>()
+  readonly #changedSubjects = new Set<string>()
 
   entry(key: string): RegistryEntry | undefined {
     return this.#entries.get(key)
@@ -111,6 +112,13 @@ export class RegistryState {
   /** All versions of all subjects of all contexts, including soft-deleted versions. */
   *allVersions(): Iterable<StoredSchema> {
     for (const versions of this.#versionsBySubject.values()) yield* versions.values()
+  }
+
+  /** Returns the subjects that have received a version since the last call. */
+  takeChangedSubjects(): string[] {
+    const subjects = [...this.#changedSubjects]
+    this.#changedSubjects.clear()
+    return subjects
   }
 
   /** Returns the next version number of a subject. */
@@ -204,6 +212,7 @@ export class RegistryState {
       return
     }
     this.#raiseMaxId(parseSubject(subject).context, value.id)
+    this.#changedSubjects.add(subject)
     const versions = this.#versionsBySubject.get(subject) ?? new Map<number, StoredSchema>()
     this.#versionsBySubject.set(subject, versions.set(version, value))
   }

@@ -24,6 +24,8 @@ export class SchemaIdentity {
    * The value is null for a schema that this registry cannot parse.
    */
   readonly #keysBySchema = new WeakMap<StoredSchema, SchemaKeys | null>()
+  /** The canonical keys of all schemas that were ever stored. Without them, each new schema is compared with all others. */
+  readonly #knownKeys = new Set<string | undefined>()
 
   constructor(parser: SchemaParser) {
     this.#parser = parser
@@ -37,11 +39,11 @@ export class SchemaIdentity {
     const { input, parsedSchema, isNormalized } = query
     const inputKey = attachmentsKey(input, isNormalized)
     const matches = versions.filter((storedSchema) => {
-      if (attachmentsKey(storedSchema, isNormalized) !== inputKey) return false
-      const storedKeys = this.keysOf(storedSchema)
-      return isNormalized
-        ? storedKeys?.normalizedKey === parsedSchema.normalizedKey
-        : storedKeys?.canonicalKey === parsedSchema.canonicalKey
+      const keyName = isNormalized ? 'normalizedKey' : 'canonicalKey'
+      return (
+        this.keysOf(storedSchema)?.[keyName] === parsedSchema[keyName] &&
+        attachmentsKey(storedSchema, isNormalized) === inputKey
+      )
     })
     return matches.findLast(({ schema }) => schema === parsedSchema.text) ?? matches.at(-1)
   }
@@ -76,6 +78,10 @@ export class SchemaIdentity {
     { input, parsedSchema }: { readonly input: SchemaInput; readonly parsedSchema: ParsedSchema },
   ): number {
     const { context } = parseSubject(subject)
+    for (const changedSubject of state.takeChangedSubjects())
+      for (const version of state.versions(changedSubject, { withDeleted: true }))
+        this.#knownKeys.add(this.keysOf(version)?.canonicalKey)
+    if (input.id === null && !this.#knownKeys.has(parsedSchema.canonicalKey)) return state.nextId(context)
     const candidates = [...state.versionsInContext(context)].filter(
       ({ id }) => input.id === null || id === input.id,
     )

@@ -155,10 +155,7 @@ export const READ_TOOLS: readonly Tool[] = [
       'Lists the subjects of the schema registry with their format, latest version and compatibility level.',
     effect: 'read',
     input: { contains: NameFilter },
-    run: async (input, target) => {
-      const { subjects, caveats } = await listSubjects(target)
-      return { subjects: subjects.filter(({ subject }) => contains(subject, input.contains)), caveats }
-    },
+    run: (input, target) => listSubjects(target, (subject) => contains(subject, input.contains)),
   }),
   clusterTool({
     name: 'get_schema',

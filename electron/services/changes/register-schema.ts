@@ -118,8 +118,9 @@ async function describeVersions(
 ): Promise<Partial<ChangeDescription>> {
   const { subject } = change
   const { signal, isPreview } = context
-  const alias = isPreview ? await readAlias(registry, subject, signal) : null
-  const [activeVersions, allVersions] = await Promise.all([
+  const [alias, readOnlyProblem, activeVersions, allVersions] = await Promise.all([
+    isPreview ? readAlias(registry, subject, signal) : null,
+    predictReadOnly(registry, change, context),
     registry.versionNumbers(subject, { withDeleted: false, signal }),
     registry.versionNumbers(subject, { withDeleted: true, signal }),
   ])
@@ -129,32 +130,31 @@ async function describeVersions(
   ).length
   const nextVersion = (allVersions.at(-1) ?? 0) + plannedCount + 1
   const previousVersion = plannedCount > 0 ? nextVersion - 1 : latestVersion
-  const registryProblem =
+  const findProblem = async () =>
     predictLoss(registry, change.schema.attachments) ??
-    (await predictReadOnly(registry, change, context)) ??
+    readOnlyProblem ??
     (await findMissingReference(change, registry, context)) ??
-    (await (latestVersion === undefined ? validateFirstVersion : validateRegistration)(
-      change,
-      registry,
-      context,
-    ))
+    (await (latestVersion === undefined
+      ? validateFirstVersion(change, registry, context)
+      : validateRegistration(change, registry, { ...context, activeVersions })))
   const earlierDrafts = listEarlierDrafts(change, context.changes)
-  const isChecked =
-    isPreview && registryProblem === null && (latestVersion !== undefined || earlierDrafts.length > 0)
+  const needsCheck = isPreview && (latestVersion !== undefined || earlierDrafts.length > 0)
+  const [registryProblem, check, latestVersions] = await Promise.all([
+    findProblem(),
+    needsCheck ? checkSchema(change, earlierDrafts, context) : null,
+    registry.versions(subject, activeVersions.slice(-1)),
+  ])
+  const isChecked = check !== null && registryProblem === null
   const versions = {
     before: previousVersion === undefined ? null : `version ${previousVersion}`,
     after: `version ${nextVersion}`,
   }
-  const {
-    problem = registryProblem,
-    risk,
-    changes = [],
-  } = isChecked ? await checkSchema(change, earlierDrafts, context) : {}
+  const { problem = registryProblem, risk, changes = [] } = isChecked ? check : {}
   return {
     ...versions,
     ...(latestVersion !== undefined &&
       changes.length > 0 && { lines: [{ property: 'schema', ...versions }, ...toFieldLines(changes)] }),
-    identity: toVersionIdentity(subject, await registry.versions(subject, activeVersions.slice(-1))),
+    identity: toVersionIdentity(subject, latestVersions),
     undo: { type: 'deleteSchema', subject, version: nextVersion, isPermanent: false },
     ...(alias !== null && {
       consequence: `${subject} is an alias, so ${alias} gets the new version.${describeAttachments(change)}`,
@@ -285,13 +285,16 @@ async function validateFirstVersion(
 async function validateRegistration(
   change: RegisterSchema,
   registry: RegistryReader,
-  { changes, signal }: Pick<ChangeContext, 'changes' | 'signal'>,
+  { changes, activeVersions, signal }: ChangeContext & { readonly activeVersions: readonly number[] },
 ): Promise<string | null> {
   const { subject, schema } = change
   const earlierChanges = changes.slice(0, changes.indexOf(change))
   // The registry cannot read the schema before an earlier change has added the version that it references.
   if (listEarlierDrafts(change, changes).length > 0) return null
-  const identicalVersion = await findVersion(registry.client, { subject, schema, signal })
+  const [identicalVersion, { level }] = await Promise.all([
+    findVersion(registry.client, { subject, schema, signal }),
+    registry.level(subject, { signal }),
+  ])
   if (identicalVersion !== null) return `Version ${identicalVersion.version} already has this schema.`
   const isLevelChanged = earlierChanges.some(
     (earlierChange) =>
@@ -299,7 +302,13 @@ async function validateRegistration(
       earlierChange.subject === subject,
   )
   if (isLevelChanged) return null // skip the check, because the registry would use the current compatibility level, and an earlier change in this call replaces that level
-  const { verdict } = await registry.judge(subject, schema, signal)
+  const verdict = await askVerdict(registry.client, {
+    subject,
+    schema,
+    level,
+    versions: activeVersions,
+    signal,
+  })
   // Without a verdict, the registry checks the schema when the change is applied.
   if (verdict === null || verdict.isAccepted) return null
   const [reason = 'the registry gives no reason'] = verdict.reasons

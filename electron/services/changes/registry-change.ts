@@ -27,7 +27,7 @@ import { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 
 /** Maximum number of changes that are described in parallel. */
-const MAX_PARALLEL_CHANGES = 8
+const MAX_PARALLEL_CHANGES = 32
 
 /** @throws AppError `unsupported` if the connection has no schema registry. */
 export function createRegistryReader({ address, clock }: ChangeContext): RegistryReader {

@@ -2,6 +2,7 @@
 import { formatNames } from '#broker/base/format-names'
 import { listSubjects } from '#broker/registry-client/list-subjects'
 import { listLostFields } from '#broker/registry-client/open-fields'
+import { MAX_PARALLEL_SUBJECTS, SubjectBatch } from '#broker/registry-client/subject-batch'
 import {
   NO_SETTINGS,
   readSubjectSettings,
@@ -23,7 +24,6 @@ import {
 type SchemaCompatibility = Extract<ClusterChange, { type: 'schemaCompatibility' }>
 
 const MAX_CHECKED_SUBJECTS = 1_000
-const MAX_PARALLEL_REQUESTS = 8
 
 export const schemaCompatibility: ChangeHandler<SchemaCompatibility> = {
   targetOf: ({ subject, isTemporary }) =>
@@ -107,8 +107,11 @@ async function describeFollowers(registry: RegistryReader, signal: AbortSignal):
   if (gap !== null) return 'every subject without its own level'
   if (subjects.length > MAX_CHECKED_SUBJECTS)
     return `those of ${subjects.length} subjects without their own level`
-  const levels = await inParallel(subjects, MAX_PARALLEL_REQUESTS, (subject) =>
-    registry.explicitLevel(subject, signal),
+  const batch = new SubjectBatch(registry.client, { subjects, latestOnly: true, signal })
+  const levels = await inParallel(
+    subjects,
+    MAX_PARALLEL_SUBJECTS,
+    async (subject) => (await batch.settings(subject)).level,
   )
   return `every subject without its own level: ${formatNames(subjects.filter((_, index) => levels[index] === null))}`
 }

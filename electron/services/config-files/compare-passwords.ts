@@ -5,7 +5,9 @@ import { type PasswordChoice, SECRET_PLACEHOLDER } from '#contract/config-files'
 import { refusal } from '#contract/errors'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import type { ClusterState } from './cluster-state.ts'
-import { type LiveCluster, MAX_PARALLEL_REQUESTS } from './read-live-state.ts'
+import type { LiveCluster } from './read-live-state.ts'
+
+const MAX_PARALLEL_LOGINS = 8
 
 const MECHANISM = 'SCRAM-SHA-512'
 const LOGIN_TIMEOUT_MS = 15_000
@@ -27,7 +29,7 @@ export async function findRotatedUsers(
       ? { username, password }
       : [],
   )
-  const results = await inParallel(logins, MAX_PARALLEL_REQUESTS, (login) => tryLogin(cluster, login))
+  const results = await inParallel(logins, MAX_PARALLEL_LOGINS, (login) => tryLogin(cluster, login))
   const listUsers = (result: (typeof results)[number]) =>
     logins.filter((_, index) => results[index] === result).map(({ username }) => username)
   const uncomparedUsers = listUsers('unsupported')

@@ -58,8 +58,8 @@ export async function planFiles(
       plan.problems.push(`${reason} Pruning could delete what it defines.`)
   if (plan.problems.length > 0) return { ...plan, caveats: listCaveats() }
   const isInScope = toScopeFilter(prune)
-  const isReferenced: ObjectFilter = (kind, name) =>
-    kind === 'schema' && files.referencedVersions.some(({ subject }) => subject === name)
+  const referencedSubjects = new Set(files.referencedVersions.map(({ subject }) => subject))
+  const isReferenced: ObjectFilter = (kind, name) => kind === 'schema' && referencedSubjects.has(name)
   const isPruned: ObjectFilter = (kind, name) =>
     isInScope(kind, name) && files.locate(kind, name) === null && !isReferenced(kind, name)
   const actual = await readLiveState(cluster, {
@@ -70,6 +70,7 @@ export async function planFiles(
         prune.some((scope) => scope.kind === kind),
     ),
     filter: (kind, name) => files.state[kind].has(name) || isReferenced(kind, name) || isPruned(kind, name),
+    omitsLeftOut: true,
   })
   if (actual.refusedTopics.size > 0)
     return { ...plan, problems: describeRefusedTopics(actual), caveats: listCaveats() }

@@ -4,9 +4,10 @@ import { formatNames } from '#broker/base/format-names'
 import { groupBy } from '#broker/base/group-by'
 import { describeError } from '#broker/base/logger'
 import { fieldsOf } from '#broker/base/objects'
+import { nullIfNotFound } from '#broker/http/service-error'
 import { listSubjects } from '#broker/registry-client/list-subjects'
 import { type OpenFields, withoutFields } from '#broker/registry-client/open-fields'
-import { readSubjectSettings, readUnusualMode } from '#broker/registry-client/subject-settings'
+import { MAX_PARALLEL_SUBJECTS, SubjectBatch } from '#broker/registry-client/subject-batch'
 import { listUnknownFields } from '#broker/registry-client/whole-schema'
 import { incomplete } from '#contract/caveat'
 import { AppError } from '#contract/errors'
@@ -15,36 +16,53 @@ import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { type ReferencedVersion, type SchemaState, toVersionName } from './cluster-state.ts'
 
-const MAX_PARALLEL_REQUESTS = 8
+interface SchemaSelection {
+  readonly isSelected: (subject: string) => boolean
+  /** If true, `leftOut` is empty, and no request is made for it. */
+  readonly omitsLeftOut?: boolean | undefined
+  readonly signal: AbortSignal
+}
 
 /** @throws AppError if the list of subjects can be incomplete. */
 export async function readLiveSchemas(
-  registry: RegistryReader,
-  { isSelected, signal }: { readonly isSelected: (subject: string) => boolean; readonly signal: AbortSignal },
+  { client }: RegistryReader,
+  { isSelected, omitsLeftOut = false, signal }: SchemaSelection,
 ) {
-  const { client } = registry
-  const { names, gap } = await listSubjects(client, { withDeleted: false, signal })
+  const [{ names, gap }, withDeleted] = await Promise.all([
+    listSubjects(client, { withDeleted: false, signal }),
+    omitsLeftOut ? null : listSubjects(client, { withDeleted: true, signal }),
+  ])
   if (gap !== null) throw new AppError('broker-error', gap)
+  const subjects = names.filter(isSelected)
+  const batch = new SubjectBatch(client, { subjects, latestOnly: true, signal })
+  const answers = await inParallel(subjects, MAX_PARALLEL_SUBJECTS, async (subject) => {
+    const [listed, settings, mode] = await Promise.all([
+      batch.latest(subject),
+      batch.settings(subject),
+      omitsLeftOut ? null : batch.unusualMode(subject),
+    ])
+    // The registry resolves an alias in every request about one subject, but not in its list.
+    const latest =
+      settings.others['alias'] === undefined ? listed : await nullIfNotFound(batch.version(subject, 'latest'))
+    return { subject, latest, settings, mode }
+  })
   const schemas = new Map<string, SchemaState>()
   const leftParts: { readonly part: string; readonly subject: string }[] = []
-  await inParallel(names.filter(isSelected), MAX_PARALLEL_REQUESTS, async (subject) => {
-    const version = (await registry.versionNumbers(subject, { withDeleted: false, signal })).at(-1)
-    if (version === undefined) return
-    const latest = await registry.version(subject, version)
-    const { level: compatibility, others: settings } = await readSubjectSettings(client, { subject, signal })
-    const { type, text, references } = latest
+  for (const { subject, latest, settings, mode } of answers) {
+    if (latest === null) continue
+    const { type, text, references, version } = latest
     const attachments = toPortableContract(latest.attachments)
-    schemas.set(subject, { type, text, references, attachments, version, compatibility, settings })
+    const { level: compatibility, others } = settings
+    schemas.set(subject, { type, text, references, attachments, version, compatibility, settings: others })
     for (const name of listUnknownFields(latest))
       leftParts.push({ part: `The unknown field ${name}`, subject })
-    const mode = await readUnusualMode(client, { subject, signal })
     if (mode !== null) leftParts.push({ part: `The mode ${mode}`, subject })
-  })
+  }
+  if (withDeleted === null) return { schemas, leftOut: [] }
   const leftOut = [...groupBy(leftParts, ({ part }) => part)].map(
     ([part, group]) => `${part} of ${formatNames(group.map(({ subject }) => subject).sort())} is left out.`,
   )
   const activeNames = new Set(names)
-  const withDeleted = await listSubjects(client, { withDeleted: true, signal })
   const emptySubjects = withDeleted.names.filter((name) => !activeNames.has(name) && isSelected(name))
   leftOut.push(
     ...(await describeLeftSettings(client, { subjects: [...schemas.keys()], emptySubjects, signal })),
@@ -69,7 +87,7 @@ export async function readReferencedVersions(
         return version > 0 && !seen.has(name) && seen.add(name) ? { subject, version } : []
       })
     const firstIndex = versions.length
-    await inParallel(missing, MAX_PARALLEL_REQUESTS, async ({ subject, version }) => {
+    await inParallel(missing, MAX_PARALLEL_SUBJECTS, async ({ subject, version }) => {
       try {
         const { type, text, references, attachments } = await registry.version(subject, version)
         versions.push({

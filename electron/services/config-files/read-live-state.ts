@@ -1,6 +1,5 @@
 /** Reads the configuration of a cluster. If a part cannot be read, the call fails: a gap would look like a difference. */
 
-import { z } from 'zod'
 import { KafkaError } from '#broker'
 import { NEEDS_OPERATION } from '#broker/base/fixed-phrases'
 import { formatNames } from '#broker/base/format-names'
@@ -29,7 +28,8 @@ import { readLiveSchemas } from './read-live-schemas.ts'
 import { readReplicaCounts } from './read-replica-counts.ts'
 import { RESOURCE_TYPES } from './resource-kinds.ts'
 
-export const MAX_PARALLEL_REQUESTS = 8
+/** More batches would wait behind each other on the same connection, and could exceed their timeouts there. */
+const MAX_PARALLEL_BATCHES = 4
 const MAX_TOPICS_PER_REQUEST = 500
 
 const REFUSALS = [
@@ -88,7 +88,13 @@ export interface LiveState extends ClusterState {
 
 type UserPart = 'passwords' | 'quotas' | 'ACLs'
 
-type Reader = (cluster: LiveCluster, state: LiveState, isSelected: (name: string) => boolean) => Promise<void>
+/** The readers of one call share the requests that several of them need. */
+interface Reading extends LiveCluster {
+  readonly omitsLeftOut: boolean
+  readonly readAccess: () => ReturnType<typeof readAccess>
+}
+
+type Reader = (cluster: Reading, state: LiveState, isSelected: (name: string) => boolean) => Promise<void>
 
 /** Contacts only the servers that `kinds` needs. */
 export async function readLiveState(
@@ -96,10 +102,13 @@ export async function readLiveState(
   {
     kinds,
     filter,
+    omitsLeftOut = false,
     onError,
   }: {
     readonly kinds: readonly ObjectKind[]
     readonly filter: ObjectFilter
+    /** If true, `leftOut` can be incomplete, which saves requests. */
+    readonly omitsLeftOut?: boolean
     /** If set, the call does not fail, and the caller must ignore this kind. */
     readonly onError?: (kind: ObjectKind, error: unknown) => void
   },
@@ -126,9 +135,15 @@ export async function readLiveState(
     role: readRoles,
     sql: readSql,
   }
+  let whenAccessRead: ReturnType<typeof readAccess> | undefined
+  const reading = {
+    ...cluster,
+    omitsLeftOut,
+    readAccess: () => (whenAccessRead ??= readAccess(cluster, state)),
+  }
   await Promise.all(
     kinds.map((kind) =>
-      readers[kind](cluster, state, (name) => filter(kind, name)).catch(
+      readers[kind](reading, state, (name) => filter(kind, name)).catch(
         onError && ((error: unknown) => onError(kind, error)),
       ),
     ),
@@ -157,49 +172,55 @@ export function openRegistry({ access, connectionId }: LiveCluster): RegistryRea
 }
 
 const readTopics: Reader = async ({ access, services, connectionId, context }, state, isSelected) => {
-  const allTopics = await services.topics.list({ connectionId, omitsOwners: true }, context)
+  const client = access.client(connectionId)
+  const { signal } = context
+  const [allTopics, hidden] = await Promise.all([
+    services.topics.list({ connectionId }, context),
+    client.findHidden(['topics'], signal),
+  ])
   const topics = allTopics.filter(({ name }) => isSelected(name))
   state.serviceTopics = allTopics.map(({ name }) => name).filter((name) => findOwnerByName(name) !== null)
-  const { counts, warnings } = await readReplicaCounts(access.client(connectionId), topics, context.signal)
-  state.warnings.push(...warnings)
-  state.hiddenTopics = explainCaveats(
-    await access.client(connectionId).findHidden(['topics'], context.signal),
-    'topics',
+  state.hiddenTopics = explainCaveats(hidden, 'topics')
+  const batches = Array.from({ length: Math.ceil(topics.length / MAX_TOPICS_PER_REQUEST) }, (_, index) =>
+    topics.slice(index * MAX_TOPICS_PER_REQUEST, (index + 1) * MAX_TOPICS_PER_REQUEST),
   )
-  for (let start = 0; start < topics.length; start += MAX_TOPICS_PER_REQUEST) {
-    const batch = new Map(
-      topics.slice(start, start + MAX_TOPICS_PER_REQUEST).map((topic) => [topic.name, topic]),
-    )
-    const results = await access.client(connectionId).admin.describeConfigs(
-      [...batch.keys()].map((name) => ({ type: 'topic', name, omitsDetails: true })),
-      { signal: context.signal },
-    )
-    for (const { name, error, configs } of results) {
-      if (error?.errorName === 'UNKNOWN_TOPIC_OR_PARTITION') continue
-      if (isRefusal(error)) {
-        state.refusedTopics.add(name)
-        continue
-      }
-      if (error)
-        throw new AppError('broker-error', `The configs of ${name} cannot be read. ${formatItemError(error)}`)
-      state.topic.set(name, {
-        partitionCount: batch.get(name)?.partitionCount ?? null,
-        replicationFactor: null,
-        ...counts.get(name),
-        configs: toTopicOverrides(configs),
-      })
-      for (const config of toConfigEntries(configs))
-        if (config.source === 'topic' && config.value === null)
-          state.leftOut.push(
-            `The config ${config.name} of ${name} is left out, because the cluster hides its value.`,
-          )
+  const [{ counts, warnings }, resultsByBatch] = await Promise.all([
+    readReplicaCounts(client, topics, signal),
+    inParallel(batches, MAX_PARALLEL_BATCHES, (batch) =>
+      client.admin.describeConfigs(
+        batch.map(({ name }) => ({ type: 'topic', name, omitsDetails: true })),
+        { signal },
+      ),
+    ),
+  ])
+  state.warnings.push(...warnings)
+  const partitionCounts = new Map(topics.map(({ name, partitionCount }) => [name, partitionCount]))
+  for (const { name, error, configs } of resultsByBatch.flat()) {
+    if (error?.errorName === 'UNKNOWN_TOPIC_OR_PARTITION') continue
+    if (isRefusal(error)) {
+      state.refusedTopics.add(name)
+      continue
     }
+    if (error)
+      throw new AppError('broker-error', `The configs of ${name} cannot be read. ${formatItemError(error)}`)
+    state.topic.set(name, {
+      partitionCount: partitionCounts.get(name) ?? null,
+      replicationFactor: null,
+      ...counts.get(name),
+      configs: toTopicOverrides(configs),
+    })
+    for (const config of toConfigEntries(configs))
+      if (config.source === 'topic' && config.value === null)
+        state.leftOut.push(
+          `The config ${config.name} of ${name} is left out, because the cluster hides its value.`,
+        )
   }
 }
 
 const readSchemas: Reader = async (cluster, state, isSelected) => {
   const { schemas, leftOut } = await readLiveSchemas(openRegistry(cluster), {
     isSelected,
+    omitsLeftOut: cluster.omitsLeftOut,
     signal: cluster.context.signal,
   })
   for (const [subject, schema] of schemas) state.schema.set(subject, schema)
@@ -227,28 +248,29 @@ async function unlessRefused<Value>(
   return null
 }
 
-async function listAcls({ services, connectionId, context }: LiveCluster, state: LiveState) {
+async function readAccess({ services, connectionId, context }: LiveCluster, state: LiveState) {
   const listing = await unlessRefused(state, 'ACLs', services.acls.list({ connectionId }, context))
   if (listing?.state === 'denied') throw new AppError('broker-error', ACLS_DENIED)
-  return listing ?? ({ state: 'no-authorizer' } as const)
+  const roles = listing?.state === 'listed' ? await services.roles.list({ connectionId }, context) : []
+  // Kafka also denies a topic that does not exist, so most such clusters have no roles. Changing one is refused later.
+  if (roles === null) state.warnings.push(ROLES_DENIED)
+  state.hasAuthorizer = listing?.state === 'listed'
+  return { listing: listing ?? ({ state: 'no-authorizer' } as const), roles: roles ?? [] }
 }
 
 const readUsers: Reader = async (cluster, state, isSelected) => {
   const { services, connectionId, context } = cluster
-  const [listedUsers, listing, listedQuotas] = await Promise.all([
+  const [listedUsers, { listing, roles }, listedQuotas] = await Promise.all([
     unlessRefused(state, 'passwords', services.users.list({ connectionId }, context)),
-    listAcls(cluster, state),
+    cluster.readAccess(),
     unlessRefused(state, 'quotas', services.quotas.list({ connectionId }, context)),
   ])
   const users = listedUsers ?? []
   const quotas = listedQuotas?.entities ?? []
   const caveats = [...(listedQuotas?.caveats ?? []), ...(listing.state === 'listed' ? listing.caveats : [])]
   state.leftOut.push(...caveats.map(({ message }) => message))
-  state.hasAuthorizer = listing.state === 'listed'
   state.acls = listing.state === 'listed' ? listing.acls : []
-  const roles = state.hasAuthorizer ? await services.roles.list({ connectionId }, context) : []
-  if (roles === null) state.warnings.push(ROLES_DENIED)
-  state.roles = roles ?? []
+  state.roles = roles
   const keysOfRoles = new Set(state.roles.flatMap(({ ownedKeys }) => ownedKeys))
   const plainAcls = state.acls.filter((acl) => !keysOfRoles.has(aclKey(acl)))
   const fitsUser = (acl: Acl) => acl.principal.startsWith('User:') && RESOURCE_TYPES.has(acl.resourceType)
@@ -273,19 +295,13 @@ const readUsers: Reader = async (cluster, state, isSelected) => {
 }
 
 const readRoles: Reader = async (cluster, state, isSelected) => {
-  const { services, connectionId, context } = cluster
-  const listing = await listAcls(cluster, state)
-  state.hasAuthorizer = listing.state !== 'no-authorizer'
+  const { listing, roles } = await cluster.readAccess()
   if (listing.state !== 'listed') return
-  const roles = await services.roles.list({ connectionId }, context)
-  // Kafka also denies a topic that does not exist, so most such clusters have no roles. Changing one is refused later.
-  if (roles === null) state.warnings.push(ROLES_DENIED)
-  else
-    for (const role of roles.filter(({ name }) => isSelected(name)))
-      state.role.set(role.name, {
-        definition: role.definition,
-        driftCount: countRoleDrift(role, { roles, acls: listing.acls }),
-      })
+  for (const role of roles.filter(({ name }) => isSelected(name)))
+    state.role.set(role.name, {
+      definition: role.definition,
+      driftCount: countRoleDrift(role, { roles, acls: listing.acls }),
+    })
 }
 
 /** Without a command topic there is no statement. It starts no server, unlike a request for the catalog. */
@@ -307,19 +323,21 @@ const readSql: Reader = async (cluster, state, isSelected) => {
 const readConnectors: Reader = async ({ access, connectionId, connectUrl, context }, state, isSelected) => {
   const connect = access.connect(connectionId)
   const rest = connect.open(connectUrl, context.signal)
-  const names = (await rest.request(z.array(z.string()), { path: 'connectors' })).filter(isSelected)
-  await inParallel(names, MAX_PARALLEL_REQUESTS, async (name) => {
-    const [values, status] = await Promise.all([rest.readConfig(name), rest.readStatus(name)])
-    if (values === null) return
-    for (const setting of await rest.listNullSettings(name))
+  const connectors = Object.entries(await rest.readAll()).filter(([name]) => isSelected(name))
+  await connect.loadTypes(
+    rest,
+    connectors.map(([, { info }]) => info?.config),
+  )
+  for (const [name, { info, status }] of connectors) {
+    if (info === undefined) continue
+    for (const setting of info.nullSettings)
       state.leftOut.push(`The setting ${setting} of ${name} is left out, because it is null.`)
-    const { name: _, ...config } = values
+    const { name: _, ...config } = info.config
     const reportedState = status?.connector.state
-    await connect.loadTypes(rest, [config])
     state.connector.set(name, {
       config: connect.mask(config),
       resolvedConfig: connect.resolve(config),
       state: reportedState === 'PAUSED' || reportedState === 'STOPPED' ? reportedState : 'RUNNING',
     })
-  })
+  }
 }

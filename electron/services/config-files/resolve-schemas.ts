@@ -1,8 +1,10 @@
 /** Asks the registry about the schemas of files, because only the registry knows whether two texts are the same schema. */
 import { haveSameFields } from '#broker/registry-client/open-fields'
+import { MAX_PARALLEL_SUBJECTS } from '#broker/registry-client/subject-batch'
 import { findVersion } from '#broker/registry-client/subject-versions'
 import type { SchemaReference } from '#contract/schemas'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
+import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { type ClusterState, type SchemaState, type SchemaStep, toVersionName } from './cluster-state.ts'
 import { sortByNeeds } from './diff-states.ts'
 import type { ConfigFiles } from './read-files.ts'
@@ -15,6 +17,16 @@ interface FileSchema extends SchemaState {
   readonly referencedAs?: number
 }
 
+/** What one schema adds to the plan. */
+interface Resolution {
+  readonly schemas: [string, SchemaState][]
+  readonly schemaSteps: [string, SchemaStep][]
+  /** The registry cannot check these subjects yet, because the plan adds a version that they reference. */
+  readonly uncheckedSubjects: string[]
+  readonly problems: string[]
+  readonly warnings: string[]
+}
+
 type Draft = Pick<SchemaState, 'type' | 'text'> & { readonly references: SchemaReference[] }
 
 /**
@@ -23,12 +35,29 @@ type Draft = Pick<SchemaState, 'type' | 'text'> & { readonly references: SchemaR
  */
 export async function resolveSchemas(cluster: LiveCluster, files: ConfigFiles, actual: ClusterState) {
   const resolver = new SchemaResolver(cluster, files, actual)
-  for (const [name, schema] of sortSchemas(files)) await resolver.resolve(name, schema)
-  return resolver.result
+  const whenResolved = new Map<string, Promise<Resolution>>()
+  // A schema waits only for schemas that have started before it, so a cycle of references cannot block.
+  const resolutions = await inParallel(
+    sortSchemas(files),
+    MAX_PARALLEL_SUBJECTS,
+    ([name, schema, neededNames]) => {
+      const needs = neededNames.flatMap((other) => whenResolved.get(other) ?? [])
+      const resolution = Promise.all(needs).then(() => resolver.resolve(name, schema))
+      whenResolved.set(name, resolution)
+      return resolution
+    },
+  )
+  return {
+    schemas: new Map(resolutions.flatMap(({ schemas }) => schemas)),
+    schemaSteps: resolutions.flatMap(({ schemaSteps }) => schemaSteps),
+    uncheckedSubjects: new Set(resolutions.flatMap(({ uncheckedSubjects }) => uncheckedSubjects)),
+    problems: resolutions.flatMap(({ problems }) => problems),
+    warnings: resolutions.flatMap(({ warnings }) => warnings),
+  }
 }
 
 /** Puts each schema after those that it references, and after the earlier versions of its subject. */
-function sortSchemas({ state, referencedVersions }: ConfigFiles): [string, FileSchema][] {
+function sortSchemas({ state, referencedVersions }: ConfigFiles) {
   const versions = referencedVersions.toSorted((a, b) => a.version - b.version)
   const schemas = new Map<string, FileSchema>([
     ...[...state.schema].map(([subject, schema]) => [subject, { ...schema, subject }] as const),
@@ -40,24 +69,17 @@ function sortSchemas({ state, referencedVersions }: ConfigFiles): [string, FileS
         ] as const,
     ),
   ])
-  return sortByNeeds(schemas, ({ subject, references, referencedAs = Number.POSITIVE_INFINITY }) => [
+  const listNeeds = ({ subject, references, referencedAs = Number.POSITIVE_INFINITY }: FileSchema) => [
     ...versions.filter((each) => each.subject === subject && each.version < referencedAs).map(toVersionName),
     ...references.map(({ subject: other, version = 0 }) => {
       const name = toVersionName({ subject: other, version })
       return schemas.has(name) ? name : other
     }),
-  ])
+  ]
+  return sortByNeeds(schemas, listNeeds).map(([name, schema]) => [name, schema, listNeeds(schema)] as const)
 }
 
 class SchemaResolver {
-  readonly result = {
-    schemas: new Map<string, SchemaState>(),
-    schemaSteps: new Array<[string, SchemaStep]>(),
-    /** The registry cannot check these subjects yet, because the plan adds a version that they reference. */
-    uncheckedSubjects: new Set<string>(),
-    problems: new Array<string>(),
-    warnings: new Array<string>(),
-  }
   readonly #cluster: LiveCluster
   readonly #files: ConfigFiles
   readonly #actual: ClusterState['schema']
@@ -65,6 +87,8 @@ class SchemaResolver {
   readonly #versions = new Map<string, { readonly version: number; readonly isPlanned: boolean }>()
   /** For each subject, the referenced versions that the plan adds. */
   readonly #added = new Map<string, { readonly version: number; readonly content: string }[]>()
+  /** Many schemas can reference the same subject. */
+  readonly #versionNumbers = new Map<string, Promise<readonly number[]>>()
 
   constructor(cluster: LiveCluster, files: ConfigFiles, actual: ClusterState) {
     this.#cluster = cluster
@@ -72,14 +96,20 @@ class SchemaResolver {
     this.#actual = actual.schema
   }
 
-  async resolve(name: string, schema: FileSchema): Promise<void> {
+  async resolve(name: string, schema: FileSchema): Promise<Resolution> {
+    const result = { schemas: [], schemaSteps: [], uncheckedSubjects: [], problems: [], warnings: [] }
+    await this.#resolveInto(result, name, schema)
+    return result
+  }
+
+  async #resolveInto(result: Resolution, name: string, schema: FileSchema): Promise<void> {
     const { connectionId, context, services } = this.#cluster
-    const { problems, warnings, uncheckedSubjects } = this.result
+    const { problems, warnings, uncheckedSubjects } = result
     const { subject, referencedAs } = schema
     const place = this.#files.locate('schema', name, ['schema'])
-    const { references, isChecked } = await this.#resolveReferences(schema, place)
+    const { references, isChecked } = await this.#resolveReferences(result, schema, place)
     if (references.length < schema.references.length) return
-    if (!isChecked) uncheckedSubjects.add(subject)
+    if (!isChecked) uncheckedSubjects.push(subject)
     const current = this.#actual.get(subject)
     const draft = { type: schema.type, text: schema.text, references }
     if (isChecked && current?.text !== schema.text) {
@@ -102,7 +132,7 @@ class SchemaResolver {
     if (referencedAs !== undefined) {
       if (match !== null || twin !== undefined) return
       this.#added.set(subject, [...added, { version, content }])
-      return this.#addReferenced({ ...schema, ...draft, referencedAs }, place)
+      return this.#addReferenced(result, { ...schema, ...draft, referencedAs }, place)
     }
     if (match !== null && added.length > 0)
       problems.push(
@@ -114,8 +144,8 @@ class SchemaResolver {
       )
     const { compatibility, settings } = schema
     const state = { ...draft, attachments, ...(match === null ? {} : current), compatibility, settings }
-    this.result.schemas.set(subject, state)
-    this.result.schemaSteps.push([subject, state])
+    result.schemas.push([subject, state])
+    result.schemaSteps.push([subject, state])
   }
 
   get #registry(): RegistryReader {
@@ -124,10 +154,14 @@ class SchemaResolver {
 
   async #readLatest(subject: string, withDeleted: boolean): Promise<number | undefined> {
     const { signal } = this.#cluster.context
-    return (await this.#registry.versionNumbers(subject, { withDeleted, signal })).at(-1)
+    const key = `${withDeleted} ${subject}`
+    const numbers =
+      this.#versionNumbers.get(key) ?? this.#registry.versionNumbers(subject, { withDeleted, signal })
+    this.#versionNumbers.set(key, numbers)
+    return (await numbers).at(-1)
   }
 
-  async #resolveReferences(schema: FileSchema, place: string | null) {
+  async #resolveReferences(result: Resolution, schema: FileSchema, place: string | null) {
     const references: SchemaReference[] = []
     let isChecked = true
     for (const reference of schema.references) {
@@ -137,7 +171,7 @@ class SchemaResolver {
       )
       const version = ofFiles?.version ?? number ?? (await this.#readLatest(subject, false))
       if (version === undefined)
-        this.result.problems.push(`${place}: The referenced subject ${subject} does not exist.`)
+        result.problems.push(`${place}: The referenced subject ${subject} does not exist.`)
       else references.push({ ...reference, version })
       const known = ofFiles ?? this.#versions.get(subject)
       if (known?.isPlanned && known.version === version) isChecked = false
@@ -169,7 +203,11 @@ class SchemaResolver {
    * The versions in the files need not be compatible with each other: the source can have had others between them, or another
    * level. So a new subject has no level until its last version is added. One that exists keeps its protection.
    */
-  #addReferenced(schema: FileSchema & { readonly referencedAs: number }, place: string | null): void {
+  #addReferenced(
+    result: Resolution,
+    schema: FileSchema & { readonly referencedAs: number },
+    place: string | null,
+  ): void {
     const { subject, referencedAs } = schema
     const { state, referencedVersions } = this.#files
     const current = this.#actual.get(subject)
@@ -178,12 +216,12 @@ class SchemaResolver {
       latest !== undefined ||
       referencedVersions.some((each) => each.subject === subject && each.version > referencedAs)
     if (current !== undefined && latest === undefined)
-      this.result.warnings.push(
+      result.warnings.push(
         `${place}: ${subject} lacks this version, which a reference needs. It becomes the latest.`,
       )
     const compatibility = latest === undefined ? (current?.compatibility ?? null) : latest.compatibility
     const isRelaxed = current === undefined && hasLater && compatibility !== 'NONE'
-    this.result.schemaSteps.push([
+    result.schemaSteps.push([
       subject,
       { ...schema, compatibility: isRelaxed ? 'NONE' : compatibility, hasTemporaryLevel: isRelaxed },
     ])

@@ -19,6 +19,8 @@ export interface ResolvedSchema {
  */
 const resolvedSchemas = new WeakMap<object, ResolvedSchema>()
 
+type ReferenceReader = Pick<RegistryReader, 'references'>
+
 type SchemaSource = Pick<SchemaText, 'type' | 'text'> & {
   readonly references: Readonly<SchemaText['references']>
 }
@@ -35,7 +37,7 @@ export function toVersionKey({ subject, version }: Pick<SchemaReference, 'subjec
  * reference, or `invalid-input` for an invalid schema; any error of a registry request.
  */
 export async function parseSchema(
-  reader: RegistryReader,
+  reader: ReferenceReader,
   schema: SchemaSource,
   pending: PendingSchemas = new Map(),
 ): Promise<ResolvedSchema> {
@@ -55,19 +57,19 @@ export async function parseSchema(
 
 /** Returns the referenced schemas in dependency order. As in the registry, the first schema with a name is used. */
 async function loadReferences(
-  { client }: RegistryReader,
+  reader: ReferenceReader,
   references: readonly SchemaReference[],
   pending: PendingSchemas,
 ): Promise<readonly ReferencedSchema[]> {
   if (!references.some((reference) => pending.has(toVersionKey(reference))))
-    return client.references(references)
+    return reader.references(references)
   const loaded: ReferencedSchema[] = []
   const names = new Set<string>()
   const load = async (reference: SchemaReference): Promise<void> => {
     if (names.has(reference.name)) return
     const schema = pending.get(toVersionKey(reference))
     if (schema === undefined) {
-      for (const each of await client.references([reference])) {
+      for (const each of await reader.references([reference])) {
         if (!names.has(each.name)) loaded.push(each)
         names.add(each.name)
       }

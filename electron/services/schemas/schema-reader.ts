@@ -4,6 +4,7 @@ import { distance as editDistance } from 'fastest-levenshtein'
 import { type KafkaClient, systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
 import { groupBy } from '#broker/base/group-by'
+import { askVerdict } from '#broker/registry-client/ask-verdict'
 import { listSubjects } from '#broker/registry-client/list-subjects'
 import {
   DEFAULT_CONTEXT,
@@ -32,7 +33,7 @@ import { measureDraftImpact, readSampleValues } from './read-records.ts'
 import { createReaderCache } from './reader-cache.ts'
 import type { SchemaCall, schemasContract } from './schemas-contract.ts'
 import { searchSubjects } from './search-subjects.ts'
-import { readDetails } from './subject-details.ts'
+import { readDetails, readSummaries } from './subject-details.ts'
 import { createSubjectTopicLookup, findSubjectTopics } from './subject-topics.ts'
 import { readUsage } from './subject-usage.ts'
 
@@ -46,16 +47,19 @@ export function createSchemaReader(clientFor: (address: ClusterAddress) => Kafka
   const readerFor = createReaderCache()
   const decodersFor = createSchemaCache(systemRuntime.clock)
   return {
-    details: async ({ input, ...address }, { signal }) => {
+    summaries: async ({ input, ...address }, { signal }) =>
+      readSummaries(input.subjects, { ...input, reader: readerFor(address), signal }),
+    details: async ({ input: { subjects }, ...address }, { signal }) => {
       const reader = readerFor(address)
-      const getTopicsOfSubject =
+      const [rows, getTopicsOfSubject] = await Promise.all([
+        readDetails(subjects, { reader, signal }),
         address.bootstrapServers.length === 0
-          ? () => []
-          : await createSubjectTopicLookup(clientFor(address), input.subjects, signal)
-      return readDetails(input.subjects, { reader, getTopicsOfSubject, signal })
+          ? null
+          : createSubjectTopicLookup(clientFor(address), subjects, signal),
+      ])
+      return rows.map((row) => ({ ...row, topics: [...(getTopicsOfSubject?.(row.subject) ?? [])] }))
     },
-    versions: async ({ input, ...address }, { signal }) =>
-      readVersions(readerFor(address), input.subject, signal),
+    versions: async ({ input, ...address }, { signal }) => readVersions(readerFor(address), input, signal),
     compare: async ({ input, ...address }) => {
       const reader = readerFor(address)
       const read = async (version: number) =>
@@ -117,15 +121,23 @@ export function createSchemaReader(clientFor: (address: ClusterAddress) => Kafka
   }
 }
 
-async function readVersions(reader: RegistryReader, subject: string, signal: AbortSignal) {
+async function readVersions(
+  reader: RegistryReader,
+  { subject, only }: SchemaCall<'versions'>['input'],
+  signal: AbortSignal,
+) {
   const [activeVersionNumbers, allVersionNumbers] = await Promise.all([
     reader.versionNumbers(subject, { withDeleted: false, signal }),
     reader.versionNumbers(subject, { withDeleted: true, signal }),
   ])
   if (allVersionNumbers.length === 0)
     throw new AppError('not-found', `The subject ${subject} does not exist.`)
-  await reader.revalidate(subject, allVersionNumbers)
-  const versions = await reader.versions(subject, allVersionNumbers.toReversed())
+  const numbers =
+    only === undefined
+      ? allVersionNumbers
+      : activeVersionNumbers.filter((number) => only === 'latest' || number === only).slice(-1)
+  await reader.revalidate(subject, numbers)
+  const versions = await reader.versions(subject, numbers.toReversed())
   return versions.map(({ references, guid: _guid, attachments: _attachments, ...version }) => ({
     ...version,
     references: toDraftReferences(subject, references),
@@ -171,7 +183,10 @@ async function checkDraft(
   }: Omit<SchemaCall<'check'>['input'], 'connectionId'>,
   { pending, signal }: { readonly pending: PendingSchemas; readonly signal: AbortSignal },
 ): Promise<DraftCheckResult> {
-  const versionNumbers = await reader.versionNumbers(subject, { withDeleted: false, signal })
+  const [versionNumbers, { level }] = await Promise.all([
+    reader.versionNumbers(subject, { withDeleted: false, signal }),
+    reader.level(subject, { signal }),
+  ])
   await reader.revalidate(subject, versionNumbers)
   const registeredVersions = await reader.versions(subject, versionNumbers)
   const versions = await parseVersions(reader, registeredVersions)
@@ -207,16 +222,11 @@ async function checkDraft(
   const sameAsVersion = findEqualVersion('canonicalKey') ?? null
   const respelledVersion = sameAsVersion === null ? findEqualVersion('normalizedKey') : undefined
   const latest = versions.at(-1)
-  // The registry cannot read a schema before it has all versions that the schema references.
-  const { level, verdict } = qualifiedSource.references.some((reference) =>
-    pending.has(toVersionKey(reference)),
-  )
-    ? {
-        ...(await reader.level(subject, { globalLevel: await reader.globalLevel(signal), signal })),
-        verdict: null,
-      }
-    : await reader.judge(subject, source, signal)
   const comparison = compareVersions(latest, draft)
+  // The registry cannot read a schema before it has all versions that the schema references.
+  const verdict = qualifiedSource.references.some((reference) => pending.has(toVersionKey(reference)))
+    ? null
+    : await askVerdict(reader.client, { subject, schema: source, level, versions: versionNumbers, signal })
   return {
     type: 'valid',
     level,

@@ -18,10 +18,12 @@ export interface SchemaCall<Name extends Method> extends ClusterAddress {
 }
 
 const inputSchemaFor = <Name extends Method>(_name: Name) => z.custom<SchemaCall<Name>>()
-const { details, search, versions, compare, usage, check, checkFiles, impact, inferSchema } = schemas
+const { summaries, details, search, versions, compare, usage, check, checkFiles, impact, inferSchema } =
+  schemas
 
 export const schemasContract = {
   schemas: {
+    summaries: query({ ...summaries, input: inputSchemaFor('summaries') }),
     details: query({ ...details, input: inputSchemaFor('details') }),
     search: query({ ...search, input: inputSchemaFor('search') }),
     versions: query({ ...versions, input: inputSchemaFor('versions') }),

@@ -54,6 +54,8 @@ export function createSchemasService(
       }).catch((cause: unknown) => {
         throw cause instanceof ServiceError ? new AppError('invalid-input', cause.message, { cause }) : cause
       }),
+    summaries: async (input, context) =>
+      (await getWorkerClient()).summaries(withConnectionSettings(input), context),
     details: async (input, context) =>
       (await getWorkerClient()).details(withConnectionSettings(input), context),
     search: async (input, context) =>

@@ -1,93 +1,139 @@
 /** Reads the rows of the subject list. If a subject cannot be read, its row contains the error. */
 import { describeError } from '#broker/base/logger'
-import type { RegisteredVersion } from '#broker/registry-client/whole-schema'
+import { nullIfStatus } from '#broker/http/service-error'
+import type { SubjectVersion } from '#broker/registry-client/list-schemas'
+import { listSubjects } from '#broker/registry-client/list-subjects'
+import { MAX_PARALLEL_SUBJECTS, SubjectBatch } from '#broker/registry-client/subject-batch'
 import { AppError } from '#contract/errors'
-import type { SubjectDetails } from '#contract/schemas'
+import type { SubjectDetails, SubjectSummary } from '#contract/schemas'
 import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
-import { parseSchema } from './parse-schema.ts'
+import { parseSchema, toVersionKey } from './parse-schema.ts'
 
-/** Maximum number of subjects that are read in parallel. Each subject needs up to 3 parallel requests. */
-const MAX_PARALLEL_SUBJECTS = 8
+/** The rows of one screen are refreshed often, so they are read singly instead of with the whole registry. */
+const MAX_VISIBLE_ROWS = 100
 
-export interface DetailsContext {
+interface ReadContext {
   readonly reader: RegistryReader
-  /** Returns the topics of a subject. */
-  readonly getTopicsOfSubject: (subject: string) => readonly string[]
   readonly signal: AbortSignal
 }
 
-/**
- * Reads the details of each subject. @throws AppError with code `not-connected` or `timeout` if the registry does not
- * respond.
- */
-export async function readDetails(
-  subjects: readonly string[],
-  context: DetailsContext,
-): Promise<SubjectDetails[]> {
-  const defaultLevel = await context.reader.globalLevel(context.signal)
-  return inParallel(subjects, MAX_PARALLEL_SUBJECTS, async (subject) => {
-    const defaultDetails: SubjectDetails = {
-      subject,
-      type: 'AVRO',
-      latestVersion: 0,
-      latestId: 0,
-      versionCount: 0,
-      compatibility: defaultLevel,
-      isCompatibilityInherited: true,
-      topics: [...context.getTopicsOfSubject(subject)],
-      referencedByCount: 0,
-      isDeleted: false,
-      error: null,
-    }
-    try {
-      return await readSubject(defaultDetails, context)
-    } catch (error) {
-      if (context.signal.aborted || isUnreachable(error)) throw error
-      return { ...defaultDetails, error: describeError(error) }
-    }
-  })
+interface SummaryParts {
+  readonly withVersionCount: boolean
+  readonly withCompatibility: boolean
 }
 
-async function readSubject(
-  defaultDetails: SubjectDetails,
-  { reader, signal }: DetailsContext,
-): Promise<SubjectDetails> {
-  const { subject } = defaultDetails
-  const [activeVersionNumbers, { level, isInherited }] = await Promise.all([
-    reader.versionNumbers(subject, { withDeleted: false, signal }),
-    reader.level(subject, { signal, globalLevel: defaultDetails.compatibility }),
-  ])
-  const isDeleted = activeVersionNumbers.length === 0
-  const versionNumbers = isDeleted
-    ? await reader.versionNumbers(subject, { withDeleted: true, signal })
-    : activeVersionNumbers
-  const latestVersionNumber = versionNumbers.at(-1)
-  if (latestVersionNumber === undefined)
-    throw new AppError('not-found', `The subject ${subject} does not exist.`)
-  await reader.revalidate(subject, [latestVersionNumber])
-  const [latest, referencingIds] = await Promise.all([
-    reader.version(subject, latestVersionNumber),
-    reader.referencingIds(subject, latestVersionNumber, signal),
-  ])
-  return {
-    ...defaultDetails,
-    type: latest.type,
-    latestVersion: latest.version,
-    latestId: latest.id,
-    versionCount: versionNumbers.length,
-    compatibility: level,
-    isCompatibilityInherited: isInherited,
-    referencedByCount: referencingIds.length,
-    isDeleted,
-    error: await findSchemaError(reader, latest),
+/** @throws AppError with code `not-connected` or `timeout` if the registry does not respond. */
+export function readSummaries(
+  subjects: readonly string[],
+  context: ReadContext & SummaryParts,
+): Promise<SubjectSummary[]> {
+  const { reader, withVersionCount, signal } = context
+  const batch = new SubjectBatch(reader.client, { subjects, latestOnly: !withVersionCount, signal })
+  return readRows(subjects, { ...context, batch }, async (summary) => summary)
+}
+
+/** @throws AppError with code `not-connected` or `timeout` if the registry does not respond. */
+export async function readDetails(
+  subjects: readonly string[],
+  context: ReadContext,
+): Promise<Omit<SubjectDetails, 'topics'>[]> {
+  const { reader, signal } = context
+  // Any subject of the registry can reference these.
+  const listing =
+    subjects.length > MAX_VISIBLE_ROWS
+      ? await nullIfStatus([403], listSubjects(reader.client, { withDeleted: false, signal }))
+      : null
+  const batch = new SubjectBatch(reader.client, { subjects: listing?.names ?? [], latestOnly: false, signal })
+  const idsByVersion = listing?.gap === null ? await findReferencingIds(batch, listing.names) : null
+  const countReferrers = async ({ subject, latestVersion: version }: SubjectSummary) =>
+    idsByVersion === null
+      ? (await reader.referencingIds(subject, version, signal)).length
+      : (idsByVersion.get(toVersionKey({ subject, version }))?.size ?? 0)
+  const parts = { withVersionCount: true, withCompatibility: true }
+  return readRows(subjects, { ...context, ...parts, batch }, async (summary) => ({
+    ...summary,
+    versionCount: summary.versionCount ?? 0,
+    referencedByCount: summary.latestVersion === 0 ? 0 : await countReferrers(summary),
+  }))
+}
+
+/** Returns the ids of the schemas that reference each version, or null if the registry does not list all schemas. */
+async function findReferencingIds(batch: SubjectBatch, subjects: readonly string[]) {
+  const listedVersions = await batch.listVersions()
+  if (!subjects.every((subject) => listedVersions.has(subject))) return null
+  const idsByVersion = new Map<string, Set<number>>()
+  for (const { id, references } of [...listedVersions.values()].flat())
+    for (const key of references.map(toVersionKey))
+      idsByVersion.set(key, (idsByVersion.get(key) ?? new Set<number>()).add(id))
+  return idsByVersion
+}
+
+async function readRows<Row>(
+  subjects: readonly string[],
+  context: ReadContext & SummaryParts & { readonly batch: SubjectBatch },
+  toRow: (summary: SubjectSummary) => Promise<Row>,
+): Promise<Row[]> {
+  const { reader, batch, withCompatibility, withVersionCount, signal } = context
+  const globalLevel = withCompatibility ? reader.globalLevel(signal) : Promise.resolve(null)
+  const readRow = async (subject: string) => {
+    try {
+      const [{ latest, versionCount, isDeleted }, { level, isInherited }] = await Promise.all([
+        readLatest(subject, context),
+        withCompatibility
+          ? reader.level(subject, { globalLevel, batch, signal })
+          : { level: null, isInherited: true },
+      ])
+      return await toRow({
+        subject,
+        type: latest.type,
+        latestVersion: latest.version,
+        latestId: latest.id,
+        versionCount,
+        compatibility: level,
+        isCompatibilityInherited: isInherited,
+        isDeleted,
+        error: await findSchemaError(batch, latest),
+      })
+    } catch (error) {
+      if (signal.aborted || isUnreachable(error)) throw error
+      return toRow({
+        subject,
+        type: 'AVRO',
+        latestVersion: 0,
+        latestId: 0,
+        versionCount: withVersionCount ? 0 : null,
+        compatibility: await globalLevel,
+        isCompatibilityInherited: true,
+        isDeleted: false,
+        error: describeError(error),
+      })
+    }
   }
+  const [rows] = await Promise.all([inParallel(subjects, MAX_PARALLEL_SUBJECTS, readRow), globalLevel])
+  return rows
+}
+
+async function readLatest(
+  subject: string,
+  { reader, batch, withVersionCount, signal }: ReadContext & SummaryParts & { readonly batch: SubjectBatch },
+) {
+  const latest = await batch.latest(subject)
+  if (latest !== null) {
+    const versionCount = withVersionCount ? (await batch.versionNumbers(subject)).length : null
+    return { latest, versionCount, isDeleted: false }
+  }
+  const deletedNumbers = await reader.versionNumbers(subject, { withDeleted: true, signal })
+  const number = deletedNumbers.at(-1)
+  if (number === undefined) throw new AppError('not-found', `The subject ${subject} does not exist.`)
+  const versionCount = withVersionCount ? deletedNumbers.length : null
+  return { latest: await batch.version(subject, number), versionCount, isDeleted: true }
 }
 
 /** Returns the reason why a schema or its references cannot be read, or null. */
-async function findSchemaError(reader: RegistryReader, version: RegisteredVersion): Promise<string | null> {
+async function findSchemaError(batch: SubjectBatch, version: SubjectVersion): Promise<string | null> {
   try {
-    await parseSchema(reader, version)
+    await parseSchema(batch, version)
     return null
   } catch (error) {
     if (isUnreachable(error)) throw error

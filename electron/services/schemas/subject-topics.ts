@@ -41,15 +41,23 @@ export async function findSubjectTopics(
     reader,
     signal,
   }: { readonly client: KafkaClient; readonly reader: RegistryReader; readonly signal: AbortSignal },
+  knownVersionNumbers?: readonly number[],
 ): Promise<SubjectTopics> {
-  const versionNumbers = await reader.versionNumbers(subject, { withDeleted: true, signal })
-  await reader.revalidate(subject, versionNumbers)
+  const readVersions = async () => {
+    const numbers =
+      knownVersionNumbers ?? (await reader.versionNumbers(subject, { withDeleted: true, signal }))
+    await reader.revalidate(subject, numbers)
+    return reader.versions(subject, numbers)
+  }
+  const [versions, getTopicsOfSubject] = await Promise.all([
+    readVersions(),
+    createSubjectTopicLookup(client, [subject], signal),
+  ])
   const versionsByIdOrGuid = new Map<SchemaIdOrGuid, number>()
-  for (const { id, guid, version } of await reader.versions(subject, versionNumbers))
-    versionsByIdOrGuid.set(id, version).set(guid ?? id, version)
+  for (const { id, guid, version } of versions) versionsByIdOrGuid.set(id, version).set(guid ?? id, version)
   const part = subject.endsWith('-key') ? 'key' : subject.endsWith('-value') ? 'value' : null
-  const topicsInName = (await createSubjectTopicLookup(client, [subject], signal))(subject)
-  if (topicsInName.length > 0 || part !== null || versionNumbers.length === 0)
+  const topicsInName = getTopicsOfSubject(subject)
+  if (topicsInName.length > 0 || part !== null || versions.length === 0)
     return { topics: topicsInName, part, versionsByIdOrGuid }
   const topics = (await getSampledTopics(client))
     .filter(({ schemaIdsAndGuids }) => schemaIdsAndGuids.some((key) => versionsByIdOrGuid.has(key)))

@@ -29,12 +29,12 @@ export async function readUsage(subject: string, options: UsageOptions): Promise
   ])
   const latestVersion = activeVersions.at(-1) ?? allVersions.at(-1)
   if (latestVersion === undefined) throw new AppError('not-found', `The subject ${subject} does not exist.`)
-  await reader.revalidate(subject, [latestVersion])
-  const [{ references }, referencedBy, subjectTopics] = await Promise.all([
-    reader.version(subject, latestVersion),
+  const [referencedBy, subjectTopics] = await Promise.all([
     readReferencedBy(reader, { subject, versions: activeVersions, signal }),
-    findSubjectTopics(subject, options),
+    findSubjectTopics(subject, options, allVersions),
   ])
+  // The search for the topics has revalidated the cached versions.
+  const { references } = await reader.version(subject, latestVersion)
   const { value: groups, caveats } = await readLaggingGroups({ ...options, ...subjectTopics })
   return {
     references: [...references],

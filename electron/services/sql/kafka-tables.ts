@@ -308,24 +308,38 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       compatibility: 'VARCHAR',
       error: 'VARCHAR',
     },
-    readRows: async ({ services, connectionId, signal, addCaveat }) => {
+    readRows: async ({ services, connectionId, signal, addCaveat, needs, valuesOf }) => {
       const listing = await services.schemas.list({ connectionId, withDeleted: false }, { signal })
       listing.caveats.forEach(addCaveat)
-      return readRowsInBatches(listing.subjects, async (subjects) => {
-        const details = await services.schemas.details({ connectionId, subjects }, { signal })
-        for (const { subject, error } of details)
-          if (error !== null)
-            addCaveat(incomplete('unreadable', `${subject}: ${error}`, { subject: 'subjects' }))
-        return details.map((entry) => [
-          entry.subject,
-          entry.type,
-          entry.latestVersion,
-          entry.latestId,
-          entry.versionCount,
-          entry.compatibility,
-          entry.error,
-        ])
-      })
+      const names = valuesOf('subject')
+      const subjects = listing.subjects.filter((subject) => names?.includes(subject) ?? true)
+      if (!['type', 'latest_version', 'latest_id', 'versions', 'compatibility', 'error'].some(needs))
+        return subjects.map((subject) => [subject, null, null, null, null, null, null])
+      const summaries = await services.schemas.summaries(
+        {
+          connectionId,
+          subjects,
+          withVersionCount: needs('versions'),
+          withCompatibility: needs('compatibility'),
+        },
+        { signal },
+      )
+      for (const { subject, error } of summaries)
+        if (error !== null)
+          addCaveat(incomplete('unreadable', `${subject}: ${error}`, { subject: 'subjects' }))
+      return summaries.map((entry) =>
+        entry.latestVersion === 0
+          ? [entry.subject, null, null, null, null, null, entry.error]
+          : [
+              entry.subject,
+              entry.type,
+              entry.latestVersion,
+              entry.latestId,
+              entry.versionCount,
+              entry.compatibility,
+              entry.error,
+            ],
+      )
     },
   },
 ]

@@ -30,8 +30,8 @@ export const subjectColumns: readonly Column<SubjectRow>[] = [
     header: 'Type',
     width: 76,
     priority: 3,
-    sortBy: ({ details }) => details?.type ?? null,
-    cell: (row) => <DetailsCell row={row}>{({ type }) => TYPE_LABELS[type]}</DetailsCell>,
+    sortBy: ({ summary }) => summary?.type ?? null,
+    cell: (row) => <LoadedCell value={row.summary}>{({ type }) => TYPE_LABELS[type]}</LoadedCell>,
   },
   {
     id: 'versions',
@@ -39,8 +39,12 @@ export const subjectColumns: readonly Column<SubjectRow>[] = [
     width: 76,
     priority: 2,
     isNumeric: true,
-    sortBy: ({ details }) => details?.versionCount ?? null,
-    cell: (row) => <DetailsCell row={row}>{({ versionCount }) => formatInteger(versionCount)}</DetailsCell>,
+    sortBy: ({ summary }) => summary?.versionCount ?? null,
+    cell: (row) => (
+      <LoadedCell value={row.summary}>
+        {({ versionCount }) => (versionCount === null ? <MissingValue /> : formatInteger(versionCount))}
+      </LoadedCell>
+    ),
   },
   {
     id: 'compatibility',
@@ -50,7 +54,7 @@ export const subjectColumns: readonly Column<SubjectRow>[] = [
     priority: 1,
     sortBy: ({ details }) => details?.compatibility ?? null,
     cell: (row) => (
-      <DetailsCell row={row}>{(details) => <CompatibilityCell details={details} />}</DetailsCell>
+      <LoadedCell value={row.details}>{(details) => <CompatibilityCell details={details} />}</LoadedCell>
     ),
   },
   {
@@ -62,7 +66,9 @@ export const subjectColumns: readonly Column<SubjectRow>[] = [
     besideName: 28,
     nameOf: ({ details }) => details?.topics[0],
     sortBy: ({ details }) => details?.topics[0] ?? null,
-    cell: (row) => <DetailsCell row={row}>{(details) => <UsageCell details={details} />}</DetailsCell>,
+    cell: (row) => (
+      <LoadedCell value={row.details}>{(details) => <UsageCell details={details} />}</LoadedCell>
+    ),
   },
   {
     id: 'id',
@@ -70,21 +76,20 @@ export const subjectColumns: readonly Column<SubjectRow>[] = [
     hint: 'Schema id of the latest version',
     width: 72,
     isNumeric: true,
-    sortBy: ({ details }) => details?.latestId ?? null,
+    sortBy: ({ summary }) => summary?.latestId ?? null,
     cell: (row) => (
-      <DetailsCell row={row}>
+      <LoadedCell value={row.summary}>
         {({ latestId }) => (latestId > 0 ? <span className="mono">{latestId}</span> : <MissingValue />)}
-      </DetailsCell>
+      </LoadedCell>
     ),
   },
 ]
 
-function DetailsCell(props: {
-  readonly row: SubjectRow
-  readonly children: (details: SubjectDetails) => ReactNode
+function LoadedCell<Value>(props: {
+  readonly value: Value | undefined
+  readonly children: (value: Value) => ReactNode
 }) {
-  const { details } = props.row
-  return details === undefined ? <Skeleton width={48} height={8} /> : props.children(details)
+  return props.value === undefined ? <Skeleton width={48} height={8} /> : props.children(props.value)
 }
 
 /** The effective compatibility level, or the reason why the subject cannot be read. */

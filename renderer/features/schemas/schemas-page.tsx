@@ -66,6 +66,7 @@ export function SchemasPage() {
   const { rows, counts, stats, isSearching, searchError } = useSubjectRows({
     subjects,
     visibleNames,
+    selectedNames: selected,
     filter,
     sort: preferences.sort,
   })

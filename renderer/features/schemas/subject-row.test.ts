@@ -4,7 +4,8 @@ import { countSubjectsByType, filterSubjectRows, type SubjectRow } from './subje
 
 const row = (subject: string, type: SubjectDetails['type'], error: string | null = null): SubjectRow => ({
   subject,
-  details: {
+  details: undefined,
+  summary: {
     subject,
     type,
     latestVersion: 2,
@@ -12,8 +13,6 @@ const row = (subject: string, type: SubjectDetails['type'], error: string | null
     versionCount: 2,
     compatibility: 'BACKWARD',
     isCompatibilityInherited: true,
-    topics: [],
-    referencedByCount: 0,
     isDeleted: false,
     error,
   },
@@ -50,7 +49,9 @@ describe('countSubjectsByType', () => {
     })
   })
 
-  it('returns null until the details of all subjects are loaded', () => {
-    expect(countSubjectsByType([...rows, { subject: 'late-value', details: undefined }])).toBeNull()
+  it('returns null until the summaries of all subjects are loaded', () => {
+    expect(
+      countSubjectsByType([...rows, { subject: 'late-value', details: undefined, summary: undefined }]),
+    ).toBeNull()
   })
 })

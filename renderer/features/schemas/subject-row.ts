@@ -1,9 +1,11 @@
 import { matchesFilter } from '#contract/logic/text/list-filter'
-import type { SchemaType, SubjectDetails } from '#contract/schemas'
+import type { SchemaType, SubjectDetails, SubjectSummary } from '#contract/schemas'
 
-/** A row of the subject list. `details` is undefined until it has loaded. */
+/** A row of the subject list. `summary` and `details` are undefined until they have loaded. */
 export interface SubjectRow {
   readonly subject: string
+  /** Loaded for every subject if a filter, a count or the sort order needs it. */
+  readonly summary: SubjectSummary | undefined
   readonly details: SubjectDetails | undefined
   /** The field name or schema id that matched the filter text. */
   readonly match?: string
@@ -29,7 +31,7 @@ export function filterSubjectRows(
   const words = text.toLowerCase().split(/\s+/)
   const matchBySubject = new Map(matches.map(({ subject, match }) => [subject, match]))
   return rows.flatMap((row) => {
-    if (type !== null && row.details?.type !== type) return []
+    if (type !== null && row.summary?.type !== type) return []
     if (words.every((word) => matchesFilter(row.subject, word))) return [row]
     const match = matchBySubject.get(row.subject)
     return match === undefined ? [] : [{ ...row, match }]
@@ -43,16 +45,16 @@ export interface TypeCounts {
   readonly errorCount: number
 }
 
-/** Counts the subjects of each schema type, and their versions. Returns null until all subject details are loaded. */
+/** Counts the subjects of each schema type, and their versions. Returns null until the summaries of all subjects are loaded. */
 export function countSubjectsByType(rows: readonly SubjectRow[]): TypeCounts | null {
   const types = { AVRO: 0, JSON: 0, PROTOBUF: 0 }
   let versionCount = 0
   let errorCount = 0
-  for (const { details } of rows) {
-    if (details === undefined) return null
-    types[details.type]++
-    versionCount += details.versionCount
-    if (details.error !== null) errorCount++
+  for (const { summary } of rows) {
+    if (summary === undefined || summary.versionCount === null) return null
+    types[summary.type]++
+    versionCount += summary.versionCount
+    if (summary.error !== null) errorCount++
   }
   return { types, versionCount, errorCount }
 }

@@ -11,7 +11,7 @@ import { readBrokerConfigs } from '../read-broker-configs.ts'
 import type { LiveCluster } from '../read-live-state.ts'
 import { compareSettings } from './compare-settings.ts'
 import { listDifferences } from './list-differences.ts'
-import { readBoth, type Sides } from './read-both.ts'
+import { readBoth, readMetadata, type Sides } from './read-both.ts'
 import { splitDifference } from './split-difference.ts'
 import { translateSchemas } from './translate-schemas.ts'
 
@@ -22,7 +22,16 @@ export async function compareClusters(
     ignoresRemovals,
   }: { readonly scopes: readonly ObjectScope[]; readonly ignoresRemovals?: boolean | undefined },
 ) {
-  const { source, target, caveats } = await readBoth(clusters, scopes)
+  const [{ source, target, caveats }, settings] = await Promise.all([
+    readBoth(clusters, scopes),
+    // If a cluster is away, the error of `readMetadata` names it.
+    scopes.length > 0
+      ? { differences: [], caveats: [] }
+      : compareSettings(clusters).catch(async (error: unknown) => {
+          await Promise.all([clusters.source, clusters.target].map(readMetadata))
+          throw error
+        }),
+  ])
   const { schemas, obstacles, ...translation } = await translateSchemas(clusters, { source, target })
   caveats.push(...translation.notes.map((note) => advice(note)))
   const rows = listDifferences({ source: { ...source, schema: schemas }, target }).flatMap((each) =>
@@ -88,7 +97,6 @@ export async function compareClusters(
     }
   })
   caveats.push(...kept.caveats)
-  const settings = scopes.length > 0 ? { differences: [], caveats: [] } : await compareSettings(clusters)
   // They come last, so that schemas are registered under the level with which the preview has checked them.
   return {
     differences: [...differences, ...settings.differences],

@@ -1,6 +1,8 @@
 /** "Make a local copy". It only adds, and fills only empty topics, so a second run continues the first. */
 
 import { describeError } from '#broker/base/logger'
+import { MAX_PARALLEL_SUBJECTS } from '#broker/registry-client/subject-batch'
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#broker/wire/special-timestamps'
 import type { AppServices } from '#contract'
 import { listMessages } from '#contract/caveat'
 import { type ClusterChange, getChangedObjectName, getConfirmationText, MAX_CHANGES } from '#contract/changes'
@@ -13,6 +15,7 @@ import { toAppError } from '../../shared/cluster/cluster-access.ts'
 import { withFollowers } from '../../shared/cluster/followers.ts'
 import { isSameCluster } from '../../shared/cluster/is-same-cluster.ts'
 import { planScan } from '../../shared/records/scan-ranges.ts'
+import { inParallel } from '../../shared/runtime/in-parallel.ts'
 import type { JobContext, JobRunner } from '../../shared/runtime/job-runner.ts'
 import { fitTopic } from '../fit-topic.ts'
 import type { LiveCluster } from '../read-live-state.ts'
@@ -23,6 +26,8 @@ import { RegistryPair } from './registry-pair.ts'
 const MAX_LISTED_PROBLEMS = 20
 /** Small, so that the progress moves. */
 const CHANGES_PER_CALL = MAX_CHANGES / 10
+const OFFSETS_TIMEOUT_MS = 8_000
+const PARALLEL_COPIES = { subjects: MAX_PARALLEL_SUBJECTS, topics: 4 }
 /** A connector would work on the systems of the source. */
 const KINDS = ['topic', 'schema', 'user', 'role'] as const
 
@@ -43,7 +48,7 @@ export async function startLocalCopy(
     throw new AppError('invalid-input', `${nameOf(target)} is not a local cluster. Use promote instead.`)
   if (!input.scopes.every((scope) => KINDS.some((kind) => kind === scope.kind)))
     throw new AppError('invalid-input', `A local copy supports only the kinds ${KINDS.join(', ')}.`)
-  if (isSameCluster(await readMetadata(source), await readMetadata(target)))
+  if (isSameCluster(...(await Promise.all([readMetadata(source), readMetadata(target)]))))
     throw new AppError('invalid-input', 'The source and the target are the same cluster.')
   source.context.signal.throwIfAborted()
   const { id } = parts.jobs.start({
@@ -82,31 +87,44 @@ async function copyCluster(run: Run): Promise<string> {
       return [{ ...change, ...fitted.topic }]
     },
   )
-  const applied = await applyChanges(run, changes, problems)
-  const newTopics = applied.flatMap((change) => (change.type === 'createTopic' ? change.topic : []))
   /** Returns the sum of the results. One failure does not end the copy. */
-  const forEach = async (unit: string, names: readonly string[], work: (name: string) => Promise<number>) => {
-    let sum = 0
-    for (const [done, name] of names.entries()) {
-      run.signal.throwIfAborted()
+  const forEach = async (
+    unit: keyof typeof PARALLEL_COPIES,
+    names: readonly string[],
+    work: (name: string) => Promise<number>,
+  ) => {
+    let [sum, done] = [0, 0]
+    const failures = await inParallel(names, PARALLEL_COPIES[unit], async (name) => {
+      if (run.signal.aborted) return []
       run.report({ done, total: names.length, unit, text: name })
-      await work(name).then(
-        (count) => (sum += count),
-        (error: unknown) => problems.push(`${name}: ${describeError(toAppError(error, 'Copying'))}`),
-      )
-    }
+      try {
+        const count = await work(name)
+        sum += count
+        return []
+      } catch (error) {
+        return `${name}: ${describeError(toAppError(error, 'Copying'))}`
+      } finally {
+        done += 1
+      }
+    })
+    run.signal.throwIfAborted()
+    problems.push(...failures.flat())
     return sum
   }
+  const applied = await applyChanges(run, changes, problems)
+  const newTopics = applied.flatMap((change) => (change.type === 'createTopic' ? change.topic : []))
   let registries: RegistryPair | undefined
   const nextVersions = new Map<string, number>()
-  const subjectCount = await forEach('subjects', [...source.schema.keys()], async (subject) => {
-    registries ??= new RegistryPair(run, { isExact: true })
+  const subjects = [...source.schema.keys()]
+  const subjectCount = await forEach('subjects', subjects, async (subject) => {
+    registries ??= new RegistryPair(run, { subjects, purpose: 'copy' })
     await registries.copy(subject)
     if (run.recordCount > 0) nextVersions.set(subject, await registries.nextVersion(subject))
     return Number(!target.schema.has(subject))
   })
   const topics = [...newTopics, ...[...source.topic.keys()].filter((name) => target.topic.has(name))]
-  const recordCount = await forEach('topics', run.recordCount === 0 ? [] : topics, (topic) =>
+  const filledTopics = run.recordCount === 0 ? [] : await withoutEmptyTopics(run.source, topics)
+  const recordCount = await forEach('topics', filledTopics, (topic) =>
     copyRecords(run, topic, { problems, notes }),
   )
   await forEach('subjects', [...nextVersions.keys()], async (subject) => {
@@ -149,6 +167,36 @@ async function applyChanges(
       else problems.push(`${getChangedObjectName(change)}: ${results[index]?.error}`)
   }
   return applied
+}
+
+/** Keeps a topic whose offsets cannot be read, so that its copy reports why. */
+async function withoutEmptyTopics(
+  { access, connectionId, context }: LiveCluster,
+  topics: readonly string[],
+): Promise<readonly string[]> {
+  const client = access.client(connectionId)
+  const { signal } = context
+  try {
+    const metadata = await client.metadata({ topics, fresh: true, signal })
+    const partitions = topics.flatMap((topic) =>
+      (metadata.topics.get(topic)?.partitions ?? []).map(({ partition }) => ({ topic, partition })),
+    )
+    const listOffsets = (timestampMs: number) =>
+      client.admin.listOffsets(
+        partitions.map((partition) => ({ ...partition, timestampMs })),
+        { signal, isolation: 'readUncommitted', timeoutMs: OFFSETS_TIMEOUT_MS },
+      )
+    const [starts, ends] = await Promise.all([listOffsets(EARLIEST_TIMESTAMP), listOffsets(LATEST_TIMESTAMP)])
+    const filledTopics = new Set(
+      ends.flatMap(({ topic, offset, error }, index) =>
+        error === null && starts[index]?.error === null && starts[index].offset === offset ? [] : topic,
+      ),
+    )
+    return topics.filter((topic) => filledTopics.has(topic) || !metadata.topics.get(topic)?.partitions.length)
+  } catch {
+    // The copy of each topic reports the same error.
+    return topics
+  }
 }
 
 /** Returns the number of written records. */

@@ -50,14 +50,13 @@ export async function readBoth(
   const notes: string[] = []
   const failedKinds = new Set<ObjectKind>()
   const both = [clusters.source, clusters.target]
-  await Promise.all(both.map(readMetadata))
   const isOffered = (kind: ObjectKind) =>
     kind === 'sql'
       ? both.every(({ kinds }) => kinds.includes(kind))
       : both.some(({ kinds }) => kinds.includes(kind))
   const selection =
     scopes.length > 0 ? scopes : defaultKinds.filter(isOffered).map((kind) => ({ kind, pattern: '*' }))
-  if (scopes.length === 0 && defaultKinds.includes('sql')) notes.push(...(await explainMissingSql(both)))
+  await Promise.all(both.map(readMetadata))
   const read = (cluster: LiveCluster) =>
     readLiveState(cluster, {
       kinds: [...new Set(selection.map(({ kind }) => kind))],
@@ -76,7 +75,12 @@ export async function readBoth(
           )
       },
     })
-  const [source, target] = await Promise.all([read(clusters.source), read(clusters.target)])
+  const [source, target, sqlNotes] = await Promise.all([
+    read(clusters.source),
+    read(clusters.target),
+    scopes.length === 0 && defaultKinds.includes('sql') ? explainMissingSql(both) : [],
+  ])
+  notes.unshift(...sqlNotes)
   const readScopes = scopes.filter(({ kind }) => !failedKinds.has(kind))
   notes.push(...explainScopes(readScopes, [source, target]))
   const unreadTopics = new Set<string>()

@@ -42,7 +42,13 @@ export const ConfigReply = z
       ),
   )
 
-export const InfoReply = z.object({ config: ConfigReply, type: z.string().nullish() })
+export const InfoReply = z
+  .object({ config: ConfigReply.in, type: z.string().nullish() })
+  .transform(({ config, type }) => ({
+    config: ConfigReply.parse(config),
+    type,
+    nullSettings: Object.keys(config).filter((setting) => config[setting] === null),
+  }))
 
 /** A connector that is being created or deleted can lack a part. */
 const AllConnectors = z.record(

@@ -3,11 +3,10 @@ import { formatNames } from '#broker/base/format-names'
 import { nullIfStatus } from '#broker/http/service-error'
 import { haveSameFields } from '#broker/registry-client/open-fields'
 import type { RegistryClient } from '#broker/registry-client/registry-client'
+import { MAX_PARALLEL_SUBJECTS, SubjectBatch } from '#broker/registry-client/subject-batch'
 import { DEFAULT_CONTEXT, parseSubject } from '#broker/registry-client/subject-name'
-import { NO_SETTINGS, readSubjectSettings } from '#broker/registry-client/subject-settings'
+import { NO_SETTINGS } from '#broker/registry-client/subject-settings'
 import { inParallel } from '../runtime/in-parallel.ts'
-
-const MAX_PARALLEL_REQUESTS = 8
 
 interface Selection {
   /** The subjects that move. They inherit from their contexts. */
@@ -23,8 +22,9 @@ export async function describeLeftSettings(
   { subjects, emptySubjects = [], signal }: Selection,
 ): Promise<string[]> {
   const describe = async (kind: string, names: readonly string[]) => {
-    const settings = await inParallel(names, MAX_PARALLEL_REQUESTS, (subject) =>
-      nullIfStatus([403], readSubjectSettings(client, { subject, signal })),
+    const batch = new SubjectBatch(client, { subjects: names, latestOnly: true, signal })
+    const settings = await inParallel(names, MAX_PARALLEL_SUBJECTS, (subject) =>
+      nullIfStatus([403], batch.settings(subject)),
     )
     const leftNames = names.filter((_, index) => !haveSameFields(settings[index] ?? NO_SETTINGS, NO_SETTINGS))
     return leftNames.length === 0

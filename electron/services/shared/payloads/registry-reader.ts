@@ -36,9 +36,21 @@ const MAX_SINGLY_READ_SUBJECTS = 2_000
 /** Maximum total length of the cached schema texts. */
 const MAX_CACHED_CHARACTERS = 64 * 1_024 * 1_024
 
+interface LevelOptions {
+  readonly globalLevel?: CompatibilityLevel | null | Promise<CompatibilityLevel | null>
+  readonly batch?: SubjectBatch
+  readonly signal: AbortSignal
+}
+
+interface EffectiveLevel {
+  readonly level: CompatibilityLevel | null
+  readonly isInherited: boolean
+}
+
 interface CachedVersion {
   readonly value: Promise<RegisteredVersion>
   readonly cachedAtMs: number
+  /** 0 while the version is being read. */
   characterCount: number
 }
 
@@ -75,20 +87,19 @@ export class RegistryReader {
 
   /**
    * Returns the effective compatibility level of a subject: its own, its context's, or `globalLevel`. The level is null
-   * if the user may not read it.
+   * if the user may not read it. `globalLevel` is read if it is not given.
    */
-  async level(
-    subject: string,
-    {
-      globalLevel,
-      signal,
-    }: { readonly globalLevel: CompatibilityLevel | null; readonly signal: AbortSignal },
-  ): Promise<{ readonly level: CompatibilityLevel | null; readonly isInherited: boolean }> {
+  async level(subject: string, { batch, signal, ...given }: LevelOptions): Promise<EffectiveLevel> {
+    const readOwn = async (name: string) =>
+      batch === undefined ? this.explicitLevel(name, signal) : (await batch.settings(name)).level
     const read = async () => {
-      const subjectLevel = await this.explicitLevel(subject, signal)
+      const [subjectLevel, globalLevel] = await Promise.all([
+        readOwn(subject),
+        given.globalLevel === undefined ? this.globalLevel(signal) : given.globalLevel,
+      ])
       if (subjectLevel !== null) return { level: subjectLevel, isInherited: false }
       const context = /^:\.[^:]*:/.exec(subject)?.[0]
-      const contextLevel = context === undefined ? null : await this.explicitLevel(context, signal)
+      const contextLevel = context === undefined ? null : await readOwn(context)
       // This request needs only a permission on the subject.
       const path = `${configPath(subject)}?defaultToGlobal=true`
       const level =
@@ -112,11 +123,10 @@ export class RegistryReader {
 
   /** Returns what `askVerdict` needs for any schema of a subject. */
   async readVerdictBasis(subject: string, signal: AbortSignal) {
-    const [versions, globalLevel] = await Promise.all([
+    const [versions, { level }] = await Promise.all([
       this.versionNumbers(subject, { withDeleted: false, signal }),
-      this.globalLevel(signal),
+      this.level(subject, { signal }),
     ])
-    const { level } = await this.level(subject, { globalLevel, signal })
     return { level, versions }
   }
 
@@ -164,7 +174,7 @@ export class RegistryReader {
   async revalidate(subject: string, versionNumbers: readonly number[]): Promise<void> {
     const cachedVersions = versionNumbers.flatMap((version) => {
       const entry = this.#versionCache.get(`${version} ${subject}`)
-      return entry === undefined || this.#nowMs() - entry.cachedAtMs >= VERSION_CACHE_TTL_MS
+      return !entry?.characterCount || this.#nowMs() - entry.cachedAtMs >= VERSION_CACHE_TTL_MS
         ? []
         : [{ version, entry }]
     })
@@ -179,6 +189,11 @@ export class RegistryReader {
     if (matches.every(Boolean)) return
     for (const key of this.#versionCache.keys())
       if (key.slice(key.indexOf(' ') + 1) === subject) this.#evict(key)
+  }
+
+  /** Returns the schemas that these references need, each after its own references. */
+  references(references: WholeSchema['references']) {
+    return this.client.references(references)
   }
 
   /** Reads several versions, in the given order. */
