@@ -10,6 +10,8 @@ export interface PageJob {
   readonly route: string
   /** A text of the first content. */
   readonly first: string | RegExp
+  /** Runs after the first content, and is not timed. */
+  readonly prepare?: (page: Page) => Promise<unknown>
   /** Ends when the job is done. By default, that is when the page shows nothing as loading. */
   readonly finish?: (page: Page) => Promise<unknown>
   readonly facts: Facts
@@ -21,6 +23,17 @@ async function copyAll(page: Page, written: RegExp): Promise<void> {
   await page.getByRole('button', { name: 'Start copying' }).click()
   await page.getByRole('region', { name: 'Progress', exact: true }).getByText(written).first().waitFor()
 }
+
+const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).last().click()
+
+async function exportCluster(page: Page): Promise<void> {
+  await click(page, 'Export cluster')
+  await click(page, 'Export')
+  await page.locator('.view-lines').getByText('apiVersion').first().waitFor()
+}
+
+/** In a route, it stands for the id of a second connection to the same servers. */
+export const OTHER_CONNECTION = '{other}'
 
 export const PAGE_JOBS: readonly PageJob[] = [
   {
@@ -84,6 +97,43 @@ export const PAGE_JOBS: readonly PageJob[] = [
     facts: 'group',
   },
   { name: 'Schemas', route: 'schemas', first: 'orders-avro-value', facts: 'subjects' },
+  {
+    name: 'Schemas, filtered by type and name',
+    route: 'schemas',
+    first: 'orders-avro-value',
+    facts: 'subjects',
+    finish: async (page) => {
+      await page.getByRole('radio', { name: /^Avro/ }).click()
+      await page.getByLabel('Filter schemas').fill('shipment-198')
+      await page.getByRole('radio', { name: /^Avro\s*\d/ }).waitFor()
+      await show(page, topicAt(198))
+    },
+  },
+  {
+    name: 'Config as code, Export cluster',
+    route: 'configuration',
+    first: 'Export cluster',
+    facts: 'everything',
+    finish: exportCluster,
+  },
+  {
+    name: 'Config as code, Plan',
+    route: 'configuration',
+    first: 'Export cluster',
+    facts: 'everything',
+    prepare: exportCluster,
+    finish: async (page) => {
+      await click(page, 'Plan')
+      await show(page, 'The cluster matches the files.')
+    },
+  },
+  {
+    name: 'Config as code, Compare',
+    route: `configuration?view=compare&source=${OTHER_CONNECTION}`,
+    first: 'Make a local copy',
+    facts: 'everything',
+    finish: (page) => show(page, 'No differences'),
+  },
   { name: 'a subject', route: 'schemas/orders-avro-value', first: 'extra3', facts: 'subject' },
   { name: 'Connect', route: 'connect', first: connectorAt(0), facts: 'connectors' },
   { name: 'a connector', route: `connect/${connectorAt(0)}`, first: topicAt(0), facts: 'connectors' },
@@ -155,6 +205,7 @@ export async function timePage(
     await goToRoute(page, `#/c/${connectionId}/${job.route}`)
     await show(page, job.first)
   })
+  await job.prepare?.(page)
   const restMs = await measureMs(async () => {
     await (job.finish?.(page) ??
       page.getByRole('main').locator('[aria-busy="true"]').first().waitFor({ state: 'detached' }))

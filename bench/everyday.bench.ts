@@ -34,8 +34,9 @@ import {
   toArguments,
   writeJobFiles,
 } from '../electron/testing/everyday/jobs.ts'
+import { withLocalCluster } from '../electron/testing/everyday/with-local-cluster.ts'
 import { measureInApp, measureMs } from './app-page.ts'
-import { PAGE_JOBS, timePage } from './everyday-pages.ts'
+import { OTHER_CONNECTION, PAGE_JOBS, timePage } from './everyday-pages.ts'
 import { FAR_HOST, startFarLink, VPN } from './far-link.ts'
 import { startFarCluster } from './far-searches.ts'
 import { compareOnce } from './in-turns.ts'
@@ -119,11 +120,14 @@ async function measureSize(size: ClusterSize, python: string): Promise<Metric[]>
       )
       for (const job of pageJobs) {
         const connectionId = await saveJobConnection(client, servers)
+        const otherId = job.route.includes(OTHER_CONNECTION) ? await saveJobConnection(client, servers) : null
+        const route = job.route.replace(OTHER_CONNECTION, otherId ?? '')
         await page.reload() // the window then has the connection, and no data
         await waitForLocalCluster(page)
-        const times = await timePage(page, connectionId, job).catch(noteFailure(job))
+        const times = await timePage(page, connectionId, { ...job, route }).catch(noteFailure(job))
         await goToRoute(page, '#/c/local/topics')
         await client.connections.remove({ connectionId })
+        if (otherId !== null) await client.connections.remove({ connectionId: otherId })
         if (times === null) continue
         await addRow(job.name, times.doneMs, job.facts)
         metrics.push({
@@ -139,7 +143,7 @@ async function measureSize(size: ClusterSize, python: string): Promise<Metric[]>
 
   writeJobFiles(folder, size)
   for (const job of listJobs(size)) {
-    const elapsedMs = await timeJob(job, folder).catch(noteFailure(job))
+    const elapsedMs = await (job.needsLocalCluster ? withLocalCluster(folder, () => timeJob(job, folder)) : timeJob(job, folder)).catch(noteFailure(job))
     if (elapsedMs !== null) await addRow(job.name, elapsedMs, job.facts)
   }
   return metrics

@@ -1,4 +1,5 @@
 /** Asks the registry about the schemas of files, because only the registry knows whether two texts are the same schema. */
+import { nullIfFailed } from '#broker/registry-client/list-schemas'
 import { haveSameFields } from '#broker/registry-client/open-fields'
 import { MAX_PARALLEL_SUBJECTS } from '#broker/registry-client/subject-batch'
 import { findVersion } from '#broker/registry-client/subject-versions'
@@ -112,13 +113,16 @@ class SchemaResolver {
     if (!isChecked) uncheckedSubjects.push(subject)
     const current = this.#actual.get(subject)
     const draft = { type: schema.type, text: schema.text, references }
-    if (isChecked && current?.text !== schema.text) {
+    const attachments = { ...(referencedAs === undefined && current?.attachments), ...schema.attachments }
+    const findMatch = () => this.#findMatch(schema, { draft, attachments })
+    // The registry usually has a referenced version, which then needs no check. The check explains a failed lookup.
+    const registered = isChecked && referencedAs !== undefined ? await nullIfFailed(findMatch()) : null
+    if (isChecked && registered === null && current?.text !== schema.text) {
       const check = await services.schemas.check({ connectionId, subject, draft }, context)
       if (check.type === 'invalid')
         return void problems.push(`${place}: The schema of ${subject} is not valid. ${check.message}`)
     }
-    const attachments = { ...(referencedAs === undefined && current?.attachments), ...schema.attachments }
-    const match = isChecked ? await this.#findMatch(schema, { draft, attachments }) : null
+    const match = registered ?? (isChecked ? await findMatch() : null)
     const added = this.#added.get(subject) ?? []
     const content = JSON.stringify([draft, attachments])
     // The registry gives equal schemas one version.

@@ -15,6 +15,7 @@ import { startHttpRelay } from '../http-relay.ts'
 import { runInProcess } from '../run-in-process.ts'
 import { AUTHORIZER_CONFIGS, type ClusterSize, fillCluster } from './fill-cluster.ts'
 import { CONNECTION, type Job, listJobs, prepareJobs, toArguments, writeJobFiles } from './jobs.ts'
+import { withLocalCluster } from './with-local-cluster.ts'
 
 /** The name of an API, or a method and a path without its names and numbers. */
 export type RequestCounts = Readonly<Record<string, number>>
@@ -50,7 +51,11 @@ export async function countRequests(size: ClusterSize): Promise<Map<string, Requ
   writeJobFiles(folder, size)
   const countsByJob = new Map<string, RequestCounts | string>()
   for (const job of listJobs(size)) {
-    const failure = await runJob(job, folder).then(() => null, String)
+    const run = () => runJob(job, folder)
+    const failure = await (job.needsLocalCluster ? withLocalCluster(folder, run) : run()).then(
+      () => null,
+      String,
+    )
     const counts: Record<string, number> = {}
     for (const name of [...requests.splice(0), ...proxy.take().map(({ api }) => api)])
       counts[name] = (counts[name] ?? 0) + 1

@@ -56,6 +56,8 @@ export interface Job {
   readonly stdin?: string
   /** The file that receives the output. */
   readonly saveAs?: string
+  /** True if the job writes into an empty local cluster. Requests to that cluster are not counted. */
+  readonly needsLocalCluster?: boolean
   /** The name of a job that must have run before. */
   readonly after?: string
   /** For records with many schema ids: the registry's routes that the job requests once for each id, in parallel. */
@@ -241,6 +243,16 @@ function listConfigJobs({ topicCount }: ClusterSize): Job[] {
     command('plan @all.yaml --exit-code', 'everything', '', { after: 'export-config' }),
     command('plan @ten.yaml --exit-code', 'topic', '', { after: 'export-config of ten topics' }),
     command(`compare ${CONNECTION} ${CONNECTION} --exit-code`, 'everything', ''),
+    command(`local-copy ${CONNECTION} --yes`, 'everything', `New subjects: ${topicCount + 1}.`, {
+      name: 'local-copy of everything',
+      needsLocalCluster: true,
+    }),
+    command(
+      `local-copy ${CONNECTION} --only topic:team0.* --only schema:team0.* --only topic:orders-avro --records 100 --yes`,
+      'everything',
+      'Masked records: 100.',
+      { name: 'local-copy of a tenth, with records', needsLocalCluster: true },
+    ),
   ]
 }
 
