@@ -143,7 +143,10 @@ async function measureSize(size: ClusterSize, python: string): Promise<Metric[]>
 
   writeJobFiles(folder, size)
   for (const job of listJobs(size)) {
-    const elapsedMs = await (job.needsLocalCluster ? withLocalCluster(folder, () => timeJob(job, folder)) : timeJob(job, folder)).catch(noteFailure(job))
+    const elapsedMs = await (job.needsLocalCluster
+      ? withLocalCluster(folder, () => timeJob(job, folder))
+      : timeJob(job, folder)
+    ).catch(noteFailure(job))
     if (elapsedMs !== null) await addRow(job.name, elapsedMs, job.facts)
   }
   return metrics

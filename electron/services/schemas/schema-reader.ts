@@ -183,10 +183,7 @@ async function checkDraft(
   }: Omit<SchemaCall<'check'>['input'], 'connectionId'>,
   { pending, signal }: { readonly pending: PendingSchemas; readonly signal: AbortSignal },
 ): Promise<DraftCheckResult> {
-  const [versionNumbers, { level }] = await Promise.all([
-    reader.versionNumbers(subject, { withDeleted: false, signal }),
-    reader.level(subject, { signal }),
-  ])
+  const { versions: versionNumbers, level } = await reader.readVerdictBasis(subject, signal)
   await reader.revalidate(subject, versionNumbers)
   const registeredVersions = await reader.versions(subject, versionNumbers)
   const versions = await parseVersions(reader, registeredVersions)

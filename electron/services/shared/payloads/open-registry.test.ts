@@ -5,6 +5,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { z } from 'zod'
 import { ManualClock } from '#broker/base/clock'
 import { RequestPacer } from '#broker/http/request-pacer'
+import { askVerdict } from '#broker/registry-client/ask-verdict'
 import { listSubjects } from '#broker/registry-client/list-subjects'
 import { openRegistry } from './open-registry.ts'
 import { RegistryReader } from './registry-reader.ts'
@@ -163,7 +164,12 @@ describe('the verdict on a schema', () => {
       const version = /^\/compatibility.*\/(\d)$/.exec(pathname)?.[1]
       return version === undefined ? [404] : check(version)
     })
-    return (await reader.judge('a', schema, signal)).verdict
+    return askVerdict(reader.client, {
+      ...(await reader.readVerdictBasis('a', signal)),
+      subject: 'a',
+      schema,
+      signal,
+    })
   }
 
   it.each([

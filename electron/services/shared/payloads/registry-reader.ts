@@ -2,7 +2,6 @@
 
 import { z } from 'zod'
 import { nullIfNotFound, nullIfStatus } from '#broker/http/service-error'
-import { askVerdict } from '#broker/registry-client/ask-verdict'
 import { listSchemas, type SubjectVersion, withSubject } from '#broker/registry-client/list-schemas'
 import { listSubjects } from '#broker/registry-client/list-subjects'
 import type { RegistryClient } from '#broker/registry-client/registry-client'
@@ -110,15 +109,6 @@ export class RegistryReader {
       return { level, isInherited: true }
     }
     return (await nullIfStatus([403], read())) ?? { level: null, isInherited: true }
-  }
-
-  /** Asks whether the registry would accept a schema as the next version. `verdict` is null if it does not tell. */
-  async judge(subject: string, schema: WholeSchema, signal: AbortSignal) {
-    const basis = await this.readVerdictBasis(subject, signal)
-    return {
-      level: basis.level,
-      verdict: await askVerdict(this.client, { ...basis, subject, schema, signal }),
-    }
   }
 
   /** Returns what `askVerdict` needs for any schema of a subject. */
