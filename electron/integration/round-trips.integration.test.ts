@@ -23,7 +23,7 @@ it.each(listJobs(LARGE))(
   ({ name, pageRequests = 0, routesPerSchemaId = [] }) => {
     const [small = 0, large = 0] = results.map((countsByJob, index) => {
       const counts = countsByJob.get(name)
-      expect(counts, String(counts)).toBeTypeOf('object')
+      expect(counts, JSON.stringify(counts)).toBeTypeOf('object')
       const idCount = [SMALL, LARGE][index]?.schemaIdCount ?? 0
       let sum = 0
       for (const [route, count] of Object.entries(counts ?? {})) {

@@ -13,7 +13,9 @@ function count(text: string, partition = 'partition'): Promise<number | null> {
   onTestFinished(() => fs.rmSync(folder, { recursive: true }))
   const filePath = path.join(folder, 'export.ndjson')
   fs.writeFileSync(filePath, text)
-  return countFilePartitions(filePath, { columns: { partition } })
+  return countFilePartitions(filePath, {
+    columns: { key: null, value: 'value', headers: null, timestamp: null, partition },
+  })
 }
 
 it.for([0, 1, 13, 14, 31])(

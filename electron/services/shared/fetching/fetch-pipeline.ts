@@ -7,6 +7,7 @@ import type { Clock } from '#broker/base/clock'
 import { type Deferred, deferred } from '#broker/base/deferred'
 import { partitionKey } from '#broker/base/partition-key'
 import { MIB } from '#broker/base/units'
+import type { LinkShare } from './link-share.ts'
 
 /** A response is decoded only when it is whole, so a request ends with the partition that reaches one of these. */
 const REQUEST_LIMITS = { expectedBytes: MIB, partitionCount: 1_000 }
@@ -53,10 +54,17 @@ interface BrokerQueue {
 export class FetchPipeline {
   readonly #client: Pick<RecordSource, 'fetchBatches'>
   readonly #clock: Clock
+  readonly #findLeader: () => LinkShare | null
   readonly #queues = new Map<number, BrokerQueue>()
   #isDue = false
 
-  constructor(client: Pick<RecordSource, 'fetchBatches'>, clock: Clock) {
+  /** `findLeader` returns the link of another connection to whose search the requests must yield. */
+  constructor(
+    client: Pick<RecordSource, 'fetchBatches'>,
+    clock: Clock,
+    findLeader: () => LinkShare | null = () => null,
+  ) {
+    this.#findLeader = findLeader
     this.#client = client
     this.#clock = clock
   }
@@ -124,8 +132,8 @@ export class FetchPipeline {
     for (const waiter of waiters) waiter.onAbort = onAbort
     queue.openCount += 1
     queue.openBytes += expectedBytes
-    try {
-      const responses = await this.#client.fetchBatches({
+    const request = () =>
+      this.#client.fetchBatches({
         broker: first.broker,
         isolation: first.isolation,
         partitions: fetches.map(({ target }) => target),
@@ -137,6 +145,11 @@ export class FetchPipeline {
         timeoutMs: first.timeoutMs * queue.openCount,
         signal: controller.signal,
       })
+    try {
+      const responses = await (this.#findLeader()?.send(
+        () => ({ expectedBytes, result: request() }),
+        false,
+      ) ?? request())
       queue.isThrottled = responses.length === 0
       const responseByPartition = new Map(responses.map((response) => [partitionKey(response), response]))
       for (const { fetch, result } of waiters) {

@@ -18,17 +18,19 @@ interface Started<Result> {
 }
 
 /**
- * Remote clusters are often behind one VPN, and the user waits for the newest search. So the reads of other connections that were
- * started before it, such as a search in another tab, count as its other fetches.
+ * Remote clusters are often behind one VPN, and the user waits for the newest search. So the requests of a connection whose reads
+ * were all started before it, such as a search in another tab, count as its other fetches.
  */
 export class RemoteLinks {
   /** By the number of the read. */
   readonly #reservedLinks = new Map<number, LinkShare>()
+  readonly #newestReadNumbers = new WeakMap<LinkShare, number>()
   #readCount = 0
 
   /** Returns the number of a new read. */
-  addRead(): number {
+  addRead(link: LinkShare): number {
     this.#readCount += 1
+    this.#newestReadNumbers.set(link, this.#readCount)
     return this.#readCount
   }
 
@@ -37,12 +39,13 @@ export class RemoteLinks {
     else this.#reservedLinks.set(readNumber, link)
   }
 
-  /** Returns the link of the newest search that has reserved it after this read was started, or else `ownLink`. */
-  choose(readNumber: number, ownLink: LinkShare): LinkShare {
-    let newest = { number: readNumber, link: ownLink }
+  /** Returns the link of the newest search to which `ownLink` must yield, or null. */
+  findLeader(ownLink: LinkShare): LinkShare | null {
+    let newestNumber = this.#newestReadNumbers.get(ownLink) ?? Number.POSITIVE_INFINITY
+    let leader: LinkShare | null = null
     for (const [number, link] of this.#reservedLinks)
-      if (number > newest.number && link.isReserved) newest = { number, link }
-    return newest.link
+      if (number > newestNumber && link.isReserved) [newestNumber, leader] = [number, link]
+    return leader
   }
 }
 

@@ -74,7 +74,8 @@ export class LongReadSource implements RecordSource {
   fetchedBytes = 0
   readonly #parts: SharedParts
   readonly #remoteLinks: RemoteLinks
-  readonly #readNumber: number
+  /** Null for a local cluster. */
+  readonly #readNumber: number | null
   readonly #clock: Clock
   readonly #store: { readonly call: StoreCall; readonly scopeId: string } | null
   /** By partition. */
@@ -88,14 +89,16 @@ export class LongReadSource implements RecordSource {
 
   /** One source reads one topic. */
   constructor(client: Client, { clock, store, isRemote }: LongReadOptions) {
-    this.#remoteLinks = (isRemote && remoteLinksByClock.get(clock)) || new RemoteLinks()
-    if (isRemote) remoteLinksByClock.set(clock, this.#remoteLinks)
-    this.#readNumber = this.#remoteLinks.addRead()
+    const remoteLinks = remoteLinksByClock.get(clock) ?? new RemoteLinks()
+    remoteLinksByClock.set(clock, remoteLinks)
+    const link = partsByClient.get(client)?.link ?? new LinkShare(clock)
+    this.#remoteLinks = remoteLinks
+    this.#readNumber = isRemote ? remoteLinks.addRead(link) : null
     this.#parts = partsByClient.get(client) ?? {
-      pipeline: new FetchPipeline(client, clock),
+      pipeline: new FetchPipeline(client, clock, () => remoteLinks.findLeader(link)),
       lookups: new GatheredLookups(client, clock),
       sizes: new FetchSizes(),
-      link: new LinkShare(clock),
+      link,
       openCount: 0,
     }
     partsByClient.set(client, this.#parts)
@@ -111,7 +114,8 @@ export class LongReadSource implements RecordSource {
     fetchBatches: (query) => this.#fetchPartition(query, true),
     reserveLink: (isWanted) => {
       const { link } = this.#parts
-      this.#remoteLinks.noteReservation(this.#readNumber, isWanted ? link : null)
+      if (this.#readNumber !== null)
+        this.#remoteLinks.noteReservation(this.#readNumber, isWanted ? link : null)
       link.reserve(this, isWanted)
     },
     sharesLink: () => this.#parts.openCount > this.#openCount,
@@ -171,10 +175,8 @@ export class LongReadSource implements RecordSource {
   }
 
   async #fetchRange(fetch: Fetch): Promise<FetchedPartition | null> {
-    const { sizes, link: ownLink } = this.#parts
-    const link = this.#remoteLinks.choose(this.#readNumber, ownLink)
-    const { target } = fetch
-    const isUrgent = fetch.isUrgent === true && link === ownLink
+    const { sizes, link } = this.#parts
+    const { target, isUrgent = false } = fetch
     const start = (isRetry: boolean) => {
       const limitBytes = Math.min(target.maxBytes, link.isReserved ? SHARED_LINK_BYTES : target.maxBytes)
       const { maxBytes, expectedBytes } = sizes.estimate({ ...target, maxBytes: limitBytes }, this.#openCount)
