@@ -53,11 +53,7 @@ export const PAGE_JOBS: readonly PageJob[] = [
     first: /^Send/,
     facts: 'produceOne',
     finish: (page) =>
-      page
-        .getByRole('region', { name: 'Produce to orders-avro' })
-        .getByText(/amount/)
-        .first()
-        .waitFor(),
+      page.getByRole('region', { name: 'Produce to orders-avro' }).getByText('Schema v5').first().waitFor(),
   },
   {
     name: 'Copy 100,000 records',

@@ -174,6 +174,7 @@ async function timeJob({ name, call, expected, stdin, saveAs }: Job, folder: str
   if ('tool' in call) return timeTool(call, expected, folder)
   const startedAtMs = performance.now()
   const command = promisify(execFile)(process.execPath, [LOUPE, ...toArguments(call, folder)], LIMITS)
+  command.child.stdin?.on('error', () => {}) // a command that ends early reports its own failure
   if (stdin !== undefined) command.child.stdin?.end(fs.readFileSync(path.join(folder, stdin)))
   const { stdout, stderr } = await command
   const elapsedMs = performance.now() - startedAtMs
