@@ -87,12 +87,14 @@ async function readPages(client: RegistryClient, selection: SchemaSelection) {
   if (firstPage.length > PAGE_SIZE) return finish({ isCut: true, ignoresPaging: true })
   const step = Math.max(1, firstPage.length - 1)
   const maxCount = Math.min(selection.maxCount ?? MAX_SCHEMAS, MAX_SCHEMAS)
+  let isLastPageFull = true
   let pageCount = firstPage.length === PAGE_SIZE ? PARALLEL_PAGES : 1
   for (let offset = step; offset < maxCount; offset += pageCount * step, pageCount = PARALLEL_PAGES) {
     const offsets = Array.from({ length: pageCount }, (_, index) => offset + index * step)
     for (const page of await Promise.all(offsets.map((each) => readPage(client, selection, each)))) {
       const [firstEntry] = page ?? []
-      if (page === null || firstEntry === undefined) return finish({ isCut: true })
+      if (page === null || firstEntry === undefined) return finish({ isCut: page === null || isLastPageFull })
+      isLastPageFull = page.length >= firstPage.length
       const previousCount = entries.size
       if (!entries.has(toKey(firstEntry)))
         doubtfulSubjects.add(firstEntry.subject).add(lastEntry?.subject ?? '')

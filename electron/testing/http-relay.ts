@@ -1,7 +1,7 @@
 /** Stands between Loupe and an HTTP service without TLS, and tells the test of each request. */
 import { once } from 'node:events'
-import http from 'node:http'
 import type { AddressInfo } from 'node:net'
+import { nodeHttp } from '#broker/http/node-http'
 
 /**
  * `onRequest` gets the method and the path. The request waits for its result before it goes to `url`. If `answer` returns
@@ -12,12 +12,12 @@ export async function startHttpRelay(
   onRequest: (request: string) => unknown,
   answer?: (target: URL) => Promise<readonly [status: number, body: unknown] | undefined>,
 ): Promise<{ readonly url: string; readonly close: () => void }> {
-  const server = http.createServer(async (request, response) => {
+  const server = nodeHttp.createServer(async (request, response) => {
     const { method, headers } = request
     await onRequest(`${method} ${request.url}`)
     const reply = await answer?.(new URL(`${url}${request.url}`))
     if (reply !== undefined) return void response.writeHead(reply[0]).end(JSON.stringify(reply[1]))
-    const forwarded = http.request(`${url}${request.url}`, { method, headers }, (incoming) =>
+    const forwarded = nodeHttp.request(`${url}${request.url}`, { method, headers }, (incoming) =>
       incoming.pipe(response.writeHead(incoming.statusCode ?? 502, incoming.headers)),
     )
     request.pipe(forwarded.on('error', () => response.destroy()))

@@ -245,6 +245,7 @@ function listConfigJobs({ topicCount }: ClusterSize): Job[] {
     command(`compare ${CONNECTION} ${CONNECTION} --exit-code`, 'everything', ''),
     command(`local-copy ${CONNECTION} --yes`, 'everything', `New subjects: ${topicCount + 1}.`, {
       name: 'local-copy of everything',
+      pageRequests: 2,
       needsLocalCluster: true,
     }),
     command(
