@@ -19,6 +19,14 @@ import type { Cell, FileRow, FileRows } from './file-rows.ts'
 /** DuckDB reads lines in buffers of twice the longest line, and of at least twice this size. */
 const MIN_LINE_BUFFER_BYTES = 4 * MIB
 const CHUNK_LIMITS = { rowCount: 2_048, characterCount: MIB }
+/** A file is read once. By default, DuckDB caches it, and keeps hundreds of megabytes that it has freed. */
+const SETTINGS = {
+  memory_limit: '1GB',
+  enable_external_file_cache: 'false',
+  read_ahead_depth: '0',
+  allocator_flush_threshold: '1MB',
+  allocator_bulk_deallocation_flush_threshold: '1MB',
+}
 
 /** The columns of an export. Payloads are text, or base64 if their encoding column says so. The headers are JSON. */
 const COLUMNS = [
@@ -177,7 +185,7 @@ function listBlobPaths(type: DuckDBType | undefined): (string | null)[][] {
 
 /** @throws AppError with code `unsupported` if DuckDB is not available. */
 export function requireDuckDb() {
-  return openDuckDb({ memory_limit: '1GB' }).catch((cause: unknown) => {
+  return openDuckDb(SETTINGS).catch((cause: unknown) => {
     throw new AppError(
       'unsupported',
       'Parquet needs DuckDB, which cannot be loaded. Select another format.',
