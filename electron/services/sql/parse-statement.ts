@@ -30,8 +30,10 @@ import {
   tableNodes,
   usedValueFields,
 } from './syntax-tree.ts'
-import { NAME_COLUMNS } from './table-context.ts'
 import type { ReadPaths } from './topic-content.ts'
+
+/** The text columns of the `kafka.*` tables whose conditions with `=` or IN limit what is read. DuckDB applies all conditions again. */
+export const NAME_COLUMNS = ['topic', 'group_id', 'resource_type', 'resource', 'name', 'subject'] as const
 
 /** A table reference. `start` and `end` are positions in the text that `bindParameters` returns. */
 export interface TableReference {

@@ -5,10 +5,7 @@ import type { Caveat } from '#contract/caveat'
 import type { CallContext } from '#contract/define'
 import type { ConnectionId } from '#contract/values'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
-import type { ScanRequirements } from './parse-statement.ts'
-
-/** The text columns whose conditions with `=` or IN limit what is read. DuckDB applies all conditions again. */
-export const NAME_COLUMNS = ['topic', 'group_id', 'resource_type', 'resource', 'name', 'subject'] as const
+import type { NAME_COLUMNS, ScanRequirements } from './parse-statement.ts'
 
 export type NameColumn = (typeof NAME_COLUMNS)[number]
 

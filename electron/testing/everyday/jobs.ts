@@ -93,9 +93,10 @@ export function listJobs(size: ClusterSize): Job[] {
 
 /** Saves the connection in the data directory of the jobs, and lets assistants read it. */
 export async function prepareJobs(folder: string, servers: JobServers): Promise<void> {
-  const { client, close } = await openBackend(path.join(folder, 'data'), 'save')
+  const backend = await openBackend(path.join(folder, 'data'), 'save')
+  const { client } = backend
   await client.settings.update({ assistantAccess: { [await saveJobConnection(client, servers)]: 'read' } })
-  await close()
+  await backend.close()
 }
 
 export async function saveJobConnection(client: AppClient, servers: JobServers): Promise<ConnectionId> {
