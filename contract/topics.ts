@@ -153,7 +153,7 @@ const TopicIdentityFields = { connectionId: ConnectionId, name: z.string() }
 /** The `topics` service. */
 export const topics = {
   list: query({
-    doc: 'The topics of a connection, including internal topics, sorted by name. Returns at most 50,000 topics. `access.hidden` says whether Kafka may hide others.',
+    doc: 'The topics of a connection, including internal topics, sorted by name. `access.hidden` says whether Kafka may hide others.',
     input: z.object({
       connectionId: ConnectionId,
       /** If true, the list of a large remote cluster can be as old as the current round. */

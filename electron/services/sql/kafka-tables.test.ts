@@ -13,6 +13,8 @@ it.each(['acls', 'subjects'] as const)('warns if kafka.%s lacks entries', async 
   const context = Object.assign(Object.create(null), {
     services: { acls: { list }, schemas: { list } },
     addCaveat,
+    needs: () => false,
+    valuesOf: () => null,
   })
   await KAFKA_TABLES.find((table) => table.name === name)?.readRows(context)
   expect(addCaveat.mock.calls.map(([caveat]) => caveat)).toMatchObject([

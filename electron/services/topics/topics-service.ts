@@ -25,9 +25,6 @@ import { readPartitionTiers } from './topic-tiers.ts'
 const DETAIL_CONFIGS = ['cleanup.policy', 'remote.storage.enable', 'remote.log.copy.disable'] as const
 type DetailConfig = (typeof DETAIL_CONFIGS)[number]
 
-/** Maximum number of topics in the list. */
-const MAX_TOPICS = 50_000
-
 type TopicsService = AppServices['topics']
 
 export function createTopicsService(access: ClusterAccess, clock: Clock): TopicsService {
@@ -37,10 +34,7 @@ export function createTopicsService(access: ClusterAccess, clock: Clock): Topics
       withAppErrors('Listing topics', async () => {
         const client = access.client(connectionId)
         const metadata = await client.metadata({ fresh: !isPoll || client.roundMs === 0, signal })
-        return [...metadata.topics.values()]
-          .sort((a, b) => (a.name < b.name ? -1 : 1))
-          .slice(0, MAX_TOPICS)
-          .map(toTopicSummary)
+        return [...metadata.topics.values()].sort((a, b) => (a.name < b.name ? -1 : 1)).map(toTopicSummary)
       }),
     stats: ({ connectionId, names }, { signal }) =>
       withAppErrors('Reading topic statistics', () =>
