@@ -1,8 +1,9 @@
-import { useState } from 'react'
+import { useLayoutEffect, useRef, useState } from 'react'
 import { expect, it } from 'vitest'
 import { page, userEvent } from 'vitest/browser'
 import { renderWidget } from '../../testing/render-widget.tsx'
 import { CodeEditor } from './code-editor.tsx'
+import type { CodeEditorHandle } from './code-editor-props.ts'
 
 const items = ['CLICKS', 'CLICKS_BY_DAY'].map((label) => ({ label, detail: '', insertText: label }))
 
@@ -28,4 +29,28 @@ it.each([
   await expect.poll(() => document.querySelector('.suggest-widget.visible .focused')).not.toBeNull()
   await userEvent.keyboard(keys)
   await expect.element(page.getByText(JSON.stringify(text), { exact: true })).toBeVisible()
+})
+
+function ReplacingEditor() {
+  const [text, setText] = useState('old')
+  const editor = useRef<CodeEditorHandle>(null)
+  useLayoutEffect(() => {
+    if (text === 'new') editor.current?.insert('1')
+  }, [text])
+  return (
+    <>
+      <CodeEditor ref={editor} label="JSON" language="json" height={200} value={text} onChange={setText} />
+      <button type="button" onClick={() => setText('new')}>
+        Replace
+      </button>
+      <output>{JSON.stringify(text)}</output>
+    </>
+  )
+}
+
+it('applies a key to a text that has just been replaced', { timeout: 60_000 }, async () => {
+  await renderWidget(<ReplacingEditor />)
+  await page.getByRole('code').click({ timeout: 50_000 })
+  await page.getByRole('button', { name: 'Replace' }).click()
+  await expect.element(page.getByText('"1new"', { exact: true })).toBeVisible()
 })

@@ -1,4 +1,4 @@
-import { useEffect, useImperativeHandle, useRef } from 'react'
+import { useEffect, useImperativeHandle, useLayoutEffect, useRef } from 'react'
 import type { CodeEditorProps, TextProblem, TextRange } from './code-editor-props.ts'
 import { setEditorProviders } from './completion.ts'
 import { diffLines, type LineChanges } from './line-changes.ts'
@@ -34,7 +34,8 @@ function MonacoEditor(props: CodeEditorProps) {
    * removed.
    */
   const reportedTexts = useRef<string[]>([])
-  useEffect(() => {
+  // A passive effect would let a key arrive first, and would then replace the text with one that lacks this key.
+  useLayoutEffect(() => {
     latestProps.current = props
     const currentEditor = editor.current
     if (currentEditor === null) return
@@ -49,6 +50,10 @@ function MonacoEditor(props: CodeEditorProps) {
       currentEditor.setValue(props.value)
       if (selection?.isEmpty()) currentEditor.setSelection(selection)
     }
+  }, [props])
+  useEffect(() => {
+    const currentEditor = editor.current
+    if (currentEditor === null) return
     currentEditor.updateOptions(optionsFromProps(props))
     const model = currentEditor.getModel()
     if (model !== null) loadMonaco().editor.setModelLanguage(model, props.language)
