@@ -18,7 +18,7 @@ import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import { errorFromCode, throwIfError } from '../failures.ts'
 import { toAuthorizedOperations } from '../metadata-cache.ts'
-import { withRetries } from '../retry.ts'
+import { maxAttemptsForError, withRetries } from '../retry.ts'
 import { coordinatorHandlers, sendItems } from '../send-items.ts'
 import type { GroupAssignment, GroupDescription, GroupListing, GroupMemberDescription } from './admin.ts'
 import { describeShareGroups } from './share-groups-admin.ts'
@@ -43,8 +43,12 @@ export async function listGroups(core: ClientCore, scope: CallScope): Promise<Gr
   const { brokers } = await core.metadata({ topics: [], fresh: true }, scope)
   const listings = await Promise.all(
     brokers.map(async ({ brokerId }) => {
+      const isSlow = () => core.monitor?.troubleOf(brokerId)?.kind === 'slow'
+      const wasSlow = isSlow()
       try {
         const response = await withRetries(core.runtime, scope, {
+          // A listing that has waited until the broker was found to be slow does not start over. The next listing waits.
+          attemptLimit: (error) => (!wasSlow && isSlow() ? 1 : maxAttemptsForError(error)),
           attempt: async () => {
             const response = await core.request(
               listGroupsApi,
