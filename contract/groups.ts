@@ -174,7 +174,12 @@ export const groups = {
   }),
   summaries: query({
     doc: 'Members, topics and lag of the requested groups, in the requested order. If a group could not be read, its summary has an error.',
-    input: z.object({ connectionId: ConnectionId, groupIds: z.array(GroupId).max(MAX_SUMMARY_GROUPS) }),
+    input: z.object({
+      connectionId: ConnectionId,
+      groupIds: z.array(GroupId).max(MAX_SUMMARY_GROUPS),
+      /** Asks for one caveat for each topic with an unknown lag, instead of one that is the same for all groups. */
+      namesPartitions: z.boolean().optional(),
+    }),
     output: z.array(GroupSummary),
   }),
   get: query({

@@ -1,8 +1,10 @@
 /** The `groups` service: lists groups, reads the statistics of selected groups, and describes or deletes one group. */
 
+import type { TopicPartition } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'
+import { groupBy } from '#broker/base/group-by'
 import type { AppServices } from '#contract'
-import { explainCaveats, incomplete, toFailureCaveat } from '#contract/caveat'
+import { type Caveat, explainCaveats, incomplete, toFailureCaveat } from '#contract/caveat'
 import { unknownFigure, withDoubt } from '#contract/figure'
 import type { GroupSummary } from '#contract/groups'
 import { computeGroupDetailMs } from '#contract/logic/connections/refresh-pace'
@@ -15,7 +17,7 @@ import {
 } from '../shared/cluster/cluster-access.ts'
 import type { ClusterView } from '../shared/cluster/cluster-view.ts'
 import { isOfflineCoordinator, listGroupsOfAllCoordinators } from '../shared/cluster/missing-coordinators.ts'
-import { describeSilentCoordinators } from '../shared/cluster/result-caveats.ts'
+import { describeSilentCoordinators, namePartitions } from '../shared/cluster/result-caveats.ts'
 import {
   COORDINATOR_TIMEOUT_MS,
   findWorstTopic,
@@ -52,9 +54,9 @@ export function createGroupsService(access: ClusterAccess, clock: Clock): AppSer
           ],
         }
       }),
-    summaries: ({ connectionId, groupIds }, { signal }) =>
+    summaries: ({ connectionId, groupIds, namesPartitions = false }, { signal }) =>
       withAppErrors('Reading group statistics', () =>
-        readSummaries(access.client(connectionId), groupIds, { clock, signal }),
+        readSummaries(access.client(connectionId), groupIds, { clock, signal, namesPartitions }),
       ),
     get: ({ connectionId, groupId }, { signal }) =>
       withAppErrors(`Reading group ${groupId}`, () =>
@@ -87,7 +89,11 @@ export function createGroupsService(access: ClusterAccess, clock: Clock): AppSer
 async function readSummaries(
   client: ClusterView,
   groupIds: readonly string[],
-  { clock, signal }: { readonly clock: Clock; readonly signal: AbortSignal },
+  {
+    clock,
+    signal,
+    namesPartitions,
+  }: { readonly clock: Clock; readonly signal: AbortSignal; readonly namesPartitions: boolean },
 ): Promise<GroupSummary[]> {
   if (groupIds.length === 0) return []
   const groupsWithOffsets = await readGroupsWithOffsets(client, groupIds, {
@@ -105,9 +111,11 @@ async function readSummaries(
     const failures =
       error !== null
         ? [toFailureCaveat(error, `Group ${group.groupId}: ${formatItemError(error)}`, fields)]
-        : partitions.some(({ lagRecords }) => lagRecords === null)
-          ? [incomplete('unreadable', UNKNOWN_LAG_REASON, { subject: 'partitions' })]
-          : []
+        : describeUnknownLags(
+            partitions.filter(({ lagRecords }) => lagRecords === null),
+            namesPartitions,
+          )
+
     return {
       groupId: group.groupId,
       memberCount: group.error === null ? group.members.length : null,
@@ -121,5 +129,15 @@ async function readSummaries(
       coordinatorId: group.coordinatorId < 0 ? null : group.coordinatorId,
       error: formatItemError(error),
     }
+  })
+}
+
+function describeUnknownLags(rows: readonly TopicPartition[], namesPartitions: boolean): Caveat[] {
+  if (!namesPartitions)
+    return rows.length === 0 ? [] : [incomplete('unreadable', UNKNOWN_LAG_REASON, { subject: 'partitions' })]
+  return [...groupBy(rows, ({ topic }) => topic)].map(([topic, group]) => {
+    const partitions = group.map(({ partition }) => partition).sort((a, b) => a - b)
+    const message = `The lag in ${namePartitions(partitions)} of ${topic} could not be read.`
+    return incomplete('unreadable', message, { subject: 'partitions', topic, partitions })
   })
 }

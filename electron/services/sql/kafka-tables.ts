@@ -156,7 +156,7 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
         const { services, connectionId, signal } = context
         const groupIds = groups.map(({ groupId }) => groupId)
         const summaries = ['members', 'topics', 'lag'].some(context.needs)
-          ? await services.groups.summaries({ connectionId, groupIds }, { signal })
+          ? await services.groups.summaries({ connectionId, groupIds, namesPartitions: true }, { signal })
           : []
         summaries.flatMap(({ caveats }) => caveats).forEach(context.addCaveat)
         return groups.map(({ groupId, kind, state }, index) => {

@@ -18,11 +18,15 @@ export function describeUnreadPartitions(
     (group) => {
       const { topic = '', error = null } = group[0] ?? {}
       const partitions = group.map(({ partition }) => partition).sort((a, b) => a - b)
-      const names = `${partitions.length === 1 ? 'partition' : 'partitions'} ${formatNames(partitions.map(String))}`
-      const message = `The ${what} of ${names} of ${topic} are unknown: ${formatItemError(error)}`
+      const message = `The ${what} of ${namePartitions(partitions)} of ${topic} are unknown: ${formatItemError(error)}`
       return toFailureCaveat(error, message, { subject: 'partitions', topic, partitions })
     },
   )
+}
+
+/** Returns, for example, `partitions 1 and 2`. */
+export function namePartitions(partitions: readonly number[]): string {
+  return `${partitions.length === 1 ? 'partition' : 'partitions'} ${formatNames(partitions.map(String))}`
 }
 
 /** Says that the groups of these brokers are missing from a list. */

@@ -14,7 +14,7 @@ interface Reader extends GroupOffsets {
 interface Lags {
   readonly lag: Figure
   /** The partitions in which the reader has an offset. */
-  readonly partitions: { topic: string; lagRecords: number | null }[]
+  readonly partitions: { topic: string; partition: number; lagRecords: number | null }[]
   readonly uncommitted: readonly UncommittedPartition[]
 }
 
@@ -30,6 +30,7 @@ export async function readLags<Entry extends Reader>(
       .filter(({ offset }) => offset !== null)
       .map((row) => ({
         topic: row.topic,
+        partition: row.partition,
         lagRecords: computeLag(reader.group, row, endOffsets.get(partitionKey(row)) ?? null),
       }))
     const lags = partitions.map(({ lagRecords }) => lagRecords)
