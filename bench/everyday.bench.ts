@@ -37,7 +37,7 @@ import {
 import { withLocalCluster } from '../electron/testing/everyday/with-local-cluster.ts'
 import { measureInApp, measureMs } from './app-page.ts'
 import { OTHER_CONNECTION, PAGE_JOBS, timePage } from './everyday-pages.ts'
-import { FAR_HOST, startFarLink, VPN } from './far-link.ts'
+import { startFarLink, VPN } from './far-link.ts'
 import { startFarCluster } from './far-searches.ts'
 import { compareOnce } from './in-turns.ts'
 import { CHECKOUT } from './loupe-process.ts'
@@ -91,7 +91,9 @@ async function measureSize(size: ClusterSize, python: string): Promise<Metric[]>
       plainTimes.get(facts) ??
       (await measureMs(async () => void (await promisify(execFile)(python, args, LIMITS))))
     plainTimes.set(facts, plainMs)
-    reportProgress(`${name}: ${Math.round(elapsedMs)} ms, and the plain script ${Math.round(plainMs)} ms`)
+    process.stdout.write(
+      `${name}: ${Math.round(elapsedMs)} ms, and the plain script ${Math.round(plainMs)} ms\n`,
+    )
     const budget = Math.max(2, Math.round((10 * GOAL_MS) / plainMs) / 10)
     metrics.push(
       compareOnce([elapsedMs, plainMs], { metric: `${size.topicCount} topics: ${name}`, unit: 'ms', budget }),
@@ -120,7 +122,9 @@ async function measureSize(size: ClusterSize, python: string): Promise<Metric[]>
       )
       for (const job of pageJobs) {
         const connectionId = await saveJobConnection(client, servers)
-        const otherId = job.route.includes(OTHER_CONNECTION) ? await saveJobConnection(client, servers) : null
+        const otherId = job.route.includes(OTHER_CONNECTION)
+          ? await saveJobConnection(client, servers, 'Other')
+          : null
         const route = job.route.replace(OTHER_CONNECTION, otherId ?? '')
         await page.reload() // the window then has the connection, and no data
         await waitForLocalCluster(page)
@@ -162,12 +166,15 @@ async function startServers(resources: AsyncDisposableStack, size: ClusterSize):
   reportProgress(`filling the cluster with ${size.topicCount} topics`)
   await fillCluster({ client: owner, registryUrl, connectUrl }, size)
   await owner.admin.createTopics([{ name: 'plain', partitionCount: 3, replicationFactor: 1 }])
-  const [registry, connect] = [new URL(registryUrl), new URL(connectUrl)]
-  resources.adopt(await startFarLink([Number(registry.port), Number(connect.port)], VPN), (each) =>
+  const ports = [registryUrl, connectUrl].map((url) => Number(new URL(url).port))
+  const { addresses } = resources.adopt(await startFarLink(ports, VPN, { keepsHost: true }), (each) =>
     each.close(),
   )
-  const toFarUrl = ({ port }: URL) => `http://${FAR_HOST}:${port}`
-  return { bootstrap: link.bootstrap, registryUrl: toFarUrl(registry), connectUrl: toFarUrl(connect) }
+  return {
+    bootstrap: link.bootstrap,
+    registryUrl: `http://${addresses[0]}`,
+    connectUrl: `http://${addresses[1]}`,
+  }
 }
 
 async function timeJob({ name, call, expected, stdin, saveAs }: Job, folder: string): Promise<number> {

@@ -12,10 +12,13 @@ export const VPN = { roundTripMs: 80, bitsPerSecond: 50_000_000 }
 
 export type FarLink = Awaited<ReturnType<typeof startFarLink>>
 
+/** With `keepsHost`, the link listens on 127.0.0.1 at free ports, because Loupe's HTTP servers check the Host header. */
 export async function startFarLink(
   ports: readonly number[],
   { roundTripMs, bitsPerSecond }: { readonly roundTripMs: number; readonly bitsPerSecond: number },
+  { keepsHost = false } = {},
 ) {
+  const host = keepsHost ? '127.0.0.1' : FAR_HOST
   const sockets = new Set<net.Socket>()
   const [up, down] = [{ freeAtMs: 0 }, { freeAtMs: 0 }]
   let sizeBytes = 0
@@ -53,11 +56,14 @@ export async function startFarLink(
         relay(server, client, { direction: down, port })
         setTimeout(() => client.resume(), roundTripMs) // TCP's handshake
       })
-      .listen(port, FAR_HOST),
+      .listen(keepsHost ? 0 : port, host),
   )
   await Promise.all(servers.map((server) => once(server, 'listening')))
+  // A server that listens on TCP has an `AddressInfo`.
+  const addresses = servers.map((server) => `${host}:${(server.address() as net.AddressInfo).port}`)
   return {
-    bootstrap: ports.map((port) => `${FAR_HOST}:${port}`).join(','),
+    addresses,
+    bootstrap: addresses.join(','),
     /** In both directions, since the start. */
     countBytes: () => sizeBytes,
     /** The server at these ports accepts connections and answers nothing, as a frozen process does. */

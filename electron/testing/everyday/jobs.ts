@@ -99,9 +99,13 @@ export async function prepareJobs(folder: string, servers: JobServers): Promise<
   await backend.close()
 }
 
-export async function saveJobConnection(client: AppClient, servers: JobServers): Promise<ConnectionId> {
+export async function saveJobConnection(
+  client: AppClient,
+  servers: JobServers,
+  name = CONNECTION,
+): Promise<ConnectionId> {
   const input = ConnectionInput.parse({
-    name: CONNECTION,
+    name,
     bootstrapServers: servers.bootstrap,
     schemaRegistry: servers.registryUrl || null,
     color: 1,
