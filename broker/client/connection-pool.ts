@@ -18,6 +18,9 @@ import { negotiateVersions, type OpenConnection } from './version-negotiation.ts
 /** Maximum number of connections of one client. */
 const MAX_CONNECTIONS = 1_024
 
+/** On a link on which a connection takes longer to open, the shared connection is handed over when it has been idle this long. */
+const HANDOVER_MS = 40
+
 /** Name of the connection that is shared by all requests except long polls. */
 export const SHARED_CONNECTION = 'ordinary'
 
@@ -44,6 +47,10 @@ interface PoolOptions {
 interface PooledConnection {
   readonly openPromise: Promise<BrokerConnection>
   open: BrokerConnection | null
+  /** The time that it took to open the connection, or 0 if it must not be handed over again. */
+  connectMs: number
+  /** A caller that has just acquired the connection may not have sent its request yet. */
+  acquiredAtMs: number
   /** Ends the wait of all callers, while the connection is being opened. */
   readonly abandon: (reason: KafkaError) => void
 }
@@ -73,7 +80,8 @@ export class ConnectionPool {
     this.#closeController.signal.throwIfAborted()
     this.#options.monitor?.admit(addressOf(endpoint))
     const key = connectionKey(endpoint, connectionName)
-    const existingConnection = this.#connections.get(key)
+    const existingConnection = this.#connections.get(key) ?? this.#takeOverShared(key, endpoint)
+    if (existingConnection) existingConnection.acquiredAtMs = this.#options.runtime.clock.monotonicMs()
     const openConnection =
       existingConnection?.open?.connection.isClosed === false ? existingConnection.open : null
     if (openConnection !== null && !openConnection.connection.shouldBeReplaced) return openConnection
@@ -124,6 +132,28 @@ export class ConnectionPool {
     open.connection.closeWhenIdle()
   }
 
+  /**
+   * Far from a broker, a connection costs up to six round trips. The first fetch or write therefore takes the shared connection,
+   * if that is idle, and another shared connection is opened meanwhile.
+   */
+  #takeOverShared(key: string, endpoint: Endpoint): PooledConnection | undefined {
+    const sharedKey = connectionKey(endpoint, SHARED_CONNECTION)
+    const shared = this.#connections.get(sharedKey)
+    if (!this.#options.linkPace || !shared?.open || shared.connectMs < HANDOVER_MS) return undefined
+    const { connection } = shared.open
+    const idleMs = this.#options.runtime.clock.monotonicMs() - shared.acquiredAtMs
+    if (idleMs < HANDOVER_MS || connection.pendingCount > 0 || connection.shouldBeReplaced) return undefined
+    this.#addConnection(sharedKey, endpoint).openPromise.catch(() => {
+      // A broker that accepts no further connection must still get the ordinary requests.
+      if (this.#connections.get(key) !== shared || this.#connections.has(sharedKey)) return
+      this.#connections.delete(key)
+      this.#connections.set(sharedKey, shared)
+      shared.connectMs = 0
+    })
+    this.#connections.set(key, shared)
+    return shared
+  }
+
   #addConnection(key: string, endpoint: Endpoint): PooledConnection {
     if (this.#connections.size >= MAX_CONNECTIONS) {
       throw new KafkaError('NETWORK_EXCEPTION', `The client already has ${MAX_CONNECTIONS} connections`)
@@ -131,14 +161,25 @@ export class ConnectionPool {
     this.#options.monitor?.admitLogin()
     const { promise: openPromise, resolve, reject } = deferred<BrokerConnection>()
     openPromise.catch(() => {}) // each caller of `acquire` gets the error
-    const connection: PooledConnection = { openPromise, open: null, abandon: reject }
+    const { clock } = this.#options.runtime
+    const startedAtMs = clock.monotonicMs()
+    const connection: PooledConnection = {
+      openPromise,
+      open: null,
+      abandon: reject,
+      connectMs: 0,
+      acquiredAtMs: startedAtMs,
+    }
     this.#connections.set(key, connection)
     const removeFromPool = () => {
-      if (this.#connections.get(key) === connection) this.#connections.delete(key)
+      for (const [currentKey, pooled] of this.#connections)
+        if (pooled === connection) this.#connections.delete(currentKey)
     }
     this.#openWatched(endpoint).then(
       (openConnection) => {
         connection.open = openConnection
+        connection.acquiredAtMs = clock.monotonicMs()
+        connection.connectMs = connection.acquiredAtMs - startedAtMs
         if (this.#connections.get(key) !== connection) openConnection.connection.close()
         else openConnection.connection.onClose(removeFromPool)
         resolve(openConnection)
