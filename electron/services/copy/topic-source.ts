@@ -15,7 +15,7 @@ import { type Caveat } from '#contract/caveat'
 import type { CopyProgress, SelectedRecord, TopicSource } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
-import { LongReadSource } from '../shared/fetching/long-read-source.ts'
+import { openLongRead } from '../shared/fetching/long-read-source.ts'
 import type { StoreAddress } from '../shared/fetching/store-channel.ts'
 import { describeDeleted } from '../shared/records/omissions.ts'
 import { countOffsets, planScan, type ScanPlan } from '../shared/records/scan-ranges.ts'
@@ -124,7 +124,7 @@ export class TopicReader implements Source {
     const { client, store, source, topicId, signal } = this.#options
     const { topic, isolation } = source
     return pollRanges(
-      store === undefined ? client : new LongReadSource(client, { clock: systemRuntime.clock, store }),
+      openLongRead(client, store),
       ranges.map((range) => ({ ...range, topic, topicId })),
       {
         runtime: systemRuntime,

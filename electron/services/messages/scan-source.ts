@@ -11,7 +11,7 @@ import { PageSource } from '../shared/fetching/page-source.ts'
 import type { ScanOptions } from './scan.ts'
 import { isLongScan, isNewestFirst, isPage } from './scan-shape.ts'
 
-/** A page sizes its own fetches, and a live tail waits in long polls. A forward read that keeps nothing has nothing to gain. */
+/** A page sizes its own fetches, and a live tail waits in long polls. A forward read of a local cluster has nothing to gain. */
 export function openScanSource(
   client: KafkaClient,
   { address, input, clock }: { address: ClusterAddress; input: ScanInput | TopicsScan; clock: Clock },
@@ -19,7 +19,8 @@ export function openScanSource(
   const { topics } = toTopicsScan(input)
   const isSearch = input.filters.length > 0 || input.predicate !== ''
   const isRemote = address.linkId !== undefined
-  const hasGain = address.store !== undefined || (isSearch && (isNewestFirst(input) || input.likelyFirst))
+  const hasGain =
+    isRemote || address.store !== undefined || (isSearch && (isNewestFirst(input) || input.likelyFirst))
   const toSource = (methods: Omit<ScanOptions['client'], 'admin'>, admin: object) => ({
     ...methods,
     admin: { ...client.admin, ...admin },

@@ -120,6 +120,7 @@ const defineMethod = <Input, Output>(doc: string) =>
 export const engineContract = {
   engine: {
     parse: defineMethod<SqlStatement, ParsedStatement>('Returns the tables and files that a statement uses.'),
+    connect: defineMethod<{ address: ClusterAddress }, null>('Opens the connection for a later read.'),
     explain: defineMethod<{ folder: string; source: TopicSource }, TopicScan>(
       'Same as sql.explain, for one topic.',
     ),

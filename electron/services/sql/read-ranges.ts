@@ -17,7 +17,7 @@ import { assert } from '#broker/base/assert'
 import { AppError } from '#contract/errors'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
 import { shouldWaitFor } from '../shared/cluster/outage.ts'
-import { LongReadSource } from '../shared/fetching/long-read-source.ts'
+import { openLongRead } from '../shared/fetching/long-read-source.ts'
 import type { StoreAddress } from '../shared/fetching/store-channel.ts'
 import type { SchemaPreloader } from '../shared/payloads/schema-preloader.ts'
 import { narrowSample } from '../shared/records/narrow-sample.ts'
@@ -70,7 +70,8 @@ export async function readRanges({
   if (maxRecords <= 0) return 0
   let deletedCount = 0
   const polls = pollRanges(
-    store === undefined ? client : new LongReadSource(client, { clock: systemRuntime.clock, store }),
+    // A few records are not worth the connection of a long read.
+    sizeFetch && store === undefined ? client : openLongRead(client, store),
     ranges.map((range) => ({ ...range, topic, topicId })),
     {
       runtime: systemRuntime,

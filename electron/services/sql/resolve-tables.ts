@@ -2,6 +2,7 @@
 
 import fs from 'node:fs/promises'
 import path from 'node:path'
+import type { TopicMetadata } from '#broker'
 import { approximate, type Caveat } from '#contract/caveat'
 import type { CallContext } from '#contract/define'
 import { quoteIdentifier, quoteStringLiteral, type SqlSpan } from '#contract/logic/sql/sql-text'
@@ -38,6 +39,12 @@ interface ResolvedTables {
 interface ResolveContext extends CallContext, Pick<TableContext, 'services' | 'connectionId'> {
   readonly statement: EditedText
   readonly filesFolder: string
+  /** Looks for a topic with exactly this name, whose records will be read. */
+  readonly findTopic: (
+    connectionId: ConnectionId,
+    name: string,
+  ) => Promise<Pick<TopicMetadata, 'name' | 'topicId'> | undefined>
+
   /** Runs a read of a cluster, and may repeat it during an outage. */
   readonly outlast: <Result>(connectionId: ConnectionId, read: () => Promise<Result>) => Promise<Result>
 }
@@ -177,13 +184,15 @@ async function findTable(tableReference: TableReference, context: ResolveContext
   const state = findKafkaTable(names)
   if (state !== undefined) return { connectionId, state, requirements: tableReference.requirements }
   const name = names.join('.')
-  const topics = await context.outlast(connectionId, () =>
-    services.topics.list({ connectionId, omitsOwners: true }, context),
-  )
-  // The list of a large remote cluster can be some seconds old. Without the topic, the error below explains more.
-  const topic =
-    findByName(topics, name) ??
-    (await services.topics.get({ connectionId, name }, context).catch(() => undefined))
+  // Without a topic of exactly this name, the list explains more.
+  const exactTopic = await context.findTopic(connectionId, name).catch(() => undefined)
+  const topics =
+    exactTopic === undefined
+      ? await context.outlast(connectionId, () =>
+          services.topics.list({ connectionId, omitsOwners: true }, context),
+        )
+      : []
+  const topic = exactTopic ?? findByName(topics, name)
   if (topic !== undefined)
     return {
       connectionId,

@@ -61,6 +61,10 @@ export class SqlEngine {
     parse: this.#wrapMethod('Parsing the query', async (statement, signal) =>
       parseStatement(bindParameters(statement), { session: await this.#getParserSession(), signal }),
     ),
+    connect: this.#wrapMethod('Connecting', async ({ address }, signal) => {
+      await this.#clients.clientFor(address).metadata({ topics: [], signal })
+      return null
+    }),
     explain: this.#wrapMethod('Reading the offsets', ({ folder, source }, signal) =>
       this.#explain(this.#readerFor(source, signal), folder),
     ),

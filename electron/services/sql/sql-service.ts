@@ -261,13 +261,22 @@ export class SqlService {
   }
 
   async #resolveTables(statement: SqlStatement, filesFolder: string, { signal }: CallContext) {
-    const parsedStatement = await (await this.#getEngine()).parse(statement, { signal })
+    const engine = await this.#getEngine()
+    const parsedStatement = await engine.parse(statement, { signal })
     return resolveTables(parsedStatement, {
       signal,
       services: this.#dependencies.services(),
       connectionId: statement.connectionId,
       statement: bindParameters(statement),
       filesFolder,
+      findTopic: async (connectionId, name) => {
+        const { access } = this.#dependencies
+        // The thread connects meanwhile. Its read reports a failure.
+        engine.connect({ address: access.address(connectionId) }, { signal }).catch(() => {})
+        const { topics } = await access.client(connectionId).metadata({ topics: [name], fresh: true, signal })
+        const topic = topics.get(name)
+        return topic?.error === null ? topic : undefined
+      },
       outlast: (connectionId, read) => this.#createOutage(connectionId, signal).outlast(read),
     })
   }

@@ -3,7 +3,14 @@
  * if it can, fetches no more than the rest, and shares its requests with the other reads of its client.
  */
 import { setMaxListeners } from 'node:events'
-import { type BatchHeader, type FetchedPartition, KafkaError, type RecordSource } from '#broker'
+import {
+  type BatchHeader,
+  type FetchedPartition,
+  type KafkaClient,
+  KafkaError,
+  type RecordSource,
+  systemRuntime,
+} from '#broker'
 import { assert } from '#broker/base/assert'
 import type { Clock } from '#broker/base/clock'
 import { KIB } from '#broker/base/units'
@@ -65,6 +72,13 @@ interface LongReadOptions {
 const partsByClient = new WeakMap<Client, SharedParts>()
 /** A thread has one clock. */
 const remoteLinksByClock = new WeakMap<Clock, RemoteLinks>()
+
+/** Returns the source of a forward read. Only a remote cluster gains from requests that follow each other without waiting. */
+export function openLongRead(client: KafkaClient, store: StoreAddress | undefined): RecordSource {
+  return store === undefined && client.linkPace === null
+    ? client
+    : new LongReadSource(client, { clock: systemRuntime.clock, store })
+}
 
 export class LongReadSource implements RecordSource {
   readonly combinesFetches = true
