@@ -4,7 +4,7 @@ const MIN_BYTES = 64 * KIB
 const MAX_BYTES = 2 * MIB
 const SLOW_CALL_MS = 500
 /** A quota allows a burst of about ten seconds. This share of it still arrives well within the delivery timeout. */
-const BURST_SHARE = 1 / 4
+const BURST_SHARE = 1 / 2
 
 /** Decides how much one call of a feed may send. Large calls are faster, but time out on a slow link. */
 export class FeedWindow {

@@ -1,6 +1,7 @@
 /** Converts records for a topic: their schema ids, partitions and timestamps. Refuses records that the broker would. */
 
 import { type BatchRecord, type KafkaClient, systemRuntime } from '#broker'
+import { BoundedCache } from '#broker/base/bounded-cache'
 import type { RegistryEndpoint } from '#broker/registry-client/registry-client'
 import { listWriteRules } from '#broker/registry-client/write-rules'
 import { isInternalFormat } from '#broker/serde/formats/internal-records'
@@ -92,6 +93,7 @@ export class RecordConverter {
   readonly #checkedParts: readonly PayloadPart[]
   readonly #readsSchemas: boolean
   readonly #encodings = new Map<PayloadPart, readonly Encoding[]>()
+  readonly #encodingLoads = new BoundedCache<PayloadPart, Promise<readonly Encoding[]>>(PARTS.length)
   /** Only in a dry run. */
   readonly #encodedTexts = new WeakMap<Uint8Array, () => string>()
   readonly #formats: Readonly<Record<PayloadPart, ImportFormat | null>>
@@ -440,9 +442,12 @@ export class RecordConverter {
 
   #loadEncodings(part: PayloadPart): Promise<readonly Encoding[]> {
     const schemas = this.#targetSchemas
-    return schemas === null
-      ? Promise.resolve([])
-      : loadEncodings(part, { ...this.#options, fitter: this.fitter, schemas })
+    if (schemas === null) return Promise.resolve([])
+    const load = (each: PayloadPart) =>
+      loadEncodings(each, { ...this.#options, fitter: this.fitter, schemas })
+    // A plan needs both parts in the end.
+    if (this.#options.isDryRun) for (const each of PARTS) void this.#encodingLoads.getOrCreate(each, load)
+    return this.#encodingLoads.getOrCreate(part, load)
   }
 
   #choosePartition({ partition, details }: SourceRecord, { key }: Content): number | null {

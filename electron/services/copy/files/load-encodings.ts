@@ -34,9 +34,12 @@ interface EncodingContext {
 export async function loadEncodings(part: PayloadPart, context: EncodingContext): Promise<Encoding[]> {
   const { target, schemas, findClusterId } = context
   const chosenSubject = part === 'value' ? target.subject : undefined
+  const likelySubject = chosenSubject ?? `${target.topic}-${part}`
+  const whenLikelyFound = schemas.findLatestId(likelySubject)
+  whenLikelyFound.catch(() => {}) // it is awaited unless the topic is associated with another subject
   const ownSubject =
     chosenSubject ?? (await findSubject(schemas.registry, { topic: target.topic, part, findClusterId }))
-  const ownId = await schemas.findLatestId(ownSubject)
+  const ownId = await (ownSubject === likelySubject ? whenLikelyFound : schemas.findLatestId(ownSubject))
   const usedTypes = chosenSubject === undefined ? (context.fitter.plan[part].types ?? []) : []
   const encodings = new Map<string, Encoding>()
   for (const { subject: usedSubject, message } of usedTypes.length > 0 ? usedTypes : NO_TYPES) {

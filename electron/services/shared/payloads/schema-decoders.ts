@@ -289,11 +289,15 @@ export class SchemaDecoders {
   }
 
   async #load(key: SchemaIdOrGuid): Promise<SchemaDecoder> {
-    const decoder = this.find(key) ?? (await this.#loadDecoder(key))
+    // The subjects are optional: not every registry lists them, and not every user may read them.
+    const listVersions = async () =>
+      isVendorKey(key) ? null : await this.#registry?.listSubjectVersions(key).catch(() => null)
+    const knownDecoder = this.find(key)
+    const whenListed = knownDecoder === undefined ? listVersions() : null
+    const decoder = knownDecoder ?? (await this.#loadDecoder(key))
     if ('codec' in decoder && decoder.anySchemas?.isStale) await this.#anySchemas?.refresh()
     if ('reason' in decoder || this.findSubjects(key)?.isStale === false) return decoder
-    // The subjects are optional: not every registry lists them, and not every user may read them.
-    const versions = isVendorKey(key) ? null : await this.registry.listSubjectVersions(key).catch(() => null)
+    const versions = (await (whenListed ?? listVersions())) ?? null
     if (versions !== null) this.#answerCount += 1
     const names = versions?.map(({ subject }) => subject) ?? this.#subjects.get(key)?.names ?? null
     if (this.#decoders.has(key)) this.#subjects.set(key, { names, loadedAtMs: this.#clock.monotonicMs() })
