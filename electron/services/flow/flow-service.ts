@@ -26,6 +26,9 @@ import { type TraceContext, trace } from './trace.ts'
 const STATE_MAX_AGE_MS = 4_000
 /** Finding the producers takes a request about every partition. */
 const PRODUCERS_MAX_AGE_MS = 30_000
+/** With more topics, the first sample of the groups takes seconds, and the map shows the topics meanwhile. */
+const MAX_PROMPT_TOPICS = 150
+const NO_TRAFFIC: Traffic = { topics: new Map(), groups: [], caveats: [] }
 
 export interface FlowDependencies {
   readonly access: ClusterAndConnectAccess
@@ -60,53 +63,66 @@ export function createFlowService(dependencies: FlowDependencies): AppServices['
   const topologySources = new SlowSources<FlowFacts['streamsGroups']>(options)
   const producerSources = new SlowSources<FlowProducer[]>({ ...options, maxAgeMs: PRODUCERS_MAX_AGE_MS })
 
+  const trafficSources = new SlowSources<Traffic>({ ...options, maxAgeMs: 0 })
+
   async function readMap(connectionId: ConnectionId, callSignal: AbortSignal): Promise<FlowMap> {
     const client = access.client(connectionId)
     const { bootstrapServers } = access.address(connectionId)
     const key = `${connectionId} ${bootstrapServers.join()}`
     const round = client.roundNumber
     const { connect, mirror, ksql, transactions } = services()
-    const [observed, topics, traffic, topologies, producers, queries, connectors, health] = await Promise.all(
-      [
-        dependencies.findLab(connectionId)?.clients.list(),
-        services().topics.list({ connectionId, isPoll: true, omitsOwners: true }, { signal: callSignal }),
-        readTraffic(connectionId, callSignal),
-        topologySources.get({ key, round, what: 'Topologies' }, async (signal) => {
-          const groups = await readStreamsGroups(client, signal)
-          const failedGroup = groups.find(({ error }) => error !== null)
-          return {
-            value: groups,
-            caveats: failedGroup
-              ? [
-                  toFailureCaveat(
-                    failedGroup.error,
-                    `The topology of ${failedGroup.groupId} cannot be read: ${failedGroup.error?.message}`,
-                  ),
-                ]
-              : [],
-          }
-        }),
-        producerSources.get({ key, round, what: 'Producers' }, (signal) =>
-          readProducers({ client, transactions }, connectionId, signal),
-        ),
-        dependencies.isKsqlRunning(connectionId)
-          ? querySources.get({ key, what: 'Queries' }, async (signal) => ({
-              value: await ksql.catalog({ connectionId }, { signal }),
-              caveats: [],
-            }))
-          : null,
-        Promise.all(
-          dependencies
-            .listConnectUrls(connectionId)
-            .map((connectUrl) =>
-              connectorSources.get({ key: `${key} ${connectUrl}`, what: 'Connectors' }, (signal) =>
-                readConnectors({ access, connect, mirror }, { connectionId, connectUrl }, signal),
-              ),
-            ),
-        ),
-        services().health.services({ connectionId }, { signal: callSignal }),
-      ],
+    const whenListed = services().topics.list(
+      { connectionId, isPoll: true, omitsOwners: true },
+      { signal: callSignal },
     )
+    const readGroups = async (signal: AbortSignal) => {
+      const value = await readTraffic(connectionId, signal)
+      return { value, caveats: value.caveats, isLoading: false }
+    }
+    const [observed, topics, groups, topologies, producers, queries, connectors, health] = await Promise.all([
+      dependencies.findLab(connectionId)?.clients.list(),
+      whenListed,
+      whenListed.then(({ length }) =>
+        length > MAX_PROMPT_TOPICS
+          ? trafficSources.get({ key, what: 'Groups and rates' }, readGroups)
+          : readGroups(callSignal),
+      ),
+      topologySources.get({ key, round, what: 'Topologies' }, async (signal) => {
+        const streamsGroups = await readStreamsGroups(client, signal)
+        const failedGroup = streamsGroups.find(({ error }) => error !== null)
+        return {
+          value: streamsGroups,
+          caveats: failedGroup
+            ? [
+                toFailureCaveat(
+                  failedGroup.error,
+                  `The topology of ${failedGroup.groupId} cannot be read: ${failedGroup.error?.message}`,
+                ),
+              ]
+            : [],
+        }
+      }),
+      producerSources.get({ key, round, what: 'Producers' }, (signal) =>
+        readProducers({ client, transactions }, connectionId, signal),
+      ),
+      dependencies.isKsqlRunning(connectionId)
+        ? querySources.get({ key, what: 'Queries' }, async (signal) => ({
+            value: await ksql.catalog({ connectionId }, { signal }),
+            caveats: [],
+          }))
+        : null,
+      Promise.all(
+        dependencies
+          .listConnectUrls(connectionId)
+          .map((connectUrl) =>
+            connectorSources.get({ key: `${key} ${connectUrl}`, what: 'Connectors' }, (signal) =>
+              readConnectors({ access, connect, mirror }, { connectionId, connectUrl }, signal),
+            ),
+          ),
+      ),
+      services().health.services({ connectionId }, { signal: callSignal }),
+    ])
+    const traffic = groups.value ?? NO_TRAFFIC
     const { nodes, edges } = buildMap({
       topics: topics.map((topic) => ({
         ...topic,
@@ -121,11 +137,11 @@ export function createFlowService(dependencies: FlowDependencies): AppServices['
       streamsGroups: topologies.value ?? [],
     })
     markFindings(nodes, health.items)
-    const readings = [...connectors, queries, producers, topologies]
+    const readings = [groups, ...connectors, queries, producers, topologies]
     return {
       nodes,
       edges,
-      caveats: [...traffic.caveats, ...readings.flatMap((reading) => reading?.caveats ?? [])],
+      caveats: readings.flatMap((reading) => reading?.caveats ?? []),
       periodSeconds: traffic.periodSeconds ?? 0,
       isLoading: readings.some((reading) => reading?.isLoading),
     }

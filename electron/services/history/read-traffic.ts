@@ -33,10 +33,14 @@ export function createTrafficReader(sources: TrafficSources) {
     { isFresh = false } = {},
   ): Promise<Traffic> => {
     const nowMs = () => clock.nowMs()
+    const whenChecked = sources.client(connectionId).findHidden(['topics', 'groups'], signal)
+    whenChecked.catch(() => {}) // it is awaited after the offsets
+    // The sampler is already taking its first sample. After a failure, the read below reports the cause.
+    if (!isFresh) await sources.sampleNow?.(connectionId, {}).catch(() => {})
     const snapshot =
       (isFresh ? null : sources.latestSnapshot(connectionId)) ??
       (await readOffsetsSnapshot(sources.client(connectionId), { nowMs, signal }))
-    const hidden = await sources.client(connectionId).findHidden(['topics', 'groups'], signal)
+    const hidden = await whenChecked
     const caveats = [...hidden, ...(snapshot.caveats ?? [])]
     const ageMs = nowMs() - snapshot.timeMs
     if (ageMs > OLD_SNAPSHOT_MS)

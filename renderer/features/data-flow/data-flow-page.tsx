@@ -182,7 +182,7 @@ export function DataFlowPage() {
         {[
           `Rates in records per second, over ${Math.max(1, Math.round((query.data?.periodSeconds ?? 0) / 60))} min`,
           !params.internal && 'Internal topics hidden',
-          query.data?.isLoading && 'Waiting for connectors, queries or producers',
+          query.data?.isLoading && 'Waiting for groups, connectors, queries or producers',
         ]
           .filter(Boolean)
           .join(' · ')}
