@@ -156,3 +156,29 @@ it('hides a label behind a text that is nested or broken beyond the limits', () 
   ])
     expect(masker.mask(`${piece.repeat(2_000)} password=hunter`)).not.toContain('hunter')
 })
+
+const repeat = (count: number, member: (index: number) => string) =>
+  Array.from({ length: count }, (_, index) => member(index)).join()
+
+it.each([
+  ['keys', `{${repeat(1_000, (index) => `"name${index}":"size"`)},"lastName":"@","value":"hunter"}`],
+  ['texts', `{${repeat(1_000, (index) => `"a${index}":"size"`)},"b":"@","value":"hunter"}`],
+  [
+    'lists of columns',
+    `{${repeat(100, (index) => `"a${index}Names":["size"]`)},"names":["@"],"row":["hunter"]}`,
+  ],
+])('finds the label of a value after many other %s', (_, json) => {
+  expect(masker.mask(json.replace('@', 'password'))).not.toContain('hunter')
+  expect(masker.mask(json.replace('@', 'colour'))).toContain('hunter')
+})
+
+it.each([
+  ['JSON', `{${repeat(5_000, (index) => `"name${index}":"size","value${index}":"hunter"`)}}`],
+  [
+    'XML',
+    `<a ${repeat(200, (index) => `name${index}="size" value${index}="hunter"`).replaceAll(',', ' ')}/>`,
+  ],
+  ['lists of columns', `{${repeat(200, (index) => `"a${index}Names":["size"]`)},"row":["hunter"]}`],
+])('hides the values that have too many labels to check, in %s', (_, text) => {
+  expect(masker.mask(text)).not.toContain('hunter')
+})

@@ -133,6 +133,7 @@ export class Masker {
   /** Like `enter`, for a property or an item of JSON. */
   enterValue(value: ValueView, { place = ROOT_PLACE, declaredNames }: MaskContext): Entered {
     if (!this.#hasFields) return { isHidden: false, place }
+    if (this.hidesUnknown(value.labels)) return { isHidden: true, place }
     const ownNames = value.listNames(declaredNames)
     const labels =
       value.type === 'number' ? value.labels.filter((label) => !this.#namesCount(label)) : value.labels
@@ -144,6 +145,11 @@ export class Masker {
       if (!this.#rules.enter(place, [...ownNames, ...pairNames]).isHidden) this.onGuess(value)
     }
     return entered
+  }
+
+  /** True for a value that has too many labels to check. */
+  hidesUnknown(labels: readonly Label[]): boolean {
+    return this.#hasFields && labels[0]?.basis === 'unknown'
   }
 
   /** Returns the labels that count as names of their value. */
@@ -222,7 +228,10 @@ export class Masker {
     const hasLabels = this.#hasFields && walk.isMessage !== true
     return this.#apply(text, [
       ...(hasLabels
-        ? findLabelledValues(rest, (label) => this.#counts(label) && this.#rules.mayHide(label.name))
+        ? findLabelledValues(
+            rest,
+            (label) => label.basis === 'unknown' || (this.#counts(label) && this.#rules.mayHide(label.name)),
+          )
         : []),
       ...this.#findMatches(rest),
       ...objects,

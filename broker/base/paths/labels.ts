@@ -20,16 +20,19 @@ export interface Label {
   readonly name: string
   /**
    * `pair`: the structure says that the text names the value. `guess`: it only suggests that. `neighbour`: the text is the name of a
-   * credential in an ordinary field, and counts only if it equals a rule.
+   * credential in an ordinary field, and counts only if it equals a rule. `unknown`: see `UNKNOWN_LABEL`.
    */
-  readonly basis: 'pair' | 'guess' | 'neighbour'
+  readonly basis: 'pair' | 'guess' | 'neighbour' | 'unknown'
 }
 
 /** A longer text is no name. */
 export const MAX_LABEL_CHARACTERS = 500
 
-/** Of one kind in one object. Without a limit, an object of labels and values would take quadratic time. */
-const MAX_LABELS = 32
+/** The most labels of one object that each name more than this many values. Without a limit, the time would be quadratic. */
+export const MAX_SHARED_LABELS = 128
+/** Stands for the labels beyond that limit. Any of them could match a rule, so its value is hidden. */
+export const UNKNOWN_LABEL: Label = { name: '', basis: 'unknown' }
+
 const MAX_CACHED_NAMES = 10_000
 
 /** In an object with more members beside it, a text such as "password" is a category. */
@@ -107,12 +110,27 @@ export function findLabels<Each extends Member>(
   members: readonly Each[],
   container: 'list' | 'object',
 ): ReadonlyMap<Each, readonly Label[]> {
-  const labelsByMember = new Map<Each, readonly Label[]>()
-  for (const { key, values, basis } of container === 'list' ? findInList(members) : findInObject(members)) {
-    const labels = listLabelNames(key.labelText ?? '').map((name) => ({ name, basis }))
-    for (const value of values)
-      if (value !== key) labelsByMember.set(value, [...(labelsByMember.get(value) ?? []), ...labels])
+  const labelsByMember = new Map<Each, Label[]>()
+  const add = (value: Each, labels: readonly Label[]) => {
+    const earlier = labelsByMember.get(value)
+    if (earlier === undefined) labelsByMember.set(value, [...labels])
+    else earlier.push(...labels)
   }
+  // Pairs with the same values share one array.
+  const unlabelledLists = new Set<readonly Each[]>()
+  let sharedCount = 0
+  for (const { key, values, basis } of container === 'list' ? findInList(members) : findInObject(members)) {
+    if (values.length > MAX_SHARED_LABELS) {
+      sharedCount += 1
+      if (sharedCount > MAX_SHARED_LABELS) {
+        unlabelledLists.add(values)
+        continue
+      }
+    }
+    const labels = listLabelNames(key.labelText ?? '').map((name) => ({ name, basis }))
+    for (const value of values) if (value !== key) add(value, labels)
+  }
+  for (const value of [...unlabelledLists].flat()) labelsByMember.set(value, [UNKNOWN_LABEL])
   return labelsByMember
 }
 
@@ -160,12 +178,13 @@ function findInObject<Each extends Member>(all: readonly Each[]): Pair<Each>[] {
   const values = members.filter(({ name }) => isValueName(name))
   const contents = members.filter(({ name, type }) => type !== 'object' && CONTENT_NAME.test(name))
   const data = members.filter(({ name, type }) => type !== 'boolean' && !TYPE_NAME.test(name))
+  const sides = members.filter(({ name }) => SIDE_NAME.test(name))
+  const valuesAndSides = [...values, ...sides]
 
   const pairOfKey = (key: Each): Pair<Each> => {
     const isKey = KEY_NAME.test(key.name)
-    const sides = members.filter(({ name }) => SIDE_NAME.test(name))
-    const named = [...values.filter((each) => each !== key), ...(isKey ? sides : [])]
-    if (named.length > 0) return { key, values: named, basis: 'pair' }
+    const named = isKey ? valuesAndSides : values
+    if (named.some((each) => each !== key)) return { key, values: named, basis: 'pair' }
     if (sides.length > 0) return { key, values: sides, basis: 'guess' }
     if (contents.length > 0) return { key, values: contents, basis: isKey ? 'pair' : 'guess' }
     if (isKey) return { key, values: data, basis: data.length === 2 ? 'pair' : 'guess' }
@@ -181,20 +200,23 @@ function findInObject<Each extends Member>(all: readonly Each[]): Pair<Each>[] {
     return { key, values: isLabel ? contents : [], basis: 'guess' }
   }
   const pairOfCredential = (key: Each): Pair<Each> => {
-    const others = data.filter((each) => each !== key)
-    const later = new Set(members.slice(members.indexOf(key)))
-    const next = others.length === 1 ? others[0] : others.find((each) => later.has(each))
+    if (values.length > 0) return { key, values, basis: 'neighbour' }
+    const others = data.slice(0, MAX_NEIGHBOURS + 2).filter((each) => each !== key)
+    const isLater = (each: Each) => (positions.get(each) ?? 0) > (positions.get(key) ?? 0)
+    const next = others.length === 1 ? others[0] : others.find(isLater)
     const canBeValue = next?.type !== 'number' || CODE_NAME.test(key.labelText ?? '')
     const neighbours = next !== undefined && canBeValue && others.length <= MAX_NEIGHBOURS ? [next] : []
-    return { key, values: values.length > 0 ? values : neighbours, basis: 'neighbour' }
+    return { key, values: neighbours, basis: 'neighbour' }
   }
   const hasValues = plainValues.length + contents.length > 0
   const credentials = texts.filter((each) => !isValueName(each.name) && namesCredential(each.labelText ?? ''))
   const pairs = [
-    ...keys.slice(0, MAX_LABELS).map(pairOfKey),
-    ...(hasValues ? otherTexts.filter(hasNameText).slice(0, MAX_LABELS).map(pairOfText) : []),
+    ...keys.map(pairOfKey),
+    ...(hasValues ? otherTexts.filter(hasNameText).map(pairOfText) : []),
   ].filter((pair) => pair.values.some((value) => value !== pair.key))
-  const unpaired = credentials.slice(0, MAX_LABELS).filter((each) => !pairs.some(({ key }) => key === each))
+  const pairedKeys = new Set(pairs.map(({ key }) => key))
+  const unpaired = credentials.filter((each) => !pairedKeys.has(each))
+  const positions = new Map(unpaired.length === 0 ? [] : members.map((each, index) => [each, index]))
   return [...pairs, ...unpaired.map(pairOfCredential)]
 }
 

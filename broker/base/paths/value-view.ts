@@ -7,7 +7,15 @@
  */
 
 import { findJsonRoot, type JsonChild, type JsonSpan, type JsonType, readJsonScalar } from './json-outline.ts'
-import { COLUMNS_NAME, findLabels, type Label, MAX_LABEL_CHARACTERS, type Member } from './labels.ts'
+import {
+  COLUMNS_NAME,
+  findLabels,
+  type Label,
+  MAX_LABEL_CHARACTERS,
+  MAX_SHARED_LABELS,
+  type Member,
+  UNKNOWN_LABEL,
+} from './labels.ts'
 import { type NameOptions, selectNamed } from './select-named.ts'
 import {
   EVENT_FIELD,
@@ -23,9 +31,6 @@ export const ANY_CHILD = '*'
 
 /** Maximum number of arrays and wrappers in a row that a path passes without naming them. */
 export const MAX_UNNAMED_STEPS = 8
-
-/** In one object. Without a limit, an object of lists would take quadratic time. */
-const MAX_COLUMN_LISTS = 16
 
 /** Returns true if the path segment is an array index. */
 export function isIndex(segment: string): boolean {
@@ -211,7 +216,8 @@ export class ValueView implements JsonChild, Member {
     for (const child of this.children) {
       if (child.name.includes('.') && child !== this.unionValue) follow(child.name, child)
       for (const { name, basis } of child.labels)
-        if (basis === 'pair' || options.followsGuesses) follow(name, child)
+        if (basis === 'unknown') search.found.push(child)
+        else if (basis === 'pair' || options.followsGuesses) follow(name, child)
     }
   }
 
@@ -222,17 +228,19 @@ export class ValueView implements JsonChild, Member {
     parent.#labelsByChild ??= findLabels(parent.children, parent.type === 'array' ? 'list' : 'object')
     const labels = parent.#labelsByChild.get(this) ?? NO_LABELS
     const columns = parent.type === 'array' ? parent.#findColumnNames(Number(this.name)) : NO_NAMES
+    if (columns === null) return [UNKNOWN_LABEL]
     if (columns.length === 0) return labels
     return [...labels, ...columns.map((name): Label => ({ name, basis: 'pair' }))]
   }
 
-  /** For a list of values, or a row in a list of rows. Returns the names at `index` in the lists of columns beside it. */
-  #findColumnNames(index: number): readonly string[] {
+  /** For a list of values, or a row in a list of rows. Returns the names at `index` in the lists of columns beside it, or null if there are too many lists. */
+  #findColumnNames(index: number): readonly string[] | null {
     const table = this.parent?.type === 'array' ? this.parent.parent : this.parent
     if (table?.type !== 'object') return NO_NAMES
-    table.#columnLists ??= table.children
-      .filter(({ type, name }) => type === 'array' && COLUMNS_NAME.test(name))
-      .slice(0, MAX_COLUMN_LISTS)
+    table.#columnLists ??= table.children.filter(
+      ({ type, name }) => type === 'array' && COLUMNS_NAME.test(name),
+    )
+    if (table.#columnLists.length > MAX_SHARED_LABELS) return null
     const isCut = this.end === this.document.length
     return table.#columnLists.flatMap(({ children }) =>
       children !== this.children && (isCut || children.length === this.children.length)

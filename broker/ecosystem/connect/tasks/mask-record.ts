@@ -72,7 +72,7 @@ function maskValue({ schema, value }: Data, masker: Masker, place: RulePlace = R
         ...masker.listLabelNames(labels.get(member) ?? []),
       ]
       const entered = masker.enter(place, names, typeof member.key !== 'string')
-      if (entered.isHidden) return toMask(member.schema)
+      if (entered.isHidden || masker.hidesUnknown(labels.get(member) ?? [])) return toMask(member.schema)
       return maskValue(member, masker, entered.place)
     })
   }
