@@ -1,6 +1,6 @@
 /** Converts lines of JSON to Parquet with DuckDB, for Connect, exports and SQL. Parquet cannot be written row by row. */
 
-import type { DuckDBConnection } from '@duckdb/node-api'
+import type { DuckDBConnection, DuckDBDataChunk } from '@duckdb/node-api'
 import { MIB } from '../base/units.ts'
 
 /** A writer keeps a whole row group in memory, and a reader much of it. */
@@ -65,29 +65,51 @@ export function writeLargeParquetSql(selectSql: string, file: string): string {
   return `SET preserve_insertion_order = false; ${copySql}`
 }
 
-/** Yields the rows of a query as texts, in lists that end at either limit. DuckDB's own chunks have 2,048 rows of any size. */
+/** Yields the rows of the queries as texts, in lists that end at either limit. DuckDB's own chunks have 2,048 rows of any size. */
 export async function* streamTexts(
   connection: DuckDBConnection,
-  sql: string,
+  queries: readonly string[],
   limits: Readonly<Record<'rowCount' | 'characterCount', number>>,
 ): AsyncGenerator<(string | null)[][]> {
   let rows: (string | null)[][] = []
   let characterCount = 0
-  for await (const chunk of await connection.stream(sql))
-    try {
-      for (let index = 0; index < chunk.rowCount; index += 1) {
-        const row = chunk.getRowValues(index).map((value) => (value === null ? null : String(value)))
-        for (const text of row) characterCount += (text?.length ?? 0) + CELL_OVERHEAD_CHARACTERS
-        rows.push(row)
-        if (rows.length < limits.rowCount && characterCount < limits.characterCount) continue
-        yield rows
-        rows = []
-        characterCount = 0
-      }
-    } finally {
-      chunk.reset() // the garbage collector does not know how much memory the chunk holds
+  for await (const chunk of streamChunks(connection, queries))
+    for (let index = 0; index < chunk.rowCount; index += 1) {
+      const row = chunk.getRowValues(index).map((value) => (value === null ? null : String(value)))
+      for (const text of row) characterCount += (text?.length ?? 0) + CELL_OVERHEAD_CHARACTERS
+      rows.push(row)
+      if (rows.length < limits.rowCount && characterCount < limits.characterCount) continue
+      yield rows
+      rows = []
+      characterCount = 0
     }
   if (rows.length > 0) yield rows
+}
+
+/** Frees what DuckDB holds as soon as it is used, because the garbage collector does not know its size. */
+async function* streamChunks(
+  connection: DuckDBConnection,
+  queries: readonly string[],
+): AsyncGenerator<DuckDBDataChunk> {
+  for (const sql of queries) {
+    const result = await connection.stream(sql)
+    let isFinished = false
+    try {
+      for await (const chunk of result)
+        try {
+          yield chunk
+        } finally {
+          chunk.reset()
+        }
+      isFinished = true
+    } finally {
+      // An unfinished result keeps its database open, even after the database is closed. The failure of a fetch ends the result.
+      if (!isFinished) {
+        connection.interrupt()
+        await result.fetchChunk().catch(() => {}) // the interruption is expected
+      }
+    }
+  }
 }
 
 /** Returns the query for a warning about each decimal column that DuckDB reads as DOUBLE. `pathSql` is a literal. */

@@ -4,13 +4,15 @@ import { approximate, type Caveat } from '#contract/caveat'
 import { parseQuery, printQuery } from './query-tree.ts'
 import { allNodes } from './syntax-tree.ts'
 
-/** Each subquery runs once more, up to its first NULL. */
-const MAX_CHECKED_SUBQUERIES = 8
 const MESSAGE =
   'NOT IN matches no rows because its subquery returns a NULL, for example from a tombstone. Add WHERE … IS NOT NULL to the subquery, or use NOT EXISTS.'
 
-/** `query` has succeeded on `connection`. */
-export async function warnOfNullInList(connection: DuckDBConnection, query: string): Promise<Caveat[]> {
+/** `query` has succeeded on `connection`. Each subquery runs once more, up to its first NULL, within the time limit of the query. */
+export async function warnOfNullInList(
+  connection: DuckDBConnection,
+  query: string,
+  signal: AbortSignal,
+): Promise<Caveat[]> {
   if (!/\bnot\b/i.test(query) || !/\bin\b/i.test(query)) return []
   const tree = await parseQuery(connection, query)
   const [statement] = tree.statements ?? []
@@ -18,8 +20,15 @@ export async function warnOfNullInList(connection: DuckDBConnection, query: stri
   const subqueries = nodes.flatMap(({ type, children: [operand] = [] }) =>
     type === 'OPERATOR_NOT' && operand?.subquery_type === 'ANY' ? (operand.subquery?.node ?? []) : [],
   )
-  for (const subquery of subqueries.slice(0, MAX_CHECKED_SUBQUERIES)) {
-    const contains = (part: object) => allNodes(part).includes(subquery)
+  const nodesByPart = new Map<object, ReadonlySet<unknown>>()
+  const nodesOf = (part: object) => {
+    const found = nodesByPart.get(part) ?? new Set(allNodes(part))
+    nodesByPart.set(part, found)
+    return found
+  }
+  for (const subquery of subqueries) {
+    signal.throwIfAborted()
+    const contains = (part: object) => nodesOf(part).has(subquery)
     // The WITH clauses around the subquery, and its own.
     const definitions = nodes
       .flatMap((each) => (each.cte_map?.map.length && contains(each) ? each.cte_map.map : []))

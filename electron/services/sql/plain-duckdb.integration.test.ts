@@ -237,6 +237,10 @@ it('says that a tombstone makes NOT IN find nothing', async () => {
     small.run(`WITH d AS (FROM deleted) SELECT 2 WHERE 2 NOT IN (SELECT id FROM d ${condition})`)
   expect(await run('')).toMatchObject({ rowCount: 0, notes: [expect.stringContaining('tombstone')] })
   expect(await run('WHERE id IS NOT NULL')).toMatchObject({ rowCount: 1, notes: [] })
+  const harmless = '2 NOT IN (SELECT 1) AND '.repeat(20)
+  expect(await small.run(`SELECT 2 WHERE ${harmless} 2 NOT IN (SELECT id FROM deleted)`)).toMatchObject({
+    notes: [expect.stringContaining('tombstone')],
+  })
 })
 
 it('takes a name with underscores for one in camel case only in Protobuf', async () => {

@@ -26,7 +26,7 @@ import { bindParameters, parseToSyntaxTree } from './parse-statement.ts'
 import { withShapeCounts } from './shape-notes.ts'
 import { listSometimesLists, resolveListsAsText } from './sometimes-lists.ts'
 import { OVER_LIMIT_MESSAGE, statementError } from './sql-errors.ts'
-import { selectRows } from './stored-result.ts'
+import { RESULT_SETTINGS_SQL, selectRows } from './stored-result.ts'
 import { concernsStatement } from './topic-content.ts'
 import { typeOperands } from './typed-operands.ts'
 import { listWrappedNames } from './wrapped-columns.ts'
@@ -63,7 +63,10 @@ export async function runStatement(call: RunCall, dependencies: RunDependencies)
   })
   let result: SqlResult | undefined
   try {
-    await session.queryAsStrings(`SET max_temp_directory_size = '${limits.diskBytes}B'`, dependencies.signal)
+    await session.queryAsStrings(
+      `SET max_temp_directory_size = '${limits.diskBytes}B'; ${RESULT_SETTINGS_SQL}`,
+      dependencies.signal,
+    )
     const startMs = clock.monotonicMs()
     const totals = { readRecords: 0, readBytes: 0 }
     const sharedOptions = {
@@ -193,6 +196,7 @@ async function execute(
   /** The text that the position of an error refers to. */
   let statement = written
   const limitController = new AbortController()
+  const limitedSignal = AbortSignal.any([signal, limitController.signal])
   const timerCancellers = [
     clock.after(timeoutMs, () =>
       limitController.abort(
@@ -208,50 +212,47 @@ async function execute(
     }),
   ]
   try {
-    return await session.withConnection(
-      AbortSignal.any([signal, limitController.signal]),
-      async (connection) => {
-        for (const [view, { select }] of tables) await connection.run(`CREATE TEMP VIEW ${view} AS ${select}`)
-        const folders = [...tables.values()].flatMap(({ files }) => files.map((file) => path.dirname(file)))
-        await connection.run(
-          `SET errors_as_json = true; ${restrictFileAccessSql([call.filesFolder, ...new Set(folders)])}`,
-        )
-        const declared = await declareShortNames(written, { connection, tables, tree })
-        const { textLists } = declared
-        listNames.push(...[...textLists].map((name) => name.slice(name.lastIndexOf('.') + 1)))
-        const untyped = await resolveListsAsText(declared.statement, { connection, listNames, parse })
-        const typedText = await applyZones(
-          connection,
-          await typeOperands(untyped, { connection, tables, textLists }),
-        )
-        const resolved = await chooseText(connection, untyped, typedText)
-        const { text } = resolved
-        statement = editText(resolved, [
-          { start: 0, end: 0, text: 'CREATE TABLE result AS FROM (' },
-          { start: text.length, end: text.length, text: `\n) LIMIT ${resultRows + 1}` },
-        ])
-        const reader = await connection.runAndReadAll(statement.text)
-        const storedRowCount = Number(reader.getRows()[0]?.[0])
-        const columns = (await connection.runAndReadAll('DESCRIBE result'))
-          .getRows()
-          .map(([name, type]) => ({ name: String(name), type: String(type) }))
-        const rowCount = Math.min(storedRowCount, resultRows)
-        onFirstRows(await selectRows(connection, { columns, rowCount, offset: 0 }))
-        const isTruncated = storedRowCount > resultRows
-        const cut = incomplete('limited', `The result was truncated at the limit of ${rowCount} rows.`)
-        const tableCaveats: Caveat[] = []
-        for (const table of tables.values()) tableCaveats.push(...(await withShapeCounts(connection, table)))
-        const masks = [...tables.values()].flatMap((table) => (call.handlesMasks ? [] : (table.masks ?? [])))
-        const caveats = [
-          ...(await checkMasks(connection, `FROM (${text}\n) LIMIT ${resultRows}`, masks)),
-          ...tableCaveats,
-          ...declared.caveats,
-          ...(await warnOfNullInList(connection, text)),
-          ...(isTruncated ? [cut] : []),
-        ]
-        return { columns, rowCount, caveats }
-      },
-    )
+    return await session.withConnection(limitedSignal, async (connection) => {
+      for (const [view, { select }] of tables) await connection.run(`CREATE TEMP VIEW ${view} AS ${select}`)
+      const folders = [...tables.values()].flatMap(({ files }) => files.map((file) => path.dirname(file)))
+      await connection.run(
+        `SET errors_as_json = true; ${restrictFileAccessSql([call.filesFolder, ...new Set(folders)])}`,
+      )
+      const declared = await declareShortNames(written, { connection, tables, tree })
+      const { textLists } = declared
+      listNames.push(...[...textLists].map((name) => name.slice(name.lastIndexOf('.') + 1)))
+      const untyped = await resolveListsAsText(declared.statement, { connection, listNames, parse })
+      const typedText = await applyZones(
+        connection,
+        await typeOperands(untyped, { connection, tables, textLists }),
+      )
+      const resolved = await chooseText(connection, untyped, typedText)
+      const { text } = resolved
+      statement = editText(resolved, [
+        { start: 0, end: 0, text: 'CREATE TABLE result AS FROM (' },
+        { start: text.length, end: text.length, text: `\n) LIMIT ${resultRows + 1}` },
+      ])
+      const reader = await connection.runAndReadAll(statement.text)
+      const storedRowCount = Number(reader.getRows()[0]?.[0])
+      const columns = (await connection.runAndReadAll('DESCRIBE result'))
+        .getRows()
+        .map(([name, type]) => ({ name: String(name), type: String(type) }))
+      const rowCount = Math.min(storedRowCount, resultRows)
+      onFirstRows(await selectRows(connection, { resultFile: call.resultFile, columns, rowCount, offset: 0 }))
+      const isTruncated = storedRowCount > resultRows
+      const cut = incomplete('limited', `The result was truncated at the limit of ${rowCount} rows.`)
+      const tableCaveats: Caveat[] = []
+      for (const table of tables.values()) tableCaveats.push(...(await withShapeCounts(connection, table)))
+      const masks = [...tables.values()].flatMap((table) => (call.handlesMasks ? [] : (table.masks ?? [])))
+      const caveats = [
+        ...(await checkMasks(connection, `FROM (${text}\n) LIMIT ${resultRows}`, masks)),
+        ...tableCaveats,
+        ...declared.caveats,
+        ...(await warnOfNullInList(connection, text, limitedSignal)),
+        ...(isTruncated ? [cut] : []),
+      ]
+      return { columns, rowCount, caveats }
+    })
   } catch (error) {
     // DuckDB knows only the temporary copy of a file.
     for (const [view, source] of Object.entries(call.sources)) {

@@ -84,7 +84,7 @@ export function readParquet(filePath: string): FileRows {
     // The driver drops a byte order mark at the start of a text, so each text gets a first character.
     const sql = `SELECT ${columns.map((column) => `'.' || ${column.sql}`).join(', ')} FROM ${table}`
     readCount = 0
-    for await (const rows of streamTexts(connection, sql, CHUNK_LIMITS))
+    for await (const rows of streamTexts(connection, [sql], CHUNK_LIMITS))
       yield rows.map((row) => {
         readCount += 1
         const cells = columns.map(({ name, toCell }, index) => {
