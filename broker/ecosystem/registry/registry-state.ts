@@ -71,6 +71,28 @@ export class RegistryState {
     }
   }
 
+  /**
+   * Runs a synchronous task that can add versions, and removes them afterwards, so that no request sees a version before its
+   * commit. `tryAdd` returns false, and does nothing, for a change that is not an additional version.
+   */
+  withDraftVersions<Result>(task: (tryAdd: (change: RegistryChange) => boolean) => Result): Result {
+    const maxIds = [...this.#maxIdByContext]
+    const drafts: Extract<RegistryChange, { type: 'schema' }>[] = []
+    try {
+      return task((change) => {
+        if (change.type !== 'schema' || this.#versionsBySubject.get(change.subject)?.has(change.version))
+          return false
+        drafts.push(change)
+        this.#applySchema(change)
+        return true
+      })
+    } finally {
+      for (const draft of drafts) this.#applySchema({ ...draft, value: null })
+      this.#maxIdByContext.clear()
+      for (const [context, id] of maxIds) this.#maxIdByContext.set(context, id)
+    }
+  }
+
   /** Subjects with at least one version, sorted. */
   subjects({ withDeleted }: { readonly withDeleted: boolean }): readonly string[] {
     return [...this.#versionsBySubject.keys()]

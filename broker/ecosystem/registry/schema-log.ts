@@ -29,6 +29,9 @@ const MAX_RECORD_BYTES = 8 * MIB
 const MAX_WRITE_ATTEMPTS = 12
 const BACKOFF = { firstMs: 25, maxMs: 1_000 }
 
+/** A transaction takes several requests, so the writes that have arrived meanwhile share the next transaction. */
+const MAX_WRITES_PER_COMMIT = 100
+
 /** A broker learns of a new topic shortly after its creation. These values limit the wait for that. */
 const MAX_TOPIC_LOOKUPS = 20
 const TOPIC_LOOKUP_DELAY_MS = 100
@@ -43,6 +46,12 @@ export interface SchemaLogOptions {
   readonly logger: Logger
 }
 
+interface ComputedWrite {
+  readonly changes: readonly RegistryChange[]
+  /** Gives the caller its result or its error. */
+  readonly finish: () => void
+}
+
 /** Replays `_schemas` into `state`, and appends the changes of this registry to that topic. */
 export class SchemaLog {
   readonly state = new RegistryState()
@@ -50,7 +59,9 @@ export class SchemaLog {
   readonly #client: KafkaClient
   readonly #reader: CompactedTopicReader
   #producer: TransactionalProducer | null = null
-  /** Writes run sequentially. */
+  /** The writes that are not finished, in the order of their arrival. */
+  readonly #queue: { readonly compute: () => ComputedWrite; readonly reject: (error: unknown) => void }[] = []
+  /** Transactions run sequentially. */
   readonly #inTurn = pLimit(1)
   /** True after the records that existed at startup have been applied. */
   #isLoaded = false
@@ -109,22 +120,38 @@ export class SchemaLog {
       readonly changes: readonly RegistryChange[]
     },
   ): Promise<Result> {
-    return this.#inTurn(() => this.#write(computeChanges))
+    const { promise, resolve, reject } = Promise.withResolvers<Result>()
+    const compute = () => {
+      const { result, changes } = computeChanges(this.state)
+      return { changes, finish: () => resolve(result) }
+    }
+    this.#queue.push({ compute, reject })
+    // Each turn finishes at least one write, unless earlier turns have finished all.
+    void this.#inTurn(() => this.#writeQueued().catch((error: unknown) => this.#queue.shift()?.reject(error)))
+    return promise
   }
 
-  async #write<Result>(computeChanges: Parameters<typeof this.write<Result>>[0]): Promise<Result> {
-    for (let attempt = 1; ; attempt += 1) {
+  /** Commits the first writes of the queue in one transaction, and removes them. After a failure, they stay in the queue. */
+  async #writeQueued(): Promise<void> {
+    let maxCount = MAX_WRITES_PER_COMMIT
+    for (let attempt = 1; this.#queue.length > 0; attempt += 1) {
       const producer = await this.#openProducer()
-      const { result, changes } = computeChanges(this.state)
-      if (changes.length === 0) return result
+      const writes = this.#computeWrites(maxCount)
+      const changes = writes.flatMap((write) => write.changes)
       try {
-        await this.#commit(producer, [...this.state.highestIdChanges(changes), ...changes])
-        return result
+        if (changes.length > 0) await this.#commit(producer, changes)
+        this.#queue.splice(0, writes.length)
+        // A refusal also waits for the commit, because it can depend on an earlier write.
+        for (const write of writes) write.finish()
+        return
       } catch (error) {
         this.#producer = null
         await producer.close().catch(() => {}) // closing a fenced producer can fail
         if (!(error instanceof KafkaError) || attempt === MAX_WRITE_ATTEMPTS) throw error
-        if (error.errorName === 'MESSAGE_TOO_LARGE') throw error
+        if (error.errorName === 'MESSAGE_TOO_LARGE') {
+          if (writes.length === 1) throw error
+          maxCount = 1
+        }
         // Another registry has fenced this producer, or the commit's outcome is unknown. The retry first reads the
         // topic to its end.
         const { clock, random } = this.#options.runtime
@@ -132,6 +159,23 @@ export class SchemaLog {
         await delay(clock, delayMs)
       }
     }
+  }
+
+  /** Each write sees the versions that the earlier writes add. A write that changes anything else is the last. */
+  #computeWrites(maxCount: number): ComputedWrite[] {
+    return this.state.withDraftVersions((tryAdd) => {
+      const writes: ComputedWrite[] = []
+      for (const { compute, reject } of this.#queue.slice(0, maxCount)) {
+        try {
+          const { changes, finish } = compute()
+          writes.push({ changes: [...this.state.highestIdChanges(changes), ...changes], finish })
+          if (!changes.every(tryAdd)) break
+        } catch (error) {
+          writes.push({ changes: [], finish: () => reject(error) })
+        }
+      }
+      return writes
+    })
   }
 
   /**

@@ -24,8 +24,8 @@ import { nameOf, readBoth, readMetadata, type Sides } from './read-both.ts'
 import { RegistryPair } from './registry-pair.ts'
 
 const MAX_LISTED_PROBLEMS = 20
-/** Small, so that the progress moves. */
-const CHANGES_PER_CALL = MAX_CHANGES / 10
+/** Each call writes the activity log to the disk. A larger call would let the progress stand still for seconds. */
+const CHANGES_PER_CALL = MAX_CHANGES / 2
 const OFFSETS_TIMEOUT_MS = 8_000
 const PARALLEL_COPIES = { subjects: MAX_PARALLEL_SUBJECTS, topics: 4 }
 /** A connector would work on the systems of the source. */
