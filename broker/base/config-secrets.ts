@@ -67,10 +67,15 @@ function findRanges(text: string): Range[] {
   const ranges: Range[] = SECRET_PARTS.flatMap((pattern) =>
     [...text.matchAll(pattern)].map(({ indices }) => indices?.[1] ?? ([0, 0] as const)),
   )
+  const ordinaryNames = new Set<string>()
   for (const { 0: prefix, 1: name = '', 2: separator, index } of text.matchAll(PAIR)) {
+    if (ordinaryNames.has(name) || !isSecretSetting(name)) {
+      ordinaryNames.add(name)
+      continue
+    }
     const previous = text[index - 1] ?? ''
     // After `/` or `@`, the name is that of a user or a host.
-    if (!isSecretSetting(name) || (separator === ':' && /[/@]/.test(previous))) continue
+    if (separator === ':' && /[/@]/.test(previous)) continue
     const start = index + prefix.length
     const rest = text.slice(start)
     const quoted = QUOTED_VALUE.exec(rest)?.[0]

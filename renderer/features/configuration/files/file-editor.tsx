@@ -1,6 +1,6 @@
 import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
-import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
+import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react'
 import { listMessages } from '#contract/caveat'
 import type { ConfigPlan } from '#contract/config-files'
 import { useAction } from '../../../bridge/actions/use-action.ts'
@@ -50,6 +50,7 @@ export function FileEditor({ file, savedText, plan, jump, onReload, onPlan }: Fi
     ...contractQuery(client, 'configFiles.check', { name, text }),
     gcTime: 0,
   })
+  const hasSecret = useMemo(() => mayContainSecret(text), [text])
   const toMarks = (messages: readonly string[] = []) =>
     messages
       .filter((each) => each.startsWith(`${file.name}:`))
@@ -103,7 +104,7 @@ export function FileEditor({ file, savedText, plan, jump, onReload, onPlan }: Fi
         </Button>
       </div>
       {save.isError && <Notice role="alert">{errorMessage(save.error)}</Notice>}
-      {!isSaved && mayContainSecret(file.text) && (
+      {!isSaved && hasSecret && (
         <Notice>
           This text may contain a password, so Loupe does not store a draft of it. Save it before you quit.
         </Notice>

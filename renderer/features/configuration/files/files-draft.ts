@@ -35,7 +35,15 @@ export function draftStore(): Store<FilesDraft> {
 export function updateDraft(change: Partial<FilesDraft>): void {
   const draft = { ...draftStore().get(), ...change }
   draftStore().set(draft)
-  writeStored(STORAGE_KEY, { ...draft, unsaved: draft.unsaved.filter(({ text }) => !mayContainSecret(text)) })
+  writeStored(STORAGE_KEY, { ...draft, unsaved: draft.unsaved.filter(isStorable) })
+}
+
+const isStorableByFile = new WeakMap<OpenFile, boolean>()
+
+function isStorable(file: OpenFile): boolean {
+  const result = isStorableByFile.get(file) ?? !mayContainSecret(file.text)
+  isStorableByFile.set(file, result)
+  return result
 }
 
 /** Null discards the edits. */
@@ -92,7 +100,13 @@ const SETTING = /(?<![\w.-])([\w.-]+)["']?:[ \t]*(?:\r?\n[ \t]+(?![#-]|\S+:(?:\s
 /** Does not parse the text, because it is rarely valid YAML while it is typed. */
 export function mayContainSecret(text: string): boolean {
   if (listSecrets({ text }).length > 0) return true
-  return [...text.matchAll(SETTING)].some(([, name = '', value = '']) =>
-    name === 'kind' ? /^["']?Secret\b/.test(value) : listSecrets({ [name]: value }).length > 0,
-  )
+  // An exported cluster has megabytes, in which most settings repeat.
+  const checkedSettings = new Set<string>()
+  for (const [, name = '', value = ''] of text.matchAll(SETTING)) {
+    if (checkedSettings.has(`${name}:${value}`)) continue
+    checkedSettings.add(`${name}:${value}`)
+    if (name === 'kind' ? /^["']?Secret\b/.test(value) : listSecrets({ [name]: value }).length > 0)
+      return true
+  }
+  return false
 }
