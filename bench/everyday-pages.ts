@@ -39,7 +39,7 @@ export const PAGE_JOBS: readonly PageJob[] = [
   {
     name: 'Overview',
     route: 'overview',
-    first: /partitions have a leader/,
+    first: /partitions have a leader|127\.0\.0\.\d|orders-json/,
     facts: 'health',
     finish: (page) => Promise.all([show(page, /^billing$/), show(page, 'orders-avro')]),
   },
@@ -53,7 +53,11 @@ export const PAGE_JOBS: readonly PageJob[] = [
     first: /^Send/,
     facts: 'produceOne',
     finish: (page) =>
-      page.getByRole('region', { name: 'Produce to orders-avro' }).getByText('Schema v5').first().waitFor(),
+      page
+        .getByRole('region', { name: 'Produce to orders-avro' })
+        .getByText(/^Schema v\d/)
+        .first()
+        .waitFor(),
   },
   {
     name: 'Copy 100,000 records',
@@ -117,7 +121,9 @@ export const PAGE_JOBS: readonly PageJob[] = [
     route: 'configuration',
     first: 'Export cluster',
     facts: 'everything',
-    prepare: exportCluster,
+    // The files of the previous job are still open, unless that job was not selected.
+    prepare: async (page) =>
+      (await page.getByRole('button', { name: 'Close file' }).isVisible()) || exportCluster(page),
     finish: async (page) => {
       await click(page, 'Plan')
       await show(page, 'The cluster matches the files.')
@@ -136,7 +142,13 @@ export const PAGE_JOBS: readonly PageJob[] = [
   { name: 'ACLs', route: 'acls', first: /team0/, facts: 'acls' },
   { name: 'My access', route: 'my-access', first: /ANONYMOUS|All topics|Topics/, facts: 'topics' },
   { name: 'Brokers', route: 'brokers', first: /127\.0\.0\.\d/, facts: 'topics' },
-  { name: 'Data flow', route: 'data-flow', first: /shipment-\d|orders-json/, facts: 'health' },
+  {
+    name: 'Data flow',
+    route: 'data-flow',
+    first: /shipment-\d|orders-json/,
+    facts: 'health',
+    finish: (page) => show(page, /\d+ groups/),
+  },
   {
     name: 'Topics, sorted by size',
     route: 'topics',
@@ -147,7 +159,7 @@ export const PAGE_JOBS: readonly PageJob[] = [
       await page
         .getByRole('row')
         .nth(1)
-        .getByText(/^orders-json$/)
+        .getByText(/^(orders|copied|plain)/)
         .waitFor()
     },
   },

@@ -64,7 +64,7 @@ def read_connectors(_admin=None):
 
 
 def read_records(admin, topic, last=None, handle=lambda record: None):
-    consumer = Consumer({**settings, 'group.id': 'plain', 'enable.partition.eof': True, 'enable.auto.commit': False})
+    consumer = Consumer({**settings, 'group.id': 'plain', 'enable.partition.eof': True, 'enable.auto.commit': False, 'fetch.wait.max.ms': 10})
     # An offset below -2000 counts from the end.
     start = -2000 - last if last else -2
     numbers = consumer.list_topics(topic).topics[topic].partitions
@@ -91,14 +91,14 @@ def decode(values):
 
 
 def copy(admin):
-    producer = Producer({**settings, 'enable.idempotence': True, 'queue.buffering.max.messages': 1000000})
+    producer = Producer({**settings, 'queue.buffering.max.messages': 1000000})
     read_records(admin, 'orders-json', handle=lambda record: producer.produce('plain', record.value(), record.key()))
     producer.flush()
 
 
 def produce(_admin, count):
     get(f'{registry}/subjects/orders-avro-value/versions/latest')
-    producer = Producer({**settings, 'enable.idempotence': True})
+    producer = Producer(settings)
     for index in range(count):
         producer.produce('plain', f'order-{index}'.ljust(170))
     producer.flush()
@@ -128,6 +128,7 @@ READS = {
     'last': lambda admin: decode(read_records(admin, 'orders-avro', last=10)),
     'lastOfManyIds': lambda admin: decode(read_records(admin, 'events', last=34)),
     'json': lambda admin: [json.loads(value) for value in read_records(admin, 'orders-json')],
+    'twoTopics': together(lambda admin: read_records(admin, 'orders-json'), lambda admin: decode(read_records(admin, 'orders-avro'))),
     'avro': lambda admin: decode(read_records(admin, 'orders-avro')),
     'manyIds': lambda admin: decode(read_records(admin, 'events')),
     'copy': copy,
@@ -136,6 +137,6 @@ READS = {
     'create': create,
 }
 
-needs_admin = facts not in ('subjects', 'subject', 'connectors', 'last', 'lastOfManyIds', 'json', 'avro', 'manyIds', 'copy', 'produce', 'produceOne')
+needs_admin = facts not in ('subjects', 'subject', 'connectors', 'last', 'lastOfManyIds', 'json', 'twoTopics', 'avro', 'manyIds', 'copy', 'produce', 'produceOne')
 client = api.AdminClient(settings) if needs_admin else None
 READS[facts](client)

@@ -1,7 +1,8 @@
 /** Fills any cluster, registry and Connect worker for the jobs of `jobs.ts`, at a chosen size. */
 
 import { z } from 'zod'
-import type { KafkaClient } from '#broker'
+import { type KafkaClient, systemRuntime } from '#broker'
+import { waitForLeaders } from '../../services/shared/cluster/wait-for-leaders.ts'
 import { toKafkaAcl } from '../../services/shared/rights/acl-values.ts'
 import { inParallel } from '../../services/shared/runtime/in-parallel.ts'
 import { callRegistry } from '../generated-subjects.ts'
@@ -84,6 +85,10 @@ export async function fillCluster(servers: Servers, size: ClusterSize): Promise<
       }),
     ),
   )
+  await waitForLeaders(servers.client, topics, {
+    clock: systemRuntime.clock,
+    signal: new AbortController().signal,
+  })
   await fillRecords(servers, size)
   const commit = (groupId: string, names: readonly string[]) =>
     admin.alterGroupOffsets(

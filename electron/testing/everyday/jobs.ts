@@ -36,6 +36,7 @@ export type Facts =
   | 'last'
   | 'lastOfManyIds'
   | 'json'
+  | 'twoTopics'
   | 'avro'
   | 'manyIds'
   | 'copy'
@@ -204,7 +205,7 @@ function listReads({ topicCount, recordCount }: ClusterSize): Job[] {
     command('consume events --last 100', 'lastOfManyIds', last, { routesPerSchemaId: SCHEMA_ROUTES }),
     command('consume events', 'manyIds', last, { routesPerSchemaId: SCHEMA_ROUTES }),
     command('dead-letters list orders-json-dlt', 'last', 'orders-json'),
-    command('trace order-20 --from 3d --topic orders-json --topic orders-avro', 'json', 'orders-avro', {
+    command('trace order-20 --from 3d --topic orders-json --topic orders-avro', 'twoTopics', 'orders-avro', {
       name: 'trace in two topics',
     }),
     sql('SELECT * FROM kafka.topics', 'partitions', topic, { pageRequests: 6 }),
@@ -324,7 +325,7 @@ function listTools({ topicCount }: ClusterSize): Job[] {
     ['list_acls', { principal: 'User:team0' }, 'acls', topicAt(0)],
     ['list_connectors', {}, 'connectors', connectorAt(0)],
     ['search_records', { topic: 'orders-avro', limit: 10 }, 'last', 'lorem'],
-    ['run_sql', { query: 'SELECT max(amount) AS highest FROM "orders-json"' }, 'last', '49'],
+    ['run_sql', { query: 'SELECT max(amount) AS highest FROM "orders-json"' }, 'json', '49'],
   ]
   return tools.map(([tool, input, facts, expected]) => ({
     name: `MCP ${tool}`,
