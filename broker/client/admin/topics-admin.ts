@@ -29,7 +29,7 @@ export async function createTopics(
 ): Promise<CreatedTopic[]> {
   const { scope } = options
   const idByName = new Map<string, string>()
-  const outcomes = await sendToController(core, scope, topics, async (items) => {
+  const outcomes = await sendToController(core, options, topics, async (items) => {
     const response = await core.request(
       createTopicsApi,
       (version) => {
@@ -76,7 +76,7 @@ export async function deleteTopics(
   }
   const outcomes = await sendToController(
     core,
-    scope,
+    { scope },
     names.map((name) => ({ name })),
     async (items) => {
       const response = await core.request(
@@ -106,7 +106,7 @@ export async function createPartitions(
   topic: { readonly name: string; readonly totalCount: number },
   scope: CallScope,
 ): Promise<void> {
-  const outcomes = await sendToController(core, scope, [topic], async () => {
+  const outcomes = await sendToController(core, { scope }, [topic], async () => {
     const response = await core.request(
       createPartitionsApi,
       () => ({
@@ -192,7 +192,7 @@ function brokerTimeoutMs(core: ClientCore, scope: CallScope): number {
  */
 async function sendToController<Item extends { readonly name: string }>(
   core: ClientCore,
-  scope: CallScope,
+  { scope, validateOnly = false }: { readonly scope: CallScope; readonly validateOnly?: boolean },
   items: readonly Item[],
   sendRequest: (items: readonly Item[]) => Promise<ReadonlyMap<string, KafkaError | null>>,
 ): Promise<Map<string, KafkaError | null>> {
@@ -216,7 +216,7 @@ async function sendToController<Item extends { readonly name: string }>(
       if (!(await waitBeforeRetry(core.runtime, scope, { error: failure, attempt }))) break
     }
   } finally {
-    core.invalidateMetadata()
+    if (!validateOnly) core.invalidateMetadata()
   }
   return outcomes
 }

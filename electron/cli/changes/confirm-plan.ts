@@ -118,14 +118,46 @@ export function toResultCells({
     : { after: countOf(lines.length, property === 'offsets' ? 'topic' : 'setting') }
 }
 
+/**
+ * Waits for a plan, and meanwhile settles the activity log. `changes.apply` must do that before it sends anything, and it
+ * takes as long as several round trips, because it loads the database and writes the entries of earlier commands.
+ */
+export async function settleWhilePlanning<Result>(
+  { client, connectionId, flags, options }: ChangeCall,
+  whenPlanned: Promise<Result>,
+): Promise<Result> {
+  // After a failure, `changes.apply` tries again.
+  await Promise.allSettled([
+    whenPlanned,
+    flags['dry-run'] || client.changes.settle({ connectionId }, options),
+  ])
+  return whenPlanned
+}
+
+/** Returns what the changes would do. */
+export function previewChanges(
+  call: ChangeCall,
+  changes: readonly ClusterChange[],
+): Promise<ChangePreview[]> {
+  const { client, connectionId, options } = call
+  return settleWhilePlanning(call, client.changes.preview({ connectionId, changes: [...changes] }, options))
+}
+
+interface ApplyOptions {
+  readonly isUndo?: boolean
+  readonly isForced?: boolean
+  /** The result of `previewChanges` for the same changes, if the command has just called it. */
+  readonly previews?: readonly ChangePreview[] | undefined
+}
+
 /** Previews, confirms and applies changes. If the preview finds a problem, none is applied. Returns the exit code. */
 export async function applyChanges(
   call: ChangeCall,
   changes: readonly ClusterChange[],
-  { isUndo = false, isForced = false }: { readonly isUndo?: boolean; readonly isForced?: boolean } = {},
+  { isUndo = false, isForced = false, previews: givenPreviews }: ApplyOptions = {},
 ): Promise<number> {
   const { client, connectionId, terminal } = call
-  const previews = await client.changes.preview({ connectionId, changes: [...changes] }, call.options)
+  const previews = givenPreviews ?? (await previewChanges(call, changes))
   const problems = previews.flatMap(({ problem, conflict }) =>
     isForced && conflict !== undefined ? [] : (problem ?? []),
   )

@@ -3,7 +3,7 @@ import { Acl, AclOperation, aclText, CLUSTER_RESOURCE_NAME } from '#contract/acl
 import type { ClusterChange } from '#contract/changes'
 import { UsageError } from '../../flags/options.ts'
 import type { ChangeCall } from '../call.ts'
-import { applyChanges } from '../changes/confirm-plan.ts'
+import { applyChanges, previewChanges } from '../changes/confirm-plan.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { type FlagValues, listFlag, parseChoice, switchFlag, textFlag } from '../flags.ts'
 import { checkAccess, listAcls } from '../read-cluster.ts'
@@ -100,10 +100,8 @@ function changeAcls(name: 'add' | 'remove', type: 'createAcl' | 'deleteAcl') {
         const pattern = call.flags.prefixed && access.resourceType !== 'CLUSTER' ? 'PREFIXED' : 'LITERAL'
         return { type, acl: { ...access, permission, pattern } }
       })
-      const newChanges = await (type === 'createAcl' ? withoutExisting : withPrintedPrefixes)(call, changes)
-      if (newChanges.length > 0) return applyChanges(call, newChanges)
-      await printRows(call, ['action', 'object', 'property', 'after', 'result', 'error'], [])
-      return 0
+      if (type === 'createAcl') return addMissing(call, changes)
+      return applyChanges(call, await withPrintedPrefixes(call, changes))
     },
   })
 }
@@ -115,15 +113,15 @@ export const acls: CommandGroup = {
 }
 
 /** Leaves out the ACLs that exist, with a note, so that a script can run again. */
-async function withoutExisting(
-  { client, connectionId, options, terminal }: ChangeCall,
-  changes: ClusterChange[],
-): Promise<ClusterChange[]> {
-  const previews = await client.changes.preview({ connectionId, changes }, options)
+async function addMissing(call: ChangeCall, changes: ClusterChange[]): Promise<number> {
+  const previews = await previewChanges(call, changes)
   const newChanges = changes.filter((_, index) => previews[index]?.before === null)
   for (const { before, property } of previews)
-    if (before !== null) terminal.note(`The ACL for ${property} exists already.`)
-  return newChanges
+    if (before !== null) call.terminal.note(`The ACL for ${property} exists already.`)
+  if (newChanges.length > 0)
+    return applyChanges(call, newChanges, newChanges.length === changes.length ? { previews } : {})
+  await printRows(call, ['action', 'object', 'property', 'after', 'result', 'error'], [])
+  return 0
 }
 
 /** Plans print a prefix as `payments.*`. Such a name means the prefix if only that has the ACL. */

@@ -18,7 +18,13 @@ import { UsageError } from '../../flags/options.ts'
 import { listConfigFiles } from '../../services/config-files/disk-files.ts'
 import type { ChangeCall, ClusterCall } from '../call.ts'
 import { applySteps, type Step } from '../changes/apply-steps.ts'
-import { confirmPlan, listClusterWideNotes, printPlan, toResultCells } from '../changes/confirm-plan.ts'
+import {
+  confirmPlan,
+  listClusterWideNotes,
+  printPlan,
+  settleWhilePlanning,
+  toResultCells,
+} from '../changes/confirm-plan.ts'
 import { fillSecrets, savePasswords } from '../changes/fill-secrets.ts'
 import { changeCommand, clusterCommand, readCommand } from '../command.ts'
 import { choiceFlag, type Flag, listFlag, switchFlag, textFlag } from '../flags.ts'
@@ -72,7 +78,7 @@ export const apply = changeCommand({
     ...PASSWORD_FLAGS,
     ...PLAN_FLAGS,
   },
-  run: async (call) => confirmAndApply(call, (await readPlan(call)).steps),
+  run: async (call) => confirmAndApply(call, (await settleWhilePlanning(call, readPlan(call))).steps),
 })
 
 export const exportConfig = clusterCommand({

@@ -12,7 +12,7 @@ import { describeLagParts, describeUncommitted, isUncommitted } from '#contract/
 import type { ResetStrategy } from '#contract/offsets'
 import { VERDICT_LABELS } from '#contract/verdict'
 import { UsageError } from '../../flags/options.ts'
-import { confirmPlan } from '../changes/confirm-plan.ts'
+import { confirmPlan, settleWhilePlanning } from '../changes/confirm-plan.ts'
 import { deleteOffsets } from '../changes/delete-offsets.ts'
 import { planReset, requirePermissions } from '../changes/plan-changes.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
@@ -114,11 +114,10 @@ const reset = changeCommand({
       file === undefined
         ? parseStrategy(flags.to, flags['shift-by'])
         : await readStrategy(file, groupId, terminal)
-    const { rows, offsets, memberCount, notes, identity, caveats } = await planReset(call, {
-      groupId,
-      strategy,
-      topics: flags.topic,
-    })
+    const { rows, offsets, memberCount, notes, identity, caveats } = await settleWhilePlanning(
+      call,
+      planReset(call, { groupId, strategy, topics: flags.topic }),
+    )
     terminal.report(caveats) // before the confirmation
     const membersText = `Group ${groupId} has ${countOf(memberCount, 'member')}. Kafka accepts new offsets only after its consumers have stopped.`
     if (memberCount > 0 && !flags['dry-run'])

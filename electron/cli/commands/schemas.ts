@@ -1,10 +1,11 @@
 /** `loupe schemas` */
 
+import { isDeepStrictEqual } from 'node:util'
 import { AppError } from '#contract/errors'
 import { CompatibilityLevel, type FieldChange, SchemaType } from '#contract/schemas'
 import { UsageError } from '../../flags/options.ts'
 import type { Call } from '../call.ts'
-import { applyChanges } from '../changes/confirm-plan.ts'
+import { applyChanges, previewChanges } from '../changes/confirm-plan.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { choiceFlag, integerFlag, pairsFlag, parseChoice, switchFlag } from '../flags.ts'
 import { checkSchema, getSchema, guessSchemaType, listSubjects } from '../read-cluster.ts'
@@ -94,11 +95,18 @@ const register = changeCommand({
   run: async (call) => {
     const draft = await readDraft(call)
     const { subject, schema } = draft
-    const { facts, references = schema.references } = await checkSchema(call, draft)
+    const change = { type: 'registerSchema', subject, schema } as const
+    // The preview is valid unless the check finds further references.
+    const [whenChecked, whenPreviewed] = [checkSchema(call, draft), previewChanges(call, [change])]
+    await Promise.allSettled([whenChecked, whenPreviewed])
+    const { facts, references = schema.references } = await whenChecked
     const { sameAsVersion } = facts
-    if (sameAsVersion === null)
-      return applyChanges(call, [{ type: 'registerSchema', subject, schema: { ...schema, references } }])
-    return call.terminal.note(`Nothing to do: the schema is already version ${sameAsVersion} of ${subject}.`)
+    if (sameAsVersion !== null)
+      return call.terminal.note(
+        `Nothing to do: the schema is already version ${sameAsVersion} of ${subject}.`,
+      )
+    const previews = isDeepStrictEqual(references, schema.references) ? await whenPreviewed : undefined
+    return applyChanges(call, [{ ...change, schema: { ...schema, references } }], { previews })
   },
 })
 

@@ -12,11 +12,16 @@ const MAX_ROWS_PER_INSERT = 100
 
 const TEXT_PARAMETERS = TEXT_COLUMNS.map(() => '?::VARCHAR').join()
 
-/** Removes the next batch from the start of `entries`. An entry that changes earlier rows ends its batch. */
+/**
+ * Removes the next batch from the start of `entries`. An entry that changes earlier rows ends its batch, but the
+ * deletions of topics that follow each other share one batch.
+ */
 export function takeBatch(entries: StoredEntry[]): StoredEntry[] {
   const endIndex = entries.findIndex(
     ({ appliedUndo, deletedTopic }, index) =>
-      (appliedUndo ?? deletedTopic) !== undefined || index + 1 === MAX_ROWS_PER_INSERT,
+      appliedUndo !== undefined ||
+      (deletedTopic !== undefined && entries[index + 1]?.deletedTopic === undefined) ||
+      index + 1 === MAX_ROWS_PER_INSERT,
   )
   return entries.splice(0, endIndex < 0 ? MAX_ROWS_PER_INSERT : endIndex + 1)
 }
@@ -48,7 +53,7 @@ export class ActivityTable {
       const id = idByKey.get(last.row.key) ?? Number(insertedRows[newEntries.indexOf(last)]?.['id'])
       await this.#markUndone(last.row.connection, last.appliedUndo, id)
     }
-    if (last?.deletedTopic !== undefined) await this.#removeConfigUndo(last.row.connection, last.deletedTopic)
+    await this.#removeConfigUndo(entries.filter(({ deletedTopic }) => deletedTopic !== undefined))
     this.#insertsUntilPrune -= entries.length
     if (this.#insertsUntilPrune > 0) return
     this.#insertsUntilPrune = INSERTS_PER_PRUNE
@@ -93,10 +98,12 @@ export class ActivityTable {
    * Removes the undo action from all config changes of a deleted topic. The configs of a deleted topic cannot be
    * restored, and an undo must not change a new topic that has the same name.
    */
-  async #removeConfigUndo(connection: SqlValue, topic: string): Promise<void> {
+  async #removeConfigUndo(deletions: readonly StoredEntry[]): Promise<void> {
+    if (deletions.length === 0) return
     await this.#database.run(
-      `UPDATE activity SET undo = NULL WHERE connection = $1 AND object = $2 AND contains(undo, '"type":"topicConfig"')`,
-      [connection, topic],
+      `UPDATE activity SET undo = NULL FROM (VALUES ${deletions.map(() => '(?::VARCHAR, ?::VARCHAR)').join()}) deleted (connection, topic)
+       WHERE activity.connection = deleted.connection AND object = topic AND contains(undo, '"type":"topicConfig"')`,
+      deletions.flatMap(({ row, deletedTopic = null }) => [row.connection, deletedTopic]),
     )
   }
 }

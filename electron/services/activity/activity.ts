@@ -7,6 +7,7 @@
  */
 
 import { randomUUID } from 'node:crypto'
+import { setImmediate } from 'node:timers/promises'
 import pLimit from 'p-limit'
 import { assert } from '#broker/base/assert'
 import type { CancelTimer, Clock } from '#broker/base/clock'
@@ -149,6 +150,8 @@ export class ActivityLog implements UnsettledLog {
   }
 
   async #writeAll(): Promise<void> {
+    // Each file of the inbox is synced to the disk, so the outcomes of one request share a file.
+    if (this.#isCommand) await setImmediate()
     while (this.#pendingEntries.length > 0) {
       const entries = takeBatch(this.#pendingEntries)
       try {

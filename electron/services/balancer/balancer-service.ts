@@ -76,14 +76,16 @@ export class BalancerService implements Service {
     { emptiesBroker, ...options }: { readonly emptiesBroker: boolean; readonly signal: AbortSignal },
   ): ReturnType<Service['plan']> {
     const { access } = this.#parts
-    const plan = await (await this.#thread.client()).planner.plan(
-      { address: access.address(connectionId), request },
-      options,
-    )
-    const hidden = explainCaveats(
-      await access.client(connectionId).findHidden(['topics'], options.signal),
-      'topics',
-    )
+    const whenPlanned = this.#thread
+      .client()
+      .then(({ planner }) => planner.plan({ address: access.address(connectionId), request }, options))
+    const findHidden = () => access.client(connectionId).findHidden(['topics'], options.signal)
+    // To empty a broker, the check must cover the plan's answers. A mere caveat does not wait for them.
+    const [plan, caveats] = await Promise.all([
+      whenPlanned,
+      emptiesBroker ? whenPlanned.then(findHidden) : findHidden(),
+    ])
+    const hidden = explainCaveats(caveats, 'topics')
     if (hidden === null) return plan
     // A script may stop a broker after it has drained it.
     return emptiesBroker

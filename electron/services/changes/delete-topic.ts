@@ -19,7 +19,8 @@ export const deleteTopic: ChangeHandler<Extract<ClusterChange, { type: 'deleteTo
   describe: async (changes, context) => {
     const { client, address, signal } = context
     const names = [...new Set(changes.map(({ topic }) => topic))]
-    const { topics } = await client.metadata({ topics: names, fresh: true, signal })
+    // Except for a draft, these topics have just been read for their ids.
+    const { topics } = await client.metadata({ topics: names, fresh: context.isDraft === true, signal })
     const existingTopics = [...topics.values()].filter(({ error }) => error === null)
     const [recordCounts, uses, owners, overrides] = await Promise.all([
       countRecords(client, existingTopics, signal),

@@ -31,8 +31,10 @@ export async function describeChanges(context: ChangeContext): Promise<Step[]> {
       ? null
       : await readIdentities(context.client, topicLists.flat(), context.signal)
   const descriptions = new Map<ClusterChange, ChangeDescription>()
-  await Promise.all(
-    Object.keys(HANDLERS).map(async (type) => {
+  const [refusals, mistakes] = await Promise.all([
+    findMissingPermissions(context.client, changes.map(listNeeds), context.signal),
+    findMistakes(context),
+    ...Object.keys(HANDLERS).map(async (type) => {
       const changesOfType = changes.filter((change) => change.type === type)
       const [first] = changesOfType
       if (first === undefined) return
@@ -42,16 +44,12 @@ export async function describeChanges(context: ChangeContext): Promise<Step[]> {
         if (change !== undefined) descriptions.set(change, description)
       }
     }),
-  )
+  ])
   const steps = changes.map((change) => {
     const description = descriptions.get(change)
     assert(description !== undefined, 'every change has a description', { type: change.type })
     return { change, description }
   })
-  const [refusals, mistakes] = await Promise.all([
-    findMissingPermissions(context.client, changes.map(listNeeds), context.signal),
-    findMistakes(context),
-  ])
   const conflicts = findConflicts(steps, context)
   return steps.map(({ change, description }, index) => {
     const topics = listTopics(change)

@@ -83,10 +83,10 @@ function afterChanges(groupState: GroupState, changes: readonly ClusterChange[])
   return { ...groupState, positions }
 }
 
-async function readChange(change: Change, { client, changes, signal }: ChangeContext) {
+async function readChange(change: Change, { client, changes, isPreview, signal }: ChangeContext) {
   const { groupId, offsets } = change
   const groupState = afterChanges(
-    await readPositions(client, { groupId, additionalPartitions: offsets }, signal),
+    await readPositions(client, { groupId, additionalPartitions: offsets, omitsRanges: !isPreview }, signal),
     listEarlierChanges(change, changes),
   )
   const findProblem = (candidate: Change) => {

@@ -71,11 +71,11 @@ export async function planFiles(
     ),
     filter: (kind, name) => files.state[kind].has(name) || isReferenced(kind, name) || isPruned(kind, name),
     omitsLeftOut: true,
+    omitsHidden: !prune.some(({ kind }) => kind === 'topic'),
   })
   if (actual.refusedTopics.size > 0)
     return { ...plan, problems: describeRefusedTopics(actual), caveats: listCaveats() }
-  if (actual.hiddenTopics !== null && prune.some(({ kind }) => kind === 'topic'))
-    warnings.push(`Pruning can miss topics. ${actual.hiddenTopics}`)
+  if (actual.hiddenTopics !== null) warnings.push(`Pruning can miss topics. ${actual.hiddenTopics}`)
   const {
     schemas,
     schemaSteps,

@@ -91,6 +91,7 @@ type UserPart = 'passwords' | 'quotas' | 'ACLs'
 /** The readers of one call share the requests that several of them need. */
 interface Reading extends LiveCluster {
   readonly omitsLeftOut: boolean
+  readonly omitsHidden: boolean
   readonly readAccess: () => ReturnType<typeof readAccess>
 }
 
@@ -103,12 +104,15 @@ export async function readLiveState(
     kinds,
     filter,
     omitsLeftOut = false,
+    omitsHidden = false,
     onError,
   }: {
     readonly kinds: readonly ObjectKind[]
     readonly filter: ObjectFilter
     /** If true, `leftOut` can be incomplete, which saves requests. */
     readonly omitsLeftOut?: boolean
+    /** If true, `hiddenTopics` stays null, which saves round trips. */
+    readonly omitsHidden?: boolean
     /** If set, the call does not fail, and the caller must ignore this kind. */
     readonly onError?: (kind: ObjectKind, error: unknown) => void
   },
@@ -139,6 +143,7 @@ export async function readLiveState(
   const reading = {
     ...cluster,
     omitsLeftOut,
+    omitsHidden,
     readAccess: () => (whenAccessRead ??= readAccess(cluster, state)),
   }
   await Promise.all(
@@ -171,16 +176,18 @@ export function openRegistry({ access, connectionId }: LiveCluster): RegistryRea
   return new RegistryReader(openRegistryClient(schemaRegistry), () => 0)
 }
 
-const readTopics: Reader = async ({ access, services, connectionId, context }, state, isSelected) => {
+const readTopics: Reader = async (
+  { access, services, connectionId, context, omitsHidden },
+  state,
+  isSelected,
+) => {
   const client = access.client(connectionId)
   const { signal } = context
-  const [allTopics, hidden] = await Promise.all([
-    services.topics.list({ connectionId }, context),
-    client.findHidden(['topics'], signal),
-  ])
+  const whenChecked = omitsHidden ? Promise.resolve([]) : client.findHidden(['topics'], signal)
+  whenChecked.catch(() => {}) // it fails only after a cancellation, as the other reads do
+  const allTopics = await services.topics.list({ connectionId, omitsOwners: true }, context)
   const topics = allTopics.filter(({ name }) => isSelected(name))
   state.serviceTopics = allTopics.map(({ name }) => name).filter((name) => findOwnerByName(name) !== null)
-  state.hiddenTopics = explainCaveats(hidden, 'topics')
   const batches = Array.from({ length: Math.ceil(topics.length / MAX_TOPICS_PER_REQUEST) }, (_, index) =>
     topics.slice(index * MAX_TOPICS_PER_REQUEST, (index + 1) * MAX_TOPICS_PER_REQUEST),
   )
@@ -193,6 +200,7 @@ const readTopics: Reader = async ({ access, services, connectionId, context }, s
       ),
     ),
   ])
+  state.hiddenTopics = explainCaveats(await whenChecked, 'topics')
   state.warnings.push(...warnings)
   const partitionCounts = new Map(topics.map(({ name, partitionCount }) => [name, partitionCount]))
   for (const { name, error, configs } of resultsByBatch.flat()) {

@@ -78,17 +78,22 @@ export function createOffsetsService(
   return {
     plan: (input, { signal }) =>
       withAppErrors(`Previewing the offset reset for ${input.groupId}`, async () => {
-        const { groupState, partitions, command, file } = await createPlan(context, input, signal)
-        const whenChecked = access.client(input.connectionId).findHidden(['topics'], signal)
-        whenChecked.catch(() => {}) // it fails only after a cancellation, as the other reads do
+        const { connectionId, isPoll = false, isDragging = false } = input
+        const client = access.client(connectionId)
+        const findHidden = () => client.findHidden(['topics'], signal)
+        // The check takes more round trips than the plan, so each step starts as early as it can. Its last call reports a failure.
+        if (client.link !== null) client.rights.readClusterOperations(signal).catch(() => {})
+        const { groupState, partitions, command, file } = await createPlan(
+          { ...context, onOffsetsRead: () => void findHidden().catch(() => {}) },
+          input,
+          signal,
+        )
         const members = groupState.members.map(({ clientId, clientHost }) => ({ clientId, host: clientHost }))
         const identityOf = await readIdentities(
-          access.client(input.connectionId),
+          client,
           partitions.map(({ topic }) => topic),
           signal,
         )
-        const { connectionId, isPoll = false, isDragging = false } = input
-        const client = access.client(connectionId)
         // The offsets of a running group move, so each poll of a remote cluster would read its records again.
         const isMoving = isDragging || (isPoll && members.length > 0 && client.link !== null)
         const counted = isMoving
@@ -96,7 +101,7 @@ export function createOffsetsService(
           : await counter.count(client, partitions, { connectionId, isPoll, signal })
         // Only a page plans again and again, and a command should not open the database for this.
         const saved = input.isPoll === undefined ? null : (await snapshots.list(input)).snapshots
-        const hiddenCaveats = (await whenChecked).map((caveat) => ({
+        const hiddenCaveats = (await findHidden()).map((caveat) => ({
           ...caveat,
           message: `${caveat.message} ${input.strategy.type === 'group' ? 'The offsets in the other topics are not copied' : 'The group keeps its offsets in the other topics'}.`,
         }))
@@ -137,7 +142,14 @@ export function createOffsetsService(
 }
 
 async function createPlan(
-  { access, clock, scan, readFormats, snapshots }: Context,
+  {
+    access,
+    clock,
+    scan,
+    readFormats,
+    snapshots,
+    onOffsetsRead,
+  }: Context & { readonly onOffsetsRead?: () => void },
   input: PlanInput,
   signal: AbortSignal,
 ): Promise<Plan> {
@@ -154,7 +166,11 @@ async function createPlan(
   }
   const copiedOffsets = await readCopiedOffsets(lookupContext, strategy)
   const additionalPartitions = [...(selected ?? []), ...manualOffsets, ...copiedOffsets]
-  const groupState = await readPositions(client, { groupId, topics, additionalPartitions }, signal)
+  const groupState = await readPositions(
+    client,
+    { groupId, topics, additionalPartitions, onOffsetsRead },
+    signal,
+  )
   const selectedKeys = selected === null ? null : new Set(selected.map(partitionKey))
   const selectedPositions = groupState.positions.filter(
     (position) => selectedKeys === null || selectedKeys.has(partitionKey(position)),

@@ -1,8 +1,9 @@
 /** The `kafka.*` SQL tables, which expose the state of a cluster. To add a table, add an entry to `KAFKA_TABLES`. */
 
-import { advice, incomplete, type ListSubject, selectCaveats } from '#contract/caveat'
+import { advice, incomplete, selectCaveats } from '#contract/caveat'
 import { numberOf } from '#contract/figure'
 import { resolveMetricDefinition } from '#contract/metric-catalog'
+import type { TopicSummary } from '#contract/topics'
 import { withoutVariant } from '#contract/values'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { readConfigRows, readGroupOffsetRows, readPartitionRows } from './read-state-rows.ts'
@@ -41,7 +42,7 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       error: 'VARCHAR',
     },
     readRows: async (context) =>
-      readRowsInBatches(await listTopics(context, 'topic'), async (topics) => {
+      readTopicRows(context, 'topic', async (topics) => {
         const { services, connectionId, signal } = context
         const stats = ['records', 'size_bytes', 'cleanup_policy', 'error'].some(context.needs)
           ? await services.topics.stats({ connectionId, names: topics.map(({ name }) => name) }, { signal })
@@ -84,7 +85,7 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       error: 'VARCHAR',
     },
     readRows: async (context) =>
-      readRowsInBatches(await listTopicNames(context, 'topic'), (names) => readPartitionRows(context, names)),
+      readTopicRows(context, 'topic', (topics) => readPartitionRows(context, toNames(topics))),
   },
   {
     name: 'configs',
@@ -98,18 +99,17 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
     },
     readRows: async (context) => {
       const { client, signal } = context
-      const listNames = {
-        topic: () => listTopicNames(context, 'resource'),
+      const readRows = {
+        topic: () =>
+          readTopicRows(context, 'resource', (topics) => readConfigRows(context, 'topic', toNames(topics))),
         broker: async () => {
           const { brokers } = await client.admin.describeCluster({ signal })
-          return brokers.map(({ brokerId }) => String(brokerId)).filter(isSelected(context, 'resource'))
+          const ids = brokers.map(({ brokerId }) => String(brokerId)).filter(isSelected(context, 'resource'))
+          return readRowsInBatches(ids, (names) => readConfigRows(context, 'broker', names))
         },
       }
       const types = (['topic', 'broker'] as const).filter(isSelected(context, 'resource_type'))
-      const rows = types.map(async (type) =>
-        readRowsInBatches(await listNames[type](), (names) => readConfigRows(context, type, names)),
-      )
-      return (await Promise.all(rows)).flat()
+      return (await Promise.all(types.map((type) => readRows[type]()))).flat()
     },
   },
   {
@@ -184,10 +184,13 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       lag: 'BIGINT',
     },
     readRows: async (context) =>
-      readRowsInBatches(await listGroups(context), (groups) =>
-        readGroupOffsetRows(
-          context,
-          groups.map(({ groupId }) => groupId),
+      withHiddenTopics(
+        context,
+        readRowsInBatches(await listGroups(context), (groups) =>
+          readGroupOffsetRows(
+            context,
+            groups.map(({ groupId }) => groupId),
+          ),
         ),
       ),
   },
@@ -204,31 +207,35 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
     },
     readRows: async (context) =>
       (
-        await inParallel(await listGroups(context), MAX_PARALLEL_REQUESTS, async ({ groupId }) => {
-          const { services, connectionId, nowMs } = context
-          const { points } = await services.history.group(
-            {
-              connectionId: withoutVariant(connectionId),
-              groupId,
-              partition: null,
-              fromMs: nowMs - HISTORY_WINDOW_MS,
-              toMs: nowMs,
-              pointCount: LAG_HISTORY_POINTS,
-            },
-            context,
-          )
-          if (points.some(({ lagRecords }) => lagRecords !== null))
-            context.addCaveat(advice('Each row has the last lag of 2 minutes, so a peak can be higher.'))
-          return points
-            .filter(({ lagRecords }) => lagRecords !== null)
-            .map((entry) => [
-              groupId,
-              new Date(entry.timeMs).toISOString(),
-              entry.lagRecords,
-              entry.readPerSecond,
-              entry.writtenPerSecond,
-            ])
-        })
+        await inParallel(
+          await withHiddenTopics(context, listGroups(context)),
+          MAX_PARALLEL_REQUESTS,
+          async ({ groupId }) => {
+            const { services, connectionId, nowMs } = context
+            const { points } = await services.history.group(
+              {
+                connectionId: withoutVariant(connectionId),
+                groupId,
+                partition: null,
+                fromMs: nowMs - HISTORY_WINDOW_MS,
+                toMs: nowMs,
+                pointCount: LAG_HISTORY_POINTS,
+              },
+              context,
+            )
+            if (points.some(({ lagRecords }) => lagRecords !== null))
+              context.addCaveat(advice('Each row has the last lag of 2 minutes, so a peak can be higher.'))
+            return points
+              .filter(({ lagRecords }) => lagRecords !== null)
+              .map((entry) => [
+                groupId,
+                new Date(entry.timeMs).toISOString(),
+                entry.lagRecords,
+                entry.readPerSecond,
+                entry.writtenPerSecond,
+              ])
+          },
+        )
       ).flat(),
   },
   {
@@ -344,12 +351,17 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
   },
 ]
 
-async function addHidden(
+/** Waits for a read, and meanwhile adds a caveat if Kafka may hide topics from the login. */
+async function withHiddenTopics<Value>(
   { services, connectionId, signal, addCaveat }: TableContext,
-  subjects: ListSubject[],
-) {
-  const { caveats } = await services.access.hidden({ connectionId, subjects }, { signal })
+  whenRead: Promise<Value>,
+): Promise<Value> {
+  const [value, { caveats }] = await Promise.all([
+    whenRead,
+    services.access.hidden({ connectionId, subjects: ['topics'] }, { signal }),
+  ])
   caveats.forEach(addCaveat)
+  return value
 }
 
 function isSelected({ valuesOf }: TableContext, column: NameColumn): (name: string) => boolean {
@@ -358,25 +370,24 @@ function isSelected({ valuesOf }: TableContext, column: NameColumn): (name: stri
 }
 
 /** `column` contains the names of the topics. */
-async function listTopics(context: TableContext, column: NameColumn) {
+async function readTopicRows(
+  context: TableContext,
+  column: NameColumn,
+  readRows: (batch: TopicSummary[]) => Promise<Rows>,
+): Promise<Rows> {
   const { services, connectionId, signal } = context
-  const [topics] = await Promise.all([
-    services.topics.list({ connectionId, omitsOwners: true }, { signal }),
-    addHidden(context, ['topics']),
-  ])
-  return topics.filter(({ name }) => isSelected(context, column)(name))
+  const topics = await services.topics.list({ connectionId, omitsOwners: true }, { signal })
+  const selectedTopics = topics.filter(({ name }) => isSelected(context, column)(name))
+  return withHiddenTopics(context, readRowsInBatches(selectedTopics, readRows))
 }
 
-async function listTopicNames(context: TableContext, column: NameColumn): Promise<string[]> {
-  return (await listTopics(context, column)).map(({ name }) => name)
+function toNames(topics: readonly TopicSummary[]): string[] {
+  return topics.map(({ name }) => name)
 }
 
 async function listGroups(context: TableContext) {
   const { services, connectionId, signal } = context
-  const [{ groups, caveats }] = await Promise.all([
-    services.groups.list({ connectionId, omitsOwners: true }, { signal }),
-    addHidden(context, ['topics']),
-  ])
+  const { groups, caveats } = await services.groups.list({ connectionId, omitsOwners: true }, { signal })
   caveats.forEach(context.addCaveat)
   return groups.filter(({ groupId }) => isSelected(context, 'group_id')(groupId))
 }

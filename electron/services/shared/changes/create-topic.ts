@@ -2,6 +2,7 @@
 import { type KafkaClient, KafkaError } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { waitForLeaders } from '../cluster/wait-for-leaders.ts'
+import { inParallel } from '../runtime/in-parallel.ts'
 
 /** A count of null selects the default of the brokers. */
 interface NewTopic {
@@ -14,6 +15,8 @@ interface NewTopic {
 /** A KRaft controller refuses a request that needs more than 10,000 metadata records. */
 const MAX_RECORDS_PER_REQUEST = 5_000
 const ASSUMED_PARTITION_COUNT = 50
+/** A broker answers the requests of a connection in order, so more requests could exceed their timeouts. */
+const MAX_PARALLEL_REQUESTS = 2
 
 /** Returns the errors by topic, and the ids of the other topics when they have leaders. With `validateOnly`, creates nothing. */
 export async function createTopics(
@@ -29,7 +32,8 @@ export async function createTopics(
   const topicsPerRequest = Math.ceil(MAX_RECORDS_PER_REQUEST / Math.max(...recordCounts))
   const errors = new Map<string, KafkaError>()
   const topicIds = new Map<string, string>()
-  for (let start = 0; start < topics.length; start += topicsPerRequest) {
+  const starts = [...topics.keys()].filter((index) => index % topicsPerRequest === 0)
+  await inParallel(starts, MAX_PARALLEL_REQUESTS, async (start) => {
     const batch = topics
       .slice(start, start + topicsPerRequest)
       .map(({ name, partitionCount, replicationFactor, configs }) => ({
@@ -47,7 +51,7 @@ export async function createTopics(
     for (const { name, error, topicId } of results)
       if (error !== null) errors.set(name, error)
       else if (topicId !== null) topicIds.set(name, topicId)
-  }
+  })
   const createdNames = topics.map(({ name }) => name).filter((name) => !errors.has(name))
   if (!validateOnly && createdNames.length > 0)
     await waitForLeaders(client, createdNames, options).catch(() => {}) // the topics exist anyway

@@ -6,7 +6,7 @@ import { type ClusterMetadata, type GroupDescription, type KafkaClient, KafkaErr
 import type { Int64 } from '#broker/base/int64'
 import { partitionKey } from '#broker/base/partition-key'
 import { COORDINATOR_TIMEOUT_MS, readGroupsWithOffsets } from './group-offsets.ts'
-import { readRangesWith } from './read-offsets.ts'
+import { readRangesWith, toLeaderErrors } from './read-offsets.ts'
 
 export interface TopicPartition {
   readonly topic: string
@@ -50,10 +50,16 @@ export async function readPositions(
     groupId,
     topics = [],
     additionalPartitions,
+    omitsRanges = false,
+    onOffsetsRead,
   }: {
     readonly groupId: string
     readonly topics?: readonly string[]
     readonly additionalPartitions: readonly TopicPartition[]
+    /** True to leave the log start and end offsets null, which saves a round trip. */
+    readonly omitsRanges?: boolean
+    /** Called when the group's offsets have arrived, before its partitions are read. */
+    readonly onOffsetsRead?: (() => void) | undefined
   },
   signal: AbortSignal,
 ): Promise<GroupState> {
@@ -68,6 +74,7 @@ export async function readPositions(
   if (groupResult === undefined) throw new KafkaError('UNKNOWN_SERVER_ERROR')
   if (groupResult.error !== null && groupResult.error.errorName !== MISSING_GROUP_ERROR)
     throw groupResult.error
+  onOffsetsRead?.()
   const { members, kind, topology, protocolType } = groupResult.group
   const offsetByKey = new Map(groupResult.offsets.map((offset) => [partitionKey(offset), offset]))
   const allTopics = new Set([
@@ -78,11 +85,12 @@ export async function readPositions(
   ])
   const metadata = allTopics.size === namedTopics.size ? namedMetadata : await readTopics(allTopics)
   const partitions = listPartitions(metadata, [...groupResult.offsets, ...additionalPartitions])
-  const bounds = await readRangesWith(client, partitions, { metadata, signal })
+  const bounds = omitsRanges ? [] : await readRangesWith(client, partitions, { metadata, signal })
+  const leaderErrors = omitsRanges ? toLeaderErrors(metadata, partitions) : []
   const positions = partitions.map(({ topic, partition }, index): GroupPosition => {
     const offsetEntry = offsetByKey.get(partitionKey({ topic, partition }))
     const { start, end } = bounds[index] ?? {}
-    const error = offsetEntry?.error ?? start?.error ?? end?.error ?? null
+    const error = offsetEntry?.error ?? start?.error ?? end?.error ?? leaderErrors[index] ?? null
     return {
       topic,
       partition,

@@ -136,7 +136,7 @@ function readLeaders(client: OffsetSource, partitions: readonly TopicPartition[]
   return client.metadata({ topics: [...new Set(partitions.map(({ topic }) => topic))], fresh: true, signal })
 }
 
-function toLeaderErrors(
+export function toLeaderErrors(
   metadata: ClusterMetadata,
   partitions: readonly TopicPartition[],
 ): (KafkaError | null)[] {

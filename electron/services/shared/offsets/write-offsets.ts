@@ -98,7 +98,11 @@ async function readVisiblePositions(
   { groupId, changes }: Pick<GroupOffsetsChange, 'groupId' | 'changes'>,
   signal: AbortSignal,
 ): Promise<ReadonlyMap<string, GroupPosition>> {
-  const { positions } = await readPositions(client, { groupId, additionalPartitions: changes }, signal)
+  const { positions } = await readPositions(
+    client,
+    { groupId, additionalPartitions: changes, omitsRanges: true },
+    signal,
+  )
   for (const { error } of positions) if (isRefusal(error)) throw error
   return new Map(positions.map((position) => [partitionKey(position), position]))
 }

@@ -42,6 +42,8 @@ const COMPLETE_MAX_AGE_MS_PER_ACL = 100
 /** The answers whose names are kept: one for each group, and one for each list. */
 const MAX_ANSWERS = 50_000
 const LIST_MAX_AGE_MS = 2_000
+/** How often a check reads the ACLs, if further answers raise doubts meanwhile. That costs less than a second check. */
+const MAX_ACL_READS = 3
 const ANY = 1
 const ANY_BROKER = { broker: 'any' } as const
 
@@ -50,7 +52,12 @@ const RESOURCES = { topics: 'TOPIC', groups: 'GROUP', transactions: 'TRANSACTION
 /** Without an authorizer, a list is complete with no ACLs. That is checked again too: a restart can enable one. */
 type Verdict =
   | { readonly type: 'partial'; readonly reason?: string }
-  | { readonly type: 'complete'; readonly aclCount: number }
+  | {
+      readonly type: 'complete'
+      readonly aclCount: number
+      /** The verdict covers the answers that had arrived at this time. */
+      readonly checkedAtMs: number
+    }
 
 const PARTIAL: Verdict = { type: 'partial' }
 const UNCHECKED_GROUPS: Verdict = {
@@ -130,6 +137,7 @@ export class Rights {
     if (verdict.type === 'partial') return verdict
     const maxAgeMs = COMPLETE_MAX_AGE_MS + verdict.aclCount * COMPLETE_MAX_AGE_MS_PER_ACL
     const sinceMs = Math.max(doubtedAtMs, askedAtMs - maxAgeMs)
+    if (verdict.checkedAtMs >= sinceMs) return verdict
     return this.#verdicts[subject].get({ sinceMs, signal }, judge)
   }
 
@@ -173,19 +181,20 @@ export class Rights {
   async #judge(subject: ListSubject): Promise<Verdict> {
     // Only this right proves that the groups are complete. The brokers would log the question of a login without it.
     if (subject === 'groups' && this.#mayDescribeCluster) this.#clusterOperations.forget()
+    const startedAtMs = this.#clock.nowMs()
     const operations = await this.readClusterOperations()
     if (operations?.includes('DESCRIBE') === false) return PARTIAL
     // With Describe on the cluster, ListGroups returns all groups.
-    if (subject === 'groups' && operations !== null) return { type: 'complete', aclCount: 0 }
-    const acls = await this.#client
-      .send(describeAcls, toAclFilter(subject), ANY_BROKER)
-      .catch(nullIfUnsupported)
+    if (subject === 'groups' && operations !== null)
+      return { type: 'complete', aclCount: 0, checkedAtMs: startedAtMs }
+    const { acls, checkedAtMs } = await this.#readAcls(subject)
     const errorName = acls === null ? 'NONE' : errorNameOf(acls.errorCode)
-    if (errorName === 'SECURITY_DISABLED') return { type: 'complete', aclCount: 0 }
+    if (errorName === 'SECURITY_DISABLED') return { type: 'complete', aclCount: 0, checkedAtMs }
     if (errorName === 'CLUSTER_AUTHORIZATION_FAILED') return PARTIAL
     if (errorName !== 'NONE') throw new KafkaError(errorName)
     const patterns = acls?.resources ?? []
-    const complete: Verdict = { type: 'complete', aclCount: patterns.flatMap((each) => each.acls).length }
+    const aclCount = patterns.flatMap((each) => each.acls).length
+    const complete: Verdict = { type: 'complete', aclCount, checkedAtMs }
     if (subject === 'groups') return acls === null ? UNCHECKED_GROUPS : complete
     const listedNames = subject === 'topics' ? this.#findListedTopics() : undefined
     const names = listProbeNames(patterns).filter((name) => !listedNames?.has(name))
@@ -194,6 +203,17 @@ export class Rights {
     for (let count = FIRST_PROBE_COUNT; names.length > 0; count = LATER_PROBE_COUNT)
       if (await this.#isAnyRefused(subject, names.splice(0, count))) return PARTIAL
     return complete
+  }
+
+  async #readAcls(subject: ListSubject) {
+    for (let readCount = 1; ; readCount += 1) {
+      const checkedAtMs = this.#clock.nowMs()
+      const acls = await this.#client
+        .send(describeAcls, toAclFilter(subject), ANY_BROKER)
+        .catch(nullIfUnsupported)
+      const isOutdated = acls?.errorCode === 0 && this.#doubtedAtMs[subject] > checkedAtMs
+      if (!isOutdated || readCount === MAX_ACL_READS) return { acls, checkedAtMs }
+    }
   }
 
   /** Returns the names in a list of all topics that has just arrived, unless a later answer has raised a doubt. They need no probe. */
