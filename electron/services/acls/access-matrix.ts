@@ -10,12 +10,7 @@ import {
 } from '#contract/acls'
 import { fromKafkaAcl, toKafkaAcl } from '../shared/rights/acl-values.ts'
 
-/**
- * Maximum number of hosts that are checked per principal. If the requested host is `*`, each host in the principal's
- * `ALLOW` ACLs is also checked.
- */
-const MAX_HOSTS = 20
-
+/** If the requested host is `*`, each host in the `ALLOW` ACLs of a principal and a resource is also checked. */
 export function computeAccessMatrix(
   { acls, superUsers, allowsWithoutAcl }: ListedAcls,
   { resourceType, names, principals, host }: MatrixRequest,
@@ -33,12 +28,19 @@ export function computeAccessMatrix(
       : []
   return principals.map((principal) => {
     const isSuperUser = superUsers?.includes(principal) ?? false
-    const aclHosts = hostSpecificAcls
-      .filter((acl) => acl.principal === principal || acl.principal === 'User:*')
-      .map((acl) => acl.host)
-    const hosts = [...new Set([host, ...aclHosts])].slice(0, MAX_HOSTS)
-    const decideOperations = (name: string) =>
-      OPERATIONS_BY_RESOURCE_TYPE[resourceType].flatMap((operation): OperationDecision[] => {
+    const ownAcls = hostSpecificAcls.filter(
+      (acl) => acl.principal === principal || acl.principal === 'User:*',
+    )
+    const decideOperations = (name: string) => {
+      const aclHosts = ownAcls
+        .filter(({ pattern, resourceName }) =>
+          pattern === 'PREFIXED'
+            ? name.startsWith(resourceName)
+            : [name, ACL_WILDCARD].includes(resourceName),
+        )
+        .map((acl) => acl.host)
+      const hosts = new Set([host, ...aclHosts])
+      return OPERATIONS_BY_RESOURCE_TYPE[resourceType].flatMap((operation): OperationDecision[] => {
         for (const clientHost of hosts) {
           const { isAllowed, acl } = authorizer.decide({ principal, host: clientHost }, operation, {
             type: resourceType,
@@ -48,6 +50,7 @@ export function computeAccessMatrix(
         }
         return []
       })
+    }
     return {
       principal,
       isSuperUser,

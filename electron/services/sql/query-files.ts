@@ -13,7 +13,6 @@ import { decodeTextFile } from '#contract/logic/text/text-file'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { DATA_FILE_PATTERN } from './resolve-tables.ts'
 
-const MAX_FILES = 1_000
 const MAX_QUERY_BYTES = 400_000
 const PARALLEL_READS = 8
 
@@ -28,7 +27,6 @@ export async function listFiles(folder: string, pattern: RegExp): Promise<string
     .filter((name) => pattern.test(name))
     .map((name) => name.replaceAll(path.sep, '/'))
     .sort()
-    .slice(0, MAX_FILES)
 }
 
 export async function readQueries(folder: string): Promise<{ name: string; text: string }[]> {

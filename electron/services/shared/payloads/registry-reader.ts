@@ -212,9 +212,12 @@ export class RegistryReader {
     ])
     if (listing === null && listedVersions.size === 0)
       throw new AppError('broker-error', 'The registry does not let this login list its subjects.')
-    const subjects = (listing?.names ?? [])
-      .slice(0, MAX_SEARCHED_SUBJECTS)
-      .filter((subject) => !listedVersions.has(subject))
+    if ((listing?.names.length ?? 0) > MAX_SEARCHED_SUBJECTS)
+      throw new AppError(
+        'unsupported',
+        `Loupe searches the fields of at most ${MAX_SEARCHED_SUBJECTS} subjects, and this registry has more.`,
+      )
+    const subjects = (listing?.names ?? []).filter((subject) => !listedVersions.has(subject))
     if (listedVersions.size === 0 && subjects.length > MAX_SINGLY_READ_SUBJECTS)
       throw new AppError(
         'unsupported',
