@@ -134,6 +134,7 @@ test('shows charts for a remote cluster that has no metrics endpoint, and then a
   await expect(dialog).toContainText('HTTP status 404')
   await addEndpoint('/metrics')
   await expect(dialog.getByRole('button', { name: 'Remove the address of Broker 1' })).toBeVisible()
+  await expect(dialog.getByRole('textbox', { name: 'Address' })).toHaveValue('')
   await saveScreenshot(page, 'metrics-addresses')
   await page.keyboard.press('Escape')
   await openView(page, 'All MBeans')

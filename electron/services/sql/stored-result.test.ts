@@ -2,6 +2,7 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { REQUIRES_LINUX } from '#broker/testing/requirements'
 import { DuckDbSession } from './duckdb-session.ts'
 import { RESULT_SETTINGS_SQL, readPages, readRows, selectRows } from './stored-result.ts'
 
@@ -46,12 +47,9 @@ it('reads large rows in their order, even if a column is named rowid', async () 
   expect(page.map(([id]) => id)).toEqual(ids.slice(35))
 })
 
-it.runIf(process.platform === 'linux')(
-  'closes the file after a page that ends before its query',
-  async () => {
-    expect(await readRows({ ...result, offset: 0 }, signal)).toHaveLength(9)
-    const openFiles = fs.readdirSync('/proc/self/fd').map((name) => path.join('/proc/self/fd', name))
-    const { ino } = fs.statSync(result.resultFile)
-    expect(openFiles.filter((file) => fs.statSync(file, { throwIfNoEntry: false })?.ino === ino)).toEqual([])
-  },
-)
+it('closes the file after a page that ends before its query', REQUIRES_LINUX, async () => {
+  expect(await readRows({ ...result, offset: 0 }, signal)).toHaveLength(9)
+  const openFiles = fs.readdirSync('/proc/self/fd').map((name) => path.join('/proc/self/fd', name))
+  const { ino } = fs.statSync(result.resultFile)
+  expect(openFiles.filter((file) => fs.statSync(file, { throwIfNoEntry: false })?.ino === ino)).toEqual([])
+})

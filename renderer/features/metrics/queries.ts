@@ -61,8 +61,9 @@ export function useMetricsAction(onSuccess?: () => void) {
     run: ({ client }, action: (call: CallContext<AppClient>) => Promise<unknown>) =>
       action({ client, connectionId }),
     onSuccess: async () => {
-      for (const name of ['status', 'alerts'])
-        await queryClient.invalidateQueries({ queryKey: ['metrics', name] })
+      await Promise.all(
+        ['status', 'alerts'].map((name) => queryClient.invalidateQueries({ queryKey: ['metrics', name] })),
+      )
       onSuccess?.()
     },
   })
