@@ -145,7 +145,7 @@ export const PAGE_JOBS: readonly PageJob[] = [
   {
     name: 'Data flow',
     route: 'data-flow',
-    first: /shipment-\d|orders-json/,
+    first: /\d topics/,
     facts: 'health',
     finish: (page) => show(page, /\d+ groups/),
   },

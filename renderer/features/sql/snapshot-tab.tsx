@@ -14,7 +14,7 @@ import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { CodeEditor } from '../../ui/code-editor/code-editor.tsx'
 import type { CodeEditorHandle, TextProblem, TextRange } from '../../ui/code-editor/code-editor-props.ts'
 import { TextField } from '../../ui/text-field.tsx'
-import { describeWord, suggest } from './completion.ts'
+import { describeWord } from './completion.ts'
 import { sqlQueries } from './queries.ts'
 import { QueryLayout, type QueryTabProps, VALIDATION_DELAY_MS } from './query-layout.tsx'
 import { changeQueryState, readQueryState, useQueryState, useRunAtOnce } from './query-tabs.ts'
@@ -23,7 +23,7 @@ import { ScanBanner } from './scan-banner.tsx'
 import { conditionHints } from './scan-text.ts'
 import { SidePanel } from './side-panel.tsx'
 import { buildStatement, findStatementsAt, useQueryRunner } from './use-query-runner.ts'
-import { useVocabulary } from './use-vocabulary.ts'
+import { suggestWhenLoaded, useVocabulary } from './use-vocabulary.ts'
 
 /** A query tab on the snapshot engine. */
 export function SnapshotTab(props: QueryTabProps) {
@@ -89,7 +89,7 @@ export function SnapshotTab(props: QueryTabProps) {
         activeRange={firstSpan && { start: firstSpan.start, end: spans.at(-1)?.end ?? firstSpan.end }}
         lineHints={validation.hints}
         problems={problem !== undefined && problem.end > problem.start ? [problem] : []}
-        suggest={(line, caret) => suggest(getVocabulary(), line, caret)}
+        suggest={(line, caret) => suggestWhenLoaded(getVocabulary, line, caret)}
         describe={(word) => describeWord(getVocabulary(), word)}
       />
       <Parameters path={path} text={text} onEdit={runner.dismiss} onRun={onRun} />

@@ -1,16 +1,23 @@
+import { useCallbackRef } from '@mantine/hooks'
 import { useQueries, useQuery } from '@tanstack/react-query'
 import { quoteStringLiteral } from '#contract/logic/sql/sql-text'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { topicQueries } from '../../domain/requests/queries.ts'
-import { findReferencedTables, quoteIfNeeded, type Vocabulary } from './completion.ts'
+import type { Suggestions } from '../../ui/code-editor/code-editor-props.ts'
+import { findReferencedTables, quoteIfNeeded, suggest, type Vocabulary } from './completion.ts'
 import { sqlQueries } from './queries.ts'
+
+const MAX_WAIT_MS = 30_000
+const CHECK_INTERVAL_MS = 50
+
+type LoadingVocabulary = Vocabulary & { readonly isLoading: boolean }
 
 /**
  * Loads the table, column and function names for code completion. Loads the names from another connection only if the
  * statement refers to that connection.
  */
-export function useVocabulary(text: string): () => Vocabulary {
+export function useVocabulary(text: string): () => LoadingVocabulary {
   const client = useClient()
   const { profiles, currentId } = useConnections()
   const catalog = useQuery(sqlQueries.catalog(client)).data
@@ -39,7 +46,8 @@ export function useVocabulary(text: string): () => Vocabulary {
   const columnQueries = useQueries({
     queries: referencedTopics.map(({ id, name }) => sqlQueries.columns(client, id, name)),
   })
-  return () => ({
+  return useCallbackRef(() => ({
+    isLoading: [...topicLists, ...columnQueries].some(({ isLoading }) => isLoading),
     functions,
     tables: [
       ...connections.flatMap(({ id, name }, index) =>
@@ -68,5 +76,22 @@ export function useVocabulary(text: string): () => Vocabulary {
         ]?.data ??
         [],
     })),
-  })
+  }))
+}
+
+/** If nothing matches while names are loading, waits for them, so that the editor does not say "No suggestions". */
+export async function suggestWhenLoaded(
+  getVocabulary: () => LoadingVocabulary,
+  line: string,
+  caret: number,
+): Promise<Suggestions> {
+  const isSettled = () => {
+    if (!getVocabulary().isLoading) return true
+    const { start, items } = suggest(getVocabulary(), line, caret)
+    const typed = line.slice(start, caret).toLowerCase()
+    return items.some(({ label }) => label.toLowerCase().startsWith(typed))
+  }
+  for (let waitedMs = 0; waitedMs < MAX_WAIT_MS && !isSettled(); waitedMs += CHECK_INTERVAL_MS)
+    await new Promise((resolve) => setTimeout(resolve, CHECK_INTERVAL_MS))
+  return suggest(getVocabulary(), line, caret)
 }

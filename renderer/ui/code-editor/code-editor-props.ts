@@ -75,5 +75,5 @@ export interface CodeEditorProps {
     line: string,
     caret: number,
     text: { readonly lines: readonly string[]; readonly lineIndex: number },
-  ) => Suggestions | null
+  ) => Suggestions | null | Promise<Suggestions>
 }

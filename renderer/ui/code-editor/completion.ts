@@ -17,8 +17,8 @@ export function setEditorProviders(model: monaco.editor.ITextModel, providers: E
  */
 export function registerCompletion({ languages }: typeof monaco): void {
   const provider: monaco.languages.CompletionItemProvider = {
-    provideCompletionItems: (model, { lineNumber, column }) => {
-      const completions = providersByModel
+    provideCompletionItems: async (model, { lineNumber, column }) => {
+      const completions = await providersByModel
         .get(model)
         ?.suggest?.(model.getLineContent(lineNumber), column - 1, {
           lines: model.getLinesContent(),
