@@ -69,6 +69,8 @@ const IDLE_CLOSE_MS = 10 * 60_000
 const REST_AFTER_MS = 30_000
 
 const TRAFFIC_INTERVAL_MS = 1_000
+/** The first checks are closer together, so that the threads log in right after the cluster's first answer. */
+const FIRST_CHECKS = { count: 20, intervalMs: 100 }
 
 const CLIENT_ID = 'loupe'
 
@@ -317,7 +319,7 @@ export class Connections implements ClusterAccess {
     signal.addEventListener('abort', traffic.show(), { once: true })
     let sent: ConnectionTraffic | undefined
     let wasConnected = false
-    while (!signal.aborted) {
+    for (let checkCount = 0; !signal.aborted; checkCount += 1) {
       const current = traffic.read()
       const isConnected = this.#states.get(id).state === 'connected'
       if (isConnected && !wasConnected) {
@@ -328,7 +330,9 @@ export class Connections implements ClusterAccess {
       this.#states.set(this.#states.get(id)) // a page needs the length of a round as soon as it is known
       if (!isDeepStrictEqual(current, sent)) yield current
       sent = current
-      await delay(this.#options.runtime.clock, TRAFFIC_INTERVAL_MS, signal).catch(() => {}) // an abort ends the loop
+      const intervalMs =
+        !isConnected && checkCount < FIRST_CHECKS.count ? FIRST_CHECKS.intervalMs : TRAFFIC_INTERVAL_MS
+      await delay(this.#options.runtime.clock, intervalMs, signal).catch(() => {}) // an abort ends the loop
     }
   }
 

@@ -26,10 +26,10 @@ import {
   SqlStatement,
   type TopicScan,
 } from '#contract/sql'
-import { type ConnectionId, withoutVariant } from '#contract/values'
+import { type ConnectionId, isLocalId, withoutVariant } from '#contract/values'
 import { withPartitioner } from '#contract/write-plan'
 import type { WorkspaceStore } from '../../store/workspace-store.ts'
-import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
+import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { Outage } from '../shared/cluster/outage.ts'
 import {
   describeLostEncoding,
@@ -39,6 +39,7 @@ import {
 } from '../shared/payloads/produce-target.ts'
 import { createSchemaCache, type SchemaCache } from '../shared/payloads/schema-decoders.ts'
 import { readTopicFormats } from '../shared/payloads/topic-formats.ts'
+import { readConfigs } from '../shared/payloads/topic-sample.ts'
 import { APP_WORKERS } from '../shared/runtime/app-workers.ts'
 import { isForeignFileName } from '../shared/runtime/export-file.ts'
 import type { JobRunner } from '../shared/runtime/job-runner.ts'
@@ -261,6 +262,10 @@ export class SqlService {
   }
 
   async #resolveTables(statement: SqlStatement, filesFolder: string, { signal }: CallContext) {
+    const { access } = this.#dependencies
+    const connect = async () => access.client(statement.connectionId).metadata({ topics: [], signal })
+    // Starting the engine takes as long as several round trips. A read of the cluster reports a failure.
+    if (!isLocalId(statement.connectionId)) connect().catch(() => {})
     const engine = await this.#getEngine()
     const parsedStatement = await engine.parse(statement, { signal })
     return resolveTables(parsedStatement, {
@@ -270,7 +275,6 @@ export class SqlService {
       statement: bindParameters(statement),
       filesFolder,
       findTopic: async (connectionId, name) => {
-        const { access } = this.#dependencies
         // The thread connects meanwhile. Its read reports a failure.
         engine.connect({ address: access.address(connectionId) }, { signal }).catch(() => {})
         const { topics } = await access.client(connectionId).metadata({ topics: [name], fresh: true, signal })
@@ -319,20 +323,21 @@ export class SqlService {
     }
   }
 
-  async #createTopicSourceWithStats(
+  async #createTopicSourceWithPolicy(
     table: TopicTable & { readonly chosen?: ChosenFormats },
-    context: CallContext,
+    { signal }: CallContext,
   ): Promise<TopicSource> {
     const { connectionId, topic } = table
-    const [stats] = await this.#createOutage(connectionId, context.signal).outlast(() =>
-      this.#dependencies.services().topics.stats({ connectionId, names: [topic] }, context),
+    const configs = await this.#createOutage(connectionId, signal).outlast(() =>
+      withAppErrors(`Reading the configs of ${topic}`, () =>
+        readConfigs(this.#dependencies.access.client(connectionId), { type: 'topic', name: topic }, signal),
+      ),
     )
     // Without topic ids, a recreated topic cannot be detected. Treat the topic as compacted, so that its snapshot is
     // not reused and the topic is read again.
     return {
       ...(await this.#createTopicSource(table)),
-      mayBeCompacted: stats?.cleanupPolicy !== 'delete' || table.topicId === null,
-      sizeBytes: numberOf(stats?.size),
+      mayBeCompacted: configs['cleanup.policy'] !== 'delete' || table.topicId === null,
     }
   }
 
@@ -342,7 +347,14 @@ export class SqlService {
       await this.#resolveTables(statement, this.#settings.filesFolder, context)
     ).tables.values()) {
       if ('state' in table) continue
-      const source = withSizes(await this.#createTopicSourceWithStats(table, context), statement)
+      const { connectionId, topic } = table
+      const [topicSource, [stats]] = await Promise.all([
+        this.#createTopicSourceWithPolicy(table, context),
+        this.#createOutage(connectionId, context.signal).outlast(() =>
+          this.#dependencies.services().topics.stats({ connectionId, names: [topic] }, context),
+        ),
+      ])
+      const source = withSizes({ ...topicSource, sizeBytes: numberOf(stats?.size) }, statement)
       scans.push(await (await this.#getEngine()).explain({ folder: this.#settings.folder, source }, context))
     }
     return scans
@@ -436,7 +448,7 @@ export class SqlService {
         sources[view] = withSizes(
           scope === 'snapshot'
             ? await this.#createTopicSource({ ...table, chosen })
-            : await this.#createTopicSourceWithStats({ ...table, chosen }, context),
+            : await this.#createTopicSourceWithPolicy({ ...table, chosen }, context),
           statement,
         )
       }
