@@ -403,6 +403,45 @@ describe('schemas', () => {
     expect(await decodeAll('carried')).toEqual(['{"id":1,"card":"4111"}', '{"id":1,"card":"5500"}'])
   })
 
+  const exportTopic = async (topic: string, values: readonly Uint8Array[]) => {
+    const file = { type: 'file', path: path.join(folder, `${topic}.ndjson`) } as const
+    const source = await fill(
+      topic,
+      values.map((value) => ({ value: Buffer.from(value) })),
+    )
+    await fixture.run({ source, target: { ...file, format: 'ndjson' } })
+    return file
+  }
+
+  it('registers the older schema first, although a file starts with the newer one', async () => {
+    const fields = [{ name: 'id', type: 'int' }]
+    const [older, newer] = [fields, [...fields, { name: 'tax', type: 'int', default: 0 }]].map((each) =>
+      avro('Rolled', each),
+    )
+    const encodeOlder = await encoderFor('rolled-value', older ?? '')
+    const encodeNewer = await encoderFor('rolled-value', newer ?? '')
+    const source = await exportTopic('rolled', [encodeNewer('{"id":1,"tax":2}'), encodeOlder('{"id":2}')])
+    await fixture.run({ source, target: toLaptop('rolled') })
+    expect(await registry(1, 'subjects/rolled-value/versions/latest')).toMatchObject({
+      version: 2,
+      schema: newer,
+    })
+  })
+
+  it('imports schemas that are incompatible with each other into a new topic, if the registry has them', async () => {
+    const body = JSON.stringify({ compatibility: 'NONE' })
+    await fetch(`${clusters[0]?.schemaRegistry}/config/mixed-value`, { method: 'PUT', body })
+    const values = []
+    for (const name of ['Created', 'Paid', 'Shipped'])
+      values.push((await encoderFor('mixed-value', avro(name, [{ name, type: 'int' }])))(`{"${name}":1}`))
+    const source = await exportTopic('mixed', values)
+    await fixture.run({ source, target: { ...toLaptop('mixed-again'), connectionId: shopId } })
+    expect((await readPartitions(shop, 'mixed-again')).flat().map(({ value }) => value)).toEqual(values)
+    expect(await fixture.run({ source, target: toLaptop('mixed'), maxSkipped: 0 })).toMatchObject({
+      message: expect.stringContaining('set its compatibility level to NONE'),
+    })
+  })
+
   it('encodes the rows of a table with the schema of the target, and lists those that do not match', async () => {
     await registry(1, 'subjects/table-value/versions', { schema: PAYMENT })
     const result = await fixture.run({

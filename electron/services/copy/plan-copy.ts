@@ -229,7 +229,9 @@ export async function planCopy(request: PlanCall, context: PlanContext) {
     targetClusterId: await context.clients.readClusterId(call.targetAddress, context.signal),
     compression,
     plainParts: call.spec.source.type === 'file' ? await converter?.listPlainParts() : undefined,
-    valueSchemaIds: isExact ? (converter?.mapper?.valueIds ?? []) : [],
+    valueSchemaIds: (spec.source.type === 'file' ? converter?.mapper?.isOutOfOrder : isExact)
+      ? (converter?.mapper?.valueIds ?? [])
+      : [],
   }
   return { plan, decisions, copyId: topicPlan?.copyId }
 }

@@ -9,6 +9,7 @@ import { countFilePartitions } from './count-file-partitions.ts'
 import { type Clients, describeRegistries, type openSource } from './open-source.ts'
 import { planEmptyWrite, planTargetWrite } from './plan-target-write.ts'
 import { RecordConverter, type TargetRecord } from './record-converter.ts'
+import { FileSchemas } from './source-schemas.ts'
 import { registerSubjects } from './target-subjects.ts'
 import { TargetTail } from './target-tail.ts'
 import { createTopic, describeTopic, MAX_NEW_PARTITIONS, requireSameTopic } from './target-topic.ts'
@@ -22,7 +23,7 @@ const UNREPEATABLE_CODE = /\bDate\b(?!\([^)]|\.(?:parse|UTC)\b)|\brandom/
 interface TargetOptions {
   readonly clients: Clients
   readonly store: CheckpointStore
-  readonly open: (checkpoint: Checkpoint) => ReturnType<typeof openSource>
+  readonly open: (checkpoint: Checkpoint, name?: string) => ReturnType<typeof openSource>
   readonly signal: AbortSignal
 }
 
@@ -118,8 +119,11 @@ export async function prepareTopicTarget(call: RunCall, options: TargetOptions) 
     client,
     signal,
   })
-  if (converter.mapper !== null && payloads.schemas !== null && source.type === 'topic' && !call.isCancelled)
+  if (converter.mapper !== null && decisions.valueSchemaIds.length > 0 && !call.isCancelled) {
+    if (payloads.schemas instanceof FileSchemas)
+      await readSchemasAhead(decisions.valueSchemaIds, payloads.schemas, () => open(committed, 'schemas'))
     for (const id of decisions.valueSchemaIds) await converter.mapper.mapAhead(id, 'value')
+  }
   const subjects = await registerSubjects(call.isCancelled ? [] : (decisions.newSubjects ?? []), {
     ...describeRegistries(call),
     findClusterId: async () => decisions.targetClusterId,
@@ -158,4 +162,18 @@ async function countPartitions(
   for await (const records of reader.chunks())
     for (const { partition } of records) count = Math.max(count, (partition ?? 0) + 1)
   return count
+}
+
+/** A file carries each schema in the first record that uses it. Reads until `schemas` has all of these. */
+async function readSchemasAhead(
+  ids: readonly number[],
+  schemas: FileSchemas,
+  open: () => ReturnType<typeof openSource>,
+): Promise<void> {
+  const { reader, payloads } = await open()
+  for await (const _ of reader.chunks()) {
+    const usedSchemas = payloads.schemas?.listUsed?.('value')
+    for (const [id, schema] of usedSchemas ?? []) schemas.add(id, schema)
+    if (ids.every((id) => usedSchemas?.has(id))) return
+  }
 }

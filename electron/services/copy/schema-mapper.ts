@@ -36,11 +36,12 @@ interface SchemaMapperOptions {
 type Reference = { readonly name: string; readonly subject: string; readonly version: number }
 
 export class SchemaMapper {
-  /** What the target's registry drops of the schemas. */
+  /** What the target's registry drops of the schemas, or refuses without harm. */
   readonly notes = new Set<string>()
   readonly #options: SchemaMapperOptions
   readonly #target: TargetRegistry
   readonly #topicSubjects = new BoundedCache<PayloadPart, Promise<string>>(PARTS.length)
+  readonly #createdSubjects = new Set<string>()
   /** The schemas that the target has been asked about. */
   readonly #askedIds = { key: new Set<SchemaIdOrGuid>(), value: new Set<SchemaIdOrGuid>() }
   readonly #mappings = {
@@ -62,6 +63,12 @@ export class SchemaMapper {
   /** The numeric ids of the values' schemas, oldest first. */
   get valueIds(): number[] {
     return [...this.#mappings.value.keys()].filter((id) => typeof id === 'number').sort((a, b) => a - b)
+  }
+
+  /** True if a value has used a schema before a later value has used an older one. */
+  get isOutOfOrder(): boolean {
+    const usedIds = [...this.#mappings.value.keys()].filter((id) => typeof id === 'number')
+    return this.valueIds.some((id, index) => id !== usedIds[index])
   }
 
   /** Returns 0 in a dry run if the schema is new. @throws LoadNeeded; BadRecordError if the target refuses it. */
@@ -95,21 +102,40 @@ export class SchemaMapper {
     const targetSubject = await this.#chooseSubject(schema.subject, part)
     if (!this.#askedIds[part].has(sourceId)) await this.#lookUpTogether(part)
     const mapping = { sourceId, sourceSubject: schema.subject, targetSubject, reason: null }
+    const references: Reference[] = []
     try {
-      const references: Reference[] = []
       for (const reference of schema.references) {
         const { found } = await this.#findOrRegister(reference, { subject: reference.subject, references })
         if (found === null) return { ...mapping, targetId: null, state: 'new' }
         references.push({ name: reference.name, subject: reference.subject, version: found.version })
       }
       const { found, isNew } = await this.#findOrRegister(schema, { subject: targetSubject, references })
+      if (isNew && found?.version === 1) this.#createdSubjects.add(targetSubject)
       if (found !== null) await this.#checkAddedRules(schema, targetSubject, found)
       return { ...mapping, targetId: found?.id ?? null, state: isNew ? 'new' : 'exists' }
     } catch (error) {
       if (!(error instanceof AppError && error.code === 'invalid-input')) throw error
       const reason = asSentence(error.message.slice(0, MAX_REASON_CHARACTERS))
-      return { ...mapping, targetId: null, state: 'incompatible', reason }
+      const refused = { ...mapping, targetId: null, state: 'incompatible', reason } as const
+      // Nobody relies on a subject that this copy has created, and the records need only an id.
+      if (!this.#createdSubjects.has(targetSubject)) return refused
+      const found = await this.#findInSourceSubject(schema, references)
+      if (found === null)
+        return { ...refused, reason: `${reason} To continue, set its compatibility level to NONE.` }
+      this.notes.add(
+        `${targetSubject} refuses some schemas. Their records get the ids that other subjects have for them.`,
+      )
+      return { ...mapping, targetSubject: found.subject, targetId: found.id, state: 'exists' }
     }
+  }
+
+  async #findInSourceSubject(schema: PortableSchema, references: readonly Reference[]) {
+    const { subject } = schema
+    if (subject === null || references.length < schema.references.length) return null
+    const found = await this.#target.lookUp(subject, toWholeSchema(schema, references))
+    if (found === null) return null
+    await this.#checkAddedRules(schema, subject, found)
+    return { subject, id: found.id }
   }
 
   /** Asks about the schemas of the records that were read so far. They are still registered one by one, in the order of their use. */

@@ -58,7 +58,7 @@ export const Decisions = z.object({
       configs: z.record(z.string(), z.string()),
     })
     .nullable(),
-  /** The schemas of the values, oldest first, if the plan has seen all. They are registered in this order. */
+  /** The schemas of the values, oldest first, if the plan has seen all, or if a file starts with a newer one. They are registered in this order. */
   valueSchemaIds: z.array(z.number().int()),
   /** Within one registry: the schemas for the subjects that the target lacks. See `target-subjects.ts`. */
   newSubjects: z
