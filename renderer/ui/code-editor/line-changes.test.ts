@@ -54,3 +54,15 @@ it('marks only the new field of a schema with another layout', () => {
   })
   expect(diffLines(before, before.replace('a b', 'ab')).addedLineNumbers).toEqual([3])
 })
+
+it('marks only the changed lines of a long text', () => {
+  const lines = Array.from({ length: 30_000 }, (_, index) => (index % 3 === 0 ? `field${index}` : 'type int'))
+  const changed = lines.with(3, 'first').with(29_001, 'last')
+  expect(diffLines(lines.join('\n'), changed.join('\n'))).toEqual({
+    addedLineNumbers: [4, 29_002],
+    removedBlocks: [
+      { afterLine: 3, lines: ['field3'] },
+      { afterLine: 29_001, lines: ['field29001'] },
+    ],
+  })
+})

@@ -1,4 +1,5 @@
 /** Computes a line diff of two texts, so that the editor can highlight the changes. */
+import { diffArrays } from 'diff'
 
 /** Consecutive lines that exist only in the old text. */
 export interface RemovedLines {
@@ -13,11 +14,8 @@ export interface LineChanges {
   readonly removedBlocks: readonly RemovedLines[]
 }
 
-/**
- * Maximum size of the table for the longest common subsequence. If the table would be larger, the whole changed region
- * is reported as replaced.
- */
-const MAX_LCS_TABLE_CELLS = 4_000_000
+/** The time grows with the square of the moved or repeated lines that differ. Above this count, the whole region is shown as replaced. */
+const MAX_EDIT_COUNT = 2_000
 
 /** A string in quotes, a word or a symbol. Commas are left out: appending a JSON element adds one to the previous line. */
 const TOKEN = /(?<!\\)"(?:[^"\\]|\\.)*"|\w+|[^\s,]/g
@@ -130,26 +128,22 @@ function findCommonLineIndexes(
   before: readonly string[],
   after: readonly string[],
 ): readonly (readonly [before: number, after: number])[] {
-  const width = after.length + 1
-  if ((before.length + 1) * width > MAX_LCS_TABLE_CELLS) return []
-  // A cell stores the length of the longest common subsequence of `before.slice(row)` and `after.slice(column)`.
-  const lengths = new Uint32Array((before.length + 1) * width)
-  const lengthAt = (row: number, column: number) => lengths[row * width + column] ?? 0
-  for (let row = before.length - 1; row >= 0; row--) {
-    for (let column = after.length - 1; column >= 0; column--) {
-      lengths[row * width + column] =
-        before[row] === after[column]
-          ? lengthAt(row + 1, column + 1) + 1
-          : Math.max(lengthAt(row + 1, column), lengthAt(row, column + 1))
-    }
-  }
+  // A line that only one text has cannot be common.
+  const keepShared = (lines: readonly string[], others: ReadonlySet<string>) =>
+    lines.flatMap((key, index) => (others.has(key) ? [{ key, index }] : []))
+  const [oldLines, newLines] = [keepShared(before, new Set(after)), keepShared(after, new Set(before))]
+  const changes = diffArrays(oldLines, newLines, {
+    comparator: (left, right) => left.key === right.key,
+    maxEditLength: MAX_EDIT_COUNT,
+  })
   const indexPairs: (readonly [number, number])[] = []
-  let row = 0
-  let column = 0
-  while (row < before.length && column < after.length) {
-    if (before[row] === after[column]) indexPairs.push([row++, column++])
-    else if (lengthAt(row + 1, column) >= lengthAt(row, column + 1)) row++
-    else column++
+  let oldCount = 0
+  for (const { added, removed, value } of changes ?? []) {
+    // The value of a common part comes from the second text.
+    if (!added && !removed)
+      for (const [position, { index }] of value.entries())
+        indexPairs.push([oldLines[oldCount + position]?.index ?? 0, index])
+    if (!added) oldCount += value.length
   }
   return indexPairs
 }
