@@ -121,6 +121,7 @@ async function prepareInputs(
 ): Promise<Input[]> {
   const backend = await openBackend(path.join(folder, 'data'), 'save')
   const connectionId = await saveJobConnection(backend.client, { bootstrap, registryUrl: '', connectUrl: '' })
+  await backend.client.settings.update({ assistantAccess: { [connectionId]: 'read' } })
   await backend.close()
   const shape = SHAPES[shapeName]
   assert(shape !== undefined, 'the shape exists')
