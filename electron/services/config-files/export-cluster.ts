@@ -66,7 +66,7 @@ export async function exportCluster(
       if (level === 'warning') warnings.push(`Connector ${name}: ${message}`)
   const text = formatState(state, referenced.versions)
   // The file outlives the caveats.
-  const comments = caveats.map(({ message }) => `# ${message}\n`).join('')
+  const comments = caveats.map(({ message }) => `# ${message.replaceAll(/[\s\u0085]/g, ' ')}\n`).join('')
   return {
     text: text && comments + text,
     caveats: [...caveats, ...warnings.map((each) => approximate('differs', each))],

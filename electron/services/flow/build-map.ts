@@ -1,4 +1,5 @@
 /** Joins what the cluster, Connect and streaming SQL report into one graph. It does no I/O. */
+
 import type { Application } from '#broker/applications/model/application'
 import { groupBy } from '#broker/base/group-by'
 import { COPY_ID_PREFIX } from '#contract/copy'
@@ -6,6 +7,7 @@ import { type FlowEdge, type FlowNode, type FlowProblem, toNodeId } from '#contr
 import type { GroupDetail } from '#contract/groups'
 import type { KsqlQuery, KsqlSource } from '#contract/ksql'
 import { queryNameOf } from '#contract/ksql'
+import { capitalize } from '#contract/logic/health/forecast-text'
 import {
   findQueryProblem,
   findStreamsProblem,
@@ -127,7 +129,7 @@ class Graph {
     if (group.verdict?.needsAttention !== true) return
     const { kind, reason } = group.verdict
     const label = kind === 'unknown' ? 'Behind' : VERDICT_LABELS[kind]
-    node.problem ??= { tone: 'notice', label, text: `The group is behind${reason && `: ${reason}`}.` }
+    node.problem ??= { tone: 'notice', label, text: `${capitalize(reason || 'the group is behind')}.` }
   }
 
   finish(unknownDetail: string): { nodes: FlowNode[]; edges: FlowEdge[] } {

@@ -18,7 +18,9 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
       const { text, caveats } = await client.configFiles.export({ connectionId, scopes: parseScopes(scopes) })
       const warnings = listMessages(caveats)
       if (text === '') throw new AppError('not-found', ['There is nothing to export.', ...warnings].join(' '))
-      const comments = warnings.map((warning) => `# ${warning.replaceAll(/[\s\u0085]/g, ' ')}\n`)
+      const comments = warnings
+        .map((warning) => `# ${warning.replaceAll(/[\s\u0085]/g, ' ')}\n`)
+        .filter((comment) => !text.includes(comment)) // the service has already written those about missing objects
       addFiles([
         {
           name: `${name.toLowerCase().replaceAll(/[^\p{L}\d]+/gu, '-')}.yaml`,
